@@ -18,6 +18,11 @@ export function ensure<T>(value: T | undefined | null, message: string): T {
   return value;
 }
 
+/** Stops the run. Where a message has to be put together, `value ?? mistake(…)` does that only when it is needed. */
+export function mistake(message: string): never {
+  throw new AssertionError(message);
+}
+
 /** Closes an exhaustive switch: reaching it is a programmer error, and the compiler proves it cannot happen. */
 export function unreachable(value: never): never {
   throw new AssertionError(`unreachable case: ${String(value)}`);

@@ -100,19 +100,16 @@ describe("ring", () => {
     );
     fc.assert(
       fc.property(fc.array(command, { maxLength: 200 }), (commands) => {
-        const ring = new Ring(2, 2);
+        const ring = new Ring<number>();
         const model: number[] = [];
         for (const entry of commands) {
           if (entry.kind === "push") {
-            const at = ring.push();
-            ring.slots[at] = entry.value;
-            ring.slots[at + 1] = -entry.value;
+            ring.push(entry.value);
             model.push(entry.value);
           } else if (model.length > 0) {
-            ring.shift();
-            model.shift();
+            expect(ring.shift()).toBe(model.shift());
           }
-          expect(ring.toArray()).toEqual(model.flatMap((value) => [value, -value]));
+          expect(ring.toArray()).toEqual(model);
         }
       }),
     );

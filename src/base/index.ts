@@ -1,6 +1,6 @@
 /** Door of the ground floor: the words we wish the language had. */
 
-export { AssertionError, assert, ensure, unreachable } from "./assert.ts";
+export { AssertionError, assert, ensure, mistake, unreachable } from "./assert.ts";
 export type { Draft } from "./draft.ts";
 export { KeyHeap } from "./key-heap.ts";
 export type { Lanes } from "./lanes.ts";

@@ -23,6 +23,7 @@ export interface Prng {
 
 const WARM_UP_ROUNDS = 12;
 
+const WORDS = 0x1_0000_0000;
 const MILLION = 1_000_000;
 /** The largest multiple of a million among 32-bit numbers. */
 const MILLIONS = 4_294_000_000;
@@ -46,7 +47,18 @@ export function createPrng(...name: readonly (string | number)[]): Prng {
 
 /** Continues a stream from words taken by `state()`; the words are owned by the stream from then on. */
 export function resumePrng(words: Int32Array): Prng {
-  const nextUint32 = (): number => {
+  return new Sfc32(words);
+}
+
+class Sfc32 implements Prng {
+  private readonly words: Int32Array;
+
+  constructor(words: Int32Array) {
+    this.words = words;
+  }
+
+  nextUint32(): number {
+    const { words } = this;
     const a = words[0] as number;
     const b = words[1] as number;
     const c = words[2] as number;
@@ -57,23 +69,28 @@ export function resumePrng(words: Int32Array): Prng {
     words[1] = c + (c << 3);
     words[2] = ((c << 21) | (c >>> 11)) + sum;
     return sum >>> 0;
-  };
-  const nextBelow = (bound: number): number => {
-    const limit = 0x1_0000_0000 - (0x1_0000_0000 % bound);
-    let drawn = nextUint32();
-    while (drawn >= limit) drawn = nextUint32();
+  }
+
+  nextUnit(): number {
+    return this.nextUint32() / WORDS;
+  }
+
+  nextBelow(bound: number): number {
+    const limit = WORDS - (WORDS % bound);
+    let drawn: number;
+    do drawn = this.nextUint32();
+    while (drawn >= limit);
     return drawn % bound;
-  };
-  const nextChance = (ppm: number): boolean => {
-    let drawn = nextUint32();
-    while (drawn >= MILLIONS) drawn = nextUint32();
+  }
+
+  nextChance(ppm: number): boolean {
+    let drawn: number;
+    do drawn = this.nextUint32();
+    while (drawn >= MILLIONS);
     return ppm > 0 && drawn % MILLION < ppm;
-  };
-  return {
-    nextUint32,
-    nextBelow,
-    nextChance,
-    nextUnit: () => nextUint32() / 0x1_0000_0000,
-    state: () => words.slice(),
-  };
+  }
+
+  state(): Int32Array {
+    return this.words.slice();
+  }
 }

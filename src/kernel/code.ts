@@ -96,18 +96,18 @@ export abstract class Steps<T> {
  * does the same.
  */
 class Wait<T> extends Steps<T> {
-  readonly #request: Request;
-  #isMade = false;
+  private readonly request: Request;
+  private isMade = false;
 
   constructor(request: Request) {
     super();
-    this.#request = request;
+    this.request = request;
   }
 
   next(answer?: unknown): IteratorResult<Request, T> {
-    if (this.#isMade) return { done: true, value: answer as T };
-    this.#isMade = true;
-    return { done: false, value: this.#request };
+    if (this.isMade) return { done: true, value: answer as T };
+    this.isMade = true;
+    return { done: false, value: this.request };
   }
 }
 
@@ -182,6 +182,11 @@ export function isAnswer(message: Term, ref: Ref): boolean {
   return (message[0] === ref && message.length === 2) || (message[0] === "DOWN" && message[1] === ref);
 }
 
+/** `isAnswer` as a match. */
+export function answerTo(ref: Ref): (message: Term) => boolean {
+  return (message) => isAnswer(message, ref);
+}
+
 /** Has the prototype that all generators share, so that `instanceof` tells them from plain results. */
 function AnyGenerator(): void {}
 AnyGenerator.prototype = generatorPrototype;
@@ -200,7 +205,7 @@ export interface Entry {
   readonly module: string;
   readonly fn: string;
   readonly run: ProcessFunction;
-  /** `module:fn`. */
+  /** What people call its processes: `module:fn` unless they were given a label. */
   readonly label: string;
 }
 

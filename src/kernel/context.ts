@@ -11,8 +11,8 @@
 import type { Code, Mfa } from "./code.ts";
 import type { Limits } from "./limits.ts";
 import type { AliasMode } from "./process.ts";
+import type { TableKey } from "./table-key.ts";
 import type { Address, Pid, Ref, RemoteName, Term } from "./term.ts";
-import type { TableKey } from "./tuple-keys.ts";
 
 export interface SpawnOptions {
   readonly link?: boolean;
@@ -105,11 +105,9 @@ export interface Context {
   /** Inserts only when the key is absent: one step, no gap between check and insert. */
   tablePutNew(name: string, key: TableKey, value: Term): boolean;
   /** Adds a value to the list in this row, and makes the row with the first one: a duplicate_bag's insert. */
-  tableAppend(name: string, key: string | number | Pid | Ref, value: Term): void;
+  tableAppend(name: string, key: TableKey, value: Term): void;
   tableDelete(name: string, key: TableKey): boolean;
   tableEntries(name: string): readonly (readonly [TableKey, Term])[];
-  /** Rows whose key is a tuple that begins with `first`; of tuples of one length, in order of insertion. */
-  tableUnder(name: string, first: TableKey): readonly (readonly [readonly TableKey[], Term])[];
   tableSize(name: string): number;
   tableExists(name: string): boolean;
 

@@ -1,7 +1,7 @@
 /**
  * Digest of a term: equal terms have equal digests in every engine, on every worker.
  *
- * Terms are immutable, so the digest of an object is remembered with the object; a state that shares most of its
+ * Terms are immutable, so the digest of a large object is remembered with it; a state that shares most of its
  * parts with the one before costs only its changed parts.
  *
  * Invariants
@@ -9,7 +9,7 @@
  * - A function inside a term is a programmer error: a process is data.
  */
 
-import { assert, createLanes, type Lanes, mix, mixNumber, mixString } from "../base/index.ts";
+import { createLanes, type Lanes, mistake, mix, mixNumber, mixString } from "../base/index.ts";
 import { Pid, Ref, type Term } from "./term.ts";
 
 const KIND = {
@@ -24,77 +24,96 @@ const KIND = {
   record: 9,
 } as const;
 
-const remembered = new WeakMap<object, Lanes>();
+const remembered = new WeakMap<object, readonly [number, number]>();
+/** An object with fewer values and letters of keys in it that are not remembered themselves is digested again sooner than it is remembered. */
+const VALUES_MIN = 24;
+const START = createLanes();
 
 /** Folds the digest of `term` into `lanes`. */
 export function mixTerm(lanes: Lanes, term: Term): void {
+  mixCounting(lanes, term);
+}
+
+/** Answers how many values have to be gone through the next time. */
+function mixCounting(lanes: Lanes, term: Term): number {
   switch (typeof term) {
     case "string":
       mix(lanes, KIND.atom);
       mixString(lanes, term);
-      return;
+      return 1;
     case "number":
       mix(lanes, KIND.number);
       mixNumber(lanes, term);
-      return;
+      return 1;
     case "boolean":
       mix(lanes, KIND.boolean + (term ? 256 : 0));
-      return;
+      return 1;
     case "object":
       if (term instanceof Pid || term instanceof Ref) {
         mix(lanes, term instanceof Pid ? KIND.pid : KIND.ref);
         mix(lanes, term.node);
         mixNumber(lanes, term.serial);
-        return;
+        return 1;
       }
-      if (term !== null) {
-        const own = digestOf(term);
-        mix(lanes, own[0] as number);
-        mix(lanes, own[1] as number);
-        return;
-      }
+      if (term !== null) return mixObject(lanes, term);
   }
-  assert(
-    term === undefined || term === null,
-    `a ${typeof term} cannot be part of a term: keep state plain data`,
-  );
+  if (term !== undefined && term !== null)
+    mistake(`a ${typeof term} cannot be part of a term: keep state plain data`);
   mix(lanes, KIND.nothing + (term === null ? 256 : 0));
+  return 1;
 }
 
-function digestOf(term: object): Lanes {
-  const known = remembered.get(term);
-  if (known !== undefined) return known;
-  const lanes = createLanes();
-  if (ArrayBuffer.isView(term)) {
-    mix(lanes, KIND.field);
-    mixField(lanes, term as Float64Array);
-  } else if (Array.isArray(term)) {
-    mix(lanes, KIND.tuple);
-    mix(lanes, term.length);
-    for (const item of term) mixTerm(lanes, item as Term);
-  } else {
-    mixRecord(lanes, term as { readonly [key: string]: Term });
+/** An object has a digest of its own, whatever stands before it: the lanes begin anew for it. */
+function mixObject(lanes: Lanes, term: object): number {
+  let own = remembered.get(term);
+  let values = 1;
+  if (own === undefined) {
+    const outerA = lanes[0] as number;
+    const outerB = lanes[1] as number;
+    lanes[0] = START[0] as number;
+    lanes[1] = START[1] as number;
+    const within = mixParts(lanes, term);
+    own = [lanes[0], lanes[1]];
+    lanes[0] = outerA;
+    lanes[1] = outerB;
+    if (within >= VALUES_MIN) remembered.set(term, own);
+    else values += within;
   }
-  remembered.set(term, lanes);
-  return lanes;
+  mix(lanes, own[0]);
+  mix(lanes, own[1]);
+  return values;
 }
 
-function mixRecord(lanes: Lanes, record: { readonly [key: string]: Term }): void {
-  assert(
-    Object.getPrototypeOf(record) === Object.prototype,
-    `a ${record.constructor?.name ?? "strange object"} cannot be part of a term: use plain records and arrays`,
-  );
+function mixParts(lanes: Lanes, term: object): number {
+  if (ArrayBuffer.isView(term)) return mixField(lanes, term as Float64Array);
+  if (!Array.isArray(term)) return mixRecord(lanes, term as { readonly [key: string]: Term });
+  mix(lanes, KIND.tuple);
+  mix(lanes, term.length);
+  let values = 0;
+  for (const item of term) values += mixCounting(lanes, item as Term);
+  return values;
+}
+
+function mixRecord(lanes: Lanes, record: { readonly [key: string]: Term }): number {
+  if (Object.getPrototypeOf(record) !== Object.prototype)
+    mistake(
+      `a ${record.constructor?.name ?? "strange object"} cannot be part of a term: use plain records and arrays`,
+    );
   const keys = Object.keys(record).sort();
   mix(lanes, KIND.record);
   mix(lanes, keys.length);
+  let values = 0;
   for (const key of keys) {
     mixString(lanes, key);
-    mixTerm(lanes, record[key]);
+    values += key.length + mixCounting(lanes, record[key]);
   }
+  return values;
 }
 
-function mixField(lanes: Lanes, field: Float64Array): void {
+function mixField(lanes: Lanes, field: Float64Array): number {
+  mix(lanes, KIND.field);
   mixString(lanes, field.constructor.name);
   mix(lanes, field.length);
   for (let i = 0; i < field.length; i++) mixNumber(lanes, field[i] as number);
+  return field.length;
 }

@@ -3,77 +3,95 @@
  * inserted for that very time meanwhile is put into its place.
  */
 
-import type { EntryPool } from "./entry-pool.ts";
+import { DOUBLES, type EntryPool, ORDER, SEQ, WORDS } from "./entry-pool.ts";
+
+/** Up to so many rows, sorting by insertion is done before the engine's `sort` has begun. */
+const FEW = 16;
 
 export class DueList {
-  readonly #pool: EntryPool<unknown>;
+  private readonly pool: EntryPool<unknown>;
   /** Longer than the list: it keeps its room from one time to the next. */
-  readonly #rows: number[] = [];
+  private readonly rows: number[] = [];
   /** Rows before it are done. */
-  #at = 0;
-  #end = 0;
+  private at = 0;
+  private end = 0;
+  /** Rows that were added behind a later one. */
+  private misplaced = 0;
 
   constructor(pool: EntryPool<unknown>) {
-    this.#pool = pool;
+    this.pool = pool;
   }
 
   get isEmpty(): boolean {
-    return this.#at === this.#end;
+    return this.at === this.end;
   }
 
   /** Takes the first row; the list must not be empty. */
   take(): number {
-    return this.#rows[this.#at++] as number;
+    return this.rows[this.at++] as number;
   }
 
   clear(): void {
-    this.#at = 0;
-    this.#end = 0;
+    this.at = 0;
+    this.end = 0;
   }
 
-  /** Fills the empty list with a chain of rows, which is in order of insertion. */
-  fill(first: number, end: number): void {
-    const rows = this.#rows;
-    const { next } = this.#pool;
-    let count = 0;
-    let isSorted = true;
-    for (let row = first; row !== end; row = next[row] as number) {
-      if (count > 0 && !this.#isBefore(rows[count - 1] as number, row)) isSorted = false;
-      rows[count++] = row;
-    }
-    this.#at = 0;
-    this.#end = count;
-    if (isSorted) return;
-    rows.length = count;
-    rows.sort((a, b) => (this.#isBefore(a, b) ? -1 : 1));
+  /** Fills the list after `clear`, in any order; `sort` ends that. */
+  add(row: number): void {
+    const { rows, end } = this;
+    if (end > 0 && !this.isBefore(rows[end - 1] as number, row)) this.misplaced++;
+    rows[this.end++] = row;
+  }
+
+  sort(): void {
+    if (this.misplaced > 0) this.reorder();
   }
 
   insert(row: number): void {
-    const rows = this.#rows;
-    let low = this.#at;
-    let high = this.#end;
+    const rows = this.rows;
+    let low = this.at;
+    let high = this.end;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (this.#isBefore(rows[middle] as number, row)) low = middle + 1;
+      if (this.isBefore(rows[middle] as number, row)) low = middle + 1;
       else high = middle;
     }
-    if (low === this.#end) rows[low] = row;
+    if (low === this.end) rows[low] = row;
     else {
-      rows.length = this.#end;
+      rows.length = this.end;
       rows.splice(low, 0, row);
     }
-    this.#end++;
+    this.end++;
   }
 
   cancel(row: number): void {
-    this.#rows.splice(this.#rows.indexOf(row, this.#at), 1);
-    this.#end--;
+    this.rows.splice(this.rows.indexOf(row, this.at), 1);
+    this.end--;
+  }
+
+  private reorder(): void {
+    const { rows, end } = this;
+    this.misplaced = 0;
+    if (end > FEW) {
+      rows.length = end;
+      rows.sort((a, b) => (this.isBefore(a, b) ? -1 : 1));
+      return;
+    }
+    for (let i = 1; i < end; i++) {
+      const row = rows[i] as number;
+      let at = i;
+      for (; at > 0 && this.isBefore(row, rows[at - 1] as number); at--) rows[at] = rows[at - 1] as number;
+      rows[at] = row;
+    }
   }
 
   /** Canonical order of two entries of one time. */
-  #isBefore(a: number, b: number): boolean {
-    const { order, seq } = this.#pool;
-    const byOrder = (order[a] as number) - (order[b] as number);
-    return byOrder < 0 || (byOrder === 0 && (seq[a] as number) < (seq[b] as number));
+  private isBefore(a: number, b: number): boolean {
+    const { words, doubles } = this.pool;
+    const byOrder = (words[a * WORDS + ORDER] as number) - (words[b * WORDS + ORDER] as number);
+    return (
+      byOrder < 0 ||
+      (byOrder === 0 && (doubles[a * DOUBLES + SEQ] as number) < (doubles[b * DOUBLES + SEQ] as number))
+    );
   }
 }

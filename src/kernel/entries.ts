@@ -4,32 +4,45 @@ import { assert } from "../base/index.ts";
 import type { Code, Entry } from "./code.ts";
 
 export class Entries {
-  readonly #code: Code;
-  readonly #found = new Map<string, Map<string, Entry>>();
-  #last: Entry | undefined = undefined;
+  private readonly code: Code;
+  private readonly found = new Map<string, Map<string, Entry>>();
+  private last: Entry | undefined = undefined;
+  private lastLabelled: Entry | undefined = undefined;
 
   constructor(code: Code) {
-    this.#code = code;
+    this.code = code;
   }
 
   /** The function of this name; a name that is not in the code is a mistake and stops the run. */
   get(module: string, fn: string): Entry {
-    const last = this.#last;
+    const { last } = this;
     if (last !== undefined && last.fn === fn && last.module === module) return last;
-    const entry = this.#found.get(module)?.get(fn) ?? this.#add(module, fn);
-    this.#last = entry;
-    return entry;
+    this.last = this.found.get(module)?.get(fn) ?? this.add(module, fn);
+    return this.last;
   }
 
-  #add(module: string, fn: string): Entry {
-    const run = this.#code.get(module)?.functions?.[fn];
+  /** An entry under another label: one for all who are spawned alike, one after the other. */
+  labelled(entry: Entry, label: string): Entry {
+    const last = this.lastLabelled;
+    if (last !== undefined && last.label === label && last.fn === entry.fn && last.module === entry.module)
+      return last;
+    this.lastLabelled = labelled(entry, label);
+    return this.lastLabelled;
+  }
+
+  private add(module: string, fn: string): Entry {
+    const run = this.code.get(module)?.functions?.[fn];
     assert(
       run !== undefined,
       `cannot spawn ${module}:${fn}: no such function; list the module in the scenario's code`,
     );
     const entry = { module, fn, run, label: `${module}:${fn}` };
-    const inModule = this.#found.get(module) ?? new Map<string, Entry>();
-    this.#found.set(module, inModule.set(fn, entry));
+    const inModule = this.found.get(module) ?? new Map<string, Entry>();
+    this.found.set(module, inModule.set(fn, entry));
     return entry;
   }
+}
+
+export function labelled({ module, fn, run }: Entry, label: string): Entry {
+  return { module, fn, run, label };
 }

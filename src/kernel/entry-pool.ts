@@ -1,79 +1,86 @@
 /**
- * The entries of a timing wheel: columns of numbers, doubly linked into lists, and one array of items. A handle is a
- * row; free rows form a list of their own.
+ * The entries of a timing wheel, doubly linked into lists. A handle is a row; free rows form a list of their own. The numbers
+ * of a row lie together, in half a line of the processor's cache: with a million rows, each line is one to wait for.
  *
- * Invariants: a row is in one list or free; `slot` says in which list it is (`FREE` when free).
+ * Invariants: a row is free, or has an item and is in the list that its `SLOT` names.
  */
 
-export const FREE = -1;
 export const NONE = -1;
+
+/** A row as doubles, `doubles[row * DOUBLES + …]`: its time in µs, then its sequence. */
+export const DOUBLES = 4;
+export const SEQ = 1;
+/** The other half of it as words, `words[row * WORDS + …]`. */
+export const WORDS = 8;
+export const ORDER = 4;
+export const SLOT = 5;
+export const NEXT = 6;
+export const PREVIOUS = 7;
+
 const FIRST_CAPACITY = 64;
 
 export class EntryPool<T> {
-  timeUs = new Float64Array(FIRST_CAPACITY);
-  seq = new Float64Array(FIRST_CAPACITY);
-  order = new Int32Array(FIRST_CAPACITY);
-  slot = new Int32Array(FIRST_CAPACITY).fill(FREE);
-  next = new Int32Array(FIRST_CAPACITY);
-  previous = new Int32Array(FIRST_CAPACITY);
+  words = new Int32Array(FIRST_CAPACITY * WORDS);
+  doubles = new Float64Array(this.words.buffer);
+  /** Undefined in free rows. */
   items: (T | undefined)[] = [];
   size = 0;
-  #free = NONE;
+  private free = NONE;
 
   /** A free row. */
   take(): number {
-    const row = this.#free;
-    this.size++;
-    if (row === NONE) {
-      const fresh = this.items.length;
-      this.items.push(undefined);
-      if (fresh === this.slot.length) this.#grow(fresh * 2);
-      return fresh;
-    }
-    this.#free = this.next[row] as number;
+    const row = this.free;
+    if (row === NONE) return this.add();
+    this.free = this.words[row * WORDS + NEXT] as number;
     return row;
+  }
+
+  // biome-ignore lint/complexity/useMaxParams: an entry has no object
+  fill(row: number, timeUs: number, order: number, seq: number, item: T): void {
+    const { doubles } = this;
+    doubles[row * DOUBLES] = timeUs;
+    doubles[row * DOUBLES + SEQ] = seq;
+    this.words[row * WORDS + ORDER] = order | 0;
+    this.items[row] = item;
+    this.size++;
   }
 
   give(row: number): void {
     this.items[row] = undefined;
-    this.slot[row] = FREE;
-    this.next[row] = this.#free;
-    this.#free = row;
     this.size--;
+    this.release(row);
   }
 
-  /** Makes rows up to `rows` exist, all of them free. Only on an empty pool. */
+  /** Forgets all entries, and makes so many rows to be filled by hand. */
   reserve(rows: number): void {
-    let capacity = this.slot.length;
-    while (capacity < rows) capacity *= 2;
-    if (capacity > this.slot.length) this.#grow(capacity);
-    this.items = new Array<T | undefined>(rows).fill(undefined);
-    this.slot.fill(FREE);
+    this.items = [];
+    while (this.items.length < rows) this.add();
     this.size = 0;
-    this.#free = NONE;
   }
 
   /** After rows were filled by hand: the others become free. */
   collectFree(): void {
-    this.#free = NONE;
-    for (let row = this.items.length - 1; row >= 0; row--) {
-      if (this.slot[row] !== FREE) continue;
-      this.next[row] = this.#free;
-      this.#free = row;
-    }
+    this.free = NONE;
+    for (let row = this.items.length - 1; row >= 0; row--)
+      if (this.items[row] === undefined) this.release(row);
   }
 
-  #grow(capacity: number): void {
-    this.timeUs = widen(new Float64Array(capacity), this.timeUs);
-    this.seq = widen(new Float64Array(capacity), this.seq);
-    this.order = widen(new Int32Array(capacity), this.order);
-    this.slot = widen(new Int32Array(capacity).fill(FREE), this.slot);
-    this.next = widen(new Int32Array(capacity), this.next);
-    this.previous = widen(new Int32Array(capacity), this.previous);
+  private release(row: number): void {
+    this.words[row * WORDS + NEXT] = this.free;
+    this.free = row;
   }
-}
 
-function widen<C extends Float64Array | Int32Array>(column: C, from: C): C {
-  column.set(from as never);
-  return column;
+  private add(): number {
+    const row = this.items.push(undefined) - 1;
+    if (row * WORDS === this.words.length) this.grow();
+    return row;
+  }
+
+  /** Generously: memory that nobody has written to costs nothing. */
+  private grow(): void {
+    const words = new Int32Array(this.words.length * 4);
+    words.set(this.words);
+    this.words = words;
+    this.doubles = new Float64Array(words.buffer);
+  }
 }

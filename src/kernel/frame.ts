@@ -12,19 +12,7 @@ import { type Blocking, type Entry, isBlocking, type Receive, type Request } fro
 import { Mishaps } from "./mishaps.ts";
 import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
-import type { RaiseClass } from "./raise.ts";
 import type { Term } from "./term.ts";
-
-/** An answer that was an exception. Other answers are recorded as they are. */
-export class RaisedAnswer {
-  readonly class: RaiseClass;
-  readonly reason: Term;
-
-  constructor(raiseClass: RaiseClass, reason: Term) {
-    this.class = raiseClass;
-    this.reason = reason;
-  }
-}
 
 const NO_ANSWERS: readonly unknown[] = [];
 

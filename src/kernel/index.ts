@@ -15,10 +15,10 @@ export type {
   Work,
 } from "./code.ts";
 export {
+  answerTo,
   become,
   createCode,
   enterLoop,
-  isAnswer,
   isBlocking,
   receive,
   receiveTagged,
@@ -67,15 +67,16 @@ export {
 export type { AliasMode, Process } from "./process.ts";
 export type { RaiseClass } from "./raise.ts";
 export { error, exit, exitReasonOf, Raise, raiseThrow, STACK } from "./raise.ts";
+export { Rows } from "./rows.ts";
 export type { RemoteSignal, SignalKind, Transmit } from "./signal.ts";
 export { SIGNAL } from "./signal.ts";
 export type { NodeSnapshot } from "./snapshot.ts";
 export { restoreSnapshot, takeSnapshot } from "./snapshot.ts";
 export { snapshotBytes } from "./snapshot-size.ts";
 export { mixNode, mixSignal, nodeLanes } from "./state-digest.ts";
+export type { TableKey } from "./table-key.ts";
 export type { Address, Atom, RemoteName, Term, TypedField } from "./term.ts";
 export { formatTerm, isTagged, Pid, Ref } from "./term.ts";
 export type { EventId, EventKind, TraceRecord, TraceTail } from "./trace.ts";
 export { EVENT_KIND, INPUT_NODE, Trace } from "./trace.ts";
-export type { TableKey } from "./tuple-keys.ts";
 export { getTwofold, putTwofold } from "./twofold-record.ts";

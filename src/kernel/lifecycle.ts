@@ -20,13 +20,13 @@ export function spawnProcess(node: Node, mfa: Mfa, options: SpawnOptions | undef
   const slot = node.freeSlots.pop() ?? node.slots.length;
   const { current } = node;
   const parent = current?.pid;
-  const label = options?.label ?? entry.label;
-  const process = new Process(node.newPid(slot), parent, entry, label, node.nowUs);
+  const own = options?.label === undefined ? entry : node.entries.labelled(entry, options.label);
+  const process = new Process(node.newPid(slot), parent, own, node.nowUs);
   process.frame = new Frame(entry, mfa[2]);
   node.slots[slot] = process;
   node.processCount++;
   if (options !== undefined) applyOptions(process, options, current);
-  const seq = node.record(EVENT_KIND.spawned, process, parent, node.index, node.currentSeq, label);
+  const seq = node.record(EVENT_KIND.spawned, process, parent, node.index, node.currentSeq, own.label);
   node.enqueue(SIGNAL.start, process.pid, parent, undefined, seq);
   return process;
 }
@@ -51,13 +51,17 @@ export function terminate(node: Node, process: Process, reason: Term): void {
   const { pid, rare } = process;
   if (pid === node.initPid) node.halting = true;
   bury(node, process);
-  if (process.links !== undefined) {
-    const notice = ["EXIT", pid, reason];
-    for (const peer of process.linkedPids()) node.dispatch(SIGNAL.broken_link, peer, pid, notice, seq);
-  }
+  if (process.links !== undefined) tellLinks(node, process, reason);
   if (process.firstWatcher !== undefined) tellWatchers(node, process, reason);
   if (process.firstOwned !== undefined) dropOwned(node, process);
   if (rare?.heldSenders !== undefined) releaseSenders(node, rare.heldSenders);
+}
+
+function tellLinks(node: Node, process: Process, reason: Term): void {
+  const { pid } = process;
+  const notice = ["EXIT", pid, reason];
+  for (const peer of process.linkedPids())
+    node.dispatch(SIGNAL.broken_link, peer, pid, notice, node.currentSeq);
 }
 
 /** Those who watch the dead process hear of it, in the order in which they began to. */
@@ -108,8 +112,5 @@ export function bury(node: Node, process: Process): void {
   const { rare } = process;
   if (rare === undefined) return;
   if (rare.name !== undefined) node.names.delete(rare.name);
-  if (!rare.ownsTables) return;
-  for (const table of node.tables.values()) {
-    if (table.owner === process.pid) node.tables.delete(table.name);
-  }
+  if (rare.ownsTables) node.tables.deleteOwnedBy(process.pid);
 }

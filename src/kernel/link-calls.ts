@@ -1,8 +1,10 @@
 /** System calls about links, monitors, exit signals, names and aliases; semantics of Erlang's BIFs of those names. */
 
+import { refuse } from "./answers.ts";
+import type { Mailbox } from "./mailbox.ts";
 import type { Node } from "./node.ts";
-import type { AliasMode, Process } from "./process.ts";
-import { error, SelfExit } from "./raise.ts";
+import { type AliasMode, type Process, STATUS } from "./process.ts";
+import { SelfExit } from "./raise.ts";
 import { SIGNAL, type SignalKind } from "./signal.ts";
 import { dropAlias, dropWatch } from "./signals.ts";
 import { isTagged, Pid, Ref, type RemoteName, type Term } from "./term.ts";
@@ -17,6 +19,13 @@ export function exitTo(node: Node, process: Process, to: Pid, reason: Term): voi
   if (reason === "kill") throw new SelfExit("killed");
   if (!process.trapExit) throw new SelfExit(reason);
   keepNotice(node, process, ["EXIT", process.pid, reason]);
+}
+
+/** process_flag(trap_exit, …): what it was before. */
+export function trapExit(process: Process, value: boolean): boolean {
+  const before = process.trapExit;
+  if (value !== before) process.status ^= STATUS.trapping;
+  return before;
 }
 
 /** A notice that is there at once, before anything that is under way. */
@@ -40,7 +49,7 @@ export function isAlive(node: Node, process: Process, pid: Pid): boolean {
 export function link(node: Node, process: Process, to: Pid): void {
   if (to === process.pid || process.isLinkedTo(to)) return;
   if (to.node === node.index && node.find(to) === undefined) {
-    if (!process.trapExit) error("noproc");
+    if (!process.trapExit) refuse(node, "noproc");
     keepNotice(node, process, ["EXIT", to, "noproc"]);
     return;
   }
@@ -106,10 +115,10 @@ function tell(node: Node, process: Process, kind: SignalKind, from: Pid | undefi
 }
 
 /** A monitor set together with the spawn: nothing can happen in between. */
-export function watchDirectly(node: Node, watcher: Process, watched: Process): Ref {
+export function watchDirectly(node: Node, watcher: Process, watched: Process): readonly [Pid, Ref] {
   const entry = openWatch(node, watcher, watched.pid, undefined);
   watch(watched, entry, watched.pid);
-  return entry.ref;
+  return [watched.pid, entry.ref];
 }
 
 /** demonitor/2: whether the monitor was still there. `flush` takes a DOWN that has already come. */
@@ -117,14 +126,13 @@ export function demonitor(node: Node, process: Process, ref: Ref, flush: boolean
   const entry = node.watches.get(ref);
   const found = entry?.target !== undefined && entry.owner === process.pid;
   if (found) endMonitor(node, process, entry);
-  else if (flush && process.mailbox !== undefined) {
-    const index = process.findMail({
-      kind: "receive",
-      match: (message) => isTagged(message, "DOWN") && message[1] === ref,
-    });
-    if (index >= 0) process.mailbox.removeAt(index);
-  }
+  else if (flush && process.mailbox !== undefined) flushDown(process.mailbox, ref);
   return found;
+}
+
+function flushDown(mailbox: Mailbox, ref: Ref): void {
+  const index = mailbox.find((message) => isTagged(message, "DOWN") && message[1] === ref);
+  if (index >= 0) mailbox.removeAt(index);
 }
 
 /** An alias opened to be explicitly closed, or for one reply, outlives the monitor. */
@@ -140,8 +148,8 @@ function endMonitor(node: Node, process: Process, entry: Watch): void {
 }
 
 /** A fresh alias that is not a monitor. */
-export function openAlias(node: Node, process: Process, mode: AliasMode): Ref {
-  return openWatch(node, process, undefined, mode).ref;
+export function openAlias(node: Node, process: Process, isForOneReply: boolean): Ref {
+  return openWatch(node, process, undefined, isForOneReply ? "reply" : "explicit_unalias").ref;
 }
 
 function openWatch(
@@ -166,14 +174,14 @@ export function unalias(node: Node, process: Process, ref: Ref): boolean {
 export function register(node: Node, name: string, pid: Pid): void {
   const process = pid.node === node.index ? node.find(pid) : undefined;
   if (process === undefined || process.name !== undefined || node.names.has(name) || name === "undefined") {
-    error("badarg");
+    refuse(node, "badarg");
   }
   process.parts().name = name;
   node.names.set(name, pid);
 }
 
 export function unregister(node: Node, name: string): void {
-  const pid = node.names.get(name) ?? error("badarg");
+  const pid = node.names.get(name) ?? refuse(node, "badarg");
   const process = node.find(pid);
   node.names.delete(name);
   if (process !== undefined) process.parts().name = undefined;

@@ -32,7 +32,7 @@ import { CAST_TAG, type RemoteSignal, SIGNAL, type SignalKind, type Transmit } f
 import { SignalQueue } from "./signal-queue.ts";
 import { stepNode } from "./step.ts";
 import { Streams } from "./streams.ts";
-import type { Table } from "./table.ts";
+import { Tables } from "./tables.ts";
 import { type Address, Pid, Ref, type Term } from "./term.ts";
 import { TIMED_CLASS, type TimedHandle, timedOrder } from "./timed-queue.ts";
 import { TimerTable } from "./timer-table.ts";
@@ -89,12 +89,12 @@ export class Node {
   waitSerial = 0;
   names = new Map<string, Pid>();
   readonly watches = new Watches();
-  tables = new Map<string, Table>();
+  tables = new Tables();
   disk = new Disk();
   connected = new Set<number>();
   nodeWatchers = new Set<Pid>();
   readonly arrivals = new SignalQueue();
-  readonly ready = new Ring(1);
+  readonly ready = new Ring<Pid>();
   readonly later = new TimingWheel<Later>();
   readonly timers = new TimerTable();
 
@@ -239,7 +239,7 @@ export class Node {
 
   /** A signal from another node arrives at `timeUs`; `seq` is the sending node's, unique per source. */
   arrive(timeUs: number, fromNode: number, seq: number, signal: RemoteSignal): void {
-    assert(timeUs >= this.nowUs, `a signal from n${fromNode + 1} would arrive in the past of ${this.name}`);
+    assert(timeUs >= this.nowUs, "no signal arrives in the past of its node");
     this.later.insert(timeUs, timedOrder(TIMED_CLASS.arrival, fromNode), seq, signal);
   }
 
@@ -258,8 +258,7 @@ export class Node {
   makeReady(process: Process): void {
     if ((process.status & STATUS.queued) !== 0) return;
     process.status |= STATUS.queued;
-    const at = this.ready.push();
-    this.ready.slots[at] = process.pid;
+    this.ready.push(process.pid);
   }
 
   /** Keeps a process from being run until `release` was called as often. */

@@ -3,25 +3,28 @@
  * simply its pid; a set is made for the others. Functions instead of a class: a million processes have no object for it.
  */
 
+import { Rows } from "./rows.ts";
 import { Pid } from "./term.ts";
 
-/** Nobody, one, or a set that is the holder's own. */
-export type PidSet = Pid | Set<Pid> | undefined;
+/** Nobody, one, or the keys of rows that are the holder's own. */
+export type PidSet = Pid | Rows<true> | undefined;
 
 export function hasPid(pids: PidSet, pid: Pid): boolean {
-  return pids === pid || (pids instanceof Set && pids.has(pid));
+  return pids !== undefined && (pids === pid || (pids instanceof Rows && pids.has(pid)));
 }
 
 /** The set with this pid in it; the one given is used up. */
 export function withPid(pids: PidSet, pid: Pid): PidSet {
   if (pids === undefined || pids === pid) return pid;
-  return pids instanceof Set ? pids.add(pid) : new Set([pids, pid]);
+  if (!(pids instanceof Rows)) return withPid(withPid(new Rows(), pids), pid);
+  pids.set(pid, true);
+  return pids;
 }
 
 /** The set without this pid; the one given is used up. */
 export function withoutPid(pids: PidSet, pid: Pid): PidSet {
   if (pids === pid) return undefined;
-  if (pids instanceof Set && pids.delete(pid) && pids.size === 0) return undefined;
+  if (pids instanceof Rows && pids.delete(pid) && pids.size === 0) return undefined;
   return pids;
 }
 
@@ -33,9 +36,9 @@ export function countPids(pids: PidSet): number {
 /** The pids, oldest first. */
 export function listPids(pids: PidSet): Pid[] {
   if (pids === undefined) return [];
-  return pids instanceof Pid ? [pids] : Array.from(pids);
+  return pids instanceof Pid ? [pids] : (pids.keys() as Pid[]);
 }
 
 export function copyPids(pids: PidSet): PidSet {
-  return pids instanceof Set ? new Set(pids) : pids;
+  return pids instanceof Rows ? pids.copy() : pids;
 }

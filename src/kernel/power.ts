@@ -23,7 +23,6 @@ export function crashNode(node: Node, inputSeq: number): void {
   node.up = false;
   node.paused = false;
   node.names.clear();
-  node.tables.clear();
   node.watches.clear();
   node.connected.clear();
   node.nodeWatchers.clear();
@@ -38,6 +37,13 @@ export function crashNode(node: Node, inputSeq: number): void {
 /** Signals from other nodes that have not arrived yet. */
 export function arrivalsUnderWay(node: Node): number {
   return node.later.entries().reduce((count, { item }) => count + (isArrival(item) ? 1 : 0), 0);
+}
+
+/** The nodes it is connected with, ascending. Mostly they were connected in that order, and a sort costs more than to see that. */
+export function peersOf(node: Node): number[] {
+  const peers = Array.from(node.connected);
+  const isSorted = peers.every((peer, i) => i === 0 || (peers[i - 1] as number) < peer);
+  return isSorted ? peers : peers.sort((a, b) => a - b);
 }
 
 /** The connection to `peer` is lost: links and monitors across it break with `noconnection`. */

@@ -2,299 +2,287 @@
  * The context of the running process: system calls carried out by its node.
  *
  * While a frame is being recorded, what a call answers is appended to the frame; while one is rebuilt, answers come
- * from the frame and calls that only act do nothing (see `frame.ts`).
+ * from the frame and calls that only act do nothing (see `answers.ts`).
  */
 
-import { ensure } from "../base/index.ts";
+import { ensure, type Prng } from "../base/index.ts";
+import { answer, isReplaying, refuse, replay } from "./answers.ts";
 import type { Code, Mfa } from "./code.ts";
 import type { Context, SpawnOptions, TableOptions } from "./context.ts";
 import { writeOrRaise } from "./disk-calls.ts";
-import { type Frame, RaisedAnswer } from "./frame.ts";
 import { spawnProcess } from "./lifecycle.ts";
 import * as links from "./link-calls.ts";
 import type { Node } from "./node.ts";
+import { peersOf } from "./power.ts";
 import type { AliasMode, Process } from "./process.ts";
-import { error, Raise } from "./raise.ts";
 import { SIGNAL } from "./signal.ts";
 import * as tables from "./table-calls.ts";
+import type { TableKey } from "./table-key.ts";
 import type { Address, Pid, Ref, RemoteName, Term } from "./term.ts";
 import * as timers from "./timer-calls.ts";
 import { EVENT_KIND } from "./trace.ts";
-import type { TableKey } from "./tuple-keys.ts";
 
-/** The process that makes the call. A function: engines are slow at private getters. */
+/** The process that makes the call. */
 function running(node: Node): Process {
   return ensure(node.current, "a context may only be used by the process that is running");
 }
 
+function streamOf(node: Node, purpose: string): Prng {
+  return node.streams.get(purpose, node.incarnation);
+}
+
 export class NodeContext implements Context {
-  readonly #node: Node;
+  private readonly home: Node;
 
   constructor(node: Node) {
-    this.#node = node;
+    this.home = node;
   }
 
   get self(): Pid {
-    return running(this.#node).pid;
+    return running(this.home).pid;
   }
   get node(): number {
-    return this.#node.index;
+    return this.home.index;
   }
   get nodeName(): string {
-    return this.#node.name;
+    return this.home.name;
   }
   get nodeIncarnation(): number {
-    return this.#node.incarnation;
+    return this.home.incarnation;
   }
   get code(): Code {
-    return this.#node.code;
-  }
-
-  /** A call that answers and may raise: from the record while a frame is rebuilt, else by `call`. */
-  #answered<T>(call: () => T): T {
-    const node = this.#node;
-    const { frame } = node;
-    if (frame === undefined) return call();
-    if (node.replayCursor >= 0) return this.#replay(frame) as T;
-    try {
-      const value = call();
-      frame.answer(value);
-      return value;
-    } catch (raised) {
-      if (raised instanceof Raise) frame.answer(new RaisedAnswer(raised.class, raised.reason));
-      throw raised;
-    }
-  }
-
-  /** The next recorded answer. */
-  #replay(frame: Frame): unknown {
-    const answer = frame.answers[this.#node.replayCursor++];
-    if (answer instanceof RaisedAnswer) throw new Raise(answer.class, answer.reason);
-    return answer;
+    return this.home.code;
   }
 
   now(): number {
-    const node = this.#node;
-    const { frame } = node;
-    if (frame !== undefined && node.replayCursor >= 0) return this.#replay(frame) as number;
-    const nowUs = node.localUs(node.spentUs);
-    frame?.answer(nowUs);
-    return nowUs;
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, node.localUs(node.spentUs));
   }
 
   systemTimeUs(): number {
-    return this.#answered(() => this.#node.localUs(this.#node.spentUs) + (this.#node.clock?.offsetUs ?? 0));
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, node.localUs(node.spentUs) + (node.clock?.offsetUs ?? 0));
   }
 
   hasDefect(name: string): boolean {
-    return this.#node.defects.has(name);
+    const { defects } = this.home;
+    return defects.size > 0 && defects.has(name);
   }
 
   send(to: Address, message: Term): void {
-    const node = this.#node;
-    if (typeof to === "string") this.#answered(() => this.#sendToName(to, message));
-    else if (node.replayCursor < 0) node.emit(SIGNAL.message, to, message);
+    const node = this.home;
+    if (typeof to === "string") this.sendToName(to, message);
+    else if (!isReplaying(node)) node.emit(SIGNAL.message, to, message);
   }
 
-  #sendToName(name: string, message: Term): void {
-    this.#node.emit(SIGNAL.message, this.#node.names.get(name) ?? error("badarg"), message);
+  private sendToName(name: string, message: Term): void {
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, node.emit(SIGNAL.message, node.names.get(name) ?? refuse(node, "badarg"), message));
   }
 
   cast(to: Pid | RemoteName, request: Term): void {
-    const node = this.#node;
-    if (node.replayCursor < 0) node.emit(SIGNAL.cast, to, request);
+    const node = this.home;
+    if (!isReplaying(node)) node.emit(SIGNAL.cast, to, request);
   }
 
   request(to: Pid | RemoteName, tag: string, request: Term): Ref {
-    const node = this.#node;
-    const { frame } = node;
-    if (frame !== undefined && node.replayCursor >= 0) return this.#replay(frame) as Ref;
-    const ref = links.request(node, running(node), to, tag, request);
-    frame?.answer(ref);
-    return ref;
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, links.request(node, running(node), to, tag, request));
   }
 
   exit(to: Pid, reason: Term): void {
-    if (this.#node.frame === undefined) links.exitTo(this.#node, running(this.#node), to, reason);
-    else this.#answered(() => links.exitTo(this.#node, running(this.#node), to, reason));
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, links.exitTo(node, running(node), to, reason));
   }
   link(to: Pid): void {
-    if (this.#node.frame === undefined) links.link(this.#node, running(this.#node), to);
-    else this.#answered(() => links.link(this.#node, running(this.#node), to));
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, links.link(node, running(node), to));
   }
   unlink(to: Pid): void {
-    if (this.#node.replayCursor < 0) links.unlink(this.#node, running(this.#node), to);
+    if (!isReplaying(this.home)) links.unlink(this.home, running(this.home), to);
   }
   monitor(to: Pid | string | RemoteName, options?: { readonly alias?: AliasMode }): Ref {
-    const node = this.#node;
-    const { frame } = node;
-    if (frame !== undefined && node.replayCursor >= 0) return this.#replay(frame) as Ref;
-    const ref = links.monitor(node, running(this.#node), to, options?.alias);
-    frame?.answer(ref);
-    return ref;
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, links.monitor(node, running(node), to, options?.alias));
   }
   demonitor(ref: Ref, options?: { readonly flush?: boolean }): boolean {
-    const node = this.#node;
-    const { frame } = node;
-    if (frame !== undefined && node.replayCursor >= 0) return this.#replay(frame) as boolean;
-    const found = links.demonitor(node, running(node), ref, options?.flush === true);
-    frame?.answer(found);
-    return found;
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, links.demonitor(node, running(node), ref, options?.flush === true));
   }
   trapExit(value: boolean): boolean {
-    return this.#answered(() => {
-      const before = running(this.#node).trapExit;
-      running(this.#node).trapExit = value;
-      return before;
-    });
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, links.trapExit(running(node), value));
   }
 
   spawn(mfa: Mfa, options?: SpawnOptions): Pid {
-    const node = this.#node;
-    const { frame } = node;
-    if (frame !== undefined && node.replayCursor >= 0) return this.#replay(frame) as Pid;
-    const { pid } = spawnProcess(node, mfa, options);
-    frame?.answer(pid);
-    return pid;
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, spawnProcess(node, mfa, options).pid);
   }
   spawnMonitor(mfa: Mfa, options?: SpawnOptions): readonly [Pid, Ref] {
-    const node = this.#node;
-    const { frame } = node;
-    if (frame !== undefined && node.replayCursor >= 0) return this.#replay(frame) as readonly [Pid, Ref];
-    const process = spawnProcess(node, mfa, options);
-    const watched = [process.pid, links.watchDirectly(node, running(node), process)] as const;
-    frame?.answer(watched);
-    return watched;
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, links.watchDirectly(node, running(node), spawnProcess(node, mfa, options)));
   }
   isAlive(pid: Pid): boolean {
-    if (this.#node.frame === undefined) return links.isAlive(this.#node, running(this.#node), pid);
-    return this.#answered(() => links.isAlive(this.#node, running(this.#node), pid));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, links.isAlive(node, running(node), pid));
   }
   setLabel(label: string): void {
-    running(this.#node).label = label;
+    running(this.home).label = label;
   }
   parent(): Pid | undefined {
-    return running(this.#node).parent;
+    return running(this.home).parent;
   }
 
   register(name: string, pid: Pid): void {
-    this.#answered(() => links.register(this.#node, name, pid));
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, links.register(node, name, pid));
   }
   unregister(name: string): void {
-    this.#answered(() => links.unregister(this.#node, name));
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, links.unregister(node, name));
   }
   whereis(name: string): Pid | undefined {
-    if (this.#node.frame === undefined) return this.#node.names.get(name);
-    return this.#answered(() => this.#node.names.get(name));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, node.names.get(name));
   }
 
   makeRef(): Ref {
-    if (this.#node.frame === undefined) return this.#node.newRef();
-    return this.#answered(() => this.#node.newRef());
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, node.newRef());
   }
   alias(options?: { readonly reply?: boolean }): Ref {
-    const mode = options?.reply === true ? "reply" : "explicit_unalias";
-    return this.#answered(() => links.openAlias(this.#node, running(this.#node), mode));
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, links.openAlias(node, running(node), options?.reply === true));
   }
   unalias(ref: Ref): boolean {
-    return this.#answered(() => links.unalias(this.#node, running(this.#node), ref));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, links.unalias(node, running(node), ref));
   }
 
   sendAfter(us: number, to: Address, message: Term): Ref {
-    if (this.#node.frame === undefined) return timers.sendAfter(this.#node, us, to, message);
-    return this.#answered(() => timers.sendAfter(this.#node, us, to, message));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, timers.sendAfter(node, us, to, message));
   }
   startTimer(us: number, to: Address, message: Term): Ref {
-    return this.#answered(() => timers.startTimer(this.#node, us, to, message));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, timers.startTimer(node, us, to, message));
   }
   cancelTimer(ref: Ref): number | false {
-    if (this.#node.frame === undefined) return timers.cancelTimer(this.#node, ref);
-    return this.#answered(() => timers.cancelTimer(this.#node, ref));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, timers.cancelTimer(node, ref));
   }
   readTimer(ref: Ref): number | false {
-    return this.#answered(() => timers.readTimer(this.#node, ref));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, timers.readTimer(node, ref));
   }
 
   draw(purpose: string): number {
-    return this.#answered(() => this.#node.streams.get(purpose, this.#node.incarnation).nextUint32());
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, streamOf(node, purpose).nextUint32());
   }
   drawBetween(purpose: string, low: number, high: number): number {
-    return this.#answered(
-      () => low + this.#node.streams.get(purpose, this.#node.incarnation).nextBelow(high - low + 1),
-    );
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, low + streamOf(node, purpose).nextBelow(high - low + 1));
   }
 
   spend(us: number): void {
-    if (this.#node.replayCursor >= 0) return;
-    this.#node.spentUs += us;
+    if (isReplaying(this.home)) return;
+    this.home.spentUs += us;
   }
 
   tableNew(name: string, options: TableOptions = {}): boolean {
-    return this.#answered(() => tables.create(this.#node, running(this.#node), name, options));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, tables.create(node, running(node), name, options));
   }
   tableGet(name: string, key: TableKey): Term {
-    if (this.#node.frame === undefined) return tables.readable(this.#node, name).get(key);
-    return this.#answered(() => tables.readable(this.#node, name).get(key));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, tables.readable(node, name).get(key));
   }
   tableHas(name: string, key: TableKey): boolean {
-    if (this.#node.frame === undefined) return tables.readable(this.#node, name).has(key);
-    return this.#answered(() => tables.readable(this.#node, name).has(key));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, tables.readable(node, name).has(key));
   }
   tablePut(name: string, key: TableKey, value: Term): void {
-    const node = this.#node;
-    if (node.frame === undefined) tables.writable(node, running(this.#node), name).put(key, value);
-    else this.#answered(() => tables.writable(this.#node, running(this.#node), name).put(key, value));
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, tables.writable(node, running(node), name).put(key, value));
   }
   tablePutNew(name: string, key: TableKey, value: Term): boolean {
-    return this.#answered(() => tables.putNew(this.#node, running(this.#node), name, [key, value]));
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, tables.putNew(node, running(node), name, [key, value]));
   }
-  tableAppend(name: string, key: string | number | Pid | Ref, value: Term): void {
-    this.#answered(() => tables.writable(this.#node, running(this.#node), name).append(key, value));
+  tableAppend(name: string, key: TableKey, value: Term): void {
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, tables.writable(node, running(node), name).append(key, value));
   }
   tableDelete(name: string, key: TableKey): boolean {
-    const node = this.#node;
-    if (node.frame === undefined) return tables.writable(node, running(this.#node), name).delete(key);
-    return this.#answered(() => tables.writable(this.#node, running(this.#node), name).delete(key));
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, tables.writable(node, running(node), name).delete(key));
   }
   tableEntries(name: string): readonly (readonly [TableKey, Term])[] {
-    return this.#answered(() => Array.from(tables.readable(this.#node, name).rows));
-  }
-  tableUnder(name: string, first: TableKey): readonly (readonly [readonly TableKey[], Term])[] {
-    return this.#answered(() => tables.readable(this.#node, name).under(first));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, Array.from(tables.readable(node, name).rows));
   }
   tableSize(name: string): number {
-    return this.#answered(() => tables.readable(this.#node, name).rows.size);
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, tables.readable(node, name).rows.size);
   }
   tableExists(name: string): boolean {
-    if (this.#node.frame === undefined) return this.#node.tables.has(name);
-    return this.#answered(() => this.#node.tables.has(name));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, node.tables.has(name));
   }
 
   diskGet(key: string): Term {
-    return this.#answered(() => this.#node.disk.get(key));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, node.disk.get(key));
   }
   diskPut(key: string, value: Term): void {
-    writeOrRaise(this.#node, key, value, false);
+    writeOrRaise(this.home, key, value, false);
   }
   diskDelete(key: string): void {
-    writeOrRaise(this.#node, key, undefined, true);
+    writeOrRaise(this.home, key, undefined, true);
   }
 
   emit(event: string, data: Term): void {
-    if (this.#node.replayCursor >= 0) return;
-    const node = this.#node;
-    node.record(EVENT_KIND.emitted, running(this.#node), undefined, node.index, node.currentSeq, [
+    if (isReplaying(this.home)) return;
+    const node = this.home;
+    node.record(EVENT_KIND.emitted, running(this.home), undefined, node.index, node.currentSeq, [
       event,
       data,
     ]);
     node.onEmit?.(event, data, node.trace.seq);
   }
   connectedNodes(): readonly number[] {
-    return this.#answered(() => Array.from(this.#node.connected).sort((a, b) => a - b));
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, peersOf(node));
   }
   monitorNodes(on: boolean): void {
-    if (this.#node.replayCursor >= 0) return;
-    if (on) this.#node.nodeWatchers.add(this.self);
-    else this.#node.nodeWatchers.delete(this.self);
+    if (isReplaying(this.home)) return;
+    if (on) this.home.nodeWatchers.add(this.self);
+    else this.home.nodeWatchers.delete(this.self);
   }
 }

@@ -6,11 +6,11 @@
  *
  * Invariants
  * - `frame.generator` is a cache: everything needed to rebuild it is in `mfa`, `input` and `answers`.
- * - `status` is 0 when nothing but its own waiting keeps the process from running at once.
  * - A dead process is not in its node's table; `alive` is false, and nothing refers to it but old pids.
  */
 
-import { type Entry, isAnswer, type Loop, type Mfa, type Receive } from "./code.ts";
+import { answerTo, type Entry, type Loop, type Mfa, type Receive } from "./code.ts";
+import { labelled } from "./entries.ts";
 import type { Frame } from "./frame.ts";
 import type { Limits } from "./limits.ts";
 import { Mailbox } from "./mailbox.ts";
@@ -20,7 +20,7 @@ import type { Watch } from "./watch.ts";
 
 export type AliasMode = "explicit_unalias" | "reply" | "demonitor" | "reply_demonitor";
 
-/** Bits of `status`: what keeps a process from running at once. */
+/** Bits of `status`. */
 export const STATUS = {
   /** Occupies a scheduler until its finish event. */
   busy: 1,
@@ -32,6 +32,8 @@ export const STATUS = {
   /** Its code is over; it ends when the time it has spent has passed. */
   ending: 16,
   dead: 32,
+  /** Exit signals reach it as messages. */
+  trapping: 256,
 } as const;
 
 /** The parts few processes have. */
@@ -78,23 +80,19 @@ export class Process {
   mailbox: Mailbox | undefined = undefined;
   handled = 0;
   rare: ProcessParts | undefined = undefined;
-  trapExit = false;
   links: PidSet = undefined;
   /** Oldest watch it holds, and oldest that others hold on it: heads of the lists of `watch.ts`. */
   firstOwned: Watch | undefined = undefined;
   firstWatcher: Watch | undefined = undefined;
   readonly parent: Pid | undefined;
-  /** What it was spawned with. */
-  readonly entry: Entry;
+  /** What it was spawned with, under its own label. */
+  entry: Entry;
   readonly spawnedAtUs: number;
-  label: string;
 
-  // biome-ignore lint/complexity/useMaxParams: the hot path allocates no options object
-  constructor(pid: Pid, parent: Pid | undefined, entry: Entry, label: string, spawnedAtUs: number) {
+  constructor(pid: Pid, parent: Pid | undefined, entry: Entry, spawnedAtUs: number) {
     this.pid = pid;
     this.parent = parent;
     this.entry = entry;
-    this.label = label;
     this.spawnedAtUs = spawnedAtUs;
   }
 
@@ -112,6 +110,15 @@ export class Process {
   /** Module, function; the arguments are not kept. */
   get initialCall(): Mfa {
     return [this.entry.module, this.entry.fn, []];
+  }
+  get label(): string {
+    return this.entry.label;
+  }
+  set label(label: string) {
+    this.entry = labelled(this.entry, label);
+  }
+  get trapExit(): boolean {
+    return (this.status & STATUS.trapping) !== 0;
   }
   get name(): string | undefined {
     return this.rare?.name;
@@ -195,10 +202,11 @@ export class Process {
   }
 
   /** Index of the first message that `receive` takes, or -1. */
-  findMail({ match, ref, tag }: Receive): number {
+  findMail(receive: Receive): number {
     const { mailbox } = this;
     if (mailbox === undefined || mailbox.length === 0) return -1;
-    if (ref !== undefined) return mailbox.find((body) => isAnswer(body, ref));
+    const { match, ref, tag } = receive;
+    if (ref !== undefined) return mailbox.find(answerTo(ref));
     if (tag !== undefined) return mailbox.findTagged(tag);
     return match === undefined ? 0 : mailbox.find(match);
   }

@@ -25,23 +25,23 @@ export class SignalQueue {
   /** Block and offset of the oldest entry. */
   head: unknown[] = emptyBlock.slice();
   headAt = 0;
-  #tail = this.head;
-  #tailAt = 0;
-  /** Blocks after the head's, oldest first; those before `#nextAt` have been read. */
-  #next: unknown[][] = [];
-  #nextAt = 0;
+  private tail = this.head;
+  private tailAt = 0;
+  /** Blocks after the head's, oldest first; those before `nextAt` have been read. */
+  private next: unknown[][] = [];
+  private nextAt = 0;
 
   // biome-ignore lint/complexity/useMaxParams: the hot path allocates no options object
   push(kind: SignalKind, to: Address, from: Pid | undefined, body: Term, causeSeq: number): void {
-    if (this.#tailAt === BLOCK) this.#addBlock();
-    const block = this.#tail;
-    const at = this.#tailAt;
+    if (this.tailAt === BLOCK) this.addBlock();
+    const block = this.tail;
+    const at = this.tailAt;
     block[at] = kind;
     block[at + 1] = to;
     block[at + 2] = from;
     block[at + 3] = body;
     block[at + 4] = causeSeq;
-    this.#tailAt = at + SIGNAL_STRIDE;
+    this.tailAt = at + SIGNAL_STRIDE;
     this.length++;
     if (kind === SIGNAL.exit) this.exits++;
   }
@@ -53,10 +53,10 @@ export class SignalQueue {
     head[headAt + 3] = undefined;
     this.headAt = headAt + SIGNAL_STRIDE;
     this.length--;
-    if (this.length === 0 && head === this.#tail) {
+    if (this.length === 0 && head === this.tail) {
       this.headAt = 0;
-      this.#tailAt = 0;
-    } else if (this.headAt === BLOCK) this.#leaveBlock();
+      this.tailAt = 0;
+    } else if (this.headAt === BLOCK) this.leaveBlock();
   }
 
   /** Body of the oldest signal of this kind from one process to another, or undefined. Searches the whole queue. */
@@ -73,17 +73,17 @@ export class SignalQueue {
     this.exits = 0;
     this.head = emptyBlock.slice();
     this.headAt = 0;
-    this.#tail = this.head;
-    this.#tailAt = 0;
-    this.#next = [];
-    this.#nextAt = 0;
+    this.tail = this.head;
+    this.tailAt = 0;
+    this.next = [];
+    this.nextAt = 0;
   }
 
   /** All entries, oldest first, flattened. */
   toArray(): unknown[] {
     const count = this.length * SIGNAL_STRIDE;
     const first = this.head.slice(this.headAt, this.headAt + count);
-    return first.length === count ? first : first.concat(...this.#next.slice(this.#nextAt)).slice(0, count);
+    return first.length === count ? first : first.concat(...this.next.slice(this.nextAt)).slice(0, count);
   }
 
   /** Replaces the content by flattened entries as `toArray` gives them. */
@@ -100,19 +100,19 @@ export class SignalQueue {
     }
   }
 
-  #addBlock(): void {
-    this.#tail = emptyBlock.slice();
-    this.#tailAt = 0;
-    this.#next.push(this.#tail);
+  private addBlock(): void {
+    this.tail = emptyBlock.slice();
+    this.tailAt = 0;
+    this.next.push(this.tail);
   }
 
-  #leaveBlock(): void {
-    this.head = this.#next[this.#nextAt] as unknown[];
+  private leaveBlock(): void {
+    this.head = this.next[this.nextAt] as unknown[];
     this.headAt = 0;
-    this.#next[this.#nextAt++] = [];
-    if (this.#nextAt > 1024) {
-      this.#next = this.#next.slice(this.#nextAt);
-      this.#nextAt = 0;
+    this.next[this.nextAt++] = [];
+    if (this.nextAt > 1024) {
+      this.next = this.next.slice(this.nextAt);
+      this.nextAt = 0;
     }
   }
 }

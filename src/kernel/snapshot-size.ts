@@ -51,12 +51,12 @@ function processBytes(process: Process, other: Process | undefined, seen: Seen):
   return bytes;
 }
 
-function mapBytes(
-  rows: ReadonlyMap<unknown, Term>,
-  other: ReadonlyMap<unknown, Term> | undefined,
+function mapBytes<K>(
+  rows: Iterable<[K, Term]>,
+  other: { get(key: K): Term } | undefined,
   seen: Seen,
 ): number {
-  let bytes = ROW_BYTES * rows.size;
-  for (const [key, value] of rows) bytes += termBytes(value, other?.get(key), seen);
+  let bytes = 0;
+  for (const [key, value] of rows) bytes += ROW_BYTES + termBytes(value, other?.get(key), seen);
   return bytes;
 }

@@ -16,6 +16,7 @@ import { copyPids } from "./pid-set.ts";
 import { Process, ProcessParts } from "./process.ts";
 import type { StreamsSnapshot } from "./streams.ts";
 import { Table, type TableSnapshot } from "./table.ts";
+import { Tables } from "./tables.ts";
 import type { Pid } from "./term.ts";
 import type { TimedEntry } from "./timed-queue.ts";
 import type { TimerRow } from "./timer-table.ts";
@@ -39,7 +40,7 @@ export interface NodeSnapshot {
   readonly connected: ReadonlySet<number>;
   readonly nodeWatchers: ReadonlySet<Pid>;
   readonly arrivals: readonly unknown[];
-  readonly ready: readonly unknown[];
+  readonly ready: readonly Pid[];
   readonly later: readonly TimedEntry<Later>[];
   readonly timers: readonly TimerRow[];
   readonly laterFromUs: number;
@@ -110,7 +111,7 @@ export function restoreSnapshot(node: Node, snapshot: NodeSnapshot, knownSeq = s
   node.freeSlots = snapshot.freeSlots.slice();
   node.names = new Map(snapshot.names);
   putBackWatches(node, snapshot.watches);
-  node.tables = new Map(snapshot.tables.map((table) => [table.name, new Table(table, true)]));
+  node.tables = new Tables(snapshot.tables.map((table) => new Table(table)));
   node.disk = new Disk(snapshot.disk);
   node.clock = snapshot.clock;
   node.held = snapshot.held;
@@ -130,8 +131,7 @@ export function restoreSnapshot(node: Node, snapshot: NodeSnapshot, knownSeq = s
 
 /** A copy without its watches, which are captured by themselves. */
 function copyProcess(from: Process): Process {
-  const copy = new Process(from.pid, from.parent, from.entry, from.label, from.spawnedAtUs);
-  copy.trapExit = from.trapExit;
+  const copy = new Process(from.pid, from.parent, from.entry, from.spawnedAtUs);
   copy.status = from.status;
   copy.loop = from.loop;
   copy.state = from.state;

@@ -4,9 +4,9 @@
  */
 
 import { createLanes, type Lanes, mix, mixNumber, mixString } from "../base/index.ts";
+import { Refusal } from "./answers.ts";
 import { TIMEOUT } from "./code.ts";
 import { mixTerm } from "./digest.ts";
-import { RaisedAnswer } from "./frame.ts";
 import { isArrival, type Later } from "./later.ts";
 import type { Node } from "./node.ts";
 import type { Process, ProcessParts } from "./process.ts";
@@ -78,7 +78,7 @@ function mixProcess(lanes: Lanes, process: Process): void {
   mixString(lanes, process.label);
   mixString(lanes, process.loop?.name ?? process.entry.fn);
   mixTerm(lanes, process.state);
-  mix(lanes, process.status | (process.trapExit ? 0x100 : 0));
+  mix(lanes, process.status);
   mixNumber(lanes, process.handled);
   for (const peer of process.linkedPids()) mixTerm(lanes, peer);
   mixWatches(lanes, process);
@@ -114,7 +114,7 @@ function mixParts(lanes: Lanes, parts: ProcessParts): void {
 }
 
 function mixAnswer(lanes: Lanes, answer: unknown): void {
-  if (answer instanceof RaisedAnswer) mixTerm(lanes, [answer.class, answer.reason]);
+  if (answer instanceof Refusal) mixTerm(lanes, ["error", answer.reason]);
   else mixUnknown(lanes, answer);
 }
 

@@ -22,8 +22,7 @@ export function stepNode(node: Node): boolean {
   }
   const { ready } = node;
   if (ready.length > 0 && node.freeSchedulers > 0) {
-    const process = node.find(ready.slots[ready.offset(0)] as Pid);
-    ready.shift();
+    const process = node.find(ready.shift());
     if (process !== undefined) runReady(node, process);
     return true;
   }

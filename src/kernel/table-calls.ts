@@ -1,28 +1,29 @@
 /** System calls about tables: who may create, read and write them (ets manual, "Access rights"). */
 
+import { refuse } from "./answers.ts";
 import type { TableOptions } from "./context.ts";
 import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
-import { error } from "./raise.ts";
+import { Rows } from "./rows.ts";
 import { Table } from "./table.ts";
+import type { TableKey } from "./table-key.ts";
 import type { Term } from "./term.ts";
-import type { TableKey } from "./tuple-keys.ts";
 
 export function create(node: Node, process: Process, name: string, options: TableOptions): boolean {
   if (node.tables.has(name)) return false;
   const access = options.access ?? "protected";
   process.parts().ownsTables = true;
-  node.tables.set(name, new Table({ name, owner: process.pid, access, rows: new Map() }));
+  node.tables.add(new Table({ name, owner: process.pid, access, rows: new Rows() }));
   return true;
 }
 
 export function readable(node: Node, name: string): Table {
-  return node.tables.get(name) ?? error("badarg");
+  return node.tables.get(name) ?? refuse(node, "badarg");
 }
 
 export function writable(node: Node, process: Process, name: string): Table {
   const table = readable(node, name);
-  if (table.access === "protected" && table.owner !== process.pid) error("badarg");
+  if (table.owner !== process.pid && table.access === "protected") refuse(node, "badarg");
   return table;
 }
 

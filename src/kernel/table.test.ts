@@ -1,11 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { Rows } from "./rows.ts";
 import { Table } from "./table.ts";
+import type { TableKey } from "./table-key.ts";
 import { Pid, type Term } from "./term.ts";
-import type { TableKey } from "./tuple-keys.ts";
 
 const owner = new Pid(0, 1, 0);
-const table = () => new Table({ name: "t", owner, access: "public", rows: new Map() });
+const table = () => new Table({ name: "t", owner, access: "public", rows: new Rows() });
 
 describe("keys of a table", () => {
   test("equal tuples are one key, tuples of other lengths or order are not", () => {
@@ -35,10 +36,10 @@ describe("keys of a table", () => {
     const snapshot = rows.snapshot();
     rows.put(["k", 1], "new");
     rows.delete(["k", 1]);
-    const copy = new Table(snapshot, true);
+    const copy = new Table(snapshot);
     expect(copy.get(["k", 1])).toBe("old");
     copy.put(["k", 2], "more");
-    expect(new Table(snapshot, true).has(["k", 2])).toBe(false);
+    expect(new Table(snapshot).has(["k", 2])).toBe(false);
   });
 });
 
@@ -64,7 +65,7 @@ test("a table behaves as a map of texts of its keys, whatever is done to it", ()
           rows.put(at, i);
           model.set(text, i);
         } else if (kind === "delete") expect(rows.delete(at)).toBe(model.delete(text));
-        else rows = new Table(rows.snapshot(), true);
+        else rows = new Table(rows.snapshot());
         expect(rows.get(at)).toBe(model.get(text));
       });
       expect(Array.from(rows.rows, ([k, v]) => [JSON.stringify(k), v])).toEqual(Array.from(model));
@@ -104,7 +105,7 @@ test("a list grows by appending, and whoever has seen it keeps what was seen", (
           const snapshot = rows.snapshot();
           for (const list of snapshot.rows.values()) see(list);
           rows.append("c", i);
-          rows = new Table(snapshot, true);
+          rows = new Table(snapshot);
         }
       });
       expect(Array.from(rows.rows)).toEqual(Array.from(model));

@@ -12,73 +12,61 @@
  */
 
 import { assert } from "../base/index.ts";
+import { type ReadonlyRows, Rows } from "./rows.ts";
+import type { TableKey } from "./table-key.ts";
 import type { Pid, Term } from "./term.ts";
-import { type TableKey, TupleKeys } from "./tuple-keys.ts";
 
 export interface TableSnapshot {
   readonly name: string;
   readonly owner: Pid;
   readonly access: "protected" | "public";
-  readonly rows: ReadonlyMap<TableKey, Term>;
+  readonly rows: ReadonlyRows<Term>;
 }
 
 export class Table {
   readonly name: string;
   readonly owner: Pid;
   readonly access: "protected" | "public";
-  #rows: Map<TableKey, Term>;
-  #shared = false;
+  private held: ReadonlyRows<Term>;
+  /** The same rows, while no snapshot shares them. */
+  private own: Rows<Term> | undefined = undefined;
   /** Lists that only this table knows, by their key. */
-  #growing: Map<TableKey, Term[]> | undefined = undefined;
-  /** Made with the first tuple that is a key. */
-  #tuples: TupleKeys | undefined = undefined;
+  private growing: Rows<Term[]> | undefined = undefined;
 
-  constructor(from: TableSnapshot, shared = false) {
+  constructor(from: TableSnapshot) {
     this.name = from.name;
     this.owner = from.owner;
     this.access = from.access;
-    this.#rows = from.rows as Map<TableKey, Term>;
-    this.#shared = shared;
-    this.#indexTuples();
+    this.held = from.rows;
   }
 
-  /** The rows; a tuple among the keys is found by `get` and `has` only. */
-  get rows(): ReadonlyMap<TableKey, Term> {
-    this.#growing = undefined;
-    return this.#rows;
+  get rows(): ReadonlyRows<Term> {
+    this.growing = undefined;
+    return this.held;
   }
 
   get(key: TableKey): Term {
-    this.#growing?.delete(key);
-    return isTuple(key) ? this.#tuples?.find(key)?.value : this.#rows.get(key);
+    this.growing?.delete(key);
+    return this.held.get(key);
   }
 
   has(key: TableKey): boolean {
-    return isTuple(key) ? this.#tuples?.find(key) !== undefined : this.#rows.has(key);
-  }
-
-  /** Rows whose key is a tuple that begins with this element; see `TupleKeys.under` for their order. */
-  under(first: TableKey): (readonly [readonly TableKey[], Term])[] {
-    return (this.#tuples?.under(first) ?? []).map(({ key, value }) => [key, value]);
+    return this.held.has(key);
   }
 
   put(key: TableKey, value: Term): void {
-    this.#growing?.delete(key);
-    const rows = this.#own();
-    if (isTuple(key)) {
-      this.#tuples ??= new TupleKeys();
-      rows.set(this.#tuples.put(key, value), value);
-    } else rows.set(key, value);
+    this.growing?.delete(key);
+    (this.own ?? this.unshare()).set(key, value);
   }
 
-  /** Adds a value to the list under a scalar key; the first one makes the row. */
-  append(key: Exclude<TableKey, readonly TableKey[]>, value: Term): void {
-    const own = this.#growing?.get(key);
+  /** Adds a value to the list under a key; the first one makes the row. */
+  append(key: TableKey, value: Term): void {
+    const own = this.growing?.get(key);
     if (own !== undefined) {
       own.push(value);
       return;
     }
-    const before = this.#rows.get(key);
+    const before = this.held.get(key);
     if (before === undefined) {
       this.put(key, [value]);
       return;
@@ -86,40 +74,24 @@ export class Table {
     assert(Array.isArray(before), "only a list can grow");
     const list = [...before, value];
     this.put(key, list);
-    this.#growing ??= new Map();
-    this.#growing.set(key, list);
+    this.growing ??= new Rows();
+    this.growing.set(key, list);
   }
 
   /** True when there was such a row. */
   delete(key: TableKey): boolean {
-    this.#growing?.delete(key);
-    const known = isTuple(key) ? this.#tuples?.delete(key) : key;
-    return known !== undefined && this.#rows.has(known) && this.#own().delete(known);
+    this.growing?.delete(key);
+    return this.own === undefined ? this.has(key) && this.unshare().delete(key) : this.own.delete(key);
   }
 
   snapshot(): TableSnapshot {
-    this.#shared = true;
-    this.#growing = undefined;
-    return { name: this.name, owner: this.owner, access: this.access, rows: this.#rows };
+    this.own = undefined;
+    return { name: this.name, owner: this.owner, access: this.access, rows: this.rows };
   }
 
-  #own(): Map<TableKey, Term> {
-    if (this.#shared) {
-      this.#rows = new Map(this.#rows);
-      this.#shared = false;
-    }
-    return this.#rows;
+  private unshare(): Rows<Term> {
+    this.own = this.held.copy();
+    this.held = this.own;
+    return this.own;
   }
-
-  #indexTuples(): void {
-    for (const [key, value] of this.#rows) {
-      if (!isTuple(key)) continue;
-      this.#tuples ??= new TupleKeys();
-      this.#tuples.put(key, value);
-    }
-  }
-}
-
-function isTuple(key: TableKey): key is readonly TableKey[] {
-  return typeof key === "object" && Array.isArray(key);
 }

@@ -17,45 +17,42 @@ export interface TimerRow {
   readonly causeSeq: number;
 }
 
-const FIRST_CAPACITY = 64;
+/** The cells of a row lie together: serial, to, message, cause sequence. Rows come in pages, so that none is ever moved. */
+const CELLS = 4;
+const PAGE_BITS = 7;
+const PAGE_ROWS = 1 << PAGE_BITS;
 
 export class TimerTable {
-  readonly #to: (Address | undefined)[] = [];
-  readonly #message: Term[] = [];
-  #serial = new Float64Array(FIRST_CAPACITY);
-  #causeSeq = new Float64Array(FIRST_CAPACITY);
+  private readonly pages: unknown[][] = [];
 
   // biome-ignore lint/complexity/useMaxParams: a million timers make no objects
   put(handle: TimedHandle, serial: number, to: Address, message: Term, causeSeq: number): void {
-    while (this.#to.length <= handle) {
-      this.#to.push(undefined);
-      this.#message.push(undefined);
-    }
-    if (handle >= this.#serial.length) this.#grow(handle);
-    this.#to[handle] = to;
-    this.#message[handle] = message;
-    this.#serial[handle] = serial;
-    this.#causeSeq[handle] = causeSeq;
+    while (this.pages.length <= handle >> PAGE_BITS) this.pages.push(new Array(PAGE_ROWS * CELLS));
+    const page = this.pageOf(handle);
+    const at = placeOf(handle);
+    page[at + 1] = to;
+    page[at + 2] = message;
+    page[at + 3] = causeSeq;
+    page[at] = serial;
   }
 
-  /** Serial of the reference this row was made for; 0 when there never was one. */
+  /** Serial of the reference this row was made for. */
   serial(handle: TimedHandle): number {
-    return this.#serial[handle] ?? 0;
+    return this.pageOf(handle)[placeOf(handle)] as number;
   }
   to(handle: TimedHandle): Address {
-    return this.#to[handle] as Address;
+    return this.pageOf(handle)[placeOf(handle) + 1] as Address;
   }
   message(handle: TimedHandle): Term {
-    return this.#message[handle];
+    return this.pageOf(handle)[placeOf(handle) + 2] as Term;
   }
   causeSeq(handle: TimedHandle): number {
-    return this.#causeSeq[handle] as number;
+    return this.pageOf(handle)[placeOf(handle) + 3] as number;
   }
 
   /** The timer has fired or is cancelled. */
   forget(handle: TimedHandle): void {
-    this.#to[handle] = undefined;
-    this.#message[handle] = undefined;
+    this.pageOf(handle)[placeOf(handle) + 2] = undefined;
   }
 
   row(handle: TimedHandle): TimerRow {
@@ -69,16 +66,11 @@ export class TimerTable {
     };
   }
 
-  #grow(handle: number): void {
-    let capacity = this.#serial.length;
-    while (capacity <= handle) capacity *= 2;
-    this.#serial = widened(this.#serial, capacity);
-    this.#causeSeq = widened(this.#causeSeq, capacity);
+  private pageOf(handle: TimedHandle): unknown[] {
+    return this.pages[handle >> PAGE_BITS] as unknown[];
   }
 }
 
-function widened(column: Float64Array, capacity: number): Float64Array<ArrayBuffer> {
-  const wider = new Float64Array(capacity);
-  wider.set(column);
-  return wider;
+function placeOf(handle: TimedHandle): number {
+  return (handle & (PAGE_ROWS - 1)) * CELLS;
 }

@@ -14,7 +14,7 @@
 
 import { assert } from "../base/index.ts";
 import { DueList } from "./due-list.ts";
-import { EntryPool, FREE, NONE } from "./entry-pool.ts";
+import { DOUBLES, EntryPool, NEXT, NONE, ORDER, PREVIOUS, SEQ, SLOT, WORDS } from "./entry-pool.ts";
 import { compareTimed, type TimedEntry, type TimedHandle, type TimedQueue } from "./timed-queue.ts";
 
 const LEVELS = 7;
@@ -28,240 +28,242 @@ export class TimingWheel<T> implements TimedQueue<T> {
   poppedTimeUs = 0;
   poppedSeq = 0;
   poppedHandle = NONE;
-  readonly #pool = new EntryPool<T>();
-  readonly #first = new Int32Array(LEVELS * SLOTS).fill(NONE);
-  readonly #last = new Int32Array(LEVELS * SLOTS).fill(NONE);
-  readonly #slotMinUs = new Float64Array(LEVELS * SLOTS);
+  private readonly pool = new EntryPool<T>();
+  /** The ends of each slot's list; in an empty slot `last` is NONE. */
+  private readonly first = new Int32Array(LEVELS * SLOTS);
+  private readonly last = new Int32Array(LEVELS * SLOTS).fill(NONE);
+  private readonly slotMinUs = new Float64Array(LEVELS * SLOTS);
   /** One bit per slot that is not empty, eight words per level. */
-  readonly #occupied = new Int32Array(LEVELS * (SLOTS / 32));
-  #cursorUs = 0;
-  #cursorHigh = 0;
-  #cursorLow = 0;
+  private readonly occupied = new Int32Array(LEVELS * (SLOTS / 32));
+  /** One bit for each two of those words, unless both are 0. */
+  private summary = 0;
+  private cursorUs = 0;
+  private cursorHigh = 0;
+  private cursorLow = 0;
   /** Handles whose time is the cursor's. */
-  readonly #due = new DueList(this.#pool);
+  private readonly due = new DueList(this.pool);
   /** Earliest time, or NaN when it has to be looked up. */
-  #nextUs = Number.POSITIVE_INFINITY;
+  private nextUs = Number.POSITIVE_INFINITY;
 
   get size(): number {
-    return this.#pool.size;
+    return this.pool.size;
   }
 
   insert(timeUs: number, order: number, seq: number, item: T): TimedHandle {
-    assert(timeUs >= this.#cursorUs, "nothing can be due in the past");
-    const pool = this.#pool;
+    assert(timeUs >= this.cursorUs, "nothing can be due in the past");
+    const pool = this.pool;
     const row = pool.take();
-    pool.timeUs[row] = timeUs;
-    pool.order[row] = order;
-    pool.seq[row] = seq;
-    pool.items[row] = item;
-    if (timeUs < this.#nextUs) this.#nextUs = timeUs;
-    if (timeUs === this.#cursorUs && !this.#due.isEmpty) {
-      pool.slot[row] = DUE;
-      this.#due.insert(row);
-    } else this.#place(row, timeUs);
+    pool.fill(row, timeUs, order, seq, item);
+    if (timeUs < this.nextUs) this.nextUs = timeUs;
+    if (timeUs === this.cursorUs && !this.due.isEmpty) {
+      pool.words[row * WORDS + SLOT] = DUE;
+      this.due.insert(row);
+    } else this.place(row, timeUs);
     return row;
   }
 
   itemAt(handle: TimedHandle): T | undefined {
-    return this.#pool.items[handle];
+    return this.pool.items[handle];
   }
 
   timeAt(handle: TimedHandle): number {
-    return this.#pool.timeUs[handle] as number;
+    return this.pool.doubles[handle * DOUBLES] as number;
   }
 
   cancel(handle: TimedHandle): void {
-    const pool = this.#pool;
-    const slot = pool.slot[handle] ?? FREE;
-    if (slot === FREE) return;
-    const timeUs = pool.timeUs[handle] as number;
-    if (slot === DUE) this.#due.cancel(handle);
-    else this.#unlink(handle, slot);
+    const pool = this.pool;
+    if (pool.items[handle] === undefined) return;
+    const slot = pool.words[handle * WORDS + SLOT] as number;
+    const timeUs = pool.doubles[handle * DOUBLES] as number;
+    if (slot === DUE) this.due.cancel(handle);
+    else this.unlink(handle, slot);
     pool.give(handle);
-    if (timeUs === this.#nextUs) this.#nextUs = Number.NaN;
+    if (timeUs === this.nextUs) this.nextUs = Number.NaN;
   }
 
   peekTime(): number {
-    if (Number.isNaN(this.#nextUs)) this.#nextUs = this.#lookUpNext();
-    return this.#nextUs;
+    if (Number.isNaN(this.nextUs)) this.nextUs = this.lookUpNext();
+    return this.nextUs;
   }
 
   pop(): T | undefined {
-    if (this.#due.isEmpty) {
-      const timeUs = this.peekTime();
-      if (timeUs === Number.POSITIVE_INFINITY) return undefined;
-      this.#advance(timeUs);
-    }
-    const row = this.#due.take();
-    const pool = this.#pool;
+    const { pool, due } = this;
+    if (pool.size === 0) return undefined;
+    const row = due.isEmpty ? this.advance() : due.take();
     const item = pool.items[row] as T;
-    this.poppedTimeUs = this.#cursorUs;
-    this.poppedSeq = pool.seq[row] as number;
+    this.poppedTimeUs = this.cursorUs;
+    this.poppedSeq = pool.doubles[row * DOUBLES + SEQ] as number;
     this.poppedHandle = row;
     pool.give(row);
-    if (this.#due.isEmpty) this.#nextUs = Number.NaN;
+    if (this.due.isEmpty) this.nextUs = Number.NaN;
     return item;
   }
 
   entries(): TimedEntry<T>[] {
-    const pool = this.#pool;
+    const pool = this.pool;
     const living: TimedEntry<T>[] = [];
     for (let row = 0; row < pool.items.length; row++) {
-      if (pool.slot[row] !== FREE) living.push(this.#entryOf(row));
+      if (pool.items[row] !== undefined) living.push(this.entryOf(row));
     }
     return living.sort(compareTimed);
   }
 
   clear(): void {
-    this.load([], this.#cursorUs);
+    this.load([], this.cursorUs);
   }
 
   load(entries: readonly TimedEntry<T>[], nowUs: number): void {
-    const pool = this.#pool;
-    this.#first.fill(NONE);
-    this.#last.fill(NONE);
-    this.#occupied.fill(0);
-    this.#due.clear();
+    const pool = this.pool;
+    this.last.fill(NONE);
+    this.occupied.fill(0);
+    this.summary = 0;
+    this.due.clear();
     this.poppedTimeUs = nowUs;
-    this.#moveCursor(nowUs);
+    this.moveCursor(nowUs);
     pool.reserve(entries.reduce((rows, { handle }) => Math.max(rows, handle + 1), 0));
     for (const { handle, timeUs, order, seq, item } of entries) {
-      pool.timeUs[handle] = timeUs;
-      pool.order[handle] = order;
-      pool.seq[handle] = seq;
-      pool.items[handle] = item;
-      this.#place(handle, timeUs);
+      pool.fill(handle, timeUs, order, seq, item);
+      this.place(handle, timeUs);
     }
-    pool.size = entries.length;
     pool.collectFree();
-    this.#nextUs = Number.NaN;
+    this.nextUs = Number.NaN;
   }
 
-  #entryOf(row: number): TimedEntry<T> {
-    const { timeUs, order, seq, items } = this.#pool;
+  private entryOf(row: number): TimedEntry<T> {
+    const { pool } = this;
     return {
       handle: row,
-      timeUs: timeUs[row] as number,
-      order: order[row] as number,
-      seq: seq[row] as number,
-      item: items[row] as T,
+      timeUs: pool.doubles[row * DOUBLES] as number,
+      order: pool.words[row * WORDS + ORDER] as number,
+      seq: pool.doubles[row * DOUBLES + SEQ] as number,
+      item: pool.items[row] as T,
     };
   }
 
-  #moveCursor(timeUs: number): void {
-    this.#cursorUs = timeUs;
-    this.#cursorHigh = Math.floor(timeUs / LOW_SPAN);
-    this.#cursorLow = timeUs % LOW_SPAN;
+  private moveCursor(timeUs: number): void {
+    this.cursorUs = timeUs;
+    this.cursorHigh = (timeUs / LOW_SPAN) | 0;
+    this.cursorLow = timeUs & (LOW_SPAN - 1);
   }
 
   /** Appends a row to the slot its time belongs to, seen from the cursor. */
-  #place(row: number, timeUs: number): void {
-    const slot = this.#slotFor(timeUs);
-    const pool = this.#pool;
-    const last = this.#last[slot] as number;
-    pool.slot[row] = slot;
-    pool.previous[row] = last;
-    pool.next[row] = NONE;
-    this.#last[slot] = row;
+  private place(row: number, timeUs: number): void {
+    const slot = this.slotFor(timeUs);
+    const pool = this.pool;
+    const last = this.last[slot] as number;
+    pool.words[row * WORDS + SLOT] = slot;
+    pool.words[row * WORDS + PREVIOUS] = last;
+    pool.words[row * WORDS + NEXT] = NONE;
+    this.last[slot] = row;
     if (last === NONE) {
-      this.#first[slot] = row;
-      this.#occupied[slot >> 5] = (this.#occupied[slot >> 5] as number) | (1 << (slot & 31));
-      this.#slotMinUs[slot] = timeUs;
+      this.first[slot] = row;
+      this.occupied[slot >> 5] = (this.occupied[slot >> 5] as number) | (1 << (slot & 31));
+      this.summary |= 1 << (slot >> 6);
+      this.slotMinUs[slot] = timeUs;
     } else {
-      pool.next[last] = row;
+      pool.words[last * WORDS + NEXT] = row;
       // Comparing with NaN is false: a minimum that has to be looked up stays so.
-      if (timeUs < (this.#slotMinUs[slot] as number)) this.#slotMinUs[slot] = timeUs;
+      if (timeUs < (this.slotMinUs[slot] as number)) this.slotMinUs[slot] = timeUs;
     }
   }
 
-  #slotFor(timeUs: number): number {
-    const high = Math.floor(timeUs / LOW_SPAN);
-    if (high === this.#cursorHigh) {
-      const low = timeUs - high * LOW_SPAN;
-      const differing = low ^ this.#cursorLow;
+  private slotFor(timeUs: number): number {
+    const high = (timeUs / LOW_SPAN) | 0;
+    if (high === this.cursorHigh) {
+      const low = timeUs & (LOW_SPAN - 1);
+      const differing = low ^ this.cursorLow;
       if (differing < 0x100) return low & 0xff;
       if (differing < 0x1_0000) return SLOTS + ((low >> 8) & 0xff);
       return 2 * SLOTS + ((low >> 16) & 0xff);
     }
-    const differing = high ^ this.#cursorHigh;
+    const differing = high ^ this.cursorHigh;
     if (differing < 0x100) return 3 * SLOTS + (high & 0xff);
     if (differing < 0x1_0000) return 4 * SLOTS + ((high >> 8) & 0xff);
     if (differing < 0x100_0000) return 5 * SLOTS + ((high >> 16) & 0xff);
     return 6 * SLOTS + ((high >> 24) & 0xff);
   }
 
-  #unlink(row: number, slot: number): void {
-    const pool = this.#pool;
-    const previous = pool.previous[row] as number;
-    const next = pool.next[row] as number;
-    if (previous === NONE) this.#first[slot] = next;
-    else pool.next[previous] = next;
-    if (next === NONE) this.#last[slot] = previous;
-    else pool.previous[next] = previous;
-    if (this.#first[slot] === NONE) this.#vacate(slot);
-    else if (pool.timeUs[row] === this.#slotMinUs[slot] && slot >= SLOTS) this.#slotMinUs[slot] = Number.NaN;
-  }
-
-  #vacate(slot: number): void {
-    this.#first[slot] = NONE;
-    this.#last[slot] = NONE;
-    this.#occupied[slot >> 5] = (this.#occupied[slot >> 5] as number) & ~(1 << (slot & 31));
-  }
-
-  /** The earliest occupied slot, or NONE. */
-  #earliestSlot(): number {
-    const words = this.#occupied;
-    for (let word = 0; word < words.length; word++) {
-      const bits = words[word] as number;
-      if (bits !== 0) return word * 32 + 31 - Math.clz32(bits & -bits);
+  private unlink(row: number, slot: number): void {
+    const pool = this.pool;
+    const previous = pool.words[row * WORDS + PREVIOUS] as number;
+    const next = pool.words[row * WORDS + NEXT] as number;
+    if (previous === NONE && next === NONE) {
+      this.vacate(slot);
+      return;
     }
-    return NONE;
+    if (previous === NONE) this.first[slot] = next;
+    else pool.words[previous * WORDS + NEXT] = next;
+    if (next === NONE) this.last[slot] = previous;
+    else pool.words[next * WORDS + PREVIOUS] = previous;
+    if (pool.doubles[row * DOUBLES] === this.slotMinUs[slot] && slot >= SLOTS)
+      this.slotMinUs[slot] = Number.NaN;
   }
 
-  #lookUpNext(): number {
-    if (!this.#due.isEmpty) return this.#cursorUs;
-    const slot = this.#earliestSlot();
-    if (slot === NONE) return Number.POSITIVE_INFINITY;
-    const knownUs = this.#slotMinUs[slot] as number;
-    if (!Number.isNaN(knownUs)) return knownUs;
-    const { timeUs, next } = this.#pool;
+  private vacate(slot: number): void {
+    const { occupied } = this;
+    const word = slot >> 5;
+    const bits = (occupied[word] as number) & ~(1 << (slot & 31));
+    this.last[slot] = NONE;
+    occupied[word] = bits;
+    if ((bits | (occupied[word ^ 1] as number)) === 0) this.summary &= ~(1 << (slot >> 6));
+  }
+
+  /** The earliest occupied slot; there must be one. */
+  private earliestSlot(): number {
+    const { occupied } = this;
+    const pair = lowestBit(this.summary) << 1;
+    const word = occupied[pair] === 0 ? pair + 1 : pair;
+    return (word << 5) | lowestBit(occupied[word] as number);
+  }
+
+  private lookUpNext(): number {
+    if (!this.due.isEmpty) return this.cursorUs;
+    return this.summary === 0 ? Number.POSITIVE_INFINITY : this.minUsOf(this.earliestSlot());
+  }
+
+  private minUsOf(slot: number): number {
+    if (Number.isNaN(this.slotMinUs[slot])) this.searchMin(slot);
+    return this.slotMinUs[slot] as number;
+  }
+
+  private searchMin(slot: number): void {
+    const { pool } = this;
     let minUs = Number.POSITIVE_INFINITY;
-    for (let row = this.#first[slot] as number; row !== NONE; row = next[row] as number) {
-      minUs = Math.min(minUs, timeUs[row] as number);
+    for (let row = this.first[slot] as number; row !== NONE; row = pool.words[row * WORDS + NEXT] as number) {
+      minUs = Math.min(minUs, this.timeAt(row));
     }
-    this.#slotMinUs[slot] = minUs;
-    return minUs;
+    this.slotMinUs[slot] = minUs;
   }
 
-  /** Moves the cursor to the earliest time and its entries into `due`. */
-  #advance(timeUs: number): void {
-    for (let slot = this.#earliestSlot(); ; slot = this.#earliestSlot()) {
-      this.#moveCursor(timeUs);
-      if (slot < SLOTS) {
-        this.#makeDue(slot);
-        return;
-      }
-      this.#cascade(slot);
-    }
+  /** Moves the cursor to the earliest time, and takes the first entry of that time. Most are alone in their slot. */
+  private advance(): number {
+    const slot = this.earliestSlot();
+    const first = this.first[slot] as number;
+    const isAlone = first === this.last[slot];
+    this.moveCursor(this.minUsOf(slot));
+    this.vacate(slot);
+    if (isAlone) return first;
+    this.cascade(first);
+    return this.due.take();
   }
 
-  /** Puts the entries of a higher slot where they belong now that the cursor is among them. */
-  #cascade(slot: number): void {
-    const { timeUs, next } = this.#pool;
-    let row = this.#first[slot] as number;
-    this.#vacate(slot);
-    while (row !== NONE) {
-      const after = next[row] as number;
-      this.#place(row, timeUs[row] as number);
+  /** Puts a list of entries where they belong now that the cursor is among them: into `due`, or into lower levels. */
+  private cascade(first: number): void {
+    const { pool, due, cursorUs } = this;
+    due.clear();
+    for (let row = first; row !== NONE; ) {
+      const after = pool.words[row * WORDS + NEXT] as number;
+      const timeUs = this.timeAt(row);
+      if (timeUs === cursorUs) {
+        pool.words[row * WORDS + SLOT] = DUE;
+        due.add(row);
+      } else this.place(row, timeUs);
       row = after;
     }
+    due.sort();
   }
+}
 
-  #makeDue(slot: number): void {
-    const { slot: slots, next } = this.#pool;
-    const first = this.#first[slot] as number;
-    this.#vacate(slot);
-    for (let row = first; row !== NONE; row = next[row] as number) slots[row] = DUE;
-    this.#due.fill(first, NONE);
-  }
+function lowestBit(bits: number): number {
+  return 31 - Math.clz32(bits & -bits);
 }

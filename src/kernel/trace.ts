@@ -85,14 +85,14 @@ export class Trace {
   seq = 0;
   /** Whether payloads are kept. Words always are: the hash is made of them. */
   recording = true;
-  readonly #capacity: number;
-  readonly #mask: number;
-  readonly #words: Uint32Array;
-  readonly #times: Float64Array;
-  readonly #payloads: Term[];
-  readonly #lanes: Lanes;
+  private readonly capacity: number;
+  private readonly mask: number;
+  private readonly words: Uint32Array;
+  private readonly times: Float64Array;
+  private readonly payloads: Term[];
+  private readonly lanes: Lanes;
   /** Sequence of the newest event in the hash. */
-  #folded = 0;
+  private folded = 0;
 
   /** `capacity`: records the ring keeps, a power of two of at least 128. */
   constructor(node: number, capacity = DEFAULT_CAPACITY) {
@@ -101,13 +101,13 @@ export class Trace {
       "a trace keeps a power of two records, 128 or more",
     );
     this.node = node;
-    this.#capacity = capacity;
-    this.#mask = capacity - 1;
+    this.capacity = capacity;
+    this.mask = capacity - 1;
     const buffer = new ArrayBuffer(capacity * WORDS * 4);
-    this.#words = new Uint32Array(buffer);
-    this.#times = new Float64Array(buffer);
-    this.#payloads = new Array<Term>(capacity).fill(undefined);
-    this.#lanes = createLanes(node);
+    this.words = new Uint32Array(buffer);
+    this.times = new Float64Array(buffer);
+    this.payloads = new Array<Term>(capacity).fill(undefined);
+    this.lanes = createLanes(node);
   }
 
   /** Records an event and returns its sequence. Hot path: eight words into the ring. */
@@ -124,25 +124,25 @@ export class Trace {
   ): number {
     const seq = this.seq + 1;
     this.seq = seq;
-    const slot = seq & this.#mask & SLOT_MASK;
+    const slot = seq & this.mask & SLOT_MASK;
     const word = slot * WORDS;
-    const words = this.#words;
-    this.#times[slot * (WORDS / 2)] = timeUs;
+    const words = this.words;
+    this.times[slot * (WORDS / 2)] = timeUs;
     words[word + 2] = kind | (peerNode << 8);
-    words[word + 3] = actor;
-    words[word + 4] = peer;
+    words[word + 3] = actor | 0;
+    words[word + 4] = peer | 0;
     words[word + 5] = seq;
-    words[word + 6] = causeSeq;
-    words[word + 7] = causeSeq === 0 ? 0 : causeNode + 1;
-    if (this.recording) this.#payloads[slot] = payload;
-    if ((seq & (BATCH - 1)) === BATCH - 1) this.#fold();
+    words[word + 6] = causeSeq | 0;
+    words[word + 7] = causeSeq > 0 ? causeNode + 1 : 0;
+    if (this.recording) this.payloads[slot] = payload;
+    if ((seq & (BATCH - 1)) === BATCH - 1) this.fold();
     return seq;
   }
 
   /** Hash of all events so far: a copy of its two lanes. */
   hash(): Lanes {
-    this.#fold();
-    return this.#lanes.slice();
+    this.fold();
+    return this.lanes.slice();
   }
 
   /**
@@ -150,13 +150,13 @@ export class Trace {
    * to it belong to the history of both moments.
    */
   resume(seq: number, hash: readonly number[], knownSeq = seq): void {
-    this.#fold();
+    this.fold();
     for (let gone = Math.max(knownSeq + 1, this.oldest()); gone <= this.seq; gone++) {
-      this.#words[(gone & (this.#capacity - 1)) * WORDS + 5] = 0;
+      this.words[(gone & (this.capacity - 1)) * WORDS + 5] = 0;
     }
     this.seq = seq;
-    this.#folded = seq;
-    this.#lanes.set(hash);
+    this.folded = seq;
+    this.lanes.set(hash);
   }
 
   /** A copy of the newest records that are held, at most `count` of them. */
@@ -167,9 +167,9 @@ export class Trace {
     const words = new Uint32Array((seq - first) * WORDS);
     const payloads: Term[] = [];
     for (let at = first + 1; at <= seq; at++) {
-      const slot = at & (this.#capacity - 1);
-      words.set(this.#words.subarray(slot * WORDS, (slot + 1) * WORDS), payloads.length * WORDS);
-      payloads.push(this.#payloads[slot]);
+      const slot = at & (this.capacity - 1);
+      words.set(this.words.subarray(slot * WORDS, (slot + 1) * WORDS), payloads.length * WORDS);
+      payloads.push(this.payloads[slot]);
     }
     return { seq, words, payloads };
   }
@@ -178,47 +178,47 @@ export class Trace {
   putBack({ seq, words, payloads }: TraceTail): void {
     assert(seq === this.seq, "a tail belongs to a trace that has been resumed at its moment");
     for (const [i, payload] of payloads.entries()) {
-      const slot = (seq - payloads.length + 1 + i) & (this.#capacity - 1);
-      this.#words.set(words.subarray(i * WORDS, (i + 1) * WORDS), slot * WORDS);
-      this.#payloads[slot] = payload;
+      const slot = (seq - payloads.length + 1 + i) & (this.capacity - 1);
+      this.words.set(words.subarray(i * WORDS, (i + 1) * WORDS), slot * WORDS);
+      this.payloads[slot] = payload;
     }
   }
 
   /** The record of event `seq`, or undefined when the ring no longer holds it. */
   read(seq: number): TraceRecord | undefined {
     if (seq < 1 || seq > this.seq) return undefined;
-    const slot = seq & (this.#capacity - 1);
+    const slot = seq & (this.capacity - 1);
     const word = slot * WORDS;
-    const words = this.#words;
+    const words = this.words;
     if (words[word + 5] !== seq) return undefined;
     const kindAndPeer = words[word + 2] as number;
     const causeNode = words[word + 7] as number;
     return {
       node: this.node,
       seq,
-      timeUs: this.#times[slot * (WORDS / 2)] as number,
+      timeUs: this.times[slot * (WORDS / 2)] as number,
       kind: (kindAndPeer & 0xff) as EventKind,
       actor: words[word + 3] as number,
       peerNode: kindAndPeer >>> 8,
       peer: words[word + 4] as number,
       cause: causeNode === 0 ? undefined : { node: causeNode - 1, seq: words[word + 6] as number },
-      payload: this.#payloads[slot],
+      payload: this.payloads[slot],
     };
   }
 
   /** Oldest sequence the ring still holds. */
   oldest(): number {
-    return Math.max(1, this.seq - this.#capacity + 1);
+    return Math.max(1, this.seq - this.capacity + 1);
   }
 
   /** Takes the records since the last fold into the hash. */
-  #fold(): void {
-    const count = this.seq - this.#folded;
+  private fold(): void {
+    const count = this.seq - this.folded;
     if (count === 0) return;
-    const from = (this.#folded + 1) & (this.#capacity - 1);
-    const toEnd = Math.min(count, this.#capacity - from);
-    foldRecords(this.#lanes, this.#words, from, from + toEnd);
-    if (count > toEnd) foldRecords(this.#lanes, this.#words, 0, count - toEnd);
-    this.#folded = this.seq;
+    const from = (this.folded + 1) & (this.capacity - 1);
+    const toEnd = Math.min(count, this.capacity - from);
+    foldRecords(this.lanes, this.words, from, from + toEnd);
+    if (count > toEnd) foldRecords(this.lanes, this.words, 0, count - toEnd);
+    this.folded = this.seq;
   }
 }

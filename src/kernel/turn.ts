@@ -9,7 +9,7 @@
  * - A turn changes the state of one process; all effects on others are signals.
  */
 
-import { assert, ensure } from "../base/index.ts";
+import { assert, mistake } from "../base/index.ts";
 import { type Blocking, type FunctionResult, isBlocking, type Request, resume, TIMEOUT } from "./code.ts";
 import { enter, Frame, rebuildFrame } from "./frame.ts";
 import { terminate } from "./lifecycle.ts";
@@ -133,10 +133,9 @@ function goOn(node: Node, process: Process, next: FunctionResult): void {
     const [module, fn, args] = next.become;
     process.frame = new Frame(node.entries.get(module, fn), args);
   } else if ("enterLoop" in next) {
-    process.loop = ensure(
-      node.code.get(next.enterLoop)?.loop,
-      `no loop named "${next.enterLoop}": list its module in the scenario's code`,
-    );
+    process.loop =
+      node.code.get(next.enterLoop)?.loop ??
+      mistake(`no loop named "${next.enterLoop}": list its module in the scenario's code`);
     process.state = next.state;
   } else process.end("normal");
 }

@@ -38,27 +38,27 @@ export class Watch {
 }
 
 export class Watches {
-  #slots: (Watch | undefined)[] = [];
-  #free: number[] = [];
+  private slots: (Watch | undefined)[] = [];
+  private free: number[] = [];
   /** Watches of processes elsewhere on processes here. */
-  readonly #foreign = new Map<Ref, Watch>();
+  private readonly fromElsewhere = new Map<Ref, Watch>();
 
   /** The place the next watch will have; its reference carries it. */
   nextSlot(): number {
-    return this.#free.pop() ?? this.#slots.push(undefined) - 1;
+    return this.free.pop() ?? this.slots.push(undefined) - 1;
   }
 
   get(ref: Ref): Watch | undefined {
     if (ref.slot < 0) return undefined;
-    const watch = this.#slots[ref.slot];
+    const watch = this.slots[ref.slot];
     return watch !== undefined && watch.ref === ref ? watch : undefined;
   }
 
   /** Puts a watch into its place and at the end of its owner's list. */
   own(owner: Process, watch: Watch): void {
     const { slot } = watch.ref;
-    while (this.#slots.length < slot) this.#slots.push(undefined);
-    this.#slots[slot] = watch;
+    while (this.slots.length < slot) this.slots.push(undefined);
+    this.slots[slot] = watch;
     const first = owner.firstOwned;
     const last = first?.previousOwned ?? first;
     if (first === undefined || last === undefined) owner.firstOwned = watch;
@@ -83,36 +83,36 @@ export class Watches {
       if (next !== undefined) next.previousOwned = before;
       else first.previousOwned = before === first ? undefined : before;
     }
-    this.#slots[watch.ref.slot] = undefined;
-    this.#free.push(watch.ref.slot);
+    this.slots[watch.ref.slot] = undefined;
+    this.free.push(watch.ref.slot);
     unwatch(watch);
   }
 
   /** Starts a watch held on another node. */
   addForeign(watch: Watch): void {
-    this.#foreign.set(watch.ref, watch);
+    this.fromElsewhere.set(watch.ref, watch);
   }
 
   foreign(ref: Ref): Watch | undefined {
-    return this.#foreign.get(ref);
+    return this.fromElsewhere.get(ref);
   }
 
   dropForeign(watch: Watch): void {
-    this.#foreign.delete(watch.ref);
+    this.fromElsewhere.delete(watch.ref);
     unwatch(watch);
   }
 
   clear(): void {
-    this.#slots = [];
-    this.#free = [];
-    this.#foreign.clear();
+    this.slots = [];
+    this.free = [];
+    this.fromElsewhere.clear();
   }
 
   /** After places were taken by hand (`own` of restored watches): the others are free. */
   collectFree(): void {
-    this.#free = [];
-    for (let slot = this.#slots.length - 1; slot >= 0; slot--) {
-      if (this.#slots[slot] === undefined) this.#free.push(slot);
+    this.free = [];
+    for (let slot = this.slots.length - 1; slot >= 0; slot--) {
+      if (this.slots[slot] === undefined) this.free.push(slot);
     }
   }
 }

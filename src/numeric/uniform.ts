@@ -48,7 +48,8 @@ export function nextIndex(source: UniformSource, bound: number): number {
 
 /** The integers 0 … count−1 in uniformly random order (Fisher and Yates). Draws count−1 indices. */
 export function shuffledIndices(count: number, source: UniformSource): Uint32Array {
-  const order = Uint32Array.from({ length: count }, (_, i) => i);
+  const order = new Uint32Array(count);
+  for (let i = 0; i < count; i++) order[i] = i;
   for (let i = count - 1; i > 0; i--) {
     const j = nextIndex(source, i + 1);
     const held = order[i] as number;

@@ -7,6 +7,7 @@ import {
   exitReasonOf,
   isBlocking,
   isTagged,
+  type Mfa,
   Pid,
   Raise,
   type Term,
@@ -24,17 +25,23 @@ export type CrashStyle = "otp" | "elixir";
 
 /** Starts the child. Whatever its start function does wrong becomes an error value. */
 export function* startChild(ctx: Context, child: Child, style: CrashStyle = "otp"): Blocking<Started> {
-  const [module, fn, args] = child.start;
   let result: Term;
   try {
-    const start = ctx.code.get(module)?.functions?.[fn] ?? error("undef");
-    const answer = start(ctx, ...(args as never[]));
+    const answer = apply(ctx, child.start);
     result = (isBlocking(answer) ? yield* answer : answer) as Term;
   } catch (raised) {
     if (!(raised instanceof Raise)) throw raised;
     result = crashOf(raised, style);
   }
-  const outcome = readStart(result);
+  return announced(ctx, child, readStart(result));
+}
+
+function apply(ctx: Context, mfa: Mfa): unknown {
+  const start = ctx.code.get(mfa[0])?.functions?.[mfa[1]] ?? error("undef");
+  return start(ctx, ...(mfa[2] as never[]));
+}
+
+function announced(ctx: Context, child: Child, outcome: Started): Started {
   if (outcome[0] === "ok" && outcome[1] !== undefined) {
     ctx.emit("otp.child_started", { supervisor: ctx.self, id: child.id, pid: outcome[1] });
   } else if (outcome[0] === "error") {

@@ -5,7 +5,7 @@
  * for a message, is a generator. Both may be mixed in one server.
  */
 
-import { ensure } from "../base/index.ts";
+import { mistake } from "../base/index.ts";
 import type { Blocking, Code, Context, Module, Term } from "../kernel/index.ts";
 import type { CallResult, From, InitResult, NoreplyResult } from "./server-results.ts";
 
@@ -44,17 +44,13 @@ let found: { readonly code: Code | undefined; readonly module: string; readonly 
 /** The callbacks of a module of this node. A name without callbacks is a mistake in the scenario's code list. */
 export function callbacksOf(code: Code, module: string): AnyCallbacks {
   if (module === found.module && code === found.code) return found.callbacks;
-  const { callbacks } = ensure(
-    code.get(module),
-    `no module named "${module}": list it in the scenario's code`,
-  );
+  const { callbacks } =
+    code.get(module) ?? mistake(`no module named "${module}": list it in the scenario's code`);
   found = {
     code,
     module,
-    callbacks: ensure(
-      callbacks,
-      `module "${module}" has no callbacks: make it with defineServer`,
-    ) as AnyCallbacks,
+    callbacks: (callbacks ??
+      mistake(`module "${module}" has no callbacks: make it with defineServer`)) as AnyCallbacks,
   };
   return found.callbacks;
 }

@@ -6,7 +6,7 @@
  * plain functions; one that waits is a generator. Both may be mixed.
  */
 
-import { ensure } from "../base/index.ts";
+import { mistake } from "../base/index.ts";
 import type { Blocking, Code, Context, Module, Term } from "../kernel/index.ts";
 import type { EventType, StatemInit, StatemResult } from "./statem-results.ts";
 
@@ -66,11 +66,10 @@ export function defineStatem<S extends Term, D extends Term>(
 
 /** The callbacks of a module of this node. A name without callbacks is a mistake in the scenario's code list. */
 export function statemCallbacksOf(code: Code, module: string): AnyStatem {
-  const { callbacks } = ensure(
-    code.get(module),
-    `no module named "${module}": list it in the scenario's code`,
-  );
-  return ensure(callbacks, `module "${module}" has no callbacks: make it with defineStatem`) as AnyStatem;
+  const { callbacks } =
+    code.get(module) ?? mistake(`no module named "${module}": list it in the scenario's code`);
+  return (callbacks ??
+    mistake(`module "${module}" has no callbacks: make it with defineStatem`)) as AnyStatem;
 }
 
 /** Whether states want to be told that they are entered. */

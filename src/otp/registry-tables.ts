@@ -19,6 +19,7 @@ export type RegistryOptions = { readonly keys: RegistryKind; readonly listeners:
 export const OPTIONS_ROW = "options";
 
 interface Names {
+  readonly registry: string;
   readonly entries: string;
   readonly keys: string;
   readonly partition: string;
@@ -26,13 +27,21 @@ interface Names {
 
 /** Names made once: every lookup asks for them. */
 const known = new Map<string, Names>();
+let last = makeNames("");
 
 function namesOf(registry: string): Names {
-  let names = known.get(registry);
-  if (names === undefined) {
-    names = { entries: `${registry}.entries`, keys: `${registry}.keys`, partition: `${registry}.partition` };
-    known.set(registry, names);
-  }
+  if (last.registry !== registry) last = known.get(registry) ?? makeNames(registry);
+  return last;
+}
+
+function makeNames(registry: string): Names {
+  const names = {
+    registry,
+    entries: `${registry}.entries`,
+    keys: `${registry}.keys`,
+    partition: `${registry}.partition`,
+  };
+  known.set(registry, names);
   return names;
 }
 
@@ -94,6 +103,15 @@ export function entriesOf(ctx: Context, registry: string, key: Term): readonly E
   return isEntry(row) ? [row] : row.entries;
 }
 
+/** The first living process among entries. */
+export function holderAmong(ctx: Context, entries: readonly Entry[]): Pid | undefined {
+  for (let i = 0; i < entries.length; i++) {
+    const pid = (entries[i] as Entry)[0];
+    if (ctx.isAlive(pid)) return pid;
+  }
+  return undefined;
+}
+
 /** The options, for those who read its entries, too: that raises when there is no such registry. */
 export function readOptions(ctx: Context, registry: string): RegistryOptions {
   return readFrom(ctx, registry, registry, OPTIONS_ROW) as RegistryOptions;
@@ -107,7 +125,7 @@ export function isUnique(ctx: Context, registry: string): boolean {
 export function putEntries(ctx: Context, registry: string, key: Term, entries: readonly Entry[]): void {
   const table = entriesTable(registry);
   const at = rowKey(key);
-  const [first] = entries;
+  const first = entries[0];
   if (first === undefined) ctx.tableDelete(table, at);
   else ctx.tablePut(table, at, entries.length === 1 && at === key ? first : { key, entries });
 }

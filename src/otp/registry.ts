@@ -16,6 +16,7 @@ import {
   allEntries,
   type Entry,
   entriesOf,
+  holderAmong,
   isUnique,
   keysOf,
   optionsOf,
@@ -34,8 +35,8 @@ export function registerKey(ctx: Context, registry: string, key: Term, value: Te
   const options = readOptions(ctx, registry);
   const entries = entriesOf(ctx, registry, key);
   const hasOneHolder = options.keys === "unique";
-  const holder = hasOneHolder && entries.length > 0 ? entries.find(([pid]) => ctx.isAlive(pid)) : undefined;
-  if (holder !== undefined) return ["error", ["already_registered", holder[0]]];
+  const holder = hasOneHolder ? holderAmong(ctx, entries) : undefined;
+  if (holder !== undefined) return ["error", ["already_registered", holder]];
   const partition = ensure(ctx.whereis(partitionName(registry)), "a registry with tables has its partition");
   ctx.link(partition);
   putEntries(ctx, registry, key, hasOneHolder ? [[ctx.self, value]] : [...entries, [ctx.self, value]]);

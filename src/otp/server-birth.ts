@@ -38,8 +38,7 @@ export type StartOptions = {
   readonly limits?: Limits;
 };
 
-/** Module, arguments, options. */
-export type What = readonly [module: string, args: Term, options: StartOptions];
+export type What = { readonly module: string; readonly args: Term; readonly options: StartOptions };
 
 /** A start that links, or one that only watches. */
 export class Start extends Steps<StartResult> {
@@ -63,7 +62,7 @@ export class Start extends Steps<StartResult> {
     const { ctx, what, pid, ref, rest } = this;
     if (rest !== undefined) return rest.next(answer);
     if (pid === undefined) {
-      const taken = takenBy(ctx, what[2]);
+      const taken = takenBy(ctx, what.options);
       return taken === undefined ? { done: false, value: begin(this) } : { done: true, value: taken };
     }
     const news = answer as News;
@@ -84,14 +83,14 @@ function begin(start: Start): Receive {
     const watched = ctx.spawnMonitor(birthOf(ctx, behaviour, what, undefined), optionsOf(what, false));
     start.pid = watched[0];
     start.ref = watched[1];
-    return untilBorn(watched, what[2]);
+    return untilBorn(watched[0], watched[1], what.options);
   }
   const pid = ctx.spawn(birthOf(ctx, behaviour, what, ctx.self), optionsOf(what, true));
   start.pid = pid;
   return untilNews(
     (message) =>
       Array.isArray(message) && message[1] === pid && (message[0] === "ack" || message[0] === "EXIT"),
-    what[2].timeoutUs,
+    what.options.timeoutUs,
   );
 }
 
@@ -116,7 +115,7 @@ export function isAck(news: News): news is readonly Term[] {
   return news !== TIMEOUT && news[0] === "ack";
 }
 
-export function untilBorn([pid, ref]: readonly [Pid, Ref], { timeoutUs }: StartOptions): Receive {
+export function untilBorn(pid: Pid, ref: Ref, { timeoutUs }: StartOptions): Receive {
   return untilNews(
     (message) =>
       Array.isArray(message) &&
@@ -146,13 +145,13 @@ export function takenBy(ctx: Context, { name }: StartOptions): readonly ["error"
 export function birthOf(
   ctx: Context,
   behaviour: string,
-  [module, args, { name }]: What,
+  { module, args, options }: What,
   parent: Pid | undefined,
 ): Mfa {
-  return [behaviour, "init_it", [ctx.self, parent, module, args, name]];
+  return [behaviour, "init_it", [ctx.self, parent, module, args, options.name]];
 }
 
-export function optionsOf([module, , options]: What, link: boolean): SpawnOptions {
+export function optionsOf({ module, options }: What, link: boolean): SpawnOptions {
   const { name, label = nameText(name) ?? module, costUs, limits } = options;
   return { label, link, costUs, limits };
 }

@@ -7,11 +7,11 @@
 
 import { err, ok, type Result } from "../base/index.ts";
 import {
+  answerTo,
   type Blocking,
   type Context,
   exit,
   exitReasonOf,
-  isAnswer,
   isTagged,
   Pid,
   Raise,
@@ -122,11 +122,6 @@ function whyNot(ctx: Context, tag: Ref, answer: Answer): Term {
   if (answer !== TIMEOUT) return downReason(answer);
   ctx.demonitor(tag, { flush: true });
   return "timeout";
-}
-
-/** Matches the answer with this tag, or the news that the server is gone. */
-export function answerTo(tag: Ref): (message: Term) => boolean {
-  return (message) => isAnswer(message, tag);
 }
 
 /** Why the watched server is gone, in gen_server's words. */

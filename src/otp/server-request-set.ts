@@ -6,6 +6,7 @@
  */
 
 import {
+  answerTo,
   type Blocking,
   type Context,
   error,
@@ -14,7 +15,6 @@ import {
   type Term,
   TIMEOUT,
 } from "../kernel/index.ts";
-import { answerTo } from "./server-call.ts";
 import type { ServerName } from "./server-name.ts";
 import {
   type Response,

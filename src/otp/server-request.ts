@@ -5,8 +5,16 @@
  * end, or by being given up.
  */
 
-import { type Blocking, type Context, type Ref, receiveWithin, type Term, TIMEOUT } from "../kernel/index.ts";
-import { answerTo, downReason } from "./server-call.ts";
+import {
+  answerTo,
+  type Blocking,
+  type Context,
+  type Ref,
+  receiveWithin,
+  type Term,
+  TIMEOUT,
+} from "../kernel/index.ts";
+import { downReason } from "./server-call.ts";
 import { nameTerm, resolveServer, type ServerName } from "./server-name.ts";
 
 /** `["reply", value]`, or `["error", [reason, server]]` when the server ended before it replied. */

@@ -40,7 +40,7 @@ export function startLink(
   args: Term,
   options: StartOptions = NO_OPTIONS,
 ): Blocking<StartResult> {
-  return startLinkAs(ctx, GEN_SERVER, [module, args, options]);
+  return startLinkAs(ctx, GEN_SERVER, { module, args, options });
 }
 
 /** start_link of any behaviour whose module has an `init_it`. */
@@ -55,7 +55,7 @@ export function start(
   args: Term,
   options: StartOptions = NO_OPTIONS,
 ): Blocking<StartResult> {
-  return startAs(ctx, GEN_SERVER, [module, args, options]);
+  return startAs(ctx, GEN_SERVER, { module, args, options });
 }
 
 /** start of any behaviour. */
@@ -73,15 +73,15 @@ export function startMonitor(
   args: Term,
   options: StartOptions = NO_OPTIONS,
 ): Blocking<Monitored> {
-  return startMonitorAs(ctx, GEN_SERVER, [module, args, options]);
+  return startMonitorAs(ctx, GEN_SERVER, { module, args, options });
 }
 
 /** start_monitor of any behaviour. */
 export function* startMonitorAs(ctx: Context, behaviour: string, what: What): Blocking<Monitored> {
-  const taken = takenBy(ctx, what[2]);
+  const taken = takenBy(ctx, what.options);
   if (taken !== undefined) return taken;
   const watched = ctx.spawnMonitor(birthOf(ctx, behaviour, what, ctx.self), optionsOf(what, false));
-  const news = (yield untilBorn(watched, what[2])) as News;
+  const news = (yield untilBorn(watched[0], watched[1], what.options)) as News;
   if (!isAck(news)) return yield* notBorn(ctx, watched, news);
   const result = news[2] as Term;
   if (isTagged(result, "ok")) return ["ok", watched];

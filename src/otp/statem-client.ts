@@ -19,11 +19,11 @@ function startLink(
   args: Term,
   options: StartOptions = {},
 ): Blocking<StartResult> {
-  return startLinkAs(ctx, GEN_STATEM, [module, args, options]);
+  return startLinkAs(ctx, GEN_STATEM, { module, args, options });
 }
 
 function start(ctx: Context, module: string, args: Term, options: StartOptions = {}): Blocking<StartResult> {
-  return startAs(ctx, GEN_STATEM, [module, args, options]);
+  return startAs(ctx, GEN_STATEM, { module, args, options });
 }
 
 function startMonitor(
@@ -32,7 +32,7 @@ function startMonitor(
   args: Term,
   options: StartOptions = {},
 ): Blocking<Monitored> {
-  return startMonitorAs(ctx, GEN_STATEM, [module, args, options]);
+  return startMonitorAs(ctx, GEN_STATEM, { module, args, options });
 }
 
 function* call(
@@ -73,7 +73,7 @@ export const genStatem = {
   stop: stopServer,
 } as const;
 
-/** MFA in child specifications: `["gen_statem", "start_link", [module, args, options]]`. */
+/** MFA in child specifications: `["gen_statem", "start_link", { module, args, options }]`. */
 export const genStatemModule: Module = {
   name: GEN_STATEM,
   functions: { start: start as never, start_link: startLink as never, init_it: initStatem as never },

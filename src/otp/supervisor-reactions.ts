@@ -38,9 +38,8 @@ export function handleInfo(
     return judge(ctx, () => resumeRestart(ctx, state, message[1]));
   }
   if (!isTagged(message, "EXIT")) return noreply(state);
-  const [, pid, reason] = message;
-  const child = childOf(state, pid as Pid);
-  return child === undefined ? noreply(state) : judge(ctx, () => childEnded(ctx, state, child, reason));
+  const child = childOf(state, message[1] as Pid);
+  return child === undefined ? noreply(state) : judge(ctx, () => childEnded(ctx, state, child, message[2]));
 }
 
 function childOf(state: SupervisorState, pid: Pid): Child | undefined {
@@ -55,8 +54,9 @@ function* judge(
   supervise: () => Verdict | Blocking<Verdict>,
 ): Blocking<NoreplyResult<SupervisorState>> {
   const supervision = supervise();
-  const [verdict, state] = isBlocking(supervision) ? yield* supervision : supervision;
-  if (verdict === "ok") return noreply(state);
+  const verdict = isBlocking(supervision) ? yield* supervision : supervision;
+  const state = verdict[1];
+  if (verdict[0] === "ok") return noreply(state);
   ctx.emit("otp.supervisor_gave_up", { supervisor: ctx.self, module: state.module, reason: "shutdown" });
   return stop("shutdown", state);
 }

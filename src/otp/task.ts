@@ -6,6 +6,7 @@
  */
 
 import {
+  answerTo,
   type Blocking,
   type Context,
   error,
@@ -19,7 +20,7 @@ import {
   type Term,
   TIMEOUT,
 } from "../kernel/index.ts";
-import { answerTo, CALL_TIMEOUT_US } from "./server-call.ts";
+import { CALL_TIMEOUT_US } from "./server-call.ts";
 
 export const TASK = "task";
 

@@ -23,32 +23,33 @@ export interface ScheduledControl {
 
 /** A sorted list. Mostly there are a few; a cut through a large cluster is noticed by each pair of nodes. */
 export class Controls {
-  /** Those before `#first` are over: they leave together, not one by one. */
-  #pending: ScheduledControl[] = [];
-  #first = 0;
-  #seq = 0;
+  /** Those before `first` are over: they leave together, not one by one. */
+  private pending: ScheduledControl[] = [];
+  private first = 0;
+  private seq = 0;
 
   get nextUs(): number {
-    return this.#pending[this.#first]?.atUs ?? Number.POSITIVE_INFINITY;
+    const { pending, first } = this;
+    return first < pending.length ? (pending[first] as ScheduledControl).atUs : Number.POSITIVE_INFINITY;
   }
 
   /** What comes next. */
   get next(): Control | undefined {
-    return this.#pending[this.#first]?.control;
+    return this.pending[this.first]?.control;
   }
 
   schedule(atUs: number, control: Control): void {
-    const entry = { atUs, seq: ++this.#seq, control };
-    let at = this.#pending.length;
-    while (at > this.#first && isBefore(entry, this.#pending[at - 1] as ScheduledControl)) at--;
-    this.#pending.splice(at, 0, entry);
+    const entry = { atUs, seq: ++this.seq, control };
+    let at = this.pending.length;
+    while (at > this.first && isBefore(entry, this.pending[at - 1] as ScheduledControl)) at--;
+    this.pending.splice(at, 0, entry);
   }
 
   take(): ScheduledControl | undefined {
-    const entry = this.#pending[this.#first];
+    const entry = this.pending[this.first];
     if (entry === undefined) return undefined;
-    this.#first++;
-    if (this.#first * 2 > this.#pending.length) this.#keep(this.snapshot());
+    this.first++;
+    if (this.first * 2 > this.pending.length) this.keep(this.snapshot());
     return entry;
   }
 
@@ -59,21 +60,21 @@ export class Controls {
 
   /** Takes back the inputs with a number above `inputSeq` that are still to come. */
   dropInputsAfter(inputSeq: number): void {
-    this.#keep(this.snapshot().filter(({ control }) => !isInputAfter(control, inputSeq)));
+    this.keep(this.snapshot().filter(({ control }) => !isInputAfter(control, inputSeq)));
   }
 
   snapshot(): ScheduledControl[] {
-    return this.#pending.slice(this.#first);
+    return this.pending.slice(this.first);
   }
 
   restore(pending: readonly ScheduledControl[]): void {
-    this.#keep(pending.slice());
-    this.#seq = pending.reduce((last, { seq }) => Math.max(last, seq), this.#seq);
+    this.keep(pending.slice());
+    this.seq = pending.reduce((last, { seq }) => Math.max(last, seq), this.seq);
   }
 
-  #keep(pending: ScheduledControl[]): void {
-    this.#pending = pending;
-    this.#first = 0;
+  private keep(pending: ScheduledControl[]): void {
+    this.pending = pending;
+    this.first = 0;
   }
 }
 

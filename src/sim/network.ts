@@ -67,25 +67,25 @@ export interface NetworkSnapshot {
 }
 
 export class Network {
-  readonly #size: number;
-  readonly #seed: number;
-  readonly #model: LinkModel;
+  private readonly size: number;
+  private readonly seed: number;
+  private readonly model: LinkModel;
   /** By sending node, then by receiving node. */
-  #rows: ((Link | undefined)[] | undefined)[];
+  private rows: ((Link | undefined)[] | undefined)[];
   /** Of the signal drawn last: the delay of its copy in µs (-1: none), and whether it may overtake others. */
   copyUs = -1;
   isFree = false;
 
   constructor(size: number, seed: number, model: LinkModel) {
     assert(model.minUs >= 1, "a link needs a smallest delay of at least 1 µs");
-    this.#size = size;
-    this.#seed = seed;
-    this.#model = model;
-    this.#rows = new Array<undefined>(size).fill(undefined);
+    this.size = size;
+    this.seed = seed;
+    this.model = model;
+    this.rows = new Array<undefined>(size).fill(undefined);
   }
 
   link(from: number, to: number): Link {
-    return this.#rows[from]?.[to] ?? this.#open(from, to);
+    return this.rows[from]?.[to] ?? this.open(from, to);
   }
 
   /** The delay in µs of a signal that is being sent, or undefined when a cut or chance takes it. */
@@ -96,13 +96,13 @@ export class Network {
     const delayUs = Math.max(sampleDurationUs(link.model.latencyUs, link.stream), link.model.minUs);
     const isLost = link.stream.nextChance(link.model.lossPpm);
     if (!link.cut && !isLost)
-      return link.weather === undefined ? delayUs : this.#weathered(link, delayUs, kind);
+      return link.weather === undefined ? delayUs : this.weathered(link, delayUs, kind);
     link.lost++;
     return undefined;
   }
 
   /** What the weather makes of a delay. */
-  #weathered(link: Link, delayUs: number, kind: SignalKind): Passage {
+  private weathered(link: Link, delayUs: number, kind: SignalKind): Passage {
     const drawn = drawWeather(link.weather as Weather, kind);
     if (drawn === undefined) {
       link.lost++;
@@ -131,7 +131,7 @@ export class Network {
 
   /** What the link held; it is not clogged any more. */
   unclog(from: number, to: number): readonly Stuck[] {
-    const link = this.#rows[from]?.[to];
+    const link = this.rows[from]?.[to];
     const held = link?.clog?.held ?? [];
     if (link !== undefined) link.clog = undefined;
     return held;
@@ -139,16 +139,16 @@ export class Network {
 
   /** Disturbs a link, or with undefined lets it be as the scenario has it. */
   setQuality(from: number, to: number, quality: LinkQuality | undefined): void {
-    if (quality === undefined && this.#rows[from]?.[to] === undefined) return;
+    if (quality === undefined && this.rows[from]?.[to] === undefined) return;
     const link = this.link(from, to);
     link.weather =
-      quality === undefined ? undefined : startWeather(quality, link.weather, [this.#seed, from, to]);
+      quality === undefined ? undefined : startWeather(quality, link.weather, [this.seed, from, to]);
   }
 
   /** Loss as the scenario has it, and no weather, on every link. */
   reset(): void {
-    for (const link of this.#opened()) {
-      link.model = { ...link.model, lossPpm: this.#model.lossPpm };
+    for (const link of this.opened()) {
+      link.model = { ...link.model, lossPpm: this.model.lossPpm };
       link.weather = undefined;
     }
   }
@@ -161,24 +161,24 @@ export class Network {
 
   /** Whether some link is disturbed. */
   hasWeather(): boolean {
-    return this.#opened().some(({ weather }) => weather !== undefined);
+    return this.opened().some(({ weather }) => weather !== undefined);
   }
 
   /** Signals held by clogged links. */
   heldCount(): number {
-    return this.#opened().reduce((count, { clog }) => count + (clog?.held.length ?? 0), 0);
+    return this.opened().reduce((count, { clog }) => count + (clog?.held.length ?? 0), 0);
   }
 
   /** Signals that were doubled on all links. */
   duplicatedCount(): number {
-    return this.#opened().reduce((count, { duplicated }) => count + duplicated, 0);
+    return this.opened().reduce((count, { duplicated }) => count + duplicated, 0);
   }
 
   /** Signals sent and lost on all links. */
   totals(): { readonly sent: number; readonly lost: number } {
     let sent = 0;
     let lost = 0;
-    for (const link of this.#opened()) {
+    for (const link of this.opened()) {
       sent += link.sent;
       lost += link.lost;
     }
@@ -200,22 +200,22 @@ export class Network {
   }
 
   isCutOneWay(from: number, to: number): boolean {
-    return this.#rows[from]?.[to]?.cut === true;
+    return this.rows[from]?.[to]?.cut === true;
   }
 
   /** Whether nothing gets through in one direction at least: then neither end trusts the connection. */
   isCut(a: number, b: number): boolean {
-    return this.#rows[a]?.[b]?.cut === true || this.#rows[b]?.[a]?.cut === true;
+    return this.rows[a]?.[b]?.cut === true || this.rows[b]?.[a]?.cut === true;
   }
 
   /** For each node the smallest index it can reach through links that are not cut, among nodes that are up. */
   islands(isUp: (node: number) => boolean): number[] {
-    const island = Array.from({ length: this.#size }, (_, i) => i);
-    for (let node = 0; node < this.#size; node++) {
+    const island = Array.from({ length: this.size }, (_, i) => i);
+    for (let node = 0; node < this.size; node++) {
       if (island[node] !== node || !isUp(node)) continue;
       const reached = [node];
       for (let i = 0; i < reached.length; i++) {
-        for (let other = node + 1; other < this.#size; other++) {
+        for (let other = node + 1; other < this.size; other++) {
           if (island[other] !== other || !isUp(other) || this.isCut(reached[i] as number, other)) continue;
           island[other] = node;
           reached.push(other);
@@ -227,7 +227,7 @@ export class Network {
 
   snapshot(): NetworkSnapshot {
     return {
-      links: this.#opened().map(({ stream, weather, ...rest }) => ({
+      links: this.opened().map(({ stream, weather, ...rest }) => ({
         ...rest,
         words: stream.state(),
         weather: takeWeather(weather),
@@ -236,23 +236,23 @@ export class Network {
   }
 
   restore(snapshot: NetworkSnapshot): void {
-    this.#rows = new Array<undefined>(this.#size).fill(undefined);
+    this.rows = new Array<undefined>(this.size).fill(undefined);
     for (const { words, weather, ...rest } of snapshot.links) {
-      this.#put({ ...rest, stream: resumePrng(words.slice()), weather: putBackWeather(weather) });
+      this.put({ ...rest, stream: resumePrng(words.slice()), weather: putBackWeather(weather) });
     }
   }
 
   mix(lanes: Lanes): void {
-    this.mixFrom(lanes, 0, this.#size);
+    this.mixFrom(lanes, 0, this.size);
   }
 
   /** Folds the links of the sending nodes `first` up to `end` (not included). */
   mixFrom(lanes: Lanes, first: number, end: number): void {
     for (let from = first; from < end; from++) {
-      const row = this.#rows[from];
-      for (let to = 0; to < this.#size; to++) {
+      const row = this.rows[from];
+      for (let to = 0; to < this.size; to++) {
         const link = row?.[to];
-        mix(lanes, (link?.cut === true ? 1 : 0) | ((link?.model ?? this.#model).lossPpm << 1));
+        mix(lanes, (link?.cut === true ? 1 : 0) | ((link?.model ?? this.model).lossPpm << 1));
         mixNumber(lanes, link?.lastArrivalUs ?? 0);
         mixNumber(lanes, link?.sent ?? 0);
         mixNumber(lanes, link?.lost ?? 0);
@@ -261,12 +261,12 @@ export class Network {
     }
   }
 
-  #open(from: number, to: number): Link {
-    const stream = createPrng(this.#seed, from, "link", to);
-    return this.#put({
+  private open(from: number, to: number): Link {
+    const stream = createPrng(this.seed, from, "link", to);
+    return this.put({
       from,
       to,
-      model: this.#model,
+      model: this.model,
       cut: false,
       lastArrivalUs: 0,
       sent: 0,
@@ -278,18 +278,18 @@ export class Network {
     });
   }
 
-  #put(link: Link): Link {
-    let row = this.#rows[link.from];
+  private put(link: Link): Link {
+    let row = this.rows[link.from];
     if (row === undefined) {
-      row = new Array<undefined>(this.#size).fill(undefined);
-      this.#rows[link.from] = row;
+      row = new Array<undefined>(this.size).fill(undefined);
+      this.rows[link.from] = row;
     }
     row[link.to] = link;
     return link;
   }
 
   /** The links made so far, by sending node, then by receiving node. */
-  #opened(): Link[] {
-    return this.#rows.flatMap((row) => row?.filter((link) => link !== undefined) ?? []);
+  private opened(): Link[] {
+    return this.rows.flatMap((row) => row?.filter((link) => link !== undefined) ?? []);
   }
 }

@@ -89,9 +89,9 @@ export class World {
   observer: Observer | undefined = undefined;
   /** Told just before an input takes effect; `number` is its place in the journal, from 1. */
   onInput: ((record: InputRecord, number: number) => void) | undefined = undefined;
-  #inputs: InputRecord[] = [];
-  readonly #carrier: Carrier;
-  readonly #order: KeyHeap;
+  private scheduled: InputRecord[] = [];
+  private readonly carrier: Carrier;
+  private readonly order: KeyHeap;
 
   constructor(options: WorldOptions) {
     const { seed, parameters } = options;
@@ -101,13 +101,13 @@ export class World {
     this.parameters = parameters;
     this.code = createCode(scenario.code(parameters, options.resources));
     this.network = new Network(scenario.nodes, seed, scenario.link);
-    this.#order = new KeyHeap(scenario.nodes);
-    this.#carrier = new Carrier(this, scenario.nodes);
+    this.order = new KeyHeap(scenario.nodes);
+    this.carrier = new Carrier(this, scenario.nodes);
     this.defects = options.defects ?? [];
     const defects = new Set(this.defects);
     const traceCapacity = traceCapacityOf(options);
     this.nodes = Array.from({ length: scenario.nodes }, (_, index) => {
-      const transmit = (to: number, signal: RemoteSignal): void => this.#carrier.transmit(index, to, signal);
+      const transmit = (to: number, signal: RemoteSignal): void => this.carrier.transmit(index, to, signal);
       const { schedulers, handlerCostUs } = scenario;
       const nodeOptions = { index, seed, code: this.code, schedulers, handlerCostUs, defects, transmit };
       const node = new Node({ ...nodeOptions, traceCapacity });
@@ -132,12 +132,12 @@ export class World {
 
   /** Every input scheduled so far: those of the scenario's script, then those given from outside. */
   get inputs(): readonly InputRecord[] {
-    return this.#inputs;
+    return this.scheduled;
   }
 
   /** Inputs given from outside, in order of time: what a journal holds. */
   givenInputs(): readonly InputRecord[] {
-    return this.#inputs.slice(this.scenario.script?.length ?? 0);
+    return this.scheduled.slice(this.scenario.script?.length ?? 0);
   }
 
   bootNode(node: Node, inputSeq: number): void {
@@ -149,7 +149,7 @@ export class World {
   /** Schedules an action that makes sense here (see `giveInput`) for the next microsecond; its entry in the journal. */
   take(action: Action): InputRecord {
     const record = { atUs: this.nowUs + 1, action };
-    const given = this.#inputs.slice(this.scenario.script?.length ?? 0);
+    const given = this.scheduled.slice(this.scenario.script?.length ?? 0);
     const coming = given.filter(({ atUs }) => atUs > record.atUs);
     if (coming.length === 0) this.schedule(record);
     else this.replaceGiven([...given.slice(0, given.length - coming.length), record, ...coming]);
@@ -158,8 +158,8 @@ export class World {
 
   /** Schedules an input of a journal at its own time. */
   schedule(record: InputRecord): void {
-    this.#inputs.push(record);
-    this.controls.schedule(record.atUs, { kind: "input", record, inputSeq: this.#inputs.length });
+    this.scheduled.push(record);
+    this.controls.schedule(record.atUs, { kind: "input", record, inputSeq: this.scheduled.length });
   }
 
   /**
@@ -169,25 +169,25 @@ export class World {
   replaceGiven(given: readonly InputRecord[]): void {
     const scripted = this.scenario.script?.length ?? 0;
     let common = scripted;
-    while (common < this.#inputs.length && this.#inputs[common] === given[common - scripted]) common++;
+    while (common < this.scheduled.length && this.scheduled[common] === given[common - scripted]) common++;
     assert(
-      this.controls.pendingInputsAfter(common) === this.#inputs.length - common,
+      this.controls.pendingInputsAfter(common) === this.scheduled.length - common,
       "an input that has taken effect cannot be taken back; go back before it first",
     );
     this.controls.dropInputsAfter(common);
-    this.#inputs.length = common;
+    this.scheduled.length = common;
     for (const record of given.slice(common - scripted)) this.schedule(record);
   }
 
   nextTimeUs(): number {
-    return Math.min(this.controls.nextUs, this.#order.priority(this.#order.top()));
+    return Math.min(this.controls.nextUs, this.order.priority(this.order.top()));
   }
 
   /** Handles one event or control; false when nothing is left to happen. */
   step(): boolean {
-    const index = this.#order.top();
-    const atUs = this.#order.priority(index);
-    if (this.controls.nextUs <= atUs) return this.#control();
+    const index = this.order.top();
+    const atUs = this.order.priority(index);
+    if (this.controls.nextUs <= atUs) return this.control();
     if (atUs === Number.POSITIVE_INFINITY) return false;
     const node = this.nodes[index] as Node;
     this.nowUs = atUs;
@@ -227,8 +227,8 @@ export class World {
       nodes: this.nodes.map(takeSnapshot),
       network: this.network.snapshot(),
       controls: this.controls.snapshot(),
-      inputs: this.#inputs.slice(),
-      crossSeq: this.#carrier.crossSeq.slice(),
+      inputs: this.scheduled.slice(),
+      crossSeq: this.carrier.crossSeq.slice(),
     };
   }
 
@@ -244,23 +244,23 @@ export class World {
     }
     this.network.restore(snapshot.network);
     this.controls.restore(snapshot.controls);
-    this.#inputs = snapshot.inputs.slice();
-    this.#carrier.crossSeq = snapshot.crossSeq.slice();
+    this.scheduled = snapshot.inputs.slice();
+    this.carrier.crossSeq = snapshot.crossSeq.slice();
     this.flights.clear();
   }
 
   /** Recomputes when a node has its next event, after it was touched from outside. */
   refresh(node: Node): void {
-    this.#order.update(node.index, node.up ? node.nextTimeUs() : Number.POSITIVE_INFINITY);
+    this.order.update(node.index, node.up ? node.nextTimeUs() : Number.POSITIVE_INFINITY);
   }
 
-  #control(): boolean {
+  private control(): boolean {
     const entry = this.controls.take();
     if (entry === undefined) return false;
     this.nowUs = Math.max(this.nowUs, entry.atUs);
     const { control } = entry;
     this.steps++;
-    const touched = this.#touchedBy(control);
+    const touched = this.touchedBy(control);
     for (const node of touched) {
       node.ran = undefined;
       if (!node.paused) node.idleUntil(this.nowUs);
@@ -281,14 +281,14 @@ export class World {
   }
 
   /** An input may do anything anywhere; a connection concerns its two ends. */
-  #touchedBy(control: Control): readonly Node[] {
+  private touchedBy(control: Control): readonly Node[] {
     if (control.kind === "input" || control.kind === "effect") return this.nodes;
     return [this.nodes[control.a] as Node, this.nodes[control.b] as Node];
   }
 
   /** What a clogged link held goes on. */
   unclog(from: number, to: number): void {
-    this.#carrier.unclog(from, to);
+    this.carrier.unclog(from, to);
   }
 }
 

@@ -96,19 +96,20 @@ function handleCall(
 }
 
 function handleCast(ctx: Context, request: Term, server: ConsensusState): NoreplyResult<ConsensusState> {
-  const [kind, body, ...rest] = request as readonly Term[];
-  switch (kind) {
+  const parts = request as readonly Term[];
+  const body = parts[1];
+  switch (parts[0]) {
     case "raft":
       return noreply(took(ctx, server, body as RaftMessage));
     case "forward":
       return noreply(armed(ctx, proposeNew(ctx, server, body as readonly Proposal[])));
     case "submit_async": {
-      const [pid, tag] = rest.slice(4) as [Pid, Term];
-      return noreply(submitted(ctx, server, request as readonly Term[], { kind: "message", pid, tag }));
+      const [pid, tag] = parts.slice(6) as [Pid, Term];
+      return noreply(submitted(ctx, server, parts, { kind: "message", pid, tag }));
     }
     case "read_async": {
-      const [pid, tag] = rest.slice(1) as [Pid, Term];
-      return noreply(asked(ctx, server, request as readonly Term[], { kind: "message", pid, tag }));
+      const [pid, tag] = parts.slice(3) as [Pid, Term];
+      return noreply(asked(ctx, server, parts, { kind: "message", pid, tag }));
     }
     case "read": {
       const requests = body as readonly ReadRequest[];

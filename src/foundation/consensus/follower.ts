@@ -6,7 +6,7 @@
  * says after a refusal how far the logs can agree at most.
  */
 
-import { assert } from "../../base/index.ts";
+import { mistake } from "../../base/index.ts";
 import type { LogEntry } from "./entry.ts";
 import { agreementBound, lastIndexOf, type RaftLog, startLog, termAt } from "./log.ts";
 import type { AppendRequest, SnapshotRequest } from "./message.ts";
@@ -69,10 +69,8 @@ function writeNew(turn: Turn, entries: readonly LogEntry[]): void {
   if (first < 0) return;
   const fresh = entries.slice(first);
   const index = (fresh[0] as LogEntry).index;
-  assert(
-    config.defects.length > 0 || index > commitIndex,
-    `server ${config.id} would rewrite committed entry ${index}`,
-  );
+  if (index <= commitIndex && config.defects.length === 0)
+    mistake(`server ${config.id} would rewrite committed entry ${index}`);
   writeEntries(turn, fresh);
 }
 

@@ -115,8 +115,16 @@ export function firstDifference(a: RaftLog, b: RaftLog): number {
   if (a.baseIndex === b.baseIndex) {
     let shared = 0;
     while (shared < a.chunks.length && a.chunks[shared] === b.chunks[shared]) shared++;
-    index += Math.min(shared * CHUNK, a.length, b.length);
+    index += Math.min(shared * CHUNK + commonLength(a.chunks[shared], b.chunks[shared]), a.length, b.length);
   }
   while (index <= end && entryAt(a, index) === entryAt(b, index)) index++;
   return index;
+}
+
+/** With how many identical entries two chunks begin. */
+function commonLength(a: readonly LogEntry[] = [], b: readonly LogEntry[] = []): number {
+  const end = Math.min(a.length, b.length);
+  let length = 0;
+  while (length < end && a[length] === b[length]) length++;
+  return length;
 }

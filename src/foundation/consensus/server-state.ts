@@ -1,6 +1,6 @@
 /** The state of the consensus server of a node: plain data. */
 
-import { type Draft, ensure } from "../../base/index.ts";
+import { type Draft, mistake } from "../../base/index.ts";
 import type { Context, Pid, Ref, Term } from "../../kernel/index.ts";
 import type { RaftOptions } from "./raft-config.ts";
 import type { RaftState } from "./raft-state.ts";
@@ -57,6 +57,8 @@ export function draftOfServer(server: ConsensusState): Draft<ConsensusState> {
 
 /** The state machine named in the start arguments. */
 export function machineOf({ code }: Pick<Context, "code">, name: string): StateMachine<Term> {
-  const module = ensure(code.get(name), `no state machine "${name}": list its module in the scenario's code`);
-  return ensure(module.callbacks, `module "${name}" is no state machine`) as unknown as StateMachine<Term>;
+  const module =
+    code.get(name) ?? mistake(`no state machine "${name}": list its module in the scenario's code`);
+  return (module.callbacks ??
+    mistake(`module "${name}" is no state machine`)) as unknown as StateMachine<Term>;
 }

@@ -3,7 +3,7 @@
  * checkpoint or hash ever visits it.
  */
 
-import { assert, ensure } from "../../base/index.ts";
+import { assert, mistake } from "../../base/index.ts";
 import type { Context, Module } from "../../kernel/index.ts";
 import { type Dataset, shard } from "../learning/index.ts";
 
@@ -29,6 +29,7 @@ export function createShardModules(name: string, dataset: Dataset, count: number
 
 /** The dataset of this name. One that is missing is a mistake in the scenario's code list. */
 export function getDataset(ctx: Pick<Context, "code">, name: string): Dataset {
-  const module = ensure(ctx.code.get(PREFIX + name), `no dataset "${name}": list it in the scenario's code`);
+  const module =
+    ctx.code.get(PREFIX + name) ?? mistake(`no dataset "${name}": list it in the scenario's code`);
   return (module.callbacks as DatasetCallbacks).dataset;
 }

@@ -12,12 +12,12 @@ export function counted(
   const tick = state.tick + 1;
   if (!state.isLeader) return revised(state, { tick, openTicks: NO_TICKS, silentTicks: NO_TICKS });
   const { view } = state;
-  const openTicks = view.proposals.flatMap(({ id, state: is }) =>
-    is === "open" ? [[id, (state.openTicks[id] ?? 0) + 1] as const] : [],
-  );
-  const silent = agentsUp(view).flatMap(({ node }) =>
-    node === self || connected.includes(node) ? [] : [[node, (state.silentTicks[node] ?? 0) + 1] as const],
-  );
+  const openTicks = view.proposals
+    .filter(({ state: is }) => is === "open")
+    .map(({ id }) => [id, (state.openTicks[id] ?? 0) + 1] as const);
+  const silent = agentsUp(view)
+    .filter(({ node }) => node !== self && !connected.includes(node))
+    .map(({ node }) => [node, (state.silentTicks[node] ?? 0) + 1] as const);
   return revised(state, { tick, openTicks: ticksOf(openTicks), silentTicks: ticksOf(silent) });
 }
 

@@ -1,0 +1,134 @@
+/**
+ * Values by key, in order of insertion: a hash table whose chains run through one array of rows (Close's deterministic hash
+ * table). Unlike a `Map` it knows tuples as keys, and a copy of it is two copies of memory.
+ *
+ * Invariants
+ * - The order of rows depends on what was put and deleted, never on hashes or on how much room there is.
+ * - A deleted row has no key and is in no chain. Its place is given back when the rows move.
+ * - No row is added while somebody goes through them.
+ */
+
+import { hashOfKey, isSameKey, type TableKey } from "./table-key.ts";
+
+/** The cells of a row: its key, then these. A row is known by the place of its key. */
+const VALUE = 1;
+const HASH = 2;
+const NEXT = 3;
+const CELLS = 4;
+const ROWS_MIN = 4;
+
+export type ReadonlyRows<V> = Omit<Rows<V>, "set" | "delete">;
+
+export class Rows<V> {
+  size = 0;
+  private cells: unknown[] = new Array(ROWS_MIN * CELLS);
+  /** The first row of each chain; there are as many chains as rows have room. */
+  private chains: (number | undefined)[] = new Array(ROWS_MIN);
+  /** Where the next row goes. */
+  private end = 0;
+
+  get(key: TableKey): V | undefined {
+    const row = this.find(key, hashOfKey(key));
+    return row < 0 ? undefined : (this.cells[row + VALUE] as V);
+  }
+
+  has(key: TableKey): boolean {
+    return this.find(key, hashOfKey(key)) >= 0;
+  }
+
+  set(key: TableKey, value: V): void {
+    const hash = hashOfKey(key);
+    const row = this.find(key, hash);
+    if (row >= 0) this.cells[row + VALUE] = value;
+    else {
+      if (this.end === this.cells.length) this.move();
+      this.add(key, value, hash);
+      this.size++;
+    }
+  }
+
+  /** True when there was such a row. */
+  delete(key: TableKey): boolean {
+    const hash = hashOfKey(key);
+    const row = this.find(key, hash);
+    if (row < 0) return false;
+    const { cells, chains } = this;
+    const chain = hash & (chains.length - 1);
+    let before = chains[chain] as number;
+    if (before === row) chains[chain] = cells[row + NEXT] as number;
+    else {
+      while (cells[before + NEXT] !== row) before = cells[before + NEXT] as number;
+      cells[before + NEXT] = cells[row + NEXT];
+    }
+    cells[row] = undefined;
+    cells[row + VALUE] = undefined;
+    this.size--;
+    return true;
+  }
+
+  keys(): TableKey[] {
+    return this.column(0) as TableKey[];
+  }
+
+  values(): V[] {
+    return this.column(VALUE) as V[];
+  }
+
+  *[Symbol.iterator](): Iterator<[TableKey, V]> {
+    const { cells } = this;
+    for (let row = 0; row < this.end; row += CELLS) {
+      if (cells[row] !== undefined) yield [cells[row] as TableKey, cells[row + VALUE] as V];
+    }
+  }
+
+  copy(): Rows<V> {
+    const copy = new Rows<V>();
+    copy.size = this.size;
+    copy.cells = this.cells.slice();
+    copy.chains = this.chains.slice();
+    copy.end = this.end;
+    return copy;
+  }
+
+  /** The row of a key, or -1. */
+  private find(key: TableKey, hash: number): number {
+    const { cells, chains } = this;
+    let row = chains[hash & (chains.length - 1)] ?? -1;
+    while (row >= 0 && !(cells[row + HASH] === hash && isSameKey(key, cells[row] as TableKey))) {
+      row = cells[row + NEXT] as number;
+    }
+    return row;
+  }
+
+  private add(key: unknown, value: unknown, hash: number): void {
+    const { cells, chains, end: row } = this;
+    const chain = hash & (chains.length - 1);
+    cells[row] = key;
+    cells[row + VALUE] = value;
+    cells[row + HASH] = hash;
+    cells[row + NEXT] = chains[chain] ?? -1;
+    chains[chain] = row;
+    this.end = row + CELLS;
+  }
+
+  /** Moves the rows that are left to where as many again have room. */
+  private move(): void {
+    const { cells } = this;
+    let room = ROWS_MIN;
+    while (room < 2 * this.size) room *= 2;
+    this.cells = new Array(room * CELLS);
+    this.chains = new Array(room);
+    this.end = 0;
+    for (let row = 0; row < cells.length; row += CELLS) {
+      if (cells[row] !== undefined) this.add(cells[row], cells[row + VALUE], cells[row + HASH] as number);
+    }
+  }
+
+  private column(cell: number): unknown[] {
+    const { cells, end } = this;
+    const column: unknown[] = new Array(this.size);
+    for (let row = 0, i = 0; row < end; row += CELLS)
+      if (cells[row] !== undefined) column[i++] = cells[row + cell];
+    return column;
+  }
+}

@@ -1,0 +1,54 @@
+/**
+ * The tables of a node, by name. A process works with two or three of them in turn, and a search among all names would cost
+ * more than that for a row: so the last three are remembered.
+ *
+ * Invariant: a table that is remembered is one of the node's.
+ */
+
+import type { Table } from "./table.ts";
+import type { Pid } from "./term.ts";
+
+export class Tables {
+  private readonly byName = new Map<string, Table>();
+  private first: Table | undefined = undefined;
+  private second: Table | undefined = undefined;
+  private third: Table | undefined = undefined;
+
+  constructor(tables: readonly Table[] = []) {
+    for (const table of tables) this.add(table);
+  }
+
+  get(name: string): Table | undefined {
+    const { first } = this;
+    return first !== undefined && first.name === name ? first : this.search(name);
+  }
+
+  has(name: string): boolean {
+    return this.get(name) !== undefined;
+  }
+
+  /** Its name must be free. */
+  add(table: Table): void {
+    this.byName.set(table.name, table);
+  }
+
+  /** Oldest first. */
+  values(): Iterable<Table> {
+    return this.byName.values();
+  }
+
+  deleteOwnedBy(owner: Pid): void {
+    for (const table of this.values()) if (table.owner === owner) this.byName.delete(table.name);
+    this.first = this.second = this.third = undefined;
+  }
+
+  private search(name: string): Table | undefined {
+    const { first, second, third } = this;
+    if (second !== undefined && second.name === name) return second;
+    if (third !== undefined && third.name === name) return third;
+    this.third = second;
+    this.second = first;
+    this.first = this.byName.get(name);
+    return this.first;
+  }
+}
