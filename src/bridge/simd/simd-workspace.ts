@@ -12,6 +12,8 @@ export interface SimdCode {
   readonly memory: WebAssembly.Memory;
   readonly weights: WebAssembly.Global;
   readonly velocity: WebAssembly.Global;
+  /** Weights and biases together. */
+  readonly length: WebAssembly.Global;
   readonly batch: WebAssembly.Global;
   readonly predicted: WebAssembly.Global;
   reserve(inputs: number, hidden: number, outputs: number, capacity: number): number;
@@ -98,7 +100,7 @@ export class SimdWorkspace implements Workspace {
     const missing = Math.ceil(bytes / PAGE_BYTES) - memory.buffer.byteLength / PAGE_BYTES;
     if (missing > 0) memory.grow(missing);
     else if (this.weights.length > 0) return;
-    const length = (velocity.value - weights.value) / Float64Array.BYTES_PER_ELEMENT;
+    const length = this.#code.length.value;
     this.weights = new Float64Array(memory.buffer, weights.value, length);
     this.velocity = new Float64Array(memory.buffer, velocity.value, length);
     this.#batch = new Uint32Array(memory.buffer, batch.value, this.capacity);

@@ -20,6 +20,7 @@ import {
   outputBias,
   outputs,
   outputWeights,
+  pairs,
   rowOf,
   units,
   value,
@@ -31,7 +32,7 @@ import { sumColumns } from "./sum";
 export function beginBatch(length: i32): void {
   const biases = hiddenBias - weights;
   memory.fill(filled, 0, (<usize>inputs) << INTEGER);
-  memory.fill(gradient + biases, 0, doubles(length) - biases);
+  memory.fill(gradient + biases, 0, pairs(length) - biases);
 }
 
 /** After `forward` and `softmaxLoss` of the same row, which is the batch's row `at`. */

@@ -11,10 +11,10 @@
 import { backward, beginBatch, fileInputs, sumInputGradient } from "./backward";
 import { forward } from "./forward";
 import { softmaxLoss } from "./loss";
-import { batch, DOUBLE, doubles, gradient, INTEGER, length, velocity, weights } from "./places";
+import { batch, DOUBLE, gradient, INTEGER, length, velocity, weights } from "./places";
 
 export { predicted } from "./loss";
-export { batch, reserve, velocity, weights } from "./places";
+export { batch, length, reserve, velocity, weights } from "./places";
 
 /** The cross-entropy of one row under the model, in nats. */
 export function lossOf(dataset: usize, row: i32): f64 {
@@ -40,17 +40,27 @@ export function sumGradient(dataset: usize, count: i32): f64 {
 
 /** v ← momentum · v − rate · ∇ − decay · w, w ← w + v; whether every weight is still a number of magnitude ≤ `max`. */
 export function applyGradient(momentum: f64, rate: f64, decay: f64, max: f64): bool {
-  let isBounded = true;
-  const end = doubles(length);
-  for (let i: usize = 0; i < end; i += 8) {
-    const w = load<f64>(weights + i);
-    const v = momentum * load<f64>(velocity + i) - rate * load<f64>(gradient + i) - decay * w;
-    const next = w + v;
-    store<f64>(velocity + i, v);
-    store<f64>(weights + i, next);
-    if (!(Math.abs(next) <= max)) isBounded = false;
+  // What fills the last pair of an odd model must not grow.
+  if ((length & 1) === 1) {
+    store<f64>(velocity - 8, 0);
+    store<f64>(gradient - 8, 0);
   }
-  return isBounded;
+  const momenta = f64x2.splat(momentum);
+  const rates = f64x2.splat(rate);
+  const decays = f64x2.splat(decay);
+  const maxima = f64x2.splat(max);
+  const apart = velocity - weights;
+  let bounded = i64x2.splat(-1);
+  for (let at = weights, end = velocity; at < end; at += 16) {
+    const w = v128.load(at);
+    const kept = f64x2.mul(momenta, v128.load(at + apart));
+    const v = f64x2.sub(f64x2.sub(kept, f64x2.mul(rates, v128.load(at + 2 * apart))), f64x2.mul(decays, w));
+    const next = f64x2.add(w, v);
+    v128.store(at + apart, v);
+    v128.store(at, next);
+    bounded = v128.and(bounded, f64x2.le(f64x2.abs(next), maxima));
+  }
+  return i64x2.all_true(bounded);
 }
 
 function startOf(dataset: usize, row: i32): i32 {

@@ -25,44 +25,48 @@ export function softmaxLoss(label: i32): f64 {
     }
   }
   const ofLabel = load<f64>(output + ((<usize>label) << DOUBLE)) - max;
+  for (let at = output; at < end; at += 16) v128.store(at, exp(f64x2.sub(v128.load(at), f64x2.splat(max))));
   let sum: f64 = 0;
-  for (let at = output; at < end; at += 8) {
-    const e = exp(load<f64>(at) - max);
-    store<f64>(at, e);
-    sum += e;
-  }
-  for (let at = output; at < end; at += 8) store<f64>(at, load<f64>(at) / sum);
+  for (let at = output; at < end; at += 8) sum += load<f64>(at);
+  for (let at = output; at < end; at += 16) v128.store(at, f64x2.div(v128.load(at), f64x2.splat(sum)));
   return ln(sum) - ofLabel;
 }
 
-/** eˣ for x ≤ 0. */
-function exp(x: f64): f64 {
-  if (x < UNDERFLOW_BELOW) return 0;
-  if (!(x <= 0)) return NaN;
-  const scaled = x * Math.LOG2E;
-  const above = Math.ceil(scaled);
-  const k = above - 0.5 > scaled ? above - 1 : above;
-  const high = x - k * LN2_HIGH;
-  const low = k * LN2_LOW;
-  const r = high - low;
-  const lost = high - r - low;
-  let sum: f64 = 1.0 / 87178291200.0;
-  sum = sum * r + 1.0 / 6227020800.0;
-  sum = sum * r + 1.0 / 479001600.0;
-  sum = sum * r + 1.0 / 39916800.0;
-  sum = sum * r + 1.0 / 3628800.0;
-  sum = sum * r + 1.0 / 362880.0;
-  sum = sum * r + 1.0 / 40320.0;
-  sum = sum * r + 1.0 / 5040.0;
-  sum = sum * r + 1.0 / 720.0;
-  sum = sum * r + 1.0 / 120.0;
-  sum = sum * r + 1.0 / 24.0;
-  sum = sum * r + 1.0 / 6.0;
-  sum = sum * r + 1.0 / 2.0;
-  const y = 1 + (r + (lost + r * r * sum));
-  const power = <i32>k;
-  if (power >= -1021) return y * powerOfTwo(power);
-  return y * powerOfTwo(power + 100) * powerOfTwo(-100);
+/** 1/14! down to 1/2!. */
+const SERIES = memory.data<f64>([
+  1.0 / 87178291200.0,
+  1.0 / 6227020800.0,
+  1.0 / 479001600.0,
+  1.0 / 39916800.0,
+  1.0 / 3628800.0,
+  1.0 / 362880.0,
+  1.0 / 40320.0,
+  1.0 / 5040.0,
+  1.0 / 720.0,
+  1.0 / 120.0,
+  1.0 / 24.0,
+  1.0 / 6.0,
+  1.0 / 2.0,
+]);
+
+/** eˣ for two x ≤ 0. Without a branch, so that the processor begins the next pair while it waits for this one. */
+function exp(x: v128): v128 {
+  const one = f64x2.splat(1);
+  const scaled = f64x2.mul(x, f64x2.splat(Math.LOG2E));
+  const above = f64x2.ceil(scaled);
+  const k = f64x2.sub(above, v128.and(one, f64x2.gt(f64x2.sub(above, f64x2.splat(0.5)), scaled)));
+  const high = f64x2.sub(x, f64x2.mul(k, f64x2.splat(LN2_HIGH)));
+  const low = f64x2.mul(k, f64x2.splat(LN2_LOW));
+  const r = f64x2.sub(high, low);
+  const lost = f64x2.sub(f64x2.sub(high, r), low);
+  let sum = v128.load64_splat(SERIES);
+  for (let at = SERIES + 8; at < SERIES + 13 * 8; at += 8)
+    sum = f64x2.add(f64x2.mul(sum, r), v128.load64_splat(at));
+  const y = f64x2.add(one, f64x2.add(r, f64x2.add(lost, f64x2.mul(f64x2.mul(r, r), sum))));
+  // 2ᵏ⁺¹⁰⁰, which is never subnormal: behind 2⁵² a whole number stands in the low bits of a double.
+  const power = i64x2.shl(f64x2.add(k, f64x2.splat(powerOfTwo(52) + <f64>(EXPONENT_BIAS + 100))), 52);
+  const result = f64x2.mul(f64x2.mul(y, power), f64x2.splat(powerOfTwo(-100)));
+  return v128.andnot(result, f64x2.lt(x, f64x2.splat(UNDERFLOW_BELOW)));
 }
 
 /** ln x for x ≥ 1: a sum of which one part is e⁰. */

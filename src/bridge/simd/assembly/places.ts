@@ -52,12 +52,12 @@ export function reserve(inputCount: i32, unitCount: i32, outputCount: i32, rows:
   hiddenBias = weights + doubles(inputs * units);
   outputWeights = hiddenBias + doubles(units);
   outputBias = outputWeights + doubles(units * outputs);
-  velocity = weights + doubles(length);
-  gradient = velocity + doubles(length);
-  hidden = gradient + doubles(length);
+  velocity = weights + pairs(length);
+  gradient = velocity + pairs(length);
+  hidden = gradient + pairs(length);
   lit = hidden + doubles(units);
   output = lit + doubles(units);
-  delta = output + doubles(outputs);
+  delta = output + pairs(outputs);
   value = delta + doubles(capacity * units);
   active = value + doubles(capacity * inputs);
   filled = active + integers(units);
@@ -68,6 +68,11 @@ export function reserve(inputCount: i32, unitCount: i32, outputCount: i32, rows:
 
 export function doubles(count: i32): usize {
   return (<usize>count) << DOUBLE;
+}
+
+/** Room for so many doubles, to be gone through two at a time. */
+export function pairs(count: i32): usize {
+  return doubles((count + 1) & ~1);
 }
 
 export function integers(count: i32): usize {
