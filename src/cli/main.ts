@@ -14,6 +14,7 @@ import { historyCommand } from "./history.ts";
 import { optimiseCommand } from "./optimise.ts";
 import { raftCommand } from "./raft.ts";
 import { runCommand } from "./run.ts";
+import { speedCommand } from "./speed.ts";
 import { studyCommand } from "./study.ts";
 import type { Subcommand } from "./subcommand.ts";
 import { travelCommand } from "./travel.ts";
@@ -29,6 +30,7 @@ const SUBCOMMANDS: readonly Subcommand[] = [
   conformanceCommand,
   raftCommand,
   benchCommand,
+  speedCommand,
   experimentsCommand,
   workersCommand,
   enginesCommand,

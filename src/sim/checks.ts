@@ -2,9 +2,9 @@
 
 import { assert } from "../base/index.ts";
 import type { Node } from "../kernel/index.ts";
-import type { Checker, Violation, WorldView } from "./checkers/checker.ts";
+import type { Checker, RunningChecker, Violation, WorldView } from "./checkers/checker.ts";
+import { Gates } from "./checkers/gates.ts";
 import { type Captured, captureAll, restoreAll } from "./checkers/memory/memory.ts";
-import type { Gate } from "./checkers/shared-reader.ts";
 
 export interface CheckState {
   readonly id: string;
@@ -32,62 +32,55 @@ export interface Checks {
   restore(captured: ChecksCapture): void;
 }
 
-/** The bit of checkers without gates. */
-const ALWAYS = 30;
-const NO_GATE = 1 << ALWAYS;
-
-export function createChecks(checkers: readonly Checker[], world: WorldView): Checks {
-  const running = checkers.map((checker) => checker.create(world));
-  // Most events concern few checkers: those behind one gate are asked together. A checker's mask has the bits of its gates.
-  const gates = Array.from(new Set(running.flatMap((checker) => checker.gates ?? [])));
-  assert(gates.length < ALWAYS, `checkers of one scenario have at most ${ALWAYS - 1} gates`);
-  const masks = running.map((checker) => maskOf(checker.gates, gates));
-  /** Who is concerned, by the gates that are open: there are few combinations. */
-  const concerned = new Map<number, readonly number[]>();
-  const concernedBy = (open: number): readonly number[] => {
-    const known = concerned.get(open);
-    if (known !== undefined) return known;
-    const found = running.flatMap((_, i) => (((masks[i] as number) & open) === 0 ? [] : [i]));
-    concerned.set(open, found);
-    return found;
-  };
-  let firstViolation: FirstViolation | undefined;
-  return {
-    afterEvent(node) {
-      let open = NO_GATE;
-      const isTurn = node.ran !== undefined;
-      for (let i = 0; i < gates.length; i++) {
-        const gate = gates[i] as Gate;
-        if ((isTurn || !gate.needsTurn) && gate.isOpen(node)) open |= 1 << i;
-      }
-      for (const i of concernedBy(open)) {
-        const check = running[i] as (typeof running)[number];
-        if (check.violation !== undefined) continue;
-        check.afterEvent(node);
-        if (check.violation !== undefined)
-          firstViolation ??= foundBy(checkers[i] as Checker, check.violation);
-      }
-    },
-    states: () =>
-      running.map(({ checked, violation }, i) => {
-        const { id, title, source } = checkers[i] as Checker;
-        return { id, title, source, checked, violation };
-      }),
-    get firstViolation() {
-      return firstViolation;
-    },
-    capture: () => ({ firstViolation, checkers: captureAll(running) }),
-    restore(captured) {
-      assert(captured.checkers.length === running.length, "a capture of other checkers cannot be restored");
-      restoreAll(running, captured.checkers);
-      firstViolation = captured.firstViolation;
-    },
-  };
+export function createChecks(checkers: readonly Checker[], { nodes }: WorldView): Checks {
+  // A view of their own: checkers share their readers with all who have the same.
+  return new SideBySide(checkers, { nodes });
 }
 
-function maskOf(own: readonly Gate[] | undefined, gates: readonly Gate[]): number {
-  if (own === undefined) return NO_GATE;
-  return own.reduce((mask, gate) => mask | (1 << gates.indexOf(gate)), 0);
+class SideBySide implements Checks {
+  firstViolation: FirstViolation | undefined = undefined;
+  private readonly checkers: readonly Checker[];
+  private readonly running: readonly RunningChecker[];
+  private readonly gates: Gates;
+
+  constructor(checkers: readonly Checker[], world: WorldView) {
+    this.checkers = checkers;
+    this.running = checkers.map((checker) => checker.create(world));
+    this.gates = new Gates(this.running.map(({ gates }) => gates));
+  }
+
+  afterEvent(node: Node): void {
+    const concerned = this.gates.concernedBy(node);
+    for (let i = 0; i < concerned.length; i++) this.tell(concerned[i] as number, node);
+  }
+
+  states(): readonly CheckState[] {
+    return this.running.map(({ checked, violation }, i) => {
+      const { id, title, source } = this.checkers[i] as Checker;
+      return { id, title, source, checked, violation };
+    });
+  }
+
+  capture(): ChecksCapture {
+    return { firstViolation: this.firstViolation, checkers: captureAll(this.running) };
+  }
+
+  restore(captured: ChecksCapture): void {
+    assert(
+      captured.checkers.length === this.running.length,
+      "a capture of other checkers cannot be restored",
+    );
+    restoreAll(this.running, captured.checkers);
+    this.firstViolation = captured.firstViolation;
+  }
+
+  private tell(place: number, node: Node): void {
+    const check = this.running[place] as RunningChecker;
+    if (check.violation !== undefined) return;
+    check.afterEvent(node);
+    if (check.violation !== undefined)
+      this.firstViolation ??= foundBy(this.checkers[place] as Checker, check.violation);
+  }
 }
 
 function foundBy(checker: Checker, violation: Violation): FirstViolation {

@@ -13,8 +13,8 @@
  */
 
 import type { EventId, Node } from "../../kernel/index.ts";
+import type { Gate } from "./gates.ts";
 import type { Memory } from "./memory/memory.ts";
-import type { Gate } from "./shared-reader.ts";
 
 /** What was found: when, in words, and the event in which it became visible (the end of a why-chain). */
 export interface Violation {
@@ -32,7 +32,7 @@ export interface WorldView {
 export interface RunningChecker extends Memory {
   /** To be called after every event, and after a node was crashed, started or acted on from outside. */
   afterEvent(node: Node): void;
-  /** Where there are some it need not be called for an event after which all of them are shut. */
+  /** Where there are some it is called only when one of them is open. `createChecks` sees to that. */
   readonly gates?: readonly Gate[] | undefined;
   /** How often it has compared something. */
   readonly checked: number;

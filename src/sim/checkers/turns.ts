@@ -1,11 +1,11 @@
 /** For checkers that look at what only the code of one server changes, such as its tables: has it run in this node? */
 
 import type { WorldView } from "./checker.ts";
-import { type ReaderSeat, sharedTurnReaders } from "./shared-reader.ts";
+import { type Changes, sharedReaders } from "./shared-reader.ts";
 
 const RAN = { seen: true, change: true } as const;
 
-type JoinTurns = (world: WorldView, checkerId: string) => ReaderSeat<true>;
+type JoinTurns = (world: WorldView) => Changes<true>;
 
 const readers = new Map<string, JoinTurns>();
 
@@ -13,7 +13,7 @@ const readers = new Map<string, JoinTurns>();
 export function turnsOf(name: string): JoinTurns {
   const known = readers.get(name);
   if (known !== undefined) return known;
-  const join = sharedTurnReaders<true, true>((node) => (node.ran?.name === name ? RAN : undefined));
+  const join = sharedReaders<true, true>(() => RAN, { server: name });
   readers.set(name, join);
   return join;
 }

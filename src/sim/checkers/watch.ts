@@ -6,12 +6,14 @@
 
 import type { Node } from "../../kernel/index.ts";
 import type { RunningChecker, Violation } from "./checker.ts";
+import type { Gate } from "./gates.ts";
 import { type Captured, captureAll, type Memory, restoreAll } from "./memory/memory.ts";
-import type { Gate } from "./shared-reader.ts";
 
 export interface WatchOptions {
   /** What is wrong after an event in `node`, or undefined. Calls `compared` when there was something to compare. */
   readonly look: (node: Node, compared: () => void) => string | undefined;
+  /** Instead of `compared`: a reader that compares for it, and tells it of few changes only. */
+  readonly comparer?: { readonly count: number } | undefined;
   /** Everything `look` remembers. */
   readonly memory: readonly Memory[];
   /** Sequence of the event to blame; the newest one in the trace unless told. */
@@ -31,37 +33,43 @@ export function watch(options: WatchOptions): RunningChecker {
 }
 
 class Watch implements RunningChecker {
-  checked = 0;
   violation: Violation | undefined = undefined;
   readonly gates: readonly Gate[] | undefined;
-  readonly #look: WatchOptions["look"];
-  readonly #memory: readonly Memory[];
-  readonly #blame: (node: Node) => number;
-  readonly #compared = (): void => {
-    this.checked++;
+  private count = 0;
+  private readonly comparer: WatchOptions["comparer"];
+  private readonly look: WatchOptions["look"];
+  private readonly memory: readonly Memory[];
+  private readonly blame: (node: Node) => number;
+  private readonly compared = (): void => {
+    this.count++;
   };
 
-  constructor({ look, memory, blame = (node) => node.trace.seq, gates }: WatchOptions) {
+  constructor({ look, comparer, memory, blame = (node) => node.trace.seq, gates }: WatchOptions) {
     this.gates = gates;
-    this.#look = look;
-    this.#memory = memory;
-    this.#blame = blame;
+    this.look = look;
+    this.comparer = comparer;
+    this.memory = memory;
+    this.blame = blame;
+  }
+
+  get checked(): number {
+    return this.comparer?.count ?? this.count;
   }
 
   afterEvent(node: Node): void {
     if (this.violation !== undefined) return;
-    const text = this.#look(node, this.#compared);
+    const text = this.look(node, this.compared);
     if (text === undefined) return;
-    this.violation = { atUs: node.nowUs, text, event: { node: node.index, seq: this.#blame(node) } };
+    this.violation = { atUs: node.nowUs, text, event: { node: node.index, seq: this.blame(node) } };
   }
 
   capture(): CapturedWatch {
-    return { checked: this.checked, violation: this.violation, memory: captureAll(this.#memory) };
+    return { checked: this.count, violation: this.violation, memory: captureAll(this.memory) };
   }
 
   restore({ checked, violation, memory }: CapturedWatch): void {
-    this.checked = checked;
+    this.count = checked;
     this.violation = violation;
-    restoreAll(this.#memory, memory);
+    restoreAll(this.memory, memory);
   }
 }

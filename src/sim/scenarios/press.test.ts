@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { type Context, createCode, Node, type Term } from "../../kernel/index.ts";
 import { OTP_MODULES, startLink, tryCall } from "../../otp/index.ts";
+import { createChecks } from "../checks.ts";
 import { PRESS, PRESS_MODULES, PRESS_TAKES_ANY_TOKEN } from "./press.ts";
 import { pressIsFenced } from "./press-checker.ts";
 
@@ -26,10 +27,10 @@ function print(tokens: readonly number[], defects: readonly string[] = []) {
   const code = createCode([...OTP_MODULES, ...PRESS_MODULES, module]);
   const node = new Node({ index: 0, seed: 1, code, defects: new Set(defects) });
   node.onEmit = (event, data) => event === "printed" && answers.push(data);
-  const checker = pressIsFenced.create({ nodes: [node] });
+  const checks = createChecks([pressIsFenced], { nodes: [node] });
   node.boot(["t", "main", []], 0);
-  while (node.step()) checker.afterEvent(node);
-  return { answers, violation: checker.violation?.text };
+  while (node.step()) checks.afterEvent(node);
+  return { answers, violation: checks.firstViolation?.text };
 }
 
 test("the press refuses a token that is older than the last, also when it was started anew", () => {

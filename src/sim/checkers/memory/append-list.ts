@@ -15,29 +15,29 @@ interface CapturedList<T> {
 }
 
 export class AppendList<T> implements Memory {
-  #items: T[] = [];
-  #length = 0;
+  private items: T[] = [];
+  private count = 0;
 
   get length(): number {
-    return this.#length;
+    return this.count;
   }
 
   at(index: number): T | undefined {
-    return index < this.#length ? this.#items[index] : undefined;
+    return index < this.count ? this.items[index] : undefined;
   }
 
   push(item: T): void {
-    if (this.#items.length > this.#length) this.#items = this.#items.slice(0, this.#length);
-    this.#items.push(item);
-    this.#length++;
+    if (this.items.length > this.count) this.items = this.items.slice(0, this.count);
+    this.items.push(item);
+    this.count++;
   }
 
   capture(): CapturedList<T> {
-    return { items: this.#items, length: this.#length };
+    return { items: this.items, length: this.count };
   }
 
   restore({ items, length }: CapturedList<T>): void {
-    this.#items = items;
-    this.#length = length;
+    this.items = items;
+    this.count = length;
   }
 }

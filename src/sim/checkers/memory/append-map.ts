@@ -6,36 +6,38 @@
  * millisecond for ten thousand settings.
  */
 
+import { Rows, type TableKey } from "../../../kernel/index.ts";
 import { AppendList } from "./append-list.ts";
 import type { Captured, Memory } from "./memory.ts";
 
-export class AppendMap<K, V> implements Memory {
-  readonly #settings = new AppendList<readonly [key: K, value: V]>();
-  readonly #index = new Map<K, V>();
+export class AppendMap<K extends TableKey, V> implements Memory {
+  /** Keys and values in turns. */
+  private readonly settings = new AppendList<K | V>();
+  private index = new Rows<V>();
 
   get(key: K): V | undefined {
-    return this.#index.get(key);
+    return this.index.get(key);
   }
 
   has(key: K): boolean {
-    return this.#index.has(key);
+    return this.index.has(key);
   }
 
   set(key: K, value: V): void {
-    this.#index.set(key, value);
-    this.#settings.push([key, value]);
+    this.index.set(key, value);
+    this.settings.push(key);
+    this.settings.push(value);
   }
 
   capture(): Captured {
-    return this.#settings.capture();
+    return this.settings.capture();
   }
 
   restore(captured: Captured): void {
-    this.#settings.restore(captured as ReturnType<AppendList<readonly [K, V]>["capture"]>);
-    this.#index.clear();
-    for (let i = 0; i < this.#settings.length; i++) {
-      const [key, value] = this.#settings.at(i) as readonly [K, V];
-      this.#index.set(key, value);
+    this.settings.restore(captured as ReturnType<AppendList<K | V>["capture"]>);
+    this.index = new Rows();
+    for (let i = 0; i < this.settings.length; i += 2) {
+      this.index.set(this.settings.at(i) as K, this.settings.at(i + 1) as V);
     }
   }
 }

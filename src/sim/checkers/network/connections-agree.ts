@@ -7,6 +7,7 @@
 
 import type { Node } from "../../../kernel/index.ts";
 import type { Checker, RunningChecker, WorldView } from "../checker.ts";
+import type { Lookout } from "../gates.ts";
 import { Cell } from "../memory/memory.ts";
 import { watch } from "../watch.ts";
 
@@ -32,14 +33,14 @@ const NEVER: Look = { atUs: -LOOK_EVERY_US, other: -1, sinceUs: 0 };
 
 function createConnectionChecking({ nodes }: WorldView): RunningChecker {
   const looks = nodes.map(() => new Cell(NEVER));
+  const lookout: Lookout = {
+    after: "event",
+    lookAt: ({ index, nowUs }) => (nowUs >= (looks[index] as Cell<Look>).value.atUs + LOOK_EVERY_US ? 1 : 0),
+    forget: () => undefined,
+  };
   return watch({
     memory: looks,
-    gates: [
-      {
-        needsTurn: false,
-        isOpen: ({ index, nowUs }) => nowUs >= (looks[index] as Cell<Look>).value.atUs + LOOK_EVERY_US,
-      },
-    ],
+    gates: [{ lookout, news: 1 }],
     look(node, compared) {
       const cell = looks[node.index] as Cell<Look>;
       const { nowUs } = node;

@@ -1,13 +1,15 @@
 /** R25: what a server keeps is bounded by its settings, however long the cluster runs and whoever is out of reach. */
 
 import { lastIndexOf } from "../../../foundation/consensus/index.ts";
-import { isStep, raftComparison } from "./raft-checker.ts";
+import { NEWS } from "./news.ts";
+import { raftComparison } from "./raft-checker.ts";
 
 export const boundedMemory = raftComparison(
   {
     id: "raft_memory_is_bounded",
     title: "Logs, streams and uncommitted entries keep to their limits.",
     source: "Raft paper §7, dissertation §10.2",
+    news: NEWS.role | NEWS.log | NEWS.streams | NEWS.afterCommit,
   },
   ({ node, before, after }) => {
     const { config, durable, role, appliedIndex, commitIndex } = after;
@@ -26,5 +28,4 @@ export const boundedMemory = raftComparison(
       ? undefined
       : `${node.name} has ${full.inFlight.length} appends on their way to n${full.peer + 1}`;
   },
-  isStep,
 );

@@ -9,6 +9,7 @@ import {
 } from "../../../foundation/consensus/index.ts";
 import type { Node } from "../../../kernel/index.ts";
 import { Cell } from "../memory/memory.ts";
+import { NEWS } from "./news.ts";
 import { raftChecker, raftComparison } from "./raft-checker.ts";
 
 export const commitDurable = raftChecker(
@@ -16,6 +17,7 @@ export const commitDurable = raftChecker(
     id: "raft_commit_durable",
     title: "When an entry is first declared committed, a quorum has it on disk.",
     source: "Raft paper §5.3, §5.4",
+    news: NEWS.commit,
   },
   ({ nodes }) => {
     const committed = new Cell(0);
@@ -49,6 +51,7 @@ export const currentTermCommit = raftComparison(
     id: "raft_current_term_commit",
     title: "A leader commits by counting only up to an entry of its own term.",
     source: "Raft paper §5.4.2, figure 8",
+    news: NEWS.commit,
   },
   ({ node, before, after }) => {
     if (before === undefined || after.role.kind !== "leader" || after.commitIndex <= before.commitIndex)

@@ -4,52 +4,64 @@ import {
   CONSENSUS,
   type ConsensusState,
   consensusStateOf,
+  META_KEY,
   type RaftState,
 } from "../../../foundation/consensus/index.ts";
-import type { Node, Pid } from "../../../kernel/index.ts";
-import { type Seen, sharedTurnReaders } from "../shared-reader.ts";
+import type { Node, Pid, Process } from "../../../kernel/index.ts";
+import type { WorldView } from "../checker.ts";
+import { type Seen, sharedReaders } from "../shared-reader.ts";
+import { ALL_NEWS, NEWS, newsBetween } from "./news.ts";
 
-/** A consensus server whose state is another object than before. */
-export interface ConsensusChange {
-  /** Undefined when the server has just started, or is seen for the first time. */
-  readonly before: ConsensusState | undefined;
-  readonly after: ConsensusState;
-  /** What has changed of the protocol; undefined when it has not moved. */
-  readonly raft: RaftChange | undefined;
-}
-
-/** A server that has taken a step of the protocol. `before` is undefined as in `ConsensusChange`. */
+/** A consensus server about which there is news. */
 export interface RaftChange {
   readonly node: Node;
+  /** The state of the protocol; undefined when the server has just started, or is seen for the first time. */
   readonly before: RaftState | undefined;
   readonly after: RaftState;
+  /** The whole server around it. */
+  readonly serverBefore: ConsensusState | undefined;
   readonly server: ConsensusState;
 }
 
 interface SeenServer {
-  readonly pid: Pid | undefined;
-  /** State of the process around the server: the cheapest test for "nothing has happened". */
-  readonly outer: unknown;
-  readonly state: ConsensusState;
+  readonly pid: Pid;
+  readonly server: ConsensusState;
+  /** Whether its last step has committed something. */
+  readonly hasCommitted: boolean;
+  readonly meta: unknown;
+  readonly pendingWrites: unknown;
 }
 
-function lookAgain(node: Node, last: SeenServer | undefined): Seen<SeenServer, ConsensusChange> | undefined {
-  if (node.ran?.name !== CONSENSUS) return undefined;
-  const pid = node.names.get(CONSENSUS);
-  const process = pid === undefined ? undefined : node.find(pid);
-  if (process === undefined || process.state === last?.outer) return undefined;
-  const after = consensusStateOf(process);
-  if (after === undefined) return undefined;
-  const before = last?.pid === pid ? last?.state : undefined;
-  const seen = { pid, outer: process.state, state: after };
-  return { seen, change: after === before ? undefined : changeOf(node, before, after) };
+function lookAgain(
+  node: Node,
+  seen: SeenServer | undefined,
+  { nodes }: WorldView,
+): Seen<SeenServer, RaftChange> | undefined {
+  const process = node.ran as Process;
+  const { pid } = process;
+  const server = process.alive ? consensusStateOf(process) : undefined;
+  const last = seen !== undefined && seen.pid === pid ? seen : undefined;
+  const serverBefore = last?.server;
+  if (server === undefined || server === serverBefore) return undefined;
+  const meta = node.disk.get(META_KEY);
+  const pendingWrites = node.disk.pending;
+  const isStep = serverBefore?.raft !== server.raft;
+  let news = ALL_NEWS;
+  if (last !== undefined) {
+    news = newsBetween(last.server, server);
+    if (isStep && last.hasCommitted) news |= NEWS.afterCommit;
+    if (last.meta !== meta || last.pendingWrites !== pendingWrites) news |= NEWS.disk;
+    if (nodes.some(hasClock)) news |= NEWS.clocks;
+  }
+  const hasCommitted = isStep ? (news & NEWS.commit) !== 0 : last?.hasCommitted === true;
+  const change =
+    news === 0 ? undefined : { node, before: serverBefore?.raft, after: server.raft, serverBefore, server };
+  return { seen: { pid, server, hasCommitted, meta, pendingWrites }, change, news };
 }
 
-function changeOf(node: Node, before: ConsensusState | undefined, after: ConsensusState): ConsensusChange {
-  const isStill = before !== undefined && before.raft === after.raft;
-  const raft = isStill ? undefined : { node, before: before?.raft, after: after.raft, server: after };
-  return { before, after, raft };
+function hasClock({ clock }: Node): boolean {
+  return clock !== undefined;
 }
 
 /** The reader shared by the checkers of a world. */
-export const joinConsensusChanges = sharedTurnReaders(lookAgain);
+export const joinConsensusChanges = sharedReaders(lookAgain, { server: CONSENSUS });

@@ -9,8 +9,8 @@ import type { ConsensusState, RaftConfig, ReadBy } from "../../../foundation/con
 import type { Node } from "../../../kernel/index.ts";
 import { Cell } from "../memory/memory.ts";
 import { SmallMap } from "../memory/small-map.ts";
-import type { ConsensusChange } from "./consensus-changes.ts";
-import { serverChecker } from "./raft-checker.ts";
+import { NEWS } from "./news.ts";
+import { raftChecker } from "./raft-checker.ts";
 
 /** A read that waits, and how much was committed when it was asked for. */
 interface Asked {
@@ -26,27 +26,18 @@ function hasClockBeyondBound(nodes: readonly Node[], { clockDriftMaxPpm }: RaftC
   return false;
 }
 
-/** Whether reads have come or gone, or more is committed. */
-function concernsReads({ before, after }: ConsensusChange): boolean {
-  return (
-    before === undefined ||
-    before.reads !== after.reads ||
-    before.served !== after.served ||
-    before.raft.commitIndex !== after.raft.commitIndex
-  );
-}
-
 function currentReads(
   by: ReadBy,
   about: { readonly id: string; readonly title: string; readonly source: string },
 ) {
-  const open: Parameters<typeof serverChecker>[1] = ({ nodes }) => {
+  const open: Parameters<typeof raftChecker>[1] = ({ nodes }) => {
     const committed = new Cell(0);
     const asked = new SmallMap<number, readonly Asked[]>();
     const wildUntilUs = new Cell(0);
     return {
       memory: [committed, asked, wildUntilUs],
-      inspect(node, { before, after }, compared) {
+      isCounted: ({ serverBefore, server }) => server.served !== serverBefore?.served,
+      inspect({ node, serverBefore: before, server: after }) {
         if (by === "lease" && hasClockBeyondBound(nodes, after.raft.config))
           wildUntilUs.value = node.nowUs + after.raft.config.electionTimeoutMaxUs;
         if (before !== undefined && before.reads === after.reads && before.served === after.served) {
@@ -58,7 +49,6 @@ function currentReads(
           known.find((read) => read.id === id)?.committed ?? committed.value;
         const stale =
           before === undefined || after.served === before.served ? undefined : staleRead(after, floorOf);
-        if (after.served !== before?.served) compared();
         if (after.reads !== before?.reads)
           asked.set(
             node.index,
@@ -71,7 +61,7 @@ function currentReads(
     };
   };
   // Whether clocks can be relied on changes at any moment.
-  return serverChecker(about, open, by === "read_index" ? concernsReads : undefined);
+  return raftChecker({ ...about, news: NEWS.reads | NEWS.commit | (by === "lease" ? NEWS.clocks : 0) }, open);
 
   function staleRead(
     { served }: ConsensusState,

@@ -1,6 +1,7 @@
 /** R1: one leader per term, over the whole run, crashed incarnations included. */
 
 import { AppendMap } from "../memory/append-map.ts";
+import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
 export const electionSafety = raftChecker(
@@ -8,6 +9,7 @@ export const electionSafety = raftChecker(
     id: "raft_election_safety",
     title: "In every term at most one server ever leads.",
     source: "Raft paper §5.2, figure 3",
+    news: NEWS.role,
   },
   () => {
     const leaders = new AppendMap<number, string>();

@@ -13,13 +13,14 @@ import {
 import { AppendList } from "../memory/append-list.ts";
 import { AppendMap } from "../memory/append-map.ts";
 import { Cell } from "../memory/memory.ts";
+import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
 /** Counts the commands to be performed along the applied sequence. */
 class Expected {
   /** By index: commands that should have been performed up to there. */
   readonly #counts = new AppendList<number>();
-  readonly #seen = new AppendMap<string, true>();
+  readonly #seen = new AppendMap<readonly [session: string, sequence: number], true>();
   readonly #newest = new AppendMap<string, { readonly sequence: number; readonly usedUs: number }>();
   /** Log time. */
   readonly #timeUs = new Cell(0);
@@ -43,7 +44,7 @@ class Expected {
   }
 
   #isToPerform({ session, sequence, issuedUs, timeUs }: CommandEntry): boolean {
-    const key = `${session}/${sequence}`;
+    const key = [session, sequence] as const;
     const nowUs = Math.max(this.#timeUs.value, timeUs);
     this.#timeUs.value = nowUs;
     const last = this.#newest.get(session);
@@ -61,6 +62,7 @@ export const exactlyOnce = raftChecker(
     id: "raft_exactly_once",
     title: "A command is performed once, however often it is retried.",
     source: "Raft paper §8, dissertation §6.3",
+    news: NEWS.commit,
   },
   () => {
     const expected = new Expected();

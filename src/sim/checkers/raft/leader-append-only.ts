@@ -1,6 +1,7 @@
 /** R5: while it leads, a server neither removes nor overwrites entries of its own log. */
 
 import { firstDifference, lastIndexOf } from "../../../foundation/consensus/index.ts";
+import { NEWS } from "./news.ts";
 import { raftComparison } from "./raft-checker.ts";
 
 export const leaderAppendOnly = raftComparison(
@@ -8,6 +9,7 @@ export const leaderAppendOnly = raftComparison(
     id: "raft_leader_append_only",
     title: "A leader never deletes or overwrites entries of its own log.",
     source: "Raft paper §5.3, figure 3",
+    news: NEWS.rewrite,
   },
   ({ node, before, after }) => {
     if (before?.role.kind !== "leader" || before.durable === after.durable) return undefined;

@@ -7,6 +7,7 @@
 
 import { lastIndexOf, termAt } from "../../../foundation/consensus/index.ts";
 import { AppendList } from "../memory/append-list.ts";
+import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
 interface Committed {
@@ -21,6 +22,7 @@ export const leaderCompleteness = raftChecker(
     id: "raft_leader_completeness",
     title: "A new leader's log holds every entry that was declared committed in an earlier term.",
     source: "Raft paper §5.4, figure 3",
+    news: NEWS.role | NEWS.commit,
   },
   () => {
     /** By index; nothing has index 0. */

@@ -18,6 +18,7 @@ import {
 import { AppendMap } from "../memory/append-map.ts";
 import { Cell } from "../memory/memory.ts";
 import { isEqualEntry } from "./equal-entry.ts";
+import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
 /** A log up to an entry; undefined stands for the empty one. */
@@ -26,22 +27,18 @@ interface Prefix {
   readonly entry: LogEntry;
 }
 
-/** Terms of a run are far fewer than this, so (index, term) fits into one number. */
-const TERMS_MAX = 2 ** 20;
-
-function nameOf(index: number, term: number): number {
-  return index * TERMS_MAX + term;
-}
+type Name = readonly [term: number, index: number];
 
 export const logMatching = raftChecker(
   {
     id: "raft_log_matching",
     title: "Logs that hold an entry of the same index and term are equal up to that entry.",
     source: "Raft paper §5.3, figure 3",
+    news: NEWS.log,
   },
   ({ nodes }) => {
     const logs = nodes.map(() => new Cell<RaftLog | undefined>(undefined));
-    const prefixes = new AppendMap<number, Prefix>();
+    const prefixes = new AppendMap<Name, Prefix>();
     return {
       memory: [prefixes, ...logs],
       inspect({ node, after }) {
@@ -54,10 +51,10 @@ export const logMatching = raftChecker(
         let prefix =
           from === 1
             ? undefined
-            : ensure(prefixes.get(nameOf(from - 1, termAt(log, from - 1) as number)), "prefix known");
+            : ensure(prefixes.get([termAt(log, from - 1) as number, from - 1]), "prefix known");
         for (let index = from; index <= lastIndexOf(log); index++) {
           const entry = entryAt(log, index) as LogEntry;
-          const name = nameOf(index, entry.term);
+          const name: Name = [entry.term, index];
           const first = prefixes.get(name);
           if (first !== undefined && (first.before !== prefix || !isEqualEntry(first.entry, entry)))
             return `${node.name} has entry ${index} of term ${entry.term} behind other entries than another server had`;

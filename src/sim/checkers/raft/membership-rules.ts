@@ -1,7 +1,8 @@
 /** R14, R15 and R17: how a leader may change who belongs to the cluster. */
 
 import { isVoter, termAt } from "../../../foundation/consensus/index.ts";
-import { isStep, raftComparison } from "./raft-checker.ts";
+import { NEWS } from "./news.ts";
+import { raftComparison } from "./raft-checker.ts";
 
 export const onePendingConfiguration = raftComparison(
   {
@@ -9,6 +10,7 @@ export const onePendingConfiguration = raftComparison(
     title:
       "A leader changes the members only when the last change and an entry of its own term are committed.",
     source: "Raft paper §6, dissertation §4.1 with the correction of 2015",
+    news: NEWS.members,
   },
   ({ node, before, after }) => {
     if (before?.role.kind !== "leader" || after.role.kind !== "leader") return undefined;
@@ -26,6 +28,7 @@ export const removedLeaderStepsDown = raftComparison(
     id: "raft_removed_leader_steps_down",
     title: "A leader that the committed configuration leaves out steps down with its next step.",
     source: "Raft paper §6",
+    news: NEWS.role | NEWS.members | NEWS.afterCommit,
   },
   ({ node, before, after }) => {
     const { role, configuration, configurationIndex, config } = after;
@@ -33,5 +36,4 @@ export const removedLeaderStepsDown = raftComparison(
     if (isVoter(configuration, config.id)) return undefined;
     return `${node.name} still leads, though entry ${configurationIndex} has removed it`;
   },
-  isStep,
 );

@@ -1,6 +1,7 @@
 /** R11 and R12: how the indexes of one server may move. */
 
 import { firstDifference, lastIndexOf } from "../../../foundation/consensus/index.ts";
+import { NEWS } from "./news.ts";
 import { raftComparison } from "./raft-checker.ts";
 
 export const indexOrder = raftComparison(
@@ -8,6 +9,7 @@ export const indexOrder = raftComparison(
     id: "raft_index_order",
     title: "Applied ≤ committed ≤ last index, and neither of the first two goes back before a restart.",
     source: "Raft paper §5.3, figure 2",
+    news: NEWS.rewrite | NEWS.commit,
   },
   ({ node, before, after }) => {
     const { appliedIndex, commitIndex, durable } = after;
@@ -30,6 +32,7 @@ export const noTruncationBelowCommit = raftComparison(
     id: "raft_no_truncation_below_commit",
     title: "An entry that a server knows to be committed is never removed from its log.",
     source: "Raft paper §5.4",
+    news: NEWS.rewrite,
   },
   ({ node, before, after }) => {
     if (before === undefined || before.durable.log === after.durable.log) return undefined;

@@ -16,6 +16,7 @@ import {
 } from "../../../foundation/consensus/index.ts";
 import { mixTerm, type Node, type Term } from "../../../kernel/index.ts";
 import { AppendMap } from "../memory/append-map.ts";
+import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
 export const snapshotFidelity = raftChecker(
@@ -23,6 +24,7 @@ export const snapshotFidelity = raftChecker(
     id: "raft_snapshot_fidelity",
     title: "A snapshot holds exactly what applying its entries from the start gives.",
     source: "Raft paper §7",
+    news: NEWS.snapshot,
   },
   () => {
     /** By index. */

@@ -3,6 +3,7 @@
 import { entryAt, type LogEntry } from "../../../foundation/consensus/index.ts";
 import { AppendMap } from "../memory/append-map.ts";
 import { isEqualEntry } from "./equal-entry.ts";
+import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
 export const stateMachineSafety = raftChecker(
@@ -10,6 +11,7 @@ export const stateMachineSafety = raftChecker(
     id: "raft_state_machine_safety",
     title: "No two servers ever apply different entries at one index.",
     source: "Raft paper §5.4.3, figure 3",
+    news: NEWS.commit,
   },
   () => {
     const applied = new AppendMap<number, LogEntry>();

@@ -6,7 +6,8 @@
 import { META_KEY } from "../../../foundation/consensus/index.ts";
 import type { Node } from "../../../kernel/index.ts";
 import { Cell } from "../memory/memory.ts";
-import { isStep, raftChecker } from "./raft-checker.ts";
+import { NEWS } from "./news.ts";
+import { raftChecker } from "./raft-checker.ts";
 
 interface Meta {
   readonly term: number;
@@ -28,6 +29,7 @@ export const termMonotonic = raftChecker(
     id: "raft_term_monotonic",
     title: "The term on a server's disk never goes back.",
     source: "Raft paper §5.1, figure 2",
+    news: NEWS.role | NEWS.disk,
   },
   ({ nodes }) => {
     const terms = nodes.map(() => new Cell(0));
@@ -45,7 +47,6 @@ export const termMonotonic = raftChecker(
       },
     };
   },
-  isStep,
 );
 
 export const oneVote = raftChecker(
@@ -53,6 +54,7 @@ export const oneVote = raftChecker(
     id: "raft_one_vote",
     title: "In one term a server votes for one candidate; a restart does not free the vote.",
     source: "Raft paper §5.2, figure 2",
+    news: NEWS.role | NEWS.disk,
   },
   ({ nodes }) => {
     const votes = nodes.map(() => new Cell<Meta | undefined>(undefined));
@@ -71,5 +73,4 @@ export const oneVote = raftChecker(
       },
     };
   },
-  isStep,
 );

@@ -8,6 +8,7 @@
 
 import { quorumIndex, type RaftState } from "../../../foundation/consensus/index.ts";
 import { SmallMap } from "../memory/small-map.ts";
+import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
 /** How long answers may take, in longest election timeouts. */
@@ -18,6 +19,7 @@ export const leaderUndisturbed = raftChecker(
     id: "raft_leader_undisturbed",
     title: "No server that comes back deposes a leader that a majority follows.",
     source: "Raft dissertation §9.6",
+    news: NEWS.role,
   },
   ({ nodes }) => {
     /** By node: since when it leads, by its own clock. */

@@ -3,6 +3,7 @@
 import { lastIndexOf, lastTermOf, type RaftState } from "../../../foundation/consensus/index.ts";
 import { AppendMap } from "../memory/append-map.ts";
 import type { RaftChange } from "./consensus-changes.ts";
+import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
 interface LogEnd {
@@ -19,6 +20,7 @@ export const voteFreshness = raftChecker(
     id: "raft_vote_freshness",
     title: "A granted vote means that the candidate's log was at least as up to date as the voter's.",
     source: "Raft paper §5.4.1",
+    news: NEWS.role,
   },
   () => {
     /** Log of each candidate when it started its campaign: "term/node". */

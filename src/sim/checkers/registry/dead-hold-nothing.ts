@@ -8,36 +8,28 @@
 
 import { PROCESS_REGISTRY, readRegistry } from "../../../foundation/process-registry/index.ts";
 import type { Node } from "../../../kernel/index.ts";
-import { type Census, censusOf, isSameCensus, NO_CENSUS } from "../census.ts";
-import type { Checker, RunningChecker } from "../checker.ts";
-import { Cell } from "../memory/memory.ts";
+import { censusReaders } from "../census.ts";
+import type { Checker } from "../checker.ts";
 import { watch } from "../watch.ts";
+
+const joinHeard = censusReaders(hasServerHeard, () => true);
 
 export const deadHoldNothing: Checker = {
   id: "dead_hold_nothing",
   title: "A dead process holds no name",
   source: "Naming invariant N2",
-  create: ({ nodes }) => createDeadChecking(nodes.length),
-};
-
-function createDeadChecking(nodeCount: number): RunningChecker {
-  const counted = Array.from({ length: nodeCount }, () => new Cell(NO_CENSUS));
-  return watch({
-    memory: counted,
-    gates: [
-      {
-        needsTurn: false,
-        isOpen: (node) => !isSameCensus(node, (counted[node.index] as Cell<Census>).value),
+  create(world) {
+    const heard = joinHeard(world);
+    return watch({
+      memory: [heard],
+      gates: [heard.gate],
+      look(node, compared) {
+        compared();
+        return deadHolder(node);
       },
-    ],
-    look(node, compared) {
-      if (!hasServerHeard(node)) return undefined;
-      (counted[node.index] as Cell<Census>).value = censusOf(node);
-      compared();
-      return deadHolder(node);
-    },
-  });
-}
+    });
+  },
+};
 
 /** The registry server is free and everything sent at this instant has arrived. */
 function hasServerHeard(node: Node): boolean {

@@ -8,46 +8,27 @@
 
 import { PROCESS_REGISTRY, readHolders } from "../../../foundation/process-registry/index.ts";
 import type { Node, Pid } from "../../../kernel/index.ts";
+import { censusReaders } from "../census.ts";
 import type { Checker } from "../checker.ts";
-import { sharedReaders } from "../shared-reader.ts";
+import { turnsOf } from "../turns.ts";
 import { watch } from "../watch.ts";
 
-/** How many local names there are, and how many processes were born. */
-interface SeenNames {
-  readonly names: number;
-  readonly serial: number;
-}
-
-interface Moved {
-  readonly registry: boolean;
-  readonly names: boolean;
-}
-
-const joinNames = sharedReaders<SeenNames, Moved>((node, last) => {
-  const registry = node.ran?.name === PROCESS_REGISTRY;
-  const { serial } = node;
-  const names = last?.names !== node.names.size || last.serial !== serial;
-  if (!registry && !names) return undefined;
-  const seen = names || last === undefined ? { names: node.names.size, serial } : last;
-  return { seen, change: { registry, names } };
-});
+const always = (): boolean => true;
+const joinNames = censusReaders(always, always);
 
 export const oneHolder: Checker = {
   id: "one_holder",
   title: "A name has at most one living holder",
   source: "Naming invariant N1",
   create(world) {
-    const changes = joinNames(world, oneHolder.id);
+    const names = joinNames(world);
+    const turns = turnsOf(PROCESS_REGISTRY)(world);
     return watch({
-      memory: [changes],
-      gates: [changes.gate],
+      memory: [names, turns],
+      gates: [names.gate, turns.gate],
       look(node, compared) {
-        const moved = changes.of(node);
-        if (moved === undefined) return undefined;
         compared();
-        return (
-          (moved.registry ? secondHolder(node) : undefined) ?? (moved.names ? misnamed(node) : undefined)
-        );
+        return (turns.change ? secondHolder(node) : undefined) ?? (names.change ? misnamed(node) : undefined);
       },
     });
   },

@@ -11,6 +11,7 @@ import {
 import { type Context, createCode, Node, type Pid, receive, receiveWithin } from "../../../kernel/index.ts";
 import { defineSupervisor, OTP_MODULES } from "../../../otp/index.ts";
 import { BOOT } from "../../../testkit/boot.ts";
+import { createChecks } from "../../checks.ts";
 import { REGISTRY_CHECKERS } from "./index.ts";
 
 const BACKENDS = ["map", "table"] as const;
@@ -55,10 +56,10 @@ function contest(
     handlerCostUs: costUs,
     defects: new Set(defects),
   });
-  const checks = REGISTRY_CHECKERS.map((checker) => checker.create({ nodes: [node] }));
+  const checks = createChecks(REGISTRY_CHECKERS, { nodes: [node] });
   node.boot(["boot", "supervise", ["root"]], 0);
-  while (node.step()) for (const check of checks) check.afterEvent(node);
-  return checks;
+  while (node.step()) checks.afterEvent(node);
+  return checks.states();
 }
 
 describe("the registry checkers", () => {

@@ -7,8 +7,8 @@
 
 import type { Node, Pid, Process } from "../../../kernel/index.ts";
 import type { Checker, WorldView } from "../checker.ts";
-import { Cell, type Memory } from "../memory/memory.ts";
-import { type LookAgain, type ReaderSeat, sharedReaders } from "../shared-reader.ts";
+import type { Memory } from "../memory/memory.ts";
+import { type Changes, type LookAgain, sharedReaders } from "../shared-reader.ts";
 import { watch } from "../watch.ts";
 
 /** A server that has changed, has begun (`before` missing) or has ended (`after` missing). */
@@ -26,7 +26,7 @@ interface SeenServer<V> {
   readonly view: V | undefined;
 }
 
-export type JoinChanges<V> = (world: WorldView, checkerId: string) => ReaderSeat<ServiceChange<V>>;
+export type JoinChanges<V> = (world: WorldView) => Changes<ServiceChange<V>>;
 
 /** The changes of the servers of this name, read once for all checkers of a world. */
 export function serviceChanges<V>(name: string, read: (process: Process) => V | undefined): JoinChanges<V> {
@@ -40,7 +40,7 @@ export function serviceChanges<V>(name: string, read: (process: Process) => V | 
     const change = { before: last?.view, after: view, isSameServer };
     return { seen: { pid, outer: process?.state, view }, change };
   };
-  return sharedReaders(lookAgain);
+  return sharedReaders(lookAgain, "event");
 }
 
 /** An inspection of changes and everything it remembers. */
@@ -60,17 +60,15 @@ export function serviceChecker<V>(
   return {
     ...description,
     create(world) {
-      const changes = join(world, description.id);
-      const last = new Cell<ServiceChange<V> | undefined>(undefined);
+      const changes = join(world);
       const { memory, inspect } = open(world);
       return watch({
-        memory: [changes, last, ...memory],
+        memory: [changes, ...memory],
         gates: [changes.gate],
         blame: (node) => node.currentSeq,
         look(node, compared) {
-          const change = changes.of(node);
-          if (change === undefined || change === last.value) return undefined;
-          last.value = change;
+          const change = changes.change;
+          if (change === undefined) return undefined;
           compared();
           return inspect(change, node);
         },

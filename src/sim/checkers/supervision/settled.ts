@@ -6,9 +6,8 @@
 import type { Node, Process } from "../../../kernel/index.ts";
 import { readSupervisor } from "../../../otp/index.ts";
 import { readTree, type Tree } from "../../readings/tree.ts";
-import { type Census, censusOf, isSameCensus } from "../census.ts";
+import { censusReaders } from "../census.ts";
 import type { Checker } from "../checker.ts";
-import { sharedReaders } from "../shared-reader.ts";
 import { watch } from "../watch.ts";
 
 export interface TreeRule {
@@ -20,10 +19,7 @@ export interface TreeRule {
 }
 
 /** The trees of a node that has come to rest with other processes than before. */
-const settledTrees = sharedReaders<Census, Tree>((node, last) => {
-  if ((last !== undefined && isSameCensus(node, last)) || !isAtRest(node)) return undefined;
-  return { seen: censusOf(node), change: node.up ? readTree(node) : undefined };
-});
+const settledTrees = censusReaders(isAtRest, (node) => (node.up ? readTree(node) : undefined));
 
 export function treeChecker({ id, title, source, problem }: TreeRule): Checker {
   return {
@@ -31,12 +27,12 @@ export function treeChecker({ id, title, source, problem }: TreeRule): Checker {
     title,
     source,
     create(world) {
-      const trees = settledTrees(world, id);
+      const trees = settledTrees(world);
       return watch({
         memory: [trees],
         gates: [trees.gate],
         look(node, compared) {
-          const tree = trees.of(node);
+          const tree = trees.change;
           if (tree === undefined) return undefined;
           compared();
           return problem(node, tree);

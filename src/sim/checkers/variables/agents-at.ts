@@ -9,7 +9,7 @@ import {
   readAgent,
 } from "../../../mabeam/agents/index.ts";
 import { serverModuleOf } from "../../../otp/index.ts";
-import { type Seen, sharedTurnReaders } from "../shared-reader.ts";
+import { type Seen, sharedReaders } from "../shared-reader.ts";
 
 /** State of each agent's process as it was seen last. */
 type SeenAgents = ReadonlyMap<string, unknown>;
@@ -41,4 +41,4 @@ function lookAgain(
 }
 
 /** The reader shared by the checkers of a world. */
-export const joinAgentChanges = sharedTurnReaders(lookAgain);
+export const joinAgentChanges = sharedReaders(lookAgain, "turn");

@@ -1,10 +1,10 @@
 /** How the replicated variables of each server change from event to event, found once for all checkers of a world. */
 
 import { CONSENSUS, consensusStateOf } from "../../../foundation/consensus/index.ts";
-import type { Node, Pid } from "../../../kernel/index.ts";
+import type { Node, Pid, Process } from "../../../kernel/index.ts";
 import type { Proposal, Variable, VariablesState } from "../../../mabeam/variables/index.ts";
 import { variablesOf } from "../../../mabeam/variables/index.ts";
-import { type Seen, sharedTurnReaders } from "../shared-reader.ts";
+import { type Seen, sharedReaders } from "../shared-reader.ts";
 
 /** The variables of one server after an event that has changed them. */
 export interface MachineChange {
@@ -17,15 +17,14 @@ export interface MachineChange {
 }
 
 interface SeenMachine {
-  readonly pid: Pid | undefined;
+  readonly pid: Pid;
   readonly state: VariablesState;
 }
 
 function lookAgain(node: Node, last: SeenMachine | undefined): Seen<SeenMachine, MachineChange> | undefined {
-  if (node.ran?.name !== CONSENSUS) return undefined;
-  const pid = node.names.get(CONSENSUS);
-  const process = pid === undefined ? undefined : node.find(pid);
-  const server = process === undefined ? undefined : consensusStateOf(process);
+  const process = node.ran as Process;
+  const { pid, alive } = process;
+  const server = alive ? consensusStateOf(process) : undefined;
   if (server === undefined) return undefined;
   const after = server.replicated.machineState as unknown as VariablesState;
   const before = last?.pid === pid ? last?.state : undefined;
@@ -45,4 +44,4 @@ function changeOf(before: VariablesState | undefined, after: VariablesState): Ma
 }
 
 /** The reader shared by the checkers of a world. */
-export const joinMachineChanges = sharedTurnReaders(lookAgain);
+export const joinMachineChanges = sharedReaders(lookAgain, { server: CONSENSUS });

@@ -30,28 +30,28 @@ export function variablesChecker(description: Description, open: (world: WorldVi
   return {
     ...description,
     create(world) {
-      const changes = joinMachineChanges(world, description.id);
+      const changes = joinMachineChanges(world);
       const { memory, ofChange, ofAgent, ofServer } = open(world);
-      const agents = ofAgent === undefined ? undefined : joinAgentChanges(world, description.id);
-      const turns = ofServer === undefined ? undefined : turnsOf(ofServer.name)(world, description.id);
-      const seats = [changes, agents, turns].filter((seat) => seat !== undefined);
+      const agents = ofAgent === undefined ? undefined : joinAgentChanges(world);
+      const turns = ofServer === undefined ? undefined : turnsOf(ofServer.name)(world);
+      const readers = [changes, agents, turns].filter((reader) => reader !== undefined);
       return watch({
-        memory: [...seats, ...memory],
-        gates: seats.map(({ gate }) => gate),
+        memory: [...readers, ...memory],
+        gates: readers.map(({ gate }) => gate),
         blame: (node) => node.currentSeq,
         look(node, compared) {
-          const change = changes.of(node);
+          const change = changes.change;
           if (change !== undefined && ofChange !== undefined) {
             compared();
             const text = ofChange(change, node);
             if (text !== undefined) return text;
           }
-          const moved = agents?.of(node);
+          const moved = agents?.change;
           if (moved !== undefined && ofAgent !== undefined) {
             const text = firstProblem(moved, ofAgent);
             if (text !== undefined) return text;
           }
-          return node.up && turns?.of(node) === true ? ofServer?.look(node, compared) : undefined;
+          return node.up && turns?.change === true ? ofServer?.look(node, compared) : undefined;
         },
       });
     },

@@ -4,7 +4,7 @@ import { type Module, type Node, sendFromOutside, type Term } from "../../../ker
 import { VARIABLES_MACHINES, type VariablesState } from "../../../mabeam/variables/index.ts";
 import { Team } from "../../../testkit/agents/team.ts";
 import type { TeamOptions } from "../../../testkit/agents/team-code.ts";
-import type { RunningChecker } from "../checker.ts";
+import { createChecks } from "../../checks.ts";
 import { VARIABLE_CHECKERS } from "./index.ts";
 
 const SECOND = 1_000_000;
@@ -20,20 +20,14 @@ function watched(options: Partial<TeamOptions> = {}) {
     initialRate: 0.0005,
     ...options,
   });
-  const checks = new Map<string, RunningChecker>(
-    VARIABLE_CHECKERS.map((checker) => [checker.id, checker.create(team)]),
-  );
-  team.observer = (node: Node) => {
-    for (const check of checks.values()) check.afterEvent(node);
-  };
+  const checks = createChecks(VARIABLE_CHECKERS, team);
+  team.observer = (node) => checks.afterEvent(node);
   team.run(3 * SECOND);
   return {
     team,
     checks,
     violations: () =>
-      Array.from(checks).flatMap(([id, { violation }]) =>
-        violation === undefined ? [] : [[id, violation.text]],
-      ),
+      checks.states().flatMap(({ id, violation }) => (violation === undefined ? [] : [[id, violation.text]])),
   };
 }
 
@@ -64,7 +58,7 @@ describe("a sound team", () => {
       "variables_versions_without_gap",
       "variables_tokens_never_go_back",
     ]) {
-      expect(checks.get(id)?.checked).toBeGreaterThan(100);
+      expect(checks.states().find((check) => check.id === id)?.checked).toBeGreaterThan(100);
     }
   }, 60_000);
 });

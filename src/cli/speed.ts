@@ -1,0 +1,88 @@
+/**
+ * `speed SCENARIO`: how much faster than real time a world runs, and what its checkers cost.
+ *
+ * The world is run twice, with and without them, leg by leg in turns: a slow second of the machine hits both, and both do the
+ * same events in it. Medians over the legs leave out the first ones, in which the engine compiles; "in all" has them.
+ */
+
+import type { Run } from "../sim/index.ts";
+import { quantileOf } from "./bench/statistics.ts";
+import { openPlan, planOf } from "./run-plan.ts";
+import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
+
+const USAGE = `usage: npm run -s cli -- speed SCENARIO [options]
+
+  --seed N          whole number from 0 to 4294967295 (default 42)
+  --until TIME      virtual time to reach, e.g. 120min (default 60s); choose one that takes some seconds
+  --set NAME=VALUE  a parameter of the scenario; several separated by commas
+  --json            print one JSON object
+
+Exit code 0 when every invariant held and checkers changed no hash, 1 when not, 2 for a wrong command.`;
+
+const LEGS = 40;
+
+interface Leg {
+  readonly checkedMs: number;
+  readonly bareMs: number;
+}
+
+export const speedCommand: Subcommand = {
+  name: "speed",
+  summary: "time a scenario against real time, with and without its checkers",
+  usage: USAGE,
+  async run(args) {
+    const parsed = parseOptions(args, { values: ["seed", "until", "set"], flags: ["json"] });
+    if (!parsed.ok) return fail(parsed.error);
+    const plan = planOf(parsed.value);
+    if (!plan.ok) return fail(plan.error);
+    const checked = openPlan(plan.value, { checks: true, isLean: true });
+    if (!checked.ok) return fail(checked.error);
+    const bare = openPlan(plan.value, { checks: false, isLean: true });
+    if (!bare.ok) return fail(bare.error);
+    const report = measureSpeed(checked.value, bare.value, plan.value.untilUs);
+    process.stdout.write(`${parsed.value.flags.has("json") ? JSON.stringify(report) : asText(report)}\n`);
+    return report.violation === null && report.isEqual ? 0 : 1;
+  },
+};
+
+function measureSpeed(checked: Run, bare: Run, untilUs: number) {
+  const legs = Array.from({ length: LEGS }, (_, i): Leg => {
+    const endUs = Math.round((untilUs * (i + 1)) / LEGS);
+    // Whoever is second finds the caches warm.
+    if (i % 2 === 0) return { checkedMs: timeMs(checked, endUs), bareMs: timeMs(bare, endUs) };
+    return { bareMs: timeMs(bare, endUs), checkedMs: timeMs(checked, endUs) };
+  });
+  const quartiles = (of: (leg: Leg) => number) => [0.25, 0.5, 0.75].map((p) => quantileOf(legs.map(of), p));
+  const virtualMs = untilUs / 1000;
+  return {
+    scenario: checked.world.scenario.id,
+    untilUs,
+    events: checked.world.events,
+    timesRealTime: quartiles(({ checkedMs }) => virtualMs / LEGS / checkedMs),
+    timesRealTimeInAll: virtualMs / legs.reduce((sum, { checkedMs }) => sum + checkedMs, 0),
+    checkersPercent: quartiles(({ checkedMs, bareMs }) => 100 * (1 - bareMs / checkedMs)),
+    violation: checked.checks.firstViolation?.text ?? null,
+    isEqual: checked.world.hash() === bare.world.hash(),
+  };
+}
+
+function timeMs(run: Run, untilUs: number): number {
+  const startedMs = performance.now();
+  run.advance(untilUs, Number.POSITIVE_INFINITY);
+  return performance.now() - startedMs;
+}
+
+function asText(report: ReturnType<typeof measureSpeed>): string {
+  if (report.violation !== null)
+    return `Nothing is measured, since an invariant is broken: ${report.violation}`;
+  const spread = (quartiles: readonly number[]): string => {
+    const [low, median, high] = quartiles.map(Math.round);
+    return `${median} (${low} to ${high})`;
+  };
+  return [
+    `${report.scenario}: ${report.events} events in ${report.untilUs / 1e6} virtual s; median (and half) of ${LEGS} legs`,
+    `  with all checkers  ${spread(report.timesRealTime)} times real time, ${Math.round(report.timesRealTimeInAll)} in all`,
+    `  checkers cost      ${spread(report.checkersPercent)} % of the events a second`,
+    `  hash               ${report.isEqual ? "the same" : "DIFFERENT"} without them`,
+  ].join("\n");
+}

@@ -1,0 +1,67 @@
+/**
+ * What can be new about a consensus server after an event. Most events are heartbeats, which change nothing but times.
+ *
+ * Invariant: a checker names the news of everything it reads, so that it would say the same as before after any event that it is
+ * not told of. A server that is seen for the first time is news of every kind.
+ */
+
+import {
+  type ConsensusState,
+  firstDifference,
+  lastIndexOf,
+  type RaftState,
+} from "../../../foundation/consensus/index.ts";
+
+export const NEWS = {
+  /** Another role, term or vote. */
+  role: 1,
+  log: 2,
+  /** Entries of the log were replaced, or cut off its end. */
+  rewrite: 4,
+  /** Another index is committed or applied. */
+  commit: 8,
+  /** The first step after one with `commit`. */
+  afterCommit: 16,
+  snapshot: 32,
+  members: 64,
+  /** A leader has other appends under way. */
+  streams: 128,
+  /** Reads have come or gone. */
+  reads: 256,
+  /** Term and vote on its disk, or what is durable there. */
+  disk: 512,
+  /** Anything, while some node has a clock of its own. */
+  clocks: 1024,
+} as const;
+
+export const ALL_NEWS = 2 * NEWS.clocks - 1;
+
+/** As far as two states tell it. */
+export function newsBetween(before: ConsensusState, after: ConsensusState): number {
+  const { raft: was } = before;
+  const { raft: is } = after;
+  let news = was.durable === is.durable ? 0 : newsOfDurable(was, is);
+  if (was.role.kind !== is.role.kind) news |= NEWS.role;
+  if (was.commitIndex !== is.commitIndex || was.appliedIndex !== is.appliedIndex) news |= NEWS.commit;
+  if (before.replicated !== after.replicated) news |= NEWS.commit;
+  if (was.configuration !== is.configuration || was.configurationIndex !== is.configurationIndex)
+    news |= NEWS.members;
+  if (!hasSameStreams(was, is)) news |= NEWS.streams;
+  if (before.reads !== after.reads || before.served !== after.served) news |= NEWS.reads;
+  return news;
+}
+
+function newsOfDurable({ durable: was }: RaftState, { durable: is }: RaftState): number {
+  let news = 0;
+  if (was.term !== is.term || was.votedFor !== is.votedFor) news |= NEWS.role;
+  if (was.snapshot !== is.snapshot) news |= NEWS.snapshot;
+  if (was.log === is.log) return news;
+  return news | NEWS.log | (firstDifference(was.log, is.log) <= lastIndexOf(was.log) ? NEWS.rewrite : 0);
+}
+
+function hasSameStreams({ role: was }: RaftState, { role: is }: RaftState): boolean {
+  if (was.kind !== "leader" || is.kind !== "leader") return true;
+  for (let i = 0; i < is.progress.length; i++)
+    if (is.progress[i]?.inFlight !== was.progress[i]?.inFlight) return false;
+  return true;
+}
