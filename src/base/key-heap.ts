@@ -1,22 +1,29 @@
 /**
- * An indexed min-heap over the integers 0 … n−1, each with a numeric priority that may change: which node of the
- * world has the earliest event? Ties go to the smaller index, so the answer never depends on history.
+ * The smallest of the integers 0 … n−1 by a numeric priority that may change: which node of the world has the earliest
+ * event? Ties go to the smaller index, so the answer never depends on history.
+ *
+ * A tournament (Knuth, TAOCP 5.2.3, tree selection): a change plays the matches on one path again, without a branch that a
+ * processor could guess wrongly.
  */
 
 export class KeyHeap {
-  private readonly heap: Int32Array;
-  private readonly position: Int32Array;
+  /** Place 1 is the final, places 2k and 2k + 1 lead to place k, and the second half are the keys themselves. */
+  private readonly winners: Int32Array;
   private readonly priorities: Float64Array;
 
   constructor(size: number) {
-    this.heap = Int32Array.from({ length: size }, (_, i) => i);
-    this.position = Int32Array.from({ length: size }, (_, i) => i);
-    this.priorities = new Float64Array(size).fill(Number.POSITIVE_INFINITY);
+    let width = 1;
+    while (width < size) width *= 2;
+    const winners = new Int32Array(2 * width);
+    for (let at = 2 * width - 1; at > 0; at--)
+      winners[at] = at < width ? (winners[2 * at] as number) : at - width;
+    this.winners = winners;
+    this.priorities = new Float64Array(width).fill(Number.POSITIVE_INFINITY);
   }
 
   /** Index with the smallest priority. The heap must not be empty. */
   top(): number {
-    return this.heap[0] as number;
+    return this.winners[1] as number;
   }
 
   priority(key: number): number {
@@ -24,51 +31,18 @@ export class KeyHeap {
   }
 
   update(key: number, priority: number): void {
-    const before = this.priorities[key] as number;
-    if (before === priority) return;
+    if (this.priorities[key] === priority) return;
     this.priorities[key] = priority;
-    if (priority < before) this.up(this.position[key] as number);
-    else this.down(this.position[key] as number);
+    this.replay(key);
   }
 
-  private less(a: number, b: number): boolean {
-    const pa = this.priorities[a] as number;
-    const pb = this.priorities[b] as number;
-    return pa < pb || (pa === pb && a < b);
-  }
-
-  private place(key: number, at: number): void {
-    this.heap[at] = key;
-    this.position[key] = at;
-  }
-
-  private up(start: number): void {
-    let at = start;
-    const key = this.heap[at] as number;
-    while (at > 0) {
-      const parent = (at - 1) >> 1;
-      const other = this.heap[parent] as number;
-      if (!this.less(key, other)) break;
-      this.place(other, at);
-      at = parent;
+  private replay(key: number): void {
+    const { winners, priorities } = this;
+    for (let at = (priorities.length + key) >> 1; at > 0; at >>= 1) {
+      const left = winners[at << 1] as number;
+      const right = winners[(at << 1) | 1] as number;
+      winners[at] =
+        left ^ ((left ^ right) & -Number((priorities[right] as number) < (priorities[left] as number)));
     }
-    this.place(key, at);
-  }
-
-  private down(start: number): void {
-    const size = this.heap.length;
-    let at = start;
-    const key = this.heap[at] as number;
-    for (;;) {
-      let child = 2 * at + 1;
-      if (child >= size) break;
-      const right = child + 1;
-      if (right < size && this.less(this.heap[right] as number, this.heap[child] as number)) child = right;
-      const other = this.heap[child] as number;
-      if (!this.less(other, key)) break;
-      this.place(other, at);
-      at = child;
-    }
-    this.place(key, at);
   }
 }

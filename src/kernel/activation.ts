@@ -9,7 +9,7 @@ import { ensure } from "../base/index.ts";
 import { isAnswer } from "./code.ts";
 import { type Frame, rebuildFrame } from "./frame.ts";
 import type { Later } from "./later.ts";
-import { doubleIfArmed, overMailboxLimit, senderRelief } from "./limit-check.ts";
+import { isAdmitted, overMailboxLimit, senderRelief } from "./limit-check.ts";
 import type { Node } from "./node.ts";
 import { type Process, STATUS } from "./process.ts";
 import { isDeadlineReached } from "./receive-timeout.ts";
@@ -33,19 +33,16 @@ export function deliverMessage(
   causeSeq: number,
 ): void {
   const { frame, status } = process;
-  if ((status & STATUS.limited) !== 0) {
-    const signal = { from, body, causeNode, causeSeq };
-    if (overMailboxLimit(node, process, signal)) return;
-    doubleIfArmed(node, process, signal);
-  }
-  const isFree = (status & OCCUPIED) === 0;
-  const isWanted = frame === undefined || wants(node, process, frame, body);
-  if (isFree && isWanted && node.freeSchedulers > 0) {
-    turn(node, process, EVENT_KIND.message, from, causeNode, causeSeq, body);
+  if ((status & STATUS.limited) !== 0 && !isAdmitted(node, process, { from, body, causeNode, causeSeq }))
     return;
+  if ((status & OCCUPIED) === 0 && (frame === undefined || wants(node, process, frame, body))) {
+    if (node.freeSchedulers > 0) {
+      turn(node, process, EVENT_KIND.message, from, causeNode, causeSeq, body);
+      return;
+    }
+    node.makeReady(process);
   }
   process.keep(from, body, causeNode, causeSeq, node.nowUs);
-  if (isFree && isWanted) node.makeReady(process);
 }
 
 /**

@@ -193,11 +193,7 @@ AnyGenerator.prototype = generatorPrototype;
 
 /** Whether what a handler returned is code that waits (a generator) and not its result. */
 export function isBlocking(value: unknown): value is Blocking<unknown> {
-  return (
-    typeof value === "object" &&
-    !Array.isArray(value) &&
-    value instanceof (AnyGenerator as unknown as new () => object)
-  );
+  return !Array.isArray(value) && value instanceof (AnyGenerator as unknown as new () => object);
 }
 
 /** A function that processes are spawned with, found once. */

@@ -68,6 +68,7 @@ export type { AliasMode, Process } from "./process.ts";
 export type { RaiseClass } from "./raise.ts";
 export { error, exit, exitReasonOf, Raise, raiseThrow, STACK } from "./raise.ts";
 export { Rows } from "./rows.ts";
+export { sequel } from "./sequel.ts";
 export type { RemoteSignal, SignalKind, Transmit } from "./signal.ts";
 export { SIGNAL } from "./signal.ts";
 export type { NodeSnapshot } from "./snapshot.ts";

@@ -12,6 +12,13 @@ const DEFAULT_WINDOW_US = 1_000_000;
 
 type Delivery = Pick<RemoteSignal, "from" | "body" | "causeNode" | "causeSeq">;
 
+/** Whether a message to a process with limits is to be delivered. */
+export function isAdmitted(node: Node, process: Process, signal: Delivery): boolean {
+  if (overMailboxLimit(node, process, signal)) return false;
+  doubleIfArmed(node, process, signal);
+  return true;
+}
+
 /** True when the message must not be delivered. */
 export function overMailboxLimit(node: Node, process: Process, signal: Delivery): boolean {
   const limits = process.limits;
@@ -68,7 +75,7 @@ export function senderRelief(node: Node, process: Process): void {
 }
 
 /** A message that is armed to be doubled goes to the end of the queue once more. */
-export function doubleIfArmed(node: Node, process: Process, signal: Delivery): void {
+function doubleIfArmed(node: Node, process: Process, signal: Delivery): void {
   const { rare } = process;
   if (rare === undefined || rare.doubleNext === 0) return;
   rare.doubleNext--;

@@ -105,13 +105,8 @@ function tellCutOff(node: Node, process: Process, to: Pid | RemoteName, ref: Ref
 /** A signal of its own node to the running process: under way at once, or when the time that it has spent has passed. */
 // biome-ignore lint/complexity/useMaxParams: the parts of a signal
 function tell(node: Node, process: Process, kind: SignalKind, from: Pid | undefined, notice: Term): void {
-  if (node.spentUs === 0) {
-    node.enqueue(kind, process.pid, from, notice, node.currentSeq);
-    return;
-  }
-  const parts = process.parts();
-  parts.outbox ??= [];
-  parts.outbox.push(kind, process.pid, from, notice, node.currentSeq);
+  if (node.spentUs === 0) node.enqueue(kind, process.pid, from, notice, node.currentSeq);
+  else process.sendLater(kind, process.pid, from, notice, node.currentSeq);
 }
 
 /** A monitor set together with the spawn: nothing can happen in between. */

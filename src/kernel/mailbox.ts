@@ -19,8 +19,8 @@ export class Mailbox {
   length = 0;
   private mask = 3;
   private head = 0;
-  private bodies: Term[] = new Array<Term>(4).fill(undefined);
-  private details: unknown[] = new Array<unknown>(4 * DETAILS).fill(undefined);
+  private bodies: Term[] = new Array<Term>(4);
+  private details: unknown[] = new Array<unknown>(4 * DETAILS);
   private passedTag: Term = undefined;
   private passed = 0;
 

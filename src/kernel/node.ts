@@ -189,11 +189,8 @@ export class Node {
   emit(kind: SignalKind, to: Address, body: Term): void {
     const process = this.current;
     const from = process?.pid;
-    if (process !== undefined && this.spentUs > 0) {
-      const parts = process.parts();
-      parts.outbox ??= [];
-      parts.outbox.push(kind, to, from, body, this.currentSeq);
-    } else if (typeof to === "string" || to.node === this.index)
+    if (process !== undefined && this.spentUs > 0) process.sendLater(kind, to, from, body, this.currentSeq);
+    else if (typeof to === "string" || to.node === this.index)
       this.arrivals.push(kind, to, from, body, this.currentSeq);
     else this.dispatch(kind, to, from, body, this.currentSeq);
   }

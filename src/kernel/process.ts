@@ -15,7 +15,8 @@ import type { Frame } from "./frame.ts";
 import type { Limits } from "./limits.ts";
 import { Mailbox } from "./mailbox.ts";
 import { countPids, hasPid, listPids, type PidSet, withoutPid, withPid } from "./pid-set.ts";
-import type { Pid, RemoteName, Term } from "./term.ts";
+import type { SignalKind } from "./signal.ts";
+import type { Address, Pid, RemoteName, Term } from "./term.ts";
 import type { Watch } from "./watch.ts";
 
 export type AliasMode = "explicit_unalias" | "reply" | "demonitor" | "reply_demonitor";
@@ -199,6 +200,14 @@ export class Process {
   keep(from: Pid | undefined, body: Term, causeNode: number, causeSeq: number, atUs: number): void {
     this.mailbox ??= new Mailbox();
     this.mailbox.push(from, body, causeNode, causeSeq, atUs);
+  }
+
+  /** Keeps a signal until the time that the process has spent has passed. */
+  // biome-ignore lint/complexity/useMaxParams: the parts of a signal
+  sendLater(kind: SignalKind, to: Address, from: Pid | undefined, body: Term, causeSeq: number): void {
+    const parts = this.parts();
+    if (parts.outbox === undefined) parts.outbox = [kind, to, from, body, causeSeq];
+    else parts.outbox.push(kind, to, from, body, causeSeq);
   }
 
   /** Index of the first message that `receive` takes, or -1. */

@@ -1,62 +1,95 @@
 /**
  * The queue of arrivals: every signal sent within a node, first in, first out, as a list of blocks.
  *
- * Most of the time only a few signals are under way: the queue runs empty and begins again at the start of its block,
- * which so stays in the processor's cache. What a burst adds are young blocks that are written once, read once and dropped:
- * nothing that is queued is copied, and no old object has to remember very many young messages. An entry is five values,
- * without an object of its own.
+ * Most of the time a single signal is under way, and lies in `front`. What a burst adds are young blocks that are written once,
+ * read once and dropped: nothing that is queued is copied, and no old object has to remember very many young messages. An
+ * entry there is five values, without an object of its own.
  *
- * Invariants: order is order of `push`; the head entry may be read until `drop`, which lets its message go.
+ * Invariants: order is order of `push`; a signal in `front` is older than all in the blocks.
  */
 
+import { Ring } from "../base/index.ts";
 import { SIGNAL, type SignalKind } from "./signal.ts";
 import type { Address, Pid, Term } from "./term.ts";
 
 /** kind, to, from, body, cause sequence. The cause is always an event of this node. */
 export const SIGNAL_STRIDE = 5;
-const BLOCK = 1024 * SIGNAL_STRIDE;
-/** Copying it is the quickest way to an empty block. */
-const emptyBlock: readonly unknown[] = new Array<unknown>(BLOCK).fill(undefined);
+const BLOCK = 128 * SIGNAL_STRIDE;
+/** Copying it is the quickest way to an empty block. Spread, so that the engine knows it to be without holes. */
+const emptyBlock: readonly unknown[] = [...new Array<unknown>(BLOCK)];
+/** Signals after which `front` is made anew, so that it is as young as they are. */
+const FRONT_USES = 1024;
+
+class Arrival {
+  kind: SignalKind = SIGNAL.message;
+  to: Address = "";
+  from: Pid | undefined = undefined;
+  body: Term = undefined;
+  causeSeq = 0;
+}
 
 export class SignalQueue {
   length = 0;
   /** How many of the entries are signals of exit/2. */
   exits = 0;
-  /** Block and offset of the oldest entry. */
-  head: unknown[] = emptyBlock.slice();
-  headAt = 0;
+  private front = new Arrival();
+  private frontUses = 0;
+  private inBlocks = 0;
+  /** Block and offset of the oldest entry in the blocks. */
+  private head: unknown[] = emptyBlock.slice();
+  private headAt = 0;
   private tail = this.head;
   private tailAt = 0;
-  /** Blocks after the head's, oldest first; those before `nextAt` have been read. */
-  private next: unknown[][] = [];
-  private nextAt = 0;
+  /** Blocks after the head's, oldest first. */
+  private readonly next = new Ring<unknown[]>();
 
   // biome-ignore lint/complexity/useMaxParams: the hot path allocates no options object
   push(kind: SignalKind, to: Address, from: Pid | undefined, body: Term, causeSeq: number): void {
-    if (this.tailAt === BLOCK) this.addBlock();
-    const block = this.tail;
-    const at = this.tailAt;
-    block[at] = kind;
-    block[at + 1] = to;
-    block[at + 2] = from;
-    block[at + 3] = body;
-    block[at + 4] = causeSeq;
-    this.tailAt = at + SIGNAL_STRIDE;
-    this.length++;
     if (kind === SIGNAL.exit) this.exits++;
+    if (this.length++ === 0) {
+      if (++this.frontUses === FRONT_USES) this.renewFront();
+      const { front } = this;
+      front.kind = kind;
+      front.to = to;
+      front.from = from;
+      front.body = body;
+      front.causeSeq = causeSeq;
+      return;
+    }
+    if (this.tailAt === BLOCK) this.addBlock();
+    const { tail, tailAt } = this;
+    tail[tailAt] = kind;
+    tail[tailAt + 1] = to;
+    tail[tailAt + 2] = from;
+    tail[tailAt + 3] = body;
+    tail[tailAt + 4] = causeSeq;
+    this.tailAt = tailAt + SIGNAL_STRIDE;
+    this.inBlocks++;
   }
 
-  /** Drops the oldest entry. */
-  drop(): void {
-    const { head, headAt } = this;
-    if (head[headAt] === SIGNAL.exit) this.exits--;
-    head[headAt + 3] = undefined;
-    this.headAt = headAt + SIGNAL_STRIDE;
-    this.length--;
-    if (this.length === 0 && head === this.tail) {
-      this.headAt = 0;
-      this.tailAt = 0;
-    } else if (this.headAt === BLOCK) this.leaveBlock();
+  /** Takes the oldest signal; there must be one. */
+  shift(): Readonly<Arrival> {
+    let { kind, to, from, body, causeSeq } = this.front;
+    if (this.length-- === this.inBlocks) {
+      if (this.headAt === BLOCK) this.leaveBlock();
+      const { head, headAt } = this;
+      kind = ((head[headAt] as number) | 0) as SignalKind;
+      to = head[headAt + 1] as Address;
+      from = head[headAt + 2] as Pid | undefined;
+      body = head[headAt + 3] as Term;
+      causeSeq = head[headAt + 4] as number;
+      this.headAt = headAt + SIGNAL_STRIDE;
+      this.inBlocks--;
+    }
+    if (kind === SIGNAL.exit) this.exits--;
+    return { kind, to, from, body, causeSeq };
+  }
+
+  /** The block that the next `shift` begins, when it does. */
+  blockAhead(): readonly unknown[] | undefined {
+    if (this.headAt < BLOCK || this.length !== this.inBlocks) return undefined;
+    this.leaveBlock();
+    return this.head;
   }
 
   /** Body of the oldest signal of this kind from one process to another, or undefined. Searches the whole queue. */
@@ -69,21 +102,15 @@ export class SignalQueue {
   }
 
   clear(): void {
-    this.length = 0;
-    this.exits = 0;
-    this.head = emptyBlock.slice();
-    this.headAt = 0;
-    this.tail = this.head;
-    this.tailAt = 0;
-    this.next = [];
-    this.nextAt = 0;
+    while (this.length > 0) this.shift();
   }
 
   /** All entries, oldest first, flattened. */
   toArray(): unknown[] {
-    const count = this.length * SIGNAL_STRIDE;
-    const first = this.head.slice(this.headAt, this.headAt + count);
-    return first.length === count ? first : first.concat(...this.next.slice(this.nextAt)).slice(0, count);
+    const { kind, to, from, body, causeSeq } = this.front;
+    const first: unknown[] = this.length > this.inBlocks ? [kind, to, from, body, causeSeq] : [];
+    const head = this.head.slice(this.headAt, this.headAt + this.inBlocks * SIGNAL_STRIDE);
+    return first.concat(head, ...this.next.toArray()).slice(0, this.length * SIGNAL_STRIDE);
   }
 
   /** Replaces the content by flattened entries as `toArray` gives them. */
@@ -107,12 +134,12 @@ export class SignalQueue {
   }
 
   private leaveBlock(): void {
-    this.head = this.next[this.nextAt] as unknown[];
+    this.head = this.next.shift();
     this.headAt = 0;
-    this.next[this.nextAt++] = [];
-    if (this.nextAt > 1024) {
-      this.next = this.next.slice(this.nextAt);
-      this.nextAt = 0;
-    }
+  }
+
+  private renewFront(): void {
+    this.front = new Arrival();
+    this.frontUses = 0;
   }
 }

@@ -27,11 +27,10 @@ export function handleSignal(
 ): void {
   const process = to instanceof Pid ? node.find(to) : resolve(node, kind, to);
   if (process === undefined) answerForNobody(node, { kind, to, from, body, causeNode, causeSeq });
-  else if (kind === SIGNAL.message) deliverMessage(node, process, from, body, causeNode, causeSeq);
-  else if (kind === SIGNAL.cast) deliverMessage(node, process, from, [CAST_TAG, body], causeNode, causeSeq);
-  else if (kind === SIGNAL.request) {
-    if (from !== undefined) startWatching(node, process, from, to, requestRef(body));
-    deliverMessage(node, process, from, body, causeNode, causeSeq);
+  else if (kind === SIGNAL.message || kind === SIGNAL.cast || kind === SIGNAL.request) {
+    if (kind === SIGNAL.request && from !== undefined)
+      startWatching(node, process, from, to, requestRef(body));
+    deliverMessage(node, process, from, kind === SIGNAL.cast ? [CAST_TAG, body] : body, causeNode, causeSeq);
   } else if (kind === SIGNAL.start) becomeReady(node, process, causeSeq);
   else if (kind === SIGNAL.receive_timeout) handleReceiveTimeout(node, process, body as number);
   else actOn(node, process, kind, to, from, body, causeNode, causeSeq);

@@ -18,18 +18,23 @@ const PRIME = 1_000_003;
 
 /** 30 bits, of which the low ones depend on all: keys may as well count in steps of 1,024. */
 export function hashOfKey(key: TableKey): number {
-  const sum = isTuple(key) ? sumOfTuple(key) : sumOfScalar(key);
+  const sum = sumOf(key);
   return (sum + (sum >> 7) + (sum >> 15) + (sum >> 23)) & SMALL;
 }
 
 /** Numbers as a `Map` tells them apart: 0 is −0, and NaN is NaN. */
 export function isSameKey(a: TableKey, b: TableKey): boolean {
-  if (typeof a === "number") return typeof b === "number" && (a === b || Object.is(a, b));
-  if (typeof a === "string") return typeof b === "string" && a === b;
-  return typeof b === "object" && (a === b || (isTuple(a) && isTuple(b) && isSameTuple(a, b)));
+  return isIdentical(a, b) || isAlike(a, b);
 }
 
-function isSameTuple(a: readonly TableKey[], b: readonly TableKey[]): boolean {
+/** `===`, once for each type: an engine that has seen all types at one place calls a routine there. */
+function isIdentical(a: TableKey, b: TableKey): boolean {
+  if (typeof a === "number") return typeof b === "number" && a === b;
+  return typeof a === "string" ? typeof b === "string" && a === b : typeof b === "object" && a === b;
+}
+
+function isAlike(a: TableKey, b: TableKey): boolean {
+  if (!isTuple(a) || !isTuple(b)) return Object.is(a, b);
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i++) if (!isSameKey(a[i] as TableKey, b[i] as TableKey)) return false;
   return true;
@@ -37,21 +42,32 @@ function isSameTuple(a: readonly TableKey[], b: readonly TableKey[]): boolean {
 
 const isTuple = Array.isArray as (key: TableKey) => key is readonly TableKey[];
 
-function sumOfTuple(tuple: readonly TableKey[]): number {
-  let sum = tuple.length;
-  for (let i = 0; i < tuple.length; i++) {
-    const key = tuple[i] as TableKey;
-    sum = (Math.imul(sum, PRIME) + (isTuple(key) ? sumOfTuple(key) : sumOfScalar(key))) & SMALL;
-  }
+function sumOf(key: TableKey): number {
+  if (typeof key === "number") return (key | 0) === key ? key : (key * PRIME) & SMALL;
+  return typeof key === "string" ? sumOfText(key) : sumOfObject(key);
+}
+
+function sumOfObject(key: Pid | Ref | readonly TableKey[]): number {
+  if (!isTuple(key)) return (Math.imul(key.node, PRIME) + key.serial) & SMALL;
+  let sum = key.length;
+  for (let i = 0; i < key.length; i++) sum = (Math.imul(sum, PRIME) + sumOf(key[i] as TableKey)) & SMALL;
   return sum;
 }
 
-function sumOfScalar(key: string | number | Pid | Ref): number {
-  if (typeof key === "number") return (Number.isInteger(key) ? key : key * SMALL) & SMALL;
-  return typeof key === "string" ? sumOfText(key) : (Math.imul(key.node, PRIME) + key.serial) & SMALL;
-}
+/** Keys that follow each other mostly have the same tag, or are the same atom. */
+const ATOM_LENGTH_MAX = 8;
+const lastAtom = { text: "", sum: 0 };
 
 function sumOfText(text: string): number {
+  if (text.length > ATOM_LENGTH_MAX) return sumOfLetters(text);
+  if (text !== lastAtom.text) {
+    lastAtom.text = text;
+    lastAtom.sum = sumOfLetters(text);
+  }
+  return lastAtom.sum;
+}
+
+function sumOfLetters(text: string): number {
   let sum = 0;
   for (let i = 0; i < text.length; i++) sum = (Math.imul(sum, 31) + text.charCodeAt(i)) | 0;
   return sum & SMALL;

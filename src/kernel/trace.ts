@@ -78,6 +78,7 @@ export interface TraceTail {
 const DEFAULT_CAPACITY = 1 << 11;
 /** Records that wait to be folded into the hash; fits into the first-level cache. */
 const BATCH = 1 << 7;
+const EMPTY_PAGE: readonly Term[] = new Array<Term>(BATCH).fill(undefined);
 
 export class Trace {
   readonly node: number;
@@ -89,7 +90,9 @@ export class Trace {
   private readonly mask: number;
   private readonly words: Uint32Array;
   private readonly times: Float64Array;
-  private readonly payloads: Term[];
+  /** Payloads, a page for each batch; and the page of the next record. */
+  private readonly pages: Term[][];
+  private page: Term[];
   private readonly lanes: Lanes;
   /** Sequence of the newest event in the hash. */
   private folded = 0;
@@ -106,7 +109,8 @@ export class Trace {
     const buffer = new ArrayBuffer(capacity * WORDS * 4);
     this.words = new Uint32Array(buffer);
     this.times = new Float64Array(buffer);
-    this.payloads = new Array<Term>(capacity).fill(undefined);
+    this.pages = Array.from({ length: capacity / BATCH }, () => EMPTY_PAGE.slice());
+    this.page = this.pageOf(0);
     this.lanes = createLanes(node);
   }
 
@@ -125,17 +129,17 @@ export class Trace {
     const seq = this.seq + 1;
     this.seq = seq;
     const slot = seq & this.mask & SLOT_MASK;
-    const word = slot * WORDS;
-    const words = this.words;
+    const at = slot * WORDS;
+    const { words } = this;
     this.times[slot * (WORDS / 2)] = timeUs;
-    words[word + 2] = kind | (peerNode << 8);
-    words[word + 3] = actor | 0;
-    words[word + 4] = peer | 0;
-    words[word + 5] = seq;
-    words[word + 6] = causeSeq | 0;
-    words[word + 7] = causeSeq > 0 ? causeNode + 1 : 0;
-    if (this.recording) this.payloads[slot] = payload;
-    if ((seq & (BATCH - 1)) === BATCH - 1) this.fold();
+    words[at + 2] = kind | (peerNode << 8);
+    words[at + 3] = actor | 0;
+    words[at + 4] = peer | 0;
+    words[at + 5] = seq;
+    words[at + 6] = causeSeq | 0;
+    words[at + 7] = causeSeq > 0 ? causeNode + 1 : 0;
+    if (this.recording === true) this.page[slot & (BATCH - 1)] = payload;
+    if ((seq & (BATCH - 1)) === BATCH - 1) this.endBatch();
     return seq;
   }
 
@@ -157,6 +161,7 @@ export class Trace {
     this.seq = seq;
     this.folded = seq;
     this.lanes.set(hash);
+    this.turnPage();
   }
 
   /** A copy of the newest records that are held, at most `count` of them. */
@@ -169,7 +174,7 @@ export class Trace {
     for (let at = first + 1; at <= seq; at++) {
       const slot = at & (this.capacity - 1);
       words.set(this.words.subarray(slot * WORDS, (slot + 1) * WORDS), payloads.length * WORDS);
-      payloads.push(this.payloads[slot]);
+      payloads.push(this.pageOf(slot)[slot % BATCH]);
     }
     return { seq, words, payloads };
   }
@@ -180,7 +185,7 @@ export class Trace {
     for (const [i, payload] of payloads.entries()) {
       const slot = (seq - payloads.length + 1 + i) & (this.capacity - 1);
       this.words.set(words.subarray(i * WORDS, (i + 1) * WORDS), slot * WORDS);
-      this.payloads[slot] = payload;
+      this.pageOf(slot)[slot % BATCH] = payload;
     }
   }
 
@@ -202,13 +207,29 @@ export class Trace {
       peerNode: kindAndPeer >>> 8,
       peer: words[word + 4] as number,
       cause: causeNode === 0 ? undefined : { node: causeNode - 1, seq: words[word + 6] as number },
-      payload: this.payloads[slot],
+      payload: this.pageOf(slot)[slot % BATCH],
     };
   }
 
   /** Oldest sequence the ring still holds. */
   oldest(): number {
     return Math.max(1, this.seq - this.capacity + 1);
+  }
+
+  private pageOf(slot: number): Term[] {
+    return this.pages[Math.floor(slot / BATCH)] as Term[];
+  }
+
+  private endBatch(): void {
+    this.fold();
+    this.turnPage();
+  }
+
+  /** Goes on in a copy of the next record's page: the collector has to be told of each young message put into an old one. */
+  private turnPage(): void {
+    const slot = (this.seq + 1) & this.mask;
+    this.page = this.pageOf(slot).slice();
+    this.pages[Math.floor(slot / BATCH)] = this.page;
   }
 
   /** Takes the records since the last fold into the hash. */

@@ -41,7 +41,7 @@ export function turn(
   process.handled++;
   try {
     const { frame } = process;
-    if (frame === undefined) handleMessage(node, process, body, seq);
+    if (frame === undefined) handleMessage(node, process, body);
     else advance(node, process, frame, kind === EVENT_KIND.timed_out ? TIMEOUT : body);
   } catch (raised) {
     fail(process, raised);
@@ -50,7 +50,16 @@ export function turn(
   node.raisedInTurn = undefined;
   node.current = undefined;
   if (node.spentUs > 0) occupy(node, process);
-  else settle(node, process, true);
+  else if (!isIdle(process)) settle(node, process, true);
+}
+
+/** A loop that has nothing to do but wait for its next message: how most turns end. */
+function isIdle({ status, frame, mailbox }: Process): boolean {
+  return (
+    (status & ~STATUS.trapping) === 0 &&
+    frame === undefined &&
+    (mailbox === undefined || mailbox.length === 0)
+  );
 }
 
 /** Its code is over by an exception; should it still be busy, nothing may run or rebuild it again. */
@@ -61,18 +70,19 @@ function fail(process: Process, raised: unknown): void {
   process.frame = undefined;
 }
 
-function handleMessage(node: Node, process: Process, body: Term, seq: number): void {
+function handleMessage(node: Node, process: Process, body: Term): void {
   const { state, loop } = process;
   const result: unknown = (loop as NonNullable<typeof loop>).handle(node.context, state as never, body);
   if (result === state) return;
-  if (!isBlocking(result)) {
-    process.state = result as Term;
-    return;
-  }
-  const frame = new Frame(undefined, [state, body]);
+  if (isBlocking(result)) beginFrame(node, process, result, body);
+  else process.state = result as Term;
+}
+
+/** A handler turns out to be one that waits. */
+function beginFrame(node: Node, process: Process, code: Blocking<unknown>, body: Term): void {
+  const frame = new Frame(undefined, [process.state, body]);
   if (node.raisedInTurn !== undefined) frame.noted().raised = [node.raisedInTurn];
-  frame.generator = result;
-  frame.lastSeq = seq;
+  frame.generator = code;
   process.frame = frame;
   advance(node, process, frame, undefined);
 }
@@ -130,8 +140,8 @@ function finishFrame(node: Node, process: Process, frame: Frame, value: unknown)
 function goOn(node: Node, process: Process, next: FunctionResult): void {
   if (typeof next !== "object" || Array.isArray(next)) process.end("normal");
   else if ("become" in next) {
-    const [module, fn, args] = next.become;
-    process.frame = new Frame(node.entries.get(module, fn), args);
+    const mfa = next.become;
+    process.frame = new Frame(node.entries.get(mfa[0], mfa[1]), mfa[2]);
   } else if ("enterLoop" in next) {
     process.loop =
       node.code.get(next.enterLoop)?.loop ??

@@ -45,23 +45,20 @@ export function checkChildSpec(given: Term, autoShutdown: AutoShutdown | undefin
   if (misnamed !== undefined) return refused(misnamed);
   const { restartDelay } = spec;
   if (!isRestartDelay(restartDelay)) return refused(["invalid_restart_delay", restartDelay]);
-  return {
-    ok: true,
-    value: {
-      id,
-      start,
-      restart,
-      shutdown,
-      type,
-      significant: significant === true,
-      modules: modules as Modules,
-      pid: undefined,
-      restarting: false,
-      restarts: 0,
-      lastExit: undefined,
-      ...(restartDelay === undefined ? {} : { restartDelay }),
-    },
+  const child: Child = {
+    id,
+    start,
+    restart,
+    shutdown,
+    type,
+    significant: significant === true,
+    modules: modules as Modules,
+    pid: undefined,
+    restarting: false,
+    restarts: 0,
+    lastExit: undefined,
   };
+  return { ok: true, value: restartDelay === undefined ? child : { ...child, restartDelay } };
 }
 
 /** The last list made by `onlyModule`: very many children in a row are of one module. */
@@ -90,8 +87,8 @@ export function checkChildSpecs(
   for (const spec of specs as readonly Term[]) {
     const checked = checkChildSpec(spec, autoShutdown);
     if (!checked.ok) return checked;
-    if (ids.has(checked.value.id)) return refused(["duplicate_child_name", checked.value.id]);
-    ids.add(checked.value.id);
+    const { id } = checked.value;
+    if (ids.add(id).size === children.length) return refused(["duplicate_child_name", id]);
     children.push(checked.value);
   }
   return { ok: true, value: children };

@@ -5,11 +5,11 @@ import {
   type Context,
   error,
   exitReasonOf,
-  isBlocking,
   isTagged,
   type Mfa,
   Pid,
-  Raise,
+  type Raise,
+  sequel,
   type Term,
 } from "../kernel/index.ts";
 import type { Child } from "./child-spec.ts";
@@ -24,16 +24,12 @@ export type Started = readonly ["ok", Pid | undefined, Term?] | readonly ["error
 export type CrashStyle = "otp" | "elixir";
 
 /** Starts the child. Whatever its start function does wrong becomes an error value. */
-export function* startChild(ctx: Context, child: Child, style: CrashStyle = "otp"): Blocking<Started> {
-  let result: Term;
-  try {
-    const answer = apply(ctx, child.start);
-    result = (isBlocking(answer) ? yield* answer : answer) as Term;
-  } catch (raised) {
-    if (!(raised instanceof Raise)) throw raised;
-    result = crashOf(raised, style);
-  }
-  return announced(ctx, child, readStart(result));
+export function startChild(ctx: Context, child: Child, style: CrashStyle = "otp"): Blocking<Started> {
+  return sequel(
+    () => apply(ctx, child.start),
+    (result) => announced(ctx, child, readStart(result as Term)),
+    (raised) => announced(ctx, child, readStart(crashOf(raised, style))),
+  );
 }
 
 function apply(ctx: Context, mfa: Mfa): unknown {

@@ -12,49 +12,61 @@ import {
   type Pid,
   receive,
   receiveWithin,
+  sequel,
   type Term,
   TIMEOUT,
   untilNews,
 } from "../kernel/index.ts";
-import type { Child, Shutdown } from "./child-spec.ts";
+import type { Child } from "./child-spec.ts";
 import { isRunning, stopped } from "./children.ts";
 
 const MS_US = 1000;
 
 /** Stops the child if it runs: the child without a process, with what it died of. */
 export function* stopChild(ctx: Context, child: Child): Blocking<Child> {
-  if (!isRunning(child)) return stopped(child);
-  const reason = yield* shutDown(ctx, child.pid, child.shutdown);
-  ctx.emit("otp.child_terminated", { supervisor: ctx.self, id: child.id, pid: child.pid, reason });
-  return stopped(child, { reason, atUs: ctx.now() });
+  const children = [child];
+  yield* stopInPlace(ctx, children);
+  return children[0] as Child;
 }
 
-/** Ends a process as its shutdown value says; answers its exit reason. */
-export function* shutDown(ctx: Context, pid: Pid, shutdown: Shutdown): Blocking<Term> {
-  const ref = ctx.monitor(pid);
-  const isDown = (message: Term) => isTagged(message, "DOWN") && message[1] === ref;
-  ctx.exit(pid, shutdown === "brutal_kill" ? "kill" : "shutdown");
-  let down = yield untilNews(isDown, typeof shutdown === "number" ? shutdown * MS_US : undefined);
-  if (down === TIMEOUT) {
-    ctx.exit(pid, "kill");
-    down = yield* receive(isDown);
+/** Stops children in reverse order. Temporary ones are dropped, the others stay as specifications. */
+export function stopChildren(ctx: Context, children: readonly Child[]): Blocking<readonly Child[]> {
+  const left = children.slice();
+  return sequel(
+    () => stopInPlace(ctx, left),
+    () => left.filter(({ restart }) => restart !== "temporary"),
+  );
+}
+
+/** Ends each process as its shutdown value says. One generator for all: there may be a hundred thousand. */
+function* stopInPlace(ctx: Context, children: Child[]): Blocking<void> {
+  for (let i = children.length - 1; i >= 0; i--) {
+    const child = children[i] as Child;
+    if (!isRunning(child)) {
+      children[i] = stopped(child);
+      continue;
+    }
+    const { id, pid, shutdown } = child;
+    const isDown = about("DOWN", ctx.monitor(pid));
+    ctx.exit(pid, shutdown === "brutal_kill" ? "kill" : "shutdown");
+    let down = yield untilNews(isDown, typeof shutdown === "number" ? shutdown * MS_US : undefined);
+    if (down === TIMEOUT) {
+      ctx.exit(pid, "kill");
+      down = yield* receive(isDown);
+    }
+    const reason = yield* takeExit(ctx, pid, (down as readonly Term[])[4]);
+    ctx.emit("otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
+    children[i] = stopped(child, { reason, atUs: ctx.now() });
   }
-  return yield* takeExit(ctx, pid, (down as readonly Term[])[4]);
 }
 
 /** Unlinks and takes the exit message that may already be there: it knows the reason when the monitor came too late. */
 export function* takeExit(ctx: Context, pid: Pid, reason: Term): Blocking<Term> {
   ctx.unlink(pid);
-  const exit = yield* receiveWithin(0, (message) => isTagged(message, "EXIT") && message[1] === pid);
+  const exit = yield* receiveWithin(0, about("EXIT", pid));
   return exit === TIMEOUT ? reason : (exit as readonly Term[])[2];
 }
 
-/** Stops children in reverse order. Temporary ones are dropped, the others stay as specifications. */
-export function* stopChildren(ctx: Context, children: readonly Child[]): Blocking<readonly Child[]> {
-  const left: Child[] = [];
-  for (const child of children.toReversed()) {
-    const gone = yield* stopChild(ctx, child);
-    if (child.restart !== "temporary") left.push(gone);
-  }
-  return left.reverse();
+function about(tag: "DOWN" | "EXIT", subject: Term): (message: Term) => boolean {
+  return (message) => isTagged(message, tag) && message[1] === subject;
 }

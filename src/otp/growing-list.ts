@@ -20,9 +20,7 @@ export const EMPTY_LIST: GrowingList<never> = { length: 0, blocks: EMPTY_ARRAY, 
 
 export function listAdd<V extends Term>({ length, blocks, rest }: GrowingList<V>, value: V): GrowingList<V> {
   // A copy that is then pushed to would take room for twenty more values.
-  const next = new Array<V>(rest.length + 1);
-  for (let i = 0; i < rest.length; i++) next[i] = rest[i] as V;
-  next[rest.length] = value;
+  const next = rest.toSpliced(rest.length, 0, value);
   if (next.length < BLOCK) return { length: length + 1, blocks, rest: next };
   return { length: length + 1, blocks: arraySet(blocks, (length + 1) / BLOCK - 1, next), rest: [] };
 }

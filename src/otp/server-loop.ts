@@ -8,7 +8,15 @@
  * - A thrown term counts as the callback's return value, as in OTP.
  */
 
-import { type Blocking, type Context, isBlocking, isTagged, Raise, type Term } from "../kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  isBlocking,
+  isTagged,
+  Raise,
+  sequel,
+  type Term,
+} from "../kernel/index.ts";
 import { type AnyCallbacks, callbacksOf } from "./gen-server.ts";
 import { replyTo } from "./server-call.ts";
 import { endServer, exiting } from "./server-end.ts";
@@ -128,22 +136,18 @@ function missing(module: string, callback: string): never {
   throw new Raise("error", ["undef", module, callback]);
 }
 
-function* runBlocking(
+function runBlocking(
   ctx: Context,
   server: ServerState,
   callback: Blocking<unknown>,
   from: From | undefined,
 ): Blocking<ServerState> {
-  let result: unknown;
-  try {
-    result = yield* callback;
-  } catch (raised) {
-    if (!(raised instanceof Raise)) throw raised;
-    if (raised.class !== "throw") return yield* endServer(ctx, server, raised);
-    result = raised.reason;
-  }
-  const next = follow(ctx, server, result, from);
-  return isBlocking(next) ? yield* next : next;
+  return sequel<unknown, ServerState>(
+    () => callback,
+    (result) => follow(ctx, server, result, from),
+    (raised) =>
+      raised.class === "throw" ? follow(ctx, server, raised.reason, from) : endServer(ctx, server, raised),
+  );
 }
 
 /** Does what a callback's result says. */

@@ -4,9 +4,9 @@ import {
   type Blocking,
   type Context,
   error,
-  isBlocking,
   isTagged,
   type Pid,
+  sequel,
   type Term,
 } from "../kernel/index.ts";
 import type { Child } from "./child-spec.ts";
@@ -48,13 +48,15 @@ function childOf(state: SupervisorState, pid: Pid): Child | undefined {
   return child?.restarting === true ? undefined : child;
 }
 
-/** Supervises, inside a generator from the first call on, and does what the verdict says. */
-function* judge(
+/** Supervises, inside blocking code from the first call on, and does what the verdict says. */
+function judge(
   ctx: Context,
   supervise: () => Verdict | Blocking<Verdict>,
 ): Blocking<NoreplyResult<SupervisorState>> {
-  const supervision = supervise();
-  const verdict = isBlocking(supervision) ? yield* supervision : supervision;
+  return sequel(supervise, (verdict: Verdict) => carryOut(ctx, verdict));
+}
+
+function carryOut(ctx: Context, verdict: Verdict): NoreplyResult<SupervisorState> {
   const state = verdict[1];
   if (verdict[0] === "ok") return noreply(state);
   ctx.emit("otp.supervisor_gave_up", { supervisor: ctx.self, module: state.module, reason: "shutdown" });

@@ -7,9 +7,9 @@
  */
 
 import { ensure } from "../base/index.ts";
-import { type Blocking, type Context, isBlocking, type Pid, type Term } from "../kernel/index.ts";
+import { type Blocking, type Context, isBlocking, type Pid, sequel, type Term } from "../kernel/index.ts";
 import type { Child } from "./child-spec.ts";
-import { startChild } from "./child-start.ts";
+import { type Started, startChild } from "./child-start.ts";
 import { stopChildren } from "./child-stop.ts";
 import { type ChildTable, letGo, listed, replaceEntry, toTable } from "./child-table.ts";
 import { ended, findById, removeById, replaceChild, restarted, stopped } from "./children.ts";
@@ -159,15 +159,25 @@ function* restartTogether(ctx: Context, state: SupervisorState, child: Child): B
 }
 
 /** one_for_one: nobody else is touched, and nothing is copied but the list. */
-function* restartAlone(ctx: Context, state: SupervisorState, child: Child, entry: Child): Blocking<Verdict> {
-  const outcome = yield* startChild(ctx, child);
+function restartAlone(ctx: Context, state: SupervisorState, child: Child, entry: Child): Blocking<Verdict> {
+  return sequel<Started, Verdict>(
+    () => startChild(ctx, child),
+    (outcome) => [
+      "ok",
+      withChildren(state, replaceEntry(state.children, entry, afterRestart(ctx, state, child, outcome))),
+    ],
+  );
+}
+
+/** The child after an attempt to restart it; one that has failed is made again. */
+function afterRestart(ctx: Context, state: SupervisorState, child: Child, outcome: Started): Child {
   if (outcome[0] === "error") {
     ctx.send(ctx.self, ["$gen_cast", ["try_again_restart", child.id]]);
-    return ["ok", withChildren(state, replaceEntry(state.children, entry, { ...child, restarting: true }))];
+    return { ...child, restarting: true };
   }
   const next = restarted(child, outcome[1]);
   tellRestarted(ctx, state, next, { previous: child.pid, reason: child.lastExit?.reason });
-  return ["ok", withChildren(state, replaceEntry(state.children, entry, next))];
+  return next;
 }
 
 /** The children, this one as it is now, and which of them are restarted with it. */
