@@ -65,8 +65,7 @@ export function deliverNotice(node: Node, process: Process, body: Term, causeSeq
 }
 
 function wants(node: Node, process: Process, frame: Frame, body: Term): boolean {
-  if (!frame.started) return false;
-  if (frame.generator === undefined) rebuildFrame(node, process, frame);
+  if (frame.generator === undefined && frame.started) rebuildFrame(node, process, frame);
   const { waiting } = frame;
   if (waiting === undefined) return false;
   if (waiting.ref !== undefined) return isAnswer(body, waiting.ref);

@@ -30,7 +30,8 @@ export function replay<T>(node: Node): T {
 }
 
 export function answer<T>(node: Node, value: T): T {
-  if (node.frame !== undefined) node.frame.answer(value);
+  const { frame } = node;
+  if (frame !== undefined) frame.answer(value);
   return value;
 }
 

@@ -83,8 +83,8 @@ function tellWatchers(node: Node, process: Process, reason: Term): void {
 /** Its own watches end. */
 function dropOwned(node: Node, process: Process): void {
   for (let entry = process.firstOwned; entry !== undefined; entry = process.firstOwned) {
-    node.watches.disown(process, entry);
     const { target } = entry;
+    node.watches.disown(process, entry);
     if (isElsewhere(node, target))
       node.dispatch(SIGNAL.demonitor, target, process.pid, entry.ref, node.currentSeq);
   }

@@ -8,7 +8,7 @@ import { SelfExit } from "./raise.ts";
 import { SIGNAL, type SignalKind } from "./signal.ts";
 import { dropAlias, dropWatch } from "./signals.ts";
 import { isTagged, Pid, Ref, type RemoteName, type Term } from "./term.ts";
-import { isElsewhere, unwatch, Watch, watch } from "./watch.ts";
+import { isElsewhere, unwatch, type Watch, watch } from "./watch.ts";
 
 /** exit/2. A signal to oneself acts at once; `kill` cannot be trapped. */
 export function exitTo(node: Node, process: Process, to: Pid, reason: Term): void {
@@ -154,9 +154,7 @@ function openWatch(
   alias: AliasMode | undefined,
 ): Watch {
   const ref = new Ref(node.index, ++node.refSerial, node.watches.nextSlot());
-  const entry = new Watch(ref, process.pid, target, alias);
-  node.watches.own(process, entry);
-  return entry;
+  return node.watches.open(process, ref, target, alias);
 }
 
 export function unalias(node: Node, process: Process, ref: Ref): boolean {

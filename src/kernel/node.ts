@@ -104,8 +104,7 @@ export class Node {
   /** For observers: whose code ran in the newest event. No other state has changed in it. */
   ran: Process | undefined = undefined;
   spentUs = 0;
-  /** Frame whose answers are being recorded, or replayed up to `replayCursor` (-1: recording). */
-  frame: Frame | undefined = undefined;
+  /** How far the answers of the running frame have been replayed; -1 while they are recorded. */
   replayCursor = -1;
   /** The frame that is being rebuilt. */
   rebuilding: Frame | undefined = undefined;
@@ -127,6 +126,11 @@ export class Node {
     this.streams = new Streams(options.seed, options.index);
     this.entries = new Entries(options.code);
     this.context = new NodeContext(this);
+  }
+
+  /** The frame of the running process; a plain handler has none. */
+  get frame(): Frame | undefined {
+    return this.current === undefined ? undefined : this.current.frame;
   }
 
   /** Time of the next event; Infinity when nothing will ever happen by itself. */

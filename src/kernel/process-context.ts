@@ -5,7 +5,7 @@
  * from the frame and calls that only act do nothing (see `answers.ts`).
  */
 
-import { ensure, type Prng } from "../base/index.ts";
+import { mistake, type Prng } from "../base/index.ts";
 import { answer, isReplaying, refuse, replay } from "./answers.ts";
 import type { Code, Mfa } from "./code.ts";
 import type { Context, SpawnOptions, TableOptions } from "./context.ts";
@@ -24,7 +24,7 @@ import { EVENT_KIND } from "./trace.ts";
 
 /** The process that makes the call. */
 function running(node: Node): Process {
-  return ensure(node.current, "a context may only be used by the process that is running");
+  return node.current ?? mistake("a context may only be used by the process that is running");
 }
 
 function streamOf(node: Node, purpose: string): Prng {

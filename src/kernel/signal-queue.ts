@@ -94,9 +94,14 @@ export class SignalQueue {
 
   /** Body of the oldest signal of this kind from one process to another, or undefined. Searches the whole queue. */
   find(kind: SignalKind, to: Pid, from: Pid): Term {
-    const flat = this.toArray();
-    for (let i = 0; i < flat.length; i += SIGNAL_STRIDE) {
-      if (flat[i] === kind && flat[i + 1] === to && flat[i + 2] === from) return flat[i + 3] as Term;
+    const { front } = this;
+    if (this.length > this.inBlocks && front.kind === kind && front.to === to && front.from === from)
+      return front.body;
+    for (const block of [this.head, ...this.next.toArray()]) {
+      for (let at = block === this.head ? this.headAt : 0; at < BLOCK; at += SIGNAL_STRIDE) {
+        if (block[at] === kind && block[at + 1] === to && block[at + 2] === from)
+          return block[at + 3] as Term;
+      }
     }
     return undefined;
   }
@@ -110,7 +115,10 @@ export class SignalQueue {
     const { kind, to, from, body, causeSeq } = this.front;
     const first: unknown[] = this.length > this.inBlocks ? [kind, to, from, body, causeSeq] : [];
     const head = this.head.slice(this.headAt, this.headAt + this.inBlocks * SIGNAL_STRIDE);
-    return first.concat(head, ...this.next.toArray()).slice(0, this.length * SIGNAL_STRIDE);
+    const flat = first.concat(head);
+    for (const block of this.next.toArray()) flat.push(...block);
+    flat.length = this.length * SIGNAL_STRIDE;
+    return flat;
   }
 
   /** Replaces the content by flattened entries as `toArray` gives them. */

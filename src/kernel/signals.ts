@@ -144,7 +144,7 @@ function startWatching(node: Node, process: Process, from: Pid, to: Address, ref
     if (entry !== undefined) watch(process, entry, objectOf(node, to));
     return;
   }
-  const entry = new Watch(ref, from, undefined, undefined);
+  const entry = new Watch(ref, from);
   node.watches.addForeign(entry);
   watch(process, entry, objectOf(node, to));
 }

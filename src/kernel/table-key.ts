@@ -43,7 +43,7 @@ function isAlike(a: TableKey, b: TableKey): boolean {
 const isTuple = Array.isArray as (key: TableKey) => key is readonly TableKey[];
 
 function sumOf(key: TableKey): number {
-  if (typeof key === "number") return (key | 0) === key ? key : (key * PRIME) & SMALL;
+  if (typeof key === "number") return (key | 0) === key ? key : sumOfLetters(String(key));
   return typeof key === "string" ? sumOfText(key) : sumOfObject(key);
 }
 

@@ -42,24 +42,21 @@ export function turn(
   try {
     const { frame } = process;
     if (frame === undefined) handleMessage(node, process, body);
+    else if (frame.started === false) begin(node, process, frame);
     else advance(node, process, frame, kind === EVENT_KIND.timed_out ? TIMEOUT : body);
   } catch (raised) {
     fail(process, raised);
   }
-  node.frame = undefined;
   node.raisedInTurn = undefined;
   node.current = undefined;
   if (node.spentUs > 0) occupy(node, process);
   else if (!isIdle(process)) settle(node, process, true);
 }
 
-/** A loop that has nothing to do but wait for its next message: how most turns end. */
+/** Nothing to do but to wait for a message that has not come yet: how most turns end. */
 function isIdle({ status, frame, mailbox }: Process): boolean {
-  return (
-    (status & ~STATUS.trapping) === 0 &&
-    frame === undefined &&
-    (mailbox === undefined || mailbox.length === 0)
-  );
+  if ((status & ~STATUS.trapping) !== 0 || (mailbox !== undefined && mailbox.length > 0)) return false;
+  return frame === undefined || frame.waiting !== undefined;
 }
 
 /** Its code is over by an exception; should it still be busy, nothing may run or rebuild it again. */
@@ -84,32 +81,32 @@ function beginFrame(node: Node, process: Process, code: Blocking<unknown>, body:
   if (node.raisedInTurn !== undefined) frame.noted().raised = [node.raisedInTurn];
   frame.generator = code;
   process.frame = frame;
-  advance(node, process, frame, undefined);
+  begin(node, process, frame);
 }
 
 /** Resumes a frame with an answer and carries it to its next wait or its end. */
 function advance(node: Node, process: Process, frame: Frame, answer: unknown): void {
-  if (frame.started) {
-    if (frame.generator === undefined) rebuildFrame(node, process, frame);
-    frame.answer(answer);
-    frame.waiting = undefined;
-    frame.timedOut = false;
-    endDeadline(process);
-  }
+  const code = rebuildFrame(node, process, frame);
+  frame.answer(answer);
+  frame.waiting = undefined;
+  frame.timedOut = false;
   frame.lastSeq = node.currentSeq;
-  node.frame = frame;
-  if (!frame.started) {
-    frame.started = true;
-    if (frame.generator === undefined) {
-      const result = enter(node, process, frame);
-      if (!isBlocking(result)) {
-        finishFrame(node, process, frame, result);
-        return;
-      }
-      frame.generator = result;
-    }
-  }
-  const step = resume(frame.generator as Blocking<unknown>, answer);
+  endDeadline(process);
+  follow(node, process, frame, resume(code, answer));
+}
+
+/** The first turn of a frame. */
+function begin(node: Node, process: Process, frame: Frame): void {
+  frame.started = true;
+  frame.lastSeq = node.currentSeq;
+  const result = frame.generator ?? enter(node, process, frame);
+  if (isBlocking(result)) {
+    frame.generator = result;
+    follow(node, process, frame, resume(result, undefined));
+  } else finishFrame(node, process, frame, result);
+}
+
+function follow(node: Node, process: Process, frame: Frame, step: IteratorResult<Request, unknown>): void {
   if (step.done === true) finishFrame(node, process, frame, step.value);
   else wait(node, process, frame, step.value);
 }

@@ -45,14 +45,14 @@ export function putBackWatches(node: Node, snapshot: WatchesSnapshot): void {
   watches.clear();
   for (const { ref, owner, target, alias } of snapshot.owned) {
     const process = node.find(owner);
-    if (process !== undefined) watches.own(process, new Watch(ref, owner, target, alias));
+    if (process !== undefined) watches.open(process, ref, target, alias);
   }
   watches.collectFree();
   for (const { watched, ref, owner, object } of snapshot.heldOn) {
     const process = node.find(watched);
     if (process === undefined) continue;
     const local = watches.get(ref);
-    const entry = local ?? new Watch(ref, owner, undefined, undefined);
+    const entry = local ?? new Watch(ref, owner);
     if (local === undefined) watches.addForeign(entry);
     watch(process, entry, object);
   }

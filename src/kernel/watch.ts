@@ -8,6 +8,7 @@
  *
  * Invariants
  * - `watches[ref.slot]` is the watch of `ref`, or belongs to another reference.
+ * - A watch in a place that has neither target nor alias is over. Its object stays for the next one there, so nobody keeps it.
  * - A watch held by a process of another node is in `foreign` and in the list of the process it watches, nowhere else.
  */
 
@@ -16,11 +17,11 @@ import type { AliasMode, Process } from "./process.ts";
 import type { Pid, Ref, RemoteName, Term } from "./term.ts";
 
 export class Watch {
-  readonly ref: Ref;
-  readonly owner: Pid;
+  ref: Ref;
+  owner: Pid;
   /** Whom the owner asked to monitor; undefined when this is only an alias. */
-  target: Pid | string | RemoteName | undefined;
-  alias: AliasMode | undefined;
+  target: Pid | string | RemoteName | undefined = undefined;
+  alias: AliasMode | undefined = undefined;
   /** The process on this node that is being watched, and what its DOWN names. */
   watched: Process | undefined = undefined;
   object: Term = undefined;
@@ -29,11 +30,9 @@ export class Watch {
   nextWatcher: Watch | undefined = undefined;
   previousWatcher: Watch | undefined = undefined;
 
-  constructor(ref: Ref, owner: Pid, target: Watch["target"], alias: AliasMode | undefined) {
+  constructor(ref: Ref, owner: Pid) {
     this.ref = ref;
     this.owner = owner;
-    this.target = target;
-    this.alias = alias;
   }
 }
 
@@ -51,22 +50,32 @@ export class Watches {
   get(ref: Ref): Watch | undefined {
     if (ref.slot < 0) return undefined;
     const watch = this.slots[ref.slot];
-    return watch !== undefined && watch.ref === ref ? watch : undefined;
+    if (watch === undefined || watch.ref !== ref) return undefined;
+    return watch.target === undefined && watch.alias === undefined ? undefined : watch;
   }
 
-  /** Puts a watch into its place and at the end of its owner's list. */
-  own(owner: Process, watch: Watch): void {
-    const { slot } = watch.ref;
-    while (this.slots.length < slot) this.slots.push(undefined);
-    this.slots[slot] = watch;
+  /** A watch in the place of its reference, and at the end of its owner's list. */
+  open(owner: Process, ref: Ref, target: Watch["target"], alias: AliasMode | undefined): Watch {
+    const watch = this.slots[ref.slot] ?? this.add(new Watch(ref, owner.pid));
+    watch.ref = ref;
+    watch.owner = owner.pid;
+    watch.target = target;
+    watch.alias = alias;
     const first = owner.firstOwned;
-    const last = first?.previousOwned ?? first;
-    if (first === undefined || last === undefined) owner.firstOwned = watch;
+    if (first === undefined) owner.firstOwned = watch;
     else {
+      const last = first.previousOwned ?? first;
       last.nextOwned = watch;
       watch.previousOwned = last;
       first.previousOwned = watch;
     }
+    return watch;
+  }
+
+  private add(watch: Watch): Watch {
+    while (this.slots.length < watch.ref.slot) this.slots.push(undefined);
+    this.slots[watch.ref.slot] = watch;
+    return watch;
   }
 
   /** The owner's side is over: out of its list and place, and out of the watched process's list. */
@@ -83,7 +92,7 @@ export class Watches {
       if (next !== undefined) next.previousOwned = before;
       else first.previousOwned = before === first ? undefined : before;
     }
-    this.slots[watch.ref.slot] = undefined;
+    watch.target = watch.alias = watch.nextOwned = watch.previousOwned = undefined;
     this.free.push(watch.ref.slot);
     unwatch(watch);
   }
@@ -108,7 +117,7 @@ export class Watches {
     this.fromElsewhere.clear();
   }
 
-  /** After places were taken by hand (`own` of restored watches): the others are free. */
+  /** After places were taken by hand (`open` of restored watches): the others are free. */
   collectFree(): void {
     this.free = [];
     for (let slot = this.slots.length - 1; slot >= 0; slot--) {
@@ -120,11 +129,11 @@ export class Watches {
 /** The monitor signal has arrived: the process is being watched. */
 export function watch(process: Process, entry: Watch, object: Term): void {
   const first = process.firstWatcher;
-  const last = first?.previousWatcher ?? first;
   entry.watched = process;
   entry.object = object;
-  if (first === undefined || last === undefined) process.firstWatcher = entry;
+  if (first === undefined) process.firstWatcher = entry;
   else {
+    const last = first.previousWatcher ?? first;
     last.nextWatcher = entry;
     entry.previousWatcher = last;
     first.previousWatcher = entry;
@@ -157,5 +166,5 @@ export function leaveList(entry: Watch): void {
 
 /** Whether a monitor's target lives on another node, so that it has to be told by a signal. */
 export function isElsewhere(node: Node, target: Watch["target"]): target is Pid | RemoteName {
-  return typeof target === "object" && target.node !== node.index;
+  return target !== undefined && typeof target !== "string" && target.node !== node.index;
 }

@@ -12,6 +12,7 @@ import {
   isBlocking,
   type Pid,
   Raise,
+  sequel,
   type Term,
 } from "../kernel/index.ts";
 import { callbacksOf } from "./gen-server.ts";
@@ -66,14 +67,12 @@ export function runInit(ctx: Context, birth: Birth): unknown {
   return isBlocking(result) ? waitForInit(ctx, birth, result) : born(ctx, birth, result);
 }
 
-function* waitForInit(ctx: Context, birth: Birth, init: Blocking<unknown>): Blocking<unknown> {
-  let result: unknown;
-  try {
-    result = yield* init;
-  } catch (raised) {
-    result = thrown(ctx, birth, raised);
-  }
-  return born(ctx, birth, result);
+function waitForInit(ctx: Context, birth: Birth, init: Blocking<unknown>): Blocking<unknown> {
+  return sequel(
+    () => init,
+    (result) => born(ctx, birth, result),
+    (raised) => born(ctx, birth, thrown(ctx, birth, raised)),
+  );
 }
 
 /** A thrown term counts as the result of `init`; other crashes are told to the starter and go on. */
@@ -109,14 +108,16 @@ export function initServer(
   return isBlocking(result) ? enterWhenBorn(ctx, parent, birth, result) : enter(ctx, parent, birth, result);
 }
 
-function* enterWhenBorn(
+function enterWhenBorn(
   ctx: Context,
   parent: Pid | undefined,
   birth: Birth,
   init: Blocking<unknown>,
 ): Blocking<FunctionResult> {
-  const next = enter(ctx, parent, birth, yield* init);
-  return isBlocking(next) ? yield* next : next;
+  return sequel<unknown, FunctionResult>(
+    () => init,
+    (result) => enter(ctx, parent, birth, result),
+  );
 }
 
 /** Into the loop, when `init` said so. */

@@ -14,7 +14,9 @@ import { EVENT_KIND, type Node, type Pid, type Process } from "../../../kernel/i
 import { Cluster } from "../../../testkit/raft/cluster.ts";
 import { runStorm } from "../../../testkit/raft/storm.ts";
 import { type Checks, createChecks } from "../../checks.ts";
+import type { Checker } from "../checker.ts";
 import { RAFT_CHECKERS, RAFT_DEFECT_CASES } from "./index.ts";
+import { ALL_NEWS } from "./news.ts";
 
 const PATIENCE_MS = 60_000;
 
@@ -300,4 +302,34 @@ describe("each checker, shown a forged state", () => {
     });
     expect(forge(checks, follower, forged)).toEqual(["raft_exactly_once"]);
   });
+});
+
+describe("a checker that is told only of the news it names", () => {
+  const toldOfAll = RAFT_CHECKERS.map(
+    (checker): Checker => ({
+      ...checker,
+      create(world) {
+        const running = checker.create(world);
+        return Object.assign(running, { gates: running.gates?.map((gate) => ({ ...gate, news: ALL_NEWS })) });
+      },
+    }),
+  );
+
+  it.each(RAFT_DEFECT_CASES)(
+    "finds $defect at the same event as one that is told of all",
+    ({ defect, seed }) => {
+      const both: Checks[] = [];
+      runStorm(seed, [defect], (storm) => {
+        both.push(createChecks(RAFT_CHECKERS, storm), createChecks(toldOfAll, storm));
+        return {
+          afterEvent(node) {
+            for (const checks of both) checks.afterEvent(node);
+          },
+          isOver: () => both.some(({ firstViolation }) => firstViolation !== undefined),
+        };
+      });
+      expect(both[0]?.firstViolation).toBeDefined();
+      expect(both[0]?.firstViolation).toEqual(both[1]?.firstViolation);
+    },
+  );
 });
