@@ -94,7 +94,7 @@ export type { ChildCounts, ChildListing } from "./supervisor-client.ts";
 export { supervisor } from "./supervisor-client.ts";
 export type { Strategy, SupFlags } from "./supervisor-flags.ts";
 export type { SupervisedChild, SupervisorView } from "./supervisor-view.ts";
-export { readSupervisor } from "./supervisor-view.ts";
+export { isSupervisor, readSupervisor } from "./supervisor-view.ts";
 export type { ServerStatus } from "./sys.ts";
 export { sys } from "./sys.ts";
 export type { Task, TaskOutcome } from "./task.ts";

@@ -11,10 +11,11 @@ export function sameTerm(a: Term, b: Term): boolean {
     if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false;
     return a.every((item: Term, index) => sameTerm(item, b[index]));
   }
-  const left = Object.entries(a as { readonly [key: string]: Term });
-  const right = b as { readonly [key: string]: Term };
-  if (left.length !== Object.keys(right).length) return false;
-  return left.every(([key, item]) => Object.hasOwn(right, key) && sameTerm(item, right[key]));
+  const left = a as { readonly [key: string]: Term };
+  const right = b as typeof left;
+  const keys = Object.keys(left);
+  if (keys.length !== Object.keys(right).length) return false;
+  return keys.every((key) => Object.hasOwn(right, key) && sameTerm(left[key], right[key]));
 }
 
 function sameFields(a: object, b: object): boolean {

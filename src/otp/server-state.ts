@@ -28,5 +28,5 @@ export function serverStateOf(
 
 /** Name of the callback module of a gen_server. */
 export function serverModuleOf(process: Process): string | undefined {
-  return serverStateOf(process)?.module;
+  return process.loop?.name === GEN_SERVER ? (process.state as ServerState).module : undefined;
 }

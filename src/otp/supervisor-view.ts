@@ -6,7 +6,7 @@ import { listed } from "./child-table.ts";
 import { tableValues } from "./pid-table.ts";
 import { has, type RestartWait } from "./restart-delay-wait.ts";
 import { restartTimesUs } from "./restart-window.ts";
-import { serverStateOf } from "./server-state.ts";
+import { type ServerState, serverModuleOf } from "./server-state.ts";
 import type { Strategy } from "./supervisor-flags.ts";
 import { SUPERVISOR_MODULES, type SupervisorState } from "./supervisor-state.ts";
 
@@ -37,11 +37,17 @@ export interface SupervisorView {
   readonly children: readonly SupervisedChild[];
 }
 
+/** Of any kind, and past its `init`. */
+export function isSupervisor(process: Process): boolean {
+  const module = serverModuleOf(process);
+  return module !== undefined && SUPERVISOR_MODULES.includes(module);
+}
+
 /** What a supervisor of any kind keeps; undefined for other processes and for one that is still in `init`. */
 export function readSupervisor(process: Process): SupervisorView | undefined {
-  const server = serverStateOf(process);
-  if (server === undefined || !SUPERVISOR_MODULES.includes(server.module)) return undefined;
-  const { module, flags, children, dynamic, window, waits } = server.state as SupervisorState;
+  if (!isSupervisor(process)) return undefined;
+  const { module, flags, children, dynamic, window, waits } = (process.state as ServerState)
+    .state as SupervisorState;
   const isSimple = flags.strategy === "simple_one_for_one";
   const all = isSimple || dynamic.size > 0 ? tableValues(dynamic) : listed(children);
   return {

@@ -70,6 +70,7 @@ class SideBySide implements Checks {
       captured.checkers.length === this.running.length,
       "a capture of other checkers cannot be restored",
     );
+    this.gates.reset();
     restoreAll(this.running, captured.checkers);
     this.firstViolation = captured.firstViolation;
   }

@@ -24,7 +24,7 @@ export type {
 } from "./entry.ts";
 export { RAFT_EVENTS } from "./events.ts";
 export type { RaftLog } from "./log.ts";
-export { entryAt, firstDifference, lastIndexOf, lastTermOf, termAt, truncateFrom } from "./log.ts";
+export { EMPTY_LOG, entryAt, firstDifference, lastIndexOf, lastTermOf, termAt, truncateFrom } from "./log.ts";
 export type { ChangeRefusal, MembershipChange, Transition } from "./membership.ts";
 export { refusalOfChange } from "./membership.ts";
 export type {

@@ -64,15 +64,16 @@ export function readElection(process: Process): ElectionView | undefined {
   const { core } = server.state as ElectionState;
   const { node } = core.of.config;
   const { leader, term } = leadershipOf(core);
-  const common = {
+  const isBully = core.protocol === "bully";
+  return {
     node,
     leader,
     term,
     isLeader: leader === node,
     protocol: core.protocol,
     dueUs: dueUsOf(core),
+    phase: isBully ? core.of.phase.kind : core.of.role.kind,
+    votedFor: isBully ? null : core.of.votedFor,
+    newestTerm: isBully ? core.of.newest : core.of.term,
   };
-  if (core.protocol === "bully")
-    return { ...common, phase: core.of.phase.kind, votedFor: null, newestTerm: core.of.newest };
-  return { ...common, phase: core.of.role.kind, votedFor: core.of.votedFor, newestTerm: core.of.term };
 }

@@ -28,6 +28,7 @@ import {
   MAP_BACKEND,
   PROCESS_REGISTRY,
   REGISTRY_MODULES,
+  readHolders,
   readRegistry,
   register,
   registryChild,
@@ -290,7 +291,7 @@ describe("when the server dies", () => {
       { key: "b", reason: "noproc" },
       { key: "a", reason: "normal" },
     ]);
-    expect(readRegistry(node)?.holders).toEqual([]);
+    expect(readHolders(node)).toEqual([]);
   });
 
   test("entries in its own state are lost", () => {
@@ -329,7 +330,7 @@ describe("observers", () => {
     while (node.step());
     const view = readRegistry(node);
     expect(view?.entries.map(({ key }) => key)).toEqual(["a"]);
-    expect(view?.holders.map(([, places]) => places)).toEqual([[["prod", "a"]]]);
+    expect(readHolders(node).map(([, places]) => places)).toEqual([[["prod", "a"]]]);
     exitFromOutside(node, view?.server as Pid, "kill", 1);
     expect(readRegistry(node)).toMatchObject({ server: undefined, holders: [] });
   });
@@ -345,6 +346,6 @@ describe("observers", () => {
     );
     while (node.step());
     expect(answers).toEqual([true, true]);
-    expect(readRegistry(node)?.holders).toHaveLength(2);
+    expect(readHolders(node)).toHaveLength(2);
   });
 });

@@ -14,8 +14,6 @@ export interface RegistryView {
   readonly server: Pid | undefined;
   readonly backend: BackendName;
   readonly entries: readonly RegistryEntry[];
-  /** Whom the server watches, and for which names. */
-  readonly holders: readonly Holder[];
 }
 
 /** A process and the names it was told it has. */
@@ -29,13 +27,12 @@ export function readRegistry(node: Node): RegistryView | undefined {
     process === undefined ? undefined : (serverStateOf(process)?.state as RegistryState | undefined);
   if (state === undefined) {
     const entries = tableBackend.entriesIn(node, undefined);
-    return entries.length === 0 ? undefined : { server: undefined, backend: "table", entries, holders: [] };
+    return entries.length === 0 ? undefined : { server: undefined, backend: "table", entries };
   }
   return {
     server: pid,
     backend: state.backend,
     entries: backendNamed(node.code, state.backend).entriesIn(node, state.data),
-    holders: readHolders(node),
   };
 }
 

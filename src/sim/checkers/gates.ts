@@ -7,9 +7,13 @@
 
 import { assert } from "../../base/index.ts";
 import type { Node } from "../../kernel/index.ts";
+import { type Census, censusOf, isSameCensus, NO_CENSUS } from "./census.ts";
 
-/** After which events a lookout looks: all, those in which a process has run, or those in which the one of this name has. */
-export type Occasion = "event" | "turn" | { readonly server: string };
+/**
+ * After which events a lookout looks: all, those in which a process has run, or those in which the one of this name has; with
+ * `orCensus` also whenever that one may have come or gone.
+ */
+export type Occasion = "event" | "turn" | { readonly server: string; readonly orCensus?: true };
 
 export interface Lookout {
   readonly after: Occasion;
@@ -36,6 +40,8 @@ export class Gates {
   private readonly masks: readonly (number | undefined)[];
   private readonly ofEvent: readonly Post[];
   private readonly ofTurn: readonly Post[];
+  private readonly ofCensus: readonly Post[];
+  private censuses: Census[] = [];
   private readonly ofServer = new Map<string, readonly Post[]>();
   /** Who is concerned, by the news there is: there are few combinations. */
   private readonly known = new Map<number, readonly number[]>();
@@ -49,6 +55,7 @@ export class Gates {
     this.masks = ofCheckers.map((gates) => gates?.reduce((mask, gate) => mask | bitsOf(gate), 0));
     this.ofEvent = posts.filter(({ lookout }) => lookout.after === "event");
     this.ofTurn = posts.filter(({ lookout }) => typeof lookout.after === "string");
+    this.ofCensus = posts.filter(({ lookout: { after } }) => typeof after === "object" && after.orCensus);
     for (const post of posts) {
       const { after } = post.lookout;
       if (typeof after === "object") this.ofServer.set(after.server, [...this.ofTurnOf(after.server), post]);
@@ -60,7 +67,11 @@ export class Gates {
   concernedBy(node: Node): readonly number[] {
     const { finders } = this;
     while (finders.length > 0) finders.pop()?.forget();
-    const posts = node.ran === undefined ? this.ofEvent : this.ofTurnOf(node.ran.name);
+    let posts = node.ran === undefined ? this.ofEvent : this.ofTurnOf(node.ran.name);
+    if (this.ofCensus.length > 0 && !isSameCensus(node, this.censuses[node.index] ?? NO_CENSUS)) {
+      this.censuses[node.index] = censusOf(node);
+      posts = Array.from(new Set(posts.concat(this.ofCensus)));
+    }
     let open = 0;
     for (let i = 0; i < posts.length; i++) {
       const post = posts[i] as Post;
@@ -70,6 +81,11 @@ export class Gates {
       open |= (news & post.news) << post.shift;
     }
     return open === 0 ? this.ungated : (this.known.get(open) ?? this.behind(open));
+  }
+
+  /** The world has been put to another moment. */
+  reset(): void {
+    this.censuses = [];
   }
 
   private ofTurnOf(name: string | undefined): readonly Post[] {

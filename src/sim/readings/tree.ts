@@ -8,6 +8,7 @@
 
 import { formatTerm, type Node, Pid, type Process } from "../../kernel/index.ts";
 import {
+  isSupervisor,
   readSupervisor,
   type SupervisedChild,
   type SupervisorView,
@@ -32,8 +33,8 @@ export interface TreeRow {
 
 export interface Tree {
   readonly rows: readonly TreeRow[];
-  /** Looked for when it is first asked for: it takes a look at every process. */
-  readonly orphans: readonly Process[];
+  /** Takes a look at every process. */
+  findOrphans(): readonly Process[];
 }
 
 /** Callback modules whose processes are agents. */
@@ -42,10 +43,12 @@ const AGENT_MODULES: ReadonlySet<string> = new Set(["learner"]);
 export function kindOf(process: Process): TreeKind {
   const module = serverModuleOf(process);
   if (module !== undefined && AGENT_MODULES.has(module)) return "agent";
-  return readSupervisor(process) === undefined ? "worker" : "supervisor";
+  return isSupervisor(process) ? "supervisor" : "worker";
 }
 
 export function readTree(node: Node): Tree {
+  const supervisors = supervisorsOf(node);
+  const views = new Map(supervisors.map((process) => [process, readSupervisor(process) as SupervisorView]));
   const supervised = new Set<Process>();
   const rows: TreeRow[] = [];
   const add = (
@@ -54,7 +57,7 @@ export function readTree(node: Node): Tree {
     parent: TreeRow | undefined,
   ): void => {
     const label = child === undefined ? (process?.label ?? "?") : formatTerm(child.id, 40);
-    const supervisor = process === undefined ? undefined : readSupervisor(process);
+    const supervisor = process === undefined ? undefined : views.get(process);
     const kind =
       process === undefined ? (child?.type === "supervisor" ? "supervisor" : "worker") : kindOf(process);
     const path = `${parent?.path ?? node.name}/${label}`;
@@ -75,38 +78,17 @@ export function readTree(node: Node): Tree {
       add(pid === undefined ? undefined : node.find(pid), below, row);
     }
   };
-  const supervisors = supervisorsOf(node);
-  const children = childPids(supervisors);
-  for (const [process] of supervisors) {
-    if (!children.has(process.pid)) add(process, undefined, undefined);
-  }
-  let orphans: readonly Process[] | undefined;
-  return {
-    rows,
-    get orphans() {
-      orphans ??= node.processes().filter((process) => !supervised.has(process) && !isRootOrHelper(process));
-      return orphans;
-    },
-  };
+  const children = new Set<unknown>();
+  for (const view of views.values()) for (const { pid } of view.children) children.add(pid);
+  for (const process of supervisors) if (!children.has(process.pid)) add(process, undefined, undefined);
+  const isOrphan = (process: Process | undefined): process is Process =>
+    process !== undefined && !isRootOrHelper(process) && !supervised.has(process);
+  return { rows, findOrphans: () => node.slots.filter(isOrphan) };
 }
 
 /** In slot order. Over the slots themselves: among a million processes few are supervisors. */
-function supervisorsOf(node: Node): readonly (readonly [Process, SupervisorView])[] {
-  const found: (readonly [Process, SupervisorView])[] = [];
-  for (const process of node.slots) {
-    if (process?.loop === undefined) continue;
-    const view = readSupervisor(process);
-    if (view !== undefined) found.push([process, view]);
-  }
-  return found;
-}
-
-function childPids(supervisors: readonly (readonly [Process, SupervisorView])[]): ReadonlySet<Pid> {
-  const pids = new Set<Pid>();
-  for (const [, view] of supervisors) {
-    for (const child of view.children) if (child.pid instanceof Pid) pids.add(child.pid);
-  }
-  return pids;
+export function supervisorsOf(node: Node): readonly Process[] {
+  return node.slots.filter((process): process is Process => process !== undefined && isSupervisor(process));
 }
 
 /** The node's first process, one still starting, or one that will die with the process that spawned it. */

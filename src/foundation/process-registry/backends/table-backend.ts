@@ -85,12 +85,8 @@ export const tableBackend: RegistryBackend<TableState> = {
 
   entriesIn(node: Node) {
     const namespaces = node.tables.get(NAMESPACES_TABLE)?.rows.keys() ?? [];
-    return Array.from(namespaces).flatMap((namespace) =>
-      Array.from(
-        node.tables.get(entryTable(String(namespace)))?.rows.values() ?? [],
-        (row) => row as RegistryEntry,
-      ),
-    );
+    const tables = namespaces.map((namespace) => node.tables.get(entryTable(String(namespace))));
+    return ([] as unknown[]).concat(...tables.map((table) => table?.rows.values() ?? [])) as RegistryEntry[];
   },
 };
 

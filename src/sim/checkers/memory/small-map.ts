@@ -6,29 +6,29 @@
 import type { Captured, Memory } from "./memory.ts";
 
 export class SmallMap<K, V> implements Memory {
-  #rows = new Map<K, V>();
+  private rows = new Map<K, V>();
   /** Whether a capture holds the present rows. */
-  #isShared = false;
+  private isShared = false;
 
   get(key: K): V | undefined {
-    return this.#rows.get(key);
+    return this.rows.get(key);
   }
 
   set(key: K, value: V): void {
-    if (this.#isShared) {
-      this.#rows = new Map(this.#rows);
-      this.#isShared = false;
+    if (this.isShared) {
+      this.rows = new Map(this.rows);
+      this.isShared = false;
     }
-    this.#rows.set(key, value);
+    this.rows.set(key, value);
   }
 
   capture(): Captured {
-    this.#isShared = true;
-    return this.#rows;
+    this.isShared = true;
+    return this.rows;
   }
 
   restore(captured: Captured): void {
-    this.#rows = captured as Map<K, V>;
-    this.#isShared = true;
+    this.rows = captured as Map<K, V>;
+    this.isShared = true;
   }
 }

@@ -15,6 +15,8 @@ import { ALL_NEWS, NEWS, newsBetween } from "./news.ts";
 /** A consensus server about which there is news. */
 export interface RaftChange {
   readonly node: Node;
+  /** Bits of `NEWS`. */
+  readonly news: number;
   /** The state of the protocol; undefined when the server has just started, or is seen for the first time. */
   readonly before: RaftState | undefined;
   readonly after: RaftState;
@@ -55,7 +57,9 @@ function lookAgain(
   }
   const hasCommitted = isStep ? (news & NEWS.commit) !== 0 : last?.hasCommitted === true;
   const change =
-    news === 0 ? undefined : { node, before: serverBefore?.raft, after: server.raft, serverBefore, server };
+    news === 0
+      ? undefined
+      : { node, news, before: serverBefore?.raft, after: server.raft, serverBefore, server };
   return { seen: { pid, server, hasCommitted, meta, pendingWrites }, change, news };
 }
 

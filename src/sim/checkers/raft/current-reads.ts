@@ -37,8 +37,8 @@ function currentReads(
     return {
       memory: [committed, asked, wildUntilUs],
       isCounted: ({ serverBefore, server }) => server.served !== serverBefore?.served,
-      inspect({ node, serverBefore: before, server: after }) {
-        if (by === "lease" && hasClockBeyondBound(nodes, after.raft.config))
+      inspect({ node, news, serverBefore: before, server: after }) {
+        if (by === "lease" && (news & NEWS.clocks) !== 0 && hasClockBeyondBound(nodes, after.raft.config))
           wildUntilUs.value = node.nowUs + after.raft.config.electionTimeoutMaxUs;
         if (before !== undefined && before.reads === after.reads && before.served === after.served) {
           committed.value = Math.max(committed.value, after.raft.commitIndex);

@@ -19,40 +19,40 @@ import { raftChecker } from "./raft-checker.ts";
 /** Counts the commands to be performed along the applied sequence. */
 class Expected {
   /** By index: commands that should have been performed up to there. */
-  readonly #counts = new AppendList<number>();
-  readonly #seen = new AppendMap<readonly [session: string, sequence: number], true>();
-  readonly #newest = new AppendMap<string, { readonly sequence: number; readonly usedUs: number }>();
+  private readonly counts = new AppendList<number>();
+  private readonly seen = new AppendMap<readonly [session: string, sequence: number], true>();
+  private readonly newest = new AppendMap<string, { readonly sequence: number; readonly usedUs: number }>();
   /** Log time. */
-  readonly #timeUs = new Cell(0);
-  readonly memory = [this.#counts, this.#seen, this.#newest, this.#timeUs];
+  private readonly timeUs = new Cell(0);
+  readonly memory = [this.counts, this.seen, this.newest, this.timeUs];
 
   constructor() {
-    this.#counts.push(0);
+    this.counts.push(0);
   }
 
   get length(): number {
-    return this.#counts.length;
+    return this.counts.length;
   }
 
   at(index: number): number | undefined {
-    return this.#counts.at(index);
+    return this.counts.at(index);
   }
 
   push(entry: LogEntry): void {
-    const count = this.#counts.at(this.#counts.length - 1) as number;
-    this.#counts.push(count + (entry.kind === "command" && this.#isToPerform(entry) ? 1 : 0));
+    const count = this.counts.at(this.counts.length - 1) as number;
+    this.counts.push(count + (entry.kind === "command" && this.isToPerform(entry) ? 1 : 0));
   }
 
-  #isToPerform({ session, sequence, issuedUs, timeUs }: CommandEntry): boolean {
+  private isToPerform({ session, sequence, issuedUs, timeUs }: CommandEntry): boolean {
     const key = [session, sequence] as const;
-    const nowUs = Math.max(this.#timeUs.value, timeUs);
-    this.#timeUs.value = nowUs;
-    const last = this.#newest.get(session);
+    const nowUs = Math.max(this.timeUs.value, timeUs);
+    this.timeUs.value = nowUs;
+    const last = this.newest.get(session);
     const newest = last === undefined || nowUs - last.usedUs > SESSION_TTL_US ? undefined : last.sequence;
-    if (this.#seen.has(key) || (newest !== undefined && sequence <= newest - SESSION_WINDOW)) return false;
+    if (this.seen.has(key) || (newest !== undefined && sequence <= newest - SESSION_WINDOW)) return false;
     if (nowUs - issuedUs > SESSION_TTL_US) return false;
-    this.#seen.set(key, true);
-    this.#newest.set(session, { sequence: Math.max(newest ?? sequence, sequence), usedUs: nowUs });
+    this.seen.set(key, true);
+    this.newest.set(session, { sequence: Math.max(newest ?? sequence, sequence), usedUs: nowUs });
     return true;
   }
 }

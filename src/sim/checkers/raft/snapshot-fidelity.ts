@@ -15,7 +15,9 @@ import {
   type Snapshot,
 } from "../../../foundation/consensus/index.ts";
 import { mixTerm, type Node, type Term } from "../../../kernel/index.ts";
+import { sameTerm } from "../../../otp/index.ts";
 import { AppendMap } from "../memory/append-map.ts";
+import { Cell } from "../memory/memory.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
@@ -29,18 +31,22 @@ export const snapshotFidelity = raftChecker(
   () => {
     /** By index. */
     const digests = new AppendMap<number, string>();
+    /** Found right. Servers take theirs at the same index, and to compare is quicker than to digest. */
+    const newest = new Cell<Snapshot | undefined>(undefined);
     return {
-      memory: [digests],
+      memory: [digests, newest],
       inspect({ node, before, after, server }) {
         const { snapshot } = after.durable;
         if (snapshot === null || before === undefined || snapshot === before.durable.snapshot)
           return undefined;
-        const { index } = snapshot;
-        const digest = digestOf(snapshot.data);
+        const { index, data } = snapshot;
+        if (newest.value?.index === index && sameTerm(newest.value.data, data)) return undefined;
+        const digest = digestOf(data);
         const known = digests.get(index) ?? digestOf(replay(node, server, before, snapshot));
         if (known !== digest)
           return `${node.name} has a snapshot at ${index} that its entries do not lead to`;
         digests.set(index, digest);
+        newest.value = snapshot;
         return undefined;
       },
     };

@@ -8,11 +8,11 @@
 
 import { PROCESS_REGISTRY, readRegistry } from "../../../foundation/process-registry/index.ts";
 import type { Node } from "../../../kernel/index.ts";
-import { censusReaders } from "../census.ts";
+import { censusReaders, NOT_YET } from "../census-reader.ts";
 import type { Checker } from "../checker.ts";
 import { watch } from "../watch.ts";
 
-const joinHeard = censusReaders(hasServerHeard, () => true);
+const joinHeard = censusReaders(() => (node) => hasServerHeard(node) || NOT_YET);
 
 export const deadHoldNothing: Checker = {
   id: "dead_hold_nothing",

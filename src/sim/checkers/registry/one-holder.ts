@@ -7,14 +7,13 @@
  */
 
 import { PROCESS_REGISTRY, readHolders } from "../../../foundation/process-registry/index.ts";
-import type { Node, Pid } from "../../../kernel/index.ts";
-import { censusReaders } from "../census.ts";
+import { type Node, type Pid, Rows } from "../../../kernel/index.ts";
+import { censusReaders } from "../census-reader.ts";
 import type { Checker } from "../checker.ts";
 import { turnsOf } from "../turns.ts";
 import { watch } from "../watch.ts";
 
-const always = (): boolean => true;
-const joinNames = censusReaders(always, always);
+const joinNames = censusReaders(() => () => true);
 
 export const oneHolder: Checker = {
   id: "one_holder",
@@ -35,14 +34,13 @@ export const oneHolder: Checker = {
 };
 
 function secondHolder(node: Node): string | undefined {
-  const holders = new Map<string, Pid>();
+  const holders = new Rows<Pid>();
   for (const [pid, places] of readHolders(node)) {
     if (pid.node === node.index && node.find(pid) === undefined) continue;
-    for (const [namespace, name] of places) {
-      const place = `${namespace}/${name}`;
+    for (const place of places) {
       const other = holders.get(place);
       if (other !== undefined) {
-        return `${place} on ${node.name} has two living holders: ${other.toString()} and ${pid.toString()}`;
+        return `${place.join("/")} on ${node.name} has two living holders: ${other.toString()} and ${pid.toString()}`;
       }
       holders.set(place, pid);
     }

@@ -9,7 +9,7 @@ import {
   readMembership,
 } from "../../../foundation/membership/index.ts";
 import { SmallMap } from "../memory/small-map.ts";
-import { serverRule, serviceChanges, serviceChecker } from "./service-checker.ts";
+import { serverRule, serviceChanges, serviceChecker, viewsOf } from "./service-checker.ts";
 
 const detectors = serviceChanges(FAILURE_DETECTOR, readDetector);
 const membership = serviceChanges(MEMBERSHIP, readMembership);
@@ -50,7 +50,7 @@ export const ownIncarnation = serviceChecker(
         if (after === undefined) return undefined;
         const { node, incarnation } = after;
         if (incarnation > (owners.get(node)?.incarnation ?? 0)) owners.set(node, { ...after, members: [] });
-        return incarnationViolationOf([after, ...nodes.flatMap(({ index }) => owners.get(index) ?? [])]);
+        return incarnationViolationOf([after, ...viewsOf(nodes, ({ index }) => owners.get(index))]);
       },
     };
   },

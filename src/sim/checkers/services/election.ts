@@ -13,7 +13,7 @@ import {
 import type { Node } from "../../../kernel/index.ts";
 import { Cell } from "../memory/memory.ts";
 import { SmallMap } from "../memory/small-map.ts";
-import { localTimeAt, serviceChanges, serviceChecker } from "./service-checker.ts";
+import { localTimeAt, serviceChanges, serviceChecker, viewsOf } from "./service-checker.ts";
 
 const elections = serviceChanges(ELECTION, readElection);
 
@@ -79,7 +79,7 @@ export const oneLeaderAtATime = serviceChecker(
         views.set(node.index, after);
         if (after?.isLeader !== true || nodes.some(({ clock }) => clock !== undefined)) return undefined;
         const working = nodes.filter((other) => isAtWork(other, node.nowUs));
-        return leadershipViolationOf(working.flatMap(({ index }) => views.get(index) ?? []));
+        return leadershipViolationOf(viewsOf(working, ({ index }) => views.get(index)));
       },
     };
   },

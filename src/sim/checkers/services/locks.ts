@@ -16,7 +16,7 @@ import type { Process } from "../../../kernel/index.ts";
 import type { Checker } from "../checker.ts";
 import { SmallMap } from "../memory/small-map.ts";
 import { LeftUndone } from "./left-undone.ts";
-import { localTimeAt, serverRule, serviceChanges, serviceChecker } from "./service-checker.ts";
+import { localTimeAt, serverRule, serviceChanges, serviceChecker, viewsOf } from "./service-checker.ts";
 
 function readLocks(process: Process): LockState | undefined {
   const state = consensusStateOf(process)?.replicated.machineState as CompositeState | undefined;
@@ -50,9 +50,9 @@ const oneHolder = serviceChecker(
       inspect({ after }, { index, nowUs }) {
         views.set(index, after);
         if (after === undefined || nodes.some(({ clock }) => clock !== undefined)) return undefined;
-        const running = nodes.flatMap((node) => {
+        const running = viewsOf(nodes, (node) => {
           const view = node.up && !node.paused ? views.get(node.index) : undefined;
-          return view === undefined ? [] : [{ view, nowUs: localTimeAt(node, nowUs) }];
+          return view && { view, nowUs: localTimeAt(node, nowUs) };
         });
         return holderViolationOf(running);
       },

@@ -11,7 +11,7 @@ import {
 import type { Node } from "../../../kernel/index.ts";
 import { SmallMap } from "../memory/small-map.ts";
 import { LeftUndone } from "./left-undone.ts";
-import { localTimeAt, serverRule, serviceChanges, serviceChecker } from "./service-checker.ts";
+import { localTimeAt, serverRule, serviceChanges, serviceChecker, viewsOf } from "./service-checker.ts";
 
 const supervisors = serviceChanges(DISTRIBUTED_SUPERVISOR, readSupervision);
 
@@ -47,7 +47,7 @@ export const oneCopy = serviceChecker(
       inspect({ after }, node) {
         views.set(node.index, after);
         if (after === undefined || nodes.some(({ clock }) => clock !== undefined)) return undefined;
-        return copyViolationOf(nodes.flatMap((other) => viewOf(other, node.nowUs) ?? []));
+        return copyViolationOf(viewsOf(nodes, (other) => viewOf(other, node.nowUs)));
       },
     };
   },

@@ -40,7 +40,7 @@ export function serviceChanges<V>(name: string, read: (process: Process) => V | 
     const change = { before: last?.view, after: view, isSameServer };
     return { seen: { pid, outer: process?.state, view }, change };
   };
-  return sharedReaders(lookAgain, "event");
+  return sharedReaders(lookAgain, { server: name, orCensus: true });
 }
 
 /** An inspection of changes and everything it remembers. */
@@ -93,4 +93,9 @@ export function serverRule<V>(
 /** What the clock of a node shows at the instant of an event in another. */
 export function localTimeAt(node: Node, trueUs: number): number {
   return node.localUs(Math.max(0, trueUs - node.nowUs));
+}
+
+/** The views of those nodes that have one. `flatMap` would take ten times as long. */
+export function viewsOf<V>(nodes: readonly Node[], viewOf: (node: Node) => V | undefined): V[] {
+  return nodes.map(viewOf).filter((view) => view !== undefined);
 }

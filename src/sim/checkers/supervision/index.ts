@@ -11,7 +11,7 @@ export const noOrphan = treeChecker({
   title: "Every process has a supervisor",
   source: "OTP design principles, supervision trees (S13)",
   problem(node, tree) {
-    const orphan = tree.orphans.find((process) => !isToHearOfIt(process));
+    const orphan = tree.findOrphans().find((process) => !isToHearOfIt(process));
     return orphan === undefined
       ? undefined
       : `${orphan.label} ${orphan.pid.toString()} on ${node.name} is alive and nobody supervises it`;

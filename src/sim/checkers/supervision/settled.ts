@@ -3,10 +3,9 @@
  * come to rest: nothing arriving, nobody ready, no supervisor in the middle of a turn. The tree is read once for all of them.
  */
 
-import type { Node, Process } from "../../../kernel/index.ts";
-import { readSupervisor } from "../../../otp/index.ts";
-import { readTree, type Tree } from "../../readings/tree.ts";
-import { censusReaders } from "../census.ts";
+import { type Node, Pid, type Process } from "../../../kernel/index.ts";
+import { readTree, supervisorsOf, type Tree } from "../../readings/tree.ts";
+import { censusReaders, NOT_YET } from "../census-reader.ts";
 import type { Checker } from "../checker.ts";
 import { watch } from "../watch.ts";
 
@@ -18,8 +17,29 @@ export interface TreeRule {
   readonly problem: (node: Node, tree: Tree) => string | undefined;
 }
 
+/** A tree, and the states of the supervisors it was read from. */
+interface Reading {
+  readonly node: Node;
+  readonly tree: Tree;
+  readonly states: readonly unknown[];
+}
+
 /** The trees of a node that has come to rest with other processes than before. */
-const settledTrees = censusReaders(isAtRest, (node) => (node.up ? readTree(node) : undefined));
+const settledTrees = censusReaders<Tree>(() => {
+  // No memory of a checker: whether a reading still holds is seen from the node alone.
+  const readings: Reading[] = [];
+  return (node) => {
+    if (node.arrivals.length > 0 || node.ready.length > 0) return NOT_YET;
+    const supervisors = supervisorsOf(node);
+    if (supervisors.some(isOccupied)) return NOT_YET;
+    const last = readings[node.index];
+    if (!node.up) return undefined;
+    if (last?.node === node && stillHolds(last, supervisors)) return last.tree;
+    const tree = readTree(node);
+    readings[node.index] = { node, tree, states: supervisors.map(({ state }) => state) };
+    return tree;
+  };
+});
 
 export function treeChecker({ id, title, source, problem }: TreeRule): Checker {
   return {
@@ -42,13 +62,14 @@ export function treeChecker({ id, title, source, problem }: TreeRule): Checker {
   };
 }
 
-/** Nothing is about to happen at this instant, and no supervisor is in the middle of starting or stopping somebody. */
-function isAtRest(node: Node): boolean {
-  if (node.arrivals.length > 0 || node.ready.length > 0) return false;
-  for (const process of node.slots) {
-    if (process !== undefined && isOccupied(process) && readSupervisor(process) !== undefined) return false;
-  }
-  return true;
+/** Most processes that come and go are nobody's children. */
+function stillHolds({ node, tree, states }: Reading, supervisors: readonly Process[]): boolean {
+  if (supervisors.length !== states.length || supervisors.some(({ state }, i) => state !== states[i]))
+    return false;
+  return tree.rows.every(({ process, child }) => {
+    const pid = process?.pid ?? child?.pid;
+    return !(pid instanceof Pid) || node.find(pid) === process;
+  });
 }
 
 function isOccupied({ busy, suspensions, isHandling }: Process): boolean {
