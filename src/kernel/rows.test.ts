@@ -7,6 +7,8 @@ import { Pid, Ref } from "./term.ts";
 /** Pids, references and numbers with one hash, texts with one hash ("Aa", "BB"), and numbers of every kind. */
 const scalar = fc.oneof(
   fc.nat(40),
+  // What is no key, but may be in a bad message.
+  fc.constantFrom(...([undefined, null, true, {}] as unknown as TableKey[])),
   fc.constantFrom<TableKey>(
     new Pid(0, 1, 0),
     new Ref(0, 1),

@@ -4,7 +4,7 @@
  *
  * Invariants
  * - The order of rows depends on what was put and deleted, never on hashes or on how much room there is.
- * - A deleted row has no key and is in no chain. Its place is given back when the rows move.
+ * - A deleted row has no hash and is in no chain. Its place is given back when the rows move.
  * - No row is added while somebody goes through them.
  */
 
@@ -60,8 +60,7 @@ export class Rows<V> {
       while (cells[before + NEXT] !== row) before = cells[before + NEXT] as number;
       cells[before + NEXT] = cells[row + NEXT];
     }
-    cells[row] = undefined;
-    cells[row + VALUE] = undefined;
+    cells[row] = cells[row + VALUE] = cells[row + HASH] = undefined;
     this.size--;
     return true;
   }
@@ -77,7 +76,7 @@ export class Rows<V> {
   *[Symbol.iterator](): Iterator<[TableKey, V]> {
     const { cells } = this;
     for (let row = 0; row < this.end; row += CELLS) {
-      if (cells[row] !== undefined) yield [cells[row] as TableKey, cells[row + VALUE] as V];
+      if (cells[row + HASH] !== undefined) yield [cells[row] as TableKey, cells[row + VALUE] as V];
     }
   }
 
@@ -120,7 +119,8 @@ export class Rows<V> {
     this.chains = new Array(room);
     this.end = 0;
     for (let row = 0; row < cells.length; row += CELLS) {
-      if (cells[row] !== undefined) this.add(cells[row], cells[row + VALUE], cells[row + HASH] as number);
+      if (cells[row + HASH] !== undefined)
+        this.add(cells[row], cells[row + VALUE], cells[row + HASH] as number);
     }
   }
 
@@ -128,7 +128,7 @@ export class Rows<V> {
     const { cells, end } = this;
     const column: unknown[] = new Array(this.size);
     for (let row = 0, i = 0; row < end; row += CELLS)
-      if (cells[row] !== undefined) column[i++] = cells[row + cell];
+      if (cells[row + HASH] !== undefined) column[i++] = cells[row + cell];
     return column;
   }
 }

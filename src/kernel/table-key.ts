@@ -48,6 +48,8 @@ function sumOf(key: TableKey): number {
 }
 
 function sumOfObject(key: Pid | Ref | readonly TableKey[]): number {
+  // A key may come out of a bad message: then it is like no other, and no reason to stop the run.
+  if (key === undefined || key === null) return 0;
   if (!isTuple(key)) return (Math.imul(key.node, PRIME) + key.serial) & SMALL;
   let sum = key.length;
   for (let i = 0; i < key.length; i++) sum = (Math.imul(sum, PRIME) + sumOf(key[i] as TableKey)) & SMALL;

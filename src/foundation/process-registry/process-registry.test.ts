@@ -332,7 +332,8 @@ describe("observers", () => {
     expect(view?.entries.map(({ key }) => key)).toEqual(["a"]);
     expect(readHolders(node).map(([, places]) => places)).toEqual([[["prod", "a"]]]);
     exitFromOutside(node, view?.server as Pid, "kill", 1);
-    expect(readRegistry(node)).toMatchObject({ server: undefined, holders: [] });
+    expect(readRegistry(node)).toMatchObject({ server: undefined });
+    expect(readHolders(node)).toEqual([]);
   });
 
   test("with the planted defect two living processes are told that the name is theirs", () => {
