@@ -36,6 +36,8 @@ const COST_SHARE = 20;
 /** On the way over known ground they are left more densely, and may cost an eighth of it. */
 const NEAR_SHARE = 0.1;
 const NEAR_COST_SHARE = 8;
+/** That goes by the cheapest of so many: a pause that fell into the last one of a run would count for every way back. */
+const COSTS_KEPT = 4;
 /** On known ground checkpoints are only added while there is plenty of room. */
 const ROOM_SHARE = 0.75;
 
@@ -49,7 +51,8 @@ export class Recorder {
   /** Reading of the meter when work since a checkpoint began to be counted, and the work of that checkpoint. */
   #since: number;
   #workThen = 0;
-  #cost = 0;
+  /** What the last checkpoints have cost, the newest first. */
+  #costs: readonly number[] = [];
 
   /** `branches`: the living list of all of them. */
   constructor(run: Run, branches: readonly Branch[], options: RecorderOptions) {
@@ -69,7 +72,7 @@ export class Recorder {
   afterWork(branch: Branch, previous: Checkpoint | undefined): void {
     const { interval, budgetBytes } = this.#options;
     const work = this.#work();
-    if (work - (previous?.work ?? 0) < Math.max(interval, COST_SHARE * this.#cost)) return;
+    if (work - (previous?.work ?? 0) < Math.max(interval, COST_SHARE * (this.#costs[0] ?? 0))) return;
     const isKnown = isBefore(momentOf(this.#run), branch.frontier);
     if (isKnown && this.#bytes() > ROOM_SHARE * budgetBytes) return;
     this.take(branch, previous);
@@ -78,7 +81,7 @@ export class Recorder {
   /** Leaves a checkpoint near the present moment if it is a good way from the last one. */
   afterReplay(branch: Branch, previous: Checkpoint | undefined): void {
     if (this.#off !== null) return;
-    const gap = Math.max(this.#options.interval * NEAR_SHARE, NEAR_COST_SHARE * this.#cost);
+    const gap = Math.max(this.#options.interval * NEAR_SHARE, NEAR_COST_SHARE * Math.min(...this.#costs));
     this.#near.leave(this.#run, branch, previous, { work: this.#work(), gap });
   }
 
@@ -93,7 +96,7 @@ export class Recorder {
     const startedAt = this.#options.meter();
     branch.checkpoints.add(takeCheckpoint(this.#run, previous, this.#work()));
     this.#keepWithinBudget();
-    this.#cost = this.#options.meter() - startedAt;
+    this.#costs = [this.#options.meter() - startedAt, ...this.#costs].slice(0, COSTS_KEPT);
   }
 
   #work(): number {
