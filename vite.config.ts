@@ -11,6 +11,7 @@ import {
   contentSecurityPolicy,
   idleLessons,
   offline,
+  silentDefects,
   silentLessons,
   styleInPage,
   workerAtOnce,
@@ -32,7 +33,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   ],
   worker: {
     format: "es",
-    plugins: () => [assembled(), silentLessons()],
+    plugins: () => [assembled(), silentLessons(), silentDefects()],
     rolldownOptions: {
       output: {
         codeSplitting: { groups: workerChunks },

@@ -158,6 +158,22 @@ export function silentLessons() {
 }
 
 /**
+ * The catalogue of planted defects as workers need it: they plant them, and the page describes them.
+ *
+ * @returns {import("vite").Plugin}
+ */
+export function silentDefects() {
+  const words = /\b(description|invariant):\s*"(?:[^"\\]|\\.)*"/g;
+  return {
+    name: "silent-defects",
+    apply: "build",
+    enforce: "pre",
+    transform: (code, id) =>
+      /\/src\/sim\/[a-z-]*defects\.ts$/.test(id) ? { code: code.replace(words, '$1: ""'), map: null } : null,
+  };
+}
+
+/**
  * A lesson's file as the page needs it: it says everything and leaves the measuring to workers, and what counter-examples show
  * to the test.
  *

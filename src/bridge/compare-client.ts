@@ -5,7 +5,8 @@
  */
 
 import { type Endpoint, type Remote, releaseProxy, wrap } from "comlink";
-import type { CompareApi } from "./compare-protocol.ts";
+import { DEFECTS } from "../sim/index.ts";
+import type { CompareApi, Variations } from "./compare-protocol.ts";
 import type { Reply } from "./protocol.ts";
 
 /** A `Worker`, or in tests a message port that can be ended. */
@@ -54,11 +55,18 @@ export function createCompareClient(
     });
 
   return {
-    variations: (scenario) => ask((remote) => remote.variations(scenario)),
+    variations: (scenario) => ask((remote) => remote.variations(scenario).then(worded)),
     open: (a, b) => ask((remote) => remote.open(a, b)),
     advance: (untilUs) => ask((remote) => remote.advance(untilUs)),
     facts: () => ask((remote) => remote.facts()),
     look: (request) => ask((remote) => remote.look(request)),
     end: () => end("The comparison was closed."),
   };
+}
+
+/** Workers are built without the descriptions of defects: the page has them anyway. */
+function worded(reply: Reply<Variations>): Reply<Variations> {
+  if (!reply.ok) return reply;
+  const defects = DEFECTS.filter(({ id }) => reply.value.defects.some((offered) => offered.id === id));
+  return { ok: true, value: { ...reply.value, defects } };
 }

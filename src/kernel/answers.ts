@@ -1,6 +1,6 @@
 /**
  * The answers of system calls, as a frame keeps them: appended while its code runs, read back while it is rebuilt
- * (`frame.ts`). A plain handler has no frame, and nothing is kept.
+ * (`frame.ts`). Until a handler has a frame they go to the prelude.
  *
  * Invariant: a system call that answers leaves exactly one answer, by `answer` or by `refuse`.
  */
@@ -32,6 +32,7 @@ export function replay<T>(node: Node): T {
 export function answer<T>(node: Node, value: T): T {
   const { frame } = node;
   if (frame !== undefined) frame.answer(value);
+  else node.prelude.answer(value);
   return value;
 }
 

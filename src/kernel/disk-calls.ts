@@ -12,11 +12,10 @@ import type { Term } from "./term.ts";
 
 /** Writes, or deletes; raises `enospc` or `erofs` when the disk takes it not. */
 export function writeOrRaise(node: Node, key: string, value: Term, isDelete: boolean): void {
-  const { frame } = node;
-  const noted = frame?.noted();
-  if (noted !== undefined) noted.writes++;
+  const noted = (node.frame ?? node.prelude).noted();
+  noted.writes++;
   if (node.replayCursor >= 0) {
-    const refused = noted?.refused.find(([write]) => write === noted.writes);
+    const refused = noted.refused.find(([write]) => write === noted.writes);
     if (refused !== undefined) error(refused[1]);
     return;
   }
@@ -25,6 +24,6 @@ export function writeOrRaise(node: Node, key: string, value: Term, isDelete: boo
     writeToDisk(node, key, value, isDelete);
     return;
   }
-  if (noted !== undefined) noted.refused = [...noted.refused, [noted.writes, refusal]];
+  noted.refused = [...noted.refused, [noted.writes, refusal]];
   error(refusal);
 }

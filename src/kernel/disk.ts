@@ -60,6 +60,10 @@ export class Disk {
   /** The record that became durable last: the tail that a crash may damage. */
   #lastKey: string | undefined = undefined;
 
+  /** The record that was read last, until it is written: checkers ask for the same one after every step. */
+  #readKey: string | undefined = undefined;
+  #read: Term = undefined;
+
   /** An empty disk, or one that shares the files of a snapshot. */
   constructor(from?: DiskSnapshot) {
     this.#files = (from?.files as Map<string, Term> | undefined) ?? new Map();
@@ -78,17 +82,21 @@ export class Disk {
   }
 
   get(key: string): Term {
-    return this.#files.get(key);
+    if (key !== this.#readKey) {
+      this.#readKey = key;
+      this.#read = this.#files.get(key);
+    }
+    return this.#read;
   }
 
   /** Writes that are durable at once, whatever the disk is like. */
   put(key: string, value: Term): void {
-    this.#own().set(key, value);
+    this.#own(key).set(key, value);
     this.#lastKey = key;
   }
 
   delete(key: string): void {
-    this.#own().delete(key);
+    this.#own(key).delete(key);
   }
 
   /** Why a write would be refused now. */
@@ -140,12 +148,13 @@ export class Disk {
     this.armedUs = NEVER;
     this.pending = NONE;
     this.durable += pending.length;
+    this.#readKey = undefined;
     if (fate === "wiped") this.#files = new Map();
     if (fate === "wiped" || fate === "kept") return;
     const torn = fate === "torn" && pending.length > 0 ? draw(pending.length) : -1;
     for (let i = pending.length - 1; i > torn; i--) this.#takeBack(pending[i] as PendingWrite);
     const damaged = fate === "corrupt" ? this.#tailKey() : pending[torn]?.key;
-    if (damaged !== undefined) this.#own().set(damaged, DAMAGED);
+    if (damaged !== undefined) this.#own(damaged).set(damaged, DAMAGED);
   }
 
   snapshot(): DiskSnapshot {
@@ -155,8 +164,8 @@ export class Disk {
   }
 
   #takeBack({ key, existed, before }: PendingWrite): void {
-    if (existed) this.#own().set(key, before);
-    else this.#own().delete(key);
+    if (existed) this.#own(key).set(key, before);
+    else this.#own(key).delete(key);
   }
 
   /** The record that was written last among those that are there. */
@@ -165,7 +174,9 @@ export class Disk {
     return Array.from(this.#files.keys()).at(-1);
   }
 
-  #own(): Map<string, Term> {
+  /** The files, for `key` to be written. */
+  #own(key: string): Map<string, Term> {
+    if (key === this.#readKey) this.#readKey = undefined;
     if (this.#shared) {
       this.#files = new Map(this.#files);
       this.#shared = false;

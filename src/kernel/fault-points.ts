@@ -71,10 +71,9 @@ function pointOf(callback: string): FaultPoint | undefined {
 
 function failIfArmed(node: Node, module: string, point: FaultPoint): void {
   const place = `${point} ${module}`;
-  const { rebuilding, frame } = node;
-  if (rebuilding !== undefined) {
-    const after = Math.max(0, node.replayCursor);
-    if (rebuilding.mishaps?.raised.some((fault) => fault.place === place && fault.after === after))
+  const { frame, prelude, replayCursor } = node;
+  if (replayCursor >= 0) {
+    if (frame?.mishaps?.raised.some((fault) => fault.place === place && fault.after === replayCursor))
       error(INJECTED);
     return;
   }
@@ -89,8 +88,7 @@ function failIfArmed(node: Node, module: string, point: FaultPoint): void {
     fault.left > 1
       ? node.armedFaults.with(at, { ...fault, left: fault.left - 1 })
       : node.armedFaults.toSpliced(at, 1);
-  const raised = { place, after: frame?.answers.length ?? 0 };
-  if (frame === undefined) node.raisedInTurn = raised;
-  else frame.noted().raised = [...frame.noted().raised, raised];
+  const noted = (frame ?? prelude).noted();
+  noted.raised = [...noted.raised, { place, after: frame?.answers.length ?? prelude.count }];
   error(INJECTED);
 }

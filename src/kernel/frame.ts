@@ -70,17 +70,11 @@ export function rebuildFrame(node: Node, process: Process, frame: Frame): Blocki
 function rebuild(node: Node, process: Process, frame: Frame): Blocking<unknown> {
   const outer = { current: node.current, spentUs: node.spentUs };
   node.current = process;
-  node.rebuilding = frame;
   if (frame.mishaps !== undefined) frame.mishaps.writes = 0;
-  // A function is recorded from its first line, a handler from the first line of its generator.
-  const isFunction = frame.entry !== undefined;
-  process.frame = isFunction ? frame : undefined;
-  node.replayCursor = isFunction ? 0 : -1;
+  node.replayCursor = 0;
   const generator = enter(node, process, frame);
   assert(isBlocking(generator), `${process.label} cannot be rebuilt: its code did not wait this time`);
   frame.generator = generator;
-  process.frame = frame;
-  node.replayCursor = Math.max(0, node.replayCursor);
   let step = generator.next();
   while (node.replayCursor < frame.answers.length) {
     assert(
@@ -96,7 +90,6 @@ function rebuild(node: Node, process: Process, frame: Frame): Blocking<unknown> 
   const request = step.value as Request;
   frame.waiting = request.kind === "receive" ? request : undefined;
   node.replayCursor = -1;
-  node.rebuilding = undefined;
   node.current = outer.current;
   node.spentUs = outer.spentUs;
   return generator;

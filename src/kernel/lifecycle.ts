@@ -25,6 +25,7 @@ export function spawnProcess(node: Node, mfa: Mfa, options: SpawnOptions | undef
   process.frame = new Frame(entry, mfa[2]);
   node.slots[slot] = process;
   node.processCount++;
+  node.roll.note(slot);
   if (options !== undefined) applyOptions(process, options, current);
   const seq = node.record(EVENT_KIND.spawned, process, parent, node.index, node.currentSeq, own.label);
   node.enqueue(SIGNAL.start, process.pid, parent, undefined, seq);
@@ -104,6 +105,7 @@ export function bury(node: Node, process: Process): void {
   node.slots[process.pid.slot] = undefined;
   node.freeSlots.push(process.pid.slot);
   node.processCount--;
+  node.roll.note(process.pid.slot);
   if ((process.status & STATUS.busy) !== 0) {
     process.status &= ~STATUS.busy;
     node.freeSchedulers++;

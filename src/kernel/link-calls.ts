@@ -60,6 +60,7 @@ export function link(node: Node, process: Process, to: Pid): void {
 
 export function unlink(node: Node, process: Process, to: Pid): void {
   if (!process.unlinkFrom(to)) return;
+  node.roll.note(process.pid.slot);
   node.emit(SIGNAL.unlink, to, undefined);
 }
 
@@ -171,11 +172,13 @@ export function register(node: Node, name: string, pid: Pid): void {
   }
   process.parts().name = name;
   node.names.set(name, pid);
+  node.roll.note(pid.slot);
 }
 
 export function unregister(node: Node, name: string): void {
   const pid = node.names.get(name) ?? refuse(node, "badarg");
   const process = node.find(pid);
   node.names.delete(name);
+  node.roll.note(pid.slot);
   if (process !== undefined) process.parts().name = undefined;
 }

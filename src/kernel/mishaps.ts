@@ -6,14 +6,16 @@
 import type { Term } from "./term.ts";
 
 /** A fault that was raised in a frame: where, and after how many recorded answers. */
-export interface RaisedFault {
+interface RaisedFault {
   readonly place: string;
   readonly after: number;
 }
 
+const NONE: readonly never[] = [];
+
 export class Mishaps {
-  raised: readonly RaisedFault[] = [];
+  raised: readonly RaisedFault[] = NONE;
   /** Writes to disk the frame has made, counted anew when it is rebuilt, and those that were refused: number and reason. */
   writes = 0;
-  refused: readonly (readonly [write: number, reason: Term])[] = [];
+  refused: readonly (readonly [write: number, reason: Term])[] = NONE;
 }

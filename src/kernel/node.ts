@@ -24,10 +24,11 @@ import type { ArmedFault } from "./fault-points.ts";
 import type { Frame } from "./frame.ts";
 import type { Later } from "./later.ts";
 import { spawnProcess } from "./lifecycle.ts";
-import type { RaisedFault } from "./mishaps.ts";
 import type { NodeOptions } from "./node-options.ts";
+import { Prelude } from "./prelude.ts";
 import { type Process, STATUS } from "./process.ts";
 import { NodeContext } from "./process-context.ts";
+import { Roll } from "./roll.ts";
 import { CAST_TAG, type RemoteSignal, SIGNAL, type SignalKind, type Transmit } from "./signal.ts";
 import { SignalQueue } from "./signal-queue.ts";
 import { stepNode } from "./step.ts";
@@ -103,13 +104,11 @@ export class Node {
   currentSeq = 0;
   /** For observers: whose code ran in the newest event. No other state has changed in it. */
   ran: Process | undefined = undefined;
+  readonly roll = new Roll();
   spentUs = 0;
   /** How far the answers of the running frame have been replayed; -1 while they are recorded. */
   replayCursor = -1;
-  /** The frame that is being rebuilt. */
-  rebuilding: Frame | undefined = undefined;
-  /** A fault raised in this turn before it had a frame. */
-  raisedInTurn: RaisedFault | undefined = undefined;
+  readonly prelude = new Prelude();
 
   constructor(options: NodeOptions) {
     assert(Number.isInteger(options.index) && options.index >= 0, "a node's index is a whole number from 0");

@@ -53,6 +53,8 @@ function actOn(
     return;
   }
   if (kind === SIGNAL.broken_link && (from === undefined || !process.unlinkFrom(from))) return;
+  if ((kind === SIGNAL.broken_link || kind === SIGNAL.unlink) && from === process.parent)
+    node.roll.note(process.pid.slot);
   const event = EVENT_OF[kind] as EventKind;
   const seq = node.record(event, process, from, causeNode, causeSeq, body);
   node.currentSeq = seq;

@@ -110,6 +110,7 @@ export function restoreSnapshot(node: Node, snapshot: NodeSnapshot, knownSeq = s
   node.slots = snapshot.slots.map((process) => (process === undefined ? undefined : copyProcess(process)));
   node.freeSlots = snapshot.freeSlots.slice();
   node.names = new Map(snapshot.names);
+  node.roll.noteAll();
   putBackWatches(node, snapshot.watches);
   node.tables = new Tables(snapshot.tables.map((table) => new Table(table)));
   node.disk = new Disk(snapshot.disk);

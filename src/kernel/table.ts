@@ -27,6 +27,8 @@ export class Table {
   readonly name: string;
   readonly owner: Pid;
   readonly access: "protected" | "public";
+  /** For observers: counts what is put. */
+  puts = 0;
   private held: ReadonlyRows<Term>;
   /** The same rows, while no snapshot shares them. */
   private own: Rows<Term> | undefined = undefined;
@@ -55,6 +57,7 @@ export class Table {
   }
 
   put(key: TableKey, value: Term): void {
+    this.puts++;
     this.growing?.delete(key);
     (this.own ?? this.unshare()).set(key, value);
   }

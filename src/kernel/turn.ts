@@ -47,7 +47,6 @@ export function turn(
   } catch (raised) {
     fail(process, raised);
   }
-  node.raisedInTurn = undefined;
   node.current = undefined;
   if (node.spentUs > 0) occupy(node, process);
   else if (!isIdle(process)) settle(node, process, true);
@@ -69,6 +68,7 @@ function fail(process: Process, raised: unknown): void {
 
 function handleMessage(node: Node, process: Process, body: Term): void {
   const { state, loop } = process;
+  node.prelude.begin();
   const result: unknown = (loop as NonNullable<typeof loop>).handle(node.context, state as never, body);
   if (result === state) return;
   if (isBlocking(result)) beginFrame(node, process, result, body);
@@ -78,10 +78,11 @@ function handleMessage(node: Node, process: Process, body: Term): void {
 /** A handler turns out to be one that waits. */
 function beginFrame(node: Node, process: Process, code: Blocking<unknown>, body: Term): void {
   const frame = new Frame(undefined, [process.state, body]);
-  if (node.raisedInTurn !== undefined) frame.noted().raised = [node.raisedInTurn];
+  node.prelude.handTo(frame);
   frame.generator = code;
   process.frame = frame;
   begin(node, process, frame);
+  if (process.frame === frame) node.prelude.checkWhole(process.label);
 }
 
 /** Resumes a frame with an answer and carries it to its next wait or its end. */
@@ -144,6 +145,7 @@ function goOn(node: Node, process: Process, next: FunctionResult): void {
       node.code.get(next.enterLoop)?.loop ??
       mistake(`no loop named "${next.enterLoop}": list its module in the scenario's code`);
     process.state = next.state;
+    node.roll.note(process.pid.slot);
   } else process.end("normal");
 }
 

@@ -12,8 +12,9 @@ import { assert, err, ok, unreachable } from "../base/index.ts";
 import { exp } from "./exp.ts";
 import { ln } from "./ln.ts";
 import { normalQuantile } from "./normal.ts";
+import { ROUGH_LN_ERROR, roughLn } from "./rough-ln.ts";
 import type { UniformSource } from "./uniform.ts";
-import { nextOpenUnit } from "./uniform.ts";
+import { nextOpenUnit, openUnitOf } from "./uniform.ts";
 
 /**
  * A distribution over the real numbers; the unit is the caller's. `shifted_exponential` is `shift` plus an exponential
@@ -81,7 +82,16 @@ export function sample(distribution: Distribution, source: UniformSource): numbe
 
 /** One sample as a whole, non-negative number of microseconds (rounded; negative samples become 0; at most 2⁵³−1). */
 export function sampleDurationUs(distribution: Distribution, source: UniformSource): number {
-  const durationUs = Math.round(sample(distribution, source));
+  const high = source.nextUint32();
+  const low = source.nextUint32();
+  if (distribution.kind === "shifted_exponential") {
+    // Drawn for every message between nodes. Unless it lies close to a half, a rough value rounds to the same.
+    const { shift, mean } = distribution;
+    const roughUs = shift - mean * roughLn(~high);
+    const wholeUs = (roughUs + 0.5) | 0;
+    if (wholeUs > 0 && Math.abs(roughUs - wholeUs) < 0.4999 - mean * ROUGH_LN_ERROR) return wholeUs;
+  }
+  const durationUs = Math.round(quantileOf(distribution, openUnitOf(high, low)));
   return Math.min(Math.max(durationUs, 0), Number.MAX_SAFE_INTEGER);
 }
 

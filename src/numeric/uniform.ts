@@ -22,9 +22,12 @@ const INDEX_BOUND_MAX = 0x20_0000;
  * so that quantile functions which are infinite at 0 or 1 need no special case. Draws two words.
  */
 export function nextOpenUnit(source: UniformSource): number {
-  const high = source.nextUint32();
-  const low = source.nextUint32() >>> 12;
-  return (high * 0x10_0000 + low + 0.5) / (TWO_32 * 0x10_0000);
+  return openUnitOf(source.nextUint32(), source.nextUint32());
+}
+
+/** What `nextOpenUnit` makes of its two words. */
+export function openUnitOf(high: number, low: number): number {
+  return (high * 0x10_0000 + (low >>> 12) + 0.5) / (TWO_32 * 0x10_0000);
 }
 
 /**

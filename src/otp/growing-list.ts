@@ -33,9 +33,7 @@ export function listOf<V extends Term>(values: readonly V[]): GrowingList<V> {
 }
 
 /** All values, oldest first. */
-export function listValues<V extends Term>({ length, blocks, rest }: GrowingList<V>): V[] {
-  const full = arrayValues(blocks, Math.floor(length / BLOCK));
-  const values = full.flat() as V[];
-  values.push(...rest);
-  return values;
+export function listValues<V extends Term>({ length, blocks, rest }: GrowingList<V>): readonly V[] {
+  if (length < BLOCK) return rest;
+  return (arrayValues(blocks, Math.floor(length / BLOCK)).flat() as V[]).concat(rest);
 }

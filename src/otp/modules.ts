@@ -7,6 +7,7 @@ import { CORE_MODULES } from "./core-modules.ts";
 import { dynamicSupervisorModule } from "./dynamic-supervisor.ts";
 import { registryModule, registryPartitionModule } from "./registry-server.ts";
 import { genStatemModule } from "./statem-client.ts";
+import { taskStreamModule } from "./task-stream-watch.ts";
 import { taskSupervisorModule } from "./task-supervisor.ts";
 
 /** To be put into `createCode([...OTP_MODULES, ...yours])`. */
@@ -15,6 +16,7 @@ export const OTP_MODULES: readonly Module[] = [
   genStatemModule,
   dynamicSupervisorModule,
   taskSupervisorModule,
+  taskStreamModule,
   agentModule,
   applicationModule,
   registryModule,

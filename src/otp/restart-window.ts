@@ -33,5 +33,7 @@ export function countRestart(window: RestartWindow, nowUs: number, period: numbe
 
 /** When the restarts happened, oldest first. */
 export function restartTimesUs({ seconds }: RestartWindow): readonly number[] {
-  return seconds.flatMap(({ timesUs }) => listValues(timesUs));
+  const all: number[] = [];
+  for (const { timesUs } of seconds) for (const us of listValues(timesUs)) all.push(us);
+  return all;
 }

@@ -48,20 +48,27 @@ export function readSupervisor(process: Process): SupervisorView | undefined {
   if (!isSupervisor(process)) return undefined;
   const { module, flags, children, dynamic, window, waits } = (process.state as ServerState)
     .state as SupervisorState;
-  const isSimple = flags.strategy === "simple_one_for_one";
+  const { strategy, intensity, period, autoShutdown } = flags;
+  const isSimple = strategy === "simple_one_for_one";
   const all = isSimple || dynamic.size > 0 ? tableValues(dynamic) : listed(children);
   return {
     module,
-    ...flags,
+    strategy,
+    intensity,
+    period,
+    autoShutdown,
     restartsUs: restartTimesUs(window),
     children: all.map((one) => viewOf(one, waits)),
   };
 }
 
-function viewOf(child: Child, waits: readonly RestartWait[] = []): SupervisedChild {
+function viewOf(child: Child, waits: readonly RestartWait[] | undefined): SupervisedChild {
   const { id, restart, shutdown, type, significant, restarts, lastExit } = child;
   const pid = child.restarting ? "restarting" : child.pid;
-  const isIn = (wait: RestartWait) => has(wait.members, id) || has(wait.members, child.pid);
-  const restartDueUs = child.restarting ? waits.find(isIn)?.dueUs : undefined;
+  const restartDueUs = child.restarting ? dueUsOf(child, waits) : undefined;
   return { id, pid, restart, shutdown, type, significant, restartDueUs, restarts, lastExit };
+}
+
+function dueUsOf({ id, pid }: Child, waits: readonly RestartWait[] | undefined): number | undefined {
+  return waits?.find(({ members }) => has(members, id) || has(members, pid))?.dueUs;
 }

@@ -16,7 +16,6 @@ import {
   TIMEOUT,
 } from "../kernel/index.ts";
 import { TASK } from "./task.ts";
-import { watchStream } from "./task-stream-watch.ts";
 
 /** How long a supervised task waits for its work after its start. */
 const WORK_TIMEOUT_US = 5_000_000;
@@ -59,6 +58,5 @@ export const taskModule: Module = {
     reply: replyProcess as never,
     run: runProcess as never,
     start_link: startTaskLink as never,
-    watch_stream: watchStream as never,
   },
 };

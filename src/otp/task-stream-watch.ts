@@ -10,6 +10,7 @@ import {
   exit,
   isTagged,
   type Mfa,
+  type Module,
   type Pid,
   Raise,
   type Ref,
@@ -39,7 +40,7 @@ type Running = {
   value: readonly [Term] | undefined;
 };
 
-export function* watchStream(ctx: Context, caller: Pid, sup: ServerName, how: How): Blocking<undefined> {
+function* watchStream(ctx: Context, caller: Pid, sup: ServerName, how: How): Blocking<undefined> {
   ctx.trapExit(how.traps);
   const callerWatch = ctx.monitor(caller);
   const begin = yield* receive((message) => isTagged(message, "begin"));
@@ -121,3 +122,5 @@ function* killAll(ctx: Context, running: ReadonlyMap<Ref, Running>): Blocking<un
   }
   return undefined;
 }
+
+export const taskStreamModule: Module = { name: "task_stream", functions: { watch: watchStream as never } };

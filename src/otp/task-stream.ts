@@ -23,7 +23,7 @@ import {
 import { CALL_TIMEOUT_US } from "./server-call.ts";
 import type { ServerName } from "./server-name.ts";
 import { TASK } from "./task.ts";
-import { STREAM_NEWS, type StreamNews } from "./task-stream-watch.ts";
+import { STREAM_NEWS, type StreamNews, taskStreamModule } from "./task-stream-watch.ts";
 import type { TaskOptions } from "./task-supervisor.ts";
 
 export type StreamOptions = {
@@ -92,7 +92,7 @@ function startWatch(ctx: Context, sup: ServerName, options: StreamOptions): Watc
   const traps = ctx.trapExit(true);
   ctx.trapExit(traps);
   const how = { link, traps, timeoutUs };
-  const pid = ctx.spawn([TASK, "watch_stream", [ctx.self, sup as Term, how]], {
+  const pid = ctx.spawn([taskStreamModule.name, "watch", [ctx.self, sup as Term, how]], {
     link: true,
     label: "stream",
   });

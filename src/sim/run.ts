@@ -81,7 +81,7 @@ export class Run {
     this.world = new World(options);
     const { world, domain } = this;
     this.checks = createChecks(options.checks === false ? [] : options.scenario.checkers, world);
-    world.observer = (node) => this.checks.afterEvent(node);
+    if (options.checks !== false) world.observer = (node) => this.checks.afterEvent(node);
     for (const node of world.nodes) {
       node.onEmit = (name, data, seq) => this.#hear({ atUs: world.nowUs, node: node.index, seq, name, data });
     }

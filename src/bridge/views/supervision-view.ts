@@ -96,7 +96,7 @@ function orphansOf(node: Node, tree: Tree, { orphans }: Known): readonly string[
   const at = `${node.serial} ${node.processCount}`;
   const last = orphans.get(node);
   if (last?.at === at && node.processCount > SMALL_NODE) return last.pids;
-  const pids = tree.findOrphans().map((process) => process.pid.toString());
+  const pids = node.slots.filter(tree.isOrphan).map((process) => process.pid.toString());
   orphans.set(node, { at, pids });
   return pids;
 }

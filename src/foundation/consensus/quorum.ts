@@ -19,9 +19,12 @@ function groupsOf(configuration: Configuration): readonly (readonly number[])[] 
 
 /** True when those for whom `holds` form a quorum. */
 export function isQuorum(configuration: Configuration, holds: (id: number) => boolean, shortBy = 0): boolean {
-  return groupsOf(configuration).every(
-    (group) => group.filter(holds).length >= majorityOf(group.length, shortBy),
-  );
+  for (const group of groupsOf(configuration)) {
+    let missing = majorityOf(group.length, shortBy);
+    for (let i = 0; i < group.length && missing > 0; i++) if (holds(group[i] as number)) missing--;
+    if (missing > 0) return false;
+  }
+  return true;
 }
 
 /** The largest index that a quorum has reached. */

@@ -24,13 +24,16 @@ export function tokenViolationOf(before: LockState, after: LockState): string | 
 export function holderViolationOf(
   views: readonly { readonly view: PrimitivesView; readonly nowUs: number }[],
 ): string | undefined {
-  const held = views.flatMap(({ view, nowUs }) =>
-    view.claims.filter(({ phase, leaseUntilUs }) => phase === "held" && leaseUntilUs > nowUs),
-  );
-  for (const [i, { name, pid, token }] of held.entries()) {
-    const other = held.slice(0, i).find((one) => one.name === name);
-    if (other !== undefined)
-      return `L2: ${name} is held by ${other.pid.toString()} with token ${other.token} and by ${pid.toString()} with ${token}`;
+  const held: PrimitivesView["claims"][number][] = [];
+  for (const { view, nowUs } of views) {
+    for (const claim of view.claims) {
+      const { name, pid, token, phase, leaseUntilUs } = claim;
+      if (phase !== "held" || leaseUntilUs <= nowUs) continue;
+      const other = held.find((one) => one.name === name);
+      if (other !== undefined)
+        return `L2: ${name} is held by ${other.pid.toString()} with token ${other.token} and by ${pid.toString()} with ${token}`;
+      held.push(claim);
+    }
   }
   return undefined;
 }

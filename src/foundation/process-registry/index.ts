@@ -7,6 +7,7 @@ export { MAP_BACKEND } from "./backends/map-backend.ts";
 export type { Metadata, MetadataValue, RegistryEntry } from "./entry.ts";
 export { hasMetadata } from "./entry.ts";
 export { REGISTRY_EVENTS } from "./events.ts";
+export { HOLDERS_TABLE } from "./holders.ts";
 export { REGISTRY_MODULES } from "./modules.ts";
 export type { RegisterError, Registered } from "./registration.ts";
 export { TWO_HOLDERS } from "./registration.ts";

@@ -19,14 +19,18 @@ export interface SharedNames {
   readonly present: readonly Replica[];
 }
 
-/** The shared names as a registry server has them; undefined for any other process or backend. */
-export function readSharedNames(process: Process): SharedNames | undefined {
+/** The shared names as a registry server has them; undefined for any other process or backend; `last` when that still holds. */
+export function readSharedNames(process: Process, last?: SharedNames): SharedNames | undefined {
   const server = serverStateOf(process);
   const state = server?.module === PROCESS_REGISTRY ? (server.state as RegistryState) : undefined;
   if (state?.backend !== "replicated") return undefined;
   const { own, others, peers } = state.data as ReplicatedState;
   const isPresent = (of: number): boolean => peers.some((peer) => peer.node === of && peer.isPresent);
-  return { own, others, present: [own, ...others.filter(({ node }) => isPresent(node))] };
+  const isSame =
+    last?.own === own &&
+    last.others === others &&
+    others.every((one) => isPresent(one.node) === last.present.includes(one));
+  return isSame ? last : { own, others, present: [own, ...others.filter(({ node }) => isPresent(node))] };
 }
 
 /** The entries that stand, as this server has them. */

@@ -43,8 +43,20 @@ export function begin(
   state: CoordinatorState,
   what: Omit<Outstanding, "sinceTick" | "sentTick" | "sinceUs" | "issuedUs">,
 ): CoordinatorState {
-  const since = { sinceTick: state.tick, sinceUs: ctx.now(), issuedUs: logTimeUs(ctx) };
-  const outstanding = { ...what, ...since, sentTick: state.tick };
+  const { key, session, sequence, command, from } = what;
+  const { tick } = state;
+  // Written out: of a spread here V8 made shapes for which it compiled `answered` again and again.
+  const outstanding = {
+    key,
+    session,
+    sequence,
+    command,
+    from,
+    sinceTick: tick,
+    sinceUs: ctx.now(),
+    issuedUs: logTimeUs(ctx),
+    sentTick: tick,
+  };
   send(ctx, outstanding);
   return revised(state, { outstanding: [...state.outstanding, outstanding] });
 }

@@ -19,8 +19,6 @@ export type LookAgain<S, C> = (node: Node, last: S | undefined, world: WorldView
 export interface Seen<S, C> {
   readonly seen: S;
   readonly change: C | undefined;
-  /** Where a change can be of several kinds, a bit for each. */
-  readonly news?: number;
 }
 
 /** What checkers have of a reader. It looks only if one of them has named a gate of it. */
@@ -29,7 +27,7 @@ export interface Changes<C> extends Memory, Lookout {
   readonly change: C | undefined;
   /** Changes so far. */
   readonly count: number;
-  /** Of a reader that knows one kind of news: open after an event that has changed something. */
+  /** Open after an event that has changed something. */
   readonly gate: Gate;
 }
 
@@ -54,13 +52,13 @@ interface CapturedReader<S> {
   readonly count: number;
 }
 
-export class Reader<S, C> implements Changes<C> {
+class Reader<S, C> implements Changes<C> {
   change: C | undefined = undefined;
   count = 0;
   readonly gate: Gate = { lookout: this, news: 1 };
   readonly after: Occasion;
   /** By node. */
-  protected seen: (S | undefined)[];
+  private seen: (S | undefined)[];
   private readonly world: WorldView;
   private readonly look: LookAgain<S, C>;
   private captured: CapturedReader<S> | undefined = undefined;
@@ -80,11 +78,7 @@ export class Reader<S, C> implements Changes<C> {
     this.change = found.change;
     if (found.change === undefined) return 0;
     this.count++;
-    return found.news ?? 1;
-  }
-
-  forget(): void {
-    this.change = undefined;
+    return 1;
   }
 
   capture(): Captured {

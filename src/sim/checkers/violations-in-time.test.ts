@@ -49,3 +49,23 @@ describe("a planted defect", { timeout: 600_000 }, () => {
     }
   });
 });
+
+describe("checkers that follow the roll", { timeout: 600_000 }, () => {
+  const ofRaftAlone = /^(raft|variables?)_/;
+
+  it.each(ONE_OF_EACH_CHECKER.filter(({ checker }) => !ofRaftAlone.test(checker)))(
+    "$id: say what twins say that find everything anew after each event",
+    ({ id }) => {
+      const { options, outcome } = runThatFinds(id);
+      const open = () => new CheckedWorld({ ...options, inputs: outcome.inputs });
+      const [lean, thorough] = [open(), open()];
+      thorough.world.observer = (node) => {
+        node.roll.noteAll();
+        thorough.checks.afterEvent(node);
+      };
+      for (const run of [lean, thorough]) run.runToEvent(outcome.events * 1.1);
+      expect(lean.checks.firstViolation).toBeDefined();
+      expect(lean.checks.states()).toEqual(thorough.checks.states());
+    },
+  );
+});

@@ -6,7 +6,7 @@
 
 import type { Node } from "../../kernel/index.ts";
 import type { RunningChecker, Violation } from "./checker.ts";
-import type { Gate } from "./gates.ts";
+import type { Gate, Lookout } from "./gates.ts";
 import { type Captured, captureAll, type Memory, restoreAll } from "./memory/memory.ts";
 
 export interface WatchOptions {
@@ -28,23 +28,46 @@ interface CapturedWatch {
   readonly memory: readonly Captured[];
 }
 
-export function watch(options: WatchOptions): RunningChecker {
-  return new Watch(options);
+/** The same for one that looks at the changes of one reader, which `look` is given. */
+export interface ChangeWatchOptions<C> extends Omit<WatchOptions, "look"> {
+  readonly look: (change: C, compared: () => void) => string | undefined;
 }
 
-class Watch implements RunningChecker {
+export function watch(options: WatchOptions): RunningChecker {
+  return new Watch(options, undefined);
+}
+
+/** Told of this `news` of a reader; it blames the turn that made the change. */
+export function watchChanges<C>(
+  reader: Lookout & Memory & { readonly change: C | undefined },
+  news: number,
+  options: ChangeWatchOptions<C>,
+): RunningChecker {
+  const memory = [reader, ...options.memory];
+  return new Watch(
+    { ...options, memory, gates: [{ lookout: reader, news }], blame: (node) => node.currentSeq },
+    reader,
+  );
+}
+
+class Watch<C> implements RunningChecker {
   violation: Violation | undefined = undefined;
   readonly gates: readonly Gate[] | undefined;
   private count = 0;
   private readonly comparer: WatchOptions["comparer"];
-  private readonly look: WatchOptions["look"];
+  private readonly reader: Lookout | undefined;
+  private readonly look: ChangeWatchOptions<C>["look"];
   private readonly memory: readonly Memory[];
   private readonly blame: (node: Node) => number;
   private readonly compared = (): void => {
     this.count++;
   };
 
-  constructor({ look, comparer, memory, blame = (node) => node.trace.seq, gates }: WatchOptions) {
+  constructor(
+    { look, comparer, memory, blame = (node) => node.trace.seq, gates }: ChangeWatchOptions<C>,
+    reader: Lookout | undefined,
+  ) {
+    this.reader = reader;
     this.gates = gates;
     this.look = look;
     this.comparer = comparer;
@@ -58,7 +81,7 @@ class Watch implements RunningChecker {
 
   afterEvent(node: Node): void {
     if (this.violation !== undefined) return;
-    const text = this.look(node, this.compared);
+    const text = this.look((this.reader === undefined ? node : this.reader.change) as C, this.compared);
     if (text === undefined) return;
     this.violation = { atUs: node.nowUs, text, event: { node: node.index, seq: this.blame(node) } };
   }

@@ -31,10 +31,17 @@ export interface TreeRow {
   readonly supervisor: SupervisorView | undefined;
 }
 
-export interface Tree {
+/** Who supervises whom, without order or names. */
+export interface Supervision {
+  /** In slot order. */
+  readonly views: readonly SupervisorView[];
+  /** True at the slots of supervisors and their children. */
+  readonly slots: readonly boolean[];
+  readonly isOrphan: (process: Process | undefined) => process is Process;
+}
+
+export interface Tree extends Supervision {
   readonly rows: readonly TreeRow[];
-  /** Takes a look at every process. */
-  findOrphans(): readonly Process[];
 }
 
 /** Callback modules whose processes are agents. */
@@ -46,10 +53,22 @@ export function kindOf(process: Process): TreeKind {
   return isSupervisor(process) ? "supervisor" : "worker";
 }
 
+export function readSupervision(node: Node, supervisors: readonly Process[]): Supervision {
+  const views = supervisors.map((process) => readSupervisor(process) as SupervisorView);
+  const slots: boolean[] = [];
+  for (const { pid } of supervisors) slots[pid.slot] = true;
+  for (const { children } of views)
+    for (const { pid } of children)
+      if (pid instanceof Pid && node.find(pid) !== undefined) slots[pid.slot] = true;
+  const isOrphan = (process: Process | undefined): process is Process =>
+    process !== undefined && slots[process.pid.slot] !== true && !isRootOrHelper(process);
+  return { views, slots, isOrphan };
+}
+
 export function readTree(node: Node): Tree {
   const supervisors = supervisorsOf(node);
-  const views = new Map(supervisors.map((process) => [process, readSupervisor(process) as SupervisorView]));
-  const supervised = new Set<Process>();
+  const supervision = readSupervision(node, supervisors);
+  const views = new Map(supervision.views.map((view, i) => [supervisors[i], view]));
   const rows: TreeRow[] = [];
   const add = (
     process: Process | undefined,
@@ -57,7 +76,7 @@ export function readTree(node: Node): Tree {
     parent: TreeRow | undefined,
   ): void => {
     const label = child === undefined ? (process?.label ?? "?") : formatTerm(child.id, 40);
-    const supervisor = process === undefined ? undefined : views.get(process);
+    const supervisor = views.get(process);
     const kind =
       process === undefined ? (child?.type === "supervisor" ? "supervisor" : "worker") : kindOf(process);
     const path = `${parent?.path ?? node.name}/${label}`;
@@ -72,18 +91,16 @@ export function readTree(node: Node): Tree {
       supervisor,
     };
     rows.push(row);
-    if (process !== undefined) supervised.add(process);
     for (const below of supervisor?.children ?? []) {
       const pid = below.pid instanceof Pid ? below.pid : undefined;
       add(pid === undefined ? undefined : node.find(pid), below, row);
     }
   };
   const children = new Set<unknown>();
+
   for (const view of views.values()) for (const { pid } of view.children) children.add(pid);
   for (const process of supervisors) if (!children.has(process.pid)) add(process, undefined, undefined);
-  const isOrphan = (process: Process | undefined): process is Process =>
-    process !== undefined && !isRootOrHelper(process) && !supervised.has(process);
-  return { rows, findOrphans: () => node.slots.filter(isOrphan) };
+  return { ...supervision, rows };
 }
 
 /** In slot order. Over the slots themselves: among a million processes few are supervisors. */

@@ -45,7 +45,7 @@ type Desk = {
   readonly done: number;
 };
 
-/** The regular try: the next one is set inside, since what a waiting handler does before its generator is done twice. */
+/** The regular try, which sets the next one. */
 function* regularAttempt(ctx: Context, state: Desk): Blocking<NoreplyResult<Desk>> {
   ctx.sendAfter(TRY_EVERY_US, ctx.self, "try");
   return yield* attempt(ctx, state);

@@ -5,7 +5,7 @@
 
 import type { Node } from "../../kernel/index.ts";
 import { serverStateOf } from "../../otp/index.ts";
-import { censusOf, isSameCensus, NO_CENSUS } from "../checkers/census.ts";
+import { censusOf } from "../checkers/census-reader.ts";
 import type { Checker, RunningChecker } from "../checkers/checker.ts";
 import { Cell } from "../checkers/memory/memory.ts";
 import { watch } from "../checkers/watch.ts";
@@ -25,12 +25,12 @@ export const nobodyLost: Checker = {
 
 function createCount(): RunningChecker {
   const nextUs = new Cell(0);
-  const counted = new Cell(NO_CENSUS);
+  const counted = new Cell(-1);
   return watch({
     memory: [nextUs, counted],
     look(node, compared) {
       if (node.nowUs < nextUs.value || node.arrivals.length > 0 || node.ready.length > 0) return undefined;
-      if (isSameCensus(node, counted.value)) return undefined;
+      if (censusOf(node) === counted.value) return undefined;
       nextUs.value = node.nowUs + EVERY_US;
       const expected = node.up ? expectedCount(node) : undefined;
       if (expected === undefined) return undefined;

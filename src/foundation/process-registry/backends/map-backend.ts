@@ -62,7 +62,7 @@ export const mapBackend: RegistryBackend<MapState> = {
     return [withEntries(state, namespace, changed), found];
   },
 
-  entriesIn: (_node, state) => Object.values(state?.namespaces ?? {}).flat(),
+  entriesIn: (_node, state) => NOTHING.concat(...Object.values(state?.namespaces ?? {})),
 };
 
 function entriesOf({ namespaces }: MapState, namespace: string): readonly RegistryEntry[] {

@@ -34,9 +34,12 @@ const NEVER: Look = { atUs: -LOOK_EVERY_US, other: -1, sinceUs: 0 };
 function createConnectionChecking({ nodes }: WorldView): RunningChecker {
   const looks = nodes.map(() => new Cell(NEVER));
   const lookout: Lookout = {
-    after: "event",
-    lookAt: ({ index, nowUs }) => (nowUs >= (looks[index] as Cell<Look>).value.atUs + LOOK_EVERY_US ? 1 : 0),
-    forget: () => undefined,
+    after: "roll",
+    lookAt({ index, nowUs }) {
+      const dueUs = (looks[index] as Cell<Look>).value.atUs + LOOK_EVERY_US;
+      this.due = nowUs < dueUs ? dueUs : nowUs + LOOK_EVERY_US;
+      return nowUs < dueUs ? 0 : 1;
+    },
   };
   return watch({
     memory: looks,

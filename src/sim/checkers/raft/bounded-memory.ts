@@ -9,7 +9,7 @@ export const boundedMemory = raftComparison(
     id: "raft_memory_is_bounded",
     title: "Logs, streams and uncommitted entries keep to their limits.",
     source: "Raft paper §7, dissertation §10.2",
-    news: NEWS.role | NEWS.log | NEWS.streams | NEWS.afterCommit,
+    news: NEWS.role | NEWS.streams | NEWS.afterCommit,
   },
   ({ node, before, after }) => {
     const { config, durable, role, appliedIndex, commitIndex } = after;

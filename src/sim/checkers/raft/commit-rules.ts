@@ -1,13 +1,6 @@
 /** R7 and R8: what may be declared committed. */
 
-import {
-  entryKey,
-  isQuorum,
-  type LogEntry,
-  type RaftState,
-  termAt,
-} from "../../../foundation/consensus/index.ts";
-import type { Node } from "../../../kernel/index.ts";
+import { entryKey, isQuorum, type LogEntry, termAt } from "../../../foundation/consensus/index.ts";
 import { Cell } from "../memory/memory.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker, raftComparison } from "./raft-checker.ts";
@@ -17,7 +10,7 @@ export const commitDurable = raftChecker(
     id: "raft_commit_durable",
     title: "When an entry is first declared committed, a quorum has it on disk.",
     source: "Raft paper §5.3, §5.4",
-    news: NEWS.commit,
+    news: NEWS.decision,
   },
   ({ nodes }) => {
     const committed = new Cell(0);
@@ -28,8 +21,11 @@ export const commitDurable = raftChecker(
         committed.value = Math.max(committed.value, after.commitIndex);
         if (before === undefined) return undefined;
         for (let index = from; index <= after.commitIndex; index++) {
-          const holders = holdersOf(nodes, after, index);
-          if (isQuorum(after.configuration, (id) => holders.includes(id))) continue;
+          const [key, term] = [entryKey(index), termAt(after.durable.log, index)];
+          const holds = (id: number) =>
+            (nodes[id]?.disk.files.get(key) as LogEntry | undefined)?.term === term;
+          if (isQuorum(after.configuration, holds)) continue;
+          const holders = nodes.filter((_, id) => holds(id));
           return `${node.name} declared entry ${index} committed while only ${holders.length} servers have it on disk`;
         }
         return undefined;
@@ -38,20 +34,12 @@ export const commitDurable = raftChecker(
   },
 );
 
-function holdersOf(nodes: readonly Node[], { durable }: RaftState, index: number): number[] {
-  const term = termAt(durable.log, index);
-  const key = entryKey(index);
-  return nodes
-    .filter(({ disk }) => (disk.get(key) as LogEntry | undefined)?.term === term)
-    .map((node) => node.index);
-}
-
 export const currentTermCommit = raftComparison(
   {
     id: "raft_current_term_commit",
     title: "A leader commits by counting only up to an entry of its own term.",
     source: "Raft paper §5.4.2, figure 8",
-    news: NEWS.commit,
+    news: NEWS.decision,
   },
   ({ node, before, after }) => {
     if (before === undefined || after.role.kind !== "leader" || after.commitIndex <= before.commitIndex)

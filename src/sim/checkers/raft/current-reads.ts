@@ -36,8 +36,9 @@ function currentReads(
     const wildUntilUs = new Cell(0);
     return {
       memory: [committed, asked, wildUntilUs],
-      isCounted: ({ serverBefore, server }) => server.served !== serverBefore?.served,
-      inspect({ node, news, serverBefore: before, server: after }) {
+      countsItself: true,
+      inspect({ node, news, serverBefore: before, server: after }, compared) {
+        if (after.served !== before?.served) compared();
         if (by === "lease" && (news & NEWS.clocks) !== 0 && hasClockBeyondBound(nodes, after.raft.config))
           wildUntilUs.value = node.nowUs + after.raft.config.electionTimeoutMaxUs;
         if (before !== undefined && before.reads === after.reads && before.served === after.served) {
@@ -61,7 +62,10 @@ function currentReads(
     };
   };
   // Whether clocks can be relied on changes at any moment.
-  return raftChecker({ ...about, news: NEWS.reads | NEWS.commit | (by === "lease" ? NEWS.clocks : 0) }, open);
+  return raftChecker(
+    { ...about, news: NEWS.reads | NEWS.decision | (by === "lease" ? NEWS.clocks : 0) },
+    open,
+  );
 
   function staleRead(
     { served }: ConsensusState,

@@ -16,15 +16,30 @@ import { Cell } from "../memory/memory.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
+/** A command of a session that was performed, and those before it. */
+interface Performed {
+  readonly sequence: number;
+  readonly usedUs: number;
+  /** The highest sequence so far: since the session last expired, and ever. */
+  readonly newest: number;
+  readonly highest: number;
+  readonly before: Performed | undefined;
+}
+
+function isAmong(last: Performed | undefined, sequence: number): boolean {
+  for (let one = last; one !== undefined && one.highest >= sequence; one = one.before)
+    if (one.sequence === sequence) return true;
+  return false;
+}
+
 /** Counts the commands to be performed along the applied sequence. */
 class Expected {
   /** By index: commands that should have been performed up to there. */
   private readonly counts = new AppendList<number>();
-  private readonly seen = new AppendMap<readonly [session: string, sequence: number], true>();
-  private readonly newest = new AppendMap<string, { readonly sequence: number; readonly usedUs: number }>();
+  private readonly sessions = new AppendMap<string, Performed>();
   /** Log time. */
   private readonly timeUs = new Cell(0);
-  readonly memory = [this.counts, this.seen, this.newest, this.timeUs];
+  readonly memory = [this.counts, this.sessions, this.timeUs];
 
   constructor() {
     this.counts.push(0);
@@ -44,15 +59,20 @@ class Expected {
   }
 
   private isToPerform({ session, sequence, issuedUs, timeUs }: CommandEntry): boolean {
-    const key = [session, sequence] as const;
     const nowUs = Math.max(this.timeUs.value, timeUs);
     this.timeUs.value = nowUs;
-    const last = this.newest.get(session);
-    const newest = last === undefined || nowUs - last.usedUs > SESSION_TTL_US ? undefined : last.sequence;
-    if (this.seen.has(key) || (newest !== undefined && sequence <= newest - SESSION_WINDOW)) return false;
+    const last = this.sessions.get(session);
+    const newest = last === undefined || nowUs - last.usedUs > SESSION_TTL_US ? undefined : last.newest;
+    if (isAmong(last, sequence) || (newest !== undefined && sequence <= newest - SESSION_WINDOW))
+      return false;
     if (nowUs - issuedUs > SESSION_TTL_US) return false;
-    this.seen.set(key, true);
-    this.newest.set(session, { sequence: Math.max(newest ?? sequence, sequence), usedUs: nowUs });
+    this.sessions.set(session, {
+      sequence,
+      usedUs: nowUs,
+      newest: Math.max(newest ?? sequence, sequence),
+      highest: Math.max(last?.highest ?? sequence, sequence),
+      before: last,
+    });
     return true;
   }
 }

@@ -22,7 +22,7 @@ export const leaderCompleteness = raftChecker(
     id: "raft_leader_completeness",
     title: "A new leader's log holds every entry that was declared committed in an earlier term.",
     source: "Raft paper §5.4, figure 3",
-    news: NEWS.role | NEWS.commit,
+    news: NEWS.role | NEWS.decision,
   },
   () => {
     /** By index; nothing has index 0. */
@@ -41,8 +41,11 @@ export const leaderCompleteness = raftChecker(
             return `${node.name}, new leader of term ${after.durable.term}, ${held} committed entry ${index}`;
           }
         }
-        for (let index = committed.length; index <= after.commitIndex; index++)
-          committed.push({ term: termAt(log, index) ?? 0, declaredIn: after.durable.term });
+        for (let index = committed.length; index <= after.commitIndex; index++) {
+          const last = committed.at(index - 1) as Committed;
+          const next = { term: termAt(log, index) ?? 0, declaredIn: after.durable.term };
+          committed.push(next.term === last.term && next.declaredIn === last.declaredIn ? last : next);
+        }
         return undefined;
       },
     };

@@ -6,7 +6,7 @@
  * entry, so a server's prefix is found by the name of its last entry.
  */
 
-import { ensure } from "../../../base/index.ts";
+import { assert } from "../../../base/index.ts";
 import {
   EMPTY_LOG,
   entryAt,
@@ -23,28 +23,31 @@ import { isEqualEntry } from "./equal-entry.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
-/** A log up to an entry; undefined stands for the empty one. */
-interface Prefix {
-  readonly before: Prefix | undefined;
-  readonly entry: LogEntry;
-}
-
-/** Prefixes by their names. Most indexes only ever have an entry of one term. */
+/** Entries by their names, each with the term of the one before it. Most indexes only ever have an entry of one term. */
 class Prefixes {
-  /** The first one of each index, from 1. */
-  private readonly first = new AppendList<Prefix>();
-  private readonly others = new AppendMap<readonly [term: number, index: number], Prefix>();
-  readonly memory = [this.first, this.others];
+  /** Of the first entry of each index, from 1. */
+  private readonly entries = new AppendList<LogEntry>();
+  private readonly termsBefore = new AppendList<number>();
+  private readonly others = new AppendMap<
+    readonly [term: number, index: number],
+    readonly [LogEntry, number]
+  >();
+  readonly memory = [this.entries, this.termsBefore, this.others];
 
-  get(index: number, term: number): Prefix | undefined {
-    const first = this.first.at(index - 1);
-    return first === undefined || first.entry.term === term ? first : this.others.get([term, index]);
-  }
-
-  /** The one before it is known. */
-  add(index: number, prefix: Prefix): void {
-    if (index > this.first.length) this.first.push(prefix);
-    else this.others.set([prefix.entry.term, index], prefix);
+  /** Learns of an entry; false when its name is known as that of another one, or behind another one. */
+  agree(index: number, entry: LogEntry, termBefore: number): boolean {
+    const first = this.entries.at(index - 1);
+    if (first === undefined) {
+      assert(index === this.entries.length + 1, "the prefix of an entry is known");
+      this.entries.push(entry);
+      this.termsBefore.push(termBefore);
+      return true;
+    }
+    if (first.term === entry.term)
+      return this.termsBefore.at(index - 1) === termBefore && isEqualEntry(first, entry);
+    const other = this.others.get([entry.term, index]);
+    if (other === undefined) this.others.set([entry.term, index], [entry, termBefore]);
+    return other === undefined || (other[1] === termBefore && isEqualEntry(other[0], entry));
   }
 }
 
@@ -68,17 +71,10 @@ export const logMatching = raftChecker(
         const changed = isAppended ? lastIndexOf(before.durable.log) + 1 : firstDifference(last.value, log);
         const from = Math.max(changed, log.baseIndex + 1);
         last.value = log;
-        let prefix =
-          from === 1
-            ? undefined
-            : ensure(prefixes.get(from - 1, termAt(log, from - 1) as number), "prefix known");
         for (let index = from; index <= lastIndexOf(log); index++) {
           const entry = entryAt(log, index) as LogEntry;
-          const first = prefixes.get(index, entry.term);
-          if (first !== undefined && (first.before !== prefix || !isEqualEntry(first.entry, entry)))
-            return `${node.name} has entry ${index} of term ${entry.term} behind other entries than another server had`;
-          prefix = first ?? { before: prefix, entry };
-          if (first === undefined) prefixes.add(index, prefix);
+          if (prefixes.agree(index, entry, termAt(log, index - 1) as number)) continue;
+          return `${node.name} has entry ${index} of term ${entry.term} behind other entries than another server had`;
         }
         return undefined;
       },

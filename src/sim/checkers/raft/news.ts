@@ -24,14 +24,16 @@ export const NEWS = {
   afterCommit: 16,
   snapshot: 32,
   members: 64,
-  /** A leader has other appends under way. */
+  /** A leader has other entries, or other appends under way. */
   streams: 128,
   /** Reads have come or gone. */
   reads: 256,
   /** Term and vote on its disk, or what is durable there. */
   disk: 512,
+  /** A commit that is more than a follower's catching up: by a leader, or beyond all before it. */
+  decision: 1024,
   /** Anything, while some node has a clock of its own. */
-  clocks: 1024,
+  clocks: 2048,
 } as const;
 
 export const ALL_NEWS = 2 * NEWS.clocks - 1;
@@ -46,7 +48,8 @@ export function newsBetween(before: ConsensusState, after: ConsensusState): numb
   if (before.replicated !== after.replicated) news |= NEWS.commit;
   if (was.configuration !== is.configuration || was.configurationIndex !== is.configurationIndex)
     news |= NEWS.members;
-  if (!hasSameStreams(was, is)) news |= NEWS.streams;
+  if (is.role.kind === "leader" && ((news & NEWS.log) !== 0 || !hasSameStreams(was, is)))
+    news |= NEWS.streams;
   if (before.reads !== after.reads || before.served !== after.served) news |= NEWS.reads;
   return news;
 }

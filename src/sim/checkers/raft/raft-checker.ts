@@ -4,18 +4,18 @@
 
 import type { Checker, WorldView } from "../checker.ts";
 import type { Memory } from "../memory/memory.ts";
-import { watch } from "../watch.ts";
+import { watchChanges } from "../watch.ts";
 import { joinConsensusChanges, type RaftChange } from "./consensus-changes.ts";
 
 /** Looks at one change: what is wrong, or undefined. */
-export type Inspect = (change: RaftChange) => string | undefined;
+export type Inspect = (change: RaftChange, compared: () => void) => string | undefined;
 
 /** An inspection and everything it remembers. */
 export interface Remembering {
   readonly memory: readonly Memory[];
   readonly inspect: Inspect;
-  /** Whether a change gives it something to compare; every one does unless said. */
-  readonly isCounted?: (change: RaftChange) => boolean;
+  /** It calls `compared` when a change gives it something to compare; otherwise every one counts. */
+  readonly countsItself?: true;
 }
 
 interface Description extends Pick<Checker, "id" | "title" | "source"> {
@@ -32,17 +32,11 @@ export function raftChecker(
     ...description,
     create(world) {
       const changes = joinConsensusChanges(world);
-      const { memory, inspect, isCounted } = open(world);
-      return watch({
-        memory: [changes, ...memory],
-        gates: [{ lookout: changes, news }],
-        comparer: isCounted === undefined ? changes : undefined,
-        blame: (node) => node.currentSeq,
-        look(_, compared) {
-          const change = changes.change as RaftChange;
-          if (isCounted?.(change) === true) compared();
-          return inspect(change);
-        },
+      const { memory, inspect, countsItself } = open(world);
+      return watchChanges(changes, news, {
+        memory,
+        look: inspect,
+        comparer: countsItself ? undefined : changes,
       });
     },
   };

@@ -3,7 +3,6 @@
  * before are applied again to that; what is installed must be what the leader has taken at that index.
  */
 
-import { createLanes } from "../../../base/index.ts";
 import {
   applyEntry,
   type ConsensusState,
@@ -14,12 +13,15 @@ import {
   type Replicated,
   type Snapshot,
 } from "../../../foundation/consensus/index.ts";
-import { mixTerm, type Node, type Term } from "../../../kernel/index.ts";
+import type { Node, Term } from "../../../kernel/index.ts";
 import { sameTerm } from "../../../otp/index.ts";
-import { AppendMap } from "../memory/append-map.ts";
 import { Cell } from "../memory/memory.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
+import { isStillSame } from "./still-same.ts";
+
+/** Those that were right when they were taken: they stay so in every branch, however late they are installed. */
+const taken = new WeakSet<Snapshot>();
 
 export const snapshotFidelity = raftChecker(
   {
@@ -29,24 +31,25 @@ export const snapshotFidelity = raftChecker(
     news: NEWS.snapshot,
   },
   () => {
-    /** By index. */
-    const digests = new AppendMap<number, string>();
-    /** Found right. Servers take theirs at the same index, and to compare is quicker than to digest. */
-    const newest = new Cell<Snapshot | undefined>(undefined);
+    /** The two newest that were found right. Servers take theirs at the same index, and to compare is quicker than to apply. */
+    const right = new Cell<readonly Snapshot[]>([]);
+    const rightAt = (index: number | undefined): Term => right.value.find((one) => one.index === index)?.data;
     return {
-      memory: [digests, newest],
+      memory: [right],
       inspect({ node, before, after, server }) {
         const { snapshot } = after.durable;
-        if (snapshot === null || before === undefined || snapshot === before.durable.snapshot)
-          return undefined;
+        if (snapshot === null || before === undefined) return undefined;
         const { index, data } = snapshot;
-        if (newest.value?.index === index && sameTerm(newest.value.data, data)) return undefined;
-        const digest = digestOf(data);
-        const known = digests.get(index) ?? digestOf(replay(node, server, before, snapshot));
-        if (known !== digest)
-          return `${node.name} has a snapshot at ${index} that its entries do not lead to`;
-        digests.set(index, digest);
-        newest.value = snapshot;
+        const last = before.durable.snapshot;
+        const known = rightAt(index);
+        if (snapshot === last || (known === undefined && taken.has(snapshot))) return undefined;
+        const isRight =
+          known === undefined
+            ? sameTerm(data, replay(node, server, before, snapshot))
+            : isStillSame(data, known, last?.data, rightAt(last?.index));
+        if (!isRight) return `${node.name} has a snapshot at ${index} that its entries do not lead to`;
+        taken.add(snapshot);
+        if (index > (right.value[0]?.index ?? 0)) right.value = [snapshot, ...right.value.slice(0, 1)];
         return undefined;
       },
     };
@@ -64,10 +67,4 @@ function replay(node: Node, { machine }: ConsensusState, before: RaftState, { in
     replicated = applyEntry(code, replicated, entry, isSessionless).replicated;
   }
   return replicated;
-}
-
-function digestOf(data: Term): string {
-  const lanes = createLanes();
-  mixTerm(lanes, data);
-  return `${lanes[0]}/${lanes[1]}`;
 }

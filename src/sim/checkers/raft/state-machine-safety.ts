@@ -1,7 +1,7 @@
 /** R10: for each index, one entry is applied anywhere, ever. */
 
 import { entryAt, type LogEntry } from "../../../foundation/consensus/index.ts";
-import { AppendMap } from "../memory/append-map.ts";
+import { AppendList } from "../memory/append-list.ts";
 import { isEqualEntry } from "./equal-entry.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
@@ -14,7 +14,8 @@ export const stateMachineSafety = raftChecker(
     news: NEWS.commit,
   },
   () => {
-    const applied = new AppendMap<number, LogEntry>();
+    /** By index; undefined where it was applied before the checker began. */
+    const applied = new AppendList<LogEntry | undefined>();
     return {
       memory: [applied],
       inspect({ node, before, after }) {
@@ -24,9 +25,9 @@ export const stateMachineSafety = raftChecker(
         for (let index = from + 1; index <= after.appliedIndex; index++) {
           const entry = entryAt(log, index);
           if (entry === undefined) return `${node.name} applied entry ${index}, which is not in its log`;
-          const first = applied.get(index);
-          if (first === undefined) applied.set(index, entry);
-          else if (!isEqualEntry(first, entry)) {
+          while (applied.length <= index) applied.push(applied.length === index ? entry : undefined);
+          const first = applied.at(index) ?? entry;
+          if (!isEqualEntry(first, entry)) {
             return `${node.name} applied entry ${index} of term ${entry.term}, another server one of term ${first.term}`;
           }
         }

@@ -7,43 +7,58 @@
  */
 
 import { PROCESS_REGISTRY, readRegistry } from "../../../foundation/process-registry/index.ts";
-import type { Node } from "../../../kernel/index.ts";
+import type { Node, Process } from "../../../kernel/index.ts";
 import { censusReaders, NOT_YET } from "../census-reader.ts";
 import type { Checker } from "../checker.ts";
+import { type Finding, findings, slotsOf } from "../findings.ts";
+import { isAtRest } from "../gates.ts";
 import { watch } from "../watch.ts";
 
-const joinHeard = censusReaders(() => (node) => hasServerHeard(node) || NOT_YET);
+const joinDeadHolders = censusReaders("deaths", () => {
+  const deadHolder = findings(findDeadHolder);
+  return (node) => (hasServerHeard(node) ? deadHolder(node) : NOT_YET);
+});
 
 export const deadHoldNothing: Checker = {
   id: "dead_hold_nothing",
   title: "A dead process holds no name",
   source: "Naming invariant N2",
   create(world) {
-    const heard = joinHeard(world);
+    const dead = joinDeadHolders(world);
     return watch({
-      memory: [heard],
-      gates: [heard.gate],
-      look(node, compared) {
-        compared();
-        return deadHolder(node);
-      },
+      memory: [dead],
+      gates: [dead.gate],
+      comparer: dead,
+      look: () => dead.change,
     });
   },
 };
 
 /** The registry server is free and everything sent at this instant has arrived. */
 function hasServerHeard(node: Node): boolean {
-  if (node.paused || node.arrivals.length > 0 || node.ready.length > 0) return false;
-  const pid = node.names.get(PROCESS_REGISTRY);
-  const server = pid === undefined ? undefined : node.find(pid);
+  if (node.paused || !isAtRest(node)) return false;
+  const server = serverOf(node);
   if (server === undefined || server.loop === undefined || server.frame !== undefined) return false;
   return !server.busy && server.suspensions === 0 && server.mailboxLength === 0;
 }
 
-function deadHolder(node: Node): string | undefined {
-  for (const { namespace, key, pid } of readRegistry(node)?.entries ?? []) {
-    if (pid.node !== node.index || node.find(pid) !== undefined) continue;
-    return `${namespace}/${key} on ${node.name} is still held by ${pid.toString()}, which is dead`;
-  }
-  return undefined;
+function serverOf(node: Node): Process | undefined {
+  const pid = node.names.get(PROCESS_REGISTRY);
+  return pid === undefined ? undefined : node.find(pid);
+}
+
+/** The server counts its registrations: while its state is the same, there is no new entry. */
+function findDeadHolder(node: Node): Finding<string | undefined> {
+  const server = serverOf(node) as Process;
+  const { state } = server;
+  const entries = (readRegistry(node)?.entries ?? []).filter(({ pid }) => pid.node === node.index);
+  const dead = entries.find(({ pid }) => node.find(pid) === undefined);
+  return {
+    value:
+      dead &&
+      `${dead.namespace}/${dead.key} on ${node.name} is still held by ${dead.pid.toString()}, which is dead`,
+    slots: slotsOf([server, ...entries].map(({ pid }) => pid)),
+    isChangedBy: () => false,
+    holds: () => server.state === state,
+  };
 }

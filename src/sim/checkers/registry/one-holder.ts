@@ -1,37 +1,63 @@
 /**
  * N1: at most one living process per (node, namespace, key) of the registry, and one per local name of a node.
  *
- * The registry is compared after each message its server has handled, local names when there are more or fewer of them
+ * The registry is compared whenever its server has noted a claim, local names when there are more or fewer of them
  * or of processes. Two holders show in the list of whom the server watches: both claims are there, whatever the entry
  * says.
  */
 
-import { PROCESS_REGISTRY, readHolders } from "../../../foundation/process-registry/index.ts";
+import { HOLDERS_TABLE, PROCESS_REGISTRY, readHolders } from "../../../foundation/process-registry/index.ts";
 import { type Node, type Pid, Rows } from "../../../kernel/index.ts";
 import { censusReaders } from "../census-reader.ts";
 import type { Checker } from "../checker.ts";
-import { turnsOf } from "../turns.ts";
+import { type Finding, findings, slotsOf } from "../findings.ts";
+import type { Lookout } from "../gates.ts";
 import { watch } from "../watch.ts";
 
-const joinNames = censusReaders(() => () => true);
+const joinMisnamed = censusReaders("deaths", () => findings(findMisnamed));
 
 export const oneHolder: Checker = {
   id: "one_holder",
   title: "A name has at most one living holder",
   source: "Naming invariant N1",
   create(world) {
-    const names = joinNames(world);
-    const turns = turnsOf(PROCESS_REGISTRY)(world);
+    const names = joinMisnamed(world);
+    const claims = lookoutForClaims();
     return watch({
-      memory: [names, turns],
-      gates: [names.gate, turns.gate],
-      look(node, compared) {
-        compared();
-        return (turns.change ? secondHolder(node) : undefined) ?? (names.change ? misnamed(node) : undefined);
-      },
+      memory: [names],
+      gates: [names.gate, { lookout: claims, news: 1 }],
+      comparer: names,
+      look: (node) => (claims.change ? secondHolder(node) : undefined) ?? names.change,
     });
   },
 };
+
+/** Only a row that is put can make a second holder. A table that was restored is another one, and is looked at anew. */
+function lookoutForClaims(): Lookout {
+  const seen: { readonly table: unknown; readonly puts: number | undefined }[] = [];
+  return {
+    after: { server: PROCESS_REGISTRY },
+    change: undefined,
+    lookAt({ tables, index }) {
+      const table = tables.get(HOLDERS_TABLE);
+      const puts = table?.puts;
+      if (table === seen[index]?.table && puts === seen[index]?.puts) return 0;
+      seen[index] = { table, puts };
+      this.change = true;
+      return 1;
+    },
+  };
+}
+
+function findMisnamed(node: Node): Finding<string | undefined> {
+  const { size } = node.names;
+  return {
+    value: misnamed(node),
+    slots: slotsOf(node.names.values()),
+    isChangedBy: ({ name }) => name !== undefined,
+    holds: () => node.names.size === size,
+  };
+}
 
 function secondHolder(node: Node): string | undefined {
   const holders = new Rows<Pid>();

@@ -34,7 +34,7 @@ function contest(
     functions: {
       start: (ctx: Context) => ["ok", ctx.spawn(["t", "main", []], { link: true })],
       *main(ctx: Context) {
-        for (let round = 0; round < 12; round++) {
+        for (let round = 0; round < 24; round++) {
           const pids = Array.from({ length: 4 }, (_, i) => ctx.spawn(["t", "claim", [`name-${i % 2}`]]));
           yield* receiveWithin(ctx.drawBetween("pause", 1, 50), () => false);
           for (const pid of pids) if (ctx.drawBetween("fate", 0, 1) === 1) ctx.exit(pid, "kill");

@@ -50,7 +50,7 @@ export const termsAndVotes = serviceChecker(
     const last = new SmallMap<number, ElectionView>();
     return {
       memory: [last],
-      inspect({ after }, node) {
+      inspect({ after, node }) {
         if (after === undefined) return undefined;
         const before = last.get(after.node);
         // A crash may take back what is not durable yet; nobody has heard of it.
@@ -75,7 +75,7 @@ export const oneLeaderAtATime = serviceChecker(
       node.up && !node.paused && (views.get(node.index)?.dueUs ?? 0) > localTimeAt(node, nowUs);
     return {
       memory: [views],
-      inspect({ after }, node) {
+      inspect({ after, node }) {
         views.set(node.index, after);
         if (after?.isLeader !== true || nodes.some(({ clock }) => clock !== undefined)) return undefined;
         const working = nodes.filter((other) => isAtWork(other, node.nowUs));

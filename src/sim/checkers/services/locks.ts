@@ -47,7 +47,7 @@ const oneHolder = serviceChecker(
     const views = new SmallMap<number, PrimitivesView | undefined>();
     return {
       memory: [views],
-      inspect({ after }, { index, nowUs }) {
+      inspect({ after, node: { index, nowUs } }) {
         views.set(index, after);
         if (after === undefined || nodes.some(({ clock }) => clock !== undefined)) return undefined;
         const running = viewsOf(nodes, (node) => {
@@ -71,7 +71,7 @@ const nobodyOverstays = serviceChecker(
     const undone = new LeftUndone(PRIMITIVES);
     return {
       memory: [undone],
-      inspect({ after }, node) {
+      inspect({ after, node }) {
         const text = after === undefined ? undefined : overstayViolationOf(after, node.localUs(0));
         return undone.look(node, text !== undefined) ? text : undefined;
       },

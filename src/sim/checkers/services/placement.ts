@@ -44,7 +44,7 @@ export const oneCopy = serviceChecker(
     };
     return {
       memory: [views],
-      inspect({ after }, node) {
+      inspect({ after, node }) {
         views.set(node.index, after);
         if (after === undefined || nodes.some(({ clock }) => clock !== undefined)) return undefined;
         return copyViolationOf(viewsOf(nodes, (other) => viewOf(other, node.nowUs)));
@@ -64,7 +64,7 @@ export const nothingWithoutLease = serviceChecker(
     const undone = new LeftUndone(DISTRIBUTED_SUPERVISOR);
     return {
       memory: [undone],
-      inspect({ after }, node) {
+      inspect({ after, node }) {
         if (after === undefined) return undefined;
         const nowUs = node.localUs(0);
         const isUnnoticed = after.hasLease && nowUs > after.leaseUntilUs;

@@ -9,10 +9,11 @@ import type { Node, Pid, Process } from "../../../kernel/index.ts";
 import type { Checker, WorldView } from "../checker.ts";
 import type { Memory } from "../memory/memory.ts";
 import { type Changes, type LookAgain, sharedReaders } from "../shared-reader.ts";
-import { watch } from "../watch.ts";
+import { watchChanges } from "../watch.ts";
 
 /** A server that has changed, has begun (`before` missing) or has ended (`after` missing). */
 export interface ServiceChange<V> {
+  readonly node: Node;
   readonly before: V | undefined;
   readonly after: V | undefined;
   /** Whether both views are of one process. */
@@ -28,25 +29,31 @@ interface SeenServer<V> {
 
 export type JoinChanges<V> = (world: WorldView) => Changes<ServiceChange<V>>;
 
-/** The changes of the servers of this name, read once for all checkers of a world. */
-export function serviceChanges<V>(name: string, read: (process: Process) => V | undefined): JoinChanges<V> {
+/** The changes of the servers of this name, read once for all checkers of a world. `read` may answer `last`: nothing has changed. */
+export function serviceChanges<V>(
+  name: string,
+  read: (process: Process, last: V | undefined) => V | undefined,
+): JoinChanges<V> {
   const lookAgain: LookAgain<SeenServer<V>, ServiceChange<V>> = (node, last) => {
-    const pid = node.up ? node.names.get(name) : undefined;
+    const { ran } = node;
+    const hasRun = ran?.name === name && node.find(ran.pid) === ran;
+    const pid = hasRun ? ran.pid : node.names.get(name);
     const isSameServer = pid === last?.pid;
-    if (isSameServer && node.ran?.name !== name) return undefined;
+    if (isSameServer && !hasRun) return undefined;
     const process = pid === undefined ? undefined : node.find(pid);
     if (isSameServer && process?.state === last?.outer) return undefined;
-    const view = process === undefined ? undefined : read(process);
-    const change = { before: last?.view, after: view, isSameServer };
+    const view = process === undefined ? undefined : read(process, last?.view);
+    if (isSameServer && view === last?.view) return undefined;
+    const change = { node, before: last?.view, after: view, isSameServer };
     return { seen: { pid, outer: process?.state, view }, change };
   };
-  return sharedReaders(lookAgain, { server: name, orCensus: true });
+  return sharedReaders(lookAgain, { server: name, orRoll: true });
 }
 
 /** An inspection of changes and everything it remembers. */
 export interface ServiceInspection<V> {
   readonly memory: readonly Memory[];
-  readonly inspect: (change: ServiceChange<V>, node: Node) => string | undefined;
+  readonly inspect: (change: ServiceChange<V>) => string | undefined;
 }
 
 type Description = Pick<Checker, "id" | "title" | "source">;
@@ -62,17 +69,7 @@ export function serviceChecker<V>(
     create(world) {
       const changes = join(world);
       const { memory, inspect } = open(world);
-      return watch({
-        memory: [changes, ...memory],
-        gates: [changes.gate],
-        blame: (node) => node.currentSeq,
-        look(node, compared) {
-          const change = changes.change;
-          if (change === undefined) return undefined;
-          compared();
-          return inspect(change, node);
-        },
-      });
+      return watchChanges(changes, 1, { memory, look: inspect, comparer: changes });
     },
   };
 }

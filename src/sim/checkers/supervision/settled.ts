@@ -3,41 +3,31 @@
  * come to rest: nothing arriving, nobody ready, no supervisor in the middle of a turn. The tree is read once for all of them.
  */
 
-import { type Node, Pid, type Process } from "../../../kernel/index.ts";
-import { readTree, supervisorsOf, type Tree } from "../../readings/tree.ts";
-import { censusReaders, NOT_YET } from "../census-reader.ts";
+import type { Node, Process } from "../../../kernel/index.ts";
+import { isSupervisor, type SupervisorView } from "../../../otp/index.ts";
+import { readSupervision, readTree, type Supervision, supervisorsOf } from "../../readings/tree.ts";
+import { ANOTHER, censusReaders, NOT_YET } from "../census-reader.ts";
 import type { Checker } from "../checker.ts";
+import { type Finding, findings, slotsOf } from "../findings.ts";
+import { isAtRest } from "../gates.ts";
 import { watch } from "../watch.ts";
 
 export interface TreeRule {
   readonly id: string;
   readonly title: string;
   readonly source: string;
-  /** What is wrong with the tree, or undefined. */
-  readonly problem: (node: Node, tree: Tree) => string | undefined;
-}
-
-/** A tree, and the states of the supervisors it was read from. */
-interface Reading {
-  readonly node: Node;
-  readonly tree: Tree;
-  readonly states: readonly unknown[];
+  /** What is wrong with a supervisor, in words that go on after its path; or undefined. */
+  readonly problem: (supervisor: SupervisorView, node: Node) => string | undefined;
 }
 
 /** The trees of a node that has come to rest with other processes than before. */
-const settledTrees = censusReaders<Tree>(() => {
-  // No memory of a checker: whether a reading still holds is seen from the node alone.
-  const readings: Reading[] = [];
+export const settledTrees = censusReaders<Supervision>("births too", () => {
+  const readingOf = findings(findTree);
   return (node) => {
-    if (node.arrivals.length > 0 || node.ready.length > 0) return NOT_YET;
-    const supervisors = supervisorsOf(node);
-    if (supervisors.some(isOccupied)) return NOT_YET;
-    const last = readings[node.index];
-    if (!node.up) return undefined;
-    if (last?.node === node && stillHolds(last, supervisors)) return last.tree;
-    const tree = readTree(node);
-    readings[node.index] = { node, tree, states: supervisors.map(({ state }) => state) };
-    return tree;
+    if (!isAtRest(node)) return NOT_YET;
+    const reading = readingOf(node);
+    for (const supervisor of reading.supervisors) if (isOccupied(supervisor)) return NOT_YET;
+    return node.up ? reading.tree : undefined;
   };
 });
 
@@ -50,26 +40,39 @@ export function treeChecker({ id, title, source, problem }: TreeRule): Checker {
       const trees = settledTrees(world);
       return watch({
         memory: [trees],
-        gates: [trees.gate],
-        look(node, compared) {
-          const tree = trees.change;
-          if (tree === undefined) return undefined;
-          compared();
-          return problem(node, tree);
-        },
+        gates: [{ lookout: trees, news: ANOTHER }],
+        comparer: trees,
+        look: (node) =>
+          trees.change?.views.some((view) => problem(view, node)) ? firstIn(node, problem) : undefined,
       });
     },
   };
 }
 
-/** Most processes that come and go are nobody's children. */
-function stillHolds({ node, tree, states }: Reading, supervisors: readonly Process[]): boolean {
-  if (supervisors.length !== states.length || supervisors.some(({ state }, i) => state !== states[i]))
-    return false;
-  return tree.rows.every(({ process, child }) => {
-    const pid = process?.pid ?? child?.pid;
-    return !(pid instanceof Pid) || node.find(pid) === process;
-  });
+function firstIn(node: Node, problem: TreeRule["problem"]): string | undefined {
+  for (const { path, supervisor } of readTree(node).rows) {
+    const text = supervisor && problem(supervisor, node);
+    if (text !== undefined) return path + text;
+  }
+  return undefined;
+}
+
+/** Most processes that come and go are nobody's children. While a supervisor is occupied, no tree is read. */
+function findTree(
+  node: Node,
+): Finding<{ readonly supervisors: readonly Process[]; readonly tree: Supervision | undefined }> {
+  const supervisors = supervisorsOf(node);
+  const states = supervisors.map(({ state }) => state);
+  const tree = supervisors.some(isOccupied) ? undefined : readSupervision(node, supervisors);
+  return {
+    value: { supervisors, tree },
+    slots: tree?.slots ?? slotsOf(supervisors.map(({ pid }) => pid)),
+    isChangedBy: isSupervisor,
+    holds: () =>
+      tree === undefined
+        ? supervisors.some(isOccupied)
+        : supervisors.every(({ state }, i) => state === states[i]),
+  };
 }
 
 function isOccupied({ busy, suspensions, isHandling }: Process): boolean {

@@ -1,0 +1,50 @@
+/**
+ * What the running handler has been told while nobody knows yet whether it is going to wait. Nearly none does, and the next one
+ * writes over it. When one does, its frame begins with this, and so is rebuilt from the handler's first line: a callback that
+ * replies and then stops with a `terminate` that waits does not reply again after a restore.
+ *
+ * Invariant: means nothing between two turns, and so is no part of a snapshot.
+ */
+
+import { mistake } from "../base/index.ts";
+import type { Frame } from "./frame.ts";
+import { Mishaps } from "./mishaps.ts";
+
+/** Answers that are kept. A handler that never waits may ask a million times. */
+const KEPT = 1024;
+
+export class Prelude {
+  /** Answers so far. */
+  count = 0;
+  private readonly answers: unknown[] = [undefined];
+  private mishaps: Mishaps | undefined = undefined;
+
+  begin(): void {
+    this.count = 0;
+    this.mishaps = undefined;
+  }
+
+  answer(value: unknown): void {
+    const at = this.count++;
+    if (at < KEPT) this.answers[at] = value;
+  }
+
+  noted(): Mishaps {
+    this.mishaps ??= new Mishaps();
+    return this.mishaps;
+  }
+
+  /** Makes it the beginning of a frame. */
+  handTo(frame: Frame): void {
+    frame.mishaps = this.mishaps;
+    if (this.count > 0) frame.answers = this.answers.slice(0, this.count);
+  }
+
+  /** To be called when the frame it was handed to has come to wait. */
+  checkWhole(label: string): void {
+    if (this.count > KEPT)
+      mistake(
+        `${label} asked its context more than ${KEPT} times before it came to wait: make that callback a generator`,
+      );
+  }
+}

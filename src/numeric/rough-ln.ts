@@ -1,0 +1,26 @@
+/**
+ * A quick logarithm for whoever rounds the result anyway, and asks `ln` only when the error could change that (Ziv, "Fast
+ * evaluation of elementary mathematical functions with correctly rounded last bit", 1991).
+ *
+ * Method: the eight bits behind the leading one choose a centre c from a table, and ln(c·(1 + r)) ≈ ln c + r − r²/2 with |r| ≤ 2⁻⁹.
+ */
+
+import { ln } from "./ln.ts";
+
+/** How far the result is at most from the logarithm of any number within 2⁻³² of the argument. */
+export const ROUGH_LN_ERROR = 1e-7;
+
+/** For each centre its logarithm, and one by it in units of 2⁻³². */
+const TABLE = Float64Array.from({ length: 512 }, (_, i) => {
+  const centre = (256.5 + (i >> 1)) / 512;
+  return i % 2 === 0 ? ln(centre) : 1 / 0x1_0000_0000 / centre;
+});
+
+/** ln(word / 2³²) of 32 bits without a sign; NaN below 2⁻⁸, where they say too little. */
+export function roughLn(word: number): number {
+  const zeros = Math.clz32(word);
+  const leading = (word << zeros) >>> 0;
+  const at = (leading >>> 22) & 510;
+  const r = leading * (TABLE[at + 1] as number) - 1;
+  return zeros > 7 ? Number.NaN : (TABLE[at] as number) - zeros * Math.LN2 + r - 0.5 * r * r;
+}
