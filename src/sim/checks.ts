@@ -46,7 +46,10 @@ class SideBySide implements Checks {
   constructor(checkers: readonly Checker[], world: WorldView) {
     this.checkers = checkers;
     this.running = checkers.map((checker) => checker.create(world));
-    this.gates = new Gates(this.running.map(({ gates }) => gates));
+    this.gates = new Gates(
+      this.running.map(({ gates }) => gates),
+      world.nodes,
+    );
   }
 
   afterEvent(node: Node): void {

@@ -2,6 +2,7 @@
 
 import type { Node } from "../../kernel/index.ts";
 import type { WorldView } from "./checker.ts";
+import { AGAIN } from "./gates.ts";
 import { type Changes, oneForEachWorld } from "./shared-reader.ts";
 
 /** Instead of a reading, by one that reads only nodes at rest: to be asked again the next time. */
@@ -10,23 +11,25 @@ export const NOT_YET = Symbol("not yet");
 /** News beside that of `gate`: the reading is not the same as the last one of this node. */
 export const ANOTHER = 2;
 
-/** A census counts deaths and names in any case. */
-type Counted = "deaths" | "births too";
+interface Census {
+  readonly after: "roll" | "rest";
+  /** Deaths and names count in any case. */
+  readonly hasBirths: boolean;
+}
 
 type Read<C> = (node: Node) => C | undefined | typeof NOT_YET;
 
 /** Readers that read a node when its census is another one than before. `open` is called once for each world. */
-export function censusReaders<C>(counted: Counted, open: () => Read<C>): (world: WorldView) => Changes<C> {
-  return oneForEachWorld((world) => new CensusReader(world, counted === "births too", open()));
+export function censusReaders<C>(census: Census, open: () => Read<C>): (world: WorldView) => Changes<C> {
+  return oneForEachWorld((world) => new CensusReader(world, census, open()));
 }
 
 type CapturedCensus = readonly [censuses: readonly number[], count: number];
 
 class CensusReader<C> implements Changes<C> {
-  readonly after = "roll";
+  readonly after: Census["after"];
   readonly gate = { lookout: this, news: 1 };
   change: C | undefined = undefined;
-  due: "at rest" | undefined = undefined;
   /** Readings so far, also those that had nothing to tell. */
   count = 0;
   private readonly read: Read<C>;
@@ -35,7 +38,8 @@ class CensusReader<C> implements Changes<C> {
   private readings: (C | undefined)[] = [];
   private captured: CapturedCensus | undefined = undefined;
 
-  constructor({ nodes }: WorldView, hasBirths: boolean, read: Read<C>) {
+  constructor({ nodes }: WorldView, { after, hasBirths }: Census, read: Read<C>) {
+    this.after = after;
     this.hasBirths = hasBirths;
     this.read = read;
     this.censuses = nodes.map(() => -1);
@@ -43,13 +47,9 @@ class CensusReader<C> implements Changes<C> {
 
   lookAt(node: Node): number {
     const census = censusOf(node, this.hasBirths);
-    this.due = undefined;
     if (census === this.censuses[node.index]) return 0;
     const change = this.read(node);
-    if (change === NOT_YET) {
-      this.due = "at rest";
-      return 0;
-    }
+    if (change === NOT_YET) return AGAIN;
     this.censuses[node.index] = census;
     this.count++;
     this.captured = undefined;

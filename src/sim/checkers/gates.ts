@@ -9,19 +9,26 @@ import { assert } from "../../base/index.ts";
 import { type Node, Rows } from "../../kernel/index.ts";
 
 /**
- * After which events a lookout looks: those in which a process has run, those that have left a note in the node's roll, or those
- * in which the server of this name has run; with `orRoll` also whenever that one may have come or gone. It may be asked more often.
+ * After which events a lookout looks; it may be asked more often.
+ *
+ * - `turn`: a process has run.
+ * - `roll`: there is a new note in the node's roll. `rest`: the same, as soon as the node has come to rest.
+ * - `server`: the one of this name has run; with `orRoll` also whenever it may have come or gone.
  */
-export type Occasion = "turn" | "roll" | { readonly server: string; readonly orRoll?: true };
+export type Occasion = "turn" | "roll" | "rest" | { readonly server: string; readonly orRoll?: true };
 
 export interface Lookout {
   readonly after: Occasion;
-  /** A bit for each kind of news that the event has brought. The lookout keeps the details in `change`, which is cleared before any looks again. */
+  /** A bit for each kind of news that the event has brought, or `AGAIN`. */
   lookAt(node: Node): number;
+  /** The details of its news; cleared before any lookout looks again. */
   change?: unknown;
-  /** Said by one that follows the roll when it has looked: when it wants to look at that node again in any case, in µs. */
-  due?: number | "at rest" | undefined;
+  /** Of one that follows the roll and the clock: from when on it looks at this node in any case. */
+  dueUs?(node: Node): number;
 }
+
+/** Instead of news, by one that looks at nodes at rest: to be asked again the next time. */
+export const AGAIN = -1;
 
 /** Open when the lookout has any of this news. */
 export interface Gate {
@@ -34,84 +41,100 @@ interface Post extends Gate {
   readonly shift: number;
 }
 
-/** Who looks after an event: usually, and when the roll has a note or somebody is due. */
+/** What is known of a node: the count of its roll, when a lookout is due, and who waits for it to come to rest. */
 interface Round {
-  readonly server: string | undefined;
-  readonly usual: readonly Post[];
-  readonly whole: readonly Post[];
-}
-
-/** For how long the usual round will do in a node: while its roll has this count, and nobody is due. */
-interface Calm {
-  readonly count: number;
-  readonly untilUs: number | undefined;
-  readonly isUntilRest: boolean;
+  count: number;
+  dueUs: number;
+  waiting: number;
 }
 
 const BITS_MAX = 31;
 
+/** Sets of posts are numbers here, with a bit for each. */
 export class Gates {
   /** Of each checker the bits that open a gate of it; undefined for one that every event concerns. */
   private readonly masks: readonly (number | undefined)[];
-  private readonly ofNobody: Round;
-  private readonly ofAnybody: Round;
-  private readonly ofServers: readonly Round[];
-  /** By node. */
-  private calms: Calm[] = [];
+  private readonly posts: readonly Post[];
+  private readonly ofTurn: number;
+  private readonly ofRoll: number;
+  private readonly ofRest: number;
+  private readonly ofServers: readonly { readonly server: string; readonly posts: number }[];
+  private readonly timed: readonly Lookout[];
+  private readonly rounds: readonly Round[];
   /** Who is concerned, by the news there is: there are few combinations. */
   private readonly known = new Rows<readonly number[]>();
   private readonly ungated: readonly number[];
-  /** The first `found` of them have a change. */
-  private readonly finders: Lookout[] = [];
-  private found = 0;
+  /** Those that have a change. */
+  private finders = 0;
 
-  constructor(ofCheckers: readonly (readonly Gate[] | undefined)[]) {
+  constructor(ofCheckers: readonly (readonly Gate[] | undefined)[], nodes: readonly Node[]) {
     const posts = postsOf(ofCheckers.flatMap((gates) => gates ?? []));
+    const lookouts = posts.map(({ lookout }) => lookout);
     const bitsOf = ({ lookout, news }: Gate): number =>
-      news << (posts.find((post) => post.lookout === lookout) as Post).shift;
+      news << (posts[lookouts.indexOf(lookout)] as Post).shift;
+    const those = (is: (after: Occasion) => unknown): number =>
+      lookouts.reduce((set, { after }, i) => (is(after) ? set | (1 << i) : set), 0);
     this.masks = ofCheckers.map((gates) => gates?.reduce((mask, gate) => mask | bitsOf(gate), 0));
-    this.ofNobody = roundOf(posts, false);
-    this.ofAnybody = roundOf(posts, true);
-    this.ofServers = posts.flatMap(({ lookout: { after } }) =>
-      typeof after === "object" ? roundOf(posts, true, after.server) : [],
-    );
+    this.posts = posts;
+    this.ofTurn = those((after) => after === "turn");
+    this.ofRoll = those((after) => (typeof after === "object" ? after.orRoll : after === "roll"));
+    this.ofRest = those((after) => after === "rest");
+    const servers = new Set(lookouts.flatMap(({ after }) => serverOf(after) ?? []));
+    this.ofServers = Array.from(servers, (server) => ({
+      server,
+      posts: those((after) => serverOf(after) === server),
+    }));
+    this.timed = lookouts.filter(({ dueUs }) => dueUs !== undefined);
+    this.rounds = nodes.map(() => ({ count: -1, dueUs: Number.POSITIVE_INFINITY, waiting: 0 }));
     this.ungated = this.behind(0);
   }
 
   /** The places of the checkers that have to look at the event that has just happened in `node`. To be asked once. */
   concernedBy(node: Node): readonly number[] {
-    const { ran, index } = node;
-    const round = ran === undefined ? this.ofNobody : this.ofTurnOf(ran.name);
-    const calm = this.calms[index];
-    if (calm !== undefined && lasts(calm, node))
-      return round.usual.length === 0 ? this.ungated : this.ask(round.usual, node);
-    const concerned = this.ask(round.whole, node);
-    this.calms[index] = calmAfter(this.ofNobody.whole, node);
-    return concerned;
+    const { ran, roll } = node;
+    const round = this.rounds[node.index] as Round;
+    let asked = ran === undefined ? 0 : this.ofTurn | this.ofServer(ran.name);
+    if (round.count !== roll.count || node.nowUs >= round.dueUs) {
+      asked |= this.ofRoll;
+      if (round.count !== roll.count) round.waiting |= this.ofRest;
+      round.count = roll.count;
+      if (this.timed.length > 0) round.dueUs = firstDueUs(this.timed, node);
+    }
+    if (round.waiting !== 0 && isAtRest(node)) {
+      asked |= round.waiting;
+      round.waiting = 0;
+    }
+    return asked === 0 ? this.ungated : this.ask(asked, node, round);
   }
 
   /** The world has been put to another moment. */
   reset(): void {
-    this.calms = [];
+    for (const round of this.rounds) round.count = -1;
   }
 
-  private ask(posts: readonly Post[], node: Node): readonly number[] {
-    const { finders } = this;
-    while (this.found > 0) (finders[--this.found] as Lookout).change = undefined;
+  private ask(asked: number, node: Node, round: Round): readonly number[] {
+    for (; this.finders !== 0; this.finders &= this.finders - 1)
+      this.firstOf(this.finders).lookout.change = undefined;
     let open = 0;
-    for (let i = 0; i < posts.length; i++) {
-      const post = posts[i] as Post;
+    for (let left = asked; left !== 0; left &= left - 1) {
+      const post = this.firstOf(left);
       const news = post.lookout.lookAt(node);
-      if (news === 0) continue;
-      finders[this.found++] = post.lookout;
-      open |= (news & post.news) << post.shift;
+      if (news === AGAIN) round.waiting |= left & -left;
+      else if (news !== 0) {
+        this.finders |= left & -left;
+        open |= (news & post.news) << post.shift;
+      }
     }
     return open === 0 ? this.ungated : (this.known.get(open) ?? this.behind(open));
   }
 
-  private ofTurnOf(name: string | undefined): Round {
-    if (name !== undefined) for (const round of this.ofServers) if (round.server === name) return round;
-    return this.ofAnybody;
+  private firstOf(posts: number): Post {
+    return this.posts[31 - Math.clz32(posts & -posts)] as Post;
+  }
+
+  private ofServer(name: string | undefined): number {
+    if (name === undefined) return 0;
+    return this.ofServers.find(({ server }) => server === name)?.posts ?? 0;
   }
 
   private behind(open: number): readonly number[] {
@@ -121,39 +144,16 @@ export class Gates {
   }
 }
 
-function roundOf(posts: readonly Post[], isTurn: boolean, server?: string): Round {
-  const isUsual = ({ lookout: { after } }: Post) =>
-    typeof after === "object" ? after.server === server : isTurn && after === "turn";
-  const followsRoll = ({ lookout: { after } }: Post) =>
-    typeof after === "object" ? after.orRoll : after === "roll";
-  return {
-    server,
-    usual: posts.filter(isUsual),
-    whole: posts.filter((post) => isUsual(post) || followsRoll(post)),
-  };
+function serverOf(after: Occasion): string | undefined {
+  return typeof after === "object" ? after.server : undefined;
 }
 
-function calmAfter(posts: readonly Post[], { roll }: Node): Calm {
-  let untilUs: number | undefined;
-  let isUntilRest = false;
-  for (let i = 0; i < posts.length; i++) {
-    const { due } = (posts[i] as Post).lookout;
-    if (typeof due === "number") untilUs = Math.min(untilUs ?? due, due);
-    else if (due !== undefined) isUntilRest = true;
-  }
-  return { count: roll.count, untilUs, isUntilRest };
-}
-
-function lasts({ count, untilUs, isUntilRest }: Calm, node: Node): boolean {
-  return (
-    count === node.roll.count &&
-    (untilUs === undefined || node.nowUs < untilUs) &&
-    !(isUntilRest && isAtRest(node))
-  );
+function firstDueUs(timed: readonly Lookout[], node: Node): number {
+  return timed.reduce((us, lookout) => Math.min(us, lookout.dueUs?.(node) ?? us), Number.POSITIVE_INFINITY);
 }
 
 /** Everything sent at this instant has arrived, and nobody waits for a scheduler. */
-export function isAtRest({ arrivals, ready }: Node): boolean {
+function isAtRest({ arrivals, ready }: Node): boolean {
   return arrivals.length === 0 && ready.length === 0;
 }
 

@@ -33,14 +33,8 @@ const NEVER: Look = { atUs: -LOOK_EVERY_US, other: -1, sinceUs: 0 };
 
 function createConnectionChecking({ nodes }: WorldView): RunningChecker {
   const looks = nodes.map(() => new Cell(NEVER));
-  const lookout: Lookout = {
-    after: "roll",
-    lookAt({ index, nowUs }) {
-      const dueUs = (looks[index] as Cell<Look>).value.atUs + LOOK_EVERY_US;
-      this.due = nowUs < dueUs ? dueUs : nowUs + LOOK_EVERY_US;
-      return nowUs < dueUs ? 0 : 1;
-    },
-  };
+  const dueUs = ({ index }: Node): number => (looks[index] as Cell<Look>).value.atUs + LOOK_EVERY_US;
+  const lookout: Lookout = { after: "roll", dueUs, lookAt: (node) => (node.nowUs >= dueUs(node) ? 1 : 0) };
   return watch({
     memory: looks,
     gates: [{ lookout, news: 1 }],

@@ -11,10 +11,9 @@ import type { Node, Process } from "../../../kernel/index.ts";
 import { censusReaders, NOT_YET } from "../census-reader.ts";
 import type { Checker } from "../checker.ts";
 import { type Finding, findings, slotsOf } from "../findings.ts";
-import { isAtRest } from "../gates.ts";
 import { watch } from "../watch.ts";
 
-const joinDeadHolders = censusReaders("deaths", () => {
+const joinDeadHolders = censusReaders({ after: "rest", hasBirths: false }, () => {
   const deadHolder = findings(findDeadHolder);
   return (node) => (hasServerHeard(node) ? deadHolder(node) : NOT_YET);
 });
@@ -34,9 +33,9 @@ export const deadHoldNothing: Checker = {
   },
 };
 
-/** The registry server is free and everything sent at this instant has arrived. */
+/** Of a node at rest: the registry server is free. */
 function hasServerHeard(node: Node): boolean {
-  if (node.paused || !isAtRest(node)) return false;
+  if (node.paused) return false;
   const server = serverOf(node);
   if (server === undefined || server.loop === undefined || server.frame !== undefined) return false;
   return !server.busy && server.suspensions === 0 && server.mailboxLength === 0;

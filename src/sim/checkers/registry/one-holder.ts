@@ -14,7 +14,7 @@ import { type Finding, findings, slotsOf } from "../findings.ts";
 import type { Lookout } from "../gates.ts";
 import { watch } from "../watch.ts";
 
-const joinMisnamed = censusReaders("deaths", () => findings(findMisnamed));
+const joinMisnamed = censusReaders({ after: "roll", hasBirths: false }, () => findings(findMisnamed));
 
 export const oneHolder: Checker = {
   id: "one_holder",

@@ -9,7 +9,6 @@ import { readSupervision, readTree, type Supervision, supervisorsOf } from "../.
 import { ANOTHER, censusReaders, NOT_YET } from "../census-reader.ts";
 import type { Checker } from "../checker.ts";
 import { type Finding, findings, slotsOf } from "../findings.ts";
-import { isAtRest } from "../gates.ts";
 import { watch } from "../watch.ts";
 
 export interface TreeRule {
@@ -21,10 +20,9 @@ export interface TreeRule {
 }
 
 /** The trees of a node that has come to rest with other processes than before. */
-export const settledTrees = censusReaders<Supervision>("births too", () => {
+export const settledTrees = censusReaders<Supervision>({ after: "rest", hasBirths: true }, () => {
   const readingOf = findings(findTree);
   return (node) => {
-    if (!isAtRest(node)) return NOT_YET;
     const reading = readingOf(node);
     for (const supervisor of reading.supervisors) if (isOccupied(supervisor)) return NOT_YET;
     return node.up ? reading.tree : undefined;
