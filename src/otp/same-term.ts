@@ -9,13 +9,18 @@ export function sameTerm(a: Term, b: Term): boolean {
   if (ArrayBuffer.isView(a) || ArrayBuffer.isView(b)) return sameFields(a, b);
   if (Array.isArray(a) || Array.isArray(b)) {
     if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false;
-    return a.every((item: Term, index) => sameTerm(item, b[index]));
+    for (let i = 0; i < a.length; i++) if (!sameTerm(a[i], b[i])) return false;
+    return true;
   }
   const left = a as { readonly [key: string]: Term };
   const right = b as typeof left;
-  const keys = Object.keys(left);
-  if (keys.length !== Object.keys(right).length) return false;
-  return keys.every((key) => Object.hasOwn(right, key) && sameTerm(left[key], right[key]));
+  let keys = 0;
+  for (const key in left) {
+    if (!Object.hasOwn(right, key) || !sameTerm(left[key], right[key])) return false;
+    keys++;
+  }
+  for (const _ in right) keys--;
+  return keys === 0;
 }
 
 function sameFields(a: object, b: object): boolean {

@@ -11,6 +11,7 @@ import type { SupervisionView } from "./supervision-client.ts";
 
 /** P1, between two looks at one server. A child that was stopped and described again is a new one. */
 export function placementViolationOf(before: SupervisionView, after: SupervisionView): string | undefined {
+  if (before.children === after.children) return undefined;
   for (const child of after.children) {
     const earlier = before.children.find(({ id }) => id === child.id);
     if (earlier === undefined) continue;

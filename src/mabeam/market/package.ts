@@ -12,6 +12,7 @@ export type PackageBid = readonly Package[];
 
 /** Hours that can be told apart in one round. */
 export const HOURS = 8;
+const PLACES = Array.from({ length: HOURS }, (_, place) => place);
 const CREDITS_MAX = 1_000;
 
 export function hoursIn(hours: Hours): number {
@@ -20,7 +21,7 @@ export function hoursIn(hours: Hours): number {
 
 /** The hours in a set, from 0. */
 export function placesOf(hours: Hours): readonly number[] {
-  return Array.from({ length: HOURS }, (_, place) => place).filter((place) => (hours & (1 << place)) !== 0);
+  return PLACES.filter((place) => (hours & (1 << place)) !== 0);
 }
 
 /** How many hours a bid is for. */

@@ -3,7 +3,7 @@
  * the array itself and how much of it was there.
  *
  * Invariants
- * - An array that a capture may share is only ever added to, and only by a list that has all of it; a list that went
+ * - What a capture has of an array is only ever added to, and only by a list that has all of it; a list that went
  *   back, and now grows another way, first takes a copy of its part. Captures of different branches stay apart.
  */
 
@@ -17,6 +17,8 @@ interface CapturedList<T> {
 export class AppendList<T> implements Memory {
   private items: T[] = [];
   private count = 0;
+  /** So many items may be part of a capture. */
+  private sealed = 0;
 
   get length(): number {
     return this.count;
@@ -32,12 +34,20 @@ export class AppendList<T> implements Memory {
     this.count++;
   }
 
+  /** Replaces an item that no capture has seen; false when one may have. */
+  amend(index: number, item: T): boolean {
+    if (index >= this.sealed) this.items[index] = item;
+    return index >= this.sealed;
+  }
+
   capture(): CapturedList<T> {
+    this.sealed = this.count;
     return { items: this.items, length: this.count };
   }
 
   restore({ items, length }: CapturedList<T>): void {
     this.items = items;
     this.count = length;
+    this.sealed = length;
   }
 }

@@ -1,9 +1,8 @@
 /**
  * A map kept as the list of its settings, for keys that come and stay: capturing it is capturing the list.
  *
- * Setting a key again is allowed and adds to the list, so this is for what is rarely set twice; for few keys with
- * values that change all the time there is `SmallMap`. A restore reads the list again from its beginning, which is a
- * millisecond for ten thousand settings.
+ * A key that is set again adds to the list once between two captures. A restore reads the list again from its beginning, which
+ * is a millisecond for ten thousand settings.
  */
 
 import { Rows, type TableKey } from "../../../kernel/index.ts";
@@ -13,10 +12,12 @@ import type { Captured, Memory } from "./memory.ts";
 export class AppendMap<K extends TableKey, V> implements Memory {
   /** Keys and values in turns. */
   private readonly settings = new AppendList<K | V>();
-  private index = new Rows<V>();
+  /** Where the value of a key stands. */
+  private index = new Rows<number>();
 
   get(key: K): V | undefined {
-    return this.index.get(key);
+    const at = this.index.get(key);
+    return at === undefined ? undefined : (this.settings.at(at) as V);
   }
 
   has(key: K): boolean {
@@ -24,7 +25,9 @@ export class AppendMap<K extends TableKey, V> implements Memory {
   }
 
   set(key: K, value: V): void {
-    this.index.set(key, value);
+    const at = this.index.get(key);
+    if (at !== undefined && this.settings.amend(at, value)) return;
+    this.index.set(key, this.settings.length + 1);
     this.settings.push(key);
     this.settings.push(value);
   }
@@ -37,7 +40,7 @@ export class AppendMap<K extends TableKey, V> implements Memory {
     this.settings.restore(captured as ReturnType<AppendList<K | V>["capture"]>);
     this.index = new Rows();
     for (let i = 0; i < this.settings.length; i += 2) {
-      this.index.set(this.settings.at(i) as K, this.settings.at(i + 1) as V);
+      this.index.set(this.settings.at(i) as K, i + 1);
     }
   }
 }

@@ -16,8 +16,9 @@ import { Cell } from "../memory/memory.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
-/** A command of a session that was performed, and those before it. */
+/** Commands of a session that were performed, `from` up to `sequence` without a gap, and those before them. */
 interface Performed {
+  readonly from: number;
   readonly sequence: number;
   readonly usedUs: number;
   /** The highest sequence so far: since the session last expired, and ever. */
@@ -28,7 +29,7 @@ interface Performed {
 
 function isAmong(last: Performed | undefined, sequence: number): boolean {
   for (let one = last; one !== undefined && one.highest >= sequence; one = one.before)
-    if (one.sequence === sequence) return true;
+    if (one.from <= sequence && sequence <= one.sequence) return true;
   return false;
 }
 
@@ -66,12 +67,14 @@ class Expected {
     if (isAmong(last, sequence) || (newest !== undefined && sequence <= newest - SESSION_WINDOW))
       return false;
     if (nowUs - issuedUs > SESSION_TTL_US) return false;
+    const isNext = last?.sequence === sequence - 1;
     this.sessions.set(session, {
+      from: isNext ? last.from : sequence,
       sequence,
       usedUs: nowUs,
       newest: Math.max(newest ?? sequence, sequence),
       highest: Math.max(last?.highest ?? sequence, sequence),
-      before: last,
+      before: isNext ? last.before : last,
     });
     return true;
   }
