@@ -6,32 +6,34 @@
  * ends with {{nocatch, R}, Stack} (Erlang reference manual, "Errors and Error Handling").
  */
 
-import type { Term } from "./term.ts";
+import { formatTerm, type Term } from "./term.ts";
 
 export type RaiseClass = "exit" | "error" | "throw";
 
 /** Stands where Erlang would put a stack trace: host stacks differ between engines and must not enter a run. */
 export const STACK = "$stack";
 
-export class Raise extends Error {
-  override readonly name = "Raise";
+/** No `Error`: to take the host's stack, which nobody reads, would cost more than all the rest of a crash. */
+export class Raise {
   readonly class: RaiseClass;
   readonly reason: Term;
 
   constructor(raiseClass: RaiseClass, reason: Term) {
-    super(raiseClass);
     this.class = raiseClass;
     this.reason = reason;
+  }
+
+  /** For one that was raised outside of any process, by mistake. */
+  toString(): string {
+    return `${this.class}(${formatTerm(this.reason)})`;
   }
 }
 
 /** The process has been ended by a signal to itself: unlike a raise, its own code cannot catch it. */
-export class SelfExit extends Error {
-  override readonly name = "SelfExit";
+export class SelfExit {
   readonly reason: Term;
 
   constructor(reason: Term) {
-    super("exit signal to self");
     this.reason = reason;
   }
 }

@@ -4,7 +4,7 @@
  * Specifications come as terms from callbacks and callers, so nothing about them is believed before it is checked.
  */
 
-import type { Mfa, Term } from "../kernel/index.ts";
+import { formatTerm, type Mfa, type Term } from "../kernel/index.ts";
 import {
   AUTO_SHUTDOWNS,
   type AutoShutdown,
@@ -14,6 +14,7 @@ import {
   type Shutdown,
 } from "./child-spec.ts";
 import { isRestartDelay } from "./restart-delay.ts";
+import { sameTerm } from "./same-term.ts";
 
 export type Checked<T> =
   | { readonly ok: true; readonly value: T }
@@ -83,15 +84,29 @@ export function checkChildSpecs(
 ): Checked<readonly Child[]> {
   if (!Array.isArray(specs)) return refused(["invalid_child_spec", specs]);
   const children: Child[] = [];
-  const ids = new Set<Term>();
+  const isNew = newIds();
   for (const spec of specs as readonly Term[]) {
     const checked = checkChildSpec(spec, autoShutdown);
     if (!checked.ok) return checked;
     const { id } = checked.value;
-    if (ids.add(id).size === children.length) return refused(["duplicate_child_name", id]);
+    if (!isNew(id)) return refused(["duplicate_child_name", id]);
     children.push(checked.value);
   }
   return { ok: true, value: children };
+}
+
+/** Says of each id whether it comes for the first time. Tuples and maps are equal by what is in them. */
+function newIds(): (id: Term) => boolean {
+  const scalars = new Set<Term>();
+  const byText = new Map<string, readonly Term[]>();
+  return (id) => {
+    if (typeof id !== "object") return scalars.size < scalars.add(id).size;
+    // Up to the first map: its keys may come in any order.
+    const text = formatTerm(id, Number.POSITIVE_INFINITY).split("%")[0] as string;
+    const alike = byText.get(text) ?? [];
+    byText.set(text, [...alike, id]);
+    return !alike.some((other) => sameTerm(other, id));
+  };
 }
 
 /** supervisor:check_childspecs: as a supervisor with this `autoShutdown` would see them; any, when it is undefined. */

@@ -25,7 +25,7 @@ const MS_US = 1000;
 /** Stops the child if it runs: the child without a process, with what it died of. */
 export function* stopChild(ctx: Context, child: Child): Blocking<Child> {
   const children = [child];
-  yield* stopInPlace(ctx, children);
+  yield* stopAll(ctx, children, children);
   return children[0] as Child;
 }
 
@@ -33,17 +33,20 @@ export function* stopChild(ctx: Context, child: Child): Blocking<Child> {
 export function stopChildren(ctx: Context, children: readonly Child[]): Blocking<readonly Child[]> {
   const left = children.slice();
   return sequel(
-    () => stopInPlace(ctx, left),
+    () => stopAll(ctx, children, left),
     () => left.filter(({ restart }) => restart !== "temporary"),
   );
 }
 
-/** Ends each process as its shutdown value says. One generator for all: there may be a hundred thousand. */
-function* stopInPlace(ctx: Context, children: Child[]): Blocking<void> {
+/**
+ * Ends each process as its shutdown value says, in reverse order. What is left of a child is put into its place in `left`, if
+ * anybody wants it. One generator for all: there may be a hundred thousand.
+ */
+export function* stopAll(ctx: Context, children: readonly Child[], left?: Child[]): Blocking<void> {
   for (let i = children.length - 1; i >= 0; i--) {
     const child = children[i] as Child;
     if (!isRunning(child)) {
-      children[i] = stopped(child);
+      if (left !== undefined) left[i] = stopped(child);
       continue;
     }
     const { id, pid, shutdown } = child;
@@ -56,7 +59,8 @@ function* stopInPlace(ctx: Context, children: Child[]): Blocking<void> {
     }
     const reason = yield* takeExit(ctx, pid, (down as readonly Term[])[4]);
     ctx.emit("otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
-    children[i] = stopped(child, { reason, atUs: ctx.now() });
+    const atUs = ctx.now();
+    if (left !== undefined) left[i] = stopped(child, { reason, atUs });
   }
 }
 

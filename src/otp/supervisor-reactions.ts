@@ -10,7 +10,7 @@ import {
   type Term,
 } from "../kernel/index.ts";
 import type { Child } from "./child-spec.ts";
-import { stopChildren } from "./child-stop.ts";
+import { stopAll } from "./child-stop.ts";
 import { childById, childByPid, listed } from "./child-table.ts";
 import { type NoreplyResult, noreply, stop } from "./server-results.ts";
 import { findDynamic, stopDynamic } from "./simple-one-for-one.ts";
@@ -63,20 +63,16 @@ function carryOut(ctx: Context, verdict: Verdict): NoreplyResult<SupervisorState
   return stop("shutdown", state);
 }
 
-export function* terminate(ctx: Context, _reason: Term, state: SupervisorState): Blocking<void> {
+export function terminate(ctx: Context, _reason: Term, state: SupervisorState): Blocking<void> {
   if (keepsByPid(state)) {
     // OTP cannot watch a child without a process: it ends at once, and its children by their links.
     if (state.remains?.ignored !== undefined) error("function_clause");
-    yield* stopDynamic(ctx, state.dynamic);
-    return;
+    return stopDynamic(ctx, state.dynamic);
   }
   const children = listed(state.children);
   const orphan = ctx.hasDefect("supervisor_orphans_child")
     ? children.find((child) => child.pid !== undefined)
     : undefined;
   if (orphan?.pid !== undefined) ctx.unlink(orphan.pid);
-  yield* stopChildren(
-    ctx,
-    children.filter((child) => child !== orphan),
-  );
+  return stopAll(ctx, orphan === undefined ? children : children.filter((child) => child !== orphan));
 }

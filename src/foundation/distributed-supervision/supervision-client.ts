@@ -97,5 +97,6 @@ export function readSupervision(process: Process): SupervisionView | undefined {
   if (server?.module !== DISTRIBUTED_SUPERVISOR) return undefined;
   const { node, granted, hasLease, leaseUntilUs, isLogLeader, placements, copies } =
     server.state as SupervisionState;
-  return { node, session: granted, hasLease, leaseUntilUs, isLogLeader, ...placements, copies };
+  const { nodes, children } = placements;
+  return { node, session: granted, hasLease, leaseUntilUs, isLogLeader, nodes, children, copies };
 }

@@ -29,6 +29,17 @@ describe("Supervisor 5.7: child specification", () => {
         ]).result,
       ).toEqual(["error", ["start_spec", ["duplicate_child_name", "a"]]]);
     });
+
+    test("S5.7-2: ids that are tuples or maps are equal by what is in them", () => {
+      const resultOf = (...ids: Term[]) =>
+        family(
+          {},
+          ids.map((id) => ({ id: id as string, start })),
+        ).result;
+      const refusalOf = (id: Term) => ["error", ["start_spec", ["duplicate_child_name", id]]];
+      expect(resultOf(["w", 1], ["w", "1"], ["w", 2], ["w", 2])).toEqual(refusalOf(["w", 2]));
+      expect(resultOf({ a: 1, b: 2 }, { a: 1 }, { b: 2, a: 1 })).toEqual(refusalOf({ a: 1, b: 2 }));
+    });
   });
 
   describe("start", () => {

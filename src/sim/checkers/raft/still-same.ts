@@ -10,13 +10,15 @@ export function isStillSame(a: Term, b: Term, wasA: Term, wasB: Term): boolean {
   if (a === b) return true;
   if (!wasA || !wasB) return sameTerm(a, b);
   if (a === wasA && b === wasB) return true;
-  const [left, right] = [wasA as Parts, wasB as Parts];
-  if (Array.isArray(a) && Array.isArray(b))
-    return a.length === b.length && a.every((item, i) => isStillSame(item, b[i], left[i], right[i]));
+  if (Array.isArray(a) && Array.isArray(b) && Array.isArray(wasA) && Array.isArray(wasB)) {
+    for (let i = 0; i < a.length; i++)
+      if ((a[i] !== wasA[i] || b[i] !== wasB[i]) && !isStillSame(a[i], b[i], wasA[i], wasB[i])) return false;
+    return a.length === b.length;
+  }
   if (!isRecord(a) || !isRecord(b)) return sameTerm(a, b);
   const keys = Object.keys(a);
   const isSameAt = (key: string) =>
-    Object.hasOwn(b, key) && isStillSame(a[key], b[key], left[key], right[key]);
+    Object.hasOwn(b, key) && isStillSame(a[key], b[key], (wasA as Parts)[key], (wasB as Parts)[key]);
   return keys.length === Object.keys(b).length && keys.every(isSameAt);
 }
 
