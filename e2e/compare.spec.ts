@@ -16,6 +16,9 @@ async function compareLearningRate(page: Page, value: string): Promise<void> {
   const panel = page.getByRole("main", { name: "Compare" });
   await expect(panel).toBeFocused();
   await panel.getByLabel("Different in B").selectOption({ label: "Learning rate at the start" });
+  await expect(panel.getByLabel("Different in B")).toContainText(
+    "One server too few is taken for a majority",
+  );
   await panel.getByLabel("Value in B").fill(value);
   await panel.getByRole("button", { name: "Compare", exact: true }).click();
   await expect(panel.getByText("Both have come to where the screen is.")).toBeVisible({ timeout: 90_000 });

@@ -44,6 +44,9 @@ export interface Tree extends Supervision {
   readonly rows: readonly TreeRow[];
 }
 
+/** Room that is taken at once; a node may have a million slots and ten supervised processes. */
+const SLOTS_USUAL = 64;
+
 /** Callback modules whose processes are agents. */
 const AGENT_MODULES: ReadonlySet<string> = new Set(["learner"]);
 
@@ -55,7 +58,7 @@ export function kindOf(process: Process): TreeKind {
 
 export function readSupervision(node: Node, supervisors: readonly Process[]): Supervision {
   const views = supervisors.map((process) => readSupervisor(process) as SupervisorView);
-  const slots: boolean[] = [];
+  const slots = new Array<boolean>(Math.min(node.slots.length, SLOTS_USUAL));
   for (const { pid } of supervisors) slots[pid.slot] = true;
   for (const { children } of views)
     for (const { pid } of children)

@@ -2,10 +2,13 @@
 
 import { createLanes } from "../../../base/index.ts";
 import type { LogEntry } from "../../../foundation/consensus/index.ts";
-import { mixTerm } from "../../../kernel/index.ts";
+import { mixTerm, type Term } from "../../../kernel/index.ts";
 
 export function isEqualEntry(a: LogEntry, b: LogEntry): boolean {
-  if (a === b) return true;
+  return a === b || hasSameDigest(a, b);
+}
+
+export function hasSameDigest(a: Term, b: Term): boolean {
   const [left, right] = [createLanes(), createLanes()];
   mixTerm(left, a);
   mixTerm(right, b);

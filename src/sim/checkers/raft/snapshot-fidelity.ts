@@ -14,13 +14,13 @@ import {
   type Snapshot,
 } from "../../../foundation/consensus/index.ts";
 import type { Node, Term } from "../../../kernel/index.ts";
-import { sameTerm } from "../../../otp/index.ts";
 import { Cell } from "../memory/memory.ts";
+import { hasSameDigest } from "./equal-entry.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 import { isStillSame } from "./still-same.ts";
 
-/** Those that were right when they were taken: they stay so in every branch, however late they are installed. */
+/** Those that were right when they were taken, or that a server began with: they may be installed however late, in any branch. */
 const taken = new WeakSet<Snapshot>();
 
 export const snapshotFidelity = raftChecker(
@@ -38,16 +38,17 @@ export const snapshotFidelity = raftChecker(
       memory: [right],
       inspect({ node, before, after, server }) {
         const { snapshot } = after.durable;
+        if (snapshot !== null && before === undefined) taken.add(snapshot);
         if (snapshot === null || before === undefined) return undefined;
         const { index, data } = snapshot;
         const last = before.durable.snapshot;
         const known = rightAt(index);
         if (snapshot === last || (known === undefined && taken.has(snapshot))) return undefined;
-        const isRight =
-          known === undefined
-            ? sameTerm(data, replay(node, server, before, snapshot))
-            : isStillSame(data, known, last?.data, rightAt(last?.index));
-        if (!isRight) return `${node.name} has a snapshot at ${index} that its entries do not lead to`;
+        const wanted = known ?? replay(node, server, before, snapshot);
+        const wantedLast = known === undefined ? undefined : rightAt(last?.index);
+        // By its digest a NaN equals itself.
+        if (!isStillSame(data, wanted, last?.data, wantedLast) && !hasSameDigest(data, wanted))
+          return `${node.name} has a snapshot at ${index} that its entries do not lead to`;
         taken.add(snapshot);
         if (index > (right.value[0]?.index ?? 0)) right.value = [snapshot, ...right.value.slice(0, 1)];
         return undefined;

@@ -2,7 +2,7 @@
  * N1: at most one living process per (node, namespace, key) of the registry, and one per local name of a node.
  *
  * The registry is compared whenever its server has noted a claim, local names when there are more or fewer of them
- * or of processes. Two holders show in the list of whom the server watches: both claims are there, whatever the entry
+ * or a process has died. Two holders show in the list of whom the server watches: both claims are there, whatever the entry
  * says.
  */
 

@@ -22,8 +22,12 @@ export interface TreeRule {
 /** The trees of a node that has come to rest with other processes than before. */
 export const settledTrees = censusReaders<Supervision>({ after: "rest", hasBirths: true }, () => {
   const readingOf = findings(findTree);
+  const known: (readonly Process[])[] = [];
   return (node) => {
+    // In the middle of a restart there is no need to look for supervisors.
+    if (known[node.index]?.some((one) => isOccupied(one) && node.find(one.pid) === one)) return NOT_YET;
     const reading = readingOf(node);
+    known[node.index] = reading.supervisors;
     for (const supervisor of reading.supervisors) if (isOccupied(supervisor)) return NOT_YET;
     return node.up ? reading.tree : undefined;
   };
