@@ -16,6 +16,8 @@ import {
   verdictText,
   writeHistory,
 } from "../sim/index.ts";
+import { askInPage } from "./browser/workers-in-page.ts";
+import type { Judged, JudgeOrder } from "./history.worker.ts";
 import { readResources } from "./resources.ts";
 import { planOf, type RunPlan } from "./run-plan.ts";
 import { fail, parseDuration, parseOptions, type Subcommand } from "./subcommand.ts";
@@ -40,13 +42,14 @@ Scenarios that have clients: ${NAMES}
   --defect NAME     switch on a planted defect (see docs/defects.md)
   --check           judge the history and print the verdict instead
   --lag TIME        how old a read_stale may be when judged (default ${LAG_US / 1_000_000}s)
+  --browser         with --check: judge in Chromium, and say how long it took (needs the development tools)
   --json            with --check: the verdict as one JSON object
 
 Exit code 0; with --check 1 when the history is not linearizable or cannot be decided; 2 for a wrong command.`;
 
 const OPTIONS = {
   values: ["seed", "until", "input", "faults", "set", "defect", "lag"],
-  flags: ["check", "json"],
+  flags: ["check", "browser", "json"],
 };
 
 export const historyCommand: Subcommand = {
@@ -68,15 +71,21 @@ export const historyCommand: Subcommand = {
       process.stdout.write(writeHistory(history));
       return 0;
     }
-    const verdict = judgeHistory(history, lagUs.value);
+    const { verdict, browserMs } = await judge([history, lagUs.value], flags.has("browser"));
+    const took = browserMs === undefined ? "" : ` (${browserMs} ms in Chromium)`;
     const { scenario, seed } = plan.value;
     const text = flags.has("json")
-      ? JSON.stringify({ scenario, seed, operations: history.length, verdict })
-      : `${scenario}, seed ${seed}: ${verdictText(verdict)}`;
+      ? JSON.stringify({ scenario, seed, operations: history.length, verdict, browserMs })
+      : `${scenario}, seed ${seed}: ${verdictText(verdict)}${took}`;
     process.stdout.write(`${text}\n`);
     return verdict.kind === "linearizable" ? 0 : 1;
   },
 };
+
+async function judge(order: JudgeOrder, isInBrowser: boolean): Promise<Judged> {
+  if (!isInBrowser) return { verdict: judgeHistory(...order) };
+  return (await askInPage<JudgeOrder, Judged>("src/cli/history.worker.ts", [order]))[0] as Judged;
+}
 
 /** Invariants are not checked: a run would stop at the first broken one, and the history is to show it by itself. */
 function openRun({ scenario: id, parameters: given, seed, inputs, defects }: RunPlan): Result<Run> {
