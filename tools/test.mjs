@@ -17,8 +17,8 @@ let pageBuilt = false;
 /** Biome takes no notice of NO_COLOR. */
 const colours = process.stdout.isTTY ? "--colors=force" : "--colors=off";
 
-/** Of each scenario; `npm run campaign` goes on from there. */
-const campaignSeeds = 5;
+/** Of each scenario, three minutes in all on two cores; `npm run campaign` goes on from there. */
+const campaignSeeds = 40;
 
 /** Runs that engines are compared by: each scenario in two ways, each way twice or more. */
 const engineRuns = 12;
@@ -63,7 +63,7 @@ async function runVitest() {
  * the verdict is that of the code and not of the day.
  */
 async function runCampaign() {
-  const options = ["--seeds", String(campaignSeeds), "--faults", "3s", "--healthy", "2s"];
+  const options = ["--seeds", String(campaignSeeds)];
   const args = [join(root, "tools/cli.mjs"), "campaign", ...options];
   return countStage(await run([process.execPath, args]));
 }

@@ -14,13 +14,9 @@ export function sameTerm(a: Term, b: Term): boolean {
   }
   const left = a as { readonly [key: string]: Term };
   const right = b as typeof left;
-  let keys = 0;
-  for (const key in left) {
-    if (!Object.hasOwn(right, key) || !sameTerm(left[key], right[key])) return false;
-    keys++;
-  }
-  for (const _ in right) keys--;
-  return keys === 0;
+  const keys = Object.keys(left);
+  for (const key of keys) if (!Object.hasOwn(right, key) || !sameTerm(left[key], right[key])) return false;
+  return keys.length === Object.keys(right).length;
 }
 
 function sameFields(a: object, b: object): boolean {

@@ -28,9 +28,7 @@ describe("Supervisor 5.7: child specification", () => {
           { id: "a", start },
         ]).result,
       ).toEqual(["error", ["start_spec", ["duplicate_child_name", "a"]]]);
-    });
-
-    test("S5.7-2: ids that are tuples or maps are equal by what is in them", () => {
+      // Tuples and maps are equal by what is in them.
       const resultOf = (...ids: Term[]) =>
         family(
           {},
