@@ -44,9 +44,11 @@ export class Ring<T> {
   }
 
   private grow(): void {
-    const slots: (T | undefined)[] = this.toArray();
-    while (slots.length < 2 * this.length) slots.push(undefined);
-    this.slots = slots;
-    this.head = 0;
+    const { slots, head, length } = this;
+    // Twice in a row, all values follow each other from the head on.
+    this.slots = slots
+      .concat(slots)
+      .fill(undefined, 0, head)
+      .fill(undefined, head + length);
   }
 }

@@ -22,6 +22,13 @@ import { settle, turn } from "./turn.ts";
 /** Occupied, held, or already in the queue: whatever comes has to wait. Limits alone keep nobody from running. */
 const OCCUPIED = STATUS.busy | STATUS.queued | STATUS.suspended;
 
+/** The usual case of `deliverMessage`: nothing keeps the process from handling this message now. */
+export function takesAtOnce(node: Node, process: Process, body: Term): boolean {
+  const { frame, status } = process;
+  if ((status & ~STATUS.trapping) !== 0 || node.freeSchedulers === 0) return false;
+  return frame === undefined || wants(node, process, frame, body);
+}
+
 /** A message reaches a live process: run it now, or keep it. */
 // biome-ignore lint/complexity/useMaxParams: the hot path allocates no options object
 export function deliverMessage(
@@ -50,7 +57,7 @@ export function deliverMessage(
  * `shutdown`, then `kill`) are acted on before the receiver's code runs; when nothing is under way, it runs at once.
  */
 export function deliverNotice(node: Node, process: Process, body: Term, causeSeq: number): void {
-  if (node.arrivals.length === 0 && node.ready.length === 0) {
+  if (isQuiet(node)) {
     deliverMessage(node, process, undefined, body, node.index, causeSeq);
     return;
   }
@@ -73,8 +80,10 @@ function wants(node: Node, process: Process, frame: Frame, body: Term): boolean 
   return waiting.match === undefined || waiting.match(body);
 }
 
-/** A ready process takes its turn: the message it waits for, its timeout, or its finished work. */
-export function runReady(node: Node, process: Process): void {
+/** The first ready process takes its turn: the message it waits for, its timeout, or its finished work. */
+export function runReady(node: Node): void {
+  const process = node.find(node.ready.shift());
+  if (process === undefined) return;
   process.status &= ~STATUS.queued;
   if ((process.status & (STATUS.busy | STATUS.suspended)) !== 0) return;
   const { frame } = process;
@@ -116,7 +125,14 @@ export function becomeReady(node: Node, process: Process, causeSeq: number): voi
   const { frame } = process;
   if (frame === undefined || frame.started) return;
   frame.lastSeq = causeSeq;
-  node.makeReady(process);
+  if (isQuiet(node) && node.freeSchedulers > 0 && (process.status & OCCUPIED) === 0)
+    turn(node, process, EVENT_KIND.resumed, undefined, node.index, causeSeq, undefined);
+  else node.makeReady(process);
+}
+
+/** Nothing is under way and nobody waits for a turn. */
+function isQuiet(node: Node): boolean {
+  return node.arrivals.length === 0 && node.ready.length === 0;
 }
 
 /** An entry for the receive timeout of a process is due. */

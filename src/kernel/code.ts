@@ -60,6 +60,27 @@ export type FunctionResult = Become | EnterLoop | undefined;
 /** What `spawn` runs: a generator (or a plain function that needs no wait) returning a `FunctionResult`. */
 export type ProcessFunction = (ctx: Context, ...args: never[]) => unknown;
 
+/** `run(ctx, ...args)`, which takes a hundred instructions more than a call whose arguments are counted. */
+export function apply(run: ProcessFunction, ctx: Context, args: readonly Term[]): unknown {
+  const call = run as (ctx: Context, ...args: Term[]) => unknown;
+  switch (args.length) {
+    case 0:
+      return call(ctx);
+    case 1:
+      return call(ctx, args[0]);
+    case 2:
+      return call(ctx, args[0], args[1]);
+    case 3:
+      return call(ctx, args[0], args[1], args[2]);
+    case 4:
+      return call(ctx, args[0], args[1], args[2], args[3]);
+    case 5:
+      return call(ctx, args[0], args[1], args[2], args[3], args[4]);
+    default:
+      return call(ctx, ...args);
+  }
+}
+
 export interface Loop {
   readonly name: string;
   /** Handles one message: the next state, or a generator that returns it. Raise to end the process. */

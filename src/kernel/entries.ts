@@ -1,13 +1,14 @@
-/** The functions a node has spawned processes with, looked up once each. */
+/** The functions a node has spawned processes with and the loops they enter, looked up once each. */
 
-import { assert } from "../base/index.ts";
-import type { Code, Entry } from "./code.ts";
+import { assert, mistake } from "../base/index.ts";
+import type { Code, Entry, Loop } from "./code.ts";
 
 export class Entries {
   private readonly code: Code;
   private readonly found = new Map<string, Map<string, Entry>>();
   private last: Entry | undefined = undefined;
   private lastLabelled: Entry | undefined = undefined;
+  private lastLoop: Loop | undefined = undefined;
 
   constructor(code: Code) {
     this.code = code;
@@ -19,6 +20,14 @@ export class Entries {
     if (last !== undefined && last.fn === fn && last.module === module) return last;
     this.last = this.found.get(module)?.get(fn) ?? this.add(module, fn);
     return this.last;
+  }
+
+  loop(name: string): Loop {
+    if (this.lastLoop === undefined || this.lastLoop.name !== name)
+      this.lastLoop =
+        this.code.get(name)?.loop ??
+        mistake(`no loop named "${name}": list its module in the scenario's code`);
+    return this.lastLoop;
   }
 
   /** An entry under another label: one for all who are spawned alike, one after the other. */

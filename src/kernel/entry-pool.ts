@@ -5,6 +5,8 @@
  * Invariants: a row is free, or has an item and is in the list that its `SLOT` names.
  */
 
+import type { TimedEntry } from "./timed-queue.ts";
+
 export const NONE = -1;
 
 /** A row as doubles, `doubles[row * DOUBLES + …]`: its time in µs, then its sequence. */
@@ -49,6 +51,19 @@ export class EntryPool<T> {
     this.items[row] = undefined;
     this.size--;
     this.release(row);
+  }
+
+  /** As plain data, by row. */
+  entries(): TimedEntry<T>[] {
+    const { doubles, words } = this;
+    const entries: TimedEntry<T>[] = [];
+    this.items.forEach((item, row) => {
+      if (item === undefined) return;
+      const timeUs = doubles[row * DOUBLES] as number;
+      const seq = doubles[row * DOUBLES + SEQ] as number;
+      entries.push({ handle: row, timeUs, order: words[row * WORDS + ORDER] as number, seq, item });
+    });
+    return entries;
   }
 
   /** Forgets all entries, and makes so many rows to be filled by hand. */

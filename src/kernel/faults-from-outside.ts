@@ -27,13 +27,13 @@ export function floodFromOutside(node: Node, pid: Pid, count: number, inputSeq: 
   const process = aimedAt(node, pid, inputSeq, ["flood", count]);
   if (process === undefined) return;
   for (let i = 1; i <= count; i++)
-    node.enqueue(SIGNAL.message, pid, undefined, ["flood", i], node.currentSeq);
+    node.arrivals.push(SIGNAL.message, pid, undefined, ["flood", i], node.currentSeq);
 }
 
 /** A message from outside to a process. */
 export function messageFromOutside(node: Node, pid: Pid, message: Term, inputSeq: number): void {
   if (aimedAt(node, pid, inputSeq, message) === undefined) return;
-  node.enqueue(SIGNAL.message, pid, undefined, message, node.currentSeq);
+  node.arrivals.push(SIGNAL.message, pid, undefined, message, node.currentSeq);
 }
 
 /** The next `count` messages reach the process twice. */

@@ -252,8 +252,8 @@ describe("a process that hangs", () => {
     const process = node.processes()[1];
     if (process === undefined) throw new Error("there is a victim");
     hangFromOutside(node, process.pid, 1);
-    node.enqueue(1, process.pid, undefined, ["EXIT", process.pid, "shutdown"], 0);
-    node.enqueue(0, process.pid, undefined, "hello", 0);
+    node.arrivals.push(1, process.pid, undefined, ["EXIT", process.pid, "shutdown"], 0);
+    node.arrivals.push(0, process.pid, undefined, "hello", 0);
     runUntil(node, 10);
     expect({ alive: process.alive, log }).toEqual({ alive: true, log: [] });
     node.release(process);
@@ -274,10 +274,10 @@ describe("a process that hangs", () => {
     const process = node.processes()[1];
     if (process === undefined) throw new Error("there is a victim");
     limitFromOutside(node, process.pid, { policy: "kill", stateBytesMax: 200 }, 1);
-    for (let i = 0; i < 3; i++) node.enqueue(0, process.pid, undefined, "small", 0);
+    for (let i = 0; i < 3; i++) node.arrivals.push(0, process.pid, undefined, "small", 0);
     runUntil(node, 10);
     expect(process.alive).toBe(true);
-    for (let i = 0; i < 10; i++) node.enqueue(0, process.pid, undefined, "small", 0);
+    for (let i = 0; i < 10; i++) node.arrivals.push(0, process.pid, undefined, "small", 0);
     runUntil(node, 10);
     expect(process.alive).toBe(false);
   });

@@ -8,7 +8,7 @@
  */
 
 import { assert, ensure } from "../base/index.ts";
-import { type Blocking, type Entry, isBlocking, type Receive, type Request } from "./code.ts";
+import { apply, type Blocking, type Entry, isBlocking, type Receive, type Request } from "./code.ts";
 import { Mishaps } from "./mishaps.ts";
 import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
@@ -68,8 +68,9 @@ export function rebuildFrame(node: Node, process: Process, frame: Frame): Blocki
 }
 
 function rebuild(node: Node, process: Process, frame: Frame): Blocking<unknown> {
-  const outer = { current: node.current, spentUs: node.spentUs };
-  node.current = process;
+  const { ran, isRunning, spentUs } = node;
+  node.ran = process;
+  node.isRunning = true;
   if (frame.mishaps !== undefined) frame.mishaps.writes = 0;
   node.replayCursor = 0;
   const generator = enter(node, process, frame);
@@ -90,15 +91,16 @@ function rebuild(node: Node, process: Process, frame: Frame): Blocking<unknown> 
   const request = step.value as Request;
   frame.waiting = request.kind === "receive" ? request : undefined;
   node.replayCursor = -1;
-  node.current = outer.current;
-  node.spentUs = outer.spentUs;
+  node.ran = ran;
+  node.isRunning = isRunning;
+  node.spentUs = spentUs;
   return generator;
 }
 
 /** Runs the frame's code: a generator when it waits, else its result. */
 export function enter(node: Node, process: Process, frame: Frame): unknown {
   const { entry, input } = frame;
-  if (entry !== undefined) return entry.run(node.context, ...(input as never[]));
+  if (entry !== undefined) return apply(entry.run, node.context, input);
   const loop = ensure(process.loop, "only a loop process handles messages");
   return loop.handle(node.context, input[0] as never, input[1] as Term);
 }

@@ -16,6 +16,7 @@ export type {
 } from "./code.ts";
 export {
   answerTo,
+  apply,
   become,
   createCode,
   enterLoop,

@@ -11,7 +11,7 @@ import { Frame } from "./frame.ts";
 import type { Node } from "./node.ts";
 import { Process, STATUS } from "./process.ts";
 import { SIGNAL } from "./signal.ts";
-import type { Pid, Term } from "./term.ts";
+import { Pid, type Term } from "./term.ts";
 import { EVENT_KIND } from "./trace.ts";
 import { isElsewhere, leaveList } from "./watch.ts";
 
@@ -21,14 +21,14 @@ export function spawnProcess(node: Node, mfa: Mfa, options: SpawnOptions | undef
   const { current } = node;
   const parent = current?.pid;
   const own = options?.label === undefined ? entry : node.entries.labelled(entry, options.label);
-  const process = new Process(node.newPid(slot), parent, own, node.nowUs);
+  const process = new Process(new Pid(node.index, ++node.serial, slot), parent, own, node.nowUs);
   process.frame = new Frame(entry, mfa[2]);
   node.slots[slot] = process;
   node.processCount++;
   node.roll.note(slot);
   if (options !== undefined) applyOptions(process, options, current);
   const seq = node.record(EVENT_KIND.spawned, process, parent, node.index, node.currentSeq, own.label);
-  node.enqueue(SIGNAL.start, process.pid, parent, undefined, seq);
+  node.arrivals.push(SIGNAL.start, process.pid, parent, undefined, seq);
   return process;
 }
 
@@ -59,10 +59,12 @@ export function terminate(node: Node, process: Process, reason: Term): void {
 }
 
 function tellLinks(node: Node, process: Process, reason: Term): void {
-  const { pid } = process;
+  const { pid, links } = process;
   const notice = ["EXIT", pid, reason];
-  for (const peer of process.linkedPids())
-    node.dispatch(SIGNAL.broken_link, peer, pid, notice, node.currentSeq);
+  if (links instanceof Pid) node.dispatch(SIGNAL.broken_link, links, pid, notice, node.currentSeq);
+  else
+    for (const peer of process.linkedPids())
+      node.dispatch(SIGNAL.broken_link, peer, pid, notice, node.currentSeq);
 }
 
 /** Those who watch the dead process hear of it, in the order in which they began to. */
@@ -73,7 +75,7 @@ function tellWatchers(node: Node, process: Process, reason: Term): void {
   process.firstWatcher = undefined;
   while (entry !== undefined) {
     const { nextWatcher, owner } = entry;
-    const notice = ["DOWN", entry.ref, "process", entry.object, reason];
+    const notice = ["DOWN", entry.ref, "process", entry.object ?? process.pid, reason];
     node.dispatch(SIGNAL.down, owner, process.pid, notice, seq);
     leaveList(entry);
     if (owner.node !== local) node.watches.dropForeign(entry);

@@ -51,7 +51,7 @@ export function overMailboxLimit(node: Node, process: Process, signal: Delivery)
     case "back_pressure": {
       const sender = signal.from === undefined ? undefined : node.find(signal.from);
       if (sender !== undefined && sender !== process) {
-        node.suspend(sender);
+        sender.suspend();
         const parts = process.parts();
         parts.heldSenders ??= [];
         parts.heldSenders.push(sender.pid);
@@ -81,7 +81,7 @@ function doubleIfArmed(node: Node, process: Process, signal: Delivery): void {
   rare.doubleNext--;
   const { from, body, causeNode, causeSeq } = signal;
   const seq = node.record(EVENT_KIND.limit, process, from, causeNode, causeSeq, "doubled");
-  node.enqueue(SIGNAL.message, process.pid, from, body, seq);
+  node.arrivals.push(SIGNAL.message, process.pid, from, body, seq);
 }
 
 /** Looks at the memory limit; true when the process is gone. */
@@ -121,7 +121,7 @@ export function restIfSpent(node: Node, process: Process): boolean {
     terminate(node, process, "limit");
     return true;
   }
-  node.suspend(process);
+  process.suspend();
   node.at(window + windowUs - node.nowUs, TIMED_CLASS.timer, { kind: "release", pid: process.pid });
   return true;
 }

@@ -36,8 +36,11 @@ function keepNotice(node: Node, process: Process, notice: Term): void {
 /** is_process_alive/1: signals the caller has sent to the process before are taken into account. */
 export function isAlive(node: Node, process: Process, pid: Pid): boolean {
   const target = pid.node === node.index ? node.find(pid) : undefined;
-  if (target === undefined || node.arrivals.exits === 0) return target !== undefined;
-  const doom = node.arrivals.find(SIGNAL.exit, pid, process.pid);
+  return target !== undefined && (node.arrivals.exits === 0 || outlivesSignals(node, process, target));
+}
+
+function outlivesSignals(node: Node, process: Process, target: Process): boolean {
+  const doom = node.arrivals.find(SIGNAL.exit, target.pid, process.pid);
   const reason = (doom as readonly Term[] | undefined)?.[2];
   return doom === undefined || (reason !== "kill" && (reason === "normal" || target.trapExit));
 }
@@ -106,14 +109,14 @@ function tellCutOff(node: Node, process: Process, to: Pid | RemoteName, ref: Ref
 /** A signal of its own node to the running process: under way at once, or when the time that it has spent has passed. */
 // biome-ignore lint/complexity/useMaxParams: the parts of a signal
 function tell(node: Node, process: Process, kind: SignalKind, from: Pid | undefined, notice: Term): void {
-  if (node.spentUs === 0) node.enqueue(kind, process.pid, from, notice, node.currentSeq);
+  if (node.spentUs === 0) node.arrivals.push(kind, process.pid, from, notice, node.currentSeq);
   else process.sendLater(kind, process.pid, from, notice, node.currentSeq);
 }
 
 /** A monitor set together with the spawn: nothing can happen in between. */
 export function watchDirectly(node: Node, watcher: Process, watched: Process): readonly [Pid, Ref] {
   const entry = openWatch(node, watcher, watched.pid, undefined);
-  watch(watched, entry, watched.pid);
+  watch(watched, entry, undefined);
   return [watched.pid, entry.ref];
 }
 

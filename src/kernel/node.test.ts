@@ -421,8 +421,8 @@ describe("suspension", () => {
     runAll(node);
     const pid = node.processes()[0]?.pid as Pid;
     suspendFromOutside(node, pid, 1);
-    node.enqueue(0, pid, undefined, "a", 0);
-    node.enqueue(0, pid, undefined, "b", 0);
+    node.arrivals.push(0, pid, undefined, "a", 0);
+    node.arrivals.push(0, pid, undefined, "b", 0);
     runAll(node);
     expect(log).toEqual([]);
     resumeFromOutside(node, pid, 2);

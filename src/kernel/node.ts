@@ -14,7 +14,7 @@
  * - Nothing depends on host time, host randomness, or on how many events the caller asks for at once.
  */
 
-import { assert, Ring } from "../base/index.ts";
+import { assert, mistake, Ring } from "../base/index.ts";
 import type { HeldSignal } from "./barrier.ts";
 import { type Clock, localTimeUs } from "./clock.ts";
 import type { Code, Mfa } from "./code.ts";
@@ -99,13 +99,13 @@ export class Node {
   readonly later = new TimingWheel<Later>();
   readonly timers = new TimerTable();
 
-  /** The process that runs now, the event it runs in, and the virtual time it has spent in it. */
-  current: Process | undefined = undefined;
-  currentSeq = 0;
-  /** For observers: whose code ran in the newest event. No other state has changed in it. */
+  /** Whose code ran in the newest event, or still runs. No other state has changed in it. */
   ran: Process | undefined = undefined;
-  readonly roll = new Roll();
+  isRunning = false;
+  /** The event that it runs in, and the virtual time it has spent in it. */
+  currentSeq = 0;
   spentUs = 0;
+  readonly roll = new Roll();
   /** How far the answers of the running frame have been replayed; -1 while they are recorded. */
   replayCursor = -1;
   readonly prelude = new Prelude();
@@ -121,15 +121,32 @@ export class Node {
     this.handlerCostUs = options.handlerCostUs ?? 0;
     this.defects = options.defects ?? new Set();
     this.transmit = options.transmit ?? (() => undefined);
-    this.trace = new Trace(options.index, options.traceCapacity);
+    this.trace = new Trace(this, options.traceCapacity);
     this.streams = new Streams(options.seed, options.index);
     this.entries = new Entries(options.code);
     this.context = new NodeContext(this);
   }
 
+  /** It has more processes than a processor's caches hold. */
+  get isCrowded(): boolean {
+    return this.processCount > 50_000;
+  }
+
+  /** The process that runs now. */
+  get current(): Process | undefined {
+    return this.isRunning === true ? this.ran : undefined;
+  }
+
+  /** The process that makes a system call. */
+  get running(): Process {
+    return this.isRunning === true
+      ? (this.ran as Process)
+      : mistake("a context may only be used by the process that is running");
+  }
+
   /** The frame of the running process; a plain handler has none. */
   get frame(): Frame | undefined {
-    return this.current === undefined ? undefined : this.current.frame;
+    return this.isRunning === true ? (this.ran as Process).frame : undefined;
   }
 
   /** Time of the next event; Infinity when nothing will ever happen by itself. */
@@ -177,7 +194,6 @@ export class Node {
     payload: Term,
   ): number {
     return this.trace.record(
-      this.nowUs,
       kind,
       actor === undefined ? 0 : actor.pid.serial,
       peer === undefined ? this.index : peer.node,
@@ -190,12 +206,12 @@ export class Node {
 
   /** Sends a signal on behalf of the running process, or, when it has spent time, keeps it until that has passed. */
   emit(kind: SignalKind, to: Address, body: Term): void {
-    const process = this.current;
-    const from = process?.pid;
-    if (process !== undefined && this.spentUs > 0) process.sendLater(kind, to, from, body, this.currentSeq);
+    const process = this.running;
+    const { currentSeq } = this;
+    if (this.spentUs > 0) process.sendLater(kind, to, process.pid, body, currentSeq);
     else if (typeof to === "string" || to.node === this.index)
-      this.arrivals.push(kind, to, from, body, this.currentSeq);
-    else this.dispatch(kind, to, from, body, this.currentSeq);
+      this.arrivals.push(kind, to, process.pid, body, currentSeq);
+    else this.dispatch(kind, to, process.pid, body, currentSeq);
   }
 
   /** Puts a signal caused by an event of this node on its way: into its arrivals or to the network. */
@@ -219,7 +235,6 @@ export class Node {
     const { index } = this;
     const peer = to instanceof Pid ? to.serial : 0;
     const seq = this.trace.record(
-      this.nowUs,
       EVENT_KIND.net_sent,
       from === undefined ? 0 : from.serial,
       to.node,
@@ -229,12 +244,6 @@ export class Node {
       body,
     );
     this.transmit(to.node, { kind, to, from, body, causeNode: index, causeSeq: seq });
-  }
-
-  /** Appends a signal of this node to its arrivals. */
-  // biome-ignore lint/complexity/useMaxParams: the hot path allocates no options object
-  enqueue(kind: SignalKind, to: Address, from: Pid | undefined, body: Term, causeSeq: number): void {
-    this.arrivals.push(kind, to, from, body, causeSeq);
   }
 
   /** A signal from another node arrives at `timeUs`; `seq` is the sending node's, unique per source. */
@@ -247,10 +256,6 @@ export class Node {
     return this.later.insert(this.nowUs + delayUs, timedOrder(timedClass, this.index), ++this.laterSeq, item);
   }
 
-  newPid(slot: number): Pid {
-    return new Pid(this.index, ++this.serial, slot);
-  }
-
   newRef(): Ref {
     return new Ref(this.index, ++this.refSerial);
   }
@@ -259,12 +264,6 @@ export class Node {
     if ((process.status & STATUS.queued) !== 0) return;
     process.status |= STATUS.queued;
     this.ready.push(process.pid);
-  }
-
-  /** Keeps a process from being run until `release` was called as often. */
-  suspend(process: Process): void {
-    process.parts().suspensions++;
-    process.status |= STATUS.suspended;
   }
 
   /** Takes one hold off a suspended process and lets it go on when it was the last. */

@@ -49,26 +49,17 @@ export function peersOf(node: Node): number[] {
 /** The connection to `peer` is lost: links and monitors across it break with `noconnection`. */
 export function peerDown(node: Node, peer: number, causeNode: number, causeSeq: number): void {
   if (!node.connected.delete(peer)) return;
-  const seq = node.trace.record(
-    node.nowUs,
-    EVENT_KIND.node_down,
-    0,
-    peer,
-    0,
-    causeNode,
-    causeSeq,
-    `n${peer + 1}`,
-  );
+  const seq = node.trace.record(EVENT_KIND.node_down, 0, peer, 0, causeNode, causeSeq, `n${peer + 1}`);
   node.currentSeq = seq;
   for (const process of node.processes()) {
     for (const other of process.linkedPids()) {
       if (other.node === peer)
-        node.enqueue(SIGNAL.broken_link, process.pid, other, ["EXIT", other, "noconnection"], seq);
+        node.arrivals.push(SIGNAL.broken_link, process.pid, other, ["EXIT", other, "noconnection"], seq);
     }
     for (const { ref, target } of process.owned()) {
       if (typeof target !== "object" || target.node !== peer) continue;
       const object: Term = target instanceof Pid ? target : [target.name, `n${peer + 1}`];
-      node.enqueue(
+      node.arrivals.push(
         SIGNAL.down,
         process.pid,
         undefined,
@@ -85,21 +76,13 @@ export function peerDown(node: Node, peer: number, causeNode: number, causeSeq: 
 export function peerUp(node: Node, peer: number, causeNode: number, causeSeq: number): void {
   if (node.connected.has(peer)) return;
   node.connected.add(peer);
-  const seq = node.trace.record(
-    node.nowUs,
-    EVENT_KIND.node_up,
-    0,
-    peer,
-    0,
-    causeNode,
-    causeSeq,
-    `n${peer + 1}`,
-  );
+  const seq = node.trace.record(EVENT_KIND.node_up, 0, peer, 0, causeNode, causeSeq, `n${peer + 1}`);
   tellWatchers(node, ["nodeup", `n${peer + 1}`], seq);
 }
 
 function tellWatchers(node: Node, message: Term, seq: number): void {
-  for (const watcher of node.nodeWatchers) node.enqueue(SIGNAL.message, watcher, undefined, message, seq);
+  for (const watcher of node.nodeWatchers)
+    node.arrivals.push(SIGNAL.message, watcher, undefined, message, seq);
 }
 
 /** An exit signal from outside, e.g. a person: `kill`, or any other reason as exit/2 would send it. */
@@ -116,7 +99,7 @@ export function suspendFromOutside(node: Node, pid: Pid, inputSeq: number): bool
   const process = node.find(pid);
   if (process === undefined) return false;
   node.currentSeq = node.record(EVENT_KIND.input, process, undefined, INPUT_NODE, inputSeq, "suspend");
-  node.suspend(process);
+  process.suspend();
   return true;
 }
 
@@ -133,7 +116,7 @@ export function sendFromOutside(node: Node, name: string, message: Term, inputSe
   const pid = node.names.get(name);
   if (pid === undefined) return false;
   const seq = node.record(EVENT_KIND.input, undefined, pid, INPUT_NODE, inputSeq, message);
-  node.enqueue(SIGNAL.message, pid, undefined, message, seq);
+  node.arrivals.push(SIGNAL.message, pid, undefined, message, seq);
   return true;
 }
 

@@ -12,11 +12,12 @@ import { Mishaps } from "./mishaps.ts";
 
 /** Answers that are kept. A handler that never waits may ask a million times. */
 const KEPT = 1024;
+const NOTHING: readonly unknown[] = [...new Array<unknown>(KEPT)];
 
 export class Prelude {
   /** Answers so far. */
   count = 0;
-  private readonly answers: unknown[] = [undefined];
+  private readonly answers: unknown[] = NOTHING.slice();
   private mishaps: Mishaps | undefined = undefined;
 
   begin(): void {

@@ -5,7 +5,7 @@
  * from the frame and calls that only act do nothing (see `answers.ts`).
  */
 
-import { mistake, type Prng } from "../base/index.ts";
+import type { Prng } from "../base/index.ts";
 import { answer, isReplaying, refuse, replay } from "./answers.ts";
 import type { Code, Mfa } from "./code.ts";
 import type { Context, SpawnOptions, TableOptions } from "./context.ts";
@@ -14,18 +14,13 @@ import { spawnProcess } from "./lifecycle.ts";
 import * as links from "./link-calls.ts";
 import type { Node } from "./node.ts";
 import { peersOf } from "./power.ts";
-import type { AliasMode, Process } from "./process.ts";
+import type { AliasMode } from "./process.ts";
 import { SIGNAL } from "./signal.ts";
 import * as tables from "./table-calls.ts";
 import type { TableKey } from "./table-key.ts";
 import type { Address, Pid, Ref, RemoteName, Term } from "./term.ts";
 import * as timers from "./timer-calls.ts";
 import { EVENT_KIND } from "./trace.ts";
-
-/** The process that makes the call. */
-function running(node: Node): Process {
-  return node.current ?? mistake("a context may only be used by the process that is running");
-}
 
 function streamOf(node: Node, purpose: string): Prng {
   return node.streams.get(purpose, node.incarnation);
@@ -39,7 +34,7 @@ export class NodeContext implements Context {
   }
 
   get self(): Pid {
-    return running(this.home).pid;
+    return this.home.running.pid;
   }
   get node(): number {
     return this.home.index;
@@ -92,37 +87,37 @@ export class NodeContext implements Context {
     const node = this.home;
     return isReplaying(node)
       ? replay(node)
-      : answer(node, links.request(node, running(node), to, tag, request));
+      : answer(node, links.request(node, node.running, to, tag, request));
   }
 
   exit(to: Pid, reason: Term): void {
     const node = this.home;
     if (isReplaying(node)) replay(node);
-    else answer(node, links.exitTo(node, running(node), to, reason));
+    else answer(node, links.exitTo(node, node.running, to, reason));
   }
   link(to: Pid): void {
     const node = this.home;
     if (isReplaying(node)) replay(node);
-    else answer(node, links.link(node, running(node), to));
+    else answer(node, links.link(node, node.running, to));
   }
   unlink(to: Pid): void {
-    if (!isReplaying(this.home)) links.unlink(this.home, running(this.home), to);
+    if (!isReplaying(this.home)) links.unlink(this.home, this.home.running, to);
   }
   monitor(to: Pid | string | RemoteName, options?: { readonly alias?: AliasMode }): Ref {
     const node = this.home;
     return isReplaying(node)
       ? replay(node)
-      : answer(node, links.monitor(node, running(node), to, options?.alias));
+      : answer(node, links.monitor(node, node.running, to, options?.alias));
   }
   demonitor(ref: Ref, options?: { readonly flush?: boolean }): boolean {
     const node = this.home;
     return isReplaying(node)
       ? replay(node)
-      : answer(node, links.demonitor(node, running(node), ref, options?.flush === true));
+      : answer(node, links.demonitor(node, node.running, ref, options?.flush === true));
   }
   trapExit(value: boolean): boolean {
     const node = this.home;
-    return isReplaying(node) ? replay(node) : answer(node, links.trapExit(running(node), value));
+    return isReplaying(node) ? replay(node) : answer(node, links.trapExit(node.running, value));
   }
 
   spawn(mfa: Mfa, options?: SpawnOptions): Pid {
@@ -133,17 +128,17 @@ export class NodeContext implements Context {
     const node = this.home;
     return isReplaying(node)
       ? replay(node)
-      : answer(node, links.watchDirectly(node, running(node), spawnProcess(node, mfa, options)));
+      : answer(node, links.watchDirectly(node, node.running, spawnProcess(node, mfa, options)));
   }
   isAlive(pid: Pid): boolean {
     const node = this.home;
-    return isReplaying(node) ? replay(node) : answer(node, links.isAlive(node, running(node), pid));
+    return isReplaying(node) ? replay(node) : answer(node, links.isAlive(node, node.running, pid));
   }
   setLabel(label: string): void {
-    running(this.home).label = label;
+    this.home.running.label = label;
   }
   parent(): Pid | undefined {
-    return running(this.home).parent;
+    return this.home.running.parent;
   }
 
   register(name: string, pid: Pid): void {
@@ -169,11 +164,11 @@ export class NodeContext implements Context {
     const node = this.home;
     return isReplaying(node)
       ? replay(node)
-      : answer(node, links.openAlias(node, running(node), options?.reply === true));
+      : answer(node, links.openAlias(node, node.running, options?.reply === true));
   }
   unalias(ref: Ref): boolean {
     const node = this.home;
-    return isReplaying(node) ? replay(node) : answer(node, links.unalias(node, running(node), ref));
+    return isReplaying(node) ? replay(node) : answer(node, links.unalias(node, node.running, ref));
   }
 
   sendAfter(us: number, to: Address, message: Term): Ref {
@@ -211,7 +206,7 @@ export class NodeContext implements Context {
 
   tableNew(name: string, options: TableOptions = {}): boolean {
     const node = this.home;
-    return isReplaying(node) ? replay(node) : answer(node, tables.create(node, running(node), name, options));
+    return isReplaying(node) ? replay(node) : answer(node, tables.create(node, node.running, name, options));
   }
   tableGet(name: string, key: TableKey): Term {
     const node = this.home;
@@ -224,24 +219,24 @@ export class NodeContext implements Context {
   tablePut(name: string, key: TableKey, value: Term): void {
     const node = this.home;
     if (isReplaying(node)) replay(node);
-    else answer(node, tables.writable(node, running(node), name).put(key, value));
+    else answer(node, tables.writable(node, node.running, name).put(key, value));
   }
   tablePutNew(name: string, key: TableKey, value: Term): boolean {
     const node = this.home;
     return isReplaying(node)
       ? replay(node)
-      : answer(node, tables.putNew(node, running(node), name, [key, value]));
+      : answer(node, tables.writable(node, node.running, name).putNew(key, value));
   }
   tableAppend(name: string, key: TableKey, value: Term): void {
     const node = this.home;
     if (isReplaying(node)) replay(node);
-    else answer(node, tables.writable(node, running(node), name).append(key, value));
+    else answer(node, tables.writable(node, node.running, name).append(key, value));
   }
   tableDelete(name: string, key: TableKey): boolean {
     const node = this.home;
     return isReplaying(node)
       ? replay(node)
-      : answer(node, tables.writable(node, running(node), name).delete(key));
+      : answer(node, tables.writable(node, node.running, name).delete(key));
   }
   tableEntries(name: string): readonly (readonly [TableKey, Term])[] {
     const node = this.home;
@@ -270,10 +265,7 @@ export class NodeContext implements Context {
   emit(event: string, data: Term): void {
     if (isReplaying(this.home)) return;
     const node = this.home;
-    node.record(EVENT_KIND.emitted, running(this.home), undefined, node.index, node.currentSeq, [
-      event,
-      data,
-    ]);
+    node.record(EVENT_KIND.emitted, this.home.running, undefined, node.index, node.currentSeq, [event, data]);
     node.onEmit?.(event, data, node.trace.seq);
   }
   connectedNodes(): readonly number[] {

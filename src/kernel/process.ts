@@ -102,6 +102,12 @@ export class Process {
     return this.rare;
   }
 
+  /** Keeps it from being run until its node has released it as often. */
+  suspend(): void {
+    this.parts().suspensions++;
+    this.status |= STATUS.suspended;
+  }
+
   /** Its code is over: it ends with this reason after the turn. */
   end(reason: Term): void {
     this.status |= STATUS.ending;

@@ -23,7 +23,7 @@ export function startDeadline(node: Node, process: Process, frame: Frame, timeou
   const { clock } = node;
   const delayUs = (clock === undefined ? timeoutUs : trueDelayUs(clock, timeoutUs)) + node.spentUs;
   if (delayUs === 0) {
-    node.enqueue(SIGNAL.receive_timeout, process.pid, undefined, frame.waitSerial, node.currentSeq);
+    node.arrivals.push(SIGNAL.receive_timeout, process.pid, undefined, frame.waitSerial, node.currentSeq);
     return;
   }
   const parts = process.parts();

@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { type Context, createCode, enterLoop, Node, type Pid, receive } from "./index.ts";
+import { type Context, createCode, enterLoop, Node, type Pid, receive, sendFromOutside } from "./index.ts";
 
 const functions = {
   *main(ctx: Context, deed: string) {
     const child = ctx.spawn(["t", "child", []], { link: true });
+    ctx.register("main", ctx.self);
     ctx.register("child", child);
     yield* receive();
     if (deed === "loses its name") ctx.unregister("child");
@@ -24,11 +25,11 @@ const functions = {
 function isNoted(deed: string): boolean {
   const code = createCode([{ name: "t", functions, loop: { name: "t", handle: () => 0 } }]);
   const node = new Node({ index: 0, seed: 1, code });
-  const main = node.boot(["t", "main", [deed]], 0);
+  node.boot(["t", "main", [deed]], 0);
   while (node.step());
   const { roll } = node;
   const [since, child] = [roll.count, node.names.get("child") as Pid];
-  node.context.send(main, "go");
+  sendFromOutside(node, "main", "go", 0);
   while (node.step());
   return Array.from({ length: roll.count - since }, (_, i) => roll.slotAt(since + i)).includes(child.slot);
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Rows } from "./rows.ts";
-import { hashOfKey, type TableKey } from "./table-key.ts";
+import { chainOf, hashOfKey, type TableKey } from "./table-key.ts";
 import { Pid, Ref } from "./term.ts";
 
 /** Pids, references and numbers with one hash, texts with one hash ("Aa", "BB"), and numbers of every kind. */
@@ -19,13 +19,13 @@ const scalar = fc.oneof(
     "1",
     "more than an atom",
   ),
-  fc.constantFrom(-0, -1, 0.5, 2 ** 31, 2 ** 53, Number.NaN, Number.POSITIVE_INFINITY),
+  fc.constantFrom(-0, -1, 0.5, 2 ** 29, 2 ** 31, 2 ** 53, Number.NaN, Number.POSITIVE_INFINITY),
 );
 const key = fc.oneof(
   scalar,
   fc.array(fc.oneof(scalar, fc.array(scalar, { maxLength: 1 })), { maxLength: 2 }),
 );
-const steps = fc.array(fc.tuple(fc.constantFrom("set", "set", "set", "delete", "delete", "copy"), key), {
+const steps = fc.array(fc.tuple(fc.constantFrom("set", "set", "setNew", "delete", "delete", "copy"), key), {
   maxLength: 400,
   size: "max",
 });
@@ -48,6 +48,10 @@ test("rows behave as a map of the texts of their keys, and what was copied stays
         else if (kind === "set") {
           rows.set(at, i);
           model.set(textOf(at), i);
+        } else if (kind === "setNew") {
+          const isNew = !model.has(textOf(at));
+          expect(rows.setNew(at, i)).toBe(isNew);
+          if (isNew) model.set(textOf(at), i);
         } else {
           left.push([rows, Array.from(model)]);
           rows = rows.copy();
@@ -75,7 +79,7 @@ test.each<[string, (i: number) => TableKey]>([
 ])("%s make no long chains", (_, keyOf) => {
   const chains = new Array<number>(4096).fill(0);
   for (let i = 0; i < chains.length; i++) {
-    const chain = hashOfKey(keyOf(i)) % chains.length;
+    const chain = chainOf(hashOfKey(keyOf(i)), chains.length);
     chains[chain] = (chains[chain] as number) + 1;
   }
   expect(Math.max(...chains)).toBeLessThanOrEqual(12);

@@ -8,7 +8,7 @@
  * - No row is added while somebody goes through them.
  */
 
-import { hashOfKey, isSameKey, type TableKey } from "./table-key.ts";
+import { chainOf, hashOfKey, isSameKey, type TableKey } from "./table-key.ts";
 
 /** The cells of a row: its key, then these. A row is known by the place of its key. */
 const VALUE = 1;
@@ -17,7 +17,7 @@ const NEXT = 3;
 const CELLS = 4;
 const ROWS_MIN = 4;
 
-export type ReadonlyRows<V> = Omit<Rows<V>, "set" | "delete">;
+export type ReadonlyRows<V> = Omit<Rows<V>, "set" | "setNew" | "delete">;
 
 export class Rows<V> {
   size = 0;
@@ -40,11 +40,15 @@ export class Rows<V> {
     const hash = hashOfKey(key);
     const row = this.find(key, hash);
     if (row >= 0) this.cells[row + VALUE] = value;
-    else {
-      if (this.end === this.cells.length) this.move();
-      this.add(key, value, hash);
-      this.size++;
-    }
+    else this.insert(key, value, hash);
+  }
+
+  /** False, and nothing changes, when there is such a row. */
+  setNew(key: TableKey, value: V): boolean {
+    const hash = hashOfKey(key);
+    const isNew = this.find(key, hash) < 0;
+    if (isNew) this.insert(key, value, hash);
+    return isNew;
   }
 
   /** True when there was such a row. */
@@ -53,7 +57,7 @@ export class Rows<V> {
     const row = this.find(key, hash);
     if (row < 0) return false;
     const { cells, chains } = this;
-    const chain = hash & (chains.length - 1);
+    const chain = chainOf(hash, chains.length);
     let before = chains[chain] as number;
     if (before === row) chains[chain] = cells[row + NEXT] as number;
     else {
@@ -92,16 +96,28 @@ export class Rows<V> {
   /** The row of a key, or -1. */
   private find(key: TableKey, hash: number): number {
     const { cells, chains } = this;
-    let row = chains[hash & (chains.length - 1)] ?? -1;
-    while (row >= 0 && !(cells[row + HASH] === hash && isSameKey(key, cells[row] as TableKey))) {
-      row = cells[row + NEXT] as number;
-    }
+    let row = chains[chainOf(hash, chains.length)] ?? -1;
+    while (row >= 0 && cells[row + HASH] !== hash) row = cells[row + NEXT] as number;
+    return row < 0 || hash >= 0 ? row : this.confirm(key, row);
+  }
+
+  /** Other keys may have the same hash: the first row from this one on in its chain that has the key, or -1. */
+  private confirm(key: TableKey, first: number): number {
+    const { cells } = this;
+    let row = first;
+    while (row >= 0 && !isSameKey(key, cells[row] as TableKey)) row = cells[row + NEXT] as number;
     return row;
+  }
+
+  private insert(key: TableKey, value: V, hash: number): void {
+    if (this.end === this.cells.length) this.move();
+    this.add(key, value, hash);
+    this.size++;
   }
 
   private add(key: unknown, value: unknown, hash: number): void {
     const { cells, chains, end: row } = this;
-    const chain = hash & (chains.length - 1);
+    const chain = chainOf(hash, chains.length);
     cells[row] = key;
     cells[row + VALUE] = value;
     cells[row + HASH] = hash;

@@ -2,7 +2,7 @@
  * What follows code that may wait, without a generator around it.
  *
  * A generator that only hands on with `yield*` and then looks at the result is made, left and entered again at every wait: some
- * 600 instructions, and a restart has four of them in a row. Behaviours use this instead; their users need not.
+ * 600 instructions, and a restart has three of them in a row. Behaviours use this instead; their users need not.
  */
 
 import { type Blocking, isBlocking, type Request, resume, Steps } from "./code.ts";

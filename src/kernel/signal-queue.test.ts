@@ -32,7 +32,7 @@ test("the queue of arrivals is a list, however its signals lie in front and in b
           queue.push(...signal);
         }
         for (const signal of model.splice(0, step.startsWith("shift") ? times : 0)) {
-          if (step === "shift ahead") queue.blockAhead();
+          if (step === "shift ahead" && queue.isBeforeBlock) queue.blockAhead();
           expect(Object.values(queue.shift())).toEqual(signal);
         }
         const exits = model.filter(([kind]) => kind === SIGNAL.exit);

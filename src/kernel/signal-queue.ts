@@ -85,9 +85,13 @@ export class SignalQueue {
     return { kind, to, from, body, causeSeq };
   }
 
-  /** The block that the next `shift` begins, when it does. */
-  blockAhead(): readonly unknown[] | undefined {
-    if (this.headAt < BLOCK || this.length !== this.inBlocks) return undefined;
+  /** Whether the next `shift` begins a block. */
+  get isBeforeBlock(): boolean {
+    return this.headAt === BLOCK && this.length === this.inBlocks;
+  }
+
+  /** That block. */
+  blockAhead(): readonly unknown[] {
     this.leaveBlock();
     return this.head;
   }

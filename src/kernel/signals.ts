@@ -5,40 +5,18 @@
  * code or its mailbox. The notices a link or monitor produces are ordinary messages to a process that asked for them.
  */
 
-import { becomeReady, deliverMessage, deliverNotice, handleReceiveTimeout } from "./activation.ts";
+import { deliverNotice } from "./activation.ts";
 import { terminate } from "./lifecycle.ts";
 import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
 import { CAST_TAG, type RemoteSignal, SIGNAL, type SignalKind } from "./signal.ts";
 import { type Address, Pid, Ref, type Term } from "./term.ts";
 import { EVENT_KIND, type EventKind } from "./trace.ts";
-import { isElsewhere, Watch, watch } from "./watch.ts";
-
-/** Handles a signal that has reached this node. */
-// biome-ignore lint/complexity/useMaxParams: the hot path allocates no signal object
-export function handleSignal(
-  node: Node,
-  kind: SignalKind,
-  to: Address,
-  from: Pid | undefined,
-  body: Term,
-  causeNode: number,
-  causeSeq: number,
-): void {
-  const process = to instanceof Pid ? node.find(to) : resolve(node, kind, to);
-  if (process === undefined) answerForNobody(node, { kind, to, from, body, causeNode, causeSeq });
-  else if (kind === SIGNAL.message || kind === SIGNAL.cast || kind === SIGNAL.request) {
-    if (kind === SIGNAL.request && from !== undefined)
-      startWatching(node, process, from, to, requestRef(body));
-    deliverMessage(node, process, from, kind === SIGNAL.cast ? [CAST_TAG, body] : body, causeNode, causeSeq);
-  } else if (kind === SIGNAL.start) becomeReady(node, process, causeSeq);
-  else if (kind === SIGNAL.receive_timeout) handleReceiveTimeout(node, process, body as number);
-  else actOn(node, process, kind, to, from, body, causeNode, causeSeq);
-}
+import { isElsewhere, type Watch, watch } from "./watch.ts";
 
 /** What the node does in the name of the receiver. */
 // biome-ignore lint/complexity/useMaxParams: the hot path allocates no signal object
-function actOn(
+export function actOn(
   node: Node,
   process: Process,
   kind: SignalKind,
@@ -48,10 +26,6 @@ function actOn(
   causeNode: number,
   causeSeq: number,
 ): void {
-  if (kind === SIGNAL.down) {
-    receiveDown(node, process, body, causeNode, causeSeq);
-    return;
-  }
   if (kind === SIGNAL.broken_link && (from === undefined || !process.unlinkFrom(from))) return;
   if ((kind === SIGNAL.broken_link || kind === SIGNAL.unlink) && from === process.parent)
     node.roll.note(process.pid.slot);
@@ -79,7 +53,7 @@ const EVENT_OF: Partial<Record<SignalKind, EventKind>> = {
 };
 
 /** The process an address means now; using an alias that takes one reply ends the alias. */
-function resolve(node: Node, kind: SignalKind, to: Exclude<Address, Pid>): Process | undefined {
+export function resolve(node: Node, kind: SignalKind, to: Exclude<Address, Pid>): Process | undefined {
   if (to instanceof Ref) return resolveAlias(node, kind, to);
   const pid = node.names.get(typeof to === "string" ? to : to.name);
   return pid === undefined ? undefined : node.find(pid);
@@ -112,7 +86,7 @@ export function dropWatch(node: Node, owner: Process, entry: Watch): void {
 }
 
 /** The receiver is dead or has no such name: links and monitors are answered with `noproc`, the rest vanishes. */
-function answerForNobody(node: Node, signal: RemoteSignal): void {
+export function answerForNobody(node: Node, signal: RemoteSignal): void {
   const { from, kind, body } = signal;
   const what = kind === SIGNAL.cast ? [CAST_TAG, body] : body;
   const seq = node.record(EVENT_KIND.dropped, undefined, from, signal.causeNode, signal.causeSeq, what);
@@ -138,17 +112,17 @@ function objectOf(node: Node, to: Address): Term {
   return [typeof to === "string" ? to : to.name, node.name];
 }
 
+/** A request has arrived, and with it the monitor of who asks. */
+export function watchRequested(node: Node, process: Process, to: Address, request: Term): void {
+  const asker = (request as readonly Term[])[1] as readonly [Pid, Ref];
+  startWatching(node, process, asker[0], to, asker[1]);
+}
+
 /** A monitor has arrived. One that its local owner has dropped meanwhile does nothing. */
 // biome-ignore lint/complexity/useMaxParams: the hot path allocates no signal object
 function startWatching(node: Node, process: Process, from: Pid, to: Address, ref: Ref): void {
-  if (from.node === node.index) {
-    const entry = node.watches.get(ref);
-    if (entry !== undefined) watch(process, entry, objectOf(node, to));
-    return;
-  }
-  const entry = new Watch(ref, from);
-  node.watches.addForeign(entry);
-  watch(process, entry, objectOf(node, to));
+  const entry = from.node === node.index ? node.watches.get(ref) : node.watches.addForeign(ref, from);
+  if (entry !== undefined) watch(process, entry, to instanceof Pid ? undefined : objectOf(node, to));
 }
 
 function stopForeign(node: Node, ref: Ref): void {
@@ -157,7 +131,13 @@ function stopForeign(node: Node, ref: Ref): void {
 }
 
 // biome-ignore lint/complexity/useMaxParams: the hot path allocates no signal object
-function receiveDown(node: Node, process: Process, notice: Term, causeNode: number, causeSeq: number): void {
+export function receiveDown(
+  node: Node,
+  process: Process,
+  notice: Term,
+  causeNode: number,
+  causeSeq: number,
+): void {
   const entry = node.watches.get((notice as readonly Term[])[1] as Ref);
   if (entry?.target === undefined || entry.owner !== process.pid) return;
   endByDown(node, process, entry);

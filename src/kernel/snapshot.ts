@@ -66,7 +66,6 @@ const COUNTERS = [
 type CounterName = (typeof COUNTERS)[number];
 
 export function takeSnapshot(node: Node): NodeSnapshot {
-  const hash = node.trace.hash();
   const later = node.later.entries();
   return {
     counters: Object.fromEntries(COUNTERS.map((name) => [name, node[name]])) as Record<CounterName, number>,
@@ -91,7 +90,7 @@ export function takeSnapshot(node: Node): NodeSnapshot {
     timers: later.flatMap(({ handle, item }) => (item === TIMER ? node.timers.row(handle) : [])),
     laterFromUs: node.later.poppedTimeUs,
     streams: node.streams.snapshot(),
-    hash: [hash[0] as number, hash[1] as number],
+    hash: node.trace.hash(),
     traceSeq: node.trace.seq,
   };
 }

@@ -16,9 +16,7 @@ import type { TimerRow } from "./timer-table.ts";
 
 /** Folds the node's running hash and the digest of its whole state into `lanes`. */
 export function mixNode(lanes: Lanes, node: Node): void {
-  const events = node.trace.hash();
-  mix(lanes, events[0] as number);
-  mix(lanes, events[1] as number);
+  for (const lane of node.trace.hash()) mix(lanes, lane);
   mixNumber(lanes, node.trace.seq);
   mix(lanes, (node.up ? node.incarnation : -node.incarnation) ^ (node.paused ? 0x4000 : 0));
   mixNumber(lanes, node.serial);

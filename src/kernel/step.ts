@@ -4,32 +4,59 @@
  */
 
 import { unreachable } from "../base/index.ts";
-import { finishWork, receiveTimeout, runReady } from "./activation.ts";
+import {
+  becomeReady,
+  deliverMessage,
+  finishWork,
+  handleReceiveTimeout,
+  receiveTimeout,
+  runReady,
+  takesAtOnce,
+} from "./activation.ts";
 import { finishSync } from "./barrier.ts";
 import { isArrival, type Later } from "./later.ts";
 import type { Node } from "./node.ts";
-import { type RemoteSignal, SIGNAL } from "./signal.ts";
+import { CAST_TAG, type RemoteSignal, SIGNAL, type SignalKind } from "./signal.ts";
 import { SIGNAL_STRIDE } from "./signal-queue.ts";
-import { handleSignal } from "./signals.ts";
-import { Pid } from "./term.ts";
+import { actOn, answerForNobody, receiveDown, resolve, watchRequested } from "./signals.ts";
+import { type Address, Pid, type Term } from "./term.ts";
 import { EVENT_KIND } from "./trace.ts";
+import { turn } from "./turn.ts";
 
-/** More processes than a processor's caches hold. */
-const CACHED_MAX = 50_000;
-
-/** Handles one event. False when there is none. */
+/** Handles one event. False when there is none. One function up to a message's turn: each call on the way would cost a twentieth. */
 export function stepNode(node: Node): boolean {
   node.ran = undefined;
-  if (node.arrivals.length > 0) takeArrival(node);
-  else if (node.ready.length > 0 && node.freeSchedulers > 0) takeReady(node);
-  else return takeDue(node);
+  let kind: SignalKind;
+  let to: Address;
+  let from: Pid | undefined;
+  let body: Term;
+  let causeSeq: number;
+  let causeNode = node.index;
+  if (node.arrivals.length > 0) {
+    if (node.isCrowded && node.arrivals.isBeforeBlock) fetchReceivers(node);
+    ({ kind, to, from, body, causeSeq } = node.arrivals.shift());
+  } else if (node.ready.length > 0 && node.freeSchedulers > 0) {
+    runReady(node);
+    return true;
+  } else {
+    if (node.later.size === 0) return false;
+    const signal = takeDue(node);
+    if (signal === undefined) return true;
+    ({ kind, to, from, body, causeNode, causeSeq } = signal);
+  }
+  const process = to instanceof Pid ? node.find(to) : resolve(node, kind, to);
+  if (process === undefined) answerForNobody(node, { kind, to, from, body, causeNode, causeSeq });
+  else if (kind === SIGNAL.message || kind === SIGNAL.cast || kind === SIGNAL.request) {
+    if (kind === SIGNAL.cast) body = [CAST_TAG, body];
+    else if (kind === SIGNAL.request) watchRequested(node, process, to, body);
+    if (takesAtOnce(node, process, body))
+      turn(node, process, EVENT_KIND.message, from, causeNode, causeSeq, body);
+    else deliverMessage(node, process, from, body, causeNode, causeSeq);
+  } else if (kind === SIGNAL.start) becomeReady(node, process, causeSeq);
+  else if (kind === SIGNAL.down) receiveDown(node, process, body, causeNode, causeSeq);
+  else if (kind === SIGNAL.receive_timeout) handleReceiveTimeout(node, process, body as number);
+  else actOn(node, process, kind, to, from, body, causeNode, causeSeq);
   return true;
-}
-
-function takeArrival(node: Node): void {
-  if (node.processCount > CACHED_MAX) fetchReceivers(node);
-  const { kind, to, from, body, causeSeq } = node.arrivals.shift();
-  handleSignal(node, kind, to, from, body, node.index, causeSeq);
 }
 
 /**
@@ -38,7 +65,6 @@ function takeArrival(node: Node): void {
  */
 function fetchReceivers(node: Node): number {
   const block = node.arrivals.blockAhead();
-  if (block === undefined) return 0;
   let tuples = 0;
   for (let at = 1; at < block.length; at += SIGNAL_STRIDE) {
     const to = block[at];
@@ -47,21 +73,13 @@ function fetchReceivers(node: Node): number {
   return tuples;
 }
 
-function takeReady(node: Node): void {
-  const process = node.find(node.ready.shift());
-  if (process !== undefined) runReady(node, process);
-}
-
-function takeDue(node: Node): boolean {
-  const item = node.later.pop();
-  if (item === undefined) return false;
-  const timeUs = node.later.poppedTimeUs;
-  if (timeUs > node.nowUs) node.nowUs = timeUs;
-  if (isArrival(item)) {
-    node.delivered++;
-    handleSignal(node, item.kind, item.to, item.from, item.body, item.causeNode, item.causeSeq);
-  } else handleDue(node, item);
-  return true;
+/** Does what is due next, unless that is a signal from another node: then it is the answer. */
+function takeDue(node: Node): RemoteSignal | undefined {
+  const item = node.later.pop() as Later;
+  node.idleUntil(node.later.poppedTimeUs);
+  if (!isArrival(item)) return void handleDue(node, item);
+  node.delivered++;
+  return item;
 }
 
 function handleDue(node: Node, item: Exclude<Later, RemoteSignal>): void {

@@ -6,8 +6,6 @@ import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
 import { Rows } from "./rows.ts";
 import { Table } from "./table.ts";
-import type { TableKey } from "./table-key.ts";
-import type { Term } from "./term.ts";
 
 export function create(node: Node, process: Process, name: string, options: TableOptions): boolean {
   if (node.tables.has(name)) return false;
@@ -25,11 +23,4 @@ export function writable(node: Node, process: Process, name: string): Table {
   const table = readable(node, name);
   if (table.owner !== process.pid && table.access === "protected") refuse(node, "badarg");
   return table;
-}
-
-export function putNew(node: Node, process: Process, name: string, row: readonly [TableKey, Term]): boolean {
-  const table = writable(node, process, name);
-  if (table.has(row[0])) return false;
-  table.put(row[0], row[1]);
-  return true;
 }

@@ -12,25 +12,23 @@ import type { Pid, Ref } from "./term.ts";
 /** What a row of a table is found by: a scalar, or a tuple of such keys. */
 export type TableKey = string | number | Pid | Ref | readonly TableKey[];
 
-/** Engines keep numbers of 30 bits without a box. */
-const SMALL = 0x3fff_ffff;
+/** Engines keep numbers of 30 bits without a box, and add in floating point where a sum has ever had more. */
+const SMALL = 0x1fff_ffff;
 const PRIME = 1_000_003;
 
-/** 30 bits, of which the low ones depend on all: keys may as well count in steps of 1,024. */
+/** A small whole number from 0 is its own hash. All other keys have one below 0, which others may have too. */
 export function hashOfKey(key: TableKey): number {
-  const sum = sumOf(key);
-  return (sum + (sum >> 7) + (sum >> 15) + (sum >> 23)) & SMALL;
+  return typeof key === "number" && (key & SMALL) === key ? key | 0 : sumOf(key) | ~SMALL;
+}
+
+/** One of `chains`, a power of two. It depends on all bits: keys may as well count in steps of 1,024. */
+export function chainOf(hash: number, chains: number): number {
+  return (hash + (hash >> 7) + (hash >> 15) + (hash >> 23)) & (chains - 1);
 }
 
 /** Numbers as a `Map` tells them apart: 0 is −0, and NaN is NaN. */
 export function isSameKey(a: TableKey, b: TableKey): boolean {
-  return isIdentical(a, b) || isAlike(a, b);
-}
-
-/** `===`, once for each type: an engine that has seen all types at one place calls a routine there. */
-function isIdentical(a: TableKey, b: TableKey): boolean {
-  if (typeof a === "number") return typeof b === "number" && a === b;
-  return typeof a === "string" ? typeof b === "string" && a === b : typeof b === "object" && a === b;
+  return a === b || isAlike(a, b);
 }
 
 function isAlike(a: TableKey, b: TableKey): boolean {
@@ -43,34 +41,31 @@ function isAlike(a: TableKey, b: TableKey): boolean {
 const isTuple = Array.isArray as (key: TableKey) => key is readonly TableKey[];
 
 function sumOf(key: TableKey): number {
-  if (typeof key === "number") return (key | 0) === key ? key : sumOfLetters(String(key));
-  return typeof key === "string" ? sumOfText(key) : sumOfObject(key);
-}
-
-function sumOfObject(key: Pid | Ref | readonly TableKey[]): number {
+  if (typeof key === "string") return sumOfLetters(key);
+  if (typeof key === "number") return (key | 0) === key ? key & SMALL : sumOfLetters(String(key));
+  if (isTuple(key)) return sumOfTuple(key);
   // A key may come out of a bad message: then it is like no other, and no reason to stop the run.
-  if (key === undefined || key === null) return 0;
-  if (!isTuple(key)) return (Math.imul(key.node, PRIME) + key.serial) & SMALL;
-  let sum = key.length;
-  for (let i = 0; i < key.length; i++) sum = (Math.imul(sum, PRIME) + sumOf(key[i] as TableKey)) & SMALL;
-  return sum;
+  return key === undefined || key === null ? 0 : ((Math.imul(key.node, PRIME) & SMALL) + key.serial) & SMALL;
 }
 
-/** Keys that follow each other mostly have the same tag, or are the same atom. */
-const ATOM_LENGTH_MAX = 8;
-const lastAtom = { text: "", sum: 0 };
+/** Tuples that follow each other mostly begin alike. */
+const lastTag = { key: 0 as TableKey, sum: 0 };
 
-function sumOfText(text: string): number {
-  if (text.length > ATOM_LENGTH_MAX) return sumOfLetters(text);
-  if (text !== lastAtom.text) {
-    lastAtom.text = text;
-    lastAtom.sum = sumOfLetters(text);
+function sumOfTuple(key: readonly TableKey[]): number {
+  const { length } = key;
+  const tag = key[0] as TableKey;
+  if (tag !== lastTag.key) {
+    lastTag.sum = sumOf(tag);
+    lastTag.key = tag;
   }
-  return lastAtom.sum;
+  let { sum } = lastTag;
+  for (let i = 1; i < length; i++) sum = (Math.imul(sum, PRIME) & SMALL) + hashOfKey(key[i] as TableKey);
+  return sum & SMALL;
 }
 
 function sumOfLetters(text: string): number {
   let sum = 0;
-  for (let i = 0; i < text.length; i++) sum = (Math.imul(sum, 31) + text.charCodeAt(i)) | 0;
+  const { length } = text;
+  for (let i = 0; i < length; i++) sum = (Math.imul(sum, 31) & SMALL) + text.charCodeAt(i);
   return sum & SMALL;
 }

@@ -62,6 +62,16 @@ export class Table {
     (this.own ?? this.unshare()).set(key, value);
   }
 
+  /** False, and nothing changes, when there is such a row. */
+  putNew(key: TableKey, value: Term): boolean {
+    const isNew =
+      this.own === undefined
+        ? !this.has(key) && this.unshare().setNew(key, value)
+        : this.own.setNew(key, value);
+    if (isNew) this.puts++;
+    return isNew;
+  }
+
   /** Adds a value to the list under a key; the first one makes the row. */
   append(key: TableKey, value: Term): void {
     const own = this.growing?.get(key);

@@ -3,7 +3,10 @@
  * microseconds. Inserting, cancelling and popping cost the same however much is pending.
  *
  * A level-k slot holds the entries that agree with the cursor in all bytes above byte k and differ in byte k. The cursor
- * is the time of the last pop. It moves only in `pop`, so that looking ahead never loses a later insertion.
+ * is the time of the last entry taken from a slot. It moves only in `pop`, so that looking ahead never loses a later insertion.
+ *
+ * The newest entry waits outside the wheel until another one comes. Often none does before it is cancelled (a timeout) or due (the
+ * end of a handler's work), and then it is never put in.
  *
  * When a time comes, its entries go into the list of those that are due, in canonical order.
  *
@@ -14,7 +17,7 @@
 
 import { assert } from "../base/index.ts";
 import { DueList } from "./due-list.ts";
-import { DOUBLES, EntryPool, NEXT, NONE, ORDER, PREVIOUS, SEQ, SLOT, WORDS } from "./entry-pool.ts";
+import { DOUBLES, EntryPool, NEXT, NONE, PREVIOUS, SEQ, SLOT, WORDS } from "./entry-pool.ts";
 import { compareTimed, type TimedEntry, type TimedHandle, type TimedQueue } from "./timed-queue.ts";
 
 const LEVELS = 7;
@@ -42,7 +45,10 @@ export class TimingWheel<T> implements TimedQueue<T> {
   private cursorLow = 0;
   /** Handles whose time is the cursor's. */
   private readonly due = new DueList(this.pool);
-  /** Earliest time, or NaN when it has to be looked up. */
+  /** The entry that waits outside, or NONE. */
+  private newest = NONE;
+  private newestUs = Number.POSITIVE_INFINITY;
+  /** Earliest time within the wheel, or NaN when it has to be looked up. */
   private nextUs = Number.POSITIVE_INFINITY;
 
   get size(): number {
@@ -50,15 +56,12 @@ export class TimingWheel<T> implements TimedQueue<T> {
   }
 
   insert(timeUs: number, order: number, seq: number, item: T): TimedHandle {
-    assert(timeUs >= this.cursorUs, "nothing can be due in the past");
-    const pool = this.pool;
-    const row = pool.take();
-    pool.fill(row, timeUs, order, seq, item);
-    if (timeUs < this.nextUs) this.nextUs = timeUs;
-    if (timeUs === this.cursorUs && !this.due.isEmpty) {
-      pool.words[row * WORDS + SLOT] = DUE;
-      this.due.insert(row);
-    } else this.place(row, timeUs);
+    assert(timeUs >= this.poppedTimeUs, "nothing can be due in the past");
+    if (this.newest !== NONE) this.admitNewest();
+    const row = this.pool.take();
+    this.pool.fill(row, timeUs, order, seq, item);
+    this.newest = row;
+    this.newestUs = timeUs;
     return row;
   }
 
@@ -71,45 +74,41 @@ export class TimingWheel<T> implements TimedQueue<T> {
   }
 
   cancel(handle: TimedHandle): void {
-    const pool = this.pool;
-    if (pool.items[handle] === undefined) return;
-    const slot = pool.words[handle * WORDS + SLOT] as number;
-    const timeUs = pool.doubles[handle * DOUBLES] as number;
-    if (slot === DUE) this.due.cancel(handle);
-    else this.unlink(handle, slot);
-    pool.give(handle);
-    if (timeUs === this.nextUs) this.nextUs = Number.NaN;
+    if (this.pool.items[handle] === undefined) return;
+    if (handle === this.newest) this.takeNewest();
+    else this.remove(handle);
+    this.pool.give(handle);
   }
 
   peekTime(): number {
-    if (Number.isNaN(this.nextUs)) this.nextUs = this.lookUpNext();
-    return this.nextUs;
+    const withinUs = this.nextWithinUs();
+    return this.newestUs < withinUs ? this.newestUs : withinUs;
   }
 
   pop(): T | undefined {
     const { pool, due } = this;
     if (pool.size === 0) return undefined;
-    const row = due.isEmpty ? this.advance() : due.take();
+    if (this.newestUs === this.nextWithinUs()) this.admitNewest();
+    let row: number;
+    if (this.newestUs < this.nextUs) row = this.takeNewest();
+    else {
+      row = due.isEmpty ? this.advance() : due.take();
+      if (due.isEmpty) this.nextUs = Number.NaN;
+    }
     const item = pool.items[row] as T;
-    this.poppedTimeUs = this.cursorUs;
+    this.poppedTimeUs = this.timeAt(row);
     this.poppedSeq = pool.doubles[row * DOUBLES + SEQ] as number;
     this.poppedHandle = row;
     pool.give(row);
-    if (this.due.isEmpty) this.nextUs = Number.NaN;
     return item;
   }
 
   entries(): TimedEntry<T>[] {
-    const pool = this.pool;
-    const living: TimedEntry<T>[] = [];
-    for (let row = 0; row < pool.items.length; row++) {
-      if (pool.items[row] !== undefined) living.push(this.entryOf(row));
-    }
-    return living.sort(compareTimed);
+    return this.pool.entries().sort(compareTimed);
   }
 
   clear(): void {
-    this.load([], this.cursorUs);
+    this.load([], this.poppedTimeUs);
   }
 
   load(entries: readonly TimedEntry<T>[], nowUs: number): void {
@@ -117,6 +116,7 @@ export class TimingWheel<T> implements TimedQueue<T> {
     this.last.fill(NONE);
     this.occupied.fill(0);
     this.summary = 0;
+    this.takeNewest();
     this.due.clear();
     this.poppedTimeUs = nowUs;
     this.moveCursor(nowUs);
@@ -129,15 +129,33 @@ export class TimingWheel<T> implements TimedQueue<T> {
     this.nextUs = Number.NaN;
   }
 
-  private entryOf(row: number): TimedEntry<T> {
-    const { pool } = this;
-    return {
-      handle: row,
-      timeUs: pool.doubles[row * DOUBLES] as number,
-      order: pool.words[row * WORDS + ORDER] as number,
-      seq: pool.doubles[row * DOUBLES + SEQ] as number,
-      item: pool.items[row] as T,
-    };
+  private takeNewest(): number {
+    const row = this.newest;
+    this.newest = NONE;
+    this.newestUs = Number.POSITIVE_INFINITY;
+    return row;
+  }
+
+  private admitNewest(): void {
+    const timeUs = this.newestUs;
+    const row = this.takeNewest();
+    if (timeUs < this.nextUs) this.nextUs = timeUs;
+    if (timeUs === this.cursorUs && !this.due.isEmpty) {
+      this.pool.words[row * WORDS + SLOT] = DUE;
+      this.due.insert(row);
+    } else this.place(row, timeUs);
+  }
+
+  private remove(row: number): void {
+    const slot = this.pool.words[row * WORDS + SLOT] as number;
+    if (slot === DUE) this.due.cancel(row);
+    else this.unlink(row, slot);
+    if (this.timeAt(row) === this.nextUs) this.nextUs = Number.NaN;
+  }
+
+  private nextWithinUs(): number {
+    if (Number.isNaN(this.nextUs)) this.nextUs = this.lookUpNext();
+    return this.nextUs;
   }
 
   private moveCursor(timeUs: number): void {

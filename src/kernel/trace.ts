@@ -2,19 +2,19 @@
  * The trace of one node: a fixed-size binary record for every event, with the event that caused it.
  *
  * An event is named by (node, sequence); sequences start at 1 and have no gaps. The ring keeps the newest
- * `capacity` records, and re-running from the seed brings back the rest. The running hash folds every event, batch by
- * batch before the ring overwrites it, also when nobody wants to read records: observing a run cannot change it.
+ * `capacity` records, and re-running from the seed brings back the rest. Every event enters the running hash as it is
+ * recorded, also when nobody wants to read records: observing a run cannot change it.
  *
- * Record layout, 32 bytes: f64 time in µs | u32 kind + 256·peer node | u32 actor serial | u32 peer serial |
- * u32 sequence | u32 cause sequence | u32 cause node + 1 (0: none).
+ * Record layout, 24 bytes: f64 time in µs | head | actor serial | peer serial | cause sequence. The head has, from its low
+ * end, 5 bits for the kind, 13 for the peer's node and 13 for the cause's. A record's own sequence follows from its place.
  *
  * Invariants
  * - A cause is an earlier event of this or another node, or an input of the journal (cause node = INPUT_NODE).
  * - Payloads are references to immutable terms, kept as long as their record.
+ * - The place of each of the newest `capacity` events holds its record, or has a head of 0.
  */
 
-import { assert, createLanes, type Lanes } from "../base/index.ts";
-import { foldRecords, SLOT_MASK, RECORD_WORDS as WORDS } from "./event-hash.ts";
+import { assert } from "../base/index.ts";
 import type { Term } from "./term.ts";
 
 export const EVENT_KIND = {
@@ -70,54 +70,65 @@ export interface TraceRecord {
 export interface TraceTail {
   readonly seq: number;
   /** Of each record all its words, oldest first. */
-  readonly words: Uint32Array;
+  readonly words: Int32Array;
   readonly payloads: readonly Term[];
 }
 
 /** Small enough to stay in the processor's cache: a larger ring costs time at every event. */
 const DEFAULT_CAPACITY = 1 << 11;
-/** Records that wait to be folded into the hash; fits into the first-level cache. */
-const BATCH = 1 << 7;
-const EMPTY_PAGE: readonly Term[] = new Array<Term>(BATCH).fill(undefined);
+/** More slots than a trace has: engines need no check for overflow where they know how large a place can be. */
+const SLOT_MASK = 0xff_ffff;
+const WORDS = 6;
+/** A node's bits in the head; all of them stand for the journal. */
+const NODE_MASK = 0x1fff;
+const PAGE = 1 << 7;
+const EMPTY_PAGE: readonly Term[] = [...new Array<Term>(PAGE)];
+
+/** Whose events a trace keeps, and who knows when they happen. */
+interface Home {
+  readonly index: number;
+  readonly nowUs: number;
+}
 
 export class Trace {
-  readonly node: number;
   /** Sequence of the newest event. */
   seq = 0;
-  /** Whether payloads are kept. Words always are: the hash is made of them. */
+  /** Whether payloads are kept. Words always are. */
   recording = true;
-  private readonly capacity: number;
+  private readonly home: Home;
   private readonly mask: number;
-  private readonly words: Uint32Array;
+  private readonly words: Int32Array;
   private readonly times: Float64Array;
-  /** Payloads, a page for each batch; and the page of the next record. */
+  /** Payloads in pages, and the page of the next record. */
   private readonly pages: Term[][];
   private page: Term[];
-  private readonly lanes: Lanes;
-  /** Sequence of the newest event in the hash. */
-  private folded = 0;
+  /** The running hash: two lanes of 31 bits, which engines keep without a box. */
+  private laneA = 0;
+  private laneB = 0;
 
   /** `capacity`: records the ring keeps, a power of two of at least 128. */
-  constructor(node: number, capacity = DEFAULT_CAPACITY) {
+  constructor(home: Home, capacity = DEFAULT_CAPACITY) {
     assert(
-      capacity >= BATCH && capacity <= SLOT_MASK && (capacity & (capacity - 1)) === 0,
+      capacity >= PAGE && capacity <= SLOT_MASK && (capacity & (capacity - 1)) === 0,
       "a trace keeps a power of two records, 128 or more",
     );
-    this.node = node;
-    this.capacity = capacity;
+    assert(home.index < NODE_MASK, "a world has at most 8,191 nodes");
+    this.home = home;
     this.mask = capacity - 1;
-    const buffer = new ArrayBuffer(capacity * WORDS * 4);
-    this.words = new Uint32Array(buffer);
-    this.times = new Float64Array(buffer);
-    this.pages = Array.from({ length: capacity / BATCH }, () => EMPTY_PAGE.slice());
+    this.words = new Int32Array(capacity * WORDS);
+    this.times = new Float64Array(this.words.buffer);
+    this.pages = Array.from({ length: capacity / PAGE }, () => EMPTY_PAGE.slice());
     this.page = this.pageOf(0);
-    this.lanes = createLanes(node);
   }
 
-  /** Records an event and returns its sequence. Hot path: eight words into the ring. */
+  /**
+   * Records an event of the present moment and returns its sequence.
+   *
+   * For given words the step of the hash is invertible, and for given lanes it is so in each word (modulo 2³¹): runs that
+   * differ in one word differ in the hash ever after. Integer operations only: every engine computes the same.
+   */
   // biome-ignore lint/complexity/useMaxParams: the hot path allocates no options object
   record(
-    timeUs: number,
     kind: EventKind,
     actor: number,
     peerNode: number,
@@ -126,41 +137,42 @@ export class Trace {
     causeSeq: number,
     payload: Term,
   ): number {
-    const seq = this.seq + 1;
-    this.seq = seq;
+    const seq = ++this.seq;
+    const { words } = this;
+    const { nowUs } = this.home;
     const slot = seq & this.mask & SLOT_MASK;
     const at = slot * WORDS;
-    const { words } = this;
-    this.times[slot * (WORDS / 2)] = timeUs;
-    words[at + 2] = kind | (peerNode << 8);
+    const head = kind | (peerNode << 5) | ((causeNode & NODE_MASK) << 18);
+    this.times[at >> 1] = nowUs;
+    words[at + 2] = head;
     words[at + 3] = actor | 0;
     words[at + 4] = peer | 0;
-    words[at + 5] = seq;
-    words[at + 6] = causeSeq | 0;
-    words[at + 7] = causeSeq > 0 ? causeNode + 1 : 0;
-    if (this.recording === true) this.page[slot & (BATCH - 1)] = payload;
-    if ((seq & (BATCH - 1)) === BATCH - 1) this.endBatch();
+    words[at + 5] = causeSeq | 0;
+    const a = Math.imul(Math.imul(this.laneB ^ head, 0x27d4eb2f) ^ actor, 0x2c1b3c6d) ^ nowUs;
+    const b = Math.imul(Math.imul(this.laneA ^ peer, 0x165667b1) ^ causeSeq, 0x297a2d39) << 1;
+    this.laneB = (b >> 1) ^ (b >>> 17);
+    this.laneA = ((Math.imul(a, 0x1b873593) << 1) ^ b) >> 1;
+    if (this.recording === true) this.page[slot & (PAGE - 1)] = payload;
+    if ((seq & (PAGE - 1)) === PAGE - 1) this.turnPage();
     return seq;
   }
 
-  /** Hash of all events so far: a copy of its two lanes. */
-  hash(): Lanes {
-    this.fold();
-    return this.lanes.slice();
+  /** Hash of all events so far. */
+  hash(): readonly [number, number] {
+    return [this.laneA, this.laneB];
   }
 
   /**
    * Goes on from another moment: `seq` events that hashed to `hash`. Records beyond `knownSeq` are forgotten: those up
    * to it belong to the history of both moments.
    */
-  resume(seq: number, hash: readonly number[], knownSeq = seq): void {
-    this.fold();
-    for (let gone = Math.max(knownSeq + 1, this.oldest()); gone <= this.seq; gone++) {
-      this.words[(gone & (this.capacity - 1)) * WORDS + 5] = 0;
-    }
+  resume(seq: number, hash: readonly [number, number], knownSeq = seq): void {
+    const [keptFrom, keptTo] = [this.oldest(), Math.min(knownSeq, this.seq)];
     this.seq = seq;
-    this.folded = seq;
-    this.lanes.set(hash);
+    for (let one = this.oldest(); one <= seq; one++) {
+      if (one < keptFrom || one > keptTo) this.words[(one & this.mask) * WORDS + 2] = 0;
+    }
+    [this.laneA, this.laneB] = hash;
     this.turnPage();
   }
 
@@ -168,13 +180,13 @@ export class Trace {
   tail(count: number): TraceTail {
     const { seq } = this;
     let first = seq;
-    while (first > 0 && seq - first < count && this.read(first) !== undefined) first--;
-    const words = new Uint32Array((seq - first) * WORDS);
+    while (seq - first < count && this.headOf(first) !== 0) first--;
+    const words = new Int32Array((seq - first) * WORDS);
     const payloads: Term[] = [];
     for (let at = first + 1; at <= seq; at++) {
-      const slot = at & (this.capacity - 1);
+      const slot = at & this.mask;
       words.set(this.words.subarray(slot * WORDS, (slot + 1) * WORDS), payloads.length * WORDS);
-      payloads.push(this.pageOf(slot)[slot % BATCH]);
+      payloads.push(this.pageOf(slot)[slot % PAGE]);
     }
     return { seq, words, payloads };
   }
@@ -183,63 +195,54 @@ export class Trace {
   putBack({ seq, words, payloads }: TraceTail): void {
     assert(seq === this.seq, "a tail belongs to a trace that has been resumed at its moment");
     for (const [i, payload] of payloads.entries()) {
-      const slot = (seq - payloads.length + 1 + i) & (this.capacity - 1);
+      const slot = (seq - payloads.length + 1 + i) & this.mask;
       this.words.set(words.subarray(i * WORDS, (i + 1) * WORDS), slot * WORDS);
-      this.pageOf(slot)[slot % BATCH] = payload;
+      this.pageOf(slot)[slot % PAGE] = payload;
     }
   }
 
   /** The record of event `seq`, or undefined when the ring no longer holds it. */
   read(seq: number): TraceRecord | undefined {
-    if (seq < 1 || seq > this.seq) return undefined;
-    const slot = seq & (this.capacity - 1);
-    const word = slot * WORDS;
-    const words = this.words;
-    if (words[word + 5] !== seq) return undefined;
-    const kindAndPeer = words[word + 2] as number;
-    const causeNode = words[word + 7] as number;
+    const head = this.headOf(seq);
+    if (head === 0) return undefined;
+    const { words } = this;
+    const slot = seq & this.mask;
+    const at = slot * WORDS;
+    const causeNode = head >> 18 === NODE_MASK ? INPUT_NODE : head >> 18;
+    const causeSeq = words[at + 5] as number;
     return {
-      node: this.node,
+      node: this.home.index,
       seq,
-      timeUs: this.times[slot * (WORDS / 2)] as number,
-      kind: (kindAndPeer & 0xff) as EventKind,
-      actor: words[word + 3] as number,
-      peerNode: kindAndPeer >>> 8,
-      peer: words[word + 4] as number,
-      cause: causeNode === 0 ? undefined : { node: causeNode - 1, seq: words[word + 6] as number },
-      payload: this.pageOf(slot)[slot % BATCH],
+      timeUs: this.times[at >> 1] as number,
+      kind: (head & 31) as EventKind,
+      actor: words[at + 3] as number,
+      peerNode: (head >> 5) & NODE_MASK,
+      peer: words[at + 4] as number,
+      cause: causeSeq > 0 ? { node: causeNode, seq: causeSeq } : undefined,
+      payload: this.pageOf(slot)[slot % PAGE],
     };
   }
 
   /** Oldest sequence the ring still holds. */
   oldest(): number {
-    return Math.max(1, this.seq - this.capacity + 1);
+    return Math.max(1, this.seq - this.mask);
+  }
+
+  /** 0 of a record that is not held. */
+  private headOf(seq: number): number {
+    return seq >= this.oldest() && seq <= this.seq
+      ? (this.words[(seq & this.mask) * WORDS + 2] as number)
+      : 0;
   }
 
   private pageOf(slot: number): Term[] {
-    return this.pages[Math.floor(slot / BATCH)] as Term[];
-  }
-
-  private endBatch(): void {
-    this.fold();
-    this.turnPage();
+    return this.pages[Math.floor(slot / PAGE)] as Term[];
   }
 
   /** Goes on in a copy of the next record's page: the collector has to be told of each young message put into an old one. */
   private turnPage(): void {
     const slot = (this.seq + 1) & this.mask;
     this.page = this.pageOf(slot).slice();
-    this.pages[Math.floor(slot / BATCH)] = this.page;
-  }
-
-  /** Takes the records since the last fold into the hash. */
-  private fold(): void {
-    const count = this.seq - this.folded;
-    if (count === 0) return;
-    const from = (this.folded + 1) & (this.capacity - 1);
-    const toEnd = Math.min(count, this.capacity - from);
-    foldRecords(this.lanes, this.words, from, from + toEnd);
-    if (count > toEnd) foldRecords(this.lanes, this.words, 0, count - toEnd);
-    this.folded = this.seq;
+    this.pages[Math.floor(slot / PAGE)] = this.page;
   }
 }

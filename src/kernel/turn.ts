@@ -9,8 +9,16 @@
  * - A turn changes the state of one process; all effects on others are signals.
  */
 
-import { assert, mistake } from "../base/index.ts";
-import { type Blocking, type FunctionResult, isBlocking, type Request, resume, TIMEOUT } from "./code.ts";
+import { assert } from "../base/index.ts";
+import {
+  type Blocking,
+  type FunctionResult,
+  isBlocking,
+  type Loop,
+  type Request,
+  resume,
+  TIMEOUT,
+} from "./code.ts";
 import { enter, Frame, rebuildFrame } from "./frame.ts";
 import { terminate } from "./lifecycle.ts";
 import { restIfSpent } from "./limit-check.ts";
@@ -34,20 +42,27 @@ export function turn(
   body: Term,
 ): void {
   const seq = node.record(kind, process, from, causeNode, causeSeq, body);
-  node.current = process;
   node.ran = process;
+  node.isRunning = true;
   node.currentSeq = seq;
   node.spentUs = process.rare?.costUs ?? node.handlerCostUs;
   process.handled++;
   try {
     const { frame } = process;
-    if (frame === undefined) handleMessage(node, process, body);
-    else if (frame.started === false) begin(node, process, frame);
+    if (frame === undefined) {
+      const { state } = process;
+      node.prelude.begin();
+      const result: unknown = (process.loop as Loop).handle(node.context, state as never, body);
+      if (result !== state) {
+        if (isBlocking(result)) beginFrame(node, process, result, body);
+        else process.state = result as Term;
+      }
+    } else if (frame.started === false) begin(node, process, frame);
     else advance(node, process, frame, kind === EVENT_KIND.timed_out ? TIMEOUT : body);
   } catch (raised) {
     fail(process, raised);
   }
-  node.current = undefined;
+  node.isRunning = false;
   if (node.spentUs > 0) occupy(node, process);
   else if (!isIdle(process)) settle(node, process, true);
 }
@@ -64,15 +79,6 @@ function fail(process: Process, raised: unknown): void {
   else if (raised instanceof SelfExit) process.end(raised.reason);
   else throw raised;
   process.frame = undefined;
-}
-
-function handleMessage(node: Node, process: Process, body: Term): void {
-  const { state, loop } = process;
-  node.prelude.begin();
-  const result: unknown = (loop as NonNullable<typeof loop>).handle(node.context, state as never, body);
-  if (result === state) return;
-  if (isBlocking(result)) beginFrame(node, process, result, body);
-  else process.state = result as Term;
 }
 
 /** A handler turns out to be one that waits. */
@@ -96,7 +102,10 @@ function advance(node: Node, process: Process, frame: Frame, answer: unknown): v
   follow(node, process, frame, resume(code, answer));
 }
 
-/** The first turn of a frame. */
+/**
+ * The first turn of a frame. In a crowd, a process that begins by waiting gives its generator up, which is two fifths of its bytes:
+ * as after a restore, it is made again when a message comes.
+ */
 function begin(node: Node, process: Process, frame: Frame): void {
   frame.started = true;
   frame.lastSeq = node.currentSeq;
@@ -104,6 +113,8 @@ function begin(node: Node, process: Process, frame: Frame): void {
   if (isBlocking(result)) {
     frame.generator = result;
     follow(node, process, frame, resume(result, undefined));
+    if (node.isCrowded && process.handled === 1 && node.spentUs === 0 && frame.answers.length === 0)
+      frame.generator = undefined;
   } else finishFrame(node, process, frame, result);
 }
 
@@ -141,9 +152,7 @@ function goOn(node: Node, process: Process, next: FunctionResult): void {
     const mfa = next.become;
     process.frame = new Frame(node.entries.get(mfa[0], mfa[1]), mfa[2]);
   } else if ("enterLoop" in next) {
-    process.loop =
-      node.code.get(next.enterLoop)?.loop ??
-      mistake(`no loop named "${next.enterLoop}": list its module in the scenario's code`);
+    process.loop = node.entries.loop(next.enterLoop);
     process.state = next.state;
     node.roll.note(process.pid.slot);
   } else process.end("normal");

@@ -3,7 +3,7 @@
 import type { Node } from "./node.ts";
 import type { AliasMode } from "./process.ts";
 import type { Pid, Ref, Term } from "./term.ts";
-import { Watch, watch } from "./watch.ts";
+import { type Watch, watch } from "./watch.ts";
 
 interface OwnedWatch {
   readonly ref: Ref;
@@ -50,10 +50,6 @@ export function putBackWatches(node: Node, snapshot: WatchesSnapshot): void {
   watches.collectFree();
   for (const { watched, ref, owner, object } of snapshot.heldOn) {
     const process = node.find(watched);
-    if (process === undefined) continue;
-    const local = watches.get(ref);
-    const entry = local ?? new Watch(ref, owner);
-    if (local === undefined) watches.addForeign(entry);
-    watch(process, entry, object);
+    if (process !== undefined) watch(process, watches.get(ref) ?? watches.addForeign(ref, owner), object);
   }
 }

@@ -14,7 +14,9 @@
 
 import type { Node } from "./node.ts";
 import type { AliasMode, Process } from "./process.ts";
-import type { Pid, Ref, RemoteName, Term } from "./term.ts";
+import { Pid, Ref, type RemoteName, type Term } from "./term.ts";
+
+const NOBODY = new Pid(0, 0, 0);
 
 export class Watch {
   ref: Ref;
@@ -22,7 +24,7 @@ export class Watch {
   /** Whom the owner asked to monitor; undefined when this is only an alias. */
   target: Pid | string | RemoteName | undefined = undefined;
   alias: AliasMode | undefined = undefined;
-  /** The process on this node that is being watched, and what its DOWN names. */
+  /** The process on this node that is being watched, and what its DOWN names unless that is its pid. */
   watched: Process | undefined = undefined;
   object: Term = undefined;
   nextOwned: Watch | undefined = undefined;
@@ -38,13 +40,14 @@ export class Watch {
 
 export class Watches {
   private slots: (Watch | undefined)[] = [];
-  private free: number[] = [];
+  /** Watches that are over, in a list through `nextOwned`. */
+  private free: Watch | undefined = undefined;
   /** Watches of processes elsewhere on processes here. */
   private readonly fromElsewhere = new Map<Ref, Watch>();
 
   /** The place the next watch will have; its reference carries it. */
   nextSlot(): number {
-    return this.free.pop() ?? this.slots.push(undefined) - 1;
+    return this.free === undefined ? this.slots.length : this.free.ref.slot;
   }
 
   get(ref: Ref): Watch | undefined {
@@ -56,7 +59,9 @@ export class Watches {
 
   /** A watch in the place of its reference, and at the end of its owner's list. */
   open(owner: Process, ref: Ref, target: Watch["target"], alias: AliasMode | undefined): Watch {
-    const watch = this.slots[ref.slot] ?? this.add(new Watch(ref, owner.pid));
+    const watch = this.free ?? this.add(new Watch(ref, owner.pid));
+    this.free = watch.nextOwned;
+    watch.nextOwned = undefined;
     watch.ref = ref;
     watch.owner = owner.pid;
     watch.target = target;
@@ -92,14 +97,16 @@ export class Watches {
       if (next !== undefined) next.previousOwned = before;
       else first.previousOwned = before === first ? undefined : before;
     }
-    watch.target = watch.alias = watch.nextOwned = watch.previousOwned = undefined;
-    this.free.push(watch.ref.slot);
+    watch.target = watch.alias = watch.previousOwned = undefined;
+    this.release(watch);
     unwatch(watch);
   }
 
   /** Starts a watch held on another node. */
-  addForeign(watch: Watch): void {
-    this.fromElsewhere.set(watch.ref, watch);
+  addForeign(ref: Ref, owner: Pid): Watch {
+    const watch = new Watch(ref, owner);
+    this.fromElsewhere.set(ref, watch);
+    return watch;
   }
 
   foreign(ref: Ref): Watch | undefined {
@@ -113,16 +120,20 @@ export class Watches {
 
   clear(): void {
     this.slots = [];
-    this.free = [];
+    this.free = undefined;
     this.fromElsewhere.clear();
   }
 
   /** After places were taken by hand (`open` of restored watches): the others are free. */
   collectFree(): void {
-    this.free = [];
     for (let slot = this.slots.length - 1; slot >= 0; slot--) {
-      if (this.slots[slot] === undefined) this.free.push(slot);
+      if (this.slots[slot] === undefined) this.release(this.add(new Watch(new Ref(0, 0, slot), NOBODY)));
     }
+  }
+
+  private release(watch: Watch): void {
+    watch.nextOwned = this.free;
+    this.free = watch;
   }
 }
 

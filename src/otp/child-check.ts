@@ -58,8 +58,10 @@ export function checkChildSpec(given: Term, autoShutdown: AutoShutdown | undefin
     restarting: false,
     restarts: 0,
     lastExit: undefined,
+    restartDelay,
+    backOff: undefined,
   };
-  return { ok: true, value: restartDelay === undefined ? child : { ...child, restartDelay } };
+  return { ok: true, value: child };
 }
 
 /** The last list made by `onlyModule`: very many children in a row are of one module. */
@@ -78,10 +80,7 @@ function asFields(spec: Term): Term {
 }
 
 /** All children of a list of specifications, in order; two of one id are refused. */
-export function checkChildSpecs(
-  specs: Term,
-  autoShutdown: AutoShutdown | undefined,
-): Checked<readonly Child[]> {
+export function checkChildSpecs(specs: Term, autoShutdown: AutoShutdown | undefined): Checked<Child[]> {
   if (!Array.isArray(specs)) return refused(["invalid_child_spec", specs]);
   const children: Child[] = [];
   const isNew = newIds();

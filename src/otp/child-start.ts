@@ -1,6 +1,7 @@
 /** Running a child's start function inside its supervisor (supervisor.erl: do_start_child, `catch apply`). */
 
 import {
+  apply,
   type Blocking,
   type Context,
   error,
@@ -26,15 +27,14 @@ export type CrashStyle = "otp" | "elixir";
 /** Starts the child. Whatever its start function does wrong becomes an error value. */
 export function startChild(ctx: Context, child: Child, style: CrashStyle = "otp"): Blocking<Started> {
   return sequel(
-    () => apply(ctx, child.start),
+    () => runStart(ctx, child.start),
     (result) => announced(ctx, child, readStart(result as Term)),
     (raised) => announced(ctx, child, readStart(crashOf(raised, style))),
   );
 }
 
-function apply(ctx: Context, mfa: Mfa): unknown {
-  const start = ctx.code.get(mfa[0])?.functions?.[mfa[1]] ?? error("undef");
-  return start(ctx, ...(mfa[2] as never[]));
+function runStart(ctx: Context, mfa: Mfa): unknown {
+  return apply(ctx.code.get(mfa[0])?.functions?.[mfa[1]] ?? error("undef"), ctx, mfa[2]);
 }
 
 function announced(ctx: Context, child: Child, outcome: Started): Started {

@@ -57,18 +57,21 @@ export function* stopAll(ctx: Context, children: readonly Child[], left?: Child[
       ctx.exit(pid, "kill");
       down = yield* receive(isDown);
     }
-    const reason = yield* takeExit(ctx, pid, (down as readonly Term[])[4]);
+    const reason = reasonOf(yield* takeExit(ctx, pid), down as readonly Term[]);
     ctx.emit("otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
-    const atUs = ctx.now();
-    if (left !== undefined) left[i] = stopped(child, { reason, atUs });
+    if (left !== undefined) left[i] = stopped(child, { reason, atUs: ctx.now() });
   }
 }
 
-/** Unlinks and takes the exit message that may already be there: it knows the reason when the monitor came too late. */
-export function* takeExit(ctx: Context, pid: Pid, reason: Term): Blocking<Term> {
+/** Unlinks and takes the exit message that may already be there. */
+export function takeExit(ctx: Context, pid: Pid): Blocking<Term | typeof TIMEOUT> {
   ctx.unlink(pid);
-  const exit = yield* receiveWithin(0, about("EXIT", pid));
-  return exit === TIMEOUT ? reason : (exit as readonly Term[])[2];
+  return receiveWithin(0, about("EXIT", pid));
+}
+
+/** The exit message knows the reason also when the monitor came too late. */
+export function reasonOf(exit: Term | typeof TIMEOUT, down: readonly Term[]): Term {
+  return exit === TIMEOUT ? down[4] : (exit as readonly Term[])[2];
 }
 
 function about(tag: "DOWN" | "EXIT", subject: Term): (message: Term) => boolean {

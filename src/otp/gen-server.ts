@@ -35,7 +35,7 @@ export function defineServer<S extends Term>(name: string, callbacks: ServerCall
 }
 
 /** The callbacks asked for last: a busy server asks for the same ones with every message. */
-let found: { readonly code: Code | undefined; readonly module: string; readonly callbacks: AnyCallbacks } = {
+const found: { code: Code | undefined; module: string; callbacks: AnyCallbacks } = {
   code: undefined,
   module: "",
   callbacks: { init: () => "ignore" },
@@ -43,14 +43,15 @@ let found: { readonly code: Code | undefined; readonly module: string; readonly 
 
 /** The callbacks of a module of this node. A name without callbacks is a mistake in the scenario's code list. */
 export function callbacksOf(code: Code, module: string): AnyCallbacks {
-  if (module === found.module && code === found.code) return found.callbacks;
+  return module === found.module && code === found.code ? found.callbacks : findCallbacks(code, module);
+}
+
+function findCallbacks(code: Code, module: string): AnyCallbacks {
   const { callbacks } =
     code.get(module) ?? mistake(`no module named "${module}": list it in the scenario's code`);
-  found = {
-    code,
-    module,
-    callbacks: (callbacks ??
-      mistake(`module "${module}" has no callbacks: make it with defineServer`)) as AnyCallbacks,
-  };
+  found.callbacks = (callbacks ??
+    mistake(`module "${module}" has no callbacks: make it with defineServer`)) as AnyCallbacks;
+  found.module = module;
+  found.code = code;
   return found.callbacks;
 }

@@ -1,16 +1,18 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { EMPTY_LIST, type GrowingList, listAdd, listOf, listValues } from "./growing-list.ts";
+import type { Term } from "../kernel/index.ts";
+import { EMPTY_LIST, type GrowingList, listAdd, listValues } from "./growing-list.ts";
+
+const listOf = (values: readonly Term[]) => values.reduce<GrowingList<Term>>(listAdd, EMPTY_LIST);
 
 describe("a list that grows at its end", () => {
-  test("has the values that were added, in order, and is the list of them", () => {
+  test("has the values that were added, in order", () => {
     fc.assert(
       fc.property(fc.nat(3_000), (count) => {
         let list: GrowingList<number> = EMPTY_LIST;
         const values = Array.from({ length: count }, (_, i) => i * 3);
         for (const value of values) list = listAdd(list, value);
         expect(listValues(list)).toEqual(values);
-        expect(list).toEqual(listOf(values));
         expect(list.length).toBe(count);
       }),
       { numRuns: 20, examples: [[0], [31], [32], [33], [1_024], [1_056]] },

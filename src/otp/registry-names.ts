@@ -2,7 +2,7 @@
 
 import { type Context, error, isTagged, type Pid, type Term } from "../kernel/index.ts";
 import { lookupKey, registerKey, unregisterKey } from "./registry.ts";
-import { entriesOf, holderAmong, isUnique, optionsOf } from "./registry-tables.ts";
+import { holderOfKey, optionsOf } from "./registry-tables.ts";
 import { termKey } from "./term-order.ts";
 
 /** A name in a registry, in place of a local one: `["via", registry, key]`. */
@@ -23,9 +23,7 @@ export function unregisterName(ctx: Context, [, registry, key]: Via): "ok" {
 
 /** Who has the name. Only unique keys are names. */
 export function whereisName(ctx: Context, via: Via): Pid | undefined {
-  const registry = via[1];
-  if (!isUnique(ctx, registry)) error(["argument_error", "only unique keys are names"]);
-  return holderAmong(ctx, entriesOf(ctx, registry, via[2]));
+  return holderOfKey(ctx, via[1], via[2]);
 }
 
 /** Sends to the holder of a key, whatever its kind; fails when there is none, or more than one. */

@@ -3,8 +3,7 @@
  * asking anybody (Elixir's Registry does the same with ETS).
  *
  * - the registry's own table: its options, and meta data under `meta …`;
- * - entries: key → `[pid, value]`, the usual case; or `{key, entries}` with several entries in order of registration, and
- *   for keys that cannot be the key of a row themselves;
+ * - entries: key → `[pid, value]`, the usual case, and only of a unique key; or `{key, entries}` with entries in order of registration;
  * - keys: pid → its keys in order of registration; when a process ends, the partition takes its entries out.
  */
 
@@ -16,7 +15,7 @@ export type Entry = readonly [pid: Pid, value: Term];
 
 export type RegistryOptions = { readonly keys: RegistryKind; readonly listeners: readonly string[] };
 
-export const OPTIONS_ROW = "options";
+export const OPTIONS_ROW = 0;
 
 interface Names {
   readonly registry: string;
@@ -60,8 +59,11 @@ export function partitionName(registry: string): string {
 
 /** The key of a row: scalars as they are, tuples of scalars too, anything else by its text. */
 function rowKey(key: Term): TableKey {
-  if (isScalar(key)) return key;
-  return Array.isArray(key) && key.every(isScalar) ? key : [[], termKey(key)];
+  return typeof key === "number" || typeof key === "string" ? key : compoundKey(key);
+}
+
+function compoundKey(key: Term): TableKey {
+  return (Array.isArray(key) ? key.every(isScalar) : isScalar(key)) ? (key as TableKey) : [[], termKey(key)];
 }
 
 function isScalar(key: Term): key is string | number | Pid | Ref {
@@ -103,17 +105,8 @@ export function entriesOf(ctx: Context, registry: string, key: Term): readonly E
   return isEntry(row) ? [row] : row.entries;
 }
 
-/** The first living process among entries. */
-export function holderAmong(ctx: Context, entries: readonly Entry[]): Pid | undefined {
-  for (let i = 0; i < entries.length; i++) {
-    const pid = (entries[i] as Entry)[0];
-    if (ctx.isAlive(pid)) return pid;
-  }
-  return undefined;
-}
-
 /** The options, for those who read its entries, too: that raises when there is no such registry. */
-export function readOptions(ctx: Context, registry: string): RegistryOptions {
+function readOptions(ctx: Context, registry: string): RegistryOptions {
   return readFrom(ctx, registry, registry, OPTIONS_ROW) as RegistryOptions;
 }
 
@@ -122,12 +115,29 @@ export function isUnique(ctx: Context, registry: string): boolean {
   return readOptions(ctx, registry).keys === "unique";
 }
 
-export function putEntries(ctx: Context, registry: string, key: Term, entries: readonly Entry[]): void {
+/** The living holder of a unique key; raises an argument error where keys are not unique. */
+export function holderOfKey(ctx: Context, registry: string, key: Term): Pid | undefined {
+  const row = readFrom(ctx, registry, entriesTable(registry), rowKey(key)) as Row | undefined;
+  if (row !== undefined && isEntry(row)) return ctx.isAlive(row[0]) ? row[0] : undefined;
+  if (!isUnique(ctx, registry)) error(["argument_error", "only unique keys are names"]);
+  const pid = row?.entries[0]?.[0];
+  return pid !== undefined && ctx.isAlive(pid) ? pid : undefined;
+}
+
+/** Gives a unique key this entry, unless it has a living holder: then that is the answer. */
+export function claimKey(ctx: Context, registry: string, key: Term, entry: Entry): Pid | undefined {
   const table = entriesTable(registry);
   const at = rowKey(key);
-  const first = entries[0];
-  if (first === undefined) ctx.tableDelete(table, at);
-  else ctx.tablePut(table, at, entries.length === 1 && at === key ? first : { key, entries });
+  const row = at === key ? entry : { key, entries: [entry] };
+  if (ctx.tablePutNew(table, at, row)) return undefined;
+  const holder = holderOfKey(ctx, registry, key);
+  if (holder === undefined) ctx.tablePut(table, at, row);
+  return holder;
+}
+
+export function putEntries(ctx: Context, registry: string, key: Term, entries: readonly Entry[]): void {
+  if (entries.length === 0) ctx.tableDelete(entriesTable(registry), rowKey(key));
+  else ctx.tablePut(entriesTable(registry), rowKey(key), { key, entries });
 }
 
 /** Keys a process has, once per entry, the newest first. */

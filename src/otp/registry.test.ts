@@ -17,6 +17,7 @@ import {
   startRegistry,
   unregisterKey,
   updateValue,
+  whereisName,
 } from "./index.ts";
 
 const echo = defineServer<null>("echo", {
@@ -49,6 +50,27 @@ describe("a registry", () => {
     expect(again).toMatchObject(["error", ["already_registered", {}]]);
     const other = world.perform((ctx) => registerKey(ctx, "reg", "k", 3));
     expect(other).toEqual(again);
+  });
+
+  test.each<[Term]>([["k"], [["k", 1]], [{ no: "key of a row" }]])(
+    "the key %j is free as soon as its holder is killed",
+    (key) => {
+      const world = begin();
+      world.perform((ctx) => registerKey(ctx, "reg", key, "old"));
+      const seen = world.perform((ctx) => {
+        const holder = () => whereisName(ctx, ["via", "reg", key]);
+        ctx.exit(holder() as Pid, "kill");
+        return [holder(), registerKey(ctx, "reg", key, "new")[0], holder() === ctx.self];
+      });
+      expect(seen).toEqual([undefined, "ok", true]);
+      expect(world.perform((ctx) => lookupKey(ctx, "reg", key).map(([, value]) => value))).toEqual(["new"]);
+    },
+  );
+
+  test("a duplicate key is no name, even when only one has it", () => {
+    const world = begin({ keys: "duplicate" });
+    world.perform((ctx) => registerKey(ctx, "reg", "k", 1));
+    world.perform((ctx) => expect(() => whereisName(ctx, ["via", "reg", "k"])).toThrow() as undefined);
   });
 
   test("keeps several processes under a duplicate key, in order of registration", () => {

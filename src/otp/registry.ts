@@ -14,9 +14,9 @@ import { type Bindings, holds, type MatchClause, matchPattern, selectTerms } fro
 import {
   addKey,
   allEntries,
+  claimKey,
   type Entry,
   entriesOf,
-  holderAmong,
   isUnique,
   keysOf,
   optionsOf,
@@ -24,7 +24,6 @@ import {
   putEntries,
   putKeys,
   type RegistryOptions,
-  readOptions,
 } from "./registry-tables.ts";
 import { sameTerm } from "./same-term.ts";
 
@@ -32,14 +31,14 @@ type Registered = readonly ["ok", Pid] | readonly ["error", readonly ["already_r
 
 /** Makes an entry for the calling process. Answers the process it is linked to, or who has the key. */
 export function registerKey(ctx: Context, registry: string, key: Term, value: Term): Registered {
-  const options = readOptions(ctx, registry);
-  const entries = entriesOf(ctx, registry, key);
-  const hasOneHolder = options.keys === "unique";
-  const holder = hasOneHolder ? holderAmong(ctx, entries) : undefined;
-  if (holder !== undefined) return ["error", ["already_registered", holder]];
+  const options = optionsOf(ctx, registry);
+  const entry: Entry = [ctx.self, value];
+  if (options.keys === "unique") {
+    const holder = claimKey(ctx, registry, key, entry);
+    if (holder !== undefined) return ["error", ["already_registered", holder]];
+  } else putEntries(ctx, registry, key, [...entriesOf(ctx, registry, key), entry]);
   const partition = ensure(ctx.whereis(partitionName(registry)), "a registry with tables has its partition");
   ctx.link(partition);
-  putEntries(ctx, registry, key, hasOneHolder ? [[ctx.self, value]] : [...entries, [ctx.self, value]]);
   addKey(ctx, registry, ctx.self, key);
   if (options.listeners.length > 0) tell(ctx, options, ["register", registry, key, ctx.self, value]);
   return ["ok", partition];

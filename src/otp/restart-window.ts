@@ -11,29 +11,34 @@ type RestartSecond = { readonly second: number; readonly timesUs: GrowingList<nu
 export type RestartWindow = {
   readonly count: number;
   /** Oldest first. */
-  readonly seconds: readonly RestartSecond[];
+  readonly earlier: readonly RestartSecond[];
+  readonly latest: RestartSecond;
 };
 
-export const NO_RESTARTS: RestartWindow = { count: 0, seconds: [] };
+export const NO_RESTARTS: RestartWindow = {
+  count: 0,
+  earlier: [],
+  latest: { second: 0, timesUs: EMPTY_LIST },
+};
 
 const SECOND_US = 1_000_000;
 
 /** The window with one more restart at `nowUs`, the latest so far; see `enterRestart` for what counts. */
 export function countRestart(window: RestartWindow, nowUs: number, period: number): RestartWindow {
   const second = Math.floor(nowUs / SECOND_US);
-  const seconds = window.seconds.filter((one) => one.second >= second - period);
-  const last = seconds.at(-1);
-  const before: GrowingList<number> = last?.second === second ? last.timesUs : EMPTY_LIST;
-  if (before !== EMPTY_LIST) seconds.pop();
-  seconds.push({ second, timesUs: listAdd(before, nowUs) });
-  let count = 0;
-  for (const { timesUs } of seconds) count += timesUs.length;
-  return { count, seconds };
+  const { count, earlier, latest } =
+    window.latest.second === second ? window : movedTo(window, second, period);
+  return { count: count + 1, earlier, latest: { second, timesUs: listAdd(latest.timesUs, nowUs) } };
+}
+
+/** The window when a later second begins. */
+function movedTo(window: RestartWindow, second: number, period: number): RestartWindow {
+  const earlier = [...window.earlier, window.latest].filter((one) => one.second >= second - period);
+  const count = earlier.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
+  return { count, earlier, latest: { second, timesUs: EMPTY_LIST } };
 }
 
 /** When the restarts happened, oldest first. */
-export function restartTimesUs({ seconds }: RestartWindow): readonly number[] {
-  const all: number[] = [];
-  for (const { timesUs } of seconds) for (const us of listValues(timesUs)) all.push(us);
-  return all;
+export function restartTimesUs({ earlier, latest }: RestartWindow): readonly number[] {
+  return [...earlier, latest].flatMap(({ timesUs }) => listValues(timesUs));
 }

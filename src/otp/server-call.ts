@@ -133,6 +133,11 @@ export function downReason(down: Term): Term {
 
 /** gen_server:cast: always succeeds, also to nobody. */
 export function cast(ctx: Context, server: ServerName, request: Term): void {
+  if (server instanceof Pid) ctx.cast(server, request);
+  else castToName(ctx, server, request);
+}
+
+function castToName(ctx: Context, server: ServerName, request: Term): void {
   try {
     if (isVia(server)) {
       sendVia(ctx, server, ["$gen_cast", request]);

@@ -14,10 +14,11 @@ import {
   isBlocking,
   isTagged,
   Raise,
+  type Ref,
   sequel,
   type Term,
 } from "../kernel/index.ts";
-import { type AnyCallbacks, callbacksOf } from "./gen-server.ts";
+import { callbacksOf } from "./gen-server.ts";
 import { replyTo } from "./server-call.ts";
 import { endServer, exiting } from "./server-end.ts";
 import { type From, isThen, type Then } from "./server-results.ts";
@@ -28,33 +29,54 @@ const IDLE = "$gen_idle";
 
 type Turn = ServerState | Blocking<ServerState>;
 
-/** Which callback a message is for. */
-type Role = "handleCall" | "handleCast" | "handleInfo";
-
-/**
- * Handles one message. The common road allocates nothing but what the callback does, and tells calls and casts from all
- * others first.
- */
-export function handleMessage(ctx: Context, server: ServerState, message: Term): Turn {
-  if (Array.isArray(message)) {
-    const tag: Term = message[0];
-    if (tag === "$gen_cast") return runCallback(ctx, disarmed(ctx, server), "handleCast", message);
-    if (tag === "$gen_call") return runCallback(ctx, disarmed(ctx, server), "handleCall", message);
-    if (tag === "timeout" && message[2] === IDLE) return idleTimeout(ctx, server, message[1]);
-    const reason = stopReason(ctx, server, message);
-    if (reason !== undefined) {
-      hearStop(ctx, message);
-      return endServer(ctx, disarmed(ctx, server), exiting(reason[0]));
+/** Handles one message. Calls and casts go straight to their callback, and nothing is allocated for them but the next state. */
+export function handleMessage(ctx: Context, before: ServerState, message: Term): Turn {
+  if (!Array.isArray(message)) return runOther(ctx, disarmed(ctx, before), "handleInfo", message);
+  const isCall = message[0] === "$gen_call";
+  if (!isCall && message[0] !== "$gen_cast") return handleTuple(ctx, before, message);
+  const server = disarmed(ctx, before);
+  const { module, state } = server;
+  const callbacks = callbacksOf(ctx.code, module);
+  const from = isCall ? (message[1] as From) : undefined;
+  let result: unknown;
+  try {
+    if (isCall) {
+      if (callbacks.handleCall === undefined) missing(module, "handle_call");
+      result = callbacks.handleCall(ctx, message[2], from as From, state);
+    } else {
+      if (callbacks.handleCast === undefined) missing(module, "handle_cast");
+      result = callbacks.handleCast(ctx, message[1], state);
     }
-    if (tag === "system") return handleSystem(ctx, server, message);
+  } catch (raised) {
+    return rescue(ctx, server, raised, from);
   }
-  return runCallback(ctx, disarmed(ctx, server), "handleInfo", message);
+  if (Array.isArray(result)) {
+    if (result.length === 2 && result[0] === "noreply") return withState(server, result[1]);
+    if (result.length === 3 && result[0] === "reply" && from !== undefined) {
+      replyTo(ctx, from, result[1]);
+      return withState(server, result[2]);
+    }
+  }
+  return follow(ctx, server, result, from);
+}
+
+/** A tuple that is neither call nor cast. */
+function handleTuple(ctx: Context, server: ServerState, message: readonly Term[]): Turn {
+  const tag = message[0];
+  if (tag === "timeout" && message[2] === IDLE) return idleTimeout(ctx, server, message[1]);
+  const reason = stopReason(ctx, server, message);
+  if (reason !== undefined) {
+    hearStop(ctx, message);
+    return endServer(ctx, disarmed(ctx, server), exiting(reason[0]));
+  }
+  if (tag === "system") return handleSystem(ctx, server, message);
+  return runOther(ctx, disarmed(ctx, server), "handleInfo", message);
 }
 
 /** A timeout that another message has overtaken is nothing. */
 function idleTimeout(ctx: Context, server: ServerState, timer: Term): Turn {
   return timer === server.idle?.timer
-    ? runCallback(ctx, { ...server, idle: undefined }, "handleInfo", "timeout")
+    ? runOther(ctx, { ...server, idle: undefined }, "handleInfo", "timeout")
     : server;
 }
 
@@ -85,8 +107,11 @@ function* handleSystem(ctx: Context, server: ServerState, message: Term): Blocki
 }
 
 function disarmed(ctx: Context, server: ServerState): ServerState {
-  if (server.idle === undefined) return server;
-  ctx.cancelTimer(server.idle.timer);
+  return server.idle === undefined ? server : withoutTimer(ctx, server, server.idle.timer);
+}
+
+function withoutTimer(ctx: Context, server: ServerState, timer: Ref): ServerState {
+  ctx.cancelTimer(timer);
   return { ...server, idle: undefined };
 }
 
@@ -94,41 +119,32 @@ function armed(ctx: Context, server: ServerState, us: number): ServerState {
   return { ...server, idle: { timer: ctx.startTimer(us, ctx.self, IDLE), us } };
 }
 
-function runCallback(ctx: Context, server: ServerState, role: Role, message: Term): Turn {
+function runOther(
+  ctx: Context,
+  server: ServerState,
+  role: "handleInfo" | "handleContinue",
+  argument: Term,
+): Turn {
   const callbacks = callbacksOf(ctx.code, server.module);
   let result: unknown;
   try {
-    result = invoke(ctx, callbacks, server, role, message);
+    if (role === "handleInfo") {
+      if (callbacks.handleInfo === undefined) return server;
+      result = callbacks.handleInfo(ctx, argument, server.state);
+    } else {
+      if (callbacks.handleContinue === undefined) missing(server.module, "handle_continue");
+      result = callbacks.handleContinue(ctx, argument, server.state);
+    }
   } catch (raised) {
-    if (!(raised instanceof Raise)) throw raised;
-    if (raised.class !== "throw") return endServer(ctx, server, raised);
-    result = raised.reason;
+    return rescue(ctx, server, raised, undefined);
   }
-  const from = role === "handleCall" ? ((message as readonly Term[])[1] as From) : undefined;
-  if (isBlocking(result)) return runBlocking(ctx, server, result, from);
-  return follow(ctx, server, result, from);
+  return follow(ctx, server, result, undefined);
 }
 
-// biome-ignore lint/complexity/useMaxParams: the hot path allocates no options object
-function invoke(
-  ctx: Context,
-  callbacks: AnyCallbacks,
-  { module, state }: ServerState,
-  role: Role,
-  message: Term,
-): unknown {
-  if (role === "handleInfo") {
-    return callbacks.handleInfo === undefined
-      ? ["noreply", state]
-      : callbacks.handleInfo(ctx, message, state);
-  }
-  const tuple = message as readonly Term[];
-  if (role === "handleCast") {
-    if (callbacks.handleCast === undefined) return missing(module, "handle_cast");
-    return callbacks.handleCast(ctx, tuple[1], state);
-  }
-  if (callbacks.handleCall === undefined) return missing(module, "handle_call");
-  return callbacks.handleCall(ctx, tuple[2], tuple[1] as From, state);
+/** A callback has raised. */
+function rescue(ctx: Context, server: ServerState, raised: unknown, from: From | undefined): Turn {
+  if (!(raised instanceof Raise)) throw raised;
+  return raised.class === "throw" ? follow(ctx, server, raised.reason, from) : endServer(ctx, server, raised);
 }
 
 /** A message the server has no callback for ends it, as an undefined function would. */
@@ -145,8 +161,7 @@ function runBlocking(
   return sequel<unknown, ServerState>(
     () => callback,
     (result) => follow(ctx, server, result, from),
-    (raised) =>
-      raised.class === "throw" ? follow(ctx, server, raised.reason, from) : endServer(ctx, server, raised),
+    (raised) => rescue(ctx, server, raised, from),
   );
 }
 
@@ -170,6 +185,7 @@ function follow(ctx: Context, server: ServerState, result: unknown, from: From |
       return endServer(ctx, withState(server, result[3] as Term), exiting(result[1] as Term), answer);
     }
   }
+  if (isBlocking(result)) return runBlocking(ctx, server, result, from);
   return endServer(ctx, server, exiting(["bad_return_value", result as Term]));
 }
 
@@ -177,24 +193,9 @@ function follow(ctx: Context, server: ServerState, result: unknown, from: From |
 export function proceed(ctx: Context, server: ServerState, state: Term, then: Then | undefined): Turn {
   const next = withState(server, state);
   if (then === undefined || then === "hibernate") return next;
-  if ("continue" in then) return runContinue(ctx, next, then.continue);
+  if ("continue" in then) return runOther(ctx, next, "handleContinue", then.continue);
   if (then.timeoutUs === Number.POSITIVE_INFINITY) return next;
   return armed(ctx, next, then.timeoutUs);
-}
-
-function runContinue(ctx: Context, server: ServerState, argument: Term): Turn {
-  const { handleContinue } = callbacksOf(ctx.code, server.module);
-  let result: unknown;
-  try {
-    if (handleContinue === undefined) return missing(server.module, "handle_continue");
-    result = handleContinue(ctx, argument, server.state);
-  } catch (raised) {
-    if (!(raised instanceof Raise)) throw raised;
-    if (raised.class !== "throw") return endServer(ctx, server, raised);
-    result = raised.reason;
-  }
-  if (isBlocking(result)) return runBlocking(ctx, server, result, undefined);
-  return follow(ctx, server, result, undefined);
 }
 
 function withState(server: ServerState, state: Term): ServerState {

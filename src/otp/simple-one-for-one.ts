@@ -7,9 +7,10 @@
 import { type Blocking, type Context, isTagged, Pid, type Ref, receive, type Term } from "../kernel/index.ts";
 import type { Child } from "./child-spec.ts";
 import { startChild } from "./child-start.ts";
-import { takeExit } from "./child-stop.ts";
+import { reasonOf, takeExit } from "./child-stop.ts";
 import { isRunning, running } from "./children.ts";
 import { type PidTable, tableDelete, tableGet, tablePut, tableValues } from "./pid-table.ts";
+import { noreply } from "./server-results.ts";
 import { NOTHING_REMAINS, type SupervisorState, type Verdict } from "./supervisor-state.ts";
 
 /** A child under this pid: running, or waiting for its next try under the pid of the dead process. */
@@ -24,13 +25,13 @@ export function* restartDynamic(ctx: Context, state: SupervisorState, child: Chi
   const outcome = yield* startChild(ctx, child, state.childrenMax === undefined ? "otp" : "elixir");
   if (outcome[0] === "error") {
     ctx.send(ctx.self, ["$gen_cast", ["try_again_restart", old]]);
-    return ["ok", { ...state, dynamic: tablePut(dynamic, old, { ...child, restarting: true }) }];
+    return noreply({ ...state, dynamic: tablePut(dynamic, old, { ...child, restarting: true }) });
   }
   const [, pid] = outcome;
   if (pid === undefined) {
-    if (state.childrenMax !== undefined) return ["ok", { ...state, dynamic }];
+    if (state.childrenMax !== undefined) return noreply({ ...state, dynamic });
     const ignored = { ...child, pid: undefined, restarting: false };
-    return ["ok", { ...state, dynamic, remains: { ...(state.remains ?? NOTHING_REMAINS), ignored } }];
+    return noreply({ ...state, dynamic, remains: { ...(state.remains ?? NOTHING_REMAINS), ignored } });
   }
   const next = { ...running(child, pid), restarts: child.restarts + 1 };
   ctx.emit("otp.child_restarted", {
@@ -44,7 +45,7 @@ export function* restartDynamic(ctx: Context, state: SupervisorState, child: Chi
     intensity: state.flags.intensity,
     period: state.flags.period,
   });
-  return ["ok", { ...state, dynamic: tablePut(dynamic, pid, next) }];
+  return noreply({ ...state, dynamic: tablePut(dynamic, pid, next) });
 }
 
 /** Ends all children of a table at once, each as its shutdown value says; returns when the last one is gone. */
@@ -73,7 +74,7 @@ export function* stopDynamic(ctx: Context, table: PidTable<Child>): Blocking<voi
     if (child === undefined) continue;
     waiting.delete(news[1] as Ref);
     const { id, pid } = child;
-    const reason = yield* takeExit(ctx, pid, news[4]);
+    const reason = reasonOf(yield* takeExit(ctx, pid), news);
     ctx.emit("otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
   }
   for (const timer of timers.values()) ctx.cancelTimer(timer);

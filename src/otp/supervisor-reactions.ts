@@ -1,66 +1,35 @@
 /** What a supervisor of any kind does by itself: react to the end of children, try again, and stop them all at its own. */
 
-import {
-  type Blocking,
-  type Context,
-  error,
-  isTagged,
-  type Pid,
-  sequel,
-  type Term,
-} from "../kernel/index.ts";
+import { type Blocking, type Context, error, isTagged, type Pid, type Term } from "../kernel/index.ts";
 import type { Child } from "./child-spec.ts";
 import { stopAll } from "./child-stop.ts";
 import { childById, childByPid, listed } from "./child-table.ts";
-import { type NoreplyResult, noreply, stop } from "./server-results.ts";
+import { noreply } from "./server-results.ts";
 import { findDynamic, stopDynamic } from "./simple-one-for-one.ts";
 import { childEnded, restart, resumeRestart } from "./supervisor-restart.ts";
 import { keepsByPid, type SupervisorState, type Verdict } from "./supervisor-state.ts";
 
-export function handleCast(
-  ctx: Context,
-  request: Term,
-  state: SupervisorState,
-): NoreplyResult<SupervisorState> | Blocking<NoreplyResult<SupervisorState>> {
+export function handleCast(ctx: Context, request: Term, state: SupervisorState): Verdict | Blocking<Verdict> {
   // A supervisor has no other casts, and no clause for them: they end it, and its children in order.
   if (!isTagged(request, "try_again_restart")) return error("function_clause");
   const child = keepsByPid(state) ? findDynamic(state, request[1]) : childById(state.children, request[1]);
   if (child === undefined || !child.restarting) return noreply(state);
-  return judge(ctx, () => restart(ctx, state, child));
+  return restart(ctx, state, child);
 }
 
-export function handleInfo(
-  ctx: Context,
-  message: Term,
-  state: SupervisorState,
-): NoreplyResult<SupervisorState> | Blocking<NoreplyResult<SupervisorState>> {
+export function handleInfo(ctx: Context, message: Term, state: SupervisorState): Verdict | Blocking<Verdict> {
   if (state.waits !== undefined && isTagged(message, "timeout")) {
-    return judge(ctx, () => resumeRestart(ctx, state, message[1]));
+    return resumeRestart(ctx, state, message[1]);
   }
   if (!isTagged(message, "EXIT")) return noreply(state);
   const child = childOf(state, message[1] as Pid);
-  return child === undefined ? noreply(state) : judge(ctx, () => childEnded(ctx, state, child, message[2]));
+  return child === undefined ? noreply(state) : childEnded(ctx, state, child, message[2]);
 }
 
 function childOf(state: SupervisorState, pid: Pid): Child | undefined {
   if (!keepsByPid(state)) return childByPid(state.children, pid);
   const child = findDynamic(state, pid);
   return child?.restarting === true ? undefined : child;
-}
-
-/** Supervises, inside blocking code from the first call on, and does what the verdict says. */
-function judge(
-  ctx: Context,
-  supervise: () => Verdict | Blocking<Verdict>,
-): Blocking<NoreplyResult<SupervisorState>> {
-  return sequel(supervise, (verdict: Verdict) => carryOut(ctx, verdict));
-}
-
-function carryOut(ctx: Context, verdict: Verdict): NoreplyResult<SupervisorState> {
-  const state = verdict[1];
-  if (verdict[0] === "ok") return noreply(state);
-  ctx.emit("otp.supervisor_gave_up", { supervisor: ctx.self, module: state.module, reason: "shutdown" });
-  return stop("shutdown", state);
 }
 
 export function terminate(ctx: Context, _reason: Term, state: SupervisorState): Blocking<void> {

@@ -19,6 +19,7 @@ import type { RestartDelay } from "./restart-delay.ts";
 import { backOff, has, putOff, restartDelayOf, takeWait } from "./restart-delay-wait.ts";
 import { countRestart, type RestartWindow } from "./restart-window.ts";
 import { sameTerm } from "./same-term.ts";
+import { noreply, stop } from "./server-results.ts";
 import { findDynamic, restartDynamic } from "./simple-one-for-one.ts";
 import { keepsByPid, type SupervisorState, type Verdict } from "./supervisor-state.ts";
 
@@ -35,10 +36,16 @@ export function childEnded(
   const isKept = child.restart === "temporary" && ctx.hasDefect("supervisor_restarts_temporary");
   if (isKept || decideRestart(child.restart, reason) === "restart") return restart(ctx, state, gone, child);
   const next = forget(state, gone);
-  if (!gone.significant) return ["ok", next];
+  if (!gone.significant) return noreply(next);
   const decision = decideAutoShutdown(state.flags.autoShutdown, gone, left(next));
-  if (decision === "shut_down") ctx.emit("otp.auto_shutdown", { supervisor: ctx.self, id });
-  return [decision === "shut_down" ? "shutdown" : "ok", next];
+  if (decision !== "shut_down") return noreply(next);
+  ctx.emit("otp.auto_shutdown", { supervisor: ctx.self, id });
+  return giveUp(ctx, next);
+}
+
+function giveUp(ctx: Context, state: SupervisorState): Verdict {
+  ctx.emit("otp.supervisor_gave_up", { supervisor: ctx.self, module: state.module, reason: "shutdown" });
+  return stop("shutdown", state);
 }
 
 /** The children an automatic shutdown waits for. Under simple_one_for_one every entry counts, with a process or without. */
@@ -65,7 +72,7 @@ export function restart(
   if (restarts > intensity && !ctx.hasDefect("supervisor_ignores_intensity")) {
     const data = { supervisor: ctx.self, id: child.id, restarts, intensity, period };
     ctx.emit("otp.restart_intensity_reached", data);
-    return ["shutdown", forget(counted, child)];
+    return giveUp(ctx, forget(counted, child));
   }
   const delay = restartDelayOf(state, child);
   if (delay !== undefined) return restartLater(ctx, counted, { child, delay });
@@ -105,7 +112,7 @@ function* restartLater(
   if (keepsByPid(state)) {
     const key = child.pid;
     const next = { ...state, dynamic: tablePut(state.dynamic, key as Pid, waiting) };
-    return ["ok", putOff(ctx, next, { child: failed, key, members: [key], delayUs })];
+    return noreply(putOff(ctx, next, { child: failed, key, members: [key], delayUs }));
   }
   const { children, from, to } = groupOf(state, child);
   const group =
@@ -114,22 +121,22 @@ function* restartLater(
   const stoppedGroup = group.length === 0 ? [waiting] : replaceChild(waitingGroup, waiting);
   const next = withChildren(state, toTable(children.toSpliced(from, to - from, ...stoppedGroup)));
   const members = stoppedGroup.map((one) => one.id);
-  return ["ok", putOff(ctx, next, { child: failed, key: child.id, members, delayUs })];
+  return noreply(putOff(ctx, next, { child: failed, key: child.id, members, delayUs }));
 }
 
 /** The time of those that wait for this timer has come. A timer nobody waits for is nothing. */
 export function* resumeRestart(ctx: Context, state: SupervisorState, timer: Term): Blocking<Verdict> {
   const taken = takeWait(state, timer);
-  if (taken === undefined) return ["ok", state];
+  if (taken === undefined) return noreply(state);
   const [{ key, members }, rest] = taken;
   if (keepsByPid(rest)) {
     const child = findDynamic(rest, key);
-    return child === undefined ? ["ok", rest] : yield* restartDynamic(ctx, rest, resumed(ctx, child));
+    return child === undefined ? noreply(rest) : yield* restartDynamic(ctx, rest, resumed(ctx, child));
   }
   const before = listed(rest.children);
   const group = before.filter((one) => one.restarting && has(members, one.id));
   const lead = group.find((one) => sameTerm(one.id, key)) ?? group[0];
-  if (lead === undefined) return ["ok", rest];
+  if (lead === undefined) return noreply(rest);
   const child = resumed(ctx, lead);
   const stoppedGroup = replaceChild(group, child).map((one) => stopped(one));
   const [failedId, startedGroup] = yield* startGroup(ctx, rest, { child, group: stoppedGroup });
@@ -138,7 +145,7 @@ export function* resumeRestart(ctx: Context, state: SupervisorState, timer: Term
   });
   const next = withChildren(rest, toTable(children));
   const failed = failedId === undefined ? undefined : findById(children, failedId);
-  if (failed === undefined) return ["ok", next];
+  if (failed === undefined) return noreply(next);
   const again = restart(ctx, next, failed);
   return isBlocking(again) ? yield* again : again;
 }
@@ -155,17 +162,17 @@ function* restartTogether(ctx: Context, state: SupervisorState, child: Child): B
   const [failed, startedGroup] = yield* startGroup(ctx, state, { child, group: stoppedGroup });
   const next = toTable(children.toSpliced(from, to - from, ...startedGroup));
   if (failed !== undefined) ctx.send(ctx.self, ["$gen_cast", ["try_again_restart", failed]]);
-  return ["ok", withChildren(state, next)];
+  return noreply(withChildren(state, next));
 }
 
 /** one_for_one: nobody else is touched, and nothing is copied but the list. */
 function restartAlone(ctx: Context, state: SupervisorState, child: Child, entry: Child): Blocking<Verdict> {
   return sequel<Started, Verdict>(
     () => startChild(ctx, child),
-    (outcome) => [
-      "ok",
-      withChildren(state, replaceEntry(state.children, entry, afterRestart(ctx, state, child, outcome))),
-    ],
+    (outcome) =>
+      noreply(
+        withChildren(state, replaceEntry(state.children, entry, afterRestart(ctx, state, child, outcome))),
+      ),
   );
 }
 

@@ -5,6 +5,7 @@ import type { ChildTable } from "./child-table.ts";
 import type { PidTable } from "./pid-table.ts";
 import type { RestartWait } from "./restart-delay-wait.ts";
 import type { RestartWindow } from "./restart-window.ts";
+import type { NoreplyResult } from "./server-results.ts";
 import type { Flags } from "./supervisor-flags.ts";
 
 export type SupervisorState = {
@@ -40,7 +41,7 @@ export function keepsByPid(state: SupervisorState): boolean {
 }
 
 /** What a piece of supervision leads to: go on, or end with reason shutdown. */
-export type Verdict = readonly ["ok" | "shutdown", SupervisorState];
+export type Verdict = NoreplyResult<SupervisorState>;
 
 /** Callback modules of the processes that are supervisors: all keep a `SupervisorState`. */
 export const SUPERVISOR_MODULES: readonly string[] = ["supervisor", "dynamic_supervisor", "task_supervisor"];

@@ -21,7 +21,6 @@ import type { Child, ChildSpec } from "./child-spec.ts";
 import { startChild } from "./child-start.ts";
 import { stopChildren } from "./child-stop.ts";
 import { toTable } from "./child-table.ts";
-import { running } from "./children.ts";
 import { callbacksOf, defineServer } from "./gen-server.ts";
 import { EMPTY_TABLE } from "./pid-table.ts";
 import { NO_RESTARTS } from "./restart-window.ts";
@@ -83,7 +82,7 @@ function* init(ctx: Context, [module, args]: readonly [string, Term]): Blocking<
   if (isSimple && (!Array.isArray(specs) || specs.length !== 1)) return stopInit(["bad_start_spec", specs]);
   const children = checkChildSpecs(specs, checked.value.autoShutdown);
   if (!children.ok) return stopInit(["start_spec", children.error]);
-  const begun = isSimple ? children : yield* startAll(ctx, [...children.value]);
+  const begun = isSimple ? children : yield* startAll(ctx, children.value);
   if (!begun.ok) return stopInit(["shutdown", begun.error]);
   return started({
     module,
@@ -95,8 +94,8 @@ function* init(ctx: Context, [module, args]: readonly [string, Term]): Blocking<
 }
 
 /**
- * Starts all children in order; at a failure those that run are stopped again. The list is used up: what runs takes the
- * place of its specification, so that a hundred thousand of them are not there twice.
+ * Starts all children in order; at a failure those that run are stopped again. The list is used up: nobody else has
+ * seen these children, and they get their pids in place, so that a hundred thousand of them are not there twice.
  */
 function* startAll(ctx: Context, children: Child[]): Blocking<Checked<readonly Child[]>> {
   let count = 0;
@@ -108,7 +107,8 @@ function* startAll(ctx: Context, children: Child[]): Blocking<Checked<readonly C
       return refused(["failed_to_start_child", child.id, outcome[1]]);
     }
     const isForgotten = outcome[1] === undefined && child.restart === "temporary";
-    if (!isForgotten) children[count++] = running(child, outcome[1]);
+    (child as { pid: Child["pid"] }).pid = outcome[1];
+    if (!isForgotten) children[count++] = child;
   }
   children.length = count;
   return { ok: true, value: children };

@@ -13,7 +13,7 @@ import type { World } from "./world.ts";
 const UNCOUNTED = "network_loses_uncounted";
 
 /** What it carries for. */
-type Carrying = Pick<World, "nodes" | "network" | "flights" | "nowUs" | "refresh">;
+type Carrying = Pick<World, "nodes" | "network" | "flights" | "nowUs" | "expect">;
 
 export class Carrier {
   /** Last sequence of each sending node. */
@@ -67,7 +67,7 @@ export class Carrier {
     const seq = (this.crossSeq[link.from] as number) + 1;
     this.crossSeq[link.from] = seq;
     target.arrive(arriveUs, link.from, seq, signal);
-    this.world.refresh(target);
+    this.world.expect(target, arriveUs);
   }
 
   private show({ from, to }: Link, arriveUs: number | undefined, signal: RemoteSignal): void {

@@ -31,6 +31,7 @@ import { Flights } from "./flights.ts";
 import type { Action, InputRecord } from "./input.ts";
 import { Network, type NetworkSnapshot } from "./network.ts";
 import { type Parameters, type Resources, type Scenario, settled } from "./scenario.ts";
+import { traceCapacityOf } from "./trace-capacity.ts";
 
 export interface WorldOptions {
   readonly scenario: Scenario;
@@ -54,17 +55,6 @@ export interface WorldSnapshot {
   readonly inputs: readonly InputRecord[];
   readonly crossSeq: readonly number[];
 }
-
-/** Records a node's trace keeps in a world that people look at: minutes of the learning cluster. */
-const TRACE_CAPACITY = 1 << 14;
-/** With more than eight nodes each keeps less: records that no cache holds cost a message between nodes a seventh more. */
-const TRACE_CAPACITY_MIDDLE = 1 << 13;
-const SOME_NODES = 8;
-/** Where nobody looks: enough for the hash. */
-const TRACE_CAPACITY_LEAN = 1 << 8;
-/** In a world of very many nodes each keeps less: half a gigabyte of records is nobody's instrument. */
-const TRACE_CAPACITY_LARGE = 1 << 10;
-const MANY_NODES = 64;
 
 /** Told after each event; it may read everything and must touch nothing. */
 export type Observer = (node: Node) => void;
@@ -105,7 +95,7 @@ export class World {
     this.carrier = new Carrier(this, scenario.nodes);
     this.defects = options.defects ?? [];
     const defects = new Set(this.defects);
-    const traceCapacity = traceCapacityOf(options);
+    const traceCapacity = traceCapacityOf(scenario.nodes, options.isLean === true);
     this.nodes = Array.from({ length: scenario.nodes }, (_, index) => {
       const transmit = (to: number, signal: RemoteSignal): void => this.carrier.transmit(index, to, signal);
       const { schedulers, handlerCostUs } = scenario;
@@ -254,6 +244,11 @@ export class World {
     this.order.update(node.index, node.up ? node.nextTimeUs() : Number.POSITIVE_INFINITY);
   }
 
+  /** As `refresh`, when all that is new is a signal that arrives at `atUs`. */
+  expect(node: Node, atUs: number): void {
+    if (atUs < this.order.priority(node.index)) this.refresh(node);
+  }
+
   private control(): boolean {
     const entry = this.controls.take();
     if (entry === undefined) return false;
@@ -290,10 +285,4 @@ export class World {
   unclog(from: number, to: number): void {
     this.carrier.unclog(from, to);
   }
-}
-
-function traceCapacityOf({ scenario, isLean }: WorldOptions): number {
-  if (isLean === true) return TRACE_CAPACITY_LEAN;
-  if (scenario.nodes > MANY_NODES) return TRACE_CAPACITY_LARGE;
-  return scenario.nodes > SOME_NODES ? TRACE_CAPACITY_MIDDLE : TRACE_CAPACITY;
 }

@@ -124,7 +124,7 @@ export function otpWorld(
     run,
     perform(script) {
       const index = scripts.push(script) - 1;
-      node.enqueue(SIGNAL.message, root, undefined, { run: index }, 0);
+      node.arrivals.push(SIGNAL.message, root, undefined, { run: index }, 0);
       run();
       return results[index];
     },

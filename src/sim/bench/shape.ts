@@ -89,6 +89,6 @@ export function preparedWorld({ modules, args, operations, isTraced = true }: Wo
       return done;
     },
     events: () => node.trace.seq,
-    hash: () => lanesToHex(node.trace.hash()),
+    hash: () => lanesToHex(Int32Array.from(node.trace.hash())),
   };
 }

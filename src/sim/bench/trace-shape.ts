@@ -1,21 +1,23 @@
 /** The shape of the trace alone: what one record costs, its part of the running hash included. */
 
 import { lanesToHex } from "../../base/index.ts";
-import { EVENT_KIND, Trace } from "../../kernel/index.ts";
+import { createCode, EVENT_KIND, Node } from "../../kernel/index.ts";
 import type { BenchShape, PreparedShape } from "./shape.ts";
 
 /** Peers and payloads of records that differ from one to the next. */
 const PEERS = 1_000;
 
 function preparedTrace(size: number): PreparedShape {
-  const trace = new Trace(0);
+  const node = new Node({ index: 0, seed: 1, code: createCode([]) });
+  const { trace } = node;
   const record = (count: number): number => {
     const last = Math.min(trace.seq + count, size);
     const first = trace.seq;
     let actor = first % PEERS;
     for (let seq = first; seq < last; seq++) {
       const peer = actor + 1 === PEERS ? 0 : actor + 1;
-      trace.record(seq, EVENT_KIND.message, actor + 1, 0, peer + 1, 0, seq, seq);
+      node.nowUs = seq;
+      trace.record(EVENT_KIND.message, actor + 1, 0, peer + 1, 0, seq, seq);
       actor = peer;
     }
     return last - first;
@@ -24,7 +26,7 @@ function preparedTrace(size: number): PreparedShape {
     run: () => record(size),
     runSlice: record,
     events: () => trace.seq,
-    hash: () => lanesToHex(trace.hash()),
+    hash: () => lanesToHex(Int32Array.from(trace.hash())),
   };
 }
 

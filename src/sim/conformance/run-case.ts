@@ -43,7 +43,7 @@ export function runScenario(scenario: Scenario): ScenarioTrace {
     else {
       const pid = world.pids.get(step.p ?? "");
       if (pid !== undefined && node.find(pid) !== undefined) {
-        node.enqueue(SIGNAL.message, pid, undefined, command(step.ops ?? []), 0);
+        node.arrivals.push(SIGNAL.message, pid, undefined, command(step.ops ?? []), 0);
       }
     }
     settle(node, world, untilUs);

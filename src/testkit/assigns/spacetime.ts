@@ -66,11 +66,13 @@ export function spacetimeFixture(
 }
 
 function traceOf(index: number): Trace {
-  const trace = new Trace(index, 128);
+  const home = { index, nowUs: 0 };
+  const trace = new Trace(home, 128);
   for (const { atMs, kind, actor = 0, peer = [index, 0], cause, what } of TOLD[index] ?? []) {
     const [causeNode, causeSeq] = cause ?? [NO_INPUT, 0];
     const payload = kind === EVENT_KIND.emitted ? [what, 1] : what;
-    trace.record(1_000_000 + 1_000 * atMs, kind, actor, peer[0], peer[1], causeNode, causeSeq, payload);
+    home.nowUs = 1_000_000 + 1_000 * atMs;
+    trace.record(kind, actor, peer[0], peer[1], causeNode, causeSeq, payload);
   }
   return trace;
 }
