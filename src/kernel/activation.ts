@@ -121,7 +121,7 @@ function takeMail(node: Node, process: Process, index: number): void {
 }
 
 /** A spawned process takes its first turn after the signals that are under way: it may be dead before it runs. */
-export function becomeReady(node: Node, process: Process, causeSeq: number): void {
+export function handleStart(node: Node, process: Process, causeSeq: number): void {
   const { frame } = process;
   if (frame === undefined || frame.started) return;
   frame.lastSeq = causeSeq;

@@ -5,10 +5,10 @@
 
 import { unreachable } from "../base/index.ts";
 import {
-  becomeReady,
   deliverMessage,
   finishWork,
   handleReceiveTimeout,
+  handleStart,
   receiveTimeout,
   runReady,
   takesAtOnce,
@@ -52,7 +52,7 @@ export function stepNode(node: Node): boolean {
     if (takesAtOnce(node, process, body))
       turn(node, process, EVENT_KIND.message, from, causeNode, causeSeq, body);
     else deliverMessage(node, process, from, body, causeNode, causeSeq);
-  } else if (kind === SIGNAL.start) becomeReady(node, process, causeSeq);
+  } else if (kind === SIGNAL.start) handleStart(node, process, causeSeq);
   else if (kind === SIGNAL.down) receiveDown(node, process, body, causeNode, causeSeq);
   else if (kind === SIGNAL.receive_timeout) handleReceiveTimeout(node, process, body as number);
   else actOn(node, process, kind, to, from, body, causeNode, causeSeq);
@@ -77,9 +77,12 @@ function fetchReceivers(node: Node): number {
 function takeDue(node: Node): RemoteSignal | undefined {
   const item = node.later.pop() as Later;
   node.idleUntil(node.later.poppedTimeUs);
-  if (!isArrival(item)) return void handleDue(node, item);
-  node.delivered++;
-  return item;
+  if (isArrival(item)) {
+    node.delivered++;
+    return item;
+  }
+  handleDue(node, item);
+  return undefined;
 }
 
 function handleDue(node: Node, item: Exclude<Later, RemoteSignal>): void {

@@ -3,7 +3,7 @@
  * microseconds. Inserting, cancelling and popping cost the same however much is pending.
  *
  * A level-k slot holds the entries that agree with the cursor in all bytes above byte k and differ in byte k. The cursor
- * is the time of the last entry taken from a slot. It moves only in `pop`, so that looking ahead never loses a later insertion.
+ * is the time of the last pop. It moves only in `pop`, so that looking ahead never loses a later insertion.
  *
  * The newest entry waits outside the wheel until another one comes. Often none does before it is cancelled (a timeout) or due (the
  * end of a handler's work), and then it is never put in.
@@ -56,7 +56,7 @@ export class TimingWheel<T> implements TimedQueue<T> {
   }
 
   insert(timeUs: number, order: number, seq: number, item: T): TimedHandle {
-    assert(timeUs >= this.poppedTimeUs, "nothing can be due in the past");
+    assert(timeUs >= this.cursorUs, "nothing can be due in the past");
     if (this.newest !== NONE) this.admitNewest();
     const row = this.pool.take();
     this.pool.fill(row, timeUs, order, seq, item);
@@ -81,22 +81,24 @@ export class TimingWheel<T> implements TimedQueue<T> {
   }
 
   peekTime(): number {
-    const withinUs = this.nextWithinUs();
-    return this.newestUs < withinUs ? this.newestUs : withinUs;
+    if (Number.isNaN(this.nextUs)) this.nextUs = this.lookUpNext();
+    return this.newestUs < this.nextUs ? this.newestUs : this.nextUs;
   }
 
   pop(): T | undefined {
     const { pool, due } = this;
     if (pool.size === 0) return undefined;
-    if (this.newestUs === this.nextWithinUs()) this.admitNewest();
     let row: number;
-    if (this.newestUs < this.nextUs) row = this.takeNewest();
-    else {
+    if (this.isNewestNext()) {
+      this.moveCursor(this.newestUs);
+      row = this.takeNewest();
+    } else {
+      if (this.newest !== NONE) this.admitNewest();
       row = due.isEmpty ? this.advance() : due.take();
       if (due.isEmpty) this.nextUs = Number.NaN;
     }
     const item = pool.items[row] as T;
-    this.poppedTimeUs = this.timeAt(row);
+    this.poppedTimeUs = this.cursorUs;
     this.poppedSeq = pool.doubles[row * DOUBLES + SEQ] as number;
     this.poppedHandle = row;
     pool.give(row);
@@ -108,7 +110,7 @@ export class TimingWheel<T> implements TimedQueue<T> {
   }
 
   clear(): void {
-    this.load([], this.poppedTimeUs);
+    this.load([], this.cursorUs);
   }
 
   load(entries: readonly TimedEntry<T>[], nowUs: number): void {
@@ -127,6 +129,12 @@ export class TimingWheel<T> implements TimedQueue<T> {
     }
     pool.collectFree();
     this.nextUs = Number.NaN;
+  }
+
+  /** Whether it would be alone in the earliest slot: then the cursor can go there, and nothing else has to move. */
+  private isNewestNext(): boolean {
+    if (this.newest === NONE || this.newestUs >= this.nextUs || !this.due.isEmpty) return false;
+    return this.summary === 0 || this.slotFor(this.newestUs) < this.earliestSlot();
   }
 
   private takeNewest(): number {
@@ -151,11 +159,6 @@ export class TimingWheel<T> implements TimedQueue<T> {
     if (slot === DUE) this.due.cancel(row);
     else this.unlink(row, slot);
     if (this.timeAt(row) === this.nextUs) this.nextUs = Number.NaN;
-  }
-
-  private nextWithinUs(): number {
-    if (Number.isNaN(this.nextUs)) this.nextUs = this.lookUpNext();
-    return this.nextUs;
   }
 
   private moveCursor(timeUs: number): void {

@@ -142,7 +142,7 @@ export class Trace {
     const { nowUs } = this.home;
     const slot = seq & this.mask & SLOT_MASK;
     const at = slot * WORDS;
-    const head = kind | (peerNode << 5) | ((causeNode & NODE_MASK) << 18);
+    const head = kind | ((peerNode & NODE_MASK) << 5) | ((causeNode & NODE_MASK) << 18);
     this.times[at >> 1] = nowUs;
     words[at + 2] = head;
     words[at + 3] = actor | 0;

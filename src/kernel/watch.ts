@@ -57,7 +57,7 @@ export class Watches {
     return watch.target === undefined && watch.alias === undefined ? undefined : watch;
   }
 
-  /** A watch in the place of its reference, and at the end of its owner's list. */
+  /** A watch in the place of its reference (`nextSlot`, or any before `collectFree`), and at the end of its owner's list. */
   open(owner: Process, ref: Ref, target: Watch["target"], alias: AliasMode | undefined): Watch {
     const watch = this.free ?? this.add(new Watch(ref, owner.pid));
     this.free = watch.nextOwned;

@@ -8,6 +8,8 @@ import { type Context, enterLoop, type Module, type TableKey, type Term } from "
 import { type BenchShape, MAIN, type PreparedShape, preparedWorld } from "./shape.ts";
 
 const ROWS = 100_000;
+/** Numbers go in these steps wherever they do in the BEAM's program. */
+const STRIDE = 7919;
 
 type KeyKind = "integer" | "string" | "tuple";
 
@@ -16,14 +18,14 @@ function makeKeys(kind: KeyKind, count: number): readonly TableKey[] {
   const make: Record<KeyKind, (i: number) => Term> = {
     integer: (i) => i,
     string: (i) => `name-${i}`,
-    tuple: (i) => ["user", i],
+    tuple: (i) => ["user", (i * STRIDE) % count],
   };
   return Array.from({ length: count }, (_, i) => make[kind](i) as TableKey);
 }
 
 /** A stride that visits all rows in an order unlike that in which they were put. */
 function shuffled(keys: readonly TableKey[]): readonly TableKey[] {
-  return keys.map((_, i) => keys[(i * 7919) % keys.length] as TableKey);
+  return keys.map((_, i) => keys[(i * STRIDE) % keys.length] as TableKey);
 }
 
 /** The keys are handed over as an argument; what they are like does not matter to the process. */
