@@ -1,14 +1,14 @@
 /** The functions a node has spawned processes with and the loops they enter, looked up once each. */
 
 import { assert, mistake } from "../base/index.ts";
-import type { Code, Entry, Loop } from "./code.ts";
+import type { Code, Entry, Loop, Module } from "./code.ts";
 
 export class Entries {
   private readonly code: Code;
   private readonly found = new Map<string, Map<string, Entry>>();
   private last: Entry | undefined = undefined;
   private lastLabelled: Entry | undefined = undefined;
-  private lastLoop: Loop | undefined = undefined;
+  private lastWithLoop: Module | undefined = undefined;
 
   constructor(code: Code) {
     this.code = code;
@@ -22,12 +22,12 @@ export class Entries {
     return this.last;
   }
 
-  loop(name: string): Loop {
-    if (this.lastLoop === undefined || this.lastLoop.name !== name)
-      this.lastLoop =
-        this.code.get(name)?.loop ??
-        mistake(`no loop named "${name}": list its module in the scenario's code`);
-    return this.lastLoop;
+  /** The loop of this module; one that has none is a mistake. */
+  loop(module: string): Loop {
+    if (this.lastWithLoop?.name !== module) this.lastWithLoop = this.code.get(module);
+    return (
+      this.lastWithLoop?.loop ?? mistake(`no loop named "${module}": list its module in the scenario's code`)
+    );
   }
 
   /** An entry under another label: one for all who are spawned alike, one after the other. */

@@ -50,6 +50,7 @@ export function handleMessage(ctx: Context, before: ServerState, message: Term):
   } catch (raised) {
     return rescue(ctx, server, raised, from);
   }
+  // The two usual results, as `follow` would carry them out.
   if (Array.isArray(result)) {
     if (result.length === 2 && result[0] === "noreply") return withState(server, result[1]);
     if (result.length === 3 && result[0] === "reply" && from !== undefined) {
