@@ -22,13 +22,6 @@ import { settle, turn } from "./turn.ts";
 /** Occupied, held, or already in the queue: whatever comes has to wait. Limits alone keep nobody from running. */
 const OCCUPIED = STATUS.busy | STATUS.queued | STATUS.suspended;
 
-/** The usual case of `deliverMessage`: nothing keeps the process from handling this message now. */
-export function takesAtOnce(node: Node, process: Process, body: Term): boolean {
-  const { frame, status } = process;
-  if ((status & ~STATUS.trapping) !== 0 || node.freeSchedulers === 0) return false;
-  return frame === undefined || wants(node, process, frame, body);
-}
-
 /** A message reaches a live process: run it now, or keep it. */
 // biome-ignore lint/complexity/useMaxParams: the hot path allocates no options object
 export function deliverMessage(
@@ -71,7 +64,8 @@ export function deliverNotice(node: Node, process: Process, body: Term, causeSeq
   if ((status & OCCUPIED) === 0 && isWanted) node.makeReady(process);
 }
 
-function wants(node: Node, process: Process, frame: Frame, body: Term): boolean {
+/** Whether code that waits takes this message. */
+export function wants(node: Node, process: Process, frame: Frame, body: Term): boolean {
   if (frame.generator === undefined && frame.started) rebuildFrame(node, process, frame);
   const { waiting } = frame;
   if (waiting === undefined) return false;

@@ -11,7 +11,7 @@
  */
 
 import type { Context } from "./context.ts";
-import type { Ref, Term } from "./term.ts";
+import type { Pid, Ref, Term } from "./term.ts";
 
 /** Module, function, arguments. */
 export type Mfa = readonly [module: string, fn: string, args: readonly Term[]];
@@ -52,7 +52,8 @@ export interface Become {
 
 /** Goes on as a loop process (OTP's gen_server:enter_loop). */
 export interface EnterLoop {
-  readonly enterLoop: string;
+  /** The module whose loop it is, or the loop itself. */
+  readonly enterLoop: string | Loop;
   readonly state: Term;
 }
 
@@ -85,6 +86,8 @@ export interface Loop {
   readonly name: string;
   /** Handles one message: the next state, or a generator that returns it. Raise to end the process. */
   readonly handle: (ctx: Context, state: never, message: Term) => Term | Blocking<Term>;
+  /** Of a loop that itself stands for a part of its processes' state: all of that state, as it is hashed and measured. */
+  readonly wholeState?: (state: Term, parent: Pid | undefined) => Term;
 }
 
 export interface Module {
@@ -100,7 +103,7 @@ export function become(module: string, fn: string, args: readonly Term[]): Becom
   return { become: [module, fn, args] };
 }
 
-export function enterLoop(loop: string, state: Term): EnterLoop {
+export function enterLoop(loop: string | Loop, state: Term): EnterLoop {
   return { enterLoop: loop, state };
 }
 

@@ -26,6 +26,15 @@ export class DueList {
     return this.at === this.end;
   }
 
+  get length(): number {
+    return this.end - this.at;
+  }
+
+  /** The row that has so many before it. */
+  ahead(count: number): number {
+    return this.rows[this.at + count] as number;
+  }
+
   /** Takes the first row; the list must not be empty. */
   take(): number {
     return this.rows[this.at++] as number;

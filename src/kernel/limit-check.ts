@@ -86,7 +86,7 @@ function doubleIfArmed(node: Node, process: Process, signal: Delivery): void {
 
 /** Looks at the memory limit; true when the process is gone. */
 function isTooLarge(node: Node, process: Process, bytesMax: number): boolean {
-  if (stateBytes(process.state) <= bytesMax) return false;
+  if (stateBytes(process.wholeState(process.state)) <= bytesMax) return false;
   const { index, currentSeq } = node;
   node.currentSeq = node.record(EVENT_KIND.limit, process, undefined, index, currentSeq, "memory");
   terminate(node, process, "limit");

@@ -36,11 +36,11 @@ function keepNotice(node: Node, process: Process, notice: Term): void {
 /** is_process_alive/1: signals the caller has sent to the process before are taken into account. */
 export function isAlive(node: Node, process: Process, pid: Pid): boolean {
   const target = pid.node === node.index ? node.find(pid) : undefined;
-  return target !== undefined && (node.arrivals.exits === 0 || outlivesSignals(node, process, target));
+  return target !== undefined && (!node.arrivals.mayHoldExit || outlivesSignals(node, process, target));
 }
 
 function outlivesSignals(node: Node, process: Process, target: Process): boolean {
-  const doom = node.arrivals.find(SIGNAL.exit, target.pid, process.pid);
+  const doom = node.arrivals.findExit(target.pid, process.pid);
   const reason = (doom as readonly Term[] | undefined)?.[2];
   return doom === undefined || (reason !== "kill" && (reason === "normal" || target.trapExit));
 }

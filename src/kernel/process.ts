@@ -114,6 +114,11 @@ export class Process {
     if (reason !== "normal") this.parts().exitReason = reason;
   }
 
+  /** A state of it, with what its loop stands for. */
+  wholeState(state: Term): Term {
+    return this.loop?.wholeState?.(state, this.parent) ?? state;
+  }
+
   /** Module, function; the arguments are not kept. */
   get initialCall(): Mfa {
     return [this.entry.module, this.entry.fn, []];

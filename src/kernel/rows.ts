@@ -8,7 +8,7 @@
  * - No row is added while somebody goes through them.
  */
 
-import { chainOf, hashOfKey, isSameKey, type TableKey } from "./table-key.ts";
+import { chainOf, hashOfKey, isOwnHash, isSameKey, type TableKey } from "./table-key.ts";
 
 /** The cells of a row: its key, then these. A row is known by the place of its key. */
 const VALUE = 1;
@@ -28,7 +28,7 @@ export class Rows<V> {
   private end = 0;
 
   get(key: TableKey): V | undefined {
-    const row = this.find(key, hashOfKey(key));
+    const row = isOwnHash(key) ? this.firstOf(key) : this.find(key, hashOfKey(key));
     return row < 0 ? undefined : (this.cells[row + VALUE] as V);
   }
 
@@ -95,10 +95,15 @@ export class Rows<V> {
 
   /** The row of a key, or -1. */
   private find(key: TableKey, hash: number): number {
+    const row = this.firstOf(hash);
+    return row < 0 || hash >= 0 ? row : this.confirm(key, row);
+  }
+
+  private firstOf(hash: number): number {
     const { cells, chains } = this;
     let row = chains[chainOf(hash, chains.length)] ?? -1;
     while (row >= 0 && cells[row + HASH] !== hash) row = cells[row + NEXT] as number;
-    return row < 0 || hash >= 0 ? row : this.confirm(key, row);
+    return row;
   }
 
   /** Other keys may have the same hash: the first row from this one on in its chain that has the key, or -1. */

@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { SIGNAL, type SignalKind } from "./signal.ts";
-import { SignalQueue } from "./signal-queue.ts";
+import { SIGNAL_STRIDE, SignalQueue } from "./signal-queue.ts";
 import { Pid } from "./term.ts";
 
 const [to, from] = [new Pid(0, 1, 0), new Pid(0, 2, 1)];
 
 /** One signal, a few, just a block, or several blocks. */
 const count = fc.oneof(fc.nat(2), fc.integer({ min: 127, max: 130 }), fc.nat(400));
-const steps = fc.array(fc.tuple(fc.constantFrom("push", "shift", "shift ahead", "load"), count), {
+const steps = fc.array(fc.tuple(fc.constantFrom("push", "shift", "load"), count), {
   minLength: 12,
 });
 
@@ -31,15 +31,18 @@ test("the queue of arrivals is a list, however its signals lie in front and in b
           model.push(signal);
           queue.push(...signal);
         }
-        for (const signal of model.splice(0, step.startsWith("shift") ? times : 0)) {
-          if (step === "shift ahead" && queue.isBeforeBlock) queue.blockAhead();
-          expect(Object.values(queue.shift())).toEqual(signal);
+        for (const signal of model.splice(0, step === "shift" ? times : 0)) {
+          const at = queue.shift();
+          expect(at < 0 ? Object.values(queue.front) : queue.head.slice(at, at + SIGNAL_STRIDE)).toEqual(
+            signal,
+          );
         }
         const exits = model.filter(([kind]) => kind === SIGNAL.exit);
-        expect([queue.length, queue.exits, queue.find(SIGNAL.exit, to, from)]).toEqual([
+        if (exits.length > 0) expect(queue.mayHoldExit).toBe(true);
+        expect([queue.length, queue.findExit(to, from), queue.mayHoldExit]).toEqual([
           model.length,
-          exits.length,
           exits[0]?.[3],
+          exits.length > 0,
         ]);
         expect(queue.toArray()).toEqual(model.flat());
       }

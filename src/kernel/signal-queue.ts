@@ -30,13 +30,13 @@ class Arrival {
 
 export class SignalQueue {
   length = 0;
-  /** How many of the entries are signals of exit/2. */
-  exits = 0;
-  private front = new Arrival();
+  /** False when it is known that no entry is a signal of exit/2. */
+  mayHoldExit = false;
+  front = new Arrival();
   private frontUses = 0;
   private inBlocks = 0;
   /** Block and offset of the oldest entry in the blocks. */
-  private head: unknown[] = emptyBlock.slice();
+  head: unknown[] = emptyBlock.slice();
   private headAt = 0;
   private tail = this.head;
   private tailAt = 0;
@@ -45,7 +45,7 @@ export class SignalQueue {
 
   // biome-ignore lint/complexity/useMaxParams: the hot path allocates no options object
   push(kind: SignalKind, to: Address, from: Pid | undefined, body: Term, causeSeq: number): void {
-    if (kind === SIGNAL.exit) this.exits++;
+    if (kind === SIGNAL.exit) this.mayHoldExit = true;
     if (this.length++ === 0) {
       if (++this.frontUses === FRONT_USES) this.renewFront();
       const { front } = this;
@@ -67,44 +67,26 @@ export class SignalQueue {
     this.inBlocks++;
   }
 
-  /** Takes the oldest signal; there must be one. */
-  shift(): Readonly<Arrival> {
-    let { kind, to, from, body, causeSeq } = this.front;
-    if (this.length-- === this.inBlocks) {
-      if (this.headAt === BLOCK) this.leaveBlock();
-      const { head, headAt } = this;
-      kind = ((head[headAt] as number) | 0) as SignalKind;
-      to = head[headAt + 1] as Address;
-      from = head[headAt + 2] as Pid | undefined;
-      body = head[headAt + 3] as Term;
-      causeSeq = head[headAt + 4] as number;
-      this.headAt = headAt + SIGNAL_STRIDE;
-      this.inBlocks--;
-    }
-    if (kind === SIGNAL.exit) this.exits--;
-    return { kind, to, from, body, causeSeq };
+  /** Takes the oldest signal; there must be one. Until the next change it lies in `head` at this place, or, with -1, in `front`. */
+  shift(): number {
+    if (this.length-- !== this.inBlocks) return -1;
+    if (this.headAt === BLOCK) this.leaveBlock();
+    const { headAt } = this;
+    this.headAt = headAt + SIGNAL_STRIDE;
+    this.inBlocks--;
+    return headAt;
   }
 
-  /** Whether the next `shift` begins a block. */
-  get isBeforeBlock(): boolean {
-    return this.headAt === BLOCK && this.length === this.inBlocks;
-  }
-
-  /** That block. */
-  blockAhead(): readonly unknown[] {
-    this.leaveBlock();
-    return this.head;
-  }
-
-  /** Body of the oldest signal of this kind from one process to another, or undefined. Searches the whole queue. */
-  find(kind: SignalKind, to: Pid, from: Pid): Term {
+  /** Body of the oldest signal of exit/2 from one process to another, or undefined. Searches the whole queue. */
+  findExit(to: Pid, from: Pid): Term {
     const { front } = this;
-    if (this.length > this.inBlocks && front.kind === kind && front.to === to && front.from === from)
-      return front.body;
+    this.mayHoldExit = this.length > this.inBlocks && front.kind === SIGNAL.exit;
+    if (this.mayHoldExit && front.to === to && front.from === from) return front.body;
     for (const block of [this.head, ...this.next.toArray()]) {
       for (let at = block === this.head ? this.headAt : 0; at < BLOCK; at += SIGNAL_STRIDE) {
-        if (block[at] === kind && block[at + 1] === to && block[at + 2] === from)
-          return block[at + 3] as Term;
+        if (block[at] !== SIGNAL.exit) continue;
+        this.mayHoldExit = true;
+        if (block[at + 1] === to && block[at + 2] === from) return block[at + 3] as Term;
       }
     }
     return undefined;

@@ -75,7 +75,7 @@ function mixProcess(lanes: Lanes, process: Process): void {
   mix(lanes, process.pid.serial);
   mixString(lanes, process.label);
   mixString(lanes, process.loop?.name ?? process.entry.fn);
-  mixTerm(lanes, process.state);
+  mixTerm(lanes, process.wholeState(process.state));
   mix(lanes, process.status);
   mixNumber(lanes, process.handled);
   for (const peer of process.linkedPids()) mixTerm(lanes, peer);
@@ -85,7 +85,9 @@ function mixProcess(lanes: Lanes, process: Process): void {
   const { frame } = process;
   if (frame === undefined) return;
   mixString(lanes, frame.entry === undefined ? "handle" : "function");
-  for (const value of frame.input) mixTerm(lanes, value);
+  const { entry, input } = frame;
+  for (const value of entry === undefined ? [process.wholeState(input[0]), input[1]] : input)
+    mixTerm(lanes, value);
   mix(lanes, frame.waitSerial);
   for (const answer of frame.answers) mixAnswer(lanes, answer);
 }

@@ -11,66 +11,117 @@ import {
   handleStart,
   receiveTimeout,
   runReady,
-  takesAtOnce,
+  wants,
 } from "./activation.ts";
 import { finishSync } from "./barrier.ts";
-import { isArrival, type Later } from "./later.ts";
+import { isArrival, type Later, TIMER } from "./later.ts";
 import type { Node } from "./node.ts";
+import { STATUS } from "./process.ts";
 import { CAST_TAG, type RemoteSignal, SIGNAL, type SignalKind } from "./signal.ts";
 import { SIGNAL_STRIDE } from "./signal-queue.ts";
 import { actOn, answerForNobody, receiveDown, resolve, watchRequested } from "./signals.ts";
 import { type Address, Pid, type Term } from "./term.ts";
 import { EVENT_KIND } from "./trace.ts";
-import { turn } from "./turn.ts";
+import { advance, closeTurn, fail, handle, openTurn } from "./turn.ts";
 
-/** Handles one event. False when there is none. One function up to a message's turn: each call on the way would cost a twentieth. */
-export function stepNode(node: Node): boolean {
-  node.ran = undefined;
-  let kind: SignalKind;
-  let to: Address;
-  let from: Pid | undefined;
-  let body: Term;
-  let causeSeq: number;
-  let causeNode = node.index;
-  if (node.arrivals.length > 0) {
-    if (node.isCrowded && node.arrivals.isBeforeBlock) fetchReceivers(node);
-    ({ kind, to, from, body, causeSeq } = node.arrivals.shift());
-  } else if (node.ready.length > 0 && node.freeSchedulers > 0) {
-    runReady(node);
-    return true;
-  } else {
-    if (node.later.size === 0) return false;
-    const signal = takeDue(node);
-    if (signal === undefined) return true;
-    ({ kind, to, from, body, causeNode, causeSeq } = signal);
-  }
-  const process = to instanceof Pid ? node.find(to) : resolve(node, kind, to);
-  if (process === undefined) answerForNobody(node, { kind, to, from, body, causeNode, causeSeq });
-  else if (kind === SIGNAL.message || kind === SIGNAL.cast || kind === SIGNAL.request) {
-    if (kind === SIGNAL.cast) body = [CAST_TAG, body];
-    else if (kind === SIGNAL.request) watchRequested(node, process, to, body);
-    if (takesAtOnce(node, process, body))
-      turn(node, process, EVENT_KIND.message, from, causeNode, causeSeq, body);
-    else deliverMessage(node, process, from, body, causeNode, causeSeq);
-  } else if (kind === SIGNAL.start) handleStart(node, process, causeSeq);
-  else if (kind === SIGNAL.down) receiveDown(node, process, body, causeNode, causeSeq);
-  else if (kind === SIGNAL.receive_timeout) handleReceiveTimeout(node, process, body as number);
-  else actOn(node, process, kind, to, from, body, causeNode, causeSeq);
-  return true;
+/** For `Node.run`: more gain nothing, and an engine compiles a function better that returns now and then. */
+export const EVENTS_AT_A_GO = 256;
+/** One less than a power of two. */
+const TIMERS_AHEAD = 31;
+
+/**
+ * See `Node.run`. The way of a message to its handler lies within this one function: each call on it would cost a twentieth.
+ */
+export function runNode(node: Node, eventsMax: number): number {
+  const { arrivals } = node;
+  let events = 0;
+  do {
+    node.ran = undefined;
+    let kind: SignalKind;
+    let to: Address;
+    let from: Pid | undefined;
+    let body: Term;
+    let causeSeq: number;
+    let causeNode = node.index;
+    if (arrivals.length > 0) {
+      const at = arrivals.shift();
+      if (at < 0) ({ kind, to, from, body, causeSeq } = arrivals.front);
+      else {
+        const { head } = arrivals;
+        if (at === 0 && node.isCrowded) fetchReceivers(node, head);
+        kind = ((head[at] as number) | 0) as SignalKind;
+        to = head[at + 1] as Address;
+        from = head[at + 2] as Pid | undefined;
+        body = head[at + 3] as Term;
+        causeSeq = head[at + 4] as number;
+      }
+    } else if (node.ready.length > 0 && node.freeSchedulers > 0) {
+      runReady(node);
+      continue;
+    } else {
+      if (events > 0 || node.later.size === 0) break;
+      const signal = takeDue(node);
+      if (signal === undefined) continue;
+      ({ kind, to, from, body, causeNode, causeSeq } = signal);
+    }
+    const process = to instanceof Pid ? node.find(to) : resolve(node, kind, to);
+    if (process === undefined) {
+      answerForNobody(node, { kind, to, from, body, causeNode, causeSeq });
+      continue;
+    }
+    if (kind !== SIGNAL.message) {
+      if (kind === SIGNAL.cast) body = [CAST_TAG, body];
+      else if (kind === SIGNAL.request) watchRequested(node, process, to, body);
+      else {
+        if (kind === SIGNAL.start) handleStart(node, process, causeSeq);
+        else if (kind === SIGNAL.down) receiveDown(node, process, body, causeNode, causeSeq);
+        else if (kind === SIGNAL.receive_timeout) handleReceiveTimeout(node, process, body as number);
+        else actOn(node, process, kind, to, from, body, causeNode, causeSeq);
+        continue;
+      }
+    }
+    const { frame } = process;
+    const isFree = (process.status & ~STATUS.trapping) === 0 && node.freeSchedulers > 0;
+    if (isFree && (frame === undefined || wants(node, process, frame, body))) {
+      // `turn`, for a message.
+      const peerNode = from === undefined ? node.index : from.node;
+      const peer = from === undefined ? 0 : from.serial;
+      const { serial } = process.pid;
+      const seq = node.trace.record(EVENT_KIND.message, serial, peerNode, peer, causeNode, causeSeq, body);
+      openTurn(node, process, seq);
+      try {
+        if (frame === undefined) handle(node, process, body);
+        else advance(node, process, frame, body);
+      } catch (raised) {
+        fail(process, raised);
+      }
+      closeTurn(node, process);
+    } else deliverMessage(node, process, from, body, causeNode, causeSeq);
+  } while (++events < eventsMax && node.halting === false);
+  return events;
 }
 
 /**
  * Looks at the receivers of the next signals and at their states, and does nothing with them: so the processor fetches them
  * from memory side by side, instead of one in each event. Answers a count, without which the compiler would leave it out.
  */
-function fetchReceivers(node: Node): number {
-  const block = node.arrivals.blockAhead();
+function fetchReceivers(node: Node, block: readonly unknown[]): number {
   let tuples = 0;
   for (let at = 1; at < block.length; at += SIGNAL_STRIDE) {
     const to = block[at];
     if (to instanceof Pid && Array.isArray(node.find(to)?.state)) tuples++;
   }
   return tuples;
+}
+
+/** As `fetchReceivers`, of the next timers that are due. */
+function fetchTimers({ later, timers }: Node): number {
+  let count = 0;
+  for (let i = 0; i < TIMERS_AHEAD; i++) {
+    const row = later.due.ahead(i);
+    if (later.itemAt(row) === TIMER && timers.fetch(row)) count++;
+  }
+  return count;
 }
 
 /** Does what is due next, unless that is a signal from another node: then it is the answer. */
@@ -90,6 +141,7 @@ function handleDue(node: Node, item: Exclude<Later, RemoteSignal>): void {
     case "timer": {
       const { timers } = node;
       const handle = node.later.poppedHandle;
+      if ((node.later.due.length & TIMERS_AHEAD) === TIMERS_AHEAD) fetchTimers(node);
       const message = timers.message(handle);
       const causeSeq = timers.causeSeq(handle);
       const seq = node.record(EVENT_KIND.timer_fired, undefined, undefined, node.index, causeSeq, message);

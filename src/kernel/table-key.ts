@@ -18,7 +18,11 @@ const PRIME = 1_000_003;
 
 /** A small whole number from 0 is its own hash. All other keys have one below 0, which others may have too. */
 export function hashOfKey(key: TableKey): number {
-  return typeof key === "number" && (key & SMALL) === key ? key | 0 : sumOf(key) | ~SMALL;
+  return isOwnHash(key) ? key | 0 : sumOf(key) | ~SMALL;
+}
+
+export function isOwnHash(key: TableKey): key is number {
+  return typeof key === "number" && (key & SMALL) === key;
 }
 
 /** One of `chains`, a power of two. It depends on all bits: keys may as well count in steps of 1,024. */
@@ -28,12 +32,12 @@ export function chainOf(hash: number, chains: number): number {
 
 /** Numbers as a `Map` tells them apart: 0 is −0, and NaN is NaN. */
 export function isSameKey(a: TableKey, b: TableKey): boolean {
-  return a === b || isAlike(a, b);
+  if (!isTuple(a)) return a === b || Object.is(a, b);
+  if (!isTuple(b) || a.length !== b.length) return false;
+  return (a.length === 2 && a[1] === b[1] && a[0] === b[0]) || isAlike(a, b);
 }
 
-function isAlike(a: TableKey, b: TableKey): boolean {
-  if (!isTuple(a) || !isTuple(b)) return Object.is(a, b);
-  if (a.length !== b.length) return false;
+function isAlike(a: readonly TableKey[], b: readonly TableKey[]): boolean {
   for (let i = 0; i < a.length; i++) if (!isSameKey(a[i] as TableKey, b[i] as TableKey)) return false;
   return true;
 }

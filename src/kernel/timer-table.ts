@@ -50,6 +50,13 @@ export class TimerTable {
     return this.pageOf(handle)[placeOf(handle) + 3] as number;
   }
 
+  /** Reads both ends of a row and the head of its page, so that the processor has them. The answer means nothing. */
+  fetch(handle: TimedHandle): boolean {
+    const page = this.pageOf(handle);
+    const at = placeOf(handle);
+    return page[0] === null || page[at] === null || page[at + CELLS - 1] === null;
+  }
+
   /** The timer has fired or is cancelled. */
   forget(handle: TimedHandle): void {
     this.pageOf(handle)[placeOf(handle) + 2] = undefined;

@@ -44,7 +44,7 @@ export class TimingWheel<T> implements TimedQueue<T> {
   private cursorHigh = 0;
   private cursorLow = 0;
   /** Handles whose time is the cursor's. */
-  private readonly due = new DueList(this.pool);
+  readonly due = new DueList(this.pool);
   /** The entry that waits outside, or NONE. */
   private newest = NONE;
   private newestUs = Number.POSITIVE_INFINITY;

@@ -78,6 +78,7 @@ export interface TraceTail {
 const DEFAULT_CAPACITY = 1 << 11;
 /** More slots than a trace has: engines need no check for overflow where they know how large a place can be. */
 const SLOT_MASK = 0xff_ffff;
+const imul = Math.imul;
 const WORDS = 6;
 /** A node's bits in the head; all of them stand for the journal. */
 const NODE_MASK = 0x1fff;
@@ -148,10 +149,10 @@ export class Trace {
     words[at + 3] = actor | 0;
     words[at + 4] = peer | 0;
     words[at + 5] = causeSeq | 0;
-    const a = Math.imul(Math.imul(this.laneB ^ head, 0x27d4eb2f) ^ actor, 0x2c1b3c6d) ^ nowUs;
-    const b = Math.imul(Math.imul(this.laneA ^ peer, 0x165667b1) ^ causeSeq, 0x297a2d39) << 1;
+    const a = imul(imul(this.laneB ^ head, 0x27d4eb2f) ^ actor, 0x2c1b3c6d) ^ nowUs;
+    const b = imul(imul(this.laneA ^ peer, 0x165667b1) ^ causeSeq, 0x297a2d39) << 1;
     this.laneB = (b >> 1) ^ (b >>> 17);
-    this.laneA = ((Math.imul(a, 0x1b873593) << 1) ^ b) >> 1;
+    this.laneA = ((imul(a, 0x1b873593) << 1) ^ b) >> 1;
     if (this.recording === true) this.page[slot & (PAGE - 1)] = payload;
     if ((seq & (PAGE - 1)) === PAGE - 1) this.turnPage();
     return seq;

@@ -41,40 +41,52 @@ export function turn(
   causeSeq: number,
   body: Term,
 ): void {
-  const seq = node.record(kind, process, from, causeNode, causeSeq, body);
-  node.ran = process;
-  node.isRunning = true;
-  node.currentSeq = seq;
-  node.spentUs = process.rare?.costUs ?? node.handlerCostUs;
-  process.handled++;
+  const { frame } = process;
+  openTurn(node, process, node.record(kind, process, from, causeNode, causeSeq, body));
   try {
-    const { frame } = process;
-    if (frame === undefined) {
-      const { state } = process;
-      node.prelude.begin();
-      const result: unknown = (process.loop as Loop).handle(node.context, state as never, body);
-      if (result !== state) {
-        if (isBlocking(result)) beginFrame(node, process, result, body);
-        else process.state = result as Term;
-      }
-    } else if (frame.started === false) begin(node, process, frame);
+    if (frame === undefined) handle(node, process, body);
+    else if (frame.started === false) begin(node, process, frame);
     else advance(node, process, frame, kind === EVENT_KIND.timed_out ? TIMEOUT : body);
   } catch (raised) {
     fail(process, raised);
   }
-  node.isRunning = false;
-  if (node.spentUs > 0) occupy(node, process);
-  else if (!isIdle(process)) settle(node, process, true);
+  closeTurn(node, process);
 }
 
-/** Nothing to do but to wait for a message that has not come yet: how most turns end. */
-function isIdle({ status, frame, mailbox }: Process): boolean {
-  if ((status & ~STATUS.trapping) !== 0 || (mailbox !== undefined && mailbox.length > 0)) return false;
-  return frame === undefined || frame.waiting !== undefined;
+/** From here on the process runs, in the event `seq`. */
+export function openTurn(node: Node, process: Process, seq: number): void {
+  process.handled++;
+  node.ran = process;
+  node.isRunning = true;
+  node.currentSeq = seq;
+  node.spentUs = process.rare?.costUs ?? node.handlerCostUs;
+}
+
+/** A loop takes a message. */
+export function handle(node: Node, process: Process, message: Term): void {
+  const { state } = process;
+  node.prelude.begin();
+  const result: unknown = (process.loop as Loop).handle(node.context, state as never, message);
+  if (result === state) return;
+  if (isBlocking(result)) beginFrame(node, process, result, message);
+  else process.state = result as Term;
+}
+
+/** Most turns end with nothing to do but to wait for a message that has not come yet. */
+export function closeTurn(node: Node, process: Process): void {
+  const { frame, mailbox } = process;
+  node.isRunning = false;
+  if (node.spentUs > 0) occupy(node, process);
+  else if (
+    (process.status & ~STATUS.trapping) !== 0 ||
+    (mailbox !== undefined && mailbox.length > 0) ||
+    (frame !== undefined && frame.waiting === undefined)
+  )
+    settle(node, process, true);
 }
 
 /** Its code is over by an exception; should it still be busy, nothing may run or rebuild it again. */
-function fail(process: Process, raised: unknown): void {
+export function fail(process: Process, raised: unknown): void {
   if (raised instanceof Raise) process.end(exitReasonOf(raised));
   else if (raised instanceof SelfExit) process.end(raised.reason);
   else throw raised;
@@ -92,7 +104,7 @@ function beginFrame(node: Node, process: Process, code: Blocking<unknown>, body:
 }
 
 /** Resumes a frame with an answer and carries it to its next wait or its end. */
-function advance(node: Node, process: Process, frame: Frame, answer: unknown): void {
+export function advance(node: Node, process: Process, frame: Frame, answer: unknown): void {
   const code = rebuildFrame(node, process, frame);
   frame.answer(answer);
   frame.waiting = undefined;
@@ -152,7 +164,8 @@ function goOn(node: Node, process: Process, next: FunctionResult): void {
     const mfa = next.become;
     process.frame = new Frame(node.entries.get(mfa[0], mfa[1]), mfa[2]);
   } else if ("enterLoop" in next) {
-    process.loop = node.entries.loop(next.enterLoop);
+    const loop = next.enterLoop;
+    process.loop = typeof loop === "string" ? node.entries.loop(loop) : loop;
     process.state = next.state;
     node.roll.note(process.pid.slot);
   } else process.end("normal");

@@ -15,7 +15,7 @@ export type ChildType = "worker" | "supervisor";
 
 /** A child as its author writes it. Shutdown is 5000 ms for workers and `infinity` for supervisors unless said. */
 export type ChildSpec = {
-  readonly id: string;
+  readonly id: string | number;
   readonly start: Mfa;
   readonly restart?: RestartType;
   readonly shutdown?: Shutdown;

@@ -26,10 +26,22 @@ export type CrashStyle = "otp" | "elixir";
 
 /** Starts the child. Whatever its start function does wrong becomes an error value. */
 export function startChild(ctx: Context, child: Child, style: CrashStyle = "otp"): Blocking<Started> {
-  return sequel(
+  return startChildAnd(ctx, child, style, asItIs);
+}
+
+const asItIs = (outcome: Started): Started => outcome;
+
+/** As `startChild`; the result is what `follow` makes of the outcome. */
+export function startChildAnd<T>(
+  ctx: Context,
+  child: Child,
+  style: CrashStyle,
+  follow: (outcome: Started) => T,
+): Blocking<T> {
+  return sequel<unknown, T>(
     () => runStart(ctx, child.start),
-    (result) => announced(ctx, child, readStart(result as Term)),
-    (raised) => announced(ctx, child, readStart(crashOf(raised, style))),
+    (result) => follow(announced(ctx, child, readStart(result as Term))),
+    (raised) => follow(announced(ctx, child, readStart(crashOf(raised, style)))),
   );
 }
 
@@ -53,10 +65,7 @@ function crashOf(raised: Raise, style: CrashStyle): Term {
 
 function readStart(result: Term): Started {
   if (result === "ignore") return ["ok", undefined];
-  if (isTagged(result, "ok") && result[1] instanceof Pid) {
-    if (result.length === 2) return ["ok", result[1]];
-    if (result.length === 3) return ["ok", result[1], result[2]];
-  }
+  if (isTagged(result, "ok") && result[1] instanceof Pid && result.length <= 3) return result as Started;
   if (isTagged(result, "error") && result.length === 2) return ["error", result[1]];
   return ["error", result];
 }

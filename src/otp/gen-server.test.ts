@@ -35,7 +35,7 @@ import {
   tryCall,
   waitResponse,
 } from "./index.ts";
-import { handleMessage } from "./server-loop.ts";
+import { serverLoop } from "./server-loop.ts";
 
 /** Does what its messages say; its state is a counter. */
 const server = defineServer<number>("server", {
@@ -354,10 +354,10 @@ describe("the fast path", () => {
       handleCast: (_ctx, _request, n) => noreply(n),
     });
     const node = new Node({ index: 0, seed: 1, code: createCode([...OTP_MODULES, plain]) });
-    const state = { module: "plain", parent: undefined, state: 3, idle: undefined };
+    const state = 3;
     const ctx = { code: node.code, send: () => undefined } as unknown as Context;
     for (const message of [["$gen_cast", "x"], ["$gen_call", [], "x"], "info", ["any", "thing"]] as Term[]) {
-      const next = handleMessage(ctx, state, message);
+      const next = serverLoop("plain", false).handle(ctx, state as never, message);
       expect(isBlocking(next)).toBe(false);
       expect(next).toBe(state);
     }

@@ -4,11 +4,10 @@
  * `{stop, Reason, Reply, State}` leaves only afterwards.
  */
 
-import { type Blocking, type Context, exitReasonOf, isBlocking, Raise, type Term } from "../kernel/index.ts";
-import { callbacksOf } from "./gen-server.ts";
+import { type Blocking, type Context, exitReasonOf, Raise, sequel, type Term } from "../kernel/index.ts";
 import { replyTo } from "./server-call.ts";
 import type { From } from "./server-results.ts";
-import type { ServerState } from "./server-state.ts";
+import type { Server } from "./server-state.ts";
 
 /** An ordinary end with this reason. */
 export function exiting(reason: Term): Raise {
@@ -16,21 +15,21 @@ export function exiting(reason: Term): Raise {
 }
 
 /** Ends the server; never returns. */
-export function* endServer(
+// biome-ignore lint/complexity/useMaxParams: a server and its state have no object around them
+export function endServer(
   ctx: Context,
-  server: ServerState,
+  server: Server,
+  state: Term,
   cause: Raise,
   answer?: readonly [From, Term],
 ): Blocking<never> {
-  const callbacks = callbacksOf(ctx.code, server.module);
-  let last = cause;
-  try {
-    const result = callbacks.terminate?.(ctx, exitReasonOf(cause), server.state);
-    if (isBlocking(result)) yield* result;
-  } catch (raised) {
-    if (!(raised instanceof Raise)) throw raised;
-    if (raised.class !== "throw") last = raised;
-  }
-  if (answer !== undefined) replyTo(ctx, answer[0], answer[1]);
-  throw last;
+  const leave = (last: Raise): never => {
+    if (answer !== undefined) replyTo(ctx, answer[0], answer[1]);
+    throw last;
+  };
+  return sequel<unknown, never>(
+    () => server.callbacksIn(ctx.code).terminate?.(ctx, exitReasonOf(cause), state),
+    () => leave(cause),
+    (raised) => leave(raised.class === "throw" ? cause : raised),
+  );
 }

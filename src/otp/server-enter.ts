@@ -11,10 +11,10 @@ import {
   isBlocking,
   type Term,
 } from "../kernel/index.ts";
-import { proceed } from "./server-loop.ts";
+import { proceed } from "./server-follow.ts";
+import { serverLoop } from "./server-loop.ts";
 import { holderOf, type OwnName } from "./server-name.ts";
 import type { Then } from "./server-results.ts";
-import { GEN_SERVER } from "./server-state.ts";
 
 export type EnterOptions = {
   /** The name the process has taken before: it exits when it has not. */
@@ -34,7 +34,7 @@ export function* enterServer(
   { name, next }: EnterOptions = {},
 ): Blocking<FunctionResult> {
   if (name !== undefined && holderOf(ctx, name) !== ctx.self) exit("process_not_registered");
-  const server = { module, parent: ctx.parent(), state, idle: undefined };
+  const server = serverLoop(module, true);
   const ready = proceed(ctx, server, state, next);
-  return enterLoop(GEN_SERVER, isBlocking(ready) ? yield* ready : ready);
+  return enterLoop(server, isBlocking(ready) ? yield* ready : ready);
 }

@@ -16,10 +16,11 @@ import {
   type Term,
 } from "../kernel/index.ts";
 import { callbacksOf } from "./gen-server.ts";
-import { proceed } from "./server-loop.ts";
+import { proceed } from "./server-follow.ts";
+import { serverLoop } from "./server-loop.ts";
 import { giveUpName, holderOf, type OwnName, takeName } from "./server-name.ts";
 import { isThen, type StartResult, type Then } from "./server-results.ts";
-import { GEN_SERVER, type ServerState } from "./server-state.ts";
+import type { Server } from "./server-state.ts";
 
 /** How the process of a behaviour comes to life. */
 export interface Birth {
@@ -133,9 +134,9 @@ function enter(
     if (length === 2 || (length === 3 && isThen(result[2]))) {
       ack(ctx, birth, ["ok", ctx.self]);
       const state = result[1] as Term;
-      const server = { module: birth.module, parent, state, idle: undefined };
+      const server = serverLoop(birth.module, parent !== undefined);
       const next = proceed(ctx, server, state, result[2] as Then | undefined);
-      return isBlocking(next) ? enterAfter(next) : enterLoop(GEN_SERVER, next);
+      return isBlocking(next) ? enterAfter(server, next) : enterLoop(server, next);
     }
   }
   const isStop = Array.isArray(result) && result[0] === "stop" && result.length === 2;
@@ -144,6 +145,6 @@ function enter(
   throw new Raise("exit", reason);
 }
 
-function* enterAfter(first: Blocking<ServerState>): Blocking<FunctionResult> {
-  return enterLoop(GEN_SERVER, yield* first);
+function* enterAfter(server: Server, first: Blocking<Term>): Blocking<FunctionResult> {
+  return enterLoop(server, yield* first);
 }

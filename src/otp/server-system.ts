@@ -12,13 +12,16 @@ import {
   isBlocking,
   isTagged,
   type Mfa,
+  type Pid,
   Raise,
   receive,
   type Term,
 } from "../kernel/index.ts";
 import { replyTo } from "./server-call.ts";
 import type { From } from "./server-results.ts";
-import type { ServerState } from "./server-state.ts";
+
+/** What system messages can learn of a server. */
+type ServerState = { readonly module: string; readonly parent: Pid | undefined; readonly state: Term };
 
 type Mode = "running" | "suspended";
 type Answered = readonly [server: ServerState, answer: Term];

@@ -77,7 +77,7 @@ function* handleSystem(ctx: Context, server: StatemState, message: Term): Blocki
   const { module, parent, state, data } = server;
   const ends = (one: Term) =>
     (isTagged(one, "EXIT") || isTagged(one, "system")) && stopReason(server, one) !== undefined;
-  const asServer = { module, parent, state: [state, data], idle: undefined };
+  const asServer = { module, parent, state: [state, data] };
   const [seen, end] = yield* serveSystem(ctx, asServer, message, ends);
   const [nextState, nextData] = seen.state as readonly Term[];
   const next = { ...server, state: nextState, data: nextData };

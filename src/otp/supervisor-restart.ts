@@ -7,9 +7,9 @@
  */
 
 import { ensure } from "../base/index.ts";
-import { type Blocking, type Context, isBlocking, type Pid, sequel, type Term } from "../kernel/index.ts";
+import { type Blocking, type Context, isBlocking, type Pid, type Term } from "../kernel/index.ts";
 import type { Child } from "./child-spec.ts";
-import { type Started, startChild } from "./child-start.ts";
+import { type Started, startChild, startChildAnd } from "./child-start.ts";
 import { stopChildren } from "./child-stop.ts";
 import { type ChildTable, letGo, listed, replaceEntry, toTable } from "./child-table.ts";
 import { ended, findById, removeById, replaceChild, restarted, stopped } from "./children.ts";
@@ -167,12 +167,10 @@ function* restartTogether(ctx: Context, state: SupervisorState, child: Child): B
 
 /** one_for_one: nobody else is touched, and nothing is copied but the list. */
 function restartAlone(ctx: Context, state: SupervisorState, child: Child, entry: Child): Blocking<Verdict> {
-  return sequel<Started, Verdict>(
-    () => startChild(ctx, child),
-    (outcome) =>
-      noreply(
-        withChildren(state, replaceEntry(state.children, entry, afterRestart(ctx, state, child, outcome))),
-      ),
+  return startChildAnd(ctx, child, "otp", (outcome) =>
+    noreply(
+      withChildren(state, replaceEntry(state.children, entry, afterRestart(ctx, state, child, outcome))),
+    ),
   );
 }
 

@@ -6,7 +6,7 @@ import { listed } from "./child-table.ts";
 import { tableValues } from "./pid-table.ts";
 import { has, type RestartWait } from "./restart-delay-wait.ts";
 import { restartTimesUs } from "./restart-window.ts";
-import { type ServerState, serverModuleOf } from "./server-state.ts";
+import { serverModuleOf, stateIn } from "./server-state.ts";
 import type { Strategy } from "./supervisor-flags.ts";
 import { SUPERVISOR_MODULES, type SupervisorState } from "./supervisor-state.ts";
 
@@ -46,8 +46,7 @@ export function isSupervisor(process: Process): boolean {
 /** What a supervisor of any kind keeps; undefined for other processes and for one that is still in `init`. */
 export function readSupervisor(process: Process): SupervisorView | undefined {
   if (!isSupervisor(process)) return undefined;
-  const { module, flags, children, dynamic, window, waits } = (process.state as ServerState)
-    .state as SupervisorState;
+  const { module, flags, children, dynamic, window, waits } = stateIn(process.state) as SupervisorState;
   const { strategy, intensity, period, autoShutdown } = flags;
   const isSimple = strategy === "simple_one_for_one";
   const all = isSimple || dynamic.size > 0 ? tableValues(dynamic) : listed(children);

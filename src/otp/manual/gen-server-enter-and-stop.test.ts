@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type Context, exit, receive, type Term } from "../../kernel/index.ts";
+import { type Context, exit, type Pid, receive, type Term } from "../../kernel/index.ts";
 import { actor, endOf, withActor } from "../../testkit/manual/actor.ts";
 import { pause, play, role, tell } from "../../testkit/manual/play.ts";
 import { call, enterServer, start, startLink, stopServer, sys, tryCall } from "../index.ts";
@@ -184,5 +184,21 @@ describe("sys(3): system messages", () => {
 
   test("GEN.sys-6: asking nobody exits with noproc and the call", () => {
     expect(endOf((ctx) => sys.getState(ctx, "nobody"))).toEqual(["noproc", ["sys", "get_state", ["nobody"]]]);
+  });
+
+  test("GEN.sys-7: another exit waits until the server is resumed, also when it has no parent", () => {
+    const { told } = play(
+      {
+        *main(ctx) {
+          const [, server] = yield* start(ctx, "actor", ["trap"], { name: "s" });
+          yield* sys.suspend(ctx, "s");
+          ctx.exit(server as Pid, "knock");
+          yield* pause(10);
+          yield* sys.resume(ctx, "s");
+        },
+      },
+      { modules: [actor] },
+    );
+    expect(told.slice(1)).toEqual([["info", ["EXIT", "knock"], 10]]);
   });
 });

@@ -30,8 +30,8 @@ const child = defineServer<null>("child", {
 
 const pen = defineSupervisor("pen", (_ctx, [count, owner]: readonly [number, Pid]) => {
   const children: ChildSpec[] = Array.from({ length: count }, (_, i) => ({
-    id: `c${i}`,
-    start: ["gen_server", "start_link", ["child", owner, {}]],
+    id: i,
+    start: ["gen_server", "start_link", ["child", owner]],
     shutdown: "brutal_kill",
   }));
   return ["ok", [{ intensity: 100_000_000, period: 1 }, children]];

@@ -123,7 +123,7 @@ function commitOf(node: Node): number {
 function forge(checks: Checks, node: Node, change: (server: ConsensusState) => ConsensusState): string[] {
   const process = processOf(node);
   node.currentSeq = node.record(EVENT_KIND.message, undefined, undefined, node.index, 0, "forged");
-  process.state = { ...(process.state as object), state: change(serverOf(node)) };
+  process.state = change(serverOf(node));
   node.ran = process;
   checks.afterEvent(node);
   return violators(checks);
