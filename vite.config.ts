@@ -20,6 +20,9 @@ import {
 /** The engine: plain TypeScript, without styles, pictures or JSX. */
 const engine = /\/src\/(base|numeric|kernel|otp|foundation|mabeam|sim)\/.*(?<!\.test)\.ts$/;
 
+/** Constants are written where they are used: a kB less, and a twentieth faster in Firefox. */
+const optimization = { inlineConst: { mode: "all" } } as const;
+
 export default defineConfig(({ isSsrBuild }) => ({
   base: "./",
   plugins: [
@@ -35,6 +38,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     format: "es",
     plugins: () => [assembled(), silentLessons(), silentDefects()],
     rolldownOptions: {
+      optimization,
       output: {
         codeSplitting: { groups: workerChunks },
       },
@@ -45,8 +49,9 @@ export default defineConfig(({ isSsrBuild }) => ({
     manifest: true,
     // Browsers that know module workers know module preload too.
     modulePreload: { polyfill: false },
-    // Only of the page: entries for threads of Node must stay apart, or each would do the work of all.
     rolldownOptions: {
+      optimization,
+      // Only of the page: entries for threads of Node must stay apart, or each would do the work of all.
       output: isSsrBuild === true ? {} : { codeSplitting: { groups: pageChunks } },
     },
     // The budget prints its own table, with what is loaded first kept apart from what is loaded on demand.

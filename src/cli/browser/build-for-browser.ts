@@ -38,6 +38,7 @@ export async function buildForBrowser({ entry, folder, isWhole }: Wanted): Promi
       target: "es2022",
       reportCompressedSize: false,
       rolldownOptions: {
+        optimization: { inlineConst: { mode: "all" } },
         input: join(root, entry),
         output: { entryFileNames: "page.worker.js", format: "es", ...(isWhole && { codeSplitting: false }) },
       },
