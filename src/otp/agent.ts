@@ -14,15 +14,17 @@ import {
   type Module,
   type Term,
 } from "../kernel/index.ts";
+import { isMfa } from "./child-check.ts";
 import { defineServer } from "./gen-server.ts";
-import { CALL_TIMEOUT_US, call, cast } from "./server-call.ts";
+import { asPair, CALL_TIMEOUT_US, call, cast } from "./server-call.ts";
 import type { ServerName } from "./server-name.ts";
 import { noreply, reply, type StartResult, started, stop } from "./server-results.ts";
 import { type StartOptions, start, startLink } from "./server-start.ts";
 
 const AGENT = "agent";
 
-function* applyTo(ctx: Context, [module, fn, args]: Mfa, state: readonly Term[]): Blocking<Term> {
+function* applyTo(ctx: Context, mfa: Term, state: readonly Term[]): Blocking<Term> {
+  const [module, fn, args] = isMfa(mfa) ? mfa : error(["badfun", mfa]);
   const change = ctx.code.get(module)?.functions?.[fn] ?? error(["undef", module, fn]);
   const result = change(ctx, ...(state as never[]), ...(args as never[]));
   return (isBlocking(result) ? yield* result : result) as Term;
@@ -33,14 +35,18 @@ export const agentModule: Module = {
     *init(ctx: Context, initial: Mfa) {
       return started(yield* applyTo(ctx, initial, []));
     },
-    *handleCall(ctx: Context, [verb, fn]: readonly [string, Mfa], _from, state) {
+    *handleCall(ctx: Context, request: Term, _from, state) {
+      const [verb, fn] = asPair(request);
+      if (verb !== "get" && verb !== "update" && verb !== "get_and_update") error("function_clause");
       const result = yield* applyTo(ctx, fn, [state]);
       if (verb === "get") return reply(result, state);
       if (verb === "update") return reply("ok", result);
       if (!Array.isArray(result) || result.length !== 2) return stop(["bad_return_value", result], state);
       return reply(result[0] as Term, result[1] as Term);
     },
-    *handleCast(ctx: Context, [, fn]: readonly [string, Mfa], state) {
+    *handleCast(ctx: Context, request: Term, state) {
+      const [verb, fn] = asPair(request);
+      if (verb !== "cast") error("function_clause");
       return noreply(yield* applyTo(ctx, fn, [state]));
     },
   }),

@@ -138,7 +138,7 @@ function isShutdown(value: Term): value is Shutdown {
   return typeof value === "number" && Number.isInteger(value) && value >= 0;
 }
 
-function isMfa(value: Term): value is Mfa {
+export function isMfa(value: Term): value is Mfa {
   return (
     Array.isArray(value) &&
     value.length === 3 &&

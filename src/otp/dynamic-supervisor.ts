@@ -14,7 +14,7 @@ import {
   Pid,
   type Term,
 } from "../kernel/index.ts";
-import { checkChildSpec, isFields, refused } from "./child-check.ts";
+import { checkChildSpec, isFields, isMfa, refused } from "./child-check.ts";
 import type { Child, ChildSpec } from "./child-spec.ts";
 import { startChild } from "./child-start.ts";
 import { NO_CHILDREN } from "./child-table.ts";
@@ -23,7 +23,7 @@ import { defineServer } from "./gen-server.ts";
 import { EMPTY_TABLE, tableDelete, tableGet, tablePut, tableValues } from "./pid-table.ts";
 import { leaveWaits } from "./restart-delay-wait.ts";
 import { NO_RESTARTS } from "./restart-window.ts";
-import { call } from "./server-call.ts";
+import { asPair, call } from "./server-call.ts";
 import type { ServerName } from "./server-name.ts";
 import {
   type CallResult,
@@ -113,9 +113,10 @@ function handleCall(
     return reply(rows, state);
   }
   if (request === "count_children") return reply(countDynamic(state), state);
-  const [verb, subject] = request as readonly Term[];
-  if (verb === "start_child") return startOne(ctx, state, subject as Child);
-  return stopOne(ctx, state, subject);
+  const [verb, subject] = asPair(request);
+  if (verb === "start_child" && isFields(subject) && isMfa(subject["start"]))
+    return startOne(ctx, state, subject as Child);
+  return verb === "terminate_child" ? stopOne(ctx, state, subject) : error("function_clause");
 }
 
 function* startOne(ctx: Context, state: SupervisorState, child: Child): Blocking<Answer> {

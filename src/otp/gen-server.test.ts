@@ -356,7 +356,12 @@ describe("the fast path", () => {
     const node = new Node({ index: 0, seed: 1, code: createCode([...OTP_MODULES, plain]) });
     const state = 3;
     const ctx = { code: node.code, send: () => undefined } as unknown as Context;
-    for (const message of [["$gen_cast", "x"], ["$gen_call", [], "x"], "info", ["any", "thing"]] as Term[]) {
+    for (const message of [
+      ["$gen_cast", "x"],
+      ["$gen_call", [null, null], "x"],
+      "info",
+      ["any", "thing"],
+    ] as Term[]) {
       const next = serverLoop("plain", false).handle(ctx, state as never, message);
       expect(isBlocking(next)).toBe(false);
       expect(next).toBe(state);

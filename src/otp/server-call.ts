@@ -10,12 +10,13 @@ import {
   answerTo,
   type Blocking,
   type Context,
+  error,
   exit,
   exitReasonOf,
   isTagged,
   Pid,
   Raise,
-  type Ref,
+  Ref,
   type RemoteName,
   type Request,
   receiveWithin,
@@ -150,9 +151,16 @@ function castToName(ctx: Context, server: ServerName, request: Term): void {
   }
 }
 
-/** gen_server:reply: answers a call; any process may do it. */
+/** gen_server:reply: answers a call; any process may do it. Raises `function_clause` unless `from` is a pair. */
 export function replyTo(ctx: Context, from: From, value: Term): void {
-  ctx.send(from[1], [from[1], value]);
+  const tag = asPair(from)[1];
+  if (tag instanceof Ref) ctx.send(tag, [tag, value]);
+  else if (from[0] instanceof Pid) ctx.send(from[0], [tag, value]);
+}
+
+/** For functions that have clauses only for pairs. */
+export function asPair(term: Term): readonly Term[] {
+  return Array.isArray(term) && term.length === 2 ? term : error("function_clause");
 }
 
 /**

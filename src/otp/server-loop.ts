@@ -7,14 +7,14 @@
  * - A loop holds nothing of any one process, so snapshots and worlds share it.
  */
 
-import { type Blocking, type Code, type Context, isTagged, type Pid, type Term } from "../kernel/index.ts";
+import type { Blocking, Code, Context, Pid, Term } from "../kernel/index.ts";
 import { type AnyCallbacks, callbacksOf } from "./gen-server.ts";
 import { replyTo } from "./server-call.ts";
 import { endServer, exiting } from "./server-end.ts";
 import { armed, follow, missing, rescue, runOther, type Turn } from "./server-follow.ts";
 import type { From } from "./server-results.ts";
 import { GEN_SERVER, IDLE, isIdling, type Server, stateIn } from "./server-state.ts";
-import { hearStop, serveSystem } from "./server-system.ts";
+import { hearStop, isSystem, serveSystem, stopReason } from "./server-system.ts";
 
 const loops = new Map<string, readonly [orphan: Server, child: Server]>();
 
@@ -44,8 +44,9 @@ class ServerLoop implements Server {
   /** Calls and casts go straight to their callback, and nothing is allocated for them. */
   handle(ctx: Context, held: Term, message: Term): Turn {
     if (!Array.isArray(message)) return runOther(ctx, this, disarmed(ctx, held), "handleInfo", message);
-    const isCall = message[0] === "$gen_call";
-    if (!isCall && message[0] !== "$gen_cast") return handleTuple(ctx, this, held, message);
+    const isCall = message.length === 3 && message[0] === "$gen_call";
+    if (!isCall && (message.length !== 2 || message[0] !== "$gen_cast"))
+      return handleTuple(ctx, this, held, message);
     const state = disarmed(ctx, held);
     const callbacks = this.callbacksIn(ctx.code);
     const from = isCall ? (message[1] as From) : undefined;
@@ -88,46 +89,25 @@ class ServerLoop implements Server {
 
 /** A tuple that is neither call nor cast. */
 function handleTuple(ctx: Context, server: Server, held: Term, message: readonly Term[]): Turn {
-  const tag = message[0];
-  if (tag === "timeout" && message[2] === IDLE) {
+  if (message[0] === "timeout" && message[2] === IDLE) {
     const isRunning = isIdling(held) && held[2].timer === message[1];
     return isRunning ? runOther(ctx, server, held[1], "handleInfo", "timeout") : held;
   }
-  const reason = stopReason(masterOf(ctx, server), message);
+  const reason = stopReason(parentOf(ctx, server) ?? ctx.self, message);
   if (reason !== undefined) {
     hearStop(ctx, message);
     return endServer(ctx, server, disarmed(ctx, held), exiting(reason[0]));
   }
-  if (tag === "system") return handleSystem(ctx, server, held, message);
+  if (isSystem(message)) return handleSystem(ctx, server, held, message);
   return runOther(ctx, server, disarmed(ctx, held), "handleInfo", message);
-}
-
-/** Messages that end every gen_server: its parent's exit, and the request of `stopServer`. */
-function stopReason(master: Pid, message: readonly Term[]): readonly [Term] | undefined {
-  const tag = message[0];
-  if (tag === "EXIT") return message[1] === master ? [message[2]] : undefined;
-  if (tag !== "system") return undefined;
-  const request = message[2] as Term;
-  return isTagged(request, "terminate") ? [request[1]] : undefined;
 }
 
 /** A system message: the server may be suspended and end before it goes on. */
 function* handleSystem(ctx: Context, server: Server, held: Term, message: Term): Blocking<Term> {
-  const master = masterOf(ctx, server);
-  const ends = (one: Term) => Array.isArray(one) && stopReason(master, one) !== undefined;
   const before = { module: server.module, parent: parentOf(ctx, server), state: disarmed(ctx, held) };
-  const [{ state }, end] = yield* serveSystem(ctx, before, message, ends);
-  const reason = end === undefined ? undefined : stopReason(master, end as readonly Term[]);
-  if (reason !== undefined) {
-    hearStop(ctx, end as readonly Term[]);
-    return yield* endServer(ctx, server, state, exiting(reason[0]));
-  }
+  const [{ state }, reason] = yield* serveSystem(ctx, before, message);
+  if (reason !== undefined) return yield* endServer(ctx, server, state, exiting(reason[0]));
   return isIdling(held) ? armed(ctx, state, held[2].us) : state;
-}
-
-/** Whose exit ends it. A server without a parent is its own: a signal it sends to itself ends it. */
-function masterOf(ctx: Context, server: Server): Pid {
-  return parentOf(ctx, server) ?? ctx.self;
 }
 
 function parentOf(ctx: Context, server: Server): Pid | undefined {

@@ -23,24 +23,29 @@ import type { From } from "./server-results.ts";
 /** What system messages can learn of a server. */
 type ServerState = { readonly module: string; readonly parent: Pid | undefined; readonly state: Term };
 
+type StopReason = readonly [Term] | undefined;
 type Mode = "running" | "suspended";
 type Answered = readonly [server: ServerState, answer: Term];
 
 /**
- * Answers a system message, and the following ones while the server is suspended. The end is the message that ends the
- * server, when one came meanwhile.
+ * Answers a system message, and the following ones while the server is suspended. With a reason when a message came
+ * meanwhile that ends the server.
  */
 export function* serveSystem(
   ctx: Context,
   server: ServerState,
   first: Term,
-  ends: (message: Term) => boolean,
-): Blocking<readonly [server: ServerState, end: Term]> {
+): Blocking<readonly [server: ServerState, reason: StopReason]> {
+  const parent = server.parent ?? ctx.self;
   let current = server;
   let message = first;
   let mode: Mode = "running";
   for (;;) {
-    if (ends(message)) return [current, message];
+    const reason = stopReason(parent, message);
+    if (reason !== undefined) {
+      hearStop(ctx, message as readonly Term[]);
+      return [current, reason];
+    }
     const [, from, request] = message as readonly [string, From, Term];
     if (request === "suspend") mode = "suspended";
     if (request === "resume") mode = "running";
@@ -48,8 +53,19 @@ export function* serveSystem(
     replyTo(ctx, from, answer);
     current = next;
     if (mode === "running") return [current, undefined];
-    message = yield* receive((one) => isTagged(one, "system") || ends(one));
+    message = yield* receive((one) => isSystem(one) || stopReason(parent, one) !== undefined);
   }
+}
+
+export function isSystem(message: Term): boolean {
+  return isTagged(message, "system") && message.length === 3;
+}
+
+/** Of the messages that end every server: the exit of its parent (without one, it is its own), and the request of `stopServer`. */
+export function stopReason(parent: Pid, message: Term): StopReason {
+  if (!Array.isArray(message) || message.length !== 3) return undefined;
+  if (message[0] === "EXIT") return message[1] === parent ? [message[2]] : undefined;
+  return message[0] === "system" && isTagged(message[2], "terminate") ? [message[2][1]] : undefined;
 }
 
 /** Tells who asked for the end that it was heard; an end of another kind is nobody's request. */

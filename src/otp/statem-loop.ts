@@ -18,7 +18,7 @@ import {
 } from "../kernel/index.ts";
 import { hasEnterCalls, hasStateFunctions, statemCallbacksOf } from "./gen-statem.ts";
 import type { From } from "./server-results.ts";
-import { hearStop, serveSystem } from "./server-system.ts";
+import { hearStop, serveSystem, stopReason } from "./server-system.ts";
 import type { StatemEvent } from "./statem-results.ts";
 import type { StatemState } from "./statem-state.ts";
 import { STATEM_TIMEOUT, takeFired } from "./statem-timeouts.ts";
@@ -29,18 +29,18 @@ type Next = StatemState | Blocking<StatemState>;
 
 /** Handles one message and all events that follow from it. */
 export function handleStatemMessage(ctx: Context, server: StatemState, message: Term): Next {
-  if (Array.isArray(message)) {
+  if (isTagged(message, "$gen_cast") && message.length === 2)
+    return handleEvent(ctx, server, ["cast", message[1]]);
+  if (Array.isArray(message) && message.length === 3) {
     switch (message[0] as Term) {
       case "$gen_call":
         return handleEvent(ctx, server, [["call", message[1] as From], message[2]]);
-      case "$gen_cast":
-        return handleEvent(ctx, server, ["cast", message[1]]);
       case "timeout":
         if (message[2] === STATEM_TIMEOUT) return handleTimeout(ctx, server, message[1]);
         break;
       case "EXIT":
       case "system": {
-        const reason = stopReason(server, message);
+        const reason = stopReason(server.parent ?? ctx.self, message);
         if (reason !== undefined) {
           hearStop(ctx, message);
           return endStatem(ctx, server.module, endingOf(server, reason[0]));
@@ -63,27 +63,14 @@ function handleTimeout(ctx: Context, server: StatemState, timer: Ref): Next {
   return handleEvent(ctx, { ...server, timeouts }, [type, content]);
 }
 
-/** Messages that end every gen_statem: its parent's exit, and the request of `stopServer`. */
-function stopReason(server: StatemState, message: readonly Term[]): readonly [Term] | undefined {
-  if (message[0] === "EXIT") {
-    return server.parent !== undefined && message[1] === server.parent ? [message[2]] : undefined;
-  }
-  const request = message[2];
-  return isTagged(request, "terminate") ? [request[1]] : undefined;
-}
-
 /** System messages see and replace `[state, data]`, as in OTP. Timeouts go on meanwhile. */
 function* handleSystem(ctx: Context, server: StatemState, message: Term): Blocking<StatemState> {
   const { module, parent, state, data } = server;
-  const ends = (one: Term) =>
-    (isTagged(one, "EXIT") || isTagged(one, "system")) && stopReason(server, one) !== undefined;
   const asServer = { module, parent, state: [state, data] };
-  const [seen, end] = yield* serveSystem(ctx, asServer, message, ends);
+  const [seen, reason] = yield* serveSystem(ctx, asServer, message);
   const [nextState, nextData] = seen.state as readonly Term[];
   const next = { ...server, state: nextState, data: nextData };
-  const reason = end === undefined ? undefined : stopReason(server, end as readonly Term[]);
   if (reason === undefined) return next;
-  hearStop(ctx, end as readonly Term[]);
   return yield* endStatem(ctx, module, endingOf(next, reason[0]));
 }
 

@@ -1,6 +1,6 @@
 /** What a supervisor answers when asked: start, stop, restart, delete and list children (supervisor.erl: handle_call). */
 
-import { type Blocking, type Context, Pid, STACK, type Term } from "../kernel/index.ts";
+import { type Blocking, type Context, error, Pid, STACK, type Term } from "../kernel/index.ts";
 import { checkChildSpec } from "./child-check.ts";
 import { type Child, toChildSpec } from "./child-spec.ts";
 import { startChild } from "./child-start.ts";
@@ -9,6 +9,7 @@ import { append, childById, dropById, firstChild, letGo, listed, replaceById } f
 import { isRunning, running } from "./children.ts";
 import { tableDelete, tablePut, tableValues } from "./pid-table.ts";
 import { leaveWaits, withoutFailures } from "./restart-delay-wait.ts";
+import { asPair } from "./server-call.ts";
 import { type CallResult, type From, reply } from "./server-results.ts";
 import { findDynamic } from "./simple-one-for-one.ts";
 import { NOTHING_REMAINS, type SupervisorState } from "./supervisor-state.ts";
@@ -23,7 +24,7 @@ export function answerRequest(
 ): Answer | Blocking<Answer> {
   if (request === "which_children") return reply(listChildren(state), state);
   if (request === "count_children") return reply(countChildren(ctx, state), state);
-  const [verb, subject] = request as readonly Term[];
+  const [verb, subject] = asPair(request);
   const isSimple = state.flags.strategy === "simple_one_for_one";
   switch (verb) {
     case "start_child":
@@ -34,8 +35,10 @@ export function answerRequest(
       return isSimple ? reply(["error", "simple_one_for_one"], state) : restartById(ctx, state, subject);
     case "delete_child":
       return isSimple ? reply(["error", "simple_one_for_one"], state) : deleteById(state, subject);
-    default:
+    case "get_childspec":
       return reply(specOf(ctx, state, subject), state);
+    default:
+      return error("function_clause");
   }
 }
 
