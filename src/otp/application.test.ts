@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import type { Term } from "../kernel/index.ts";
+import type { Pid, Term } from "../kernel/index.ts";
 import { otpWorld, workerSpec } from "../testkit/otp-world.ts";
 import { startOrder } from "./application.ts";
-import { application, defineSupervisor } from "./index.ts";
+import { application, defineSupervisor, type RestartType, stopServer } from "./index.ts";
 
 const tree = (name: string) =>
   defineSupervisor(name, () => ["ok", [{ intensity: 0 }, [workerSpec({ id: name, trap: true })]]]);
-const app = (name: string, needs: readonly string[] = [], type: "permanent" | "temporary" = "permanent") => ({
+const app = (name: string, needs: readonly string[] = [], type: RestartType = "permanent") => ({
   name,
   start: ["supervisor", "start_link", [name, null]] as const,
   applications: needs,
@@ -42,6 +42,22 @@ test("the end of a temporary application is only noted", () => {
   expect(world.perform((ctx) => application.stop(ctx, "apps", "db"))).toBe("ok");
   expect(world.perform((ctx) => application.which(ctx, "apps"))).toEqual([]);
 });
+
+test.each([
+  ["normal", true],
+  ["shutdown", false],
+  [["shutdown", "x"], false],
+])(
+  "after a transient application has ended with %j, others run: %s (observed on OTP 25)",
+  (reason, isRunning) => {
+    const world = begin([app("db"), app("log", ["db"], "transient")]);
+    world.perform(function* (ctx) {
+      const [[, top]] = (yield* application.which(ctx, "apps")) as [[string, Pid]];
+      return yield* stopServer(ctx, top, reason);
+    });
+    expect(world.node.names.has("db")).toBe(isRunning);
+  },
+);
 
 test("one that needs itself or something unknown is found before anything starts", () => {
   expect(startOrder([app("a", ["b"]), app("b", ["a"])])).toEqual({ ok: false, name: "a" });

@@ -2,7 +2,7 @@
  * Applications: trees started in the order of their dependencies and stopped in reverse (application(3)).
  *
  * One controller per node holds them. The end of a permanent application takes all others and the controller down,
- * of a transient one only when it ends abnormally, of a temporary one never. Nothing is restarted here: restarting is
+ * of a transient one unless its reason is `normal`, of a temporary one never. Nothing is restarted here: restarting is
  * the business of the supervisors inside.
  */
 
@@ -12,7 +12,6 @@ import { startChild } from "./child-start.ts";
 import { stopChild, stopChildren } from "./child-stop.ts";
 import { findById, findByPid, removeById, running } from "./children.ts";
 import { defineServer } from "./gen-server.ts";
-import { decideRestart } from "./restart-decision.ts";
 import { call } from "./server-call.ts";
 import type { ServerName } from "./server-name.ts";
 import {
@@ -119,7 +118,7 @@ function handleInfo(ctx: Context, message: Term, apps: Running): NoreplyResult<R
   const reason = (message as readonly Term[])[2];
   ctx.emit("otp.application_stopped", { name: app.id, pid: app.pid, reason });
   const left = removeById(apps, app.id);
-  const isFatal = decideRestart(app.restart, reason) === "restart";
+  const isFatal = app.restart === "permanent" || (app.restart === "transient" && reason !== "normal");
   return isFatal ? stop(["application_terminated", app.id, reason], left) : noreply(left);
 }
 

@@ -102,7 +102,8 @@ function doAction(ctx: Context, turn: Turn, action: Term): Ending | undefined {
 }
 
 function postpone(turn: Turn, action: Term, value: boolean): Ending | undefined {
-  if (turn.isEntering && value) return wrongEnterAction(turn, action);
+  if (turn.isEntering && value)
+    return action === "postpone" ? wrongEnterAction(turn, action) : wrongAction(turn, action);
   turn.isPostponed = value;
   return undefined;
 }

@@ -30,8 +30,8 @@ function lastReason(played: Pranks): Term {
 
 test("whatever a behaviour is sent, its node goes on, and the same way when restored after every event", () => {
   fc.assert(
-    fc.property(pranks, (played) => {
-      const [straight, restored] = [withMonkey(played), withMonkey(played)];
+    fc.property(pranks, fc.constantFrom(0, 7), (played, costUs) => {
+      const [straight, restored] = [withMonkey(played, costUs), withMonkey(played, costUs)];
       while (straight.step());
       while (restored.step()) restoreSnapshot(restored, takeSnapshot(restored));
       expect(nodeLanes(restored)).toEqual(nodeLanes(straight));

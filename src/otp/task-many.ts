@@ -27,7 +27,9 @@ export function* taskAwaitMany(
     return exit([reason, [TASK, "await_many", [tasks, timeoutUs]]]);
   };
   while (pending.size > 0) {
-    const news = yield* receiveWithin(endUs - ctx.now(), (message) => concerns(message, pending));
+    const news = yield* receiveWithin(Math.max(0, endUs - ctx.now()), (message) =>
+      concerns(message, pending),
+    );
     if (news === TIMEOUT) return giveUp("timeout");
     const [first, second, , , reason] = news as readonly Term[];
     if (first === "DOWN") return giveUp(reason);

@@ -9,6 +9,7 @@ import {
   type Term,
   TIMEOUT,
 } from "../kernel/index.ts";
+import { pause, play, role } from "../testkit/manual/play.ts";
 import { otpWorld } from "../testkit/otp-world.ts";
 import {
   taskAsync,
@@ -141,4 +142,14 @@ describe("streams", () => {
       ["ok", 9],
     ]);
   });
+});
+
+test("await_many times out also when its time has passed while the owner was busy with a result", () => {
+  const { ends } = play({
+    main: (ctx) => void ctx.spawn(role("owner"), { costUs: 100 }),
+    owner: (ctx) => taskAwaitMany(ctx, [taskAsync(ctx, role("quick")), taskAsync(ctx, role("slow"))], 50),
+    quick: () => 1,
+    slow: () => pause(1000),
+  });
+  expect(ends).toContainEqual(["owner", ["timeout", expect.anything()]]);
 });

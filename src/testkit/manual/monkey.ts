@@ -145,8 +145,8 @@ const code = createCode([
 ]);
 
 /** A node on which the monkey is about to begin. */
-export function withMonkey(played: Pranks): Node {
-  const node = new Node({ index: 0, seed: 1, code });
+export function withMonkey(played: Pranks, handlerCostUs = 0): Node {
+  const node = new Node({ index: 0, seed: 1, code, handlerCostUs });
   node.boot(["t", "main", [played]], 0);
   return node;
 }

@@ -36,6 +36,20 @@ export const END_CONVERSATIONS: readonly Conversation[] = [
     ],
   },
   {
+    name: "postpone as a tuple in an enter call is just a bad action",
+    mode: ["handle_event_function", "state_enter"],
+    state: "a",
+    enters: { b: ["keep", [["postpone", true]]] },
+    steps: [["cast", ["go", ["next", "b"]]]],
+    seen: [
+      ["enter", "a", "a", 0],
+      ["cast", "go", "a", 0],
+      ["enter", "a", "b", 1],
+      ["terminate", ["bad_action_from_state_function", ["postpone", true]], "b", 2],
+      ["exit", [["bad_action_from_state_function", ["postpone", true]], "$stack"]],
+    ],
+  },
+  {
     name: "an enter call must not insert events",
     mode: ["handle_event_function", "state_enter"],
     state: "a",
