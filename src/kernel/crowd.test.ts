@@ -45,3 +45,22 @@ test.each([
     ]);
   },
 );
+
+test("a hundred timers of one instant come in order, beside a timeout", () => {
+  const heard: unknown[] = [];
+  function* main(ctx: Context) {
+    for (let i = 0; i < 100; i++) {
+      ctx.sendAfter(1000, ctx.self, i);
+      if (i === 50) ctx.spawn(["t", "wait", ["between"]]);
+    }
+    for (;;) heard.push(yield* functions.stand());
+  }
+  const node = new Node({
+    index: 0,
+    seed: 1,
+    code: createCode([{ name: "t", functions: { ...functions, main } }]),
+  });
+  node.boot(["t", "main", []], 0);
+  while (node.step());
+  expect(heard).toEqual(Array.from({ length: 100 }, (_, i) => i));
+});

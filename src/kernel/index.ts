@@ -76,7 +76,6 @@ export type { NodeSnapshot } from "./snapshot.ts";
 export { restoreSnapshot, takeSnapshot } from "./snapshot.ts";
 export { snapshotBytes } from "./snapshot-size.ts";
 export { mixNode, mixSignal, nodeLanes } from "./state-digest.ts";
-export { EVENTS_AT_A_GO } from "./step.ts";
 export type { TableKey } from "./table-key.ts";
 export type { Address, Atom, RemoteName, Term, TypedField } from "./term.ts";
 export { formatTerm, isTagged, Pid, Ref } from "./term.ts";

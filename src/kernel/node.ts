@@ -31,7 +31,7 @@ import { NodeContext } from "./process-context.ts";
 import { Roll } from "./roll.ts";
 import { CAST_TAG, type RemoteSignal, SIGNAL, type SignalKind, type Transmit } from "./signal.ts";
 import { SignalQueue } from "./signal-queue.ts";
-import { runNode } from "./step.ts";
+import { stepNode } from "./step.ts";
 import { Streams } from "./streams.ts";
 import { Tables } from "./tables.ts";
 import { type Address, Pid, Ref, type Term } from "./term.ts";
@@ -159,12 +159,7 @@ export class Node {
 
   /** Handles one event. False when there is none. */
   step(): boolean {
-    return runNode(this, 1) > 0;
-  }
-
-  /** Handles the next event and those that follow it without a wait, until the node halts; at most `eventsMax`, 1 or more. Answers how many. */
-  run(eventsMax: number): number {
-    return runNode(this, eventsMax);
+    return stepNode(this);
   }
 
   /** Moves the clock of an idle node forward; the node must have nothing to do before `timeUs`. */
@@ -239,8 +234,15 @@ export class Node {
   ): void {
     const { index } = this;
     const peer = to instanceof Pid ? to.serial : 0;
-    const actor = from === undefined ? 0 : from.serial;
-    const seq = this.trace.record(EVENT_KIND.net_sent, actor, to.node, peer, index, causeSeq, body);
+    const seq = this.trace.record(
+      EVENT_KIND.net_sent,
+      from === undefined ? 0 : from.serial,
+      to.node,
+      peer,
+      index,
+      causeSeq,
+      body,
+    );
     this.transmit(to.node, { kind, to, from, body, causeNode: index, causeSeq: seq });
   }
 

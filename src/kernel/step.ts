@@ -24,62 +24,48 @@ import { type Address, Pid, type Term } from "./term.ts";
 import { EVENT_KIND } from "./trace.ts";
 import { advance, closeTurn, fail, handle, openTurn } from "./turn.ts";
 
-/** For `Node.run`: more gain nothing, and an engine compiles a function better that returns now and then. */
-export const EVENTS_AT_A_GO = 256;
 /** One less than a power of two. */
 const TIMERS_AHEAD = 31;
 
 /**
- * See `Node.run`. The way of a message to its handler lies within this one function: each call on it would cost a twentieth.
+ * Handles one event. False when there is none. The whole way of a message lies in this function: V8 inlines only so much into
+ * one, and each call that is left costs a twentieth.
  */
-export function runNode(node: Node, eventsMax: number): number {
+export function stepNode(node: Node): boolean {
   const { arrivals } = node;
-  let events = 0;
-  do {
-    node.ran = undefined;
-    let kind: SignalKind;
-    let to: Address;
-    let from: Pid | undefined;
-    let body: Term;
-    let causeSeq: number;
-    let causeNode = node.index;
-    if (arrivals.length > 0) {
-      const at = arrivals.shift();
-      if (at < 0) ({ kind, to, from, body, causeSeq } = arrivals.front);
-      else {
-        const { head } = arrivals;
-        if (at === 0 && node.isCrowded) fetchReceivers(node, head);
-        kind = ((head[at] as number) | 0) as SignalKind;
-        to = head[at + 1] as Address;
-        from = head[at + 2] as Pid | undefined;
-        body = head[at + 3] as Term;
-        causeSeq = head[at + 4] as number;
-      }
-    } else if (node.ready.length > 0 && node.freeSchedulers > 0) {
-      runReady(node);
-      continue;
-    } else {
-      if (events > 0 || node.later.size === 0) break;
-      const signal = takeDue(node);
-      if (signal === undefined) continue;
-      ({ kind, to, from, body, causeNode, causeSeq } = signal);
+  node.ran = undefined;
+  let kind: SignalKind;
+  let to: Address;
+  let from: Pid | undefined;
+  let body: Term;
+  let causeSeq: number;
+  let causeNode = node.index;
+  if (arrivals.length > 0) {
+    const at = arrivals.shift();
+    if (at < 0) ({ kind, to, from, body, causeSeq } = arrivals.front);
+    else {
+      const { head } = arrivals;
+      if (at === 0 && node.isCrowded) fetchReceivers(node, head);
+      kind = ((head[at] as number) | 0) as SignalKind;
+      to = head[at + 1] as Address;
+      from = head[at + 2] as Pid | undefined;
+      body = head[at + 3] as Term;
+      causeSeq = head[at + 4] as number;
     }
-    const process = to instanceof Pid ? node.find(to) : resolve(node, kind, to);
-    if (process === undefined) {
-      answerForNobody(node, { kind, to, from, body, causeNode, causeSeq });
-      continue;
-    }
-    if (kind !== SIGNAL.message) {
-      if (kind === SIGNAL.cast) body = [CAST_TAG, body];
-      else if (kind === SIGNAL.request) watchRequested(node, process, to, body);
-      else {
-        if (kind === SIGNAL.start) handleStart(node, process, causeSeq);
-        else if (kind === SIGNAL.down) receiveDown(node, process, body, causeNode, causeSeq);
-        else if (kind === SIGNAL.receive_timeout) handleReceiveTimeout(node, process, body as number);
-        else actOn(node, process, kind, to, from, body, causeNode, causeSeq);
-        continue;
-      }
-    }
+  } else if (node.ready.length > 0 && node.freeSchedulers > 0) {
+    runReady(node);
+    return true;
+  } else {
+    if (node.later.size === 0) return false;
+    const signal = takeDue(node);
+    if (signal === undefined) return true;
+    ({ kind, to, from, body, causeNode, causeSeq } = signal);
+  }
+  const process = to instanceof Pid ? node.find(to) : resolve(node, kind, to);
+  if (process === undefined) answerForNobody(node, { kind, to, from, body, causeNode, causeSeq });
+  else if (kind === SIGNAL.message || kind === SIGNAL.cast || kind === SIGNAL.request) {
+    if (kind === SIGNAL.cast) body = [CAST_TAG, body];
+    else if (kind === SIGNAL.request) watchRequested(node, process, to, body);
     const { frame } = process;
     const isFree = (process.status & ~STATUS.trapping) === 0 && node.freeSchedulers > 0;
     if (isFree && (frame === undefined || wants(node, process, frame, body))) {
@@ -97,8 +83,11 @@ export function runNode(node: Node, eventsMax: number): number {
       }
       closeTurn(node, process);
     } else deliverMessage(node, process, from, body, causeNode, causeSeq);
-  } while (++events < eventsMax && node.halting === false);
-  return events;
+  } else if (kind === SIGNAL.start) handleStart(node, process, causeSeq);
+  else if (kind === SIGNAL.down) receiveDown(node, process, body, causeNode, causeSeq);
+  else if (kind === SIGNAL.receive_timeout) handleReceiveTimeout(node, process, body as number);
+  else actOn(node, process, kind, to, from, body, causeNode, causeSeq);
+  return true;
 }
 
 /**

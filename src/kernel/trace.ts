@@ -78,6 +78,7 @@ export interface TraceTail {
 const DEFAULT_CAPACITY = 1 << 11;
 /** More slots than a trace has: engines need no check for overflow where they know how large a place can be. */
 const SLOT_MASK = 0xff_ffff;
+/** By a name of its own it makes `record` shorter, and so more often inlined. */
 const imul = Math.imul;
 const WORDS = 6;
 /** A node's bits in the head; all of them stand for the journal. */

@@ -15,7 +15,6 @@ import { assert, createLanes, KeyHeap, lanesToHex, mix } from "../base/index.ts"
 import {
   type Code,
   createCode,
-  EVENTS_AT_A_GO,
   mixNode,
   Node,
   type NodeSnapshot,
@@ -176,36 +175,25 @@ export class World {
 
   /** Handles one event or control; false when nothing is left to happen. */
   step(): boolean {
-    return this.advance(1) > 0;
-  }
-
-  /** Handles one control, or up to so many events that follow each other on one node; the number handled. */
-  private advance(eventsMax: number): number {
     const index = this.order.top();
     const atUs = this.order.priority(index);
-    if (this.controls.nextUs <= atUs) return this.control() ? 1 : 0;
-    if (atUs === Number.POSITIVE_INFINITY) return 0;
+    if (this.controls.nextUs <= atUs) return this.control();
+    if (atUs === Number.POSITIVE_INFINITY) return false;
     const node = this.nodes[index] as Node;
     this.nowUs = atUs;
-    const events = node.run(eventsMax);
-    this.events += events;
-    this.steps += events;
+    node.step();
+    this.events++;
+    this.steps++;
     if (node.halting) takeDown(this, node, 0);
     this.refresh(node);
     this.observer?.(node);
-    return events;
+    return true;
   }
 
   /** Runs until all events up to `untilUs` are handled or `maxEvents` have been; the number handled. */
   runUntil(untilUs: number, maxEvents: number): number {
     let count = 0;
-    while (count < maxEvents && this.nextTimeUs() <= untilUs) {
-      const handled = this.advance(
-        this.observer === undefined ? Math.min(maxEvents - count, EVENTS_AT_A_GO) : 1,
-      );
-      if (handled === 0) break;
-      count += handled;
-    }
+    while (count < maxEvents && this.nextTimeUs() <= untilUs && this.step()) count++;
     if (this.nextTimeUs() > untilUs && untilUs !== Number.POSITIVE_INFINITY)
       this.nowUs = Math.max(this.nowUs, untilUs);
     return count;

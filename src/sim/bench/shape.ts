@@ -9,14 +9,7 @@
  */
 
 import { assert, lanesToHex } from "../../base/index.ts";
-import {
-  createCode,
-  EVENTS_AT_A_GO,
-  type Module,
-  Node,
-  sendFromOutside,
-  type Term,
-} from "../../kernel/index.ts";
+import { createCode, type Module, Node, sendFromOutside, type Term } from "../../kernel/index.ts";
 import { OTP_MODULES } from "../../otp/index.ts";
 
 export interface PreparedShape {
@@ -76,9 +69,7 @@ export function preparedWorld({ modules, args, operations, isTraced = true }: Wo
   const process = node.find(pid);
   if (process !== undefined) process.label = MAIN;
   node.names.set(MAIN, pid);
-  // The work may go on when main has ended.
-  node.initPid = undefined;
-  while (node.run(EVENTS_AT_A_GO) > 0);
+  while (node.step());
   let isStarted = false;
   const start = (): void => {
     if (!isStarted)
@@ -88,7 +79,7 @@ export function preparedWorld({ modules, args, operations, isTraced = true }: Wo
   return {
     run() {
       start();
-      while (node.run(EVENTS_AT_A_GO) > 0);
+      while (node.step());
       return operations;
     },
     runSlice(events) {

@@ -12,14 +12,7 @@
  */
 
 import { assert, type Lanes, mix } from "../../base/index.ts";
-import {
-  crashNode,
-  createCode,
-  EVENTS_AT_A_GO,
-  mixNode,
-  Node,
-  type RemoteSignal,
-} from "../../kernel/index.ts";
+import { crashNode, createCode, mixNode, Node, type RemoteSignal } from "../../kernel/index.ts";
 import { applyInput } from "../apply-input.ts";
 import { canTake } from "../apply-load.ts";
 import { noticeConnect, noticeDisconnect, scheduleCrashNotices } from "../connections.ts";
@@ -244,7 +237,8 @@ export class Shard {
       const node = this.nodes[first + i] as Node;
       do {
         this.nowUs = nextUs;
-        this.events += node.run(EVENTS_AT_A_GO);
+        node.step();
+        this.events++;
         if (node.halting) this.#stop(node, node.index);
         nextUs = node.up ? node.nextTimeUs() : NEVER;
       } while (nextUs < endUs);
