@@ -22,7 +22,7 @@ import { SIGNAL_STRIDE } from "./signal-queue.ts";
 import { actOn, answerForNobody, receiveDown, resolve, watchRequested } from "./signals.ts";
 import { type Address, Pid, type Term } from "./term.ts";
 import { EVENT_KIND } from "./trace.ts";
-import { advance, closeTurn, fail, handle, openTurn } from "./turn.ts";
+import { advance, closeTurn, fail, openTurn, runHandler } from "./turn.ts";
 
 /** One less than a power of two. */
 const TIMERS_AHEAD = 31;
@@ -76,7 +76,7 @@ export function stepNode(node: Node): boolean {
       const seq = node.trace.record(EVENT_KIND.message, serial, peerNode, peer, causeNode, causeSeq, body);
       openTurn(node, process, seq);
       try {
-        if (frame === undefined) handle(node, process, body);
+        if (frame === undefined) runHandler(node, process, body);
         else advance(node, process, frame, body);
       } catch (raised) {
         fail(process, raised);

@@ -44,7 +44,7 @@ export function turn(
   const { frame } = process;
   openTurn(node, process, node.record(kind, process, from, causeNode, causeSeq, body));
   try {
-    if (frame === undefined) handle(node, process, body);
+    if (frame === undefined) runHandler(node, process, body);
     else if (frame.started === false) begin(node, process, frame);
     else advance(node, process, frame, kind === EVENT_KIND.timed_out ? TIMEOUT : body);
   } catch (raised) {
@@ -63,7 +63,7 @@ export function openTurn(node: Node, process: Process, seq: number): void {
 }
 
 /** A loop takes a message. */
-export function handle(node: Node, process: Process, message: Term): void {
+export function runHandler(node: Node, process: Process, message: Term): void {
   const { state } = process;
   node.prelude.begin();
   const result: unknown = (process.loop as Loop).handle(node.context, state as never, message);

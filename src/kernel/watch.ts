@@ -17,8 +17,6 @@ import type { AliasMode, Process } from "./process.ts";
 import { Pid, Ref, type RemoteName, type Term } from "./term.ts";
 
 const NOBODY = new Pid(0, 0, 0);
-/** One watch in so many gets a new object: the collector has to be told of each young reference put into an old one. */
-const RENEWAL = 61;
 
 export class Watch {
   ref: Ref;
@@ -61,10 +59,8 @@ export class Watches {
 
   /** A watch in the place of its reference (`nextSlot`, or any before `collectFree`), and at the end of its owner's list. */
   open(owner: Process, ref: Ref, target: Watch["target"], alias: AliasMode | undefined): Watch {
-    const { free } = this;
-    this.free = free?.nextOwned;
-    const watch =
-      free === undefined || ref.serial % RENEWAL === 0 ? this.add(new Watch(ref, owner.pid)) : free;
+    const watch = this.free ?? this.add(new Watch(ref, owner.pid));
+    this.free = watch.nextOwned;
     watch.nextOwned = undefined;
     watch.ref = ref;
     watch.owner = owner.pid;

@@ -96,7 +96,7 @@ function behaviourOf(process: Process): string {
 }
 
 function stateOf(process: Process): InspectorSection {
-  const state = serverStateOf(process)?.state ?? process.state;
+  const { state } = serverStateOf(process) ?? process;
   const isRecord =
     typeof state === "object" && state !== null && !Array.isArray(state) && !ArrayBuffer.isView(state);
   const entries = isRecord ? Object.entries(state as { readonly [key: string]: Term }) : [];
