@@ -48,6 +48,7 @@ export {
   decideAutoShutdown,
   decideRestart,
   enterRestart,
+  readSupervisor,
   restartGroup,
   serverStateOf,
 } from "../otp/index.ts";

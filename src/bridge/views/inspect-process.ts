@@ -5,6 +5,7 @@ import {
   type Process,
   parsePid,
   type Run,
+  readSupervisor,
   serverStateOf,
   successorOf,
   type Term,
@@ -21,6 +22,7 @@ import { type WhyContext, whyOf } from "./why-rows.ts";
 const LAST_EVENTS = 12;
 const SEARCHED_EVENTS = 3_000;
 const STATE_TEXT = 600;
+const CHILDREN_SHOWN = 30;
 
 export function inspectProcess(context: WhyContext, target: string): InspectorAssigns {
   const { run } = context;
@@ -53,7 +55,7 @@ export function inspectProcess(context: WhyContext, target: string): InspectorAs
         ? []
         : [{ name: "Started by", value: process.parent.toString(), target: process.parent.toString() }]),
     ],
-    sections: [stateOf(process), mailboxOf(process), linksOf(process), eventsOf(context, recent)],
+    sections: [...heldBy(process), mailboxOf(process), linksOf(process), eventsOf(context, recent)],
     actions: actionsOf(process, target),
     why,
   };
@@ -95,8 +97,22 @@ function behaviourOf(process: Process): string {
   return process.loop?.name ?? `${module}:${fn}`;
 }
 
-function stateOf(process: Process): InspectorSection {
-  const { state } = serverStateOf(process) ?? process;
+/** Of a supervisor its flags and children, without the tables that it keeps them in. */
+function heldBy(process: Process): InspectorSection[] {
+  const view = readSupervisor(process);
+  if (view === undefined) return [stateOf((serverStateOf(process) ?? process).state)];
+  const { module, strategy, intensity, period, autoShutdown, children } = view;
+  const rows = children.slice(0, CHILDREN_SHOWN).map(({ id, pid, restart, type }) => ({
+    text: `${formatTerm(id ?? type)} ${pid ?? "not running"}`,
+    detail: restart,
+    target: typeof pid === "object" ? pid.toString() : null,
+  }));
+  const title =
+    rows.length < children.length ? `First ${rows.length} of ${children.length} children` : "Children";
+  return [stateOf({ module, strategy, intensity, period, autoShutdown }), { title, rows, empty: "None." }];
+}
+
+function stateOf(state: Term): InspectorSection {
   const isRecord =
     typeof state === "object" && state !== null && !Array.isArray(state) && !ArrayBuffer.isView(state);
   const entries = isRecord ? Object.entries(state as { readonly [key: string]: Term }) : [];
