@@ -13,6 +13,9 @@ export interface RunFacts {
   readonly outcome: { readonly text: string; readonly pending: boolean } | null;
 }
 
+/** `E2E_LAG_MS=300 npm run e2e` brings out at will the races between a hand and a worker that a busy machine shows by chance. */
+const LAG_MS = Number(process.env["E2E_LAG_MS"] ?? 0);
+
 /** Opens the page, at its own address or at another host, and fails the test on any error of the console or the page. */
 export async function openPage(page: Page, hash: string): Promise<void> {
   page.on("console", (message) => {
@@ -21,6 +24,7 @@ export async function openPage(page: Page, hash: string): Promise<void> {
   page.on("pageerror", (error) => {
     throw error;
   });
+  if (LAG_MS > 0) await page.addInitScript(delayRequests, LAG_MS);
   await page.goto(hash.startsWith("http") ? hash : `./${hash}`);
   await waitForRun(page, (run) => run.events > 0);
   // The run may be there before the page that shows it: then nobody listens for keys yet.
@@ -52,4 +56,12 @@ export async function waitForRun(
     )
     .toBe(true);
   return last as RunFacts;
+}
+
+/** Runs in the page: what it asks of its workers arrives in order, but late. */
+function delayRequests(lagMs: number): void {
+  const post = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (this: Worker, ...request: unknown[]) {
+    setTimeout(() => Reflect.apply(post, this, request), lagMs);
+  };
 }

@@ -1,4 +1,4 @@
-/** Width of an element in whole pixels, followed as it changes; 0 until it has been measured. */
+/** Width in whole pixels of an element that its component always draws, followed as it changes; 0 until it is measured. */
 import { type RefObject, useLayoutEffect, useRef, useState } from "react";
 
 export interface MeasuredWidth<E extends HTMLElement> {

@@ -21,13 +21,13 @@ function renderLens(over: Partial<ConsensusAssigns> = {}) {
   const session = recordingSession();
   const act = vi.fn();
   const seen: { params: Params; selection: string | null } = { params: {}, selection: null };
-  function Host() {
+  function Host({ assigns }: { readonly assigns: ConsensusAssigns }) {
     const [params, setParams] = useState<Params>({});
     const [selection, select] = useState<string | null>(null);
     Object.assign(seen, { params, selection });
     return (
       <Lens
-        assigns={consensusFixture(over)}
+        assigns={assigns}
         selection={selection}
         select={select}
         act={act}
@@ -39,12 +39,14 @@ function renderLens(over: Partial<ConsensusAssigns> = {}) {
       />
     );
   }
-  render(
+  const page = (changed: Partial<ConsensusAssigns>) => (
     <SessionProvider session={session.subject}>
-      <Host />
-    </SessionProvider>,
+      <Host assigns={consensusFixture(changed)} />
+    </SessionProvider>
   );
-  return { seen, act, calls: session.calls };
+  const { rerender } = render(page(over));
+  const show = (changed: Partial<ConsensusAssigns>) => rerender(page(changed));
+  return { seen, act, calls: session.calls, show };
 }
 
 const picture = () => screen.getByRole("application", { name: "Logs of the servers" });
@@ -65,6 +67,12 @@ describe("what is read", () => {
       "n4 follower term 4 · voted n3",
       "n5 down term 4 · voted n3",
     ]);
+  });
+
+  test("lanes that appear after the lens, when the servers have started, fill its width", () => {
+    const { seen, show } = renderLens({ order: [] });
+    show({});
+    expect(seen.params["count"]).toBeGreaterThan(20);
   });
 
   test("the sides say who can decide, and a ballot why it was refused", () => {
@@ -109,6 +117,15 @@ describe("by keyboard", () => {
     press("End", "ArrowDown", "ArrowDown", "ArrowLeft", "Enter");
     expect(seen.params["entry"]).toBe("7.4");
     expect(seen.selection).toBe("n3");
+  });
+
+  test("keys that are quicker than the worker move the window that was asked for, not the one still shown", () => {
+    const { seen } = renderLens({ window: { from: 441, to: 500, last: 500, committed: 500 } });
+    const count = Number(seen.params["count"]);
+    press("End", "ArrowLeft");
+    expect(seen.params["from"]).toBe(501 - count);
+    press("Home", "PageDown", "PageDown");
+    expect(seen.params["from"]).toBe(1 + 2 * Math.floor(0.8 * count));
   });
 
   test("single keys rewind, heal and open the form; keys of the page pass", () => {

@@ -5,7 +5,6 @@
 import { type KeyboardEvent, useState } from "react";
 import { type Action, type Params, useUi } from "../../../view/index.ts";
 import { useThrottled } from "../../charts/use-throttled.ts";
-import { useWidth } from "../../charts/use-width.ts";
 import type { LensProps } from "../../lens.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
@@ -34,13 +33,13 @@ export function Lens(props: LensProps<"consensus">) {
   const { assigns, params, selection, act } = props;
   const session = useSession();
   const push = usePush(props);
-  const { ref, width } = useWidth<HTMLDivElement>();
   const [isProposing, setProposing] = useState(false);
   const { entry: detail, leader, term, cuts } = assigns;
   const isTable = params["table"] === true;
   const urgent = `${detail?.index}.${detail?.term} ${isTable} ${assigns.rows === null} ${cuts.length} ${leader} ${term}`;
   const read = useThrottled(assigns, READ_INTERVAL_MS, urgent);
   const entry = typeof params["entry"] === "string" ? params["entry"] : "";
+  const askedFrom = Number(params["from"]) || 0;
   const selected = nodeIn(selection);
   const server = read.servers[selected ?? ""] ?? read.servers[read.leader ?? read.order[0] ?? ""];
   const go = (us: number) => void session.transport({ kind: "seek", us: Math.max(0, us) });
@@ -58,7 +57,7 @@ export function Lens(props: LensProps<"consensus">) {
       <ConsensusToolbar
         assigns={read}
         isTable={isTable}
-        isFollowing={!(Number(params["from"]) >= 1)}
+        isFollowing={askedFrom < 1}
         isProposing={isProposing}
         setProposing={setProposing}
         push={push}
@@ -67,10 +66,10 @@ export function Lens(props: LensProps<"consensus">) {
       />
       <Story assigns={read} />
       <TermStrip assigns={read} onGo={go} />
-      <div className="consensus-picture" ref={ref}>
+      <div className="consensus-picture">
         <Lanes
           assigns={assigns}
-          width={width}
+          askedFrom={askedFrom}
           theme={props.theme}
           selected={server?.id ?? null}
           entry={entry}

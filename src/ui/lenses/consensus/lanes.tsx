@@ -4,6 +4,7 @@
  */
 import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { ConsensusAssigns, Params } from "../../../view/index.ts";
+import { useWidth } from "../../charts/use-width.ts";
 import { StateGlyph } from "../../widgets/state-glyph.tsx";
 import { useAnimationFrame } from "../../widgets/use-animation-frame.ts";
 import { ballotLine, glyphState, placeWords, progressLine, roleWord } from "./consensus-words.ts";
@@ -17,7 +18,8 @@ import "./lanes.css";
 
 export interface LanesProps {
   readonly assigns: ConsensusAssigns;
-  readonly width: number;
+  /** The first index that was asked for; 0 follows the newest. */
+  readonly askedFrom: number;
   readonly theme: string;
   readonly selected: string | null;
   readonly entry: string;
@@ -28,7 +30,8 @@ export interface LanesProps {
 }
 
 export function Lanes(props: LanesProps) {
-  const { assigns, width, theme, selected, entry, drawTimeUs, push, onServer, onEntry } = props;
+  const { assigns, askedFrom, theme, selected, entry, drawTimeUs, push, onServer, onEntry } = props;
+  const { ref, width } = useWidth<HTMLDivElement>();
   const hintId = useId();
   const [cursor, setCursor] = useState<Place | null>(null);
   const termDigits = String(highestTerm(assigns)).length;
@@ -39,9 +42,14 @@ export function Lanes(props: LanesProps) {
   }, [layout.count, push, width]);
   const scene: LaneScene = { assigns, layout, cursor, entry, selected };
   const canvases = useCanvases(scene, theme, drawTimeUs);
-  const input = useLaneInput({ assigns, layout, cursor, setCursor, push, onEntry });
+  const input = useLaneInput({ assigns, askedFrom, layout, cursor, setCursor, push, onEntry });
   return (
-    <div className="lanes" data-narrow={layout.isNarrow || undefined} style={{ height: layout.height }}>
+    <div
+      className="lanes"
+      ref={ref}
+      data-narrow={layout.isNarrow || undefined}
+      style={{ height: layout.height }}
+    >
       <div
         className="lanes-picture"
         role="application"

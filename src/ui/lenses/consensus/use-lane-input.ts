@@ -1,6 +1,8 @@
 /**
  * Hand and keyboard on the lanes. Wheel and drag move the window, the bar below is pressed or dragged; arrows walk the
  * cells, Enter tells about one.
+ *
+ * A pointer means the window that is shown. Keys mean the one that was asked for: they may be quicker than the worker.
  */
 import { type KeyboardEvent, type PointerEvent, useRef } from "react";
 import type { ConsensusAssigns, Params } from "../../../view/index.ts";
@@ -9,6 +11,7 @@ import { fromOnMap, isOnMap, type LaneLayout, type Place, placeAt } from "./lane
 
 export interface LaneInput {
   readonly assigns: ConsensusAssigns;
+  readonly askedFrom: number;
   readonly layout: LaneLayout;
   readonly cursor: Place | null;
   readonly setCursor: (place: Place | null) => void;
@@ -93,9 +96,17 @@ function hasCell({ servers, order }: ConsensusAssigns, { lane, index }: Place): 
 }
 
 /** The parameter for a window from here; 0, the newest, at the end. */
-export function fromAt({ assigns, layout }: Pick<LaneInput, "assigns" | "layout">, from: number): number {
-  const newest = Math.max(1, assigns.window.last - layout.count + 1);
-  return from >= newest ? 0 : Math.max(1, from);
+function fromAt(input: LaneInput, from: number): number {
+  return from >= newestFrom(input) ? 0 : Math.max(1, from);
+}
+
+function newestFrom({ assigns, layout }: LaneInput): number {
+  return Math.max(1, assigns.window.last - layout.count + 1);
+}
+
+function askedWindow(input: LaneInput) {
+  const from = Math.min(input.askedFrom || Number.POSITIVE_INFINITY, newestFrom(input));
+  return { from, to: from + input.layout.count - 1, last: input.assigns.window.last };
 }
 
 const STEPS: Readonly<Record<string, readonly [lanes: number, indexes: number]>> = {
@@ -107,8 +118,8 @@ const STEPS: Readonly<Record<string, readonly [lanes: number, indexes: number]>>
 
 /** True when the key was of use here. */
 function press(input: LaneInput, key: string): boolean {
-  const { assigns, layout, cursor, setCursor, push, onEntry } = input;
-  const { from, last } = assigns.window;
+  const { layout, cursor, setCursor, push, onEntry } = input;
+  const { from, last } = askedWindow(input);
   const step = STEPS[key];
   if (step !== undefined) {
     setCursor(stepped(input, step));
@@ -144,17 +155,15 @@ function press(input: LaneInput, key: string): boolean {
 }
 
 /** The cursor a step further, and the window with it; at first it stands on the newest entry. */
-function stepped(
-  { assigns, layout, cursor, push }: LaneInput,
-  [lanes, indexes]: readonly [number, number],
-): Place {
-  const { from, to, last } = assigns.window;
+function stepped(input: LaneInput, [lanes, indexes]: readonly [number, number]): Place {
+  const { assigns, layout, cursor, push } = input;
+  const { from, to, last } = askedWindow(input);
   if (cursor === null) return { lane: 0, index: Math.max(1, Math.min(to, last)) };
   const lane = Math.min(assigns.order.length - 1, Math.max(0, cursor.lane + lanes));
   const index = Math.min(Math.max(1, last), Math.max(1, cursor.index + indexes));
   // Who reads does not want the entry to slide away.
   if (index < from) push({ from: index });
-  else if (index > to) push({ from: fromAt({ assigns, layout }, index - layout.count + 1) });
-  else push({ from: fromAt({ assigns, layout }, from) === 0 && last <= layout.count ? 0 : from });
+  else if (index > to) push({ from: fromAt(input, index - layout.count + 1) });
+  else push({ from: last <= layout.count ? 0 : from });
   return { lane, index };
 }
