@@ -11,6 +11,7 @@
  */
 
 import type { Context } from "./context.ts";
+import { error } from "./raise.ts";
 import type { Pid, Ref, Term } from "./term.ts";
 
 /** Module, function, arguments. */
@@ -171,11 +172,12 @@ export function receiveTagged(tag: Term): Blocking<readonly Term[]> {
   return blocking(receiving({ tag }));
 }
 
-/** As `receive`, but answers `TIMEOUT` when nothing matched for `timeoutUs`. */
+/** As `receive`, but answers `TIMEOUT` when nothing matched for `timeoutUs`. Raises `timeout_value` when that is below 0. */
 export function receiveWithin(
   timeoutUs: number,
   match?: (message: Term) => boolean,
 ): Blocking<Term | typeof TIMEOUT> {
+  if (timeoutUs < 0) error("timeout_value");
   return blocking(receiving({ match, timeoutUs }));
 }
 
@@ -197,6 +199,7 @@ export function untilAnswered(ref: Ref, timeoutUs: number): Receive {
  * that waits already can match, so the mailbox is not searched.
  */
 export function untilNews(match: (message: Term) => boolean, timeoutUs: number | undefined): Receive {
+  if (timeoutUs !== undefined && timeoutUs < 0) error("timeout_value");
   return { kind: "receive", match, tag: undefined, ref: undefined, isFresh: true, timeoutUs };
 }
 

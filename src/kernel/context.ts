@@ -66,6 +66,7 @@ export interface Context {
 
   spawn(mfa: Mfa, options?: SpawnOptions): Pid;
   spawnMonitor(mfa: Mfa, options?: SpawnOptions): readonly [Pid, Ref];
+  /** Raises `badarg` for a process of another node: only a monitor can tell about that. */
   isAlive(pid: Pid): boolean;
   /** Names this process in views. */
   setLabel(label: string): void;
@@ -81,10 +82,10 @@ export interface Context {
   alias(options?: { readonly reply?: boolean }): Ref;
   unalias(ref: Ref): boolean;
 
-  /** Delivers `message` after `us`; a name is looked up when the timer fires. */
-  sendAfter(us: number, to: Address, message: Term): Ref;
+  /** Delivers `message` after `us`; a name is looked up when the timer fires. Raises `badarg` for a time below 0 or a pid of another node. */
+  sendAfter(us: number, to: Pid | string, message: Term): Ref;
   /** As `sendAfter`, delivering `["timeout", ref, message]`. */
-  startTimer(us: number, to: Address, message: Term): Ref;
+  startTimer(us: number, to: Pid | string, message: Term): Ref;
   /** Remaining time, or false when the timer has fired or never was. */
   cancelTimer(ref: Ref): number | false;
   readTimer(ref: Ref): number | false;

@@ -35,7 +35,7 @@ function keepNotice(node: Node, process: Process, notice: Term): void {
 
 /** is_process_alive/1: signals the caller has sent to the process before are taken into account. */
 export function isAlive(node: Node, process: Process, pid: Pid): boolean {
-  const target = pid.node === node.index ? node.find(pid) : undefined;
+  const target = pid.node === node.index ? node.find(pid) : refuse(node, "badarg");
   return target !== undefined && (!node.arrivals.mayHoldExit || outlivesSignals(node, process, target));
 }
 

@@ -171,11 +171,11 @@ export class NodeContext implements Context {
     return isReplaying(node) ? replay(node) : answer(node, links.unalias(node, node.running, ref));
   }
 
-  sendAfter(us: number, to: Address, message: Term): Ref {
+  sendAfter(us: number, to: Pid | string, message: Term): Ref {
     const node = this.home;
     return isReplaying(node) ? replay(node) : answer(node, timers.sendAfter(node, us, to, message));
   }
-  startTimer(us: number, to: Address, message: Term): Ref {
+  startTimer(us: number, to: Pid | string, message: Term): Ref {
     const node = this.home;
     return isReplaying(node) ? replay(node) : answer(node, timers.startTimer(node, us, to, message));
   }

@@ -6,27 +6,29 @@
  */
 
 import { assert } from "../base/index.ts";
+import { refuse } from "./answers.ts";
 import { localDelayUs, trueDelayUs } from "./clock.ts";
 import { TIMER } from "./later.ts";
 import type { Node } from "./node.ts";
-import { type Address, Pid, Ref, type Term } from "./term.ts";
+import { Pid, Ref, type Term } from "./term.ts";
 import { TIMED_CLASS } from "./timed-queue.ts";
 
-export function sendAfter(node: Node, us: number, to: Address, message: Term): Ref {
-  const ref = newTimer(node, us);
+export function sendAfter(node: Node, us: number, to: Pid | string, message: Term): Ref {
+  const ref = newTimer(node, us, to);
   node.timers.put(ref.slot, ref.serial, to, message, node.currentSeq);
   return ref;
 }
 
 /** As `sendAfter`, but what arrives is `["timeout", ref, message]`. */
-export function startTimer(node: Node, us: number, to: Address, message: Term): Ref {
-  const ref = newTimer(node, us);
+export function startTimer(node: Node, us: number, to: Pid | string, message: Term): Ref {
+  const ref = newTimer(node, us, to);
   node.timers.put(ref.slot, ref.serial, to, ["timeout", ref, message], node.currentSeq);
   return ref;
 }
 
-function newTimer(node: Node, us: number): Ref {
-  assert(Number.isSafeInteger(us) && us >= 0, "a timer takes a whole number of µs, 0 or more");
+function newTimer(node: Node, us: number, to: Pid | string): Ref {
+  if (us < 0 || (typeof to !== "string" && to.node !== node.index)) refuse(node, "badarg");
+  assert(Number.isSafeInteger(us), "a timer takes a whole number of µs");
   const delayUs = node.clock === undefined ? us : trueDelayUs(node.clock, us);
   const handle = node.at(delayUs + node.spentUs, TIMED_CLASS.timer, TIMER);
   return new Ref(node.index, ++node.refSerial, handle);
@@ -47,7 +49,7 @@ export function readTimer(node: Node, ref: Ref): number | false {
 /** Of a pending timer; false when the process it is for has ended. */
 function timeLeftUs(node: Node, { slot }: Ref): number | false {
   const to = node.timers.to(slot);
-  if (to instanceof Pid && to.node === node.index && node.find(to) === undefined) return false;
+  if (to instanceof Pid && node.find(to) === undefined) return false;
   const leftUs = node.later.timeAt(slot) - node.nowUs;
   return node.clock === undefined ? leftUs : localDelayUs(node.clock, leftUs);
 }

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import type { Pid, Term } from "../kernel/index.ts";
 import { otpWorld, workerSpec } from "../testkit/otp-world.ts";
-import { startOrder } from "./application.ts";
 import { application, defineSupervisor, type RestartType, stopServer } from "./index.ts";
 
 const tree = (name: string) =>
@@ -59,7 +58,45 @@ test.each([
   },
 );
 
-test("one that needs itself or something unknown is found before anything starts", () => {
-  expect(startOrder([app("a", ["b"]), app("b", ["a"])])).toEqual({ ok: false, name: "a" });
-  expect(begin([app("db", ["nothing"])]).result).toEqual(["error", ["not_startable", "db"]]);
+test("what one needs starts depth first, in the order in which it names them (observed on OTP 25)", () => {
+  expect(begin([app("web", ["log", "db"]), app("db"), app("log")]).told("init")).toEqual([
+    "log",
+    "db",
+    "web",
+  ]);
+});
+
+test("a stopped application can be started again, alone or with what it needs (observed on OTP 25)", () => {
+  const world = begin([app("web", ["log", "db"]), app("db"), app("log")]);
+  const conversation = [
+    ["start", "web", ["error", ["already_started", "web"]]],
+    ["stop", "db", "ok"],
+    ["ensureAllStarted", "web", ["ok", []]],
+    ["stop", "web", "ok"],
+    ["stop", "log", "ok"],
+    ["start", "web", ["error", ["not_started", "log"]]],
+    ["start", "log", "ok"],
+    ["ensureAllStarted", "web", ["ok", ["db", "web"]]],
+  ] as const;
+  for (const [verb, name, answer] of conversation)
+    expect(
+      world.perform((ctx) => application[verb](ctx, "apps", name)),
+      `${verb} ${name}`,
+    ).toEqual(answer);
+});
+
+test("when one cannot start, those started for it stop again, the newest first", () => {
+  const world = begin([app("web", ["db", "log", "nothing"]), app("db"), app("log")]);
+  expect(world.result).toEqual(["error", ["nothing", ["not_loaded", "nothing"]]]);
+  expect(world.told("terminate")).toEqual([
+    ["log", "shutdown"],
+    ["db", "shutdown"],
+  ]);
+});
+
+test("applications that need each other do not start", () => {
+  expect(begin([app("db", ["log"]), app("log", ["db"])]).result).toEqual([
+    "error",
+    ["log", ["not_started", "db"]],
+  ]);
 });

@@ -6,13 +6,13 @@
  * the business of the supervisors inside.
  */
 
-import { type Blocking, type Context, isTagged, type Mfa, type Module, type Term } from "../kernel/index.ts";
-import type { Child, RestartType } from "./child-spec.ts";
-import { startChild } from "./child-start.ts";
+import { type Blocking, type Context, error, isTagged, type Module, type Term } from "../kernel/index.ts";
+import { type Application, type Applications, startAll, startOne, withStarted } from "./application-start.ts";
+import type { Child } from "./child-spec.ts";
 import { stopChild, stopChildren } from "./child-stop.ts";
-import { findById, findByPid, removeById, running } from "./children.ts";
+import { findById, findByPid, removeById } from "./children.ts";
 import { defineServer } from "./gen-server.ts";
-import { call } from "./server-call.ts";
+import { asPair, call } from "./server-call.ts";
 import type { ServerName } from "./server-name.ts";
 import {
   type CallResult,
@@ -29,106 +29,64 @@ import { type StartOptions, startLink } from "./server-start.ts";
 
 const CONTROLLER = "application_controller";
 
-export type Application = {
-  readonly name: string;
-  /** Starts its top supervisor, linked. */
-  readonly start: Mfa;
-  /** Applications that have to run before it. */
-  readonly applications?: readonly string[];
-  /** What its end means for the others; temporary unless said, as in OTP. */
-  readonly type?: RestartType;
-};
+type Answer = Blocking<CallResult<Applications>>;
 
-type Running = readonly Child[];
-
-/**
- * The applications so that each comes after those it needs, otherwise in the order given; or the name of one that
- * needs something unknown or, by way of others, itself.
- */
-export function startOrder(
-  applications: readonly Application[],
-):
-  | { readonly ok: true; readonly order: readonly Application[] }
-  | { readonly ok: false; readonly name: string } {
-  const order: Application[] = [];
-  let left = applications;
-  while (left.length > 0) {
-    const next = left.find(({ applications: needs = [] }) =>
-      needs.every((need) => order.some(({ name }) => name === need)),
-    );
-    if (next === undefined) return { ok: false, name: (left[0] as Application).name };
-    order.push(next);
-    left = left.filter((one) => one !== next);
-  }
-  return { ok: true, order };
-}
-
-function* init(ctx: Context, applications: readonly Application[]): Blocking<InitResult<Running>> {
+function* init(ctx: Context, loaded: readonly Application[]): Blocking<InitResult<Applications>> {
   ctx.trapExit(true);
-  const sorted = startOrder(applications);
-  if (!sorted.ok) return stopInit(["not_startable", sorted.name]);
-  let apps: Running = [];
-  for (const application of sorted.order) {
-    const child = asChild(application);
-    const outcome = yield* startChild(ctx, child);
-    if (outcome[0] === "error" || outcome[1] === undefined) {
-      yield* stopChildren(ctx, apps);
-      return stopInit(["failed_to_start_application", child.id, outcome[1]]);
-    }
-    apps = [...apps, running(child, outcome[1])];
-  }
-  return started(apps);
+  const apps = { loaded, started: [] };
+  const names = loaded.map(({ name }) => name);
+  const all = yield* startAll(ctx, apps, names);
+  return all.ok ? started(withStarted(apps, all.value)) : stopInit(all.error);
 }
 
-function asChild({ name, start, type = "temporary" }: Application): Child {
-  return {
-    id: name,
-    start,
-    restart: type,
-    shutdown: "infinity",
-    type: "supervisor",
-    significant: false,
-    modules: [start[0]],
-    pid: undefined,
-    restarting: false,
-    restarts: 0,
-    lastExit: undefined,
-  };
+function* handleCall(ctx: Context, request: Term, _from: unknown, apps: Applications): Answer {
+  if (request === "which_applications")
+    return reply(apps.started.map((app) => [app.id, app.pid]).reverse(), apps);
+  const [verb, name] = asPair(request);
+  if (verb === "start") return yield* handleStart(ctx, apps, name);
+  if (verb === "ensure_all_started") return yield* handleEnsure(ctx, apps, name);
+  return verb === "stop" ? yield* handleStop(ctx, apps, name) : error("function_clause");
 }
 
-function handleCall(
-  ctx: Context,
-  request: Term,
-  _from: unknown,
-  apps: Running,
-): CallResult<Running> | Blocking<CallResult<Running>> {
-  if (!isTagged(request, "stop")) return reply(apps.map((app) => [app.id, app.pid]).reverse(), apps);
-  const app = findById(apps, request[1]);
-  return app === undefined ? reply(["error", ["not_started", request[1]]], apps) : stopOne(ctx, apps, app);
+function* handleStart(ctx: Context, apps: Applications, name: Term): Answer {
+  const one = yield* startOne(ctx, apps, name);
+  return one.ok ? reply("ok", withStarted(apps, [one.value])) : reply(["error", one.error], apps);
 }
 
-function* stopOne(ctx: Context, apps: Running, app: Child): Blocking<CallResult<Running>> {
+function* handleEnsure(ctx: Context, apps: Applications, name: Term): Answer {
+  const all = yield* startAll(ctx, apps, [name]);
+  if (!all.ok) return reply(["error", all.error], apps);
+  return reply(["ok", all.value.map(({ id }) => id)], withStarted(apps, all.value));
+}
+
+function* handleStop(ctx: Context, apps: Applications, name: Term): Answer {
+  const app = findById(apps.started, name);
+  if (app === undefined) return reply(["error", ["not_started", name]], apps);
   yield* stopChild(ctx, app);
-  return reply("ok", removeById(apps, app.id));
+  return reply("ok", without(apps, app));
 }
 
-function handleInfo(ctx: Context, message: Term, apps: Running): NoreplyResult<Running> {
-  const app = isTagged(message, "EXIT") ? findByPid(apps, message[1]) : undefined;
+function without(apps: Applications, { id }: Child): Applications {
+  return { ...apps, started: removeById(apps.started, id) };
+}
+
+function handleInfo(ctx: Context, message: Term, apps: Applications): NoreplyResult<Applications> {
+  const app = isTagged(message, "EXIT") ? findByPid(apps.started, message[1]) : undefined;
   if (app === undefined) return noreply(apps);
   const reason = (message as readonly Term[])[2];
   ctx.emit("otp.application_stopped", { name: app.id, pid: app.pid, reason });
-  const left = removeById(apps, app.id);
+  const left = without(apps, app);
   const isFatal = app.restart === "permanent" || (app.restart === "transient" && reason !== "normal");
   return isFatal ? stop(["application_terminated", app.id, reason], left) : noreply(left);
 }
 
 export const applicationModule: Module = {
-  ...defineServer<Running>(CONTROLLER, {
+  ...defineServer<Applications>(CONTROLLER, {
     init,
     handleCall,
     handleInfo,
     *terminate(ctx, _reason, apps) {
-      yield* stopChildren(ctx, apps);
+      yield* stopChildren(ctx, apps.started);
     },
   }),
   functions: {
@@ -138,10 +96,16 @@ export const applicationModule: Module = {
 };
 
 export const application = {
-  /** Starts a controller and all applications; none runs when one of them cannot. */
+  /** Starts a controller and all applications; none runs when one of them cannot, and the reason is `[name, reason]`. */
   startLink: (ctx: Context, apps: readonly Application[], options?: StartOptions): Blocking<StartResult> =>
     startLink(ctx, CONTROLLER, apps as Term, options),
-  /** Stops one application. */
+  /** `"ok"`, or `["error", reason]`: `already_started`, `not_started` of one it needs, `not_loaded`, or why its start failed. */
+  start: (ctx: Context, controller: ServerName, name: string) =>
+    call(ctx, controller, ["start", name], Number.POSITIVE_INFINITY),
+  /** Starts it and what it needs: `["ok", names]` of those it started, or `["error", [name, reason]]` and none of them runs. */
+  ensureAllStarted: (ctx: Context, controller: ServerName, name: string) =>
+    call(ctx, controller, ["ensure_all_started", name], Number.POSITIVE_INFINITY),
+  /** Stops one application; those that need it run on. */
   stop: (ctx: Context, controller: ServerName, name: string) =>
     call(ctx, controller, ["stop", name], Number.POSITIVE_INFINITY),
   /** Running applications as `[name, pid]`, newest first. */

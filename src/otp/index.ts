@@ -1,8 +1,8 @@
 /** Door of the OTP floor: behaviours on the simulated BEAM, with OTP's names and OTP's semantics. */
 
 export { agent } from "./agent.ts";
-export type { Application } from "./application.ts";
 export { application } from "./application.ts";
+export type { Application } from "./application-start.ts";
 export type { AutoShutdown, ChildSpec, ChildType, Modules, RestartType, Shutdown } from "./child-spec.ts";
 export { CORE_MODULES } from "./core-modules.ts";
 export type { DynamicOptions } from "./dynamic-supervisor.ts";
@@ -15,6 +15,7 @@ export type { EventHandler, StateFunction, StateFunctions, StatemCallbacks } fro
 export { defineStatem } from "./gen-statem.ts";
 export type { MatchClause } from "./match-spec.ts";
 export { OTP_MODULES } from "./modules.ts";
+export { PLATFORM_MODULES } from "./platform-modules.ts";
 export {
   countEntries,
   dispatch,

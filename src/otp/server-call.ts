@@ -20,6 +20,7 @@ import {
   type RemoteName,
   type Request,
   receiveWithin,
+  STACK,
   Steps,
   type Term,
   TIMEOUT,
@@ -60,6 +61,7 @@ class Call extends Steps<Term> {
       const answer = given as Answer;
       return { done: true, value: isReply(answer, tag) ? answer[1] : fail(this, whyNot(ctx, tag, answer)) };
     }
+    if (timeoutUs !== undefined && timeoutUs < 0) fail(this, ["function_clause", STACK]);
     const target = this.server instanceof Pid ? this.server : resolve(this);
     if (target === ctx.self) fail(this, "calling_self");
     const fresh = ctx.request(target, "$gen_call", this.request);
@@ -103,6 +105,7 @@ export function* tryAsk(
   [kind, request]: readonly [kind: "$gen_call" | "system", request: Term],
   timeoutUs: number,
 ): Blocking<Result<Term, Term>> {
+  if (timeoutUs < 0) error("function_clause");
   const target = resolveServer(ctx, server);
   if (target === undefined) return err("noproc");
   if (target === ctx.self) return err("calling_self");
@@ -125,7 +128,12 @@ function whyNot(ctx: Context, tag: Ref, answer: Answer): Term {
   return "timeout";
 }
 
-/** Why the watched server is gone, in gen_server's words. */
+/** A timeout as exit reasons name it. */
+export function timeoutTerm(timeoutUs: number): Term {
+  return timeoutUs === Number.POSITIVE_INFINITY ? "infinity" : timeoutUs;
+}
+
+/** Why the watched process is gone, as a call or a task's owner says it. */
 export function downReason(down: Term): Term {
   const [, , , object, reason] = down as readonly Term[];
   if (reason !== "noconnection") return reason;
@@ -173,6 +181,7 @@ export function* stopServer(
   reason: Term = "normal",
   timeoutUs: number = Number.POSITIVE_INFINITY,
 ): Blocking<"ok"> {
+  if (timeoutUs < 0) error("function_clause");
   const target = resolveServer(ctx, server);
   if (target === undefined) exit("noproc");
   if (target === ctx.self)
@@ -185,7 +194,11 @@ export function* stopServer(
   if (down === TIMEOUT) exit("timeout");
   const last = downReason(down);
   if (heard === TIMEOUT)
-    exit(last === "noproc" ? last : [last, ["sys", "terminate", [nameTerm(server), reason]]]);
+    exit(
+      last === "noproc"
+        ? last
+        : [last, ["sys", "terminate", [nameTerm(server), reason, timeoutTerm(timeoutUs)]]],
+    );
   if (!sameTerm(last, reason)) exit(last);
   return "ok";
 }

@@ -104,7 +104,12 @@ function handleTuple(ctx: Context, server: Server, held: Term, message: readonly
 
 /** A system message: the server may be suspended and end before it goes on. */
 function* handleSystem(ctx: Context, server: Server, held: Term, message: Term): Blocking<Term> {
-  const before = { module: server.module, parent: parentOf(ctx, server), state: disarmed(ctx, held) };
+  const before = {
+    behaviour: GEN_SERVER,
+    module: server.module,
+    parent: parentOf(ctx, server),
+    state: disarmed(ctx, held),
+  };
   const [{ state }, reason] = yield* serveSystem(ctx, before, message);
   if (reason !== undefined) return yield* endServer(ctx, server, state, exiting(reason[0]));
   return isIdling(held) ? armed(ctx, state, held[2].us) : state;

@@ -9,12 +9,12 @@ import {
   answerTo,
   type Blocking,
   type Context,
+  error,
   type Ref,
   receiveWithin,
   type Term,
   TIMEOUT,
 } from "../kernel/index.ts";
-import { downReason } from "./server-call.ts";
 import { nameTerm, resolveServer, type ServerName } from "./server-name.ts";
 
 /** `["reply", value]`, or `["error", [reason, server]]` when the server ended before it replied. */
@@ -64,12 +64,13 @@ export function checkResponse(ctx: Context, message: Term, request: Ref): Respon
 
 /** The response in a message that `answerTo` has matched; the request is over. */
 export function readResponse(ctx: Context, request: Ref, message: Term): Response {
-  const [first, value, , object] = message as readonly Term[];
-  if (first === "DOWN") return ["error", [downReason(message), object]];
+  const [first, value, , object, reason] = message as readonly Term[];
+  if (first === "DOWN") return ["error", [reason, object]];
   ctx.demonitor(request, { flush: true });
   return ["reply", value];
 }
 
 export function remainingUs(ctx: Context, timeout: ResponseTimeout): number {
-  return typeof timeout === "number" ? timeout : Math.max(0, timeout.atUs - ctx.now());
+  if (typeof timeout !== "number") return Math.max(0, timeout.atUs - ctx.now());
+  return timeout < 0 ? error("badarg") : timeout;
 }

@@ -8,7 +8,6 @@
 import {
   type Blocking,
   type Context,
-  exitReasonOf,
   isBlocking,
   isTagged,
   type Mfa,
@@ -21,7 +20,12 @@ import { replyTo } from "./server-call.ts";
 import type { From } from "./server-results.ts";
 
 /** What system messages can learn of a server. */
-type ServerState = { readonly module: string; readonly parent: Pid | undefined; readonly state: Term };
+type ServerState = {
+  readonly behaviour: string;
+  readonly module: string;
+  readonly parent: Pid | undefined;
+  readonly state: Term;
+};
 
 type StopReason = readonly [Term] | undefined;
 type Mode = "running" | "suspended";
@@ -94,6 +98,7 @@ function* replaceState(ctx: Context, server: ServerState, [module, fn, args]: Mf
     return [{ ...server, state }, ["ok", state]];
   } catch (raised) {
     if (!(raised instanceof Raise)) throw raised;
-    return [server, ["error", ["callback_failed", exitReasonOf(raised)]]];
+    const callback = [server.behaviour, "system_replace_state"];
+    return [server, ["error", ["callback_failed", callback, [raised.class, raised.reason]]]];
   }
 }

@@ -2,7 +2,7 @@
 
 import type { Result } from "../base/index.ts";
 import { type Blocking, type Context, exit, type Module, type Term } from "../kernel/index.ts";
-import { cast, replyTo, stopServer, tryCall } from "./server-call.ts";
+import { cast, replyTo, stopServer, timeoutTerm, tryCall } from "./server-call.ts";
 import { nameTerm, type ServerName } from "./server-name.ts";
 import type { StartResult } from "./server-results.ts";
 import { type Monitored, type StartOptions, startAs, startLinkAs, startMonitorAs } from "./server-start.ts";
@@ -43,8 +43,7 @@ function* call(
 ): Blocking<Term> {
   const answer = yield* tryCall(ctx, server, request, timeoutUs);
   if (answer.ok) return answer.value;
-  const timeout = timeoutUs === FOR_EVER ? "infinity" : timeoutUs;
-  exit([answer.error, ["gen_statem", "call", [nameTerm(server), request, timeout]]]);
+  exit([answer.error, ["gen_statem", "call", [nameTerm(server), request, timeoutTerm(timeoutUs)]]]);
 }
 
 export const genStatem = {

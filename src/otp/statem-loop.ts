@@ -17,10 +17,11 @@ import {
   type Term,
 } from "../kernel/index.ts";
 import { hasEnterCalls, hasStateFunctions, statemCallbacksOf } from "./gen-statem.ts";
+import { asPair } from "./server-call.ts";
 import type { From } from "./server-results.ts";
 import { hearStop, serveSystem, stopReason } from "./server-system.ts";
 import type { StatemEvent } from "./statem-results.ts";
-import type { StatemState } from "./statem-state.ts";
+import { GEN_STATEM, type StatemState } from "./statem-state.ts";
 import { STATEM_TIMEOUT, takeFired } from "./statem-timeouts.ts";
 import { type Ending, followResult } from "./statem-transition.ts";
 import { beginTurn, settled, type Turn, takeEvent } from "./statem-turn.ts";
@@ -66,9 +67,9 @@ function handleTimeout(ctx: Context, server: StatemState, timer: Ref): Next {
 /** System messages see and replace `[state, data]`, as in OTP. Timeouts go on meanwhile. */
 function* handleSystem(ctx: Context, server: StatemState, message: Term): Blocking<StatemState> {
   const { module, parent, state, data } = server;
-  const asServer = { module, parent, state: [state, data] };
+  const asServer = { behaviour: GEN_STATEM, module, parent, state: [state, data] };
   const [seen, reason] = yield* serveSystem(ctx, asServer, message);
-  const [nextState, nextData] = seen.state as readonly Term[];
+  const [nextState, nextData] = asPair(seen.state);
   const next = { ...server, state: nextState, data: nextData };
   if (reason === undefined) return next;
   return yield* endStatem(ctx, module, endingOf(next, reason[0]));

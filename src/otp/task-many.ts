@@ -9,8 +9,8 @@ import {
   type Term,
   TIMEOUT,
 } from "../kernel/index.ts";
-import { CALL_TIMEOUT_US } from "./server-call.ts";
-import { checkOwner, TASK, type Task, type TaskOutcome, taskYield } from "./task.ts";
+import { CALL_TIMEOUT_US, downReason } from "./server-call.ts";
+import { checkOwner, outcomeWithin, TASK, type Task, type TaskOutcome } from "./task.ts";
 
 /** The values in the order of the tasks; exits when one fails or the time is over. */
 export function* taskAwaitMany(
@@ -31,8 +31,8 @@ export function* taskAwaitMany(
       concerns(message, pending),
     );
     if (news === TIMEOUT) return giveUp("timeout");
-    const [first, second, , , reason] = news as readonly Term[];
-    if (first === "DOWN") return giveUp(reason);
+    const [first, second] = news as readonly Term[];
+    if (first === "DOWN") return giveUp(downReason(news));
     ctx.demonitor(first as Ref, { flush: true });
     pending.delete(first as Ref);
     values.set(first as Ref, second);
@@ -47,8 +47,10 @@ export function* taskYieldMany(
   timeoutUs: number = CALL_TIMEOUT_US,
 ): Blocking<readonly TaskOutcome[]> {
   const endUs = ctx.now() + timeoutUs;
+  const asked = [TASK, "yield_many", [tasks, timeoutUs]] as const;
   const outcomes: TaskOutcome[] = [];
-  for (const task of tasks) outcomes.push(yield* taskYield(ctx, task, Math.max(0, endUs - ctx.now())));
+  for (const task of tasks)
+    outcomes.push(yield* outcomeWithin(ctx, task, Math.max(0, endUs - ctx.now()), asked));
   return outcomes;
 }
 

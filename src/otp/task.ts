@@ -20,7 +20,7 @@ import {
   type Term,
   TIMEOUT,
 } from "../kernel/index.ts";
-import { CALL_TIMEOUT_US } from "./server-call.ts";
+import { CALL_TIMEOUT_US, downReason } from "./server-call.ts";
 
 export const TASK = "task";
 
@@ -58,30 +58,40 @@ export function* taskAwait(ctx: Context, task: Task, timeoutUs: number = CALL_TI
     ctx.demonitor(task.ref, { flush: true });
     exit(["timeout", [TASK, "await", [task, timeoutUs]]]);
   }
-  const [first, value, , , reason] = news as readonly Term[];
-  if (first === "DOWN") exit([reason, [TASK, "await", [task, timeoutUs]]]);
+  const [first, value] = news as readonly Term[];
+  if (first === "DOWN") exit([downReason(news), [TASK, "await", [task, timeoutUs]]]);
   ctx.demonitor(task.ref, { flush: true });
   return value;
 }
 
 /** Task.yield: what there is after at most `timeoutUs`; the task goes on when there is nothing. */
-export function* taskYield(
+export function taskYield(
   ctx: Context,
   task: Task,
   timeoutUs: number = CALL_TIMEOUT_US,
 ): Blocking<TaskOutcome> {
+  return outcomeWithin(ctx, task, timeoutUs, [TASK, "yield", [task, timeoutUs]]);
+}
+
+/** `asked` is the call that an exit names. */
+export function* outcomeWithin(
+  ctx: Context,
+  task: Task,
+  timeoutUs: number,
+  asked: Mfa,
+): Blocking<TaskOutcome> {
   checkOwner(ctx, task);
   const news = yield* receiveWithin(timeoutUs, answerTo(task.ref));
   if (news === TIMEOUT) return null;
-  const [first, value, , , reason] = news as readonly Term[];
-  if (first === "DOWN") return ["exit", reason];
+  const [first, value] = news as readonly Term[];
+  if (first === "DOWN") return ["exit", endReason(news, asked)];
   ctx.demonitor(task.ref, { flush: true });
   return ["ok", value];
 }
 
 /** Task.ignore: takes what is there, else leaves the task to itself. */
 export function* taskIgnore(ctx: Context, task: Task): Blocking<TaskOutcome> {
-  const outcome = yield* taskYield(ctx, task, 0);
+  const outcome = yield* outcomeWithin(ctx, task, 0, [TASK, "ignore", [task]]);
   if (outcome !== null) return outcome;
   ctx.unlink(task.pid);
   ctx.demonitor(task.ref, { flush: true });
@@ -105,18 +115,24 @@ export function* taskShutdown(
     ctx.exit(task.pid, "kill");
     down = yield* receive(isDown);
   }
-  let reason = (down as readonly Term[])[4];
-  if (reason === "noproc") {
+  if ((down as readonly Term[])[4] === "noproc") {
     const earlier = yield* receiveWithin(
       0,
       (message) => isTagged(message, "DOWN") && message[1] === task.ref,
     );
-    if (earlier !== TIMEOUT) reason = (earlier as readonly Term[])[4];
+    if (earlier !== TIMEOUT) down = earlier;
   }
   ctx.demonitor(task.ref, { flush: true });
   const result = yield* receiveWithin(0, (message) => Array.isArray(message) && message[0] === task.ref);
   if (result !== TIMEOUT) return ["ok", (result as readonly Term[])[1]];
+  const reason = endReason(down, [TASK, "shutdown", [task, how]]);
   return reason === expected ? null : ["exit", reason];
+}
+
+/** The reason in a DOWN. A lost connection is no end, since the task may still run: who asked exits with `nodedown`. */
+function endReason(down: Term, asked: Mfa): Term {
+  const reason = (down as readonly Term[])[4];
+  return reason === "noconnection" ? exit([downReason(down), asked]) : reason;
 }
 
 export function checkOwner(ctx: Context, task: Task): void {

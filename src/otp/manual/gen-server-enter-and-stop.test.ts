@@ -135,7 +135,8 @@ describe("sys(3): system messages", () => {
       },
       { modules: [actor] },
     );
-    expect([told.at(-1), ends[0]]).toEqual(["s0", ["asker", [["callback_failed", "bad"], "$stack"]]]);
+    const failed = ["callback_failed", ["gen_server", "system_replace_state"], ["exit", "bad"]];
+    expect([told.at(-1), ends[0]]).toEqual(["s0", ["asker", [failed, "$stack"]]]);
   });
 
   test("GEN.sys-3: a suspended server serves system messages only; what came meanwhile waits for resume, in order", () => {

@@ -284,7 +284,7 @@ describe("gen_server(3): call", () => {
     expect(world.told.slice(-4)).toEqual([
       { ok: false, error: nodedown },
       { ok: false, error: nodedown },
-      ["error", [nodedown, ["s", "n2"]]],
+      ["error", ["noconnection", ["s", "n2"]]],
       60,
     ]);
   });

@@ -6,6 +6,7 @@ import {
   type Blocking,
   error,
   isTagged,
+  Pid,
   Ref,
   receiveWithin,
   type Term,
@@ -99,7 +100,8 @@ function self({ ctx, world }: Run) {
 
 function timer(run: Run, op: Op): Json {
   const { ctx, world } = run;
-  const to = processOf(run, op["to"]);
+  const to = addressOf(run, op["to"]);
+  if (typeof to !== "string" && !(to instanceof Pid)) return error("badarg");
   const us = timeUs(op["ms"], 0);
   const message = world.decode(op["msg"]);
   const ref = op.op === "send_after" ? ctx.sendAfter(us, to, message) : ctx.startTimer(us, to, message);

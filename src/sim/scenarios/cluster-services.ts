@@ -16,7 +16,7 @@ import {
 } from "../../foundation/distributed-supervision/index.ts";
 import { type ElectionOptions, electionChild, electionModule } from "../../foundation/election/index.ts";
 import { membershipChild, membershipModule } from "../../foundation/membership/index.ts";
-import { type ChildSpec, defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { RAFT_CHECKERS } from "../checkers/raft/index.ts";
 import { SERVICE_CHECKERS } from "../checkers/services/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
@@ -78,7 +78,7 @@ export const clusterServices: Scenario = {
   resources: [],
   checkers: [...SERVICE_CHECKERS, ...RAFT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [
-    ...OTP_MODULES,
+    ...PLATFORM_MODULES,
     ROOT,
     servicesRoot,
     failureDetectorModule,

@@ -13,7 +13,7 @@ import {
   type StrategyName,
   searcherModule,
 } from "../../mabeam/search/index.ts";
-import { type ChildSpec, defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import type { Scenario } from "../scenario.ts";
 import { ROOT } from "./root.ts";
@@ -51,7 +51,7 @@ const hall = defineSupervisor("search_hall", (ctx, args) => {
   return ["ok", [{ strategy: "one_for_one", intensity: 3, period: 5 }, teams]];
 });
 
-const MODULES: readonly Module[] = [...OTP_MODULES, ROOT, hall, team, notebookModule, searcherModule];
+const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, hall, team, notebookModule, searcherModule];
 
 export const eightAgents: Scenario = {
   ...summaryOf("eight-agents"),

@@ -5,7 +5,7 @@
  */
 
 import { circuitChild, circuitModule, poolChild, poolModule } from "../../foundation/index.ts";
-import { defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import { meterChild, meterModule } from "../meters/meters.ts";
 import type { Parameters, Scenario } from "../scenario.ts";
@@ -72,6 +72,6 @@ export const failFast: Scenario = {
   resources: [],
   charts: SHOP_CHARTS,
   checkers: SUPERVISION_CHECKERS,
-  code: () => [...OTP_MODULES, ROOT, shopRoot, meterModule, circuitModule, poolModule, ...SHOP_MODULES],
+  code: () => [...PLATFORM_MODULES, ROOT, shopRoot, meterModule, circuitModule, poolModule, ...SHOP_MODULES],
   boot: (node, parameters) => ["root", "start", ["shop_root", planOf(node, parameters)]],
 };

@@ -2,7 +2,7 @@
 
 import { createPrng } from "../../base/index.ts";
 import type { Module, Term } from "../../kernel/index.ts";
-import { type ChildSpec, defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { type LanePlan, LOAD_MODULES, laneChildren, loadMeterChild } from "../load/index.ts";
 import type { Scenario } from "../scenario.ts";
 import { ROOT } from "./root.ts";
@@ -26,7 +26,7 @@ const laneSupervisor = defineSupervisor("lane", (_ctx, { plan, words }: LaneArgs
   [{ strategy: "rest_for_one", intensity: 10, period: 60 }, laneChildren(plan, words)],
 ]);
 
-const MODULES: readonly Module[] = [...OTP_MODULES, ROOT, lanesRoot, laneSupervisor, ...LOAD_MODULES];
+const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, lanesRoot, laneSupervisor, ...LOAD_MODULES];
 
 /** A node with time for everybody: who waits, waits for a process and never for a scheduler. */
 export const LANES_NODE = {

@@ -10,7 +10,7 @@ import {
   PROTOCOL_NAMES,
   type ProtocolName,
 } from "../../foundation/agreement/index.ts";
-import { defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { AGREEMENT_CHECKERS } from "../checkers/agreement/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import { readSales, type SaleReading } from "../readings/index.ts";
@@ -90,7 +90,7 @@ export const lastSeats: Scenario = {
   resources: [],
   charts: CHARTS,
   checkers: [...AGREEMENT_CHECKERS, ...SUPERVISION_CHECKERS],
-  code: () => [...OTP_MODULES, ROOT, hallRoot, ...OFFICE_MODULES, ...PEOPLE_MODULES],
+  code: () => [...PLATFORM_MODULES, ROOT, hallRoot, ...OFFICE_MODULES, ...PEOPLE_MODULES],
   boot: (_node, parameters) => ["root", "start", ["hall_root", parameters]],
   script: scriptOf("at 12 s: cut off n4, n5 for 14 s"),
 };

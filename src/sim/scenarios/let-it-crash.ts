@@ -12,7 +12,7 @@ import {
   defineServer,
   defineSupervisor,
   noreply,
-  OTP_MODULES,
+  PLATFORM_MODULES,
   reply,
   type Strategy,
   started,
@@ -89,7 +89,7 @@ const office = defineSupervisor("office", (_ctx, args) => {
   return ["ok", [{ strategy: "one_for_one", intensity: 3, period: 30 }, [...teams, hopeless]]];
 });
 
-const MODULES: readonly Module[] = [...OTP_MODULES, ROOT, office, team, budget, colleague, faulty];
+const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, office, team, budget, colleague, faulty];
 
 export const letItCrash: Scenario = {
   ...summaryOf("let-it-crash"),

@@ -11,7 +11,7 @@ import {
   defineServer,
   defineSupervisor,
   noreply,
-  OTP_MODULES,
+  PLATFORM_MODULES,
   started,
   supervisor,
 } from "../../otp/index.ts";
@@ -228,7 +228,17 @@ const townRoot = defineSupervisor("town", (_ctx, plan) => [
 
 /** Everything the node runs, for this plan. */
 export function townModules(plan: TownPlan): readonly Module[] {
-  return [...OTP_MODULES, ROOT, townRoot, districts, houses, builder, crier, district, residentModule(plan)];
+  return [
+    ...PLATFORM_MODULES,
+    ROOT,
+    townRoot,
+    districts,
+    houses,
+    builder,
+    crier,
+    district,
+    residentModule(plan),
+  ];
 }
 
 /** The plan that the parameters ask for. */

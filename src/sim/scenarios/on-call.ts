@@ -6,7 +6,7 @@
 import { ALERT_EVENTS, type AlertRule, alertsChild, alertsModule } from "../../foundation/alerts/index.ts";
 import { telemetryChild, telemetryModule } from "../../foundation/telemetry/index.ts";
 import type { Node, Process } from "../../kernel/index.ts";
-import { defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { ALERT_CHECKERS } from "../checkers/alerts/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import { readAlertServers, thresholdsOf, valuesOf } from "../readings/alerts.ts";
@@ -120,7 +120,7 @@ export const onCall: Scenario = {
   resources: [],
   charts: CHARTS,
   checkers: [...ALERT_CHECKERS, ...SUPERVISION_CHECKERS],
-  code: () => [...OTP_MODULES, ROOT, root, telemetryModule, alertsModule, ...ON_CALL_MODULES],
+  code: () => [...PLATFORM_MODULES, ROOT, root, telemetryModule, alertsModule, ...ON_CALL_MODULES],
   boot: (node, parameters) => ["root", "start", ["on_call_root", [node, parameters]]],
   drawScript: drawTrouble,
 };

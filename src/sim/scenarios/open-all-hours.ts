@@ -11,7 +11,7 @@ import {
   TRADING_DESK,
   type TraderPlan,
 } from "../../mabeam/exchange/index.ts";
-import { OTP_MODULES } from "../../otp/index.ts";
+import { PLATFORM_MODULES } from "../../otp/index.ts";
 import { EXCHANGE_CHECKERS } from "../checkers/market/exchange.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import { exchangeFigures, readExchange, tradedPrice } from "../readings/exchange.ts";
@@ -89,7 +89,7 @@ export const openAllHours: Scenario = {
   ],
   charts: CHARTS,
   checkers: [...EXCHANGE_CHECKERS, ...SUPERVISION_CHECKERS],
-  code: () => [...OTP_MODULES, ROOT, ...EXCHANGE_MODULES],
+  code: () => [...PLATFORM_MODULES, ROOT, ...EXCHANGE_MODULES],
   boot: (node, parameters) =>
     node === EXCHANGE_NODE
       ? ["root", "start", [EXCHANGE_HALL, SEATS]]

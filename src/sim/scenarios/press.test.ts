@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type Context, createCode, Node, type Term } from "../../kernel/index.ts";
-import { OTP_MODULES, startLink, tryCall } from "../../otp/index.ts";
+import { PLATFORM_MODULES, startLink, tryCall } from "../../otp/index.ts";
 import { createChecks } from "../checks.ts";
 import { PRESS, PRESS_MODULES, PRESS_TAKES_ANY_TOKEN } from "./press.ts";
 import { pressIsFenced } from "./press-checker.ts";
@@ -24,7 +24,7 @@ function print(tokens: readonly number[], defects: readonly string[] = []) {
       },
     },
   };
-  const code = createCode([...OTP_MODULES, ...PRESS_MODULES, module]);
+  const code = createCode([...PLATFORM_MODULES, ...PRESS_MODULES, module]);
   const node = new Node({ index: 0, seed: 1, code, defects: new Set(defects) });
   node.onEmit = (event, data) => event === "printed" && answers.push(data);
   const checks = createChecks([pressIsFenced], { nodes: [node] });

@@ -7,7 +7,7 @@
 import { createPrng } from "../../base/index.ts";
 import type { Node } from "../../kernel/index.ts";
 import { type Histogram, quantileOfHistogram } from "../../numeric/index.ts";
-import { type ChildSpec, defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import { LOAD_MODULES, loadMeterChild } from "../load/index.ts";
 import { readLanes, readPriceFigures } from "../readings/index.ts";
@@ -137,7 +137,7 @@ export const readElsewhere: Scenario = {
   campaignParameters: { peoplePerSecond: 60, serviceMs: 20 },
   charts: CHARTS,
   checkers: SUPERVISION_CHECKERS,
-  code: () => [...OTP_MODULES, ROOT, boardsRoot, board, ...LOAD_MODULES, ...BOARD_MODULES],
+  code: () => [...PLATFORM_MODULES, ROOT, boardsRoot, board, ...LOAD_MODULES, ...BOARD_MODULES],
   boot: (_node, parameters) => [
     "root",
     "start",

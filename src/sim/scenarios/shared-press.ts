@@ -19,7 +19,7 @@ import {
   primitivesModule,
 } from "../../foundation/primitives/index.ts";
 import { sharedDataChild, sharedDataModule } from "../../foundation/shared-data/index.ts";
-import { type ChildSpec, defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { RAFT_CHECKERS } from "../checkers/raft/index.ts";
 import { LOCK_CHECKERS, PLACEMENT_CHECKERS, SHARED_DATA_CHECKERS } from "../checkers/services/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
@@ -92,7 +92,7 @@ export const sharedPress: Scenario = {
     ...SUPERVISION_CHECKERS,
   ],
   code: () => [
-    ...OTP_MODULES,
+    ...PLATFORM_MODULES,
     ROOT,
     pressRoot,
     consensusModule,

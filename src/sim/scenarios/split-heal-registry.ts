@@ -6,7 +6,7 @@
 
 import { REGISTRY_MODULES, registryChild } from "../../foundation/process-registry/index.ts";
 import { REPLICATED_BACKEND } from "../../foundation/replicated-registry/index.ts";
-import { defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { REGISTRY_CHECKERS, SHARED_NAME_CHECKERS } from "../checkers/registry/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import type { Scenario } from "../scenario.ts";
@@ -34,7 +34,7 @@ export const splitHealRegistry: Scenario = {
   parameters: [],
   resources: [],
   checkers: [...REGISTRY_CHECKERS, ...SHARED_NAME_CHECKERS, ...SUPERVISION_CHECKERS],
-  code: () => [...OTP_MODULES, ROOT, registryRoot, ...REGISTRY_MODULES, REPLICATED_BACKEND, deskModule],
+  code: () => [...PLATFORM_MODULES, ROOT, registryRoot, ...REGISTRY_MODULES, REPLICATED_BACKEND, deskModule],
   boot: () => ["root", "start", ["names_root", null]],
   script: scriptOf(`
     at 4 s: cut off n4, n5 for 6 s

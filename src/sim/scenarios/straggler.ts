@@ -17,7 +17,7 @@ import {
   workerName,
 } from "../../mabeam/data-parallel/index.ts";
 import { DIGITS_SHAPE } from "../../mabeam/learning/index.ts";
-import { type ChildSpec, defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import type { Parameters, Resources, Scenario, ScenarioChart } from "../scenario.ts";
 import { digitsOf } from "./digits.ts";
@@ -122,7 +122,7 @@ function code(_parameters: Parameters, resources: Resources): readonly Module[] 
     ...createShardModules("digits", train, WORKERS),
     createDatasetModule("digits_held_out", heldOut),
   ];
-  return [...OTP_MODULES, ROOT, trainingRoot, parameterServerModule, gradientWorkerModule, ...data];
+  return [...PLATFORM_MODULES, ROOT, trainingRoot, parameterServerModule, gradientWorkerModule, ...data];
 }
 
 export const straggler: Scenario = {

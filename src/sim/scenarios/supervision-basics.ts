@@ -9,7 +9,7 @@ import {
   defineServer,
   defineSupervisor,
   noreply,
-  OTP_MODULES,
+  PLATFORM_MODULES,
   reply,
   type Strategy,
   type SupFlags,
@@ -87,7 +87,7 @@ function serverStart(module: string, args: Term): readonly ["gen_server", "start
 }
 
 const MODULES: readonly Module[] = [
-  ...OTP_MODULES,
+  ...PLATFORM_MODULES,
   ROOT,
   rootSupervisor,
   strategySupervisor,

@@ -12,7 +12,7 @@ import {
   defineServer,
   defineSupervisor,
   noreply,
-  OTP_MODULES,
+  PLATFORM_MODULES,
   reply,
   type SupFlags,
   started,
@@ -162,7 +162,7 @@ const rootSupervisor = defineSupervisor("strategies_root", () => [
 ]);
 
 const MODULES: readonly Module[] = [
-  ...OTP_MODULES,
+  ...PLATFORM_MODULES,
   ROOT,
   rootSupervisor,
   branchSupervisor,

@@ -20,7 +20,7 @@ import {
   defineServer,
   defineSupervisor,
   noreply,
-  OTP_MODULES,
+  PLATFORM_MODULES,
   reply,
   serverStateOf,
   started,
@@ -166,7 +166,7 @@ const CHARTS: readonly ScenarioChart[] = [
   { id: "left", title: "Processes left behind", unit: "", kind: "level", read: eachWay(({ left }) => left) },
 ];
 
-const MODULES: readonly Module[] = [...OTP_MODULES, ROOT, testsRoot, tester, service];
+const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, testsRoot, tester, service];
 
 export const trueTests: Scenario = {
   ...summaryOf("true-tests"),

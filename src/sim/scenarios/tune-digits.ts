@@ -17,7 +17,7 @@ import {
   TUNER_ROOM,
   type TunerPlan,
 } from "../../mabeam/studies/index.ts";
-import { OTP_MODULES } from "../../otp/index.ts";
+import { PLATFORM_MODULES } from "../../otp/index.ts";
 import { STUDY_CHECKERS } from "../checkers/studies/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import { readStudy } from "../readings/study.ts";
@@ -89,7 +89,7 @@ function tunerPlans(node: number, parameters: Parameters): readonly TunerPlan[] 
 function code(_parameters: Parameters, resources: Resources): readonly Module[] {
   const { train, heldOut } = digitsOf(resources);
   const data = [createDatasetModule(TRAINED_ON, train), createDatasetModule(MEASURED_ON, heldOut)];
-  return [...OTP_MODULES, ROOT, ...STUDY_MODULES, ...data];
+  return [...PLATFORM_MODULES, ROOT, ...STUDY_MODULES, ...data];
 }
 
 export const tuneDigits: Scenario = {

@@ -6,7 +6,7 @@
 
 import { MAP_BACKEND, REGISTRY_MODULES, registryChild } from "../../foundation/process-registry/index.ts";
 import { quantileOfHistogram } from "../../numeric/index.ts";
-import { type ChildSpec, defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { REGISTRY_CHECKERS } from "../checkers/registry/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import { readLookups } from "../readings/index.ts";
@@ -104,7 +104,7 @@ export const unusedSetting: Scenario = {
   resources: [],
   charts: CHARTS,
   checkers: [...REGISTRY_CHECKERS, ...SUPERVISION_CHECKERS],
-  code: () => [...OTP_MODULES, ROOT, lookupRoot, ...REGISTRY_MODULES, MAP_BACKEND, ...LOOKUP_MODULES],
+  code: () => [...PLATFORM_MODULES, ROOT, lookupRoot, ...REGISTRY_MODULES, MAP_BACKEND, ...LOOKUP_MODULES],
   boot: (node, { lookupsPerSecond, serverMs, switchAtS }) => {
     const plan: LookupPlan = {
       isHeeded: node === 1,

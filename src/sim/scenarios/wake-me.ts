@@ -6,7 +6,7 @@
 import { ALERT_EVENTS, type AlertRule, alertsChild, alertsModule } from "../../foundation/alerts/index.ts";
 import { telemetryChild, telemetryModule } from "../../foundation/telemetry/index.ts";
 import type { Node } from "../../kernel/index.ts";
-import { defineSupervisor, OTP_MODULES } from "../../otp/index.ts";
+import { defineSupervisor, PLATFORM_MODULES } from "../../otp/index.ts";
 import { ALERT_CHECKERS } from "../checkers/alerts/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import { readAlertServers, thresholdsOf, valuesOf } from "../readings/alerts.ts";
@@ -205,6 +205,14 @@ export const wakeMe: Scenario = {
   resources: [],
   charts: CHARTS,
   checkers: [...ALERT_CHECKERS, ...SUPERVISION_CHECKERS],
-  code: () => [...OTP_MODULES, ROOT, root, telemetryModule, alertsModule, ...DRILL_MODULES, ...SHOP_MODULES],
+  code: () => [
+    ...PLATFORM_MODULES,
+    ROOT,
+    root,
+    telemetryModule,
+    alertsModule,
+    ...DRILL_MODULES,
+    ...SHOP_MODULES,
+  ],
   boot: (_node, parameters) => ["root", "start", ["wake_me_root", parameters]],
 };

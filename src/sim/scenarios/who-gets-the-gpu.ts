@@ -15,7 +15,7 @@ import {
   RULES,
   type Rule,
 } from "../../mabeam/market/index.ts";
-import { OTP_MODULES } from "../../otp/index.ts";
+import { PLATFORM_MODULES } from "../../otp/index.ts";
 import { MARKET_CHECKERS } from "../checkers/market/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import { figuresOf, type RoundFigures, readMarket } from "../readings/market.ts";
@@ -107,7 +107,7 @@ export const whoGetsTheGpu: Scenario = {
   resources: [],
   charts: CHARTS,
   checkers: [...MARKET_CHECKERS, ...SUPERVISION_CHECKERS],
-  code: () => [...OTP_MODULES, ROOT, ...MARKET_MODULES],
+  code: () => [...PLATFORM_MODULES, ROOT, ...MARKET_MODULES],
   boot: (node, parameters) =>
     node === MARKET_NODE
       ? ["root", "start", [MARKET_HALL, hallPlan(parameters)]]

@@ -5,7 +5,14 @@
 
 import { type Blocking, type Context, type Module, Raise } from "../../kernel/index.ts";
 import { sampleDurationUs } from "../../numeric/index.ts";
-import { defineServer, defineSupervisor, noreply, OTP_MODULES, start, started } from "../../otp/index.ts";
+import {
+  defineServer,
+  defineSupervisor,
+  noreply,
+  PLATFORM_MODULES,
+  start,
+  started,
+} from "../../otp/index.ts";
 import { intensityKept, permanentChildrenRun } from "../checkers/supervision/index.ts";
 import { addToMeter, meterChild, meterModule, meterOf } from "../meters/meters.ts";
 import type { Scenario, ScenarioChart } from "../scenario.ts";
@@ -113,7 +120,7 @@ const rootSupervisor = defineSupervisor("noticed_root", (_ctx, team: Team) => [
 ]);
 
 const MODULES: readonly Module[] = [
-  ...OTP_MODULES,
+  ...PLATFORM_MODULES,
   ROOT,
   rootSupervisor,
   workersSupervisor,
