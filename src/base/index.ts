@@ -10,3 +10,4 @@ export { createPrng, resumePrng } from "./prng.ts";
 export type { Result } from "./result.ts";
 export { err, ok } from "./result.ts";
 export { Ring } from "./ring.ts";
+export { keepSpecimen } from "./specimen.ts";

@@ -10,6 +10,7 @@
  *   (the fast path); one that must wait is a generator and returns the next state in the end.
  */
 
+import { assert, keepSpecimen } from "../base/index.ts";
 import type { Context } from "./context.ts";
 import { error } from "./raise.ts";
 import type { Pid, Ref, Term } from "./term.ts";
@@ -24,7 +25,8 @@ export const TIMEOUT = Symbol("timeout");
  * mailbox in order. The answer is the message, or `TIMEOUT` after `timeoutUs` of virtual time.
  */
 export interface Receive {
-  readonly kind: "receive";
+  /** Only work has it. */
+  readonly us?: undefined;
   readonly match?: ((message: Term) => boolean) | undefined;
   /** Instead of `match`: takes tuples that begin with this, and finds them without running code of the process. */
   readonly tag?: Term;
@@ -37,7 +39,6 @@ export interface Receive {
 
 /** Keeps a scheduler busy for `us` before going on: work whose cost is known before its result is sent. */
 export interface Work {
-  readonly kind: "work";
   readonly us: number;
 }
 
@@ -111,6 +112,7 @@ export function enterLoop(loop: string | Loop, state: Term): EnterLoop {
 /**
  * Blocking code written as an object instead of a generator: without a stack frame of its own that is kept, left and
  * entered at every wait. `next` answers with a request, and when it is given the answer, with the next one or the result.
+ * Such objects are short-lived: each class of them keeps a specimen.
  */
 export abstract class Steps<T> {
   abstract next(answer?: unknown): IteratorResult<Request, T>;
@@ -145,9 +147,12 @@ const nextOfGenerator = generatorPrototype.next as (this: Blocking<unknown>, ans
 
 type Step = IteratorResult<Request, unknown>;
 
-/** Resumes blocking code with an answer. Every generator function has objects of its own kind: their method is not searched. */
-export function resume(code: Blocking<unknown>, answer: unknown): Step {
-  return code instanceof Steps ? code.next(answer) : nextOfGenerator.call(code, answer);
+/**
+ * Resumes blocking code with an answer. Every generator function has objects of its own kind: their method is not searched.
+ * `isSteps` is `code instanceof Steps`, which its holder asks once: of a generator that walks five prototypes.
+ */
+export function resume(code: Blocking<unknown>, isSteps: boolean, answer: unknown): Step {
+  return isSteps === true ? code.next(answer) : nextOfGenerator.call(code, answer);
 }
 
 function blocking<T>(request: Request): Blocking<T> {
@@ -155,12 +160,13 @@ function blocking<T>(request: Request): Blocking<T> {
 }
 
 /** All receives have the same fields in the same order: the kernel looks at them with every message. */
-function receiving({ match, tag, ref, timeoutUs }: Omit<Receive, "kind" | "isFresh">): Receive {
-  return { kind: "receive", match, tag, ref, isFresh: ref !== undefined, timeoutUs };
+function receiving({ match, tag, ref, timeoutUs }: Omit<Receive, "isFresh">): Receive {
+  return { match, tag, ref, isFresh: ref !== undefined, timeoutUs };
 }
 
 /** One for all: a million processes may wait for whatever comes. */
 const ANY_MESSAGE = receiving({});
+keepSpecimen(new Wait(ANY_MESSAGE));
 
 /** Waits for a message in a generator: `const message = yield* receive()`. */
 export function receive(match?: (message: Term) => boolean): Blocking<Term> {
@@ -183,7 +189,8 @@ export function receiveWithin(
 
 /** Spends virtual time on a scheduler. */
 export function work(us: number): Blocking<void> {
-  return blocking({ kind: "work", us });
+  assert(us >= 0, "work takes a time in µs, 0 or more");
+  return blocking({ us });
 }
 
 /**
@@ -200,7 +207,7 @@ export function untilAnswered(ref: Ref, timeoutUs: number): Receive {
  */
 export function untilNews(match: (message: Term) => boolean, timeoutUs: number | undefined): Receive {
   if (timeoutUs !== undefined && timeoutUs < 0) error("timeout_value");
-  return { kind: "receive", match, tag: undefined, ref: undefined, isFresh: true, timeoutUs };
+  return { match, tag: undefined, ref: undefined, isFresh: true, timeoutUs };
 }
 
 /** True for `[ref, value]`, and for the DOWN of the monitor `ref`. */
@@ -220,7 +227,11 @@ AnyGenerator.prototype = generatorPrototype;
 
 /** Whether what a handler returned is code that waits (a generator) and not its result. */
 export function isBlocking(value: unknown): value is Blocking<unknown> {
-  return !Array.isArray(value) && value instanceof (AnyGenerator as unknown as new () => object);
+  return (
+    value !== undefined &&
+    !Array.isArray(value) &&
+    value instanceof (AnyGenerator as unknown as new () => object)
+  );
 }
 
 /** A function that processes are spawned with, found once. */

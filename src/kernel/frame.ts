@@ -8,7 +8,7 @@
  */
 
 import { assert, ensure } from "../base/index.ts";
-import { apply, type Blocking, type Entry, isBlocking, type Receive, type Request } from "./code.ts";
+import { apply, type Blocking, type Entry, isBlocking, type Receive, type Request, Steps } from "./code.ts";
 import { Mishaps } from "./mishaps.ts";
 import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
@@ -24,6 +24,8 @@ export class Frame {
   /** Shared while it is empty: add through `answer`. */
   answers: readonly unknown[] = NO_ANSWERS;
   generator: Blocking<unknown> | undefined = undefined;
+  /** Of its code, asked once: see `resume`. */
+  isSteps = false;
   waiting: Receive | undefined = undefined;
   started = false;
   /** The receive timeout has fired but the process could not run yet. */
@@ -38,6 +40,17 @@ export class Frame {
   constructor(entry: Entry | undefined, input: readonly Term[]) {
     this.entry = entry;
     this.input = input;
+  }
+
+  /** Its code runs for the first time, in the event `seq`. */
+  start(seq: number): void {
+    this.started = true;
+    this.lastSeq = seq;
+  }
+
+  hold(code: Blocking<unknown>): void {
+    this.generator = code;
+    this.isSteps = code instanceof Steps;
   }
 
   answer(value: unknown): void {
@@ -75,7 +88,7 @@ function rebuild(node: Node, process: Process, frame: Frame): Blocking<unknown> 
   node.replayCursor = 0;
   const generator = enter(node, process, frame);
   assert(isBlocking(generator), `${process.label} cannot be rebuilt: its code did not wait this time`);
-  frame.generator = generator;
+  frame.hold(generator);
   let step = generator.next();
   while (node.replayCursor < frame.answers.length) {
     assert(
@@ -89,7 +102,7 @@ function rebuild(node: Node, process: Process, frame: Frame): Blocking<unknown> 
     `${process.label} cannot be rebuilt: its code ended before all answers were used`,
   );
   const request = step.value as Request;
-  frame.waiting = request.kind === "receive" ? request : undefined;
+  frame.waiting = request.us === undefined ? request : undefined;
   node.replayCursor = -1;
   node.ran = ran;
   node.isRunning = isRunning;

@@ -9,6 +9,7 @@
  * - A dead process is not in its node's table; `alive` is false, and nothing refers to it but old pids.
  */
 
+import { keepSpecimen } from "../base/index.ts";
 import { answerTo, type Entry, type Loop, type Mfa, type Receive } from "./code.ts";
 import { labelled } from "./entries.ts";
 import type { Frame } from "./frame.ts";
@@ -16,7 +17,7 @@ import type { Limits } from "./limits.ts";
 import { Mailbox } from "./mailbox.ts";
 import { countPids, hasPid, listPids, type PidSet, withoutPid, withPid } from "./pid-set.ts";
 import type { SignalKind } from "./signal.ts";
-import type { Address, Pid, RemoteName, Term } from "./term.ts";
+import { type Address, Pid, type RemoteName, type Term } from "./term.ts";
 import type { Watch } from "./watch.ts";
 
 export type AliasMode = "explicit_unalias" | "reply" | "demonitor" | "reply_demonitor";
@@ -240,3 +241,7 @@ export class Process {
     });
   }
 }
+
+// Where a field has only ever held numbers and one was a double, V8 gives it a box in every object: 12 bytes, and a third
+// object for the collector. One process born at no time at all keeps `spawnedAtUs` a place for any value.
+keepSpecimen(new Process(new Pid(0, 0, 0), undefined, undefined as never, undefined as never));

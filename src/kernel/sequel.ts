@@ -5,6 +5,7 @@
  * 600 instructions, and a restart has three of them in a row. Behaviours use this instead; their users need not.
  */
 
+import { keepSpecimen } from "../base/index.ts";
 import { type Blocking, isBlocking, type Request, resume, Steps } from "./code.ts";
 import { Raise } from "./raise.ts";
 
@@ -29,6 +30,8 @@ class Sequel<A, B> extends Steps<B> {
   /** What waits of `first`, and of what follows it. */
   private head: Blocking<unknown> | undefined = undefined;
   private tail: Blocking<unknown> | undefined = undefined;
+  /** Of the later one of these: see `resume`. */
+  private isSteps = false;
 
   constructor(
     first: () => MayWait<A>,
@@ -42,15 +45,18 @@ class Sequel<A, B> extends Steps<B> {
   }
 
   next(answer?: unknown): IteratorResult<Request, B> {
-    if (this.tail !== undefined) return resume(this.tail, answer) as IteratorResult<Request, B>;
+    if (this.tail !== undefined) return resume(this.tail, this.isSteps, answer) as IteratorResult<Request, B>;
     let result: unknown;
     try {
       if (this.head === undefined) {
         result = this.first();
-        if (isBlocking(result)) this.head = result;
+        if (isBlocking(result)) {
+          this.head = result;
+          this.isSteps = result instanceof Steps;
+        }
       }
       if (this.head !== undefined) {
-        const step = resume(this.head, answer);
+        const step = resume(this.head, this.isSteps, answer);
         if (step.done !== true) return step;
         result = step.value;
       }
@@ -64,6 +70,9 @@ class Sequel<A, B> extends Steps<B> {
   private goOn(rest: MayWait<B>): IteratorResult<Request, B> {
     if (!isBlocking(rest)) return { done: true, value: rest as B };
     this.tail = rest;
+    this.isSteps = rest instanceof Steps;
     return this.next();
   }
 }
+
+keepSpecimen(new Sequel(Object, Object));

@@ -9,7 +9,6 @@
  * - A turn changes the state of one process; all effects on others are signals.
  */
 
-import { assert } from "../base/index.ts";
 import {
   type Blocking,
   type FunctionResult,
@@ -97,9 +96,9 @@ export function fail(process: Process, raised: unknown): void {
 function beginFrame(node: Node, process: Process, code: Blocking<unknown>, body: Term): void {
   const frame = new Frame(undefined, [process.state, body]);
   node.prelude.handTo(frame);
-  frame.generator = code;
   process.frame = frame;
-  begin(node, process, frame);
+  frame.start(node.currentSeq);
+  firstStep(node, process, frame, code);
   if (process.frame === frame) node.prelude.checkWhole(process.label);
 }
 
@@ -111,23 +110,26 @@ export function advance(node: Node, process: Process, frame: Frame, answer: unkn
   frame.timedOut = false;
   frame.lastSeq = node.currentSeq;
   endDeadline(process);
-  follow(node, process, frame, resume(code, answer));
+  follow(node, process, frame, resume(code, frame.isSteps, answer));
 }
 
 /**
- * The first turn of a frame. In a crowd, a process that begins by waiting gives its generator up, which is two fifths of its bytes:
+ * The first turn of a function. In a crowd, a process that begins by waiting gives its generator up, which is two fifths of its bytes:
  * as after a restore, it is made again when a message comes.
  */
 function begin(node: Node, process: Process, frame: Frame): void {
-  frame.started = true;
-  frame.lastSeq = node.currentSeq;
-  const result = frame.generator ?? enter(node, process, frame);
+  frame.start(node.currentSeq);
+  const result = enter(node, process, frame);
   if (isBlocking(result)) {
-    frame.generator = result;
-    follow(node, process, frame, resume(result, undefined));
+    firstStep(node, process, frame, result);
     if (node.isCrowded && process.handled === 1 && node.spentUs === 0 && frame.answers.length === 0)
       frame.generator = undefined;
   } else finishFrame(node, process, frame, result);
+}
+
+function firstStep(node: Node, process: Process, frame: Frame, code: Blocking<unknown>): void {
+  frame.hold(code);
+  follow(node, process, frame, resume(code, frame.isSteps, undefined));
 }
 
 function follow(node: Node, process: Process, frame: Frame, step: IteratorResult<Request, unknown>): void {
@@ -137,8 +139,7 @@ function follow(node: Node, process: Process, frame: Frame, step: IteratorResult
 
 function wait(node: Node, process: Process, frame: Frame, request: Request): void {
   frame.waitSerial = ++node.waitSerial;
-  if (request.kind === "work") {
-    assert(request.us >= 0, "work takes a time in µs, 0 or more");
+  if (request.us !== undefined) {
     node.spentUs += request.us;
     return;
   }

@@ -5,6 +5,7 @@
  * The usual way is steps instead of a generator, since supervisors wait in little else. What is rare goes on as a generator.
  */
 
+import { keepSpecimen } from "../base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -74,6 +75,8 @@ export class Start extends Steps<StartResult> {
     return this.rest.next();
   }
 }
+
+keepSpecimen(new Start(undefined as never, "", { module: "", args: undefined, options: {} }, false));
 
 const FLUSH = { flush: true } as const;
 

@@ -5,7 +5,7 @@
  * after the caller has given up vanishes instead of turning up in its mailbox.
  */
 
-import { err, ok, type Result } from "../base/index.ts";
+import { err, keepSpecimen, ok, type Result } from "../base/index.ts";
 import {
   answerTo,
   type Blocking,
@@ -69,6 +69,8 @@ class Call extends Steps<Term> {
     return { done: false, value: untilAnswered(fresh, timeoutUs ?? CALL_TIMEOUT_US) };
   }
 }
+
+keepSpecimen(new Call(undefined as never, "", undefined, undefined));
 
 /** Looking a name up in a registry may raise: for a call that is one more way to fail. */
 function resolve(asked: Call): Pid | RemoteName {

@@ -52,7 +52,7 @@ const worker = defineServer<WorkerArgs>("worker", {
   handleCast: (_ctx, reason: Term, state) => stop(reason, state),
   handleInfo: (_ctx, _message, state) => noreply(state),
   *terminate(ctx, reason, { id, slowUs }) {
-    if (slowUs !== undefined) yield { kind: "receive", match: () => false, timeoutUs: slowUs };
+    if (slowUs !== undefined) yield { match: () => false, timeoutUs: slowUs };
     ctx.emit("terminate", [id, reason]);
   },
 });

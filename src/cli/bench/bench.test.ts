@@ -15,7 +15,7 @@ import { reportOf } from "./report.ts";
 import { meanRatio, rowsOf } from "./rows.ts";
 import { runSession } from "./session.ts";
 import { geometricMean, quantileOf, spreadOf } from "./statistics.ts";
-import { rateText, renderTable } from "./table.ts";
+import { figureText, renderTable } from "./table.ts";
 import { levelValue, ratioOf, verdictOf } from "./verdict.ts";
 
 const ids = BENCH_SHAPES.map(({ id }) => id);
@@ -348,7 +348,7 @@ describe("the report", () => {
   });
 
   test("writes rates with three digits, and columns of one width", () => {
-    expect([12_345_678, 456_000, 78].map(rateText)).toEqual(["12.3 M", "456 k", "78.0"]);
+    expect([12_345_678, 999_800, 456_000, 78].map(figureText)).toEqual(["12.3 M", "1.00 M", "456 k", "78.0"]);
     expect(
       renderTable([
         ["a", "bb"],

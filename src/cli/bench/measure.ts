@@ -6,7 +6,7 @@
  * neighbour did, the second still says what the code costs (all threads of the engine, its collector included).
  */
 
-import { ensure } from "../../base/index.ts";
+import { ensure, keepSpecimen } from "../../base/index.ts";
 import { BENCH_SHAPES, type BenchShape, type PreparedShape } from "../../sim/index.ts";
 import { highestOf, quantileOf } from "./statistics.ts";
 
@@ -57,9 +57,16 @@ export interface Sample {
   readonly slices?: Slices;
 }
 
-/** Runs every shape once and small, so that an isolate has seen what a real program sees before anything is timed. */
+/**
+ * Runs every shape once and small, so that an isolate has seen what a real program sees before anything is timed. These worlds
+ * stay, as that of a real program does: without any, a collection between two passes takes code and type feedback with it.
+ */
 export function warmUpAll(): void {
-  for (const { prepare, quickSize } of BENCH_SHAPES) prepare(quickSize / 10).run();
+  for (const { prepare, quickSize } of BENCH_SHAPES) {
+    const prepared = prepare(quickSize / 10);
+    prepared.run();
+    keepSpecimen(prepared);
+  }
 }
 
 /** Carries out an order. */

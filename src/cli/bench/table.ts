@@ -7,20 +7,17 @@ import type { Level, Reading } from "./goals.ts";
 import { meanRatio, payloadCost, type Row } from "./rows.ts";
 import type { Spread } from "./statistics.ts";
 
-/** 12.3 M, 456 k, 78.0. */
-export function rateText(perSecond: number): string {
-  if (perSecond >= 1e6) return `${(perSecond / 1e6).toPrecision(3)} M`;
-  if (perSecond >= 1e3) return `${(perSecond / 1e3).toPrecision(3)} k`;
-  return perSecond.toPrecision(3);
-}
-
-function valueText(reading: Reading, value: number): string {
-  return reading === "rate" ? rateText(value) : value.toPrecision(3);
+/** 12.3 M, 456 k, 78.0: three digits of any figure. */
+export function figureText(figure: number): string {
+  const rounded = Number(figure.toPrecision(3));
+  if (rounded >= 1e6) return `${(rounded / 1e6).toPrecision(3)} M`;
+  if (rounded >= 1e3) return `${(rounded / 1e3).toPrecision(3)} k`;
+  return rounded.toPrecision(3);
 }
 
 /** The median, and how far the slowest and the fastest are from it. */
-function spreadText(reading: Reading, { median, low, high }: Spread): string {
-  const text = valueText(reading, median);
+function spreadText({ median, low, high }: Spread): string {
+  const text = figureText(median);
   if (low === high) return text;
   const percent = (value: number): string => `${Math.round((value / median - 1) * 100)}`;
   return `${text} (${percent(low)} +${percent(high)} %)`;
@@ -29,11 +26,11 @@ function spreadText(reading: Reading, { median, low, high }: Spread): string {
 const timesText = (ratio: number | undefined): string => (ratio === undefined ? "" : `${ratio.toFixed(2)}x`);
 
 /** `2x`, `40 ms`, `2x or 10.0 M` where the second counts without a BEAM. */
-function levelText(level: Level | undefined, reading: Reading): string {
+function levelText(level: Level | undefined): string {
   if (level === undefined) return "";
   const parts = [
     ...(level.timesBeam === undefined ? [] : [`${level.timesBeam}x`]),
-    ...(level.value === undefined ? [] : [valueText(reading, level.value)]),
+    ...(level.value === undefined ? [] : [figureText(level.value)]),
   ];
   return parts.join(" or ");
 }
@@ -57,14 +54,14 @@ export function tableRows(
   const cells = rows.map(({ shape, reading, unit, beam, goal, entries }) => [
     shape,
     reading === "rate" ? `${unit}/s` : READING_NAMES[reading],
-    beam === undefined ? "" : `${valueText(reading, beam.value)}${beam.isMeasured ? "" : " *"}`,
-    levelText(goal?.floor, reading),
-    levelText(goal?.target, reading),
+    beam === undefined ? "" : `${figureText(beam.value)}${beam.isMeasured ? "" : " *"}`,
+    levelText(goal?.floor),
+    levelText(goal?.target),
     ...engines.flatMap(({ engine }) => {
       const entry = entries.find((candidate) => candidate.engine === engine);
       if (entry === undefined) return ["-", "", "", ""];
       const { value, ratioWall, ratioCpu, verdict } = entry;
-      return [spreadText(reading, value), timesText(ratioWall), timesText(ratioCpu), verdict];
+      return [spreadText(value), timesText(ratioWall), timesText(ratioCpu), verdict];
     }),
   ]);
   return [heading, ...cells];

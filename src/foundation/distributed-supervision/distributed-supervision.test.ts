@@ -45,7 +45,7 @@ const WORKER = defineServer<WorkerArgs>("worker", {
   handleCast: (_ctx, reason: Term, state) => stop(reason, state),
   handleInfo: (_ctx, _message, state) => noreply(state),
   *terminate(_ctx, _reason, { slowUs }) {
-    if (slowUs !== undefined) yield { kind: "receive", match: () => false, timeoutUs: slowUs };
+    if (slowUs !== undefined) yield { match: () => false, timeoutUs: slowUs };
   },
 });
 

@@ -1,0 +1,15 @@
+/**
+ * Specimens: objects that are kept only so that their shape is.
+ *
+ * V8 compiles code for the hidden classes it has seen, holds them weakly, and throws the code away when the last object of one
+ * is collected. Objects that live for a moment (a call, a wait, a crash) are often all gone at a full collection, and half of the
+ * kernel would be compiled again after it.
+ *
+ * Invariant: nobody reads a specimen. Its fields hold values of the usual kinds, since the engine learns from them too.
+ */
+
+const specimens: object[] = [];
+
+export function keepSpecimen(specimen: object): void {
+  specimens.push(specimen);
+}
