@@ -116,5 +116,5 @@ export function bury(node: Node, process: Process): void {
   const { rare } = process;
   if (rare === undefined) return;
   if (rare.name !== undefined) node.names.delete(rare.name);
-  if (rare.ownsTables) node.tables.deleteOwnedBy(process.pid);
+  if (rare.tables !== undefined) node.tables.delete(rare.tables);
 }

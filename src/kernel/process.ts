@@ -68,8 +68,8 @@ export class ProcessParts {
   doubleNext = 0;
   /** Its limits came from outside. */
   isPinched = false;
-  /** Has made a table: looked for at its death. */
-  ownsTables = false;
+  /** Names of the tables it has made, which end with it. */
+  tables: readonly string[] | undefined = undefined;
 }
 
 export class Process {

@@ -10,7 +10,8 @@ import { Table } from "./table.ts";
 export function create(node: Node, process: Process, name: string, options: TableOptions): boolean {
   if (node.tables.has(name)) return false;
   const access = options.access ?? "protected";
-  process.parts().ownsTables = true;
+  const parts = process.parts();
+  parts.tables = [...(parts.tables ?? []), name];
   node.tables.add(new Table({ name, owner: process.pid, access, rows: new Rows() }));
   return true;
 }

@@ -6,7 +6,6 @@
  */
 
 import type { Table } from "./table.ts";
-import type { Pid } from "./term.ts";
 
 export class Tables {
   private readonly byName = new Map<string, Table>();
@@ -37,8 +36,8 @@ export class Tables {
     return this.byName.values();
   }
 
-  deleteOwnedBy(owner: Pid): void {
-    for (const table of this.values()) if (table.owner === owner) this.byName.delete(table.name);
+  delete(names: readonly string[]): void {
+    for (const name of names) this.byName.delete(name);
     this.first = this.second = this.third = undefined;
   }
 

@@ -68,11 +68,11 @@ export function replaceEntry(table: ChildTable, entry: Child, next: Child): Chil
   );
 }
 
-/** The table with the child of the same id replaced. */
-export function replaceById(table: ChildTable, next: Child): ChildTable {
+/** The table with the child of the same id replaced; the process that it had makes the search short. */
+export function replaceById(table: ChildTable, next: Child, pid = next.pid): ChildTable {
   return withChild(
     table,
-    placeOf(table, next.pid, (child) => sameTerm(child.id, next.id)),
+    placeOf(table, pid, (child) => sameTerm(child.id, next.id)),
     next,
   );
 }
@@ -87,7 +87,9 @@ export function dropById(table: ChildTable, id: Term): ChildTable {
 
 /** What is left of a child that is not running any more: nothing of a temporary one, else its specification. */
 export function letGo(table: ChildTable, gone: Child): ChildTable {
-  return gone.restart === "temporary" ? dropById(table, gone.id) : replaceById(table, stopped(gone));
+  return gone.restart === "temporary"
+    ? dropById(table, gone.id)
+    : replaceById(table, stopped(gone), gone.pid);
 }
 
 function withChild({ size, rows, bySlot }: ChildTable, at: number, child: Child): ChildTable {

@@ -1,7 +1,14 @@
 import { describe, expect, test } from "vitest";
-import type { Pid } from "../kernel/index.ts";
+import type { Context, Pid } from "../kernel/index.ts";
 import { otpWorld, workerSpec } from "../testkit/otp-world.ts";
-import { type DynamicOptions, defineServer, dynamicSupervisor, readSupervisor, stopServer } from "./index.ts";
+import {
+  type DynamicOptions,
+  defineServer,
+  dynamicSupervisor,
+  readSupervisor,
+  sendRequest,
+  stopServer,
+} from "./index.ts";
 
 const ignorer = defineServer("ignorer", { init: () => "ignore" });
 
@@ -28,6 +35,22 @@ describe("a dynamic supervisor", () => {
       "error",
       "not_found",
     ]);
+  });
+
+  test("a child that ends in its last moment does not use up the time of the next one", () => {
+    for (let slowUs = 900; slowUs <= 1_000; slowUs += 5) {
+      const world = otpWorld([], { handlerCostUs: 10 });
+      const add = (ctx: Context, id: string, us: number) =>
+        dynamicSupervisor.startChild(ctx, "dyn", workerSpec({ id, trap: true, slowUs: us }, { shutdown: 1 }));
+      world.perform(function* (ctx) {
+        yield* dynamicSupervisor.startLink(ctx, { name: "dyn" });
+        const started = [yield* add(ctx, "late", slowUs), yield* add(ctx, "quick", 500)];
+        for (const [, pid] of started) sendRequest(ctx, "dyn", ["terminate_child", pid]);
+        return "asked";
+      });
+      world.run(10_000);
+      expect(world.told("terminate").at(-1), `${slowUs} µs`).toEqual(["quick", "shutdown"]);
+    }
   });
 
   test("refuses more than maxChildren; a failed start does not count", () => {

@@ -1,5 +1,5 @@
 /**
- * The processes of a registry: a supervisor that owns its options and meta data, and the partition that owns the
+ * The processes of a registry: a supervisor that owns its meta data, and the partition that owns the
  * entries. Registered processes are linked to the partition, which takes their entries out when they end.
  */
 
@@ -9,19 +9,12 @@ import {
   error,
   isTagged,
   type Module,
-  type Pid,
+  Pid,
   type Term,
 } from "../kernel/index.ts";
 import { defineServer } from "./gen-server.ts";
 import { putMeta } from "./registry-names.ts";
-import {
-  dropProcess,
-  entriesTable,
-  keysTable,
-  OPTIONS_ROW,
-  partitionName,
-  type RegistryKind,
-} from "./registry-tables.ts";
+import { dropProcess, entriesTable, keysTable, OPTIONS_ROW, type RegistryKind } from "./registry-tables.ts";
 import { noreply, type StartResult, started } from "./server-results.ts";
 import { startLink } from "./server-start.ts";
 import { defineSupervisor, startSupervisor } from "./supervisor.ts";
@@ -49,10 +42,8 @@ export function* startRegistry(ctx: Context, options: RegistryStart): Blocking<S
 }
 
 const registrySupervisor = defineSupervisor(REGISTRY, (ctx, options: RegistryStart) => {
-  const { name, keys, listeners = [] } = options;
-  ctx.tableNew(name, { access: "public" });
-  ctx.tablePut(name, OPTIONS_ROW, { keys, listeners });
-  const start = [REGISTRY, "start_partition", [name]] as const;
+  ctx.tableNew(options.name, { access: "public" });
+  const start = [REGISTRY, "start_partition", [options]] as const;
   return ["ok", [{ strategy: "one_for_all" }, [{ id: "partition", start, type: "worker" }]]];
 });
 
@@ -60,20 +51,21 @@ export const registryModule: Module = {
   ...registrySupervisor,
   functions: {
     start_link: startRegistry as never,
-    start_partition: ((ctx: Context, name: string) =>
-      startLink(ctx, PARTITION, name, { name: partitionName(name) })) as never,
+    start_partition: ((ctx: Context, options: RegistryStart) =>
+      startLink(ctx, PARTITION, options, { name: `${options.name}.partition` })) as never,
   },
 };
 
 export const registryPartitionModule: Module = defineServer<string>(PARTITION, {
-  init(ctx: Context, name: string) {
+  init(ctx: Context, { name, keys, listeners = [] }: RegistryStart) {
     ctx.trapExit(true);
     ctx.tableNew(entriesTable(name), { access: "public" });
     ctx.tableNew(keysTable(name), { access: "public" });
+    ctx.tablePut(keysTable(name), OPTIONS_ROW, { keys, listeners, partition: ctx.self });
     return started(name);
   },
   handleInfo(ctx, message, name) {
-    if (isTagged(message, "EXIT")) dropProcess(ctx, name, message[1] as Pid);
+    if (isTagged(message, "EXIT") && message[1] instanceof Pid) dropProcess(ctx, name, message[1]);
     return noreply(name);
   },
 });

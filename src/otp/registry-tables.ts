@@ -2,9 +2,9 @@
  * Where a registry keeps its entries: three tables that every process of the node reads, and writes for itself, without
  * asking anybody (Elixir's Registry does the same with ETS).
  *
- * - the registry's own table: its options, and meta data under `meta …`;
- * - entries: key → `[pid, value]`, the usual case, and only of a unique key; or `{key, entries}` with entries in order of registration;
- * - keys: pid → its keys in order of registration; when a process ends, the partition takes its entries out.
+ * - the registry's own table: meta data;
+ * - entries: key → `[pid, value]`, the usual case, and only of a unique key; or `[[key], …entries]`, which grows with each registration;
+ * - keys: pid → its keys in order of registration, so that the partition can take out the entries of who ends; and the options.
  */
 
 import { type Context, error, Pid, Raise, Ref, type TableKey, type Term } from "../kernel/index.ts";
@@ -13,7 +13,12 @@ import { termKey } from "./term-order.ts";
 export type RegistryKind = "unique" | "duplicate";
 export type Entry = readonly [pid: Pid, value: Term];
 
-export type RegistryOptions = { readonly keys: RegistryKind; readonly listeners: readonly string[] };
+export type RegistryOptions = {
+  readonly keys: RegistryKind;
+  readonly listeners: readonly string[];
+  /** Who owns the tables of entries and keys; registered processes are linked to it. */
+  readonly partition: Pid;
+};
 
 export const OPTIONS_ROW = 0;
 
@@ -21,7 +26,6 @@ interface Names {
   readonly registry: string;
   readonly entries: string;
   readonly keys: string;
-  readonly partition: string;
 }
 
 /** Names made once: every lookup asks for them. */
@@ -34,12 +38,7 @@ function namesOf(registry: string): Names {
 }
 
 function makeNames(registry: string): Names {
-  const names = {
-    registry,
-    entries: `${registry}.entries`,
-    keys: `${registry}.keys`,
-    partition: `${registry}.partition`,
-  };
+  const names = { registry, entries: `${registry}.entries`, keys: `${registry}.keys` };
   known.set(registry, names);
   return names;
 }
@@ -50,11 +49,6 @@ export function entriesTable(registry: string): string {
 
 export function keysTable(registry: string): string {
   return namesOf(registry).keys;
-}
-
-/** Name of the process that entries are linked to. */
-export function partitionName(registry: string): string {
-  return namesOf(registry).partition;
 }
 
 /** The key of a row: scalars as they are, tuples of scalars too, anything else by its text. */
@@ -72,12 +66,7 @@ function isScalar(key: Term): key is string | number | Pid | Ref {
 
 /** The options of a registry; raises an argument error when there is none of this name. */
 export function optionsOf(ctx: Context, registry: string): RegistryOptions {
-  if (!ctx.tableExists(entriesTable(registry))) return unknownRegistry(registry);
-  return readOptions(ctx, registry);
-}
-
-function unknownRegistry(registry: string): never {
-  return error(["argument_error", ["unknown_registry", registry]]);
+  return readFrom(ctx, registry, keysTable(registry), OPTIONS_ROW) as RegistryOptions;
 }
 
 /** A row of a table of the registry; without the table there is no such registry. */
@@ -86,33 +75,32 @@ function readFrom(ctx: Context, registry: string, table: string, key: TableKey):
     return ctx.tableGet(table, key);
   } catch (raised) {
     if (!(raised instanceof Raise)) throw raised;
-    return unknownRegistry(registry);
+    return error(["argument_error", ["unknown_registry", registry]]);
   }
 }
 
 const NO_ENTRIES: readonly Entry[] = [];
 
-type Row = Entry | { readonly key: Term; readonly entries: readonly Entry[] };
+type Listing = readonly [head: readonly [key: Term], ...entries: Entry[]];
+type Row = Entry | Listing;
 
 function isEntry(row: Row): row is Entry {
-  return Array.isArray(row);
+  return row[0] instanceof Pid;
+}
+
+function entriesIn(row: Row): readonly Entry[] {
+  return isEntry(row) ? [row] : (row.slice(1) as Entry[]);
 }
 
 /** Entries under a key, in order of registration; raises as `optionsOf` does. */
 export function entriesOf(ctx: Context, registry: string, key: Term): readonly Entry[] {
   const row = readFrom(ctx, registry, entriesTable(registry), rowKey(key)) as Row | undefined;
-  if (row === undefined) return NO_ENTRIES;
-  return isEntry(row) ? [row] : row.entries;
+  return row === undefined ? NO_ENTRIES : entriesIn(row);
 }
 
-/** The options, for those who read its entries, too: that raises when there is no such registry. */
-function readOptions(ctx: Context, registry: string): RegistryOptions {
-  return readFrom(ctx, registry, registry, OPTIONS_ROW) as RegistryOptions;
-}
-
-/** Whether keys of the registry have one holder; see `readOptions`. */
+/** Whether keys of the registry have one holder; raises as `optionsOf` does. */
 export function isUnique(ctx: Context, registry: string): boolean {
-  return readOptions(ctx, registry).keys === "unique";
+  return optionsOf(ctx, registry).keys === "unique";
 }
 
 /** The living holder of a unique key; raises an argument error where keys are not unique. */
@@ -120,7 +108,7 @@ export function holderOfKey(ctx: Context, registry: string, key: Term): Pid | un
   const row = readFrom(ctx, registry, entriesTable(registry), rowKey(key)) as Row | undefined;
   if (row !== undefined && isEntry(row)) return ctx.isAlive(row[0]) ? row[0] : undefined;
   if (!isUnique(ctx, registry)) error(["argument_error", "only unique keys are names"]);
-  const pid = row?.entries[0]?.[0];
+  const pid = row?.[1]?.[0];
   return pid !== undefined && ctx.isAlive(pid) ? pid : undefined;
 }
 
@@ -128,16 +116,23 @@ export function holderOfKey(ctx: Context, registry: string, key: Term): Pid | un
 export function claimKey(ctx: Context, registry: string, key: Term, entry: Entry): Pid | undefined {
   const table = entriesTable(registry);
   const at = rowKey(key);
-  const row = at === key ? entry : { key, entries: [entry] };
+  const row = at === key ? entry : [[key], entry];
   if (ctx.tablePutNew(table, at, row)) return undefined;
   const holder = holderOfKey(ctx, registry, key);
   if (holder === undefined) ctx.tablePut(table, at, row);
   return holder;
 }
 
+/** A duplicate key has one more entry, at the same cost however many it has. */
+export function addEntry(ctx: Context, registry: string, key: Term, entry: Entry): void {
+  const table = entriesTable(registry);
+  const at = rowKey(key);
+  if (!ctx.tablePutNew(table, at, [[key], entry])) ctx.tableAppend(table, at, entry);
+}
+
 export function putEntries(ctx: Context, registry: string, key: Term, entries: readonly Entry[]): void {
   if (entries.length === 0) ctx.tableDelete(entriesTable(registry), rowKey(key));
-  else ctx.tablePut(entriesTable(registry), rowKey(key), { key, entries });
+  else ctx.tablePut(entriesTable(registry), rowKey(key), [[key], ...entries]);
 }
 
 /** Keys a process has, once per entry, the newest first. */
@@ -160,11 +155,10 @@ export function putKeys(ctx: Context, registry: string, pid: Pid, keys: readonly
 /** All entries as `[key, pid, value]`. */
 export function allEntries(ctx: Context, registry: string): readonly (readonly [Term, Pid, Term])[] {
   const rows = ctx.tableEntries(entriesTable(registry)) as readonly (readonly [Term, Row])[];
-  return rows.flatMap(([at, row]) =>
-    isEntry(row)
-      ? [[at, row[0], row[1]] as const]
-      : row.entries.map(([pid, value]) => [row.key, pid, value] as const),
-  );
+  return rows.flatMap(([at, row]) => {
+    const key = isEntry(row) ? at : row[0][0];
+    return entriesIn(row).map(([pid, value]) => [key, pid, value] as const);
+  });
 }
 
 /** Takes all entries of a process out. */
@@ -175,7 +169,7 @@ export function dropProcess(ctx: Context, registry: string, pid: Pid): void {
     const row = ctx.tableGet(table, at) as Row | undefined;
     if (row === undefined) continue;
     if (!isEntry(row)) {
-      const left = row.entries.filter(([owner]) => owner !== pid);
+      const left = entriesIn(row).filter((entry) => entry[0] !== pid);
       putEntries(ctx, registry, key, left);
     } else if (row[0] === pid) ctx.tableDelete(table, at);
   }

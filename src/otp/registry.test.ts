@@ -1,5 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { type Context, type Pid, receive, type Term } from "../kernel/index.ts";
+import {
+  type Context,
+  type Pid,
+  receive,
+  restoreSnapshot,
+  type Term,
+  takeSnapshot,
+} from "../kernel/index.ts";
 import { otpWorld } from "../testkit/otp-world.ts";
 import {
   agent,
@@ -40,6 +47,38 @@ function begin(options: Partial<RegistryStart> = {}) {
 }
 
 describe("a registry", () => {
+  test("the entries of a duplicate key grow without changing what was looked up or captured before", () => {
+    const world = begin({ keys: "duplicate" });
+    const join = (value: number) => world.perform((ctx) => registerKey(ctx, "reg", { topic: 1 }, value));
+    const look = () => world.perform((ctx) => lookupKey(ctx, "reg", { topic: 1 })) as readonly Term[][];
+    const values = (entries: readonly Term[][]) => entries.map(([, value]) => value);
+    [1, 2, 3].forEach(join);
+    const snapshot = takeSnapshot(world.node);
+    join(4);
+    const seen = look();
+    join(5);
+    expect([values(seen), values(look())]).toEqual([
+      [1, 2, 3, 4],
+      [1, 2, 3, 4, 5],
+    ]);
+    restoreSnapshot(world.node, snapshot);
+    expect(values(look())).toEqual([1, 2, 3]);
+  });
+
+  test("who counts its unique keys keeps a number for a restore, not a copy of all entries", () => {
+    const world = begin();
+    world.perform((ctx) => Array.from({ length: 100 }, (_, key) => registerKey(ctx, "reg", key, null)));
+    const [pid, count] = world.perform((ctx) => [ctx.self, countEntries(ctx, "reg")]) as [Pid, number];
+    expect(count).toBe(100);
+    expect(world.node.find(pid)?.frame?.answers.flat().length).toBeLessThan(5);
+  });
+
+  test("what only looks like an exit message takes nothing away", () => {
+    const world = begin();
+    world.perform((ctx) => ctx.send("reg.partition", ["EXIT", 0, "normal"]) as undefined);
+    expect(world.perform((ctx) => registerKey(ctx, "reg", "k", 1)[0])).toBe("ok");
+  });
+
   test("gives a unique key to one process; its own second try is an error too", () => {
     const world = begin();
     const [first, again] = world.perform((ctx) => [

@@ -7,20 +7,20 @@
  * entry was made; registered processes are linked to the registry and die with it.
  */
 
-import { ensure } from "../base/index.ts";
 import { type Context, error, type Pid, type Term } from "../kernel/index.ts";
 import { checkClauses } from "./match-check.ts";
 import { type Bindings, holds, type MatchClause, matchPattern, selectTerms } from "./match-spec.ts";
 import {
+  addEntry,
   addKey,
   allEntries,
   claimKey,
   type Entry,
   entriesOf,
+  entriesTable,
   isUnique,
   keysOf,
   optionsOf,
-  partitionName,
   putEntries,
   putKeys,
   type RegistryOptions,
@@ -36,12 +36,11 @@ export function registerKey(ctx: Context, registry: string, key: Term, value: Te
   if (options.keys === "unique") {
     const holder = claimKey(ctx, registry, key, entry);
     if (holder !== undefined) return ["error", ["already_registered", holder]];
-  } else putEntries(ctx, registry, key, [...entriesOf(ctx, registry, key), entry]);
-  const partition = ensure(ctx.whereis(partitionName(registry)), "a registry with tables has its partition");
-  ctx.link(partition);
+  } else addEntry(ctx, registry, key, entry);
+  ctx.link(options.partition);
   addKey(ctx, registry, ctx.self, key);
   if (options.listeners.length > 0) tell(ctx, options, ["register", registry, key, ctx.self, value]);
-  return ["ok", partition];
+  return ["ok", options.partition];
 }
 
 /** Takes the caller's entries under this key out; it does not matter whether there are any. */
@@ -66,8 +65,7 @@ function unregisterWhere(ctx: Context, registry: string, key: Term, isMeant: (va
   if (left.length < entries.length) {
     putKeys(ctx, registry, ctx.self, [...Array<Term>(kept).fill(key), ...others]);
   }
-  const partition = ctx.whereis(partitionName(registry));
-  if (others.length + kept === 0 && partition !== undefined) ctx.unlink(partition);
+  if (others.length + kept === 0) ctx.unlink(options.partition);
   tell(ctx, options, ["unregister", registry, key, ctx.self]);
   return "ok";
 }
@@ -99,8 +97,7 @@ export function registeredValues(ctx: Context, registry: string, key: Term, pid:
 }
 
 export function countEntries(ctx: Context, registry: string): number {
-  optionsOf(ctx, registry);
-  return allEntries(ctx, registry).length;
+  return isUnique(ctx, registry) ? ctx.tableSize(entriesTable(registry)) : allEntries(ctx, registry).length;
 }
 
 /** Entries under a key whose value matches. */

@@ -64,7 +64,7 @@ export function* stopDynamic(ctx: Context, table: PidTable<Child>): Blocking<voi
     }
   }
   while (waiting.size > 0) {
-    const news = (yield* receive((message) => isNews(message, waiting))) as readonly Term[];
+    const news = (yield* receive((message) => isNews(message, waiting, timers))) as readonly Term[];
     if (news[0] === "timeout") {
       const [, limit] = news[2] as readonly Term[];
       for (const child of waiting.values()) if (child.shutdown === limit) ctx.exit(child.pid, "kill");
@@ -80,7 +80,12 @@ export function* stopDynamic(ctx: Context, table: PidTable<Child>): Blocking<voi
   for (const timer of timers.values()) ctx.cancelTimer(timer);
 }
 
-function isNews(message: Term, waiting: ReadonlyMap<Ref, Child>): boolean {
+/** The timer of an earlier stop may have fired just before it was cancelled: that one is no news. */
+function isNews(message: Term, waiting: ReadonlyMap<Ref, Child>, timers: ReadonlyMap<Term, Ref>): boolean {
   if (isTagged(message, "DOWN")) return waiting.has(message[1] as Ref);
-  return isTagged(message, "timeout") && isTagged(message[2], "$shutdown");
+  return (
+    isTagged(message, "timeout") &&
+    isTagged(message[2], "$shutdown") &&
+    timers.get(message[2][1]) === message[1]
+  );
 }

@@ -6,13 +6,12 @@
  * of. Where a restart delay is set, restarts wait (restart-delay-wait.ts).
  */
 
-import { ensure } from "../base/index.ts";
 import { type Blocking, type Context, isBlocking, type Pid, type Term } from "../kernel/index.ts";
 import type { Child } from "./child-spec.ts";
 import { type Started, startChild, startChildAnd } from "./child-start.ts";
 import { stopChildren } from "./child-stop.ts";
 import { type ChildTable, letGo, listed, replaceEntry, toTable } from "./child-table.ts";
-import { ended, findById, removeById, replaceChild, restarted, stopped } from "./children.ts";
+import { ended, findById, replaceChild, restarted, stopped } from "./children.ts";
 import { tableDelete, tablePut, tableValues } from "./pid-table.ts";
 import { decideAutoShutdown, decideRestart, restartGroup, type Significance } from "./restart-decision.ts";
 import type { RestartDelay } from "./restart-delay.ts";
@@ -204,27 +203,22 @@ function* startGroup(
   state: SupervisorState,
   { child, group }: { readonly child: Child; readonly group: readonly Child[] },
 ): Blocking<readonly [failed: Term, group: readonly Child[]]> {
-  let result = group;
+  const after = new Map<Child, Child | undefined>();
+  let failed: Term;
   for (const one of toStart(ctx, state, { child, group })) {
     const outcome = yield* startChild(ctx, one);
+    const previous = one.id === child.id ? child.pid : undefined;
     if (outcome[0] === "error") {
-      const pid = one.id === child.id ? child.pid : undefined;
-      const waiting = { ...one, pid, restarting: true };
-      return [one.id, replaceChild(result, waiting)];
+      after.set(one, { ...one, pid: previous, restarting: true });
+      failed = one.id;
+      break;
     }
-    const [, pid] = outcome;
-    if (pid === undefined && one.restart === "temporary") {
-      result = removeById(result, one.id);
-      continue;
-    }
-    const next = restarted(one, pid);
-    tellRestarted(ctx, state, next, {
-      previous: child.id === one.id ? child.pid : undefined,
-      reason: ensure(findById(result, one.id), "a group keeps its children").lastExit?.reason,
-    });
-    result = replaceChild(result, next);
+    const isForgotten = outcome[1] === undefined && one.restart === "temporary";
+    const next = isForgotten ? undefined : restarted(one, outcome[1]);
+    after.set(one, next);
+    if (next !== undefined) tellRestarted(ctx, state, next, { previous, reason: one.lastExit?.reason });
   }
-  return [undefined, result];
+  return [failed, group.flatMap((one) => (after.has(one) ? (after.get(one) ?? []) : one))];
 }
 
 function tellRestarted(

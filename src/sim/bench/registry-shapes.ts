@@ -138,3 +138,33 @@ export const registryCleanUp = ownersShape(
   "registry_clean_up",
   "Registry: the keys of 10,000 dead processes with 10 each are gone",
 );
+
+/** Processes that all register under one duplicate key, as the subscribers of a topic do. */
+const subscribers: Module = {
+  name: "subscribers",
+  functions: {
+    *[MAIN](ctx: Context, count: number): Blocking<unknown> {
+      yield* startRegistry(ctx, { name: "names", keys: "duplicate" });
+      yield* receive((message) => message === "go");
+      for (let i = 0; i < count; i++) ctx.spawn(["subscribers", "subscribe", []]);
+      return enterLoop("owners", 0);
+    },
+    subscribe(ctx: Context) {
+      registerKey(ctx, "names", "topic", null);
+      return enterLoop("owners", 0);
+    },
+  },
+};
+
+const topicWorld = (size: number): PreparedShape =>
+  preparedWorld({ modules: [subscribers, owners], args: [size], operations: size });
+
+export const registrySubscribe: BenchShape = {
+  id: "registry_subscribe",
+  title: "Registry: 10,000 new processes register under one duplicate key",
+  unit: "registrations",
+  size: 10_000,
+  quickSize: 2_000,
+  prepare: topicWorld,
+  population: { of: "processes", prepare: topicWorld },
+};

@@ -12,11 +12,12 @@ import {
   registryLookup,
   registryOwners,
   registryRegister,
+  registrySubscribe,
   registryWhereis,
 } from "./registry-shapes.ts";
 import { call1, call100, callThrough, castBurst, castYielding } from "./server-shapes.ts";
 import type { BenchShape } from "./shape.ts";
-import { restarts, restartsMany, supervisedStart, supervisedStop } from "./supervisor-shapes.ts";
+import { restarts, restartsAll, restartsMany, supervisedStart, supervisedStop } from "./supervisor-shapes.ts";
 import {
   tableInsert,
   tableInsertTuple,
@@ -49,6 +50,7 @@ export const BENCH_SHAPES: readonly BenchShape[] = [
   castYielding,
   restarts,
   restartsMany,
+  restartsAll,
   supervisedStart,
   supervisedStop,
   timersMillion,
@@ -64,6 +66,7 @@ export const BENCH_SHAPES: readonly BenchShape[] = [
   registryWhereis,
   registryOwners,
   registryCleanUp,
+  registrySubscribe,
   processRegistryRegister,
   processRegistryLookup,
   network,

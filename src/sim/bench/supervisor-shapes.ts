@@ -1,4 +1,4 @@
-/** Shapes of supervisors: restarts one at a time, and the start and shutdown of a hundred thousand children. */
+/** Shapes of supervisors: restarts one at a time and of a whole group, and the start and shutdown of a hundred thousand children. */
 
 import {
   type Blocking,
@@ -11,7 +11,14 @@ import {
   receiveWithin,
   type Term,
 } from "../../kernel/index.ts";
-import { type ChildSpec, defineServer, defineSupervisor, started, supervisor } from "../../otp/index.ts";
+import {
+  type ChildSpec,
+  defineServer,
+  defineSupervisor,
+  type Strategy,
+  started,
+  supervisor,
+} from "../../otp/index.ts";
 import { type BenchShape, MAIN, type PreparedShape, preparedWorld } from "./shape.ts";
 
 const FEW = 100;
@@ -28,14 +35,17 @@ const child = defineServer<null>("child", {
   },
 });
 
-const pen = defineSupervisor("pen", (_ctx, [count, owner]: readonly [number, Pid]) => {
-  const children: ChildSpec[] = Array.from({ length: count }, (_, i) => ({
-    id: i,
-    start: ["gen_server", "start_link", ["child", owner]],
-    shutdown: "brutal_kill",
-  }));
-  return ["ok", [{ intensity: 100_000_000, period: 1 }, children]];
-});
+const pen = defineSupervisor(
+  "pen",
+  (_ctx, [count, owner, strategy = "one_for_one"]: readonly [number, Pid, Strategy?]) => {
+    const children: ChildSpec[] = Array.from({ length: count }, (_, i) => ({
+      id: i,
+      start: ["gen_server", "start_link", ["child", owner]],
+      shutdown: "brutal_kill",
+    }));
+    return ["ok", [{ strategy, intensity: 100_000_000, period: 1 }, children]];
+  },
+);
 
 const isUp = (message: Term): boolean => isTagged(message, "up");
 
@@ -94,6 +104,34 @@ export const restartsMany: BenchShape = {
   quickSize: 1_000,
   prepare: (size) => restartWorld(size, size, 0),
   population: { of: "processes", max: 100_000, prepare: (size) => restartWorld(size, size, 0) },
+};
+
+/** Kills the first of so many children under one_for_all. */
+const saboteur: Module = {
+  name: "saboteur",
+  functions: {
+    *[MAIN](ctx: Context, count: number): Blocking<unknown> {
+      const to = ctx.spawn(["roll", "start", []]);
+      const [, sup] = yield* supervisor.startLink(ctx, "pen", [count, to, "one_for_all"]);
+      const children = yield* supervisor.whichChildren(ctx, sup as Pid);
+      yield* receive((message) => message === "go");
+      ctx.exit(children.at(-1)?.[1] as Pid, "kill");
+      return enterLoop("roll", 0);
+    },
+  },
+};
+
+const groupWorld = (size: number): PreparedShape =>
+  preparedWorld({ modules: [saboteur, pen, child, roll], args: [size], operations: size });
+
+export const restartsAll: BenchShape = {
+  id: "restarts_all",
+  title: "Restart of all 10,000 children under one_for_all",
+  unit: "children",
+  size: MANY,
+  quickSize: 1_000,
+  prepare: groupWorld,
+  population: { of: "processes", max: 100_000, prepare: groupWorld },
 };
 
 /** Takes note of children that are up. */
