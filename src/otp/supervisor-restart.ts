@@ -118,7 +118,10 @@ function* restartLater(
     state.flags.strategy === "one_for_one" ? [] : yield* stopChildren(ctx, children.slice(from, to));
   const waitingGroup = group.map((one): Child => ({ ...one, restarting: true }));
   const stoppedGroup = group.length === 0 ? [waiting] : replaceChild(waitingGroup, waiting);
-  const next = withChildren(state, toTable(children.toSpliced(from, to - from, ...stoppedGroup)));
+  const next = withChildren(
+    state,
+    toTable([...children.slice(0, from), ...stoppedGroup, ...children.slice(to)]),
+  );
   const members = stoppedGroup.map((one) => one.id);
   return noreply(putOff(ctx, next, { child: failed, key: child.id, members, delayUs }));
 }
@@ -159,7 +162,7 @@ function* restartTogether(ctx: Context, state: SupervisorState, child: Child): B
   const { children, from, to } = groupOf(state, child);
   const stoppedGroup = yield* stopChildren(ctx, children.slice(from, to));
   const [failed, startedGroup] = yield* startGroup(ctx, state, { child, group: stoppedGroup });
-  const next = toTable(children.toSpliced(from, to - from, ...startedGroup));
+  const next = toTable([...children.slice(0, from), ...startedGroup, ...children.slice(to)]);
   if (failed !== undefined) ctx.send(ctx.self, ["$gen_cast", ["try_again_restart", failed]]);
   return noreply(withChildren(state, next));
 }
