@@ -5,7 +5,8 @@
  * is collected. Objects that live for a moment (a call, a wait, a crash) are often all gone at a full collection, and half of the
  * kernel would be compiled again after it.
  *
- * Invariant: nobody reads a specimen. Its fields hold values of the usual kinds, since the engine learns from them too.
+ * Invariant: nobody reads a specimen, so its fields may hold what their types forbid. The engine learns from them too: a field
+ * that is undefined in a specimen is never known to be a number.
  */
 
 const specimens: object[] = [];
