@@ -1,5 +1,5 @@
 // What a first visit sees before the whole host is there, and that nothing of it is lost or different afterwards.
-import { expect, test } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import { openHost } from "../testkit/host-fixture.ts";
 import { FirstHost } from "./first-host.ts";
 import type { OpenRequest } from "./protocol.ts";
@@ -30,6 +30,9 @@ async function straightTo(nowUs: number) {
   return page.run();
 }
 
+// A host goes on fetching its views when a test has seen enough.
+afterEach(() => vi.dynamicImportSettled());
+
 test("the picture plays before anything else is there, and its checkers have watched it from its first event", async () => {
   const page = await open(VISIT);
   page.pass(900);
@@ -43,6 +46,14 @@ test("the picture plays before anything else is there, and its checkers have wat
   expect(Object.values(invariants).some(({ checked }) => checked > 0)).toBe(true);
   expect(narration.length).toBeGreaterThan(0);
   expect(await straightTo(nowUs)).toMatchObject({ hash, invariants, narration });
+});
+
+test("the picture shows the hash that the whole run has at its last whole second", async () => {
+  const page = await open(VISIT);
+  page.pass(1_500);
+  const shown = page.run();
+  expect(shown).toMatchObject({ invariants: {}, hashAtUs: 1_000_000 });
+  expect(shown.hash).toBe((await straightTo(1_000_000)).hash);
 });
 
 test("a run is opened together with the views of it, in one request", async () => {

@@ -9,7 +9,7 @@
 import type { Run, Timeline } from "../sim/index.ts";
 import type { ViewName } from "./assigns.ts";
 import { diff, type Patch } from "./diff.ts";
-import type { Driving, LiveView, ViewParams } from "./live-view.ts";
+import type { BareRun, Driving, LiveView, ViewParams } from "./live-view.ts";
 import type { FrameMessage, MountRequest } from "./protocol.ts";
 import { createView } from "./views/index.ts";
 
@@ -32,9 +32,9 @@ export interface Frames {
   take(driven: Driven): { readonly message: FrameMessage; readonly transfer: Transferable[] } | undefined;
 }
 
-/** What a frame shows: a driver, or a picture without a timeline. */
+/** What a frame shows: a driver, or a picture, which has no timeline and only those views that need no more than a bare run. */
 export interface Driven {
-  readonly run: Run;
+  readonly run: BareRun;
   readonly timeline: Timeline | undefined;
   driving(): Driving;
 }
@@ -76,7 +76,7 @@ export function createFrames(create: typeof createView = createView): Frames {
       for (const [name, entry] of mounted) {
         entry.view ??= create(name);
         if (entry.view === undefined) continue;
-        const assigns = entry.view.render(run, driving, entry.params, timeline);
+        const assigns = entry.view.render(run as Run, driving, entry.params, timeline);
         const patch = diff(entry.sent, assigns);
         entry.sent = assigns;
         if (patch === undefined) continue;

@@ -9,7 +9,7 @@
  * - `params` come from the page: unknown or wrong ones are ignored, never fatal.
  */
 
-import type { Run, Timeline } from "../sim/index.ts";
+import type { BareWorld, Run, Timeline } from "../sim/index.ts";
 import type { AssignsByView, ViewName } from "./assigns.ts";
 
 /** How the run is being driven; the part of what the page shows that is not in the world. */
@@ -19,6 +19,13 @@ export interface Driving {
   readonly untilUs: number | null;
   readonly seekPercent: number | null;
   readonly eventsPerSecond: number;
+}
+
+/** What even the first picture has of a run. */
+export interface BareRun {
+  readonly world: BareWorld;
+  readonly hash: string;
+  readonly hashAtUs: number;
 }
 
 export type ViewParams = Readonly<Record<string, unknown>>;

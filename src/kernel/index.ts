@@ -54,7 +54,6 @@ export type { LimitPolicy, Limits } from "./limits.ts";
 export { Node } from "./node.ts";
 export type { NodeOptions } from "./node-options.ts";
 export {
-  arrivalsUnderWay,
   crashNode,
   exitFromOutside,
   pauseNode,

@@ -4,10 +4,10 @@
  * Two levels of waiting. Signals sent within the node go into `arrivals`, one first-in-first-out queue without a
  * delay; a message whose receiver is free is handled straight from there. A receiver that is busy, suspended or
  * blocked keeps the message in its own mailbox, and takes its turn through `ready` when a scheduler is free. Things
- * with a later time are in `later`, in canonical order.
+ * with a later time are in `inbound`, when they come from other nodes, or in `later`; both in canonical order.
  *
  * One `step` is one event. At one instant a node handles what is due in the order: arrivals and ready processes that
- * are there, then the next due entry of `later` (network before timers before finished work), and so on.
+ * are there, then the next due entry (network before timers before finished work), and so on.
  *
  * Invariants
  * - A node shares nothing with another node: it acts on others only through `transmit`.
@@ -22,6 +22,7 @@ import { Disk } from "./disk.ts";
 import { Entries } from "./entries.ts";
 import type { ArmedFault } from "./fault-points.ts";
 import type { Frame } from "./frame.ts";
+import { Inbound } from "./inbound.ts";
 import type { Later } from "./later.ts";
 import { spawnProcess } from "./lifecycle.ts";
 import type { NodeOptions } from "./node-options.ts";
@@ -35,7 +36,7 @@ import { stepNode } from "./step.ts";
 import { Streams } from "./streams.ts";
 import { Tables } from "./tables.ts";
 import { type Address, Pid, Ref, type Term } from "./term.ts";
-import { TIMED_CLASS, type TimedHandle, timedOrder } from "./timed-queue.ts";
+import { type TimedHandle, timedOrder } from "./timed-queue.ts";
 import { TimerTable } from "./timer-table.ts";
 import { TimingWheel } from "./timing-wheel.ts";
 import { EVENT_KIND, type EventKind, INPUT_NODE, Trace } from "./trace.ts";
@@ -96,6 +97,7 @@ export class Node {
   nodeWatchers = new Set<Pid>();
   readonly arrivals = new SignalQueue();
   readonly ready = new Ring<Pid>();
+  readonly inbound = new Inbound();
   readonly later = new TimingWheel<Later>();
   readonly timers = new TimerTable();
 
@@ -154,7 +156,9 @@ export class Node {
     if (this.paused) return Number.POSITIVE_INFINITY;
     if (this.arrivals.length > 0) return this.nowUs;
     if (this.ready.length > 0 && this.freeSchedulers > 0) return this.nowUs;
-    return Math.max(this.nowUs, this.later.peekTime());
+    const { nextUs } = this.inbound;
+    if (nextUs <= this.nowUs) return this.nowUs;
+    return this.later.size === 0 ? nextUs : Math.max(this.nowUs, Math.min(nextUs, this.later.peekTime()));
   }
 
   /** Handles one event. False when there is none. */
@@ -246,10 +250,10 @@ export class Node {
     this.transmit(to.node, { kind, to, from, body, causeNode: index, causeSeq: seq });
   }
 
-  /** A signal from another node arrives at `timeUs`; `seq` is the sending node's, unique per source. */
+  /** A signal from another node arrives at `timeUs`; `seq` is the sending node's, which counts up. */
   arrive(timeUs: number, fromNode: number, seq: number, signal: RemoteSignal): void {
     assert(timeUs >= this.nowUs, "no signal arrives in the past of its node");
-    this.later.insert(timeUs, timedOrder(TIMED_CLASS.arrival, fromNode), seq, signal);
+    this.inbound.add(timeUs, fromNode, seq, signal);
   }
 
   at(delayUs: number, timedClass: number, item: Later): TimedHandle {

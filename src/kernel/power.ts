@@ -3,7 +3,6 @@
  * cause is an entry of the journal (or another event), so that every why-chain ends somewhere.
  */
 
-import { isArrival } from "./later.ts";
 import { bury, terminate } from "./lifecycle.ts";
 import type { Node } from "./node.ts";
 import { SIGNAL } from "./signal.ts";
@@ -27,16 +26,12 @@ export function crashNode(node: Node, inputSeq: number): void {
   node.connected.clear();
   node.nodeWatchers.clear();
   node.held = [];
-  node.lostInCrash += arrivalsUnderWay(node);
+  node.lostInCrash += node.inbound.size;
+  node.inbound.load([]);
   node.arrivals.clear();
   node.ready.clear();
   node.later.clear();
   node.freeSchedulers = node.schedulers;
-}
-
-/** Signals from other nodes that have not arrived yet. */
-export function arrivalsUnderWay(node: Node): number {
-  return node.later.entries().reduce((count, { item }) => count + (isArrival(item) ? 1 : 0), 0);
 }
 
 /** The nodes it is connected with, ascending. Mostly they were connected in that order, and a sort costs more than to see that. */

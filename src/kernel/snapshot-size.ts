@@ -22,6 +22,7 @@ export function snapshotBytes(snapshot: NodeSnapshot, other: NodeSnapshot | unde
   const { watches } = snapshot;
   const seen: Seen = new Set();
   const entries =
+    snapshot.inbound.length +
     snapshot.later.length +
     snapshot.timers.length +
     watches.owned.length +

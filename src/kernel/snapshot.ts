@@ -10,6 +10,7 @@ import type { HeldSignal } from "./barrier.ts";
 import type { Clock } from "./clock.ts";
 import { Disk, type DiskSnapshot } from "./disk.ts";
 import { type ArmedFault, patchModules } from "./fault-points.ts";
+import type { Incoming } from "./inbound.ts";
 import { type Later, TIMER } from "./later.ts";
 import type { Node } from "./node.ts";
 import { copyPids } from "./pid-set.ts";
@@ -41,6 +42,7 @@ export interface NodeSnapshot {
   readonly nodeWatchers: ReadonlySet<Pid>;
   readonly arrivals: readonly unknown[];
   readonly ready: readonly Pid[];
+  readonly inbound: readonly Incoming[];
   readonly later: readonly TimedEntry<Later>[];
   readonly timers: readonly TimerRow[];
   readonly laterFromUs: number;
@@ -86,6 +88,7 @@ export function takeSnapshot(node: Node): NodeSnapshot {
     nodeWatchers: new Set(node.nodeWatchers),
     arrivals: node.arrivals.toArray(),
     ready: node.ready.toArray(),
+    inbound: node.inbound.entries(),
     later,
     timers: later.flatMap(({ handle, item }) => (item === TIMER ? node.timers.row(handle) : [])),
     laterFromUs: node.later.poppedTimeUs,
@@ -121,6 +124,7 @@ export function restoreSnapshot(node: Node, snapshot: NodeSnapshot, knownSeq = s
   node.nodeWatchers = new Set(snapshot.nodeWatchers);
   node.arrivals.load(snapshot.arrivals);
   node.ready.load(snapshot.ready);
+  node.inbound.load(snapshot.inbound);
   node.later.load(snapshot.later, snapshot.laterFromUs);
   for (const { handle, serial, to, message, causeSeq } of snapshot.timers) {
     node.timers.put(handle, serial, to, message, causeSeq);

@@ -7,11 +7,12 @@ import { createLanes, type Lanes, mix, mixNumber, mixString } from "../base/inde
 import { Refusal } from "./answers.ts";
 import { TIMEOUT } from "./code.ts";
 import { mixTerm } from "./digest.ts";
-import { isArrival, type Later } from "./later.ts";
+import type { Later } from "./later.ts";
 import type { Node } from "./node.ts";
 import type { Process, ProcessParts } from "./process.ts";
 import type { RemoteSignal } from "./signal.ts";
 import type { Address, Term } from "./term.ts";
+import { compareTimed, TIMED_CLASS, timedOrder } from "./timed-queue.ts";
 import type { TimerRow } from "./timer-table.ts";
 
 /** Folds the node's running hash and the digest of its whole state into `lanes`. */
@@ -35,15 +36,26 @@ export function mixNode(lanes: Lanes, node: Node): void {
   for (const [key, value] of node.disk.files) mixEntry(lanes, key, value);
   for (const value of node.arrivals.toArray()) mixUnknown(lanes, value);
   for (const value of node.ready.toArray()) mixUnknown(lanes, value);
-  for (const entry of node.later.entries()) {
+  mixComing(lanes, node);
+  for (const [purpose, words] of node.streams.snapshot()) mixEntry(lanes, purpose, words);
+  mixFaults(lanes, node);
+}
+
+/** What is under way to the node and what it has to do later, in the order in which it will come. */
+function mixComing(lanes: Lanes, node: Node): void {
+  const inbound = node.inbound
+    .entries()
+    .map((entry) => ({ ...entry, order: timedOrder(TIMED_CLASS.arrival, entry.fromNode) }));
+  for (const entry of [...inbound, ...node.later.entries()].sort(compareTimed)) {
     mixNumber(lanes, entry.timeUs);
     mix(lanes, entry.order);
     mixNumber(lanes, entry.seq);
-    if (entry.item.kind === "timer") mixTimer(lanes, node.timers.row(entry.handle));
+    if ("signal" in entry) {
+      mixString(lanes, "arrival");
+      mixSignal(lanes, entry.signal);
+    } else if (entry.item.kind === "timer") mixTimer(lanes, node.timers.row(entry.handle));
     else mixLater(lanes, entry.item);
   }
-  for (const [purpose, words] of node.streams.snapshot()) mixEntry(lanes, purpose, words);
-  mixFaults(lanes, node);
 }
 
 /** What is wrong with the node; a sound one adds nothing. */
@@ -135,11 +147,6 @@ function mixTimer(lanes: Lanes, { serial, to, message }: TimerRow): void {
 }
 
 function mixLater(lanes: Lanes, item: Exclude<Later, { readonly kind: "timer" }>): void {
-  if (isArrival(item)) {
-    mixString(lanes, "arrival");
-    mixSignal(lanes, item);
-    return;
-  }
   mixString(lanes, item.kind);
   switch (item.kind) {
     case "receive_timeout":

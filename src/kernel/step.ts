@@ -14,10 +14,10 @@ import {
   wants,
 } from "./activation.ts";
 import { finishSync } from "./barrier.ts";
-import { isArrival, type Later, TIMER } from "./later.ts";
+import { type Later, TIMER } from "./later.ts";
 import type { Node } from "./node.ts";
 import { STATUS } from "./process.ts";
-import { CAST_TAG, type RemoteSignal, SIGNAL, type SignalKind } from "./signal.ts";
+import { CAST_TAG, SIGNAL, type SignalKind } from "./signal.ts";
 import { SIGNAL_STRIDE } from "./signal-queue.ts";
 import { actOn, answerForNobody, receiveDown, resolve, watchRequested } from "./signals.ts";
 import { type Address, Pid, type Term } from "./term.ts";
@@ -56,10 +56,11 @@ export function stepNode(node: Node): boolean {
     runReady(node);
     return true;
   } else {
-    if (node.later.size === 0) return false;
-    const signal = takeDue(node);
-    if (signal === undefined) return true;
-    ({ kind, to, from, body, causeNode, causeSeq } = signal);
+    const { inbound, later } = node;
+    if (inbound.size === 0 || (later.size > 0 && later.peekTime() < inbound.nextUs)) return doNextDue(node);
+    if (inbound.nextUs > node.nowUs) node.nowUs = inbound.nextUs;
+    node.delivered++;
+    ({ kind, to, from, body, causeNode, causeSeq } = inbound.take());
   }
   const process = to instanceof Pid ? node.find(to) : resolve(node, kind, to);
   if (process === undefined) answerForNobody(node, { kind, to, from, body, causeNode, causeSeq });
@@ -113,19 +114,16 @@ function fetchTimers({ later, timers }: Node): number {
   return count;
 }
 
-/** Does what is due next, unless that is a signal from another node: then it is the answer. */
-function takeDue(node: Node): RemoteSignal | undefined {
-  const item = node.later.pop() as Later;
+/** False when nothing is due, ever. */
+function doNextDue(node: Node): boolean {
+  const item = node.later.pop();
+  if (item === undefined) return false;
   node.idleUntil(node.later.poppedTimeUs);
-  if (isArrival(item)) {
-    node.delivered++;
-    return item;
-  }
   handleDue(node, item);
-  return undefined;
+  return true;
 }
 
-function handleDue(node: Node, item: Exclude<Later, RemoteSignal>): void {
+function handleDue(node: Node, item: Later): void {
   switch (item.kind) {
     case "timer": {
       const { timers } = node;

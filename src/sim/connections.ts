@@ -6,7 +6,10 @@
  */
 
 import { crashNode, INPUT_NODE, type Node, peerDown, peerUp } from "../kernel/index.ts";
-import type { Affected } from "./apply-input.ts";
+import type { BareWorld } from "./bare-world.ts";
+
+/** A world, or one shard of it. */
+type Connected = Pick<BareWorld, "nodes" | "network" | "controls" | "nowUs">;
 
 export const NET_TICK_US = 1_000_000;
 export const CRASH_NOTICE_US = 50_000;
@@ -17,14 +20,14 @@ const CRASH_UNHEARD = "crash_unheard";
 const UNHEARD = "disconnect_heard_by_one";
 
 /** Stops a node; its peers notice a little later. `inputSeq` is 0 when the node stopped by itself. */
-export function takeDown(world: Affected, node: Node, inputSeq: number): void {
+export function takeDown(world: Connected, node: Node, inputSeq: number): void {
   crashNode(node, inputSeq);
   scheduleCrashNotices(world, node, { downUs: world.nowUs, inputSeq });
 }
 
 /** The peers of a node that went down at `downUs` will notice. */
 export function scheduleCrashNotices(
-  world: Affected,
+  world: Connected,
   node: Node,
   { downUs, inputSeq }: { readonly downUs: number; readonly inputSeq: number },
 ): void {
@@ -36,13 +39,13 @@ export function scheduleCrashNotices(
 }
 
 /** Connects every pair of nodes at the start of a world. */
-export function connectAll(world: Pick<Affected, "nodes">): void {
+export function connectAll(world: Pick<Connected, "nodes">): void {
   for (const node of world.nodes) {
     for (const other of world.nodes) if (other !== node) node.connected.add(other.index);
   }
 }
 
-export function noticeDisconnect(world: Affected, a: number, b: number, inputSeq: number): void {
+export function noticeDisconnect(world: Connected, a: number, b: number, inputSeq: number): void {
   const left = world.nodes[a] as Node;
   const right = world.nodes[b] as Node;
   if (left.up && right.up && !world.network.isCut(a, b)) return;
@@ -50,7 +53,7 @@ export function noticeDisconnect(world: Affected, a: number, b: number, inputSeq
   if (right.up && !right.defects.has(UNHEARD)) peerDown(right, a, INPUT_NODE, inputSeq);
 }
 
-export function noticeConnect(world: Affected, a: number, b: number, inputSeq: number): void {
+export function noticeConnect(world: Connected, a: number, b: number, inputSeq: number): void {
   const left = world.nodes[a] as Node;
   const right = world.nodes[b] as Node;
   if (!left.up || !right.up || world.network.isCut(a, b)) return;
@@ -59,7 +62,7 @@ export function noticeConnect(world: Affected, a: number, b: number, inputSeq: n
 }
 
 /** A node has started again: the others connect to it. */
-export function scheduleConnects(world: Affected, node: Node, inputSeq: number): void {
+export function scheduleConnects(world: Connected, node: Node, inputSeq: number): void {
   everyOther(world, node, (b) =>
     world.controls.schedule(world.nowUs + CONNECT_US, { kind: "connect", a: node.index, b, inputSeq }),
   );
@@ -67,7 +70,7 @@ export function scheduleConnects(world: Affected, node: Node, inputSeq: number):
 
 /** The way from one node to another is cut or healed; what the ends make of it comes later. */
 export function setCut(
-  world: Affected,
+  world: Connected,
   [from, to]: readonly [from: number, to: number],
   cut: boolean,
   inputSeq: number,
@@ -82,6 +85,6 @@ export function setCut(
   world.controls.schedule(world.nowUs + afterUs, { kind: cut ? "disconnect" : "connect", a, b, inputSeq });
 }
 
-function everyOther(world: Affected, node: Node, act: (other: number) => void): void {
+function everyOther(world: Connected, node: Node, act: (other: number) => void): void {
   for (const other of world.nodes) if (other !== node) act(other.index);
 }

@@ -23,15 +23,12 @@ export interface ScheduledControl {
 
 /** A sorted list. Mostly there are a few; a cut through a large cluster is noticed by each pair of nodes. */
 export class Controls {
+  /** When the next one is due; Infinity when there is none. Asked before every event. */
+  nextUs = Number.POSITIVE_INFINITY;
   /** Those before `first` are over: they leave together, not one by one. */
   private pending: ScheduledControl[] = [];
   private first = 0;
   private seq = 0;
-
-  get nextUs(): number {
-    const { pending, first } = this;
-    return first < pending.length ? (pending[first] as ScheduledControl).atUs : Number.POSITIVE_INFINITY;
-  }
 
   /** What comes next. */
   get next(): Control | undefined {
@@ -43,12 +40,13 @@ export class Controls {
     let at = this.pending.length;
     while (at > this.first && isBefore(entry, this.pending[at - 1] as ScheduledControl)) at--;
     this.pending.splice(at, 0, entry);
+    this.beginAt(this.first);
   }
 
   take(): ScheduledControl | undefined {
     const entry = this.pending[this.first];
     if (entry === undefined) return undefined;
-    this.first++;
+    this.beginAt(this.first + 1);
     if (this.first * 2 > this.pending.length) this.keep(this.snapshot());
     return entry;
   }
@@ -74,7 +72,12 @@ export class Controls {
 
   private keep(pending: ScheduledControl[]): void {
     this.pending = pending;
-    this.first = 0;
+    this.beginAt(0);
+  }
+
+  private beginAt(first: number): void {
+    this.first = first;
+    this.nextUs = this.pending[first]?.atUs ?? Number.POSITIVE_INFINITY;
   }
 }
 

@@ -52,6 +52,7 @@ export {
   restartGroup,
   serverStateOf,
 } from "../otp/index.ts";
+export { BareWorld } from "./bare-world.ts";
 export type { BenchShape, PreparedShape } from "./bench/index.ts";
 export { BENCH_SHAPES } from "./bench/index.ts";
 export type { SeedOptions, SeedOutcome, Shrunk } from "./campaign/index.ts";

@@ -1,9 +1,9 @@
 /** What is written down of a run at every whole virtual second, for curves over time. */
 
+import type { BareWorld } from "./bare-world.ts";
 import { readServer } from "./readings/cluster.ts";
 import { type LaneReading, readLanes } from "./readings/lanes.ts";
 import type { Accuracy } from "./scoreboard.ts";
-import type { World } from "./world.ts";
 
 export interface Sample {
   readonly atUs: number;
@@ -22,7 +22,7 @@ export interface Sample {
   readonly charts: Readonly<Record<string, Readonly<Record<string, number>>>>;
 }
 
-export function takeSample(world: World, accuracy: Accuracy | undefined): Sample {
+export function takeSample(world: BareWorld, accuracy: Accuracy | undefined): Sample {
   let processes = 0;
   let mailboxTotal = 0;
   let committed = 0;

@@ -3,7 +3,6 @@
  * that waits behind the output barrier of its node has not been sent yet.
  */
 
-import { arrivalsUnderWay } from "../kernel/index.ts";
 import type { World } from "./world.ts";
 
 export interface Traffic {
@@ -28,7 +27,7 @@ export function readTraffic({ nodes, network }: Pick<World, "nodes" | "network">
   for (const node of nodes) {
     traffic.delivered += node.delivered;
     traffic.lost += node.lostInCrash;
-    traffic.underWay += arrivalsUnderWay(node);
+    traffic.underWay += node.inbound.size;
   }
   return traffic;
 }

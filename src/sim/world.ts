@@ -1,48 +1,21 @@
 /**
- * A world: nodes that share nothing, the network between them, and the inputs that reach them.
- *
- * Total order of events: (time, class, node): at one instant the controls of the world come first, then the nodes by
- * index, each until it has nothing left to do at that instant. No signal crosses nodes within an instant, so this
- * order is the same whoever computes it.
+ * A world: one that runs by itself (`bare-world.ts`), the inputs that reach it, and the way back to a moment.
  *
  * Invariants
- * - The world is a function of (scenario, parameters, seed, inputs). Neither the sizes of the slices in which it is
- *   run nor its observers change it.
- * - Time never goes back; an input is applied strictly after everything that had happened when it was given.
+ * - The world is a function of (scenario, parameters, seed, inputs).
+ * - An input is applied strictly after everything that had happened when it was given.
  */
 
-import { assert, createLanes, KeyHeap, lanesToHex, mix } from "../base/index.ts";
-import {
-  type Code,
-  createCode,
-  mixNode,
-  Node,
-  type NodeSnapshot,
-  type RemoteSignal,
-  restoreSnapshot,
-  takeSnapshot,
-} from "../kernel/index.ts";
+import { assert } from "../base/index.ts";
+import { type Node, type NodeSnapshot, restoreSnapshot, takeSnapshot } from "../kernel/index.ts";
 import { applyInput } from "./apply-input.ts";
 import { canTake } from "./apply-load.ts";
-import { Carrier } from "./carrier.ts";
-import { connectAll, noticeConnect, noticeDisconnect, takeDown } from "./connections.ts";
-import { type Control, Controls, type ScheduledControl } from "./controls.ts";
-import { Flights } from "./flights.ts";
+import { BareWorld, type WorldOptions } from "./bare-world.ts";
+import type { Control, ScheduledControl } from "./controls.ts";
 import type { Action, InputRecord } from "./input.ts";
-import { Network, type NetworkSnapshot } from "./network.ts";
-import { type Parameters, type Resources, type Scenario, settled } from "./scenario.ts";
-import { traceCapacityOf } from "./trace-capacity.ts";
+import type { NetworkSnapshot } from "./network.ts";
 
-export interface WorldOptions {
-  readonly scenario: Scenario;
-  readonly seed: number;
-  readonly parameters: Parameters;
-  readonly resources: Resources;
-  /** Planted defects to switch on; see the catalogue of each room. */
-  readonly defects?: readonly string[];
-  /** Nobody looks at the records of this run: traces are short and keep no payloads. The hash is the same. */
-  readonly isLean?: boolean;
-}
+export type { Observer, WorldOptions } from "./bare-world.ts";
 
 export interface WorldSnapshot {
   readonly nowUs: number;
@@ -56,63 +29,14 @@ export interface WorldSnapshot {
   readonly crossSeq: readonly number[];
 }
 
-/** Told after each event; it may read everything and must touch nothing. */
-export type Observer = (node: Node) => void;
-
-export class World {
-  readonly scenario: Scenario;
-  readonly seed: number;
-  readonly parameters: Parameters;
-  /** Planted defects that are switched on. */
-  readonly defects: readonly string[];
-  readonly code: Code;
-  readonly nodes: readonly Node[];
-  readonly network: Network;
-  readonly flights = new Flights();
-  readonly controls = new Controls();
-  nowUs = 0;
-  events = 0;
-  /** Events and controls handled so far: with the time, the exact place in the run. */
-  steps = 0;
-  /** Inputs that have taken effect. */
-  applied = 0;
-  observer: Observer | undefined = undefined;
+export class World extends BareWorld {
   /** Told just before an input takes effect; `number` is its place in the journal, from 1. */
   onInput: ((record: InputRecord, number: number) => void) | undefined = undefined;
   private scheduled: InputRecord[] = [];
-  private readonly carrier: Carrier;
-  private readonly order: KeyHeap;
 
   constructor(options: WorldOptions) {
-    const { seed, parameters } = options;
-    const scenario = settled(options.scenario, seed);
-    this.scenario = scenario;
-    this.seed = seed;
-    this.parameters = parameters;
-    this.code = createCode(scenario.code(parameters, options.resources));
-    this.network = new Network(scenario.nodes, seed, scenario.link);
-    this.order = new KeyHeap(scenario.nodes);
-    this.carrier = new Carrier(this, scenario.nodes);
-    this.defects = options.defects ?? [];
-    const defects = new Set(this.defects);
-    const traceCapacity = traceCapacityOf(scenario.nodes, options.isLean === true);
-    this.nodes = Array.from({ length: scenario.nodes }, (_, index) => {
-      const transmit = (to: number, signal: RemoteSignal): void => this.carrier.transmit(index, to, signal);
-      const { schedulers, handlerCostUs } = scenario;
-      const nodeOptions = { index, seed, code: this.code, schedulers, handlerCostUs, defects, transmit };
-      const node = new Node({ ...nodeOptions, traceCapacity });
-      node.trace.recording = options.isLean !== true;
-      return node;
-    });
-    for (const node of this.nodes) node.disk.syncUs = this.syncUs;
-    connectAll(this);
-    for (const node of this.nodes) this.bootNode(node, 0);
-    for (const record of scenario.script ?? []) this.schedule(record);
-  }
-
-  /** How long a write to disk takes to become durable, in µs, unless an input says otherwise. */
-  get syncUs(): number {
-    return this.scenario.syncUs ?? 0;
+    super(options);
+    for (const record of this.scenario.script ?? []) this.schedule(record);
   }
 
   /** The first node that can take a proposal. */
@@ -128,12 +52,6 @@ export class World {
   /** Inputs given from outside, in order of time: what a journal holds. */
   givenInputs(): readonly InputRecord[] {
     return this.scheduled.slice(this.scenario.script?.length ?? 0);
-  }
-
-  bootNode(node: Node, inputSeq: number): void {
-    node.idleUntil(this.nowUs);
-    node.boot(this.scenario.boot(node.index, this.parameters), inputSeq);
-    this.refresh(node);
   }
 
   /** Schedules an action that makes sense here (see `giveInput`) for the next microsecond; its entry in the journal. */
@@ -169,45 +87,6 @@ export class World {
     for (const record of given.slice(common - scripted)) this.schedule(record);
   }
 
-  nextTimeUs(): number {
-    return Math.min(this.controls.nextUs, this.order.priority(this.order.top()));
-  }
-
-  /** Handles one event or control; false when nothing is left to happen. */
-  step(): boolean {
-    const index = this.order.top();
-    const atUs = this.order.priority(index);
-    if (this.controls.nextUs <= atUs) return this.control();
-    if (atUs === Number.POSITIVE_INFINITY) return false;
-    const node = this.nodes[index] as Node;
-    this.nowUs = atUs;
-    node.step();
-    this.events++;
-    this.steps++;
-    if (node.halting) takeDown(this, node, 0);
-    this.refresh(node);
-    this.observer?.(node);
-    return true;
-  }
-
-  /** Runs until all events up to `untilUs` are handled or `maxEvents` have been; the number handled. */
-  runUntil(untilUs: number, maxEvents: number): number {
-    let count = 0;
-    while (count < maxEvents && this.nextTimeUs() <= untilUs && this.step()) count++;
-    if (this.nextTimeUs() > untilUs && untilUs !== Number.POSITIVE_INFINITY)
-      this.nowUs = Math.max(this.nowUs, untilUs);
-    return count;
-  }
-
-  /** Hash of all events so far and of the whole state, as 16 hexadecimal digits. */
-  hash(): string {
-    const lanes = createLanes();
-    mix(lanes, this.applied);
-    for (const node of this.nodes) mixNode(lanes, node);
-    this.network.mix(lanes);
-    return lanesToHex(lanes);
-  }
-
   snapshot(): WorldSnapshot {
     return {
       nowUs: this.nowUs,
@@ -239,50 +118,17 @@ export class World {
     this.flights.clear();
   }
 
-  /** Recomputes when a node has its next event, after it was touched from outside. */
-  refresh(node: Node): void {
-    this.order.update(node.index, node.up ? node.nextTimeUs() : Number.POSITIVE_INFINITY);
+  /** What a clogged link held goes on. */
+  unclog(from: number, to: number): void {
+    this.carrier.unclog(from, to);
   }
 
-  /** As `refresh`, when all that is new is a signal that arrives at `atUs`. */
-  expect(node: Node, atUs: number): void {
-    if (atUs < this.order.priority(node.index)) this.refresh(node);
-  }
-
-  private control(): boolean {
-    const entry = this.controls.take();
-    if (entry === undefined) return false;
-    this.nowUs = Math.max(this.nowUs, entry.atUs);
-    const { control } = entry;
-    this.steps++;
-    const touched = this.touchedBy(control);
-    for (const node of touched) {
-      node.ran = undefined;
-      if (!node.paused) node.idleUntil(this.nowUs);
-    }
+  protected override carryOut(control: Control): void {
     if (control.kind === "input") {
       this.onInput?.(control.record, control.inputSeq);
       this.applied++;
       applyInput(this, control.record.action, control.inputSeq);
     } else if (control.kind === "effect") applyInput(this, control.action, control.inputSeq);
-    else if (control.kind === "disconnect") noticeDisconnect(this, control.a, control.b, control.inputSeq);
-    else noticeConnect(this, control.a, control.b, control.inputSeq);
-    for (const node of touched) {
-      if (node.halting) takeDown(this, node, 0);
-      this.refresh(node);
-      this.observer?.(node);
-    }
-    return true;
-  }
-
-  /** An input may do anything anywhere; a connection concerns its two ends. */
-  private touchedBy(control: Control): readonly Node[] {
-    if (control.kind === "input" || control.kind === "effect") return this.nodes;
-    return [this.nodes[control.a] as Node, this.nodes[control.b] as Node];
-  }
-
-  /** What a clogged link held goes on. */
-  unclog(from: number, to: number): void {
-    this.carrier.unclog(from, to);
+    else super.carryOut(control);
   }
 }

@@ -1,15 +1,15 @@
 /** What the run is and where it stands: the part of its assigns that needs no story and no checker. */
 
-import { type Run, readNamedLeader } from "../../sim/index.ts";
+import { readNamedLeader } from "../../sim/index.ts";
 import type { RunAssigns } from "../assigns.ts";
-import type { Driving } from "../live-view.ts";
+import type { BareRun, Driving } from "../live-view.ts";
 
 /** What the page opens with; its still first frame already says what this is. */
 const OPENING_SCENARIO = "learning-cluster";
 
 type Told = "narration" | "invariants" | "inputs" | "invitation" | "outcome";
 
-export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
+export function runFacts(run: BareRun, driving: Driving): Omit<RunAssigns, Told> {
   const { world } = run;
   const leader = readNamedLeader(world);
   return {

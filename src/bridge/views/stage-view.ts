@@ -4,7 +4,6 @@ import {
   type ElectionView,
   type Flight,
   type Node,
-  type Run,
   readServer,
   type ServerReading,
 } from "../../sim/index.ts";
@@ -16,7 +15,7 @@ import {
   type StageNode,
   type StageProcess,
 } from "../assigns.ts";
-import type { Driving, LiveView } from "../live-view.ts";
+import type { BareRun, Driving, LiveView } from "../live-view.ts";
 import { mailboxTotalOf, processFacts, statusOf } from "./process-facts.ts";
 
 /** A message that has arrived stays visible as a trail for this much wall time. */
@@ -38,7 +37,7 @@ export function createStageView(): LiveView<"stage"> {
   };
 }
 
-function render(run: Run, driving: Driving, hasConsensus: boolean): StageAssigns {
+function render(run: BareRun, driving: Driving, hasConsensus: boolean): StageAssigns {
   const { nodes, network, nowUs } = run.world;
   const islands = network.islands((index) => nodes[index]?.up === true);
   const stageNodes: Record<string, StageNode> = {};
@@ -59,14 +58,14 @@ function render(run: Run, driving: Driving, hasConsensus: boolean): StageAssigns
   };
 }
 
-function shownFlights({ world }: Run, trailUs: number): Flight[] {
+function shownFlights({ world }: BareRun, trailUs: number): Flight[] {
   const sinceUs = world.nowUs - trailUs;
   return world.flights
     .since(world.nowUs - LOST_TRAILS * trailUs)
     .filter((flight) => flight.lost || flight.arriveUs >= sinceUs);
 }
 
-function nodeOf(run: Run, node: Node, island: number): StageNode {
+function nodeOf(run: BareRun, node: Node, island: number): StageNode {
   const server = readServer(node);
   const { election } = run.world.scenario;
   const elected = election?.(node);
@@ -125,7 +124,7 @@ function electionShare(node: Node, server: ServerReading | undefined): number | 
 /** The longest election timeout of the default configuration. */
 const ELECTION_SPAN_US = 800_000;
 
-function addLink(links: Record<string, StageLink>, run: Run, node: Node, other: Node): void {
+function addLink(links: Record<string, StageLink>, run: BareRun, node: Node, other: Node): void {
   const { network } = run.world;
   const id = `${node.name}-${other.name}`;
   links[id] = {

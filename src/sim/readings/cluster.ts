@@ -8,7 +8,7 @@ import {
   leaderOf,
 } from "../../foundation/consensus/index.ts";
 import type { Node, Process } from "../../kernel/index.ts";
-import type { World } from "../world.ts";
+import type { BareWorld } from "../bare-world.ts";
 
 export interface ServerReading {
   readonly node: number;
@@ -66,7 +66,7 @@ export function readLeader(nodes: readonly Node[]): ServerReading | undefined {
 export function readNamedLeader({
   scenario: { election },
   nodes,
-}: Pick<World, "scenario" | "nodes">): { readonly node: number; readonly term: number } | undefined {
+}: Pick<BareWorld, "scenario" | "nodes">): { readonly node: number; readonly term: number } | undefined {
   if (election === undefined) return readLeader(nodes);
   const elected = nodes.flatMap((node) => (node.paused ? undefined : election(node)) ?? []);
   return elected.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0];
