@@ -8,11 +8,12 @@ import {
   childById,
   childByPid,
   dropById,
+  FEW_CHILDREN,
+  indexed,
   letGo,
   listed,
   NO_CHILDREN,
   replaceById,
-  replaceEntry,
   toTable,
 } from "./child-table.ts";
 
@@ -68,7 +69,7 @@ describe("the children of a supervisor", () => {
               restarting: kind === "fail",
             };
             list = list.map((one) => (one === entry ? next : one));
-            table = which % 2 === 0 ? replaceEntry(table, entry, next) : replaceById(table, next);
+            table = which % 2 === 0 ? replaceById(table, next, entry.pid) : replaceById(table, next);
           }
         }
         expect(listed(table)).toEqual(list);
@@ -81,6 +82,48 @@ describe("the children of a supervisor", () => {
         }
       }),
     );
+  });
+
+  test("stay that list among hundreds, while they come and go by ids of any kind", () => {
+    const idOf = (n: number) => [n, `c${n}`, ["c", n], { n }][n % 4];
+    const numbered = (n: number): Child => ({ ...child("", new Pid(0, n, n)), id: idOf(n) });
+    const waves = fc.array(fc.record({ isNew: fc.boolean(), count: fc.nat(300), stride: fc.nat(50) }));
+    fc.assert(
+      fc.property(waves, (script) => {
+        let born = 0;
+        const list = Array.from({ length: FEW_CHILDREN }, () => numbered(born++));
+        let table = toTable(list);
+        for (const { isNew, count, stride } of script) {
+          for (let i = 0; i < count && (isNew || list.length > 0); i++) {
+            if (isNew) list.push(numbered(born++));
+            const [one] = (isNew ? list.slice(-1) : list.splice((i * stride) % list.length, 1)) as [Child];
+            table = isNew ? append(indexed(table), one) : dropById(table, one.id);
+          }
+          expect(listed(table)).toEqual(list);
+          expect(table.size).toBeLessThanOrEqual(2 * list.length + 2);
+        }
+        const known = Array.from({ length: born + 1 }, (_, n) => childById(table, idOf(n)) ?? []).flat();
+        expect(known).toEqual(list);
+        expect(list.map(({ pid }) => childByPid(table, pid))).toEqual(list);
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  test("are not looked at, all but a few of ten thousand, when one is asked for by id or goes", () => {
+    const looked = new Set<number>();
+    const watched = (n: number): Child => ({
+      ...child("", undefined),
+      get id() {
+        looked.add(n);
+        return n;
+      },
+    });
+    const table = indexed(toTable(Array.from({ length: 10_000 }, (_, n) => watched(n))));
+    looked.clear();
+    expect(childById(dropById(table, 9_000), 9_000)).toBeUndefined();
+    expect(childById(table, 9_999)).toBeDefined();
+    expect(looked.size).toBeLessThan(10);
   });
 
   test("of a dead process that has given its slot to another child is still found", () => {

@@ -5,7 +5,16 @@ import { checkChildSpec } from "./child-check.ts";
 import { type Child, toChildSpec } from "./child-spec.ts";
 import { startChild } from "./child-start.ts";
 import { stopChild } from "./child-stop.ts";
-import { append, childById, dropById, firstChild, letGo, listed, replaceById } from "./child-table.ts";
+import {
+  append,
+  childById,
+  dropById,
+  firstChild,
+  indexed,
+  letGo,
+  listed,
+  replaceById,
+} from "./child-table.ts";
 import { isRunning, running } from "./children.ts";
 import { tableDelete, tablePut, tableValues } from "./pid-table.ts";
 import { leaveWaits, withoutFailures } from "./restart-delay-wait.ts";
@@ -24,7 +33,15 @@ export function answerRequest(
 ): Answer | Blocking<Answer> {
   if (request === "which_children") return reply(listChildren(state), state);
   if (request === "count_children") return reply(countChildren(ctx, state), state);
-  const [verb, subject] = asPair(request);
+  const children = indexed(state.children);
+  return answerAboutOne(ctx, children === state.children ? state : { ...state, children }, asPair(request));
+}
+
+function answerAboutOne(
+  ctx: Context,
+  state: SupervisorState,
+  [verb, subject]: readonly Term[],
+): Answer | Blocking<Answer> {
   const isSimple = state.flags.strategy === "simple_one_for_one";
   switch (verb) {
     case "start_child":

@@ -10,7 +10,7 @@ import { type Blocking, type Context, isBlocking, type Pid, type Term } from "..
 import type { Child } from "./child-spec.ts";
 import { type Started, startChild, startChildAnd } from "./child-start.ts";
 import { stopChildren } from "./child-stop.ts";
-import { type ChildTable, letGo, listed, replaceEntry, toTable } from "./child-table.ts";
+import { type ChildTable, letGo, listed, replaceById, toTable } from "./child-table.ts";
 import { ended, findById, replaceChild, restarted, stopped } from "./children.ts";
 import { tableDelete, tablePut, tableValues } from "./pid-table.ts";
 import { decideAutoShutdown, decideRestart, restartGroup, type Significance } from "./restart-decision.ts";
@@ -33,7 +33,7 @@ export function childEnded(
   ctx.emit("otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
   const gone = ended(child, reason, ctx.now());
   const isKept = child.restart === "temporary" && ctx.hasDefect("supervisor_restarts_temporary");
-  if (isKept || decideRestart(child.restart, reason) === "restart") return restart(ctx, state, gone, child);
+  if (isKept || decideRestart(child.restart, reason) === "restart") return restart(ctx, state, gone);
   const next = forget(state, gone);
   if (!gone.significant) return noreply(next);
   const decision = decideAutoShutdown(state.flags.autoShutdown, gone, left(next));
@@ -54,16 +54,8 @@ function left({ children, dynamic, flags, remains }: SupervisorState): readonly 
   return ignored === undefined ? tableValues(dynamic) : [{ ...ignored, restarting: true }];
 }
 
-/**
- * Restarts the child, and its group as the strategy says, unless that happens too often. `entry`: the child as it is in
- * the state.
- */
-export function restart(
-  ctx: Context,
-  state: SupervisorState,
-  child: Child,
-  entry: Child = child,
-): Verdict | Blocking<Verdict> {
+/** Restarts the child, and its group as the strategy says, unless that happens too often. */
+export function restart(ctx: Context, state: SupervisorState, child: Child): Verdict | Blocking<Verdict> {
   const { intensity, period } = state.flags;
   const window = countRestart(state.window, ctx.now(), period);
   const counted = counting(state, window);
@@ -77,7 +69,7 @@ export function restart(
   if (delay !== undefined) return restartLater(ctx, counted, { child, delay });
   if (keepsByPid(state)) return restartDynamic(ctx, counted, child);
   const isAlone = state.flags.strategy === "one_for_one" || ctx.hasDefect("supervisor_spares_siblings");
-  if (isAlone) return restartAlone(ctx, counted, child, entry);
+  if (isAlone) return restartAlone(ctx, counted, child);
   return restartTogether(ctx, counted, child);
 }
 
@@ -168,10 +160,10 @@ function* restartTogether(ctx: Context, state: SupervisorState, child: Child): B
 }
 
 /** one_for_one: nobody else is touched, and nothing is copied but the list. */
-function restartAlone(ctx: Context, state: SupervisorState, child: Child, entry: Child): Blocking<Verdict> {
+function restartAlone(ctx: Context, state: SupervisorState, child: Child): Blocking<Verdict> {
   return startChildAnd(ctx, child, "otp", (outcome) =>
     noreply(
-      withChildren(state, replaceEntry(state.children, entry, afterRestart(ctx, state, child, outcome))),
+      withChildren(state, replaceById(state.children, afterRestart(ctx, state, child, outcome), child.pid)),
     ),
   );
 }
