@@ -2,7 +2,7 @@
  * The entries of a timing wheel, doubly linked into lists. A handle is a row; free rows form a list of their own. The numbers
  * of a row lie together, in half a line of the processor's cache: with a million rows, each line is one to wait for.
  *
- * Invariants: a row is free, or has an item and is in the list that its `SLOT` names.
+ * Invariants: a row is free, or taken and not filled yet, or has an item and is in the list that its `SLOT` names.
  */
 
 import type { TimedEntry } from "./timed-queue.ts";
@@ -26,7 +26,6 @@ export class EntryPool<T> {
   doubles = new Float64Array(this.words.buffer);
   /** Undefined in free rows. */
   items: (T | undefined)[] = [];
-  size = 0;
   private free = NONE;
 
   /** A free row. */
@@ -44,12 +43,14 @@ export class EntryPool<T> {
     doubles[row * DOUBLES + SEQ] = seq;
     this.words[row * WORDS + ORDER] = order | 0;
     this.items[row] = item;
-    this.size++;
+  }
+
+  timeAt(row: number): number {
+    return this.doubles[row * DOUBLES] as number;
   }
 
   give(row: number): void {
     this.items[row] = undefined;
-    this.size--;
     this.release(row);
   }
 
@@ -70,7 +71,6 @@ export class EntryPool<T> {
   reserve(rows: number): void {
     this.items = [];
     while (this.items.length < rows) this.add();
-    this.size = 0;
   }
 
   /** After rows were filled by hand: the others become free. */

@@ -31,6 +31,7 @@ export function crashNode(node: Node, inputSeq: number): void {
   node.arrivals.clear();
   node.ready.clear();
   node.later.clear();
+  node.timers.clear();
   node.freeSchedulers = node.schedulers;
 }
 

@@ -126,6 +126,7 @@ export function restoreSnapshot(node: Node, snapshot: NodeSnapshot, knownSeq = s
   node.ready.load(snapshot.ready);
   node.inbound.load(snapshot.inbound);
   node.later.load(snapshot.later, snapshot.laterFromUs);
+  node.timers.clear();
   for (const { handle, serial, to, message, causeSeq } of snapshot.timers) {
     node.timers.put(handle, serial, to, message, causeSeq);
   }

@@ -10,7 +10,7 @@ import { refuse } from "./answers.ts";
 import { localDelayUs, trueDelayUs } from "./clock.ts";
 import { TIMER } from "./later.ts";
 import type { Node } from "./node.ts";
-import { Pid, Ref, type Term } from "./term.ts";
+import { type Pid, Ref, type Term } from "./term.ts";
 import { TIMED_CLASS } from "./timed-queue.ts";
 
 export function sendAfter(node: Node, us: number, to: Pid | string, message: Term): Ref {
@@ -35,30 +35,27 @@ function newTimer(node: Node, us: number, to: Pid | string): Ref {
 }
 
 export function cancelTimer(node: Node, ref: Ref): number | false {
-  if (!isPending(node, ref)) return false;
-  const leftUs = timeLeftUs(node, ref);
+  const to = receiverOf(node, ref);
+  if (to === undefined) return false;
+  const leftUs = timeLeftUs(node, ref, to);
   node.later.cancel(ref.slot);
   node.timers.forget(ref.slot);
   return leftUs;
 }
 
 export function readTimer(node: Node, ref: Ref): number | false {
-  return isPending(node, ref) && timeLeftUs(node, ref);
+  const to = receiverOf(node, ref);
+  return to !== undefined && timeLeftUs(node, ref, to);
 }
 
 /** Of a pending timer; false when the process it is for has ended. */
-function timeLeftUs(node: Node, { slot }: Ref): number | false {
-  const to = node.timers.to(slot);
-  if (to instanceof Pid && node.find(to) === undefined) return false;
-  const leftUs = node.later.timeAt(slot) - node.nowUs;
+function timeLeftUs(node: Node, ref: Ref, to: Pid | string): number | false {
+  if (typeof to !== "string" && node.find(to) === undefined) return false;
+  const leftUs = node.later.timeAt(ref.slot) - node.nowUs;
   return node.clock === undefined ? leftUs : localDelayUs(node.clock, leftUs);
 }
 
-function isPending(node: Node, { node: home, slot, serial }: Ref): boolean {
-  return (
-    slot >= 0 &&
-    home === node.index &&
-    node.later.itemAt(slot) === TIMER &&
-    node.timers.serial(slot) === serial
-  );
+/** Undefined unless it names a timer of this node that is pending. */
+function receiverOf(node: Node, ref: Ref): Pid | string | undefined {
+  return ref.node === node.index ? node.timers.receiver(ref.slot, ref.serial) : undefined;
 }

@@ -2,17 +2,17 @@
  * The timers of a node: what each will send to whom. A row belongs to the entry of the timed queue with the same handle,
  * so that a timer needs no object of its own; there may be a million of them under way.
  *
- * Invariant: a row is the timer of a reference when both have the same serial. A timer that is gone keeps no message alive.
+ * Invariant: a row is the timer of a reference when both have the same serial. One that is gone has serial 0, and keeps no message alive.
  */
 
-import type { Address, Term } from "./term.ts";
+import type { Pid, Term } from "./term.ts";
 import type { TimedHandle } from "./timed-queue.ts";
 
 /** A timer as plain data. */
 export interface TimerRow {
   readonly handle: TimedHandle;
   readonly serial: number;
-  readonly to: Address;
+  readonly to: Pid | string;
   readonly message: Term;
   readonly causeSeq: number;
 }
@@ -26,7 +26,7 @@ export class TimerTable {
   private readonly pages: unknown[][] = [];
 
   // biome-ignore lint/complexity/useMaxParams: a million timers make no objects
-  put(handle: TimedHandle, serial: number, to: Address, message: Term, causeSeq: number): void {
+  put(handle: TimedHandle, serial: number, to: Pid | string, message: Term, causeSeq: number): void {
     while (this.pages.length <= handle >> PAGE_BITS) this.pages.push(new Array(PAGE_ROWS * CELLS));
     const page = this.pageOf(handle);
     const at = placeOf(handle);
@@ -36,12 +36,16 @@ export class TimerTable {
     page[at] = serial;
   }
 
-  /** Serial of the reference this row was made for. */
-  serial(handle: TimedHandle): number {
-    return this.pageOf(handle)[placeOf(handle)] as number;
+  /** Whom the timer of this row and serial is for; undefined when it is gone. */
+  receiver(handle: TimedHandle, serial: number): Pid | string | undefined {
+    if (handle < 0 || handle >> PAGE_BITS >= this.pages.length) return undefined;
+    const page = this.pageOf(handle);
+    const at = placeOf(handle);
+    return page[at] === serial ? (page[at + 1] as Pid | string) : undefined;
   }
-  to(handle: TimedHandle): Address {
-    return this.pageOf(handle)[placeOf(handle) + 1] as Address;
+
+  to(handle: TimedHandle): Pid | string {
+    return this.pageOf(handle)[placeOf(handle) + 1] as Pid | string;
   }
   message(handle: TimedHandle): Term {
     return this.pageOf(handle)[placeOf(handle) + 2] as Term;
@@ -59,11 +63,18 @@ export class TimerTable {
 
   /** The timer has fired or is cancelled. */
   forget(handle: TimedHandle): void {
-    this.pageOf(handle)[placeOf(handle) + 2] = undefined;
+    const page = this.pageOf(handle);
+    const at = placeOf(handle);
+    page[at] = 0;
+    page[at + 2] = undefined;
+  }
+
+  clear(): void {
+    this.pages.length = 0;
   }
 
   row(handle: TimedHandle): TimerRow {
-    const serial = this.serial(handle);
+    const serial = this.pageOf(handle)[placeOf(handle)] as number;
     return {
       handle,
       serial,
