@@ -26,6 +26,11 @@ export class Ring<T> {
     return value;
   }
 
+  /** The value that has so many before it; there must be one. */
+  at(index: number): T {
+    return this.slots[(this.head + index) & (this.slots.length - 1)] as T;
+  }
+
   clear(): void {
     while (this.length > 0) this.shift();
   }

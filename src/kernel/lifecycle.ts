@@ -97,8 +97,18 @@ function dropOwned(node: Node, process: Process): void {
 function releaseSenders(node: Node, pids: readonly Pid[]): void {
   for (const pid of pids) {
     const sender = node.find(pid);
-    if (sender !== undefined) node.release(sender);
+    if (sender !== undefined) release(node, sender);
   }
+}
+
+/** Takes one hold off a suspended process and lets it go on when it was the last. */
+export function release(node: Node, process: Process): void {
+  const parts = process.parts();
+  if (parts.suspensions === 0) return;
+  parts.suspensions--;
+  if (parts.suspensions > 0 || parts.isHung) return;
+  process.status &= ~STATUS.suspended;
+  if ((process.status & STATUS.busy) === 0) node.makeReady(process);
 }
 
 /** Takes a process out of its node without telling anybody. */

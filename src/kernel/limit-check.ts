@@ -1,6 +1,6 @@
 /** Enforcing the limits of a process: see `limits.ts` for what each policy means. */
 
-import { terminate } from "./lifecycle.ts";
+import { release, terminate } from "./lifecycle.ts";
 import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
 import { type RemoteSignal, SIGNAL } from "./signal.ts";
@@ -70,7 +70,7 @@ export function senderRelief(node: Node, process: Process): void {
   parts.heldSenders = undefined;
   for (const pid of held ?? []) {
     const sender = node.find(pid);
-    if (sender !== undefined) node.release(sender);
+    if (sender !== undefined) release(node, sender);
   }
 }
 

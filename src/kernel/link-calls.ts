@@ -6,6 +6,7 @@ import type { Node } from "./node.ts";
 import { type AliasMode, type Process, STATUS } from "./process.ts";
 import { SelfExit } from "./raise.ts";
 import { SIGNAL, type SignalKind } from "./signal.ts";
+import { SIGNAL_STRIDE } from "./signal-queue.ts";
 import { dropAlias, dropWatch } from "./signals.ts";
 import { isTagged, Pid, Ref, type RemoteName, type Term } from "./term.ts";
 import { isElsewhere, unwatch, type Watch, watch } from "./watch.ts";
@@ -13,6 +14,7 @@ import { isElsewhere, unwatch, type Watch, watch } from "./watch.ts";
 /** exit/2. A signal to oneself acts at once; `kill` cannot be trapped. */
 export function exitTo(node: Node, process: Process, to: Pid, reason: Term): void {
   if (to !== process.pid) {
+    node.exitSentInSeq = node.currentSeq;
     node.emit(SIGNAL.exit, to, ["EXIT", process.pid, reason]);
     return;
   }
@@ -36,13 +38,22 @@ function keepNotice(node: Node, process: Process, notice: Term): void {
 /** is_process_alive/1: signals the caller has sent to the process before are taken into account. */
 export function isAlive(node: Node, process: Process, pid: Pid): boolean {
   const target = pid.node === node.index ? node.find(pid) : refuse(node, "badarg");
-  return target !== undefined && (!node.arrivals.mayHoldExit || outlivesSignals(node, process, target));
+  if (target === undefined) return false;
+  return (
+    (!node.arrivals.mayHoldExit && node.exitSentInSeq !== node.currentSeq) || !isDoomed(node, process, target)
+  );
 }
 
-function outlivesSignals(node: Node, process: Process, target: Process): boolean {
-  const doom = node.arrivals.findExit(target.pid, process.pid);
-  const reason = (doom as readonly Term[] | undefined)?.[2];
-  return doom === undefined || (reason !== "kill" && (reason === "normal" || target.trapExit));
+/** Whether an exit signal of the caller is going to end the target: one that is under way, or leaves when the caller's time is spent. */
+function isDoomed(node: Node, process: Process, target: Process): boolean {
+  const notices = node.arrivals.mayHoldExit ? node.arrivals.exitsBetween(target.pid, process.pid) : [];
+  const outbox = (node.exitSentInSeq === node.currentSeq && process.rare?.outbox) || [];
+  for (let at = 0; at < outbox.length; at += SIGNAL_STRIDE)
+    if (outbox[at] === SIGNAL.exit && outbox[at + 1] === target.pid) notices.push(outbox[at + 3] as Term);
+  return notices.some((notice) => {
+    const reason = (notice as readonly Term[])[2];
+    return reason === "kill" || (reason !== "normal" && !target.trapExit && !target.isHung);
+  });
 }
 
 /**

@@ -107,6 +107,8 @@ export class Node {
   /** The event that it runs in, and the virtual time it has spent in it. */
   currentSeq = 0;
   spentUs = 0;
+  /** The newest event in which exit/2 was called: a hint, and no part of the state. */
+  exitSentInSeq = 0;
   readonly roll = new Roll();
   /** How far the answers of the running frame have been replayed; -1 while they are recorded. */
   replayCursor = -1;
@@ -268,16 +270,6 @@ export class Node {
     if ((process.status & STATUS.queued) !== 0) return;
     process.status |= STATUS.queued;
     this.ready.push(process.pid);
-  }
-
-  /** Takes one hold off a suspended process and lets it go on when it was the last. */
-  release(process: Process): void {
-    const parts = process.parts();
-    if (parts.suspensions === 0) return;
-    parts.suspensions--;
-    if (parts.suspensions > 0 || parts.isHung) return;
-    process.status &= ~STATUS.suspended;
-    if ((process.status & STATUS.busy) === 0) this.makeReady(process);
   }
 
   /** Starts the node: spawns `mfa` as its first process. `inputSeq` is the journal entry that asked for it, or 0. */

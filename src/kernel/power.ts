@@ -3,7 +3,7 @@
  * cause is an entry of the journal (or another event), so that every why-chain ends somewhere.
  */
 
-import { bury, terminate } from "./lifecycle.ts";
+import { bury, release, terminate } from "./lifecycle.ts";
 import type { Node } from "./node.ts";
 import { SIGNAL } from "./signal.ts";
 import { Pid, type Term } from "./term.ts";
@@ -103,7 +103,7 @@ export function resumeFromOutside(node: Node, pid: Pid, inputSeq: number): boole
   const process = node.find(pid);
   if (process === undefined || process.suspensions === 0) return false;
   node.currentSeq = node.record(EVENT_KIND.input, process, undefined, INPUT_NODE, inputSeq, "resume");
-  node.release(process);
+  release(node, process);
   return true;
 }
 

@@ -39,11 +39,12 @@ test("the queue of arrivals is a list, however its signals lie in front and in b
         }
         const exits = model.filter(([kind]) => kind === SIGNAL.exit);
         if (exits.length > 0) expect(queue.mayHoldExit).toBe(true);
-        expect([queue.length, queue.findExit(to, from), queue.mayHoldExit]).toEqual([
+        expect([queue.length, queue.exitsBetween(to, from), queue.mayHoldExit]).toEqual([
           model.length,
-          exits[0]?.[3],
+          exits.map((signal) => signal[3]),
           exits.length > 0,
         ]);
+        expect(queue.exitsBetween(from, to)).toEqual([]);
         expect(queue.toArray()).toEqual(model.flat());
       }
     }),

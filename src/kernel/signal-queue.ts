@@ -9,12 +9,14 @@
  */
 
 import { Ring } from "../base/index.ts";
+import { ExitsUnderWay, type Waiting } from "./exits-under-way.ts";
 import { SIGNAL, type SignalKind } from "./signal.ts";
 import type { Address, Pid, Term } from "./term.ts";
 
 /** kind, to, from, body, cause sequence. The cause is always an event of this node. */
 export const SIGNAL_STRIDE = 5;
-const BLOCK = 128 * SIGNAL_STRIDE;
+const BLOCK_SIGNALS = 128;
+const BLOCK = BLOCK_SIGNALS * SIGNAL_STRIDE;
 /** Copying it is the quickest way to an empty block. Spread, so that the engine knows it to be without holes. */
 const emptyBlock: readonly unknown[] = [...new Array<unknown>(BLOCK)];
 /** Signals after which `front` is made anew, so that it is as young as they are. */
@@ -28,7 +30,7 @@ class Arrival {
   causeSeq = 0;
 }
 
-export class SignalQueue {
+export class SignalQueue implements Waiting {
   length = 0;
   /** False when it is known that no entry is a signal of exit/2. */
   mayHoldExit = false;
@@ -42,6 +44,8 @@ export class SignalQueue {
   private tailAt = 0;
   /** Blocks after the head's, oldest first. */
   private readonly next = new Ring<unknown[]>();
+  private blocksLeft = 0;
+  private readonly exits = new ExitsUnderWay();
 
   // biome-ignore lint/complexity/useMaxParams: the hot path allocates no options object
   push(kind: SignalKind, to: Address, from: Pid | undefined, body: Term, causeSeq: number): void {
@@ -77,19 +81,27 @@ export class SignalQueue {
     return headAt;
   }
 
-  /** Body of the oldest signal of exit/2 from one process to another, or undefined. Searches the whole queue. */
-  findExit(to: Pid, from: Pid): Term {
-    const { front } = this;
-    this.mayHoldExit = this.length > this.inBlocks && front.kind === SIGNAL.exit;
-    if (this.mayHoldExit && front.to === to && front.from === from) return front.body;
-    for (const block of [this.head, ...this.next.toArray()]) {
-      for (let at = block === this.head ? this.headAt : 0; at < BLOCK; at += SIGNAL_STRIDE) {
-        if (block[at] !== SIGNAL.exit) continue;
-        this.mayHoldExit = true;
-        if (block[at + 1] === to && block[at + 2] === from) return block[at + 3] as Term;
-      }
-    }
-    return undefined;
+  /** Bodies of the signals of exit/2 from one process to another, oldest first. */
+  exitsBetween(to: Pid, from: Pid): Term[] {
+    const { front, exits } = this;
+    const isInFront = this.length > this.inBlocks && front.kind === SIGNAL.exit;
+    this.mayHoldExit = exits.update(this) || isInFront;
+    const later = exits.between(to, from, this);
+    return isInFront && front.to === to && front.from === from ? [front.body, ...later] : later;
+  }
+
+  get firstPlace(): number {
+    return this.blocksLeft * BLOCK_SIGNALS + this.headAt / SIGNAL_STRIDE;
+  }
+
+  get endPlace(): number {
+    return this.firstPlace + this.inBlocks;
+  }
+
+  cell(place: number, cell: number): unknown {
+    const after = Math.floor(place / BLOCK_SIGNALS) - this.blocksLeft;
+    const block = after === 0 ? this.head : this.next.at(after - 1);
+    return block[(place % BLOCK_SIGNALS) * SIGNAL_STRIDE + cell];
   }
 
   clear(): void {
@@ -129,6 +141,7 @@ export class SignalQueue {
 
   private leaveBlock(): void {
     this.head = this.next.shift();
+    this.blocksLeft++;
     this.headAt = 0;
   }
 

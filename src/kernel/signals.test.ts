@@ -182,12 +182,12 @@ describe("a process that has failed but is still busy", () => {
 });
 
 describe("asking whether a process is alive", () => {
-  const asker = (options: { readonly traps: boolean; readonly reason: Term }): Functions => ({
+  const asker = (options: { readonly traps: boolean; readonly reasons: readonly Term[] }): Functions => ({
     *main(ctx: Context) {
       const other = ctx.spawn(["t", "other", [options.traps]]);
       yield* receiveWithin(10);
       ctx.emit("before", ctx.isAlive(other));
-      ctx.exit(other, options.reason);
+      for (const reason of options.reasons) ctx.exit(other, reason);
       ctx.emit("after", ctx.isAlive(other));
     },
     *other(ctx: Context, traps: boolean) {
@@ -196,19 +196,26 @@ describe("asking whether a process is alive", () => {
     },
   });
 
+  // As OTP 25 answers.
   test.each([
-    { traps: false, reason: "kill", after: false },
-    { traps: true, reason: "kill", after: false },
-    { traps: false, reason: "boom", after: false },
-    { traps: true, reason: "boom", after: true },
-    { traps: false, reason: "normal", after: true },
-  ])("comes after what the asker has sent: trap $traps, exit $reason", ({ traps, reason, after }) => {
-    const { node, log } = world(asker({ traps, reason }));
-    runAll(node);
-    expect(log).toEqual([
-      ["before", true],
-      ["after", after],
-    ]);
+    { traps: false, reasons: ["kill"], after: false },
+    { traps: true, reasons: ["kill"], after: false },
+    { traps: false, reasons: ["boom"], after: false },
+    { traps: true, reasons: ["boom"], after: true },
+    { traps: false, reasons: ["normal"], after: true },
+    { traps: false, reasons: ["normal", "boom"], after: false },
+    { traps: true, reasons: ["boom", "kill"], after: false },
+    { traps: true, reasons: ["boom", "normal"], after: true },
+  ])("comes after what the asker has sent: trap $traps, exits $reasons", ({ traps, reasons, after }) => {
+    // With a cost, signals leave only when the turn's time is over.
+    for (const handlerCostUs of [0, 3]) {
+      const { node, log } = world(asker({ traps, reasons }), { handlerCostUs });
+      runAll(node);
+      expect(log).toEqual([
+        ["before", true],
+        ["after", after],
+      ]);
+    }
   });
 });
 

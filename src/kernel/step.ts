@@ -15,6 +15,7 @@ import {
 } from "./activation.ts";
 import { finishSync } from "./barrier.ts";
 import { type Later, TIMER } from "./later.ts";
+import { release } from "./lifecycle.ts";
 import type { Node } from "./node.ts";
 import { STATUS } from "./process.ts";
 import { CAST_TAG, SIGNAL, type SignalKind } from "./signal.ts";
@@ -144,7 +145,7 @@ function handleDue(node: Node, item: Later): void {
       return;
     case "release": {
       const process = node.find(item.pid);
-      if (process !== undefined) node.release(process);
+      if (process !== undefined) release(node, process);
       return;
     }
     case "sync":

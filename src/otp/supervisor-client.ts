@@ -5,7 +5,6 @@ import { checkSpecs } from "./child-check.ts";
 import type { ChildSpec, ChildType, Modules } from "./child-spec.ts";
 import { call } from "./server-call.ts";
 import type { ServerName } from "./server-name.ts";
-import type { StartResult } from "./server-results.ts";
 import { startSupervisor } from "./supervisor.ts";
 
 export type ChildListing = readonly [
@@ -30,12 +29,7 @@ function ask<T>(ctx: Context, sup: ServerName, request: Term): Blocking<T> {
 }
 
 export const supervisor = {
-  startLink: startSupervisor as (
-    ctx: Context,
-    module: string,
-    args: Term,
-    options?: { readonly name?: string },
-  ) => Blocking<StartResult>,
+  startLink: startSupervisor,
   /** A new child of this specification; under simple_one_for_one a list of extra arguments. */
   startChild: (ctx: Context, sup: ServerName, spec: ChildSpec | readonly Term[]) =>
     ask<Start>(ctx, sup, ["start_child", spec]),

@@ -1,0 +1,48 @@
+/**
+ * The signals of exit/2 that wait in a node's blocks of arrivals, by receiver and sender: what `is_process_alive` has to know. They are
+ * read when somebody asks, each place once, so neither sending nor asking costs more among many.
+ *
+ * Invariant: a cache, and no part of the node's state. It knows all exits from the first place that still waits up to `readTo`.
+ */
+
+import { Rows } from "./rows.ts";
+import { SIGNAL } from "./signal.ts";
+import type { Pid, Term } from "./term.ts";
+
+/** Signals in order, at places that count up for ever. */
+export interface Waiting {
+  readonly firstPlace: number;
+  readonly endPlace: number;
+  /** kind, to, from, body. */
+  cell(place: number, cell: 0 | 1 | 2 | 3): unknown;
+}
+
+type Exit = { readonly place: number; readonly notice: Term };
+
+export class ExitsUnderWay {
+  private byPair = new Rows<Exit[]>();
+  private readTo = 0;
+  private lastPlace = -1;
+
+  /** Catches up with what has been sent and handled; whether an exit waits. */
+  update(waiting: Waiting): boolean {
+    const { firstPlace, endPlace } = waiting;
+    if (this.lastPlace < firstPlace && this.byPair.size > 0) this.byPair = new Rows();
+    for (let place = Math.max(this.readTo, firstPlace); place < endPlace; place++) {
+      if (waiting.cell(place, 0) !== SIGNAL.exit) continue;
+      const pair = [waiting.cell(place, 1), waiting.cell(place, 2)] as Pid[];
+      const exit = { place, notice: waiting.cell(place, 3) as Term };
+      if (!this.byPair.setNew(pair, [exit])) this.byPair.get(pair)?.push(exit);
+      this.lastPlace = place;
+    }
+    this.readTo = endPlace;
+    return this.lastPlace >= firstPlace;
+  }
+
+  /** The notices of those from one process to another that wait, oldest first; after `update`. */
+  between(to: Pid, from: Pid, { firstPlace }: Waiting): Term[] {
+    return (this.byPair.get([to, from]) ?? []).flatMap(({ place, notice }) =>
+      place < firstPlace ? [] : [notice],
+    );
+  }
+}
