@@ -29,6 +29,7 @@ import {
   type Term,
   takeSnapshot,
 } from "./index.ts";
+import { release } from "./lifecycle.ts";
 
 type Functions = NonNullable<Module["functions"]>;
 type Sent = readonly [atUs: number, body: Term];
@@ -256,7 +257,7 @@ describe("a process that hangs", () => {
     node.arrivals.push(0, process.pid, undefined, "hello", 0);
     runUntil(node, 10);
     expect({ alive: process.alive, log }).toEqual({ alive: true, log: [] });
-    node.release(process);
+    release(node, process);
     runUntil(node, 10);
     expect(log).toEqual([]);
     exitFromOutside(node, process.pid, "kill", 2);

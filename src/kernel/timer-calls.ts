@@ -48,10 +48,10 @@ export function readTimer(node: Node, ref: Ref): number | false {
   return to !== undefined && timeLeftUs(node, ref, to);
 }
 
-/** Of a pending timer; false when the process it is for has ended. */
+/** Of a pending timer, from the caller's present on; false when the process it is for has ended. */
 function timeLeftUs(node: Node, ref: Ref, to: Pid | string): number | false {
   if (typeof to !== "string" && node.find(to) === undefined) return false;
-  const leftUs = node.later.timeAt(ref.slot) - node.nowUs;
+  const leftUs = Math.max(0, node.later.timeAt(ref.slot) - node.nowUs - node.spentUs);
   return node.clock === undefined ? leftUs : localDelayUs(node.clock, leftUs);
 }
 

@@ -8,7 +8,7 @@ import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { compareTraces } from "../../testkit/conformance/compare.ts";
 import type { ConformanceCase } from "./json.ts";
-import { runScenario } from "./run-case.ts";
+import { type Machine, runScenario } from "./run-case.ts";
 
 const SUITES: Readonly<Record<string, number>> = {
   supervisor: 178,
@@ -22,6 +22,11 @@ const SUITES: Readonly<Record<string, number>> = {
 
 const KNOWN_GAPS: readonly string[] = [];
 
+/** The trace hangs on who is quicker: a busy supervisor or who asks it; a child with no time to shut down or its killer. */
+function isRace({ id, scenario }: ConformanceCase, schedulers: number): boolean {
+  return id === "supervisor/ggoao64" || (schedulers > 1 && /"shutdown":0\b/.test(JSON.stringify(scenario)));
+}
+
 function corpus(suite: string): readonly ConformanceCase[] {
   const file = new URL(`./corpus/${suite}.jsonl.gz`, import.meta.url);
   const lines = gunzipSync(readFileSync(file)).toString("utf8").split("\n");
@@ -29,8 +34,8 @@ function corpus(suite: string): readonly ConformanceCase[] {
 }
 
 /** What is wrong with a scenario's trace, or undefined. */
-function wrongWith({ scenario, expect: expected }: ConformanceCase): string | undefined {
-  const difference = compareTraces(expected ?? { steps: [] }, runScenario(scenario));
+function wrongWith({ scenario, expect: expected }: ConformanceCase, machine?: Machine): string | undefined {
+  const difference = compareTraces(expected ?? { steps: [] }, runScenario(scenario, machine));
   if (difference === undefined) return undefined;
   const { step, where, want, have } = difference;
   const does = JSON.stringify(scenario.steps[step]);
@@ -49,6 +54,13 @@ describe.each(Object.entries(SUITES))("%s", (suite, count) => {
     expect(unexpected).toEqual([]);
     const closed = gaps.filter((id) => !wrong.some(([wrongId]) => wrongId === id));
     expect(closed, "these pass now: take them out of KNOWN_GAPS").toEqual([]);
+  });
+
+  test.each([1, 2, 8])("and so where every turn takes time, on %i schedulers", (schedulers) => {
+    const wrong = corpus(suite).flatMap((one) =>
+      isRace(one, schedulers) ? [] : (wrongWith(one, { schedulers, handlerCostUs: 1 }) ?? []),
+    );
+    expect(wrong).toEqual([]);
   });
 });
 

@@ -109,8 +109,9 @@ function timer(run: Run, op: Op): Json {
   return shown(run, ref);
 }
 
+/** Whole milliseconds, as Erlang has them. */
 function remaining(us: number | false): Json {
-  return us === false ? false : us / MS_US;
+  return us === false ? false : Math.round(us / MS_US);
 }
 
 export const PROCESS_OPERATIONS: OperationTable = {

@@ -1,6 +1,6 @@
 /** Runs one scenario on a fresh node and answers its trace. */
 
-import { createCode, EVENT_KIND, Node, SIGNAL } from "../../kernel/index.ts";
+import { createCode, EVENT_KIND, Node, type NodeOptions, SIGNAL } from "../../kernel/index.ts";
 import { OTP_MODULES } from "../../otp/index.ts";
 import { actorModule } from "./actor.ts";
 import { agentFixture } from "./agent-operations.ts";
@@ -16,7 +16,13 @@ import { World } from "./world.ts";
 /** More events than any scenario causes: a run that goes on past it is caught in a circle. */
 const EVENTS_MAX = 200_000;
 
-export function runScenario(scenario: Scenario): ScenarioTrace {
+/** What a step waits for beyond its time when handlers cost some: far less than the millisecond that scenarios count in. */
+const SLACK_US = 20;
+
+/** One scheduler on which nothing takes time, unless said. */
+export type Machine = Pick<NodeOptions, "schedulers" | "handlerCostUs">;
+
+export function runScenario(scenario: Scenario, machine: Machine = {}): ScenarioTrace {
   const world = new World();
   const code = createCode([
     ...OTP_MODULES,
@@ -26,7 +32,7 @@ export function runScenario(scenario: Scenario): ScenarioTrace {
     taskFixture(world),
     agentFixture(world),
   ]);
-  const node = new Node({ index: NODE_INDEX, seed: 1, code, traceCapacity: 1 << 10 });
+  const node = new Node({ index: NODE_INDEX, seed: 1, code, traceCapacity: 1 << 10, ...machine });
   world.node = node;
   const actors = scenario.actors.map((actor) =>
     typeof actor === "string"
@@ -54,7 +60,8 @@ export function runScenario(scenario: Scenario): ScenarioTrace {
 
 /** Lets everything happen that is due up to a time, and notes who has ended. */
 function settle(node: Node, world: World, untilUs: number): void {
-  for (let events = 0; node.nextTimeUs() <= untilUs; events++) {
+  const slackUs = node.handlerCostUs > 0 ? SLACK_US : 0;
+  for (let events = 0; node.nextTimeUs() <= Math.max(untilUs, node.nowUs + slackUs); events++) {
     if (events > EVENTS_MAX) throw new Error("the scenario does not come to rest");
     const before = node.trace.seq;
     node.step();
