@@ -36,7 +36,8 @@ it("hands signals out by time, then by source, then as they were sent, also acro
           nowUs = first.timeUs;
           expect(inbound.take()).toBe(first.signal);
         }
-        expect([inbound.size, inbound.nextUs]).toEqual([model.length, model[0]?.timeUs ?? Infinity]);
+        expect(inbound.size).toBe(model.length);
+        if (model.length > 0) expect(inbound.nextUs).toBe(model[0]?.timeUs);
       }
       expect(inbound.entries()).toEqual(model);
     }),

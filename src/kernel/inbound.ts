@@ -39,8 +39,8 @@ keepSpecimen(new Wagon(0, 0, 0, undefined as never));
 
 export class Inbound {
   size = 0;
-  /** When the next one arrives; Infinity when none is under way. */
-  nextUs = Number.POSITIVE_INFINITY;
+  /** When the next one arrives, if there is one. Never Infinity, for which engines would give it a box. */
+  nextUs = 0;
   /** The first wagon of each train. */
   private trains: Wagon[] = [];
   /** The newest signal, while it is under way. */
@@ -80,7 +80,6 @@ export class Inbound {
   /** Replaces the content by entries as `entries` gives them. */
   load(entries: readonly Incoming[]): void {
     this.size = 0;
-    this.nextUs = Number.POSITIVE_INFINITY;
     this.trains = [];
     this.newest = undefined;
     for (const { timeUs, fromNode, seq, signal } of entries) this.add(timeUs, fromNode, seq, signal);
@@ -97,11 +96,9 @@ export class Inbound {
     const { trains } = this;
     if (end === this.newest) this.newest = undefined;
     const last = trains.pop() as Wagon;
-    if (trains.length === 0) this.nextUs = Number.POSITIVE_INFINITY;
-    else {
-      rise(trains, sinkHole(trains), last);
-      this.nextUs = (trains[0] as Wagon).timeUs;
-    }
+    if (trains.length === 0) return;
+    rise(trains, sinkHole(trains), last);
+    this.nextUs = (trains[0] as Wagon).timeUs;
   }
 }
 

@@ -26,7 +26,7 @@ import { Inbound } from "./inbound.ts";
 import type { Later } from "./later.ts";
 import { spawnProcess } from "./lifecycle.ts";
 import type { NodeOptions } from "./node-options.ts";
-import { Prelude } from "./prelude.ts";
+import { PRELUDE } from "./prelude.ts";
 import { type Process, STATUS } from "./process.ts";
 import { NodeContext } from "./process-context.ts";
 import { Roll } from "./roll.ts";
@@ -112,7 +112,7 @@ export class Node {
   readonly roll = new Roll();
   /** How far the answers of the running frame have been replayed; -1 while they are recorded. */
   replayCursor = -1;
-  readonly prelude = new Prelude();
+  readonly prelude = PRELUDE;
 
   constructor(options: NodeOptions) {
     assert(Number.isInteger(options.index) && options.index >= 0, "a node's index is a whole number from 0");
@@ -158,7 +158,7 @@ export class Node {
     if (this.paused) return Number.POSITIVE_INFINITY;
     if (this.arrivals.length > 0) return this.nowUs;
     if (this.ready.length > 0 && this.freeSchedulers > 0) return this.nowUs;
-    const { nextUs } = this.inbound;
+    const nextUs = this.inbound.size === 0 ? Number.POSITIVE_INFINITY : this.inbound.nextUs;
     if (nextUs <= this.nowUs) return this.nowUs;
     return this.later.size === 0 ? nextUs : Math.max(this.nowUs, Math.min(nextUs, this.later.peekTime()));
   }

@@ -14,7 +14,7 @@ import { Mishaps } from "./mishaps.ts";
 const KEPT = 1024;
 const NOTHING: readonly unknown[] = [...new Array<unknown>(KEPT)];
 
-export class Prelude {
+class Prelude {
   /** Answers so far. */
   count = 0;
   private readonly answers: unknown[] = NOTHING.slice();
@@ -49,3 +49,6 @@ export class Prelude {
       );
   }
 }
+
+/** One for all nodes, since one turn runs at a time: it stays in the processor's cache however many there are. */
+export const PRELUDE = new Prelude();

@@ -12,20 +12,18 @@
 
 import { assert } from "../base/index.ts";
 import { DueList } from "./due-list.ts";
-import { DOUBLES, EntryPool, NEXT, NONE, SEQ, SLOT, WORDS } from "./entry-pool.ts";
+import { DOUBLES, NEXT, NONE, SEQ, SLOT, WORDS } from "./entry-pool.ts";
 import { compareTimed, type TimedEntry, type TimedHandle, type TimedQueue } from "./timed-queue.ts";
 import { WheelSlots } from "./wheel-slots.ts";
 
 /** Stands for the slot of entries whose time has come. */
 const DUE = -1;
 
-export class TimingWheel<T> implements TimedQueue<T> {
+export class TimingWheel<T> extends WheelSlots<T> implements TimedQueue<T> {
   size = 0;
   poppedTimeUs = 0;
   poppedSeq = 0;
   poppedHandle = NONE;
-  private readonly pool = new EntryPool<T>();
-  private readonly slots = new WheelSlots(this.pool);
   /** Handles whose time is the cursor's. */
   readonly due = new DueList(this.pool);
   /** The entry that waits outside, if it has an item, and the row that is kept for it. */
@@ -38,7 +36,7 @@ export class TimingWheel<T> implements TimedQueue<T> {
   private nextUs = Number.POSITIVE_INFINITY;
 
   insert(timeUs: number, order: number, seq: number, item: T): TimedHandle {
-    assert(timeUs >= this.slots.cursorUs, "nothing can be due in the past");
+    assert(timeUs >= this.cursorUs, "nothing can be due in the past");
     if (this.newestItem !== undefined) this.admitNewest();
     this.newestItem = item;
     this.newestUs = timeUs;
@@ -72,7 +70,7 @@ export class TimingWheel<T> implements TimedQueue<T> {
     if (this.size === 0) return undefined;
     this.size--;
     const item = this.isNewestNext() ? this.popNewest() : this.popRow();
-    this.poppedTimeUs = this.slots.cursorUs;
+    this.poppedTimeUs = this.cursorUs;
     return item;
   }
 
@@ -82,20 +80,20 @@ export class TimingWheel<T> implements TimedQueue<T> {
   }
 
   clear(): void {
-    this.load([], this.slots.cursorUs);
+    this.load([], this.cursorUs);
   }
 
   load(entries: readonly TimedEntry<T>[], nowUs: number): void {
     const pool = this.pool;
-    this.slots.clear();
+    this.vacateAll();
     this.dropNewest();
     this.due.clear();
     this.poppedTimeUs = nowUs;
-    this.slots.moveCursor(nowUs);
+    this.moveCursor(nowUs);
     pool.reserve(entries.reduce((rows, { handle }) => Math.max(rows, handle + 1), 0));
     for (const { handle, timeUs, order, seq, item } of entries) {
       pool.fill(handle, timeUs, order, seq, item);
-      this.slots.place(handle, timeUs);
+      this.place(handle, timeUs);
     }
     pool.collectFree();
     this.spare = pool.take();
@@ -106,12 +104,12 @@ export class TimingWheel<T> implements TimedQueue<T> {
   /** Whether it would be alone in the earliest slot: then the cursor can go there, and nothing else has to move. */
   private isNewestNext(): boolean {
     if (this.newestItem === undefined || this.newestUs >= this.nextUs || !this.due.isEmpty) return false;
-    return this.slots.isEmpty || this.slots.slotFor(this.newestUs) < this.slots.earliestSlot();
+    return this.isVacant || this.slotFor(this.newestUs) < this.earliestSlot();
   }
 
   private popNewest(): T {
     const item = this.newestItem as T;
-    this.slots.moveCursor(this.newestUs);
+    this.moveCursor(this.newestUs);
     this.poppedSeq = this.newestSeq;
     this.poppedHandle = this.spare;
     this.dropNewest();
@@ -141,32 +139,31 @@ export class TimingWheel<T> implements TimedQueue<T> {
     this.spare = this.pool.take();
     this.dropNewest();
     if (timeUs < this.nextUs) this.nextUs = timeUs;
-    if (timeUs === this.slots.cursorUs && !this.due.isEmpty) {
+    if (timeUs === this.cursorUs && !this.due.isEmpty) {
       this.pool.words[row * WORDS + SLOT] = DUE;
       this.due.insert(row);
-    } else this.slots.place(row, timeUs);
+    } else this.place(row, timeUs);
   }
 
   private remove(row: number): void {
     const slot = this.pool.words[row * WORDS + SLOT] as number;
     if (slot === DUE) this.due.cancel(row);
-    else this.slots.unlink(row, slot);
+    else this.unlink(row, slot);
     if (this.pool.timeAt(row) === this.nextUs) this.nextUs = Number.NaN;
     this.pool.give(row);
   }
 
   private lookUpNext(): number {
-    if (!this.due.isEmpty) return this.slots.cursorUs;
-    return this.slots.isEmpty ? Number.POSITIVE_INFINITY : this.slots.minUsOf(this.slots.earliestSlot());
+    if (!this.due.isEmpty) return this.cursorUs;
+    return this.isVacant ? Number.POSITIVE_INFINITY : this.minUsOf(this.earliestSlot());
   }
 
   /** Moves the cursor to the earliest time, and takes the first entry of that time. Most are alone in their slot. */
   private advance(): number {
-    const { slots } = this;
-    const slot = slots.earliestSlot();
-    const first = slots.firstOf(slot);
-    slots.moveCursor(slots.minUsOf(slot));
-    slots.vacate(slot);
+    const slot = this.earliestSlot();
+    const first = this.firstOf(slot);
+    this.moveCursor(this.minUsOf(slot));
+    this.vacate(slot);
     if (this.pool.words[first * WORDS + NEXT] === NONE) return first;
     this.cascade(first);
     return this.due.take();
@@ -174,8 +171,7 @@ export class TimingWheel<T> implements TimedQueue<T> {
 
   /** Puts a list of entries where they belong now that the cursor is among them: into `due`, or into lower levels. */
   private cascade(first: number): void {
-    const { pool, due } = this;
-    const { cursorUs } = this.slots;
+    const { pool, due, cursorUs } = this;
     due.clear();
     for (let row = first; row !== NONE; ) {
       const after = pool.words[row * WORDS + NEXT] as number;
@@ -183,7 +179,7 @@ export class TimingWheel<T> implements TimedQueue<T> {
       if (timeUs === cursorUs) {
         pool.words[row * WORDS + SLOT] = DUE;
         due.add(row);
-      } else this.slots.place(row, timeUs);
+      } else this.place(row, timeUs);
       row = after;
     }
     due.sort();

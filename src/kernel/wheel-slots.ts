@@ -4,76 +4,76 @@
  *
  * Invariants
  * - All entries of a lower level are earlier than all of a higher one; in a level, slots are in order of time.
- * - `slotMinUs` of an occupied slot is the time of its earliest entry, or NaN when that has to be looked up.
+ * - `MIN_US` of an occupied slot is the time of its earliest entry, or NaN when that has to be looked up.
  */
 
-import { type EntryPool, NEXT, NONE, PREVIOUS, SLOT, WORDS } from "./entry-pool.ts";
+import { EntryPool, NEXT, NONE, PREVIOUS, SLOT, WORDS } from "./entry-pool.ts";
 
 const LEVELS = 7;
 const SLOTS = 256;
+/** Of a slot's four words, and of its two doubles. */
+const FIRST = 0;
+const LAST = 1;
+const MIN_US = 1;
 /** Times are split in two parts of which each fits into 31 bits: bytes 0–2, and bytes 3–6. */
 const LOW_SPAN = 0x100_0000;
 
-export class WheelSlots {
-  private readonly pool: EntryPool<unknown>;
-  /** The ends of each slot's list; in an empty slot `last` is NONE. */
-  private readonly first = new Int32Array(LEVELS * SLOTS);
-  private readonly last = new Int32Array(LEVELS * SLOTS).fill(NONE);
-  private readonly slotMinUs = new Float64Array(LEVELS * SLOTS);
+/** A base, not a part: among a thousand nodes each object more is a wait for memory. */
+export abstract class WheelSlots<T> {
+  protected readonly pool = new EntryPool<T>();
+  /** Of each slot, in one line of the cache: the ends of its list, of which `LAST` is NONE while it is empty, and its earliest time. */
+  private readonly ends = new Int32Array(LEVELS * SLOTS * 4).fill(NONE);
+  private readonly times = new Float64Array(this.ends.buffer);
   /** One bit per slot that is not empty, eight words per level. */
   private readonly occupied = new Int32Array(LEVELS * (SLOTS / 32));
   /** One bit for each two of those words, unless both are 0. */
   private summary = 0;
-  cursorUs = 0;
+  protected cursorUs = 0;
   private cursorHigh = 0;
   private cursorLow = 0;
 
-  constructor(pool: EntryPool<unknown>) {
-    this.pool = pool;
-  }
-
-  get isEmpty(): boolean {
+  protected get isVacant(): boolean {
     return this.summary === 0;
   }
 
-  firstOf(slot: number): number {
-    return this.first[slot] as number;
+  protected firstOf(slot: number): number {
+    return this.ends[4 * slot + FIRST] as number;
   }
 
-  clear(): void {
-    this.last.fill(NONE);
+  protected vacateAll(): void {
+    this.ends.fill(NONE);
     this.occupied.fill(0);
     this.summary = 0;
   }
 
-  moveCursor(timeUs: number): void {
+  protected moveCursor(timeUs: number): void {
     this.cursorUs = timeUs;
     this.cursorHigh = (timeUs / LOW_SPAN) | 0;
     this.cursorLow = timeUs & (LOW_SPAN - 1);
   }
 
   /** Appends a row to the slot its time belongs to, seen from the cursor. */
-  place(row: number, timeUs: number): void {
+  protected place(row: number, timeUs: number): void {
     const slot = this.slotFor(timeUs);
     const pool = this.pool;
-    const last = this.last[slot] as number;
+    const last = this.ends[4 * slot + LAST] as number;
     pool.words[row * WORDS + SLOT] = slot;
     pool.words[row * WORDS + PREVIOUS] = last;
     pool.words[row * WORDS + NEXT] = NONE;
-    this.last[slot] = row;
+    this.ends[4 * slot + LAST] = row;
     if (last === NONE) {
-      this.first[slot] = row;
+      this.ends[4 * slot + FIRST] = row;
       this.occupied[slot >> 5] = (this.occupied[slot >> 5] as number) | (1 << (slot & 31));
       this.summary |= 1 << (slot >> 6);
-      this.slotMinUs[slot] = timeUs;
+      this.times[2 * slot + MIN_US] = timeUs;
     } else {
       pool.words[last * WORDS + NEXT] = row;
       // Comparing with NaN is false: a minimum that has to be looked up stays so.
-      if (timeUs < (this.slotMinUs[slot] as number)) this.slotMinUs[slot] = timeUs;
+      if (timeUs < (this.times[2 * slot + MIN_US] as number)) this.times[2 * slot + MIN_US] = timeUs;
     }
   }
 
-  slotFor(timeUs: number): number {
+  protected slotFor(timeUs: number): number {
     const high = (timeUs / LOW_SPAN) | 0;
     if (high === this.cursorHigh) {
       const low = timeUs & (LOW_SPAN - 1);
@@ -89,7 +89,7 @@ export class WheelSlots {
     return 6 * SLOTS + ((high >> 24) & 0xff);
   }
 
-  unlink(row: number, slot: number): void {
+  protected unlink(row: number, slot: number): void {
     const pool = this.pool;
     const previous = pool.words[row * WORDS + PREVIOUS] as number;
     const next = pool.words[row * WORDS + NEXT] as number;
@@ -97,42 +97,47 @@ export class WheelSlots {
       this.vacate(slot);
       return;
     }
-    if (previous === NONE) this.first[slot] = next;
+    if (previous === NONE) this.ends[4 * slot + FIRST] = next;
     else pool.words[previous * WORDS + NEXT] = next;
-    if (next === NONE) this.last[slot] = previous;
+    if (next === NONE) this.ends[4 * slot + LAST] = previous;
     else pool.words[next * WORDS + PREVIOUS] = previous;
-    if (pool.timeAt(row) === this.slotMinUs[slot] && slot >= SLOTS) this.slotMinUs[slot] = Number.NaN;
+    if (pool.timeAt(row) === this.times[2 * slot + MIN_US] && slot >= SLOTS)
+      this.times[2 * slot + MIN_US] = Number.NaN;
   }
 
-  vacate(slot: number): void {
+  protected vacate(slot: number): void {
     const { occupied } = this;
     const word = slot >> 5;
     const bits = (occupied[word] as number) & ~(1 << (slot & 31));
-    this.last[slot] = NONE;
+    this.ends[4 * slot + LAST] = NONE;
     occupied[word] = bits;
     if ((bits | (occupied[word ^ 1] as number)) === 0) this.summary &= ~(1 << (slot >> 6));
   }
 
   /** The earliest occupied slot; there must be one. */
-  earliestSlot(): number {
+  protected earliestSlot(): number {
     const { occupied } = this;
     const pair = lowestBit(this.summary) << 1;
     const word = occupied[pair] === 0 ? pair + 1 : pair;
     return (word << 5) | lowestBit(occupied[word] as number);
   }
 
-  minUsOf(slot: number): number {
-    if (Number.isNaN(this.slotMinUs[slot])) this.searchMin(slot);
-    return this.slotMinUs[slot] as number;
+  protected minUsOf(slot: number): number {
+    if (Number.isNaN(this.times[2 * slot + MIN_US])) this.searchMin(slot);
+    return this.times[2 * slot + MIN_US] as number;
   }
 
   private searchMin(slot: number): void {
     const { pool } = this;
     let minUs = Number.POSITIVE_INFINITY;
-    for (let row = this.first[slot] as number; row !== NONE; row = pool.words[row * WORDS + NEXT] as number) {
+    for (
+      let row = this.ends[4 * slot + FIRST] as number;
+      row !== NONE;
+      row = pool.words[row * WORDS + NEXT] as number
+    ) {
       minUs = Math.min(minUs, pool.timeAt(row));
     }
-    this.slotMinUs[slot] = minUs;
+    this.times[2 * slot + MIN_US] = minUs;
   }
 }
 
