@@ -26,3 +26,12 @@ test("the inspector of a supervisor leads to its children", async ({ page }) => 
   await inspector.getByRole("button", { name: /^one_for_all <n1/ }).press("Enter");
   await expect(inspector.getByRole("heading", { level: 2 })).toHaveText("one_for_all");
 });
+
+test("beside the inspector, the tree still shows the names of the cluster whole", async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openPage(page, "#/run/learning-cluster?t=1&lens=supervision");
+  const name = page.locator(".tree-label", { hasText: /^process_registry$/ }).first();
+  await name.click();
+  await expect(page.getByRole("complementary", { name: "Inspector" })).toContainText("process_registry");
+  await expect.poll(() => name.evaluate((label) => label.scrollWidth - label.clientWidth)).toBe(0);
+});

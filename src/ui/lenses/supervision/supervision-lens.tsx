@@ -19,8 +19,8 @@ import "./supervision-lens.css";
 
 /** Narrower rooms get two lines per row. */
 const ONE_LINE_PX = 844;
-/** Below this a pid has no column of its own. */
-const PID_PX = 1_000;
+/** Below this shutdown times are left out. */
+const TIGHT_PX = 1_000;
 /** On a phone, and above a panel, the tree comes first, and the details open on demand. */
 const PHONE_PX = 560;
 const LOW_PX = 440;
@@ -92,7 +92,7 @@ export function Lens(props: LensProps<"supervision">) {
 function roomOf(width: number): "phone" | "tight" | "normal" | "wide" {
   if (width === 0) return "normal";
   if (width < PHONE_PX) return "phone";
-  return width < PID_PX ? "tight" : width < WIDE_PX ? "normal" : "wide";
+  return width < TIGHT_PX ? "tight" : width < WIDE_PX ? "normal" : "wide";
 }
 
 function NoRows({ filter, onClear }: { readonly filter: string; readonly onClear: () => void }) {
