@@ -4,7 +4,7 @@
  * Specifications come as terms from callbacks and callers, so nothing about them is believed before it is checked.
  */
 
-import { formatTerm, type Mfa, type Term } from "../kernel/index.ts";
+import { formatTerm, type Mfa, Rows, type Term } from "../kernel/index.ts";
 import {
   AUTO_SHUTDOWNS,
   type AutoShutdown,
@@ -96,10 +96,10 @@ export function checkChildSpecs(specs: Term, autoShutdown: AutoShutdown | undefi
 
 /** Says of each id whether it comes for the first time. Tuples and maps are equal by what is in them. */
 function newIds(): (id: Term) => boolean {
-  const scalars = new Set<Term>();
+  const scalars = new Rows<true>();
   const byText = new Map<string, readonly Term[]>();
   return (id) => {
-    if (typeof id !== "object") return scalars.size < scalars.add(id).size;
+    if (typeof id === "number" || typeof id === "string") return scalars.setNew(id, true);
     // Up to the first map: its keys may come in any order.
     const text = formatTerm(id, Number.POSITIVE_INFINITY).split("%")[0] as string;
     const alike = byText.get(text) ?? [];

@@ -27,7 +27,7 @@ import { NO_RESTARTS } from "./restart-window.ts";
 import { nameText } from "./server-name.ts";
 import { type InitResult, type StartResult, started, stopInit } from "./server-results.ts";
 import { type StartOptions, startLink } from "./server-start.ts";
-import { checkFlags, type SupFlags } from "./supervisor-flags.ts";
+import { checkFlags, type Flags, type SupFlags } from "./supervisor-flags.ts";
 import { handleCast, handleInfo, terminate } from "./supervisor-reactions.ts";
 import { answerRequest } from "./supervisor-requests.ts";
 import type { SupervisorState } from "./supervisor-state.ts";
@@ -68,48 +68,56 @@ export const supervisorModule: Module = {
 
 function* init(ctx: Context, [module, args]: readonly [string, Term]): Blocking<InitResult<SupervisorState>> {
   ctx.trapExit(true);
+  const plan = yield* planOf(ctx, module, args);
+  if (plan === "ignore") return "ignore";
+  if (!plan.ok) return stopInit(plan.error);
+  const { flags, children } = plan.value;
+  const isSimple = flags.strategy === "simple_one_for_one";
+  const failure = isSimple ? undefined : yield* startAll(ctx, children);
+  if (failure !== undefined) return stopInit(["shutdown", failure]);
+  return started({ module, flags, children: toTable(children), dynamic: EMPTY_TABLE, window: NO_RESTARTS });
+}
+
+/** What the module's `init` asks for, checked. */
+function* planOf(
+  ctx: Context,
+  module: string,
+  args: Term,
+): Blocking<Checked<{ readonly flags: Flags; readonly children: Child[] }> | "ignore"> {
   const { init: initOf } = callbacksOf(ctx.code, module) as { init(ctx: Context, args: Term): unknown };
   const said = initOf(ctx, args);
   const answer = (isBlocking(said) ? yield* said : said) as Term;
   if (answer === "ignore") return "ignore";
   if (!isTagged(answer, "ok") || !Array.isArray(answer[1]) || answer[1].length !== 2) {
-    return stopInit(["bad_return", [module, "init", answer]]);
+    return refused(["bad_return", [module, "init", answer]]);
   }
-  const [flags, specs] = answer[1] as unknown as readonly [Term, Term];
-  const checked = checkFlags(flags);
-  if (!checked.ok) return stopInit(["supervisor_data", checked.error]);
-  const isSimple = checked.value.strategy === "simple_one_for_one";
-  if (isSimple && (!Array.isArray(specs) || specs.length !== 1)) return stopInit(["bad_start_spec", specs]);
-  const children = checkChildSpecs(specs, checked.value.autoShutdown);
-  if (!children.ok) return stopInit(["start_spec", children.error]);
-  const begun = isSimple ? children : yield* startAll(ctx, children.value);
-  if (!begun.ok) return stopInit(["shutdown", begun.error]);
-  return started({
-    module,
-    flags: checked.value,
-    children: toTable(begun.value),
-    dynamic: EMPTY_TABLE,
-    window: NO_RESTARTS,
-  });
+  const [given, specs] = answer[1] as unknown as readonly [Term, Term];
+  const flags = checkFlags(given);
+  if (!flags.ok) return refused(["supervisor_data", flags.error]);
+  const isSimple = flags.value.strategy === "simple_one_for_one";
+  if (isSimple && (!Array.isArray(specs) || specs.length !== 1)) return refused(["bad_start_spec", specs]);
+  const children = checkChildSpecs(specs, flags.value.autoShutdown);
+  if (!children.ok) return refused(["start_spec", children.error]);
+  return { ok: true, value: { flags: flags.value, children: children.value } };
 }
 
 /**
- * Starts all children in order; at a failure those that run are stopped again. The list is used up: nobody else has
- * seen these children, and they get their pids in place, so that a hundred thousand of them are not there twice.
+ * Starts all children in order; at a failure those that run are stopped again, and the answer says why. Nobody else has
+ * seen these children: they get their pids in place, so that a hundred thousand of them are not there twice.
  */
-function* startAll(ctx: Context, children: Child[]): Blocking<Checked<readonly Child[]>> {
+function* startAll(ctx: Context, children: Child[]): Blocking<Term> {
   let count = 0;
   for (let i = 0; i < children.length; i++) {
     const child = children[i] as Child;
     const outcome = yield* startChild(ctx, child);
     if (outcome[0] === "error") {
       yield* stopChildren(ctx, [...children.slice(0, count), ...children.slice(i)]);
-      return refused(["failed_to_start_child", child.id, outcome[1]]);
+      return ["failed_to_start_child", child.id, outcome[1]];
     }
     const isForgotten = outcome[1] === undefined && child.restart === "temporary";
     (child as { pid: Child["pid"] }).pid = outcome[1];
     if (!isForgotten) children[count++] = child;
   }
   children.length = count;
-  return { ok: true, value: children };
+  return undefined;
 }
