@@ -66,7 +66,8 @@ export function runHandler(node: Node, process: Process, message: Term): void {
   const { state } = process;
   node.prelude.begin();
   const result: unknown = (process.loop as Loop).handle(node.context, state as never, message);
-  if (result === state) return;
+  // Unlike `===`, this is no call where both are the same.
+  if (Object.is(result, state)) return;
   if (isBlocking(result)) beginFrame(node, process, result, message);
   else process.state = result as Term;
 }
