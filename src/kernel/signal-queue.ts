@@ -19,8 +19,8 @@ const BLOCK_SIGNALS = 128;
 const BLOCK = BLOCK_SIGNALS * SIGNAL_STRIDE;
 /** Copying it is the quickest way to an empty block. Spread, so that the engine knows it to be without holes. */
 const emptyBlock: readonly unknown[] = [...new Array<unknown>(BLOCK)];
-/** Signals after which `front` is made anew, so that it is as young as they are. */
-const FRONT_USES = 1024;
+/** In so many of 1,024 events `front` is made anew, so that it is as young as the signals. */
+const FRONT_RENEWALS = 8;
 
 class Arrival {
   kind: SignalKind = SIGNAL.message;
@@ -35,7 +35,6 @@ export class SignalQueue implements Waiting {
   /** False when it is known that no entry is a signal of exit/2. */
   mayHoldExit = false;
   front = new Arrival();
-  private frontUses = 0;
   private inBlocks = 0;
   /** Block and offset of the oldest entry in the blocks. */
   head: unknown[] = emptyBlock.slice();
@@ -51,7 +50,7 @@ export class SignalQueue implements Waiting {
   push(kind: SignalKind, to: Address, from: Pid | undefined, body: Term, causeSeq: number): void {
     if (kind === SIGNAL.exit) this.mayHoldExit = true;
     if (this.length++ === 0) {
-      if (++this.frontUses === FRONT_USES) this.renewFront();
+      if ((causeSeq & 1023) < FRONT_RENEWALS) this.renewFront();
       const { front } = this;
       front.kind = kind;
       front.to = to;
@@ -133,6 +132,10 @@ export class SignalQueue implements Waiting {
     }
   }
 
+  private renewFront(): void {
+    this.front = new Arrival();
+  }
+
   private addBlock(): void {
     this.tail = emptyBlock.slice();
     this.tailAt = 0;
@@ -143,10 +146,5 @@ export class SignalQueue implements Waiting {
     this.head = this.next.shift();
     this.blocksLeft++;
     this.headAt = 0;
-  }
-
-  private renewFront(): void {
-    this.front = new Arrival();
-    this.frontUses = 0;
   }
 }

@@ -72,8 +72,9 @@ export function stepNode(node: Node): boolean {
     const isFree = (process.status & ~STATUS.trapping) === 0 && node.freeSchedulers > 0;
     if (isFree && (frame === undefined || wants(node, process, frame, body))) {
       // `turn`, for a message.
-      const peerNode = from === undefined ? node.index : from.node;
-      const peer = from === undefined ? 0 : from.serial;
+      let peerNode = node.index;
+      let peer = 0;
+      if (from !== undefined) ({ node: peerNode, serial: peer } = from);
       const { serial } = process.pid;
       const seq = node.trace.record(EVENT_KIND.message, serial, peerNode, peer, causeNode, causeSeq, body);
       openTurn(node, process, seq);

@@ -58,7 +58,8 @@ export function openTurn(node: Node, process: Process, seq: number): void {
   node.ran = process;
   node.isRunning = true;
   node.currentSeq = seq;
-  node.spentUs = process.rare?.costUs ?? node.handlerCostUs;
+  const { rare } = process;
+  node.spentUs = rare === undefined || rare.costUs === undefined ? node.handlerCostUs : rare.costUs;
 }
 
 /** A loop takes a message. */

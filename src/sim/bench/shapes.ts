@@ -17,7 +17,14 @@ import {
 } from "./registry-shapes.ts";
 import { call1, call100, callThrough, castBurst, castYielding } from "./server-shapes.ts";
 import type { BenchShape } from "./shape.ts";
-import { restarts, restartsAll, restartsMany, supervisedStart, supervisedStop } from "./supervisor-shapes.ts";
+import {
+  restarts,
+  restartsAll,
+  restartsMany,
+  supervisedById,
+  supervisedStart,
+  supervisedStop,
+} from "./supervisor-shapes.ts";
 import {
   tableInsert,
   tableInsertTuple,
@@ -53,6 +60,7 @@ export const BENCH_SHAPES: readonly BenchShape[] = [
   restartsAll,
   supervisedStart,
   supervisedStop,
+  supervisedById,
   timersMillion,
   timersCancelled,
   tableLookup,

@@ -1,4 +1,4 @@
-/** Shapes of supervisors: restarts one at a time and of a whole group, and the start and shutdown of a hundred thousand children. */
+/** Shapes of supervisors: restarts one at a time and of a whole group, children by id, and the start and shutdown of a hundred thousand children. */
 
 import {
   type Blocking,
@@ -35,14 +35,14 @@ const child = defineServer<null>("child", {
   },
 });
 
+function specOf(id: number, owner: Pid): ChildSpec {
+  return { id, start: ["gen_server", "start_link", ["child", owner]], shutdown: "brutal_kill" };
+}
+
 const pen = defineSupervisor(
   "pen",
   (_ctx, [count, owner, strategy = "one_for_one"]: readonly [number, Pid, Strategy?]) => {
-    const children: ChildSpec[] = Array.from({ length: count }, (_, i) => ({
-      id: i,
-      start: ["gen_server", "start_link", ["child", owner]],
-      shutdown: "brutal_kill",
-    }));
+    const children = Array.from({ length: count }, (_, id) => specOf(id, owner));
     return ["ok", [{ strategy, intensity: 100_000_000, period: 1 }, children]];
   },
 );
@@ -132,6 +132,37 @@ export const restartsAll: BenchShape = {
   quickSize: 1_000,
   prepare: groupWorld,
   population: { of: "processes", max: 100_000, prepare: groupWorld },
+};
+
+/** Adds so many children to a supervisor one by one, then stops and deletes each. */
+const tinkerer: Module = {
+  name: "tinkerer",
+  functions: {
+    *[MAIN](ctx: Context, count: number): Blocking<unknown> {
+      const to = ctx.spawn(["roll", "start", []]);
+      const sup = (yield* supervisor.startLink(ctx, "pen", [0, to]))[1] as Pid;
+      yield* receive((message) => message === "go");
+      for (let id = 0; id < count; id++) yield* supervisor.startChild(ctx, sup, specOf(id, to));
+      for (let id = 0; id < count; id++) {
+        yield* supervisor.terminateChild(ctx, sup, id);
+        yield* supervisor.deleteChild(ctx, sup, id);
+      }
+      return enterLoop("roll", 0);
+    },
+  },
+};
+
+const byIdWorld = (size: number): PreparedShape =>
+  preparedWorld({ modules: [tinkerer, pen, child, roll], args: [size], operations: size });
+
+export const supervisedById: BenchShape = {
+  id: "supervised_by_id",
+  title: "start_child, terminate_child and delete_child of 10,000 children",
+  unit: "children",
+  size: MANY,
+  quickSize: 1_000,
+  prepare: byIdWorld,
+  population: { of: "processes", max: 100_000, prepare: byIdWorld },
 };
 
 /** Takes note of children that are up. */
