@@ -13,6 +13,7 @@ import { ensureInstalled } from "../install.mjs";
 import { root } from "../project.mjs";
 import { serve } from "../static-server.mjs";
 import { axeGoal } from "./axe.mjs";
+import { crowdGoals } from "./crowd.mjs";
 import { renewed } from "./document.mjs";
 import { measurePage, PAGES } from "./lighthouse.mjs";
 import { liveGoals } from "./live.mjs";
@@ -75,6 +76,7 @@ function measurements(browser, url) {
     { name: "Weight", measure: async () => budgets(weigh(dist)).map(weightRow) },
     { name: "Live", measure: () => liveGoals(browser, url) },
     { name: "Space-time", measure: () => spacetimeGoals(browser, url) },
+    { name: "Crowd", measure: () => crowdGoals(browser, url) },
     { name: "Axe", measure: async () => [await axeGoal()] },
     ...PAGES.map((page) => ({
       name: `Page: ${page.name}`,

@@ -1,6 +1,7 @@
 // The space-time lens with all the events it keeps: how soon they are drawn when it is opened, and how smoothly they are moved about.
 import { chromium } from "playwright";
 import { launchArguments } from "../browser.mjs";
+import { framesRow, framesWhile, isAtRest, timeRow } from "./frames.mjs";
 
 /** Long enough that the lens is full: it keeps the newest 10,000 events. */
 const FULL = "#/run/learning-cluster?speed=max&until=20";
@@ -23,38 +24,18 @@ export async function spacetimeGoals(executablePath, url) {
     for (let i = 0; i < VISITS; i++) {
       const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
       await page.goto(url + FULL);
-      await page.waitForFunction(isAtRest, undefined, { timeout: 120_000 });
+      await page.waitForFunction(isAtRest, 20_000_000, { timeout: 120_000 });
       drawn.push(await openLens(page));
       rates.push(await pan(page));
       await page.close();
     }
-    const ms = median(drawn);
-    const rate = median(rates);
     return [
-      row(
-        "Space-time, 10,000 events first drawn",
-        [`≤ ${DRAWN_MAX_MS} ms`, `${Math.round(ms)} ms`],
-        ms <= DRAWN_MAX_MS,
-      ),
-      row(
-        "Space-time, 10,000 events panned",
-        [`≥ ${FRAMES_MIN} frames/s`, `${Math.round(rate)} frames/s`],
-        rate >= FRAMES_MIN,
-      ),
+      timeRow("Space-time, 10,000 events first drawn", drawn, DRAWN_MAX_MS),
+      framesRow("Space-time, 10,000 events panned", rates, FRAMES_MIN),
     ];
   } finally {
     await browser.close();
   }
-}
-
-/** In the page: the run has come to where it was to go. */
-function isAtRest() {
-  const handle =
-    /** @type {{ mabeam?: { runStore: { getState(): { assigns: { run?: { nowUs: number, playing: boolean } } } } } }} */ (
-      /** @type {unknown} */ (window)
-    ).mabeam;
-  const run = handle?.runStore.getState().assigns.run;
-  return run !== undefined && !run.playing && run.nowUs >= 20_000_000;
 }
 
 /**
@@ -103,42 +84,9 @@ async function pan(page) {
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(x, y);
   await page.mouse.down();
-  const counted = page.evaluate(
-    () =>
-      new Promise((resolve) => {
-        const startMs = performance.now();
-        let frames = 0;
-        const count = () => {
-          frames++;
-          const spanMs = performance.now() - startMs;
-          if (spanMs < 2_000) requestAnimationFrame(count);
-          else resolve((1_000 * frames) / spanMs);
-        };
-        requestAnimationFrame(count);
-      }),
+  const rate = await framesWhile(page, (step) =>
+    page.mouse.move(x + 3 * Math.abs((step % PAN_STEPS) - PAN_STEPS / 2), y),
   );
-  let isOver = false;
-  counted.finally(() => (isOver = true));
-  for (let i = 0; !isOver && i < 10 * PAN_STEPS; i++) {
-    const swing = Math.abs((i % PAN_STEPS) - PAN_STEPS / 2);
-    await page.mouse.move(x + 3 * swing, y);
-  }
-  const rate = Number(await counted);
   await page.mouse.up();
   return rate;
-}
-
-/** @param {readonly number[]} values */
-function median(values) {
-  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
-}
-
-/**
- * @param {string} name
- * @param {readonly string[]} cells
- * @param {boolean} holds
- * @returns {import("./main.mjs").Row}
- */
-function row(name, cells, holds) {
-  return { table: "Goals", name, cells, holds };
 }
