@@ -10,7 +10,7 @@
  * are there, then the next due entry (network before timers before finished work), and so on.
  *
  * Invariants
- * - A node shares nothing with another node: it acts on others only through `transmit`.
+ * - A node shares no state with another node: it acts on others only through `transmit`.
  * - Nothing depends on host time, host randomness, or on how many events the caller asks for at once.
  */
 

@@ -11,6 +11,7 @@
  * - Looking (`peekTime`, `entries`) never moves time; entries are only removed by `pop` and `cancel`.
  */
 
+/** Arrivals have their place in this order, and a queue of their own (`inbound.ts`). */
 export const TIMED_CLASS = { arrival: 0, timer: 1, finish: 2 } as const;
 
 /** Names an entry from its insertion until it is popped or cancelled; afterwards it may name another one. */

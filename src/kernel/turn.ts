@@ -58,6 +58,7 @@ export function openTurn(node: Node, process: Process, seq: number): void {
   node.ran = process;
   node.isRunning = true;
   node.currentSeq = seq;
+  // Written out: `?.` and `??` would also ask for null.
   const { rare } = process;
   node.spentUs = rare === undefined || rare.costUs === undefined ? node.handlerCostUs : rare.costUs;
 }
