@@ -67,17 +67,19 @@ export class EntryPool<T> {
     return entries;
   }
 
-  /** Forgets all entries, and makes so many rows to be filled by hand. */
-  reserve(rows: number): void {
-    this.items = [];
-    while (this.items.length < rows) this.add();
+  /** In the order in which they will be taken. */
+  freeRows(): number[] {
+    const rows: number[] = [];
+    for (let row = this.free; row !== NONE; row = this.words[row * WORDS + NEXT] as number) rows.push(row);
+    return rows;
   }
 
-  /** After rows were filled by hand: the others become free. */
-  collectFree(): void {
+  /** Forgets all entries, and has so many rows: these are free, the others are to be filled by hand. */
+  reset(rows: number, freeRows: readonly number[]): void {
+    this.items = [];
+    while (this.items.length < rows) this.add();
     this.free = NONE;
-    for (let row = this.items.length - 1; row >= 0; row--)
-      if (this.items[row] === undefined) this.release(row);
+    for (const row of freeRows.toReversed()) this.release(row);
   }
 
   private release(row: number): void {

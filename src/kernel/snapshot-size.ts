@@ -29,7 +29,9 @@ export function snapshotBytes(snapshot: NodeSnapshot, other: NodeSnapshot | unde
     watches.heldOn.length +
     snapshot.names.size +
     snapshot.streams.length;
-  let bytes = ENTRY_BYTES * entries + WORD_BYTES * (snapshot.arrivals.length + snapshot.ready.length);
+  let bytes =
+    ENTRY_BYTES * entries +
+    WORD_BYTES * (snapshot.arrivals.length + snapshot.ready.length + snapshot.spareHandles.length);
   for (const [slot, process] of snapshot.slots.entries()) {
     bytes += WORD_BYTES;
     if (process !== undefined) bytes += processBytes(process, other?.slots[slot], seen);

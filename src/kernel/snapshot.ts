@@ -19,7 +19,7 @@ import type { StreamsSnapshot } from "./streams.ts";
 import { Table, type TableSnapshot } from "./table.ts";
 import { Tables } from "./tables.ts";
 import type { Pid } from "./term.ts";
-import type { TimedEntry } from "./timed-queue.ts";
+import type { TimedEntry, TimedHandle } from "./timed-queue.ts";
 import type { TimerRow } from "./timer-table.ts";
 import { captureWatches, putBackWatches, type WatchesSnapshot } from "./watch-snapshot.ts";
 
@@ -44,6 +44,7 @@ export interface NodeSnapshot {
   readonly ready: readonly Pid[];
   readonly inbound: readonly Incoming[];
   readonly later: readonly TimedEntry<Later>[];
+  readonly spareHandles: readonly TimedHandle[];
   readonly timers: readonly TimerRow[];
   readonly laterFromUs: number;
   readonly streams: StreamsSnapshot;
@@ -90,6 +91,7 @@ export function takeSnapshot(node: Node): NodeSnapshot {
     ready: node.ready.toArray(),
     inbound: node.inbound.entries(),
     later,
+    spareHandles: node.later.spareHandles(),
     timers: later.flatMap(({ handle, item }) => (item === TIMER ? node.timers.row(handle) : [])),
     laterFromUs: node.later.poppedTimeUs,
     streams: node.streams.snapshot(),
@@ -125,7 +127,7 @@ export function restoreSnapshot(node: Node, snapshot: NodeSnapshot, knownSeq = s
   node.arrivals.load(snapshot.arrivals);
   node.ready.load(snapshot.ready);
   node.inbound.load(snapshot.inbound);
-  node.later.load(snapshot.later, snapshot.laterFromUs);
+  node.later.load(snapshot.later, snapshot.spareHandles, snapshot.laterFromUs);
   node.timers.clear();
   for (const { handle, serial, to, message, causeSeq } of snapshot.timers) {
     node.timers.put(handle, serial, to, message, causeSeq);

@@ -53,10 +53,13 @@ class SortedTimedQueue<T> implements TimedQueue<T> {
   clear(): void {
     this.#list = [];
   }
-  load(entries: readonly TimedEntry<T>[], nowUs: number): void {
+  spareHandles(): TimedHandle[] {
+    return [this.#handles];
+  }
+  load(entries: readonly TimedEntry<T>[], [next = 0]: readonly TimedHandle[], nowUs: number): void {
     this.#list = entries.slice();
     this.poppedTimeUs = nowUs;
-    this.#handles = entries.reduce((most, { handle }) => Math.max(most, handle + 1), this.#handles);
+    this.#handles = next;
   }
 }
 
@@ -134,7 +137,7 @@ describe.each(implementations)("timed queue: %s", (_name, create) => {
     );
     expect(queue.pop()).toBe("4/1");
     const copy = create();
-    copy.load(queue.entries(), queue.poppedTimeUs);
+    copy.load(queue.entries(), queue.spareHandles(), queue.poppedTimeUs);
     expect(copy.itemAt(handles[2] as TimedHandle)).toBe("700/2");
     copy.cancel(handles[2] as TimedHandle);
     copy.insert(8, 1, 10, "new");
@@ -156,7 +159,11 @@ const operations: fc.Arbitrary<Operation> = fc.oneof(
 ) as fc.Arbitrary<Operation>;
 
 /** Runs a script on one queue and writes down everything that can be seen of it. */
-function perform(create: () => TimedQueue<string>, script: readonly Operation[]): unknown[] {
+function perform(
+  create: () => TimedQueue<string>,
+  script: readonly Operation[],
+  given: TimedHandle[] = [],
+): unknown[] {
   let queue = create();
   let handles: TimedHandle[] = [];
   const seen: unknown[] = [];
@@ -164,6 +171,7 @@ function perform(create: () => TimedQueue<string>, script: readonly Operation[])
     if (operation.kind === "insert") {
       const timeUs = queue.poppedTimeUs + operation.delayUs;
       handles.push(queue.insert(timeUs, operation.order, seq, `${seq}`));
+      given.push(handles.at(-1) as TimedHandle);
     } else if (operation.kind === "cancel") {
       const handle = handles[operation.index];
       if (handle === undefined) return;
@@ -179,7 +187,7 @@ function perform(create: () => TimedQueue<string>, script: readonly Operation[])
       const entries = queue.entries();
       seen.push(entries.map(({ timeUs, order, item }) => [timeUs, order, item]));
       const next = create();
-      next.load(entries, queue.poppedTimeUs);
+      next.load(entries, queue.spareHandles(), queue.poppedTimeUs);
       queue = next;
     }
   });
@@ -192,6 +200,22 @@ test("the wheel and the reference cannot be told apart by any script", () => {
       expect(perform(() => new TimingWheel<string>(), script)).toEqual(
         perform(() => new SortedTimedQueue<string>(), script),
       );
+    }),
+    { numRuns: 400 },
+  );
+});
+
+test.each(implementations)("%s: a copy gives the handles that the original would have", (_name, create) => {
+  fc.assert(
+    fc.property(fc.array(operations, { maxLength: 120, size: "max" }), (script) => {
+      const [straight, reloaded]: [TimedHandle[], TimedHandle[]] = [[], []];
+      perform(
+        create,
+        script.filter(({ kind }) => kind !== "reload"),
+        straight,
+      );
+      perform(create, script, reloaded);
+      expect(reloaded).toEqual(straight);
     }),
     { numRuns: 400 },
   );

@@ -47,8 +47,10 @@ export interface TimedQueue<T> {
   /** All entries in order. */
   entries(): TimedEntry<T>[];
   clear(): void;
-  /** Replaces the content by entries as `entries` gives them, under their own handles; nothing is due before `nowUs`. */
-  load(entries: readonly TimedEntry<T>[], nowUs: number): void;
+  /** What it takes, beside its entries, for a copy to give later entries the same handles. */
+  spareHandles(): TimedHandle[];
+  /** Replaces the content by what `entries` and `spareHandles` gave; nothing is due before `nowUs`. */
+  load(entries: readonly TimedEntry<T>[], spareHandles: readonly TimedHandle[], nowUs: number): void;
 }
 
 export function timedOrder(timedClass: number, sourceNode: number): number {

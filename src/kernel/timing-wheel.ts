@@ -75,28 +75,35 @@ export class TimingWheel<T> extends WheelSlots<T> implements TimedQueue<T> {
   }
 
   entries(): TimedEntry<T>[] {
-    if (this.newestItem !== undefined) this.admitNewest();
-    return this.pool.entries().sort(compareTimed);
+    const entries = this.pool.entries();
+    const { spare: handle, newestUs: timeUs, newestOrder: order, newestSeq: seq, newestItem: item } = this;
+    if (item !== undefined) entries.push({ handle, timeUs, order, seq, item });
+    return entries.sort(compareTimed);
+  }
+
+  spareHandles(): TimedHandle[] {
+    return [this.spare, ...this.pool.freeRows()];
   }
 
   clear(): void {
-    this.load([], this.cursorUs);
+    this.load([], [0], this.cursorUs);
   }
 
-  load(entries: readonly TimedEntry<T>[], nowUs: number): void {
-    const pool = this.pool;
+  load(entries: readonly TimedEntry<T>[], [spare = 0, ...free]: readonly TimedHandle[], nowUs: number): void {
+    const newest = entries.find(({ handle }) => handle === spare);
     this.vacateAll();
     this.dropNewest();
     this.due.clear();
     this.poppedTimeUs = nowUs;
     this.moveCursor(nowUs);
-    pool.reserve(entries.reduce((rows, { handle }) => Math.max(rows, handle + 1), 0));
+    this.pool.reset(entries.length + free.length + (newest === undefined ? 1 : 0), free);
+    this.spare = spare;
     for (const { handle, timeUs, order, seq, item } of entries) {
-      pool.fill(handle, timeUs, order, seq, item);
+      if (handle === spare) continue;
+      this.pool.fill(handle, timeUs, order, seq, item);
       this.place(handle, timeUs);
     }
-    pool.collectFree();
-    this.spare = pool.take();
+    if (newest !== undefined) this.insert(newest.timeUs, newest.order, newest.seq, newest.item);
     this.size = entries.length;
     this.nextUs = Number.NaN;
   }
