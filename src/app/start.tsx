@@ -21,6 +21,7 @@ import {
   uiStore,
   whenDrawn,
 } from "../view/index.ts";
+import { type AddressBar, createAddressBar } from "./address-bar.ts";
 import { afterPaintAndPause } from "./after-paint.ts";
 import { findFonts } from "./find-fonts.ts";
 import { markFirstLiveEvent } from "./first-live-event.ts";
@@ -43,7 +44,6 @@ declare global {
   }
 }
 
-const OWN_ENTRY = "mabeam";
 /** Keeping every file of the page for the next visit takes a slow phone a second, which the first look needs itself. */
 const OFFLINE_AFTER_MS = 10_000;
 
@@ -51,7 +51,8 @@ const OFFLINE_AFTER_MS = 10_000;
 export async function startPage(element: HTMLElement | null): Promise<void> {
   const root = ensure(element, "index.html must hold an element with the id root");
   await nextTask();
-  const { client, session } = createRun();
+  const bar = createAddressBar(window);
+  const { client, session } = createRun(bar);
   window.mabeam = { client, session, runStore, uiStore };
   followPreferences(uiStore);
   markFirstLiveEvent(runStore, () => {
@@ -63,11 +64,7 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   await nextTask();
   // Fetched while the worker starts: the lens of the link, or the stage.
   prefetchLens(LENS_IDS.find((id) => location.hash.includes(`lens=${id}`)) ?? "stage");
-  // Entries that the page itself made carry a state; an address that a person typed or pasted has none.
-  window.addEventListener("hashchange", () => {
-    const isOwn = history.state === OWN_ENTRY;
-    void (isOwn ? session.navigate() : session.openAddressBar());
-  });
+  bar.onChange((isOwn) => void (isOwn ? session.navigate() : session.openAddressBar()));
   document.addEventListener("visibilitychange", () => session.setHidden(document.hidden));
   await nextTask();
   await findFonts();
@@ -89,7 +86,7 @@ async function startOffline(): Promise<void> {
   await keepOffline(uiStore);
 }
 
-function createRun(): { readonly client: Client; readonly session: Session } {
+function createRun(bar: AddressBar): { readonly client: Client; readonly session: Session } {
   const clock = createDrawClock(() => performance.now());
   const client = createClient({
     startWorker: startSimWorker,
@@ -107,9 +104,8 @@ function createRun(): { readonly client: Client; readonly session: Session } {
     runStore,
     uiStore,
     drawTimeUs: clock.drawTimeUs,
-    readHash: () => location.hash,
-    writeHash: (hash, isNavigation) =>
-      isNavigation ? history.pushState(OWN_ENTRY, "", hash) : history.replaceState(OWN_ENTRY, "", hash),
+    readHash: bar.read,
+    writeHash: bar.write,
   });
   experimentStore.setState({
     fetchVerbs: async () => (await import("./experiments.ts")).startExperiments(client),
