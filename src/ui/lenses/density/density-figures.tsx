@@ -10,7 +10,7 @@ const BYTES_PER_MB = 1_000_000;
 const NO_MEMORY =
   "Browsers tell what a worker holds only to pages that are cross-origin isolated, and some never do. This page is not told.";
 const MEMORY_SOURCE =
-  "Measured by the browser for the simulation's worker as a whole, divided by the processes that live.";
+  "Measured by the browser for the simulation's worker as a whole, divided by the processes that lived then.";
 
 export interface DensityFiguresProps {
   readonly total: number;
@@ -40,7 +40,7 @@ export function DensityFigures({ total, cell }: DensityFiguresProps) {
 }
 
 function Memory({ total }: { readonly total: number }) {
-  const memory = useWorkerMemory();
+  const memory = useWorkerMemory(total);
   if (memory.kind !== "measured") {
     const isRefused = memory.kind === "unavailable";
     return (
@@ -55,10 +55,16 @@ function Memory({ total }: { readonly total: number }) {
       <dt>memory</dt>
       <dd className="data">
         {formatNumber(memory.bytes / BYTES_PER_MB, "MB")}
-        {total === 0 ? null : `, ${formatNumber(memory.bytes / total, "B")} per process`}
+        {total === 0 ? null : `, ${eachText(memory.bytesEach)}`}
       </dd>
     </div>
   );
+}
+
+function eachText(bytesEach: number | undefined): string {
+  return bytesEach === undefined
+    ? "per process being measured"
+    : `${formatNumber(bytesEach, "B")} per process`;
 }
 
 /** Frames painted per second, written past React. */

@@ -3,11 +3,11 @@
  * with its attribution to dedicated workers). A page that is not cross-origin isolated is not told; then there is no
  * number, and no guess in its place.
  */
-import { useEffect, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 
 export type WorkerMemory =
   | { readonly kind: "measuring" }
-  | { readonly kind: "measured"; readonly bytes: number; readonly atMs: number }
+  | { readonly kind: "measured"; readonly bytes: number; readonly bytesEach: number | undefined }
   | { readonly kind: "unavailable" };
 
 interface Breakdown {
@@ -36,7 +36,17 @@ export function workerBytes(breakdown: readonly Breakdown[]): number {
     .reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-export function useWorkerMemory(): WorkerMemory {
+/** A measurement takes seconds: it says nothing of one process when their number has moved by more than a twentieth meanwhile. */
+export function bytesPerProcess(bytes: number, before: number, after: number): number | undefined {
+  return after > 0 && Math.abs(after - before) <= after / 20 ? bytes / after : undefined;
+}
+
+/** `processes`: how many live now. */
+export function useWorkerMemory(processes: number): WorkerMemory {
+  const living = useRef(processes);
+  useEffect(() => {
+    living.current = processes;
+  }, [processes]);
   const [memory, setMemory] = useState<WorkerMemory>({ kind: "measuring" });
   useEffect(() => {
     const measure = memoryMeasure();
@@ -48,9 +58,11 @@ export function useWorkerMemory(): WorkerMemory {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const again = async () => {
       try {
+        const before = living.current;
         const { breakdown } = await measure();
         if (isOver) return;
-        setMemory({ kind: "measured", bytes: workerBytes(breakdown), atMs: performance.now() });
+        const bytes = workerBytes(breakdown);
+        setMemory({ kind: "measured", bytes, bytesEach: bytesPerProcess(bytes, before, living.current) });
         timer = setTimeout(again, EVERY_MS);
       } catch {
         if (!isOver) setMemory({ kind: "unavailable" });
