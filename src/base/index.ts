@@ -1,10 +1,13 @@
 /** Door of the ground floor: the words we wish the language had. */
 
 export { AssertionError, assert, ensure, mistake, unreachable } from "./assert.ts";
+export { decodeText, normaliseText } from "./decode-text.ts";
 export type { Draft } from "./draft.ts";
+export { INPUT_LIMITS, type InputLimits, NO_LIMITS } from "./input-limits.ts";
 export { KeyHeap } from "./key-heap.ts";
 export type { Lanes } from "./lanes.ts";
 export { createLanes, lanesToHex, mix, mixNumber, mixString } from "./lanes.ts";
+export { nearestName } from "./nearest-name.ts";
 export type { Prng } from "./prng.ts";
 export { createPrng, resumePrng } from "./prng.ts";
 export type { Result } from "./result.ts";
