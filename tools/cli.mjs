@@ -7,7 +7,7 @@
 //
 // Invariants: standard output carries only what main writes; the process ends by itself, so that a pipe is drained.
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, relative } from "node:path";
 import { pathToFileURL } from "node:url";
 import { filesUnder, fingerprint } from "./fingerprint.mjs";
 import { ensureInstalled } from "./install.mjs";
@@ -77,6 +77,12 @@ process.stdout.on("error", (error) => {
   if ("code" in error && error.code === "EPIPE") process.exit(0);
   throw error;
 });
+
+// File arguments are relative to the folder that the command was typed in. `npm run` has already left it and records it
+// in INIT_CWD, which other programs merely inherit. The project's own files are found from its top folder.
+const isNpmRun = process.env["npm_lifecycle_event"] === "cli" && relative(root, process.cwd()) === "";
+process.env["MABEAM_CALLER_DIR"] = (isNpmRun && process.env["INIT_CWD"]) || process.cwd();
+process.chdir(root);
 
 await ensureInstalled({ output: "stderr" });
 mkdirSync(cache, { recursive: true });

@@ -19,6 +19,10 @@ describe("decodeText", () => {
     expect(decodeText(bytes)).toBe(text);
   });
 
+  it("reads the curly quotes of Windows-1252", () => {
+    expect(decodeText(Uint8Array.of(0x93, 0x61, 0x94))).toBe("“a”");
+  });
+
   it("reads an empty file", () => {
     expect(decodeText(new Uint8Array())).toBe("");
   });

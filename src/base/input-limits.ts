@@ -11,3 +11,8 @@ export const INPUT_LIMITS: InputLimits = { inputs: 10_000, bytes: 5_000_000 };
 
 /** What `--no-limits` selects. */
 export const NO_LIMITS: InputLimits = { inputs: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
+
+/** The refusal of a file above the size limit. */
+export function tooManyBytes(bytesMax: number): string {
+  return `the file is too large: the limit is ${bytesMax / 1_000_000} MB (--no-limits lifts it on the command line)`;
+}

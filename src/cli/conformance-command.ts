@@ -1,9 +1,9 @@
 /** `conformance`: scenarios as JSON lines on standard input, traces as JSON lines on standard output. */
 
 import { once } from "node:events";
-import { createInterface } from "node:readline";
 import { answerLine } from "./conformance.ts";
-import type { Subcommand } from "./subcommand.ts";
+import { readLines } from "./files.ts";
+import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
 const USAGE = `usage: npm run -s cli -- conformance < scenarios.jsonl
 
@@ -16,10 +16,12 @@ export const conformanceCommand: Subcommand = {
   name: "conformance",
   summary: "run OTP scenarios from standard input and write their traces",
   usage: USAGE,
-  async run() {
+  async run(args) {
+    const parsed = parseOptions(args, { values: [], flags: [] });
+    if (!parsed.ok) return fail(`${parsed.error}. The input is read from standard input: conformance < FILE`);
     let number = 0;
     let failures = 0;
-    for await (const line of createInterface({ input: process.stdin, crlfDelay: Number.POSITIVE_INFINITY })) {
+    for await (const line of readLines(process.stdin)) {
       number++;
       const answer = answerLine(line);
       if (answer === undefined) continue;

@@ -7,9 +7,7 @@ import { err, ok, type Result } from "../base/index.ts";
 import {
   judgeHistory,
   LAG_US,
-  Run,
   recordHistory,
-  resolveParameters,
   SCENARIOS,
   SCENARIOS_WITH_CLIENTS,
   type Scenario,
@@ -18,9 +16,9 @@ import {
 } from "../sim/index.ts";
 import { askInPage } from "./browser/workers-in-page.ts";
 import type { Judged, JudgeOrder } from "./history.worker.ts";
-import { readResources } from "./resources.ts";
-import { planOf, type RunPlan } from "./run-plan.ts";
-import { fail, parseDuration, parseOptions, type Subcommand } from "./subcommand.ts";
+import { startProgress } from "./progress.ts";
+import { notesOf, openPlan, PLAN_USAGE, planOf } from "./run-plan.ts";
+import { durationOption, fail, note, noteUnused, parseOptions, type Subcommand } from "./subcommand.ts";
 
 const NAMES = SCENARIOS_WITH_CLIENTS.map(({ id }) => id).join(", ");
 
@@ -34,12 +32,7 @@ the server next door).
 
 Scenarios that have clients: ${NAMES}
 
-  --seed N          whole number from 0 to 4294967295 (default 42)
-  --until TIME      virtual time to reach, e.g. 60s, 1500ms, 2min (default 60s, or the journal's)
-  --input FILE      the faults and other inputs of a journal; SCENARIO may be left out
-  --faults FILE     a plan as sentences, e.g. "at 5 s: cut n1 from n2 for 3 s", one a line
-  --set NAME=VALUE  a parameter of the scenario; several separated by commas
-  --defect NAME     switch on a planted defect (see docs/defects.md)
+${PLAN_USAGE}
   --check           judge the history and print the verdict instead
   --lag TIME        how old a read_stale may be when judged (default ${LAG_US / 1_000_000}s)
   --browser         with --check: judge in Chromium, and say how long it took (needs the development tools)
@@ -48,8 +41,10 @@ Scenarios that have clients: ${NAMES}
 Exit code 0; with --check 1 when the history is not linearizable or cannot be decided; 2 for a wrong command.`;
 
 const OPTIONS = {
-  values: ["seed", "until", "input", "faults", "set", "defect", "lag"],
-  flags: ["check", "browser", "json"],
+  values: ["seed", "until", "input", "faults", "lag"],
+  lists: ["set", "defect"],
+  flags: ["check", "browser", "json", "no-limits"],
+  takesScenario: true,
 };
 
 export const historyCommand: Subcommand = {
@@ -60,20 +55,26 @@ export const historyCommand: Subcommand = {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
     const { flags, values } = parsed.value;
-    const plan = planOf(parsed.value);
+    const plan = planOf(parsed.value, findWithClients);
     if (!plan.ok) return fail(plan.error);
-    const lagUs = parseDuration(values.get("lag") ?? `${LAG_US}us`);
+    const lagUs = durationOption(values, "lag", `${LAG_US}us`);
     if (!lagUs.ok) return fail(lagUs.error);
-    const run = openRun(plan.value);
-    if (!run.ok) return fail(run.error);
-    const history = recordHistory(run.value, plan.value.untilUs);
+    // Invariants are not checked: a run would stop at the first broken one, and the history is to show it by itself.
+    const run = openPlan(plan.value, { checks: false });
+    const progress = startProgress(plan.value.untilUs / 1e6, "virtual s");
+    run.onDomainEvent = ({ atUs }) => progress.update(atUs / 1e6);
+    const history = recordHistory(run, plan.value.untilUs);
+    progress.clear();
+    for (const text of notesOf(plan.value)) note(text);
     if (!flags.has("check")) {
+      noteUnused(parsed.value, ["lag", "browser"], "without --check");
       process.stdout.write(writeHistory(history));
       return 0;
     }
     const { verdict, browserMs } = await judge([history, lagUs.value], flags.has("browser"));
     const took = browserMs === undefined ? "" : ` (${browserMs} ms in Chromium)`;
-    const { scenario, seed } = plan.value;
+    const { seed } = plan.value;
+    const scenario = plan.value.scenario.id;
     const text = flags.has("json")
       ? JSON.stringify({ scenario, seed, operations: history.length, verdict, browserMs })
       : `${scenario}, seed ${seed}: ${verdictText(verdict)}${took}`;
@@ -85,17 +86,6 @@ export const historyCommand: Subcommand = {
 async function judge(order: JudgeOrder, isInBrowser: boolean): Promise<Judged> {
   if (!isInBrowser) return { verdict: judgeHistory(...order) };
   return (await askInPage<JudgeOrder, Judged>("src/cli/history.worker.ts", [order]))[0] as Judged;
-}
-
-/** Invariants are not checked: a run would stop at the first broken one, and the history is to show it by itself. */
-function openRun({ scenario: id, parameters: given, seed, inputs, defects }: RunPlan): Result<Run> {
-  const scenario = findWithClients(id);
-  if (!scenario.ok) return scenario;
-  const parameters = resolveParameters(scenario.value, given);
-  if (!parameters.ok) return parameters;
-  const resources = readResources(scenario.value);
-  const options = { scenario: scenario.value, parameters: parameters.value, resources };
-  return ok(new Run({ ...options, seed, inputs, defects, checks: false }));
 }
 
 function findWithClients(id: string): Result<Scenario> {

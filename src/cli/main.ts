@@ -3,6 +3,7 @@
  * with --json, and exits non-zero on failure. The formats are public interfaces.
  */
 
+import { nearestName } from "../base/nearest-name.ts";
 import { loadSimd } from "../bridge/index.ts";
 import { benchCommand } from "./bench/bench.ts";
 import { campaignCommand } from "./campaign/campaign.ts";
@@ -16,11 +17,11 @@ import { raftCommand } from "./raft.ts";
 import { runCommand } from "./run.ts";
 import { speedCommand } from "./speed.ts";
 import { studyCommand } from "./study.ts";
-import type { Subcommand } from "./subcommand.ts";
+import { messageOf, type Subcommand } from "./subcommand.ts";
 import { travelCommand } from "./travel.ts";
 import { workersCommand } from "./workers/workers.ts";
 
-const SUBCOMMANDS: readonly Subcommand[] = [
+export const SUBCOMMANDS: readonly Subcommand[] = [
   runCommand,
   campaignCommand,
   studyCommand,
@@ -41,17 +42,29 @@ export async function main(argv: readonly string[]): Promise<number> {
   const [name, ...args] = argv;
   const subcommand = SUBCOMMANDS.find((candidate) => candidate.name === name);
   if (subcommand === undefined) {
-    const wantsHelp = name === undefined || name === "--help" || name === "help";
-    if (!wantsHelp) process.stderr.write(`there is no subcommand "${name}"\n\n`);
+    const wantsHelp = name === undefined || ["--help", "-h", "help"].includes(name);
+    if (!wantsHelp) {
+      const nearest = nearestName(
+        name,
+        SUBCOMMANDS.map((known) => known.name),
+      );
+      process.stderr.write(`there is no subcommand "${name}"; did you mean ${nearest}?\n\n`);
+    }
     process.stdout.write(overview());
     return wantsHelp ? 0 : 2;
   }
-  if (args.includes("--help")) {
+  if (args.includes("--help") || args.includes("-h")) {
     process.stdout.write(`${subcommand.usage}\n`);
     return 0;
   }
   await loadSimd();
-  return subcommand.run(args);
+  try {
+    return await subcommand.run(args);
+  } catch (error) {
+    if (process.env["MABEAM_DEBUG"] !== undefined) throw error;
+    process.stderr.write(`${name} failed: ${messageOf(error)}\n(set MABEAM_DEBUG=1 for the stack trace)\n`);
+    return 1;
+  }
 }
 
 function overview(): string {

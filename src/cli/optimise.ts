@@ -3,7 +3,8 @@
 import { err, ok, type Result } from "../base/index.ts";
 import { OBJECTIVES, type Objective, SAMPLERS, type Sampler, search } from "../sim/index.ts";
 import { holdToGates } from "./optimise-gates.ts";
-import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
+import { startProgress } from "./progress.ts";
+import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "./subcommand.ts";
 
 const USAGE = `usage: npm run -s cli -- optimise [options]
 
@@ -30,7 +31,10 @@ export const optimiseCommand: Subcommand = {
     const plan = planOf(parsed.value.values);
     if (!plan.ok) return fail(plan.error);
     const asJson = parsed.value.flags.has("json");
-    if (parsed.value.flags.has("gates")) return holdToGates(plan.value.samplers, asJson) ? 0 : 1;
+    if (parsed.value.flags.has("gates")) {
+      noteUnused(parsed.value, ["objective", "trials", "seeds"], "with --gates");
+      return holdToGates(plan.value.samplers, asJson) ? 0 : 1;
+    }
     const { objective, trials, seeds } = plan.value;
     const curves = plan.value.samplers.map((sampler) => [sampler, curveOf(plan.value, sampler)] as const);
     if (asJson) {
@@ -70,9 +74,9 @@ function planOf(values: ReadonlyMap<string, string>): Result<Plan> {
   const wanted = values.get("sampler");
   const sampler = wanted === undefined ? ok(undefined) : pick(SAMPLERS, "sampler", wanted);
   if (!sampler.ok) return sampler;
-  const [trials, seeds] = [Number(values.get("trials") ?? 100), Number(values.get("seeds") ?? 20)];
-  const isCount = (value: number): boolean => Number.isSafeInteger(value) && value >= 1;
-  if (!isCount(trials) || !isCount(seeds)) return err("--trials and --seeds take whole numbers above 0");
+  const counts = wholeNumbers(values, { trials: { initial: 100, min: 1 }, seeds: { initial: 20, min: 1 } });
+  if (!counts.ok) return counts;
+  const { trials, seeds } = counts.value;
   if (trials * seeds > WORK_MAX) return err(`trials times seeds may be ${WORK_MAX} at most`);
   const samplers = sampler.value === undefined ? SAMPLERS : [sampler.value];
   return ok({ objective: objective.value, samplers, trials, seeds });
@@ -86,10 +90,12 @@ function pick<T extends { readonly id: string }>(known: readonly T[], what: stri
 
 /** Quartiles over the seeds after each trial. */
 function curveOf({ objective, trials, seeds }: Plan, sampler: Sampler): readonly (readonly number[])[] {
-  const searches = Array.from(
-    { length: seeds },
-    (_, seed) => search(objective, sampler, trials, seed).regret,
-  );
+  const progress = startProgress(seeds, `searches with ${sampler.id}`);
+  const searches = Array.from({ length: seeds }, (_, seed) => {
+    progress.update(seed);
+    return search(objective, sampler, trials, seed).regret;
+  });
+  progress.clear();
   return Array.from({ length: trials }, (_, trial) => {
     const sorted = searches.map((regret) => regret[trial] as number).sort((a, b) => a - b);
     return [0.25, 0.5, 0.75].map((share) => between(sorted, share * (sorted.length - 1)));

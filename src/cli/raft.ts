@@ -1,9 +1,9 @@
 /** `raft`: commands for a cluster of Raft servers as JSON lines on standard input, what can be observed as JSON lines on output. */
 
 import { once } from "node:events";
-import { createInterface } from "node:readline";
 import { ScriptRun } from "../sim/index.ts";
-import type { Subcommand } from "./subcommand.ts";
+import { readLines } from "./files.ts";
+import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
 const USAGE = `usage: npm run -s cli -- raft < script.jsonl
 
@@ -28,10 +28,12 @@ export const raftCommand: Subcommand = {
   name: "raft",
   summary: "drive the replicated log command by command, as scripts for Raft libraries do",
   usage: USAGE,
-  async run() {
+  async run(args) {
+    const parsed = parseOptions(args, { values: [], flags: [] });
+    if (!parsed.ok) return fail(`${parsed.error}. The input is read from standard input: raft < FILE`);
     const script = new ScriptRun();
     let failures = 0;
-    for await (const line of createInterface({ input: process.stdin, crlfDelay: Number.POSITIVE_INFINITY })) {
+    for await (const line of readLines(process.stdin)) {
       const answer = script.answer(line);
       if (answer === undefined) continue;
       if (answer.result === "bad_line") failures++;

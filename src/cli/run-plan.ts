@@ -1,9 +1,13 @@
 /** Which run a command means: scenario, seed, parameters and inputs from its options or from a journal. */
 
-import { readFileSync } from "node:fs";
+import { decodeBytes, decodeText } from "../base/decode-text.ts";
 import { err, ok, type Result } from "../base/index.ts";
+import { INPUT_LIMITS, type InputLimits, NO_LIMITS } from "../base/input-limits.ts";
+import { nearestName } from "../base/nearest-name.ts";
 import {
   compilePlan,
+  DEFECTS,
+  describeAction,
   findLargeScenario,
   type InputRecord,
   type Parameters,
@@ -13,102 +17,163 @@ import {
   type RunOptions,
   readPlan,
   resolveParameters,
+  type Scenario,
 } from "../sim/index.ts";
+import { type Journal, otherEngineNote } from "../sim/journal.ts";
+import { readBytes } from "./files.ts";
+import { startProgress } from "./progress.ts";
 import { readResources } from "./resources.ts";
-import { type ParsedOptions, parseDuration } from "./subcommand.ts";
+import { durationOption, type ParsedOptions, parseNumber } from "./subcommand.ts";
 
 export interface RunPlan {
-  readonly scenario: string;
+  readonly scenario: Scenario;
   readonly seed: number;
   readonly untilUs: number;
   readonly inputs: readonly InputRecord[];
+  /** Checked, with defaults filled in. */
   readonly parameters: Parameters;
   readonly defects: readonly string[];
   /** The journal's hash, where the run ends at the very moment the journal does. */
   readonly expectedHash: string | undefined;
   /** Events after which the journal was written. */
   readonly events: number | undefined;
+  /** Set when another engine made the journal, whose hash may then differ. */
+  readonly engineNote: string | undefined;
 }
 
-/** Reads `SCENARIO --seed --until --input --faults --set --defect`; every refusal names the option that is wrong. */
-export function planOf({ positional, values }: ParsedOptions): Result<RunPlan> {
-  const file = values.get("input");
-  const journal = file === undefined ? undefined : readJournal(file);
-  if (journal !== undefined && !journal.ok) return journal;
-  const recorded = journal?.value;
-  const scenario = positional[0] ?? recorded?.scenario;
-  if (scenario === undefined) return err("which scenario? name one, or give --input FILE; see --help");
+/** The help for the options that `planOf` reads. */
+export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295 (default 42)
+  --until TIME      virtual time to reach, e.g. 60s, 1500ms, 2min (default 60s, or the journal's)
+  --input FILE      replay a journal exported from the page; SCENARIO may be left out
+  --faults FILE     a plan as sentences, e.g. "at 5 s: cut n1 from n2 for 3 s", one a line
+  --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
+  --defect NAME     switch on a planted defect (see docs/defects.md); may be repeated
+  --no-limits       accept a plan or journal above ${INPUT_LIMITS.inputs} inputs or ${INPUT_LIMITS.bytes / 1e6} MB (see docs/limits.md)`;
+
+/** Virtual time between two progress updates. */
+const SLICE_US = 100_000;
+
+/** Reads SCENARIO and the options of `PLAN_USAGE`; every refusal names the option or file that is wrong. */
+export function planOf(
+  { positional, values, flags }: ParsedOptions,
+  findScenario: (id: string) => Result<Scenario> = findLargeScenario,
+): Result<RunPlan> {
+  const limits = flags.has("no-limits") ? NO_LIMITS : INPUT_LIMITS;
+  const journal = readJournal(values.get("input"), limits);
+  if (!journal.ok) return journal;
+  const recorded = journal.value;
+  const id = positional[0] ?? recorded?.scenario;
+  if (id === undefined) return err("which scenario? name one, or give --input FILE; see --help");
+  const scenario = findScenario(id);
+  if (!scenario.ok) return scenario;
   const seed = parseSeed(values.get("seed") ?? String(recorded?.seed ?? 42));
   if (!seed.ok) return seed;
-  const until = values.get("until");
-  const untilUs = until === undefined ? ok(recorded?.untilUs ?? 60_000_000) : parseDuration(until);
+  const untilUs = durationOption(values, "until", `${recorded?.untilUs ?? 60_000_000}us`);
   if (!untilUs.ok) return untilUs;
-  const faults = readFaults(values.get("faults"));
-  if (!faults.ok) return faults;
-  const parameters = parseSettings(values.get("set"));
+  const settings = parseSettings(values.get("set"));
+  if (!settings.ok) return settings;
+  const parameters = resolveParameters(scenario.value, { ...recorded?.parameters, ...settings.value });
   if (!parameters.ok) return parameters;
+  const defects = checkDefects(values.get("defect")?.split(",") ?? recorded?.defects ?? []);
+  if (!defects.ok) return defects;
+  const setup = { scenario: scenario.value, seed: seed.value, parameters: parameters.value };
+  const faults = readFaults(values.get("faults"), limits);
+  if (!faults.ok) return faults;
   const same =
     recorded !== undefined &&
     faults.value.length === 0 &&
     untilUs.value === recorded.untilUs &&
     seed.value === recorded.seed;
   return ok({
-    scenario,
-    seed: seed.value,
+    ...setup,
     untilUs: untilUs.value,
     inputs: [...(recorded?.inputs ?? []), ...faults.value].sort((a, b) => a.atUs - b.atUs),
-    parameters: { ...recorded?.parameters, ...parameters.value },
-    defects: values.get("defect")?.split(",") ?? recorded?.defects ?? [],
+    defects: defects.value,
     expectedHash: same && recorded.hash !== "" ? recorded.hash : undefined,
     events: same ? recorded.events : undefined,
+    engineNote: recorded && otherEngineNote(recorded),
   });
 }
 
-/** The run at its beginning, or a sentence about what is wrong with the plan. */
-export function openPlan(plan: RunPlan, how: Pick<RunOptions, "checks" | "isLean">): Result<Run> {
-  const found = findLargeScenario(plan.scenario);
-  if (!found.ok) return found;
-  const scenario = found.value;
-  const parameters = resolveParameters(scenario, plan.parameters);
-  if (!parameters.ok) return parameters;
-  const { seed, inputs, defects } = plan;
-  const resources = readResources(scenario);
-  return ok(new Run({ scenario, seed, parameters: parameters.value, resources, inputs, defects, ...how }));
+/** The run at its beginning. */
+export function openPlan(plan: RunPlan, how: Pick<RunOptions, "checks" | "isLean">): Run {
+  const { scenario, seed, parameters, inputs, defects } = plan;
+  return new Run({ scenario, seed, parameters, resources: readResources(scenario), inputs, defects, ...how });
 }
 
-/** Carries the run to where the plan ends. */
+/** Carries the run to where the plan ends. Slices end between instants, so they do not change the hash. */
 export function runPlan(run: Run, { untilUs, events }: RunPlan): void {
+  const progress = startProgress(untilUs / 1e6, "virtual s");
+  for (let atUs = SLICE_US; process.stderr.isTTY && atUs < untilUs && !run.stopped; atUs += SLICE_US) {
+    run.advance(atUs, Number.POSITIVE_INFINITY);
+    progress.update(atUs / 1e6);
+  }
   if (events === undefined) run.advance(untilUs, Number.POSITIVE_INFINITY);
   else run.advanceTo(untilUs, events);
+  progress.clear();
+}
+
+/** The ways in which a finished run differs from what its files asked for. */
+export function notesOf({ engineNote, inputs, untilUs }: RunPlan): readonly string[] {
+  const notes = engineNote === undefined ? [] : [engineNote];
+  const late = inputs.filter(({ atUs }) => atUs > untilUs);
+  if (late[0] !== undefined) {
+    const which =
+      late.length === 1 ? "1 input was not applied" : `${late.length} inputs were not applied; the first`;
+    notes.push(`the run ends at ${untilUs / 1e6} s (--until), so ${which}: ${inputText(late[0])}`);
+  }
+  return notes;
+}
+
+function inputText({ atUs, action }: InputRecord): string {
+  return `at ${atUs / 1e6} s, ${describeAction(action)}`;
 }
 
 /** The inputs of a plan that was written as sentences. */
-function readFaults(file: string | undefined): Result<readonly InputRecord[]> {
+function readFaults(file: string | undefined, limits: InputLimits): Result<readonly InputRecord[]> {
   if (file === undefined) return ok([]);
-  try {
-    const plan = readPlan(readFileSync(file, "utf8"));
-    return plan.ok ? ok(compilePlan(plan.value)) : err(`${file}, ${plan.error}`);
-  } catch (error) {
-    return err(`cannot read the plan ${file}: ${error instanceof Error ? error.message : String(error)}`);
-  }
+  const bytes = readBytes(file, limits.bytes);
+  if (!bytes.ok) return err(`${file}: ${bytes.error}`);
+  const plan = readPlan(decodeText(bytes.value));
+  return plan.ok ? ok(compilePlan(plan.value)) : err(`${file}, ${plan.error}`);
 }
 
-function readJournal(file: string): ReturnType<typeof parseJournal> {
-  try {
-    return parseJournal(readFileSync(file, "utf8"));
-  } catch (error) {
-    return err(`cannot read the journal ${file}: ${error instanceof Error ? error.message : String(error)}`);
-  }
+function readJournal(file: string | undefined, limits: InputLimits): Result<Journal | undefined> {
+  if (file === undefined) return ok(undefined);
+  const bytes = readBytes(file, limits.bytes);
+  const journal = bytes.ok ? parseJournal(decodeBytes(bytes.value), limits) : bytes;
+  return journal.ok ? journal : err(`${file}: ${journal.error}`);
 }
 
-function parseSettings(text: string | undefined): Result<Parameters> {
-  const parameters: Record<string, number | string | boolean> = {};
-  for (const part of text === undefined ? [] : text.split(",")) {
-    const [name, value] = part.split("=", 2);
-    if (!name || value === undefined) return err(`--set takes NAME=VALUE; got "${part}"`);
-    const isNumber = value !== "" && Number.isFinite(Number(value));
-    parameters[name] =
-      value === "true" || value === "false" ? value === "true" : isNumber ? Number(value) : value;
+/** An empty name selects nothing, so `--defect ""` replays a journal without its defects. */
+function checkDefects(names: readonly string[]): Result<readonly string[]> {
+  const known = DEFECTS.map(({ id }) => id);
+  const wanted = [...new Set(names)].filter((name) => name !== "");
+  const unknown = wanted.find((name) => !known.includes(name));
+  return unknown === undefined ? ok(wanted) : err(unknownDefect(unknown));
+}
+
+export function unknownDefect(name: string): string {
+  const nearest = nearestName(
+    name,
+    DEFECTS.map(({ id }) => id),
+  );
+  return `there is no planted defect "${name}"; did you mean ${nearest}? docs/planted-defects.md lists them all`;
+}
+
+/** The value of `--set`: NAME=VALUE pairs separated by commas. */
+export function parseSettings(text: string | undefined): Result<Parameters> {
+  const settings = new Map<string, number | string | boolean>();
+  for (const part of text?.split(",") ?? []) {
+    const [, name, word] = /^([^=]+)=(.*)$/s.exec(part)?.map((piece) => piece.trim()) ?? [];
+    if (name === undefined || word === undefined)
+      return err(`--set takes NAME=VALUE, as in learningRate=0.05; got "${part}"`);
+    const number = parseNumber(word);
+    const value =
+      word === "true" || word === "false" ? word === "true" : Number.isFinite(number) ? number : word;
+    const earlier = settings.get(name) ?? value;
+    if (earlier !== value) return err(`--set gives ${name} twice, as ${earlier} and ${value}`);
+    settings.set(name, value);
   }
-  return ok(parameters);
+  return ok(Object.fromEntries(settings));
 }

@@ -1,30 +1,27 @@
 /** `run SCENARIO`: one run at full speed; prints events, virtual time, invariants and the hash. */
 
 import { err, ok, type Result } from "../base/index.ts";
-import { findLargeScenario, resolveParameters } from "../sim/index.ts";
+import { withElapsedTime } from "./progress.ts";
 import { readResources } from "./resources.ts";
-import { openPlan, planOf as planOfRun, type RunPlan, runPlan } from "./run-plan.ts";
-import { fail, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
+import { notesOf, openPlan, PLAN_USAGE, planOf as planOfRun, type RunPlan, runPlan } from "./run-plan.ts";
+import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
 import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 
 const USAGE = `usage: npm run -s cli -- run SCENARIO [options]
 
-  --seed N          whole number from 0 to 4294967295 (default 42)
-  --until TIME      virtual time to reach, e.g. 60s, 1500ms, 2min (default 60s, or the journal's)
-  --input FILE      replay a journal exported from the page; SCENARIO may be left out
-  --faults FILE     a plan as sentences, e.g. "at 5 s: cut n1 from n2 for 3 s", one a line
-  --set NAME=VALUE  a parameter of the scenario; several separated by commas
-  --defect NAME     switch on a planted defect (see docs/defects.md)
+${PLAN_USAGE}
   --no-checks       do not check invariants (for timing)
   --workers K       spread the world over K threads (default 1), or "auto": as many as a measured prefix says will pay.
                     The hash does not depend on it. Checks need one worker: with more, no invariant is checked
   --json            print one JSON object
 
-Exit code 0 when every invariant held (and the hash equals the journal's), 1 when not, 2 for a wrong command.`;
+Exit code 0 when every invariant held (and the hash equals the journal's, if this engine made it), 1 when not, 2 for a wrong command.`;
 
 const OPTIONS = {
-  values: ["seed", "until", "input", "faults", "set", "defect", "workers"],
-  flags: ["json", "no-checks"],
+  values: ["seed", "until", "input", "faults", "workers"],
+  lists: ["set", "defect"],
+  flags: ["json", "no-checks", "no-limits"],
+  takesScenario: true,
 };
 
 export const runCommand: Subcommand = {
@@ -62,9 +59,7 @@ function parseWorkers(text: string): Result<number | "auto"> {
 }
 
 function execute(plan: Plan, flags: ReadonlySet<string>): number {
-  const opened = openPlan(plan, { checks: !flags.has("no-checks"), isLean: true });
-  if (!opened.ok) return fail(opened.error);
-  const run = opened.value;
+  const run = openPlan(plan, { checks: !flags.has("no-checks"), isLean: true });
   const startedMs = performance.now();
   runPlan(run, plan);
   const wallMs = performance.now() - startedMs;
@@ -84,25 +79,37 @@ function execute(plan: Plan, flags: ReadonlySet<string>): number {
     hash,
     ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }),
   };
-  process.stdout.write(flags.has("json") ? `${JSON.stringify(report)}\n` : asText(report, wallMs));
-  return violation === undefined && hashMatches !== false ? 0 : 1;
+  print(flags.has("json") ? report : asText(report, wallMs), notesOf(plan));
+  return violation === undefined && !isHashWrong(plan, hashMatches) ? 0 : 1;
+}
+
+/** Hashes are comparable only within one engine version. */
+function isHashWrong({ engineNote }: Plan, hashMatches: boolean | undefined): boolean {
+  return hashMatches === false && engineNote === undefined;
+}
+
+/** Notes are part of a text report; beside JSON they go to standard error. */
+function print(report: string | object, notes: readonly string[]): void {
+  if (typeof report === "string") {
+    process.stdout.write(report + notes.map((text) => `note: ${text}\n`).join(""));
+    return;
+  }
+  process.stdout.write(`${JSON.stringify(report)}\n`);
+  for (const text of notes) note(text);
 }
 
 /** A run on several threads. Nobody sees the whole world, so nothing is checked but the hash. */
 async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<number> {
-  const found = findLargeScenario(plan.scenario);
-  if (!found.ok) return fail(found.error);
-  const scenario = found.value;
-  const parameters = resolveParameters(scenario, plan.parameters);
-  if (!parameters.ok) return fail(parameters.error);
-  const { seed, inputs, defects, untilUs } = plan;
+  const { scenario, parameters, seed, inputs, defects, untilUs } = plan;
   const resources = readResources(scenario);
-  const order = { scenario: scenario.id, seed, parameters: parameters.value, resources, defects, inputs };
+  const order = { scenario: scenario.id, seed, parameters, resources, defects, inputs };
   const choice =
     plan.workers === "auto"
       ? await chooseByPrefix(scenario, order, untilUs)
       : { shards: plan.workers, why: undefined };
-  const { hash, events, rounds, wallMs } = await runSpread({ ...order, shards: choice.shards }, untilUs);
+  const { hash, events, rounds, wallMs } = await withElapsedTime(
+    runSpread({ ...order, shards: choice.shards }, untilUs),
+  );
   // A journal may end within an instant; several workers only stop between instants.
   const isComparable = plan.expectedHash !== undefined && plan.events === events;
   const hashMatches = isComparable ? plan.expectedHash === hash : undefined;
@@ -120,12 +127,13 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
     hash,
     ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }),
   };
-  if (flags.has("json")) process.stdout.write(`${JSON.stringify(report)}\n`);
+  const notes = notesOf(plan);
+  if (flags.has("json")) print(report, notes);
   else {
     const mode = `  ${choice.shards} worker${choice.shards === 1 ? "" : "s"}, ${rounds} windows, no invariants checked${choice.why === undefined ? "" : `\n  ${choice.why}`}`;
-    process.stdout.write(asText(report, wallMs).replace("\n", `\n${mode}\n`));
+    print(asText(report, wallMs).replace("\n", `\n${mode}\n`), notes);
   }
-  return hashMatches === false ? 1 : 0;
+  return isHashWrong(plan, hashMatches) ? 1 : 0;
 }
 
 function asText(

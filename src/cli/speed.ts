@@ -7,6 +7,7 @@
 
 import type { Run } from "../sim/index.ts";
 import { quantileOf } from "./bench/statistics.ts";
+import { startProgress } from "./progress.ts";
 import { openPlan, planOf } from "./run-plan.ts";
 import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
@@ -14,7 +15,7 @@ const USAGE = `usage: npm run -s cli -- speed SCENARIO [options]
 
   --seed N          whole number from 0 to 4294967295 (default 42)
   --until TIME      virtual time to reach, e.g. 120min (default 60s); choose one that takes some seconds
-  --set NAME=VALUE  a parameter of the scenario; several separated by commas
+  --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
   --json            print one JSON object
 
 Exit code 0 when every invariant held and checkers changed no hash, 1 when not, 2 for a wrong command.`;
@@ -31,27 +32,34 @@ export const speedCommand: Subcommand = {
   summary: "time a scenario against real time, with and without its checkers",
   usage: USAGE,
   async run(args) {
-    const parsed = parseOptions(args, { values: ["seed", "until", "set"], flags: ["json"] });
+    const parsed = parseOptions(args, {
+      values: ["seed", "until"],
+      lists: ["set"],
+      flags: ["json"],
+      takesScenario: true,
+    });
     if (!parsed.ok) return fail(parsed.error);
     const plan = planOf(parsed.value);
     if (!plan.ok) return fail(plan.error);
+    if (plan.value.untilUs < LEGS) return fail(`--until must be at least ${LEGS}us`);
     const checked = openPlan(plan.value, { checks: true, isLean: true });
-    if (!checked.ok) return fail(checked.error);
     const bare = openPlan(plan.value, { checks: false, isLean: true });
-    if (!bare.ok) return fail(bare.error);
-    const report = measureSpeed(checked.value, bare.value, plan.value.untilUs);
+    const report = measureSpeed(checked, bare, plan.value.untilUs);
     process.stdout.write(`${parsed.value.flags.has("json") ? JSON.stringify(report) : asText(report)}\n`);
     return report.violation === null && report.isEqual ? 0 : 1;
   },
 };
 
 function measureSpeed(checked: Run, bare: Run, untilUs: number) {
+  const progress = startProgress(untilUs / 1e6, "virtual s");
   const legs = Array.from({ length: LEGS }, (_, i): Leg => {
+    progress.update(checked.world.nowUs / 1e6);
     const endUs = Math.round((untilUs * (i + 1)) / LEGS);
     // Whoever is second finds the caches warm.
     if (i % 2 === 0) return { checkedMs: timeMs(checked, endUs), bareMs: timeMs(bare, endUs) };
     return { bareMs: timeMs(bare, endUs), checkedMs: timeMs(checked, endUs) };
   });
+  progress.clear();
   const quartiles = (of: (leg: Leg) => number) => [0.25, 0.5, 0.75].map((p) => quantileOf(legs.map(of), p));
   const virtualMs = untilUs / 1000;
   return {

@@ -11,10 +11,19 @@ import {
   readVariables,
   resolveParameters,
   type Scenario,
+  SEED_MAX,
   variableOf,
 } from "../sim/index.ts";
+import { startProgress } from "./progress.ts";
 import { readResources } from "./resources.ts";
-import { fail, parseDuration, parseOptions, type Subcommand } from "./subcommand.ts";
+import {
+  durationOption,
+  fail,
+  parseNumber,
+  parseOptions,
+  type Subcommand,
+  wholeNumbers,
+} from "./subcommand.ts";
 
 const USAGE = `usage: npm run -s cli -- study [options]
 
@@ -28,6 +37,7 @@ const USAGE = `usage: npm run -s cli -- study [options]
 Exit code 0 when enough seeds did, 1 otherwise.`;
 
 const OPTIONS = { values: ["scenario", "seeds", "until", "accuracy", "need"], flags: ["json"] };
+const NO_TRIALS: Parameters = { trialEveryTasks: 0 };
 
 export const studyCommand: Subcommand = {
   name: "study",
@@ -39,13 +49,25 @@ export const studyCommand: Subcommand = {
     const { values, flags } = parsed.value;
     const found = findScenario(values.get("scenario") ?? "learning-cluster");
     if (!found.ok) return fail(found.error);
-    const until = parseDuration(values.get("until") ?? "60s");
-    if (!until.ok) return fail(`--until: ${until.error}`);
-    const seeds = Number(values.get("seeds") ?? 20);
-    if (!(Number.isSafeInteger(seeds) && seeds > 0)) return fail("--seeds takes a whole number above 0");
-    const accuracy = Number(values.get("accuracy") ?? 0.9);
-    const need = Number(values.get("need") ?? Math.ceil(0.95 * seeds));
-    return study(found.value, { untilUs: until.value, seeds, accuracy, need, isJson: flags.has("json") });
+    if (!resolveParameters(found.value, NO_TRIALS).ok)
+      return fail(`${found.value.id} has no agents that tune a learning rate; try learning-cluster`);
+    const until = durationOption(values, "until", "60s");
+    if (!until.ok) return fail(until.error);
+    const counts = wholeNumbers(values, { seeds: { initial: 20, min: 1, max: SEED_MAX } });
+    if (!counts.ok) return fail(counts.error);
+    const { seeds } = counts.value;
+    const need = wholeNumbers(values, { need: { initial: Math.ceil(0.95 * seeds), min: 0, max: seeds } });
+    if (!need.ok) return fail(need.error);
+    const accuracy = parseNumber(values.get("accuracy") ?? "0.9");
+    if (!(accuracy >= 0 && accuracy <= 1))
+      return fail(`--accuracy must be a number from 0 to 1; got "${values.get("accuracy")}"`);
+    return study(found.value, {
+      untilUs: until.value,
+      seeds,
+      accuracy,
+      ...need.value,
+      isJson: flags.has("json"),
+    });
   },
 };
 
@@ -70,8 +92,11 @@ interface SeedResult {
 
 function study(scenario: Scenario, plan: Plan): number {
   const results: SeedResult[] = [];
+  const progress = startProgress(plan.seeds, "seeds");
   for (let seed = 1; seed <= plan.seeds; seed++) {
+    progress.update(seed - 1);
     const result = studySeed(scenario, seed, plan);
+    progress.clear();
     results.push(result);
     if (!plan.isJson) process.stdout.write(`${lineOf(result)}\n`);
   }
@@ -86,7 +111,7 @@ function study(scenario: Scenario, plan: Plan): number {
 
 function studySeed(scenario: Scenario, seed: number, plan: Plan): SeedResult {
   const agreed = finish(scenario, seed, {}, plan.untilUs);
-  const fixed = finish(scenario, seed, { trialEveryTasks: 0 }, plan.untilUs);
+  const fixed = finish(scenario, seed, NO_TRIALS, plan.untilUs);
   const variable = variableOf(readVariables(agreed.world.nodes), "learning_rate");
   const startValue = Number(variable?.spec.initial);
   const agreedValue = Number(variable?.value);

@@ -1,6 +1,8 @@
 /** What a subcommand of the headless runtime is, and how its options are read. */
 
+import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../base/index.ts";
+import { nearestName } from "../base/nearest-name.ts";
 
 export interface Subcommand {
   readonly name: string;
@@ -16,41 +18,130 @@ export interface ParsedOptions {
   readonly flags: ReadonlySet<string>;
 }
 
-/** Reads `--name value`, `--name=value` and `--flag`; an option that is not listed is refused by name. */
-export function parseOptions(
-  args: readonly string[],
-  known: { readonly values: readonly string[]; readonly flags: readonly string[] },
-): Result<ParsedOptions> {
+export interface OptionSpec {
+  /** Options that take one value. */
+  readonly values: readonly string[];
+  /** Options that take comma-separated values and may be repeated; the repeats are joined with commas. */
+  readonly lists?: readonly string[];
+  readonly flags: readonly string[];
+  /** Whether one positional argument, the scenario, is allowed. */
+  readonly takesScenario?: boolean;
+}
+
+/** Reads `--name value`, `--name=value` and `--flag`. Every argument is either used or refused by name. */
+export function parseOptions(args: readonly string[], spec: OptionSpec): Result<ParsedOptions> {
+  const { lists = [], takesScenario = false } = spec;
+  const valued = [...spec.values, ...lists];
+  const known = [...valued, ...spec.flags];
+  const options = Object.fromEntries(valued.map((name) => [name, { type: "string" as const }]));
+  // Not strict: the tokens are checked below, with messages that name the nearest option.
+  const { tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
   const positional: string[] = [];
   const values = new Map<string, string>();
   const flags = new Set<string>();
-  for (let i = 0; i < args.length; i++) {
-    const argument = args[i] as string;
-    if (!argument.startsWith("--")) {
-      positional.push(argument);
+  for (const token of tokens) {
+    if (token.kind === "option-terminator") continue;
+    if (token.kind === "positional") {
+      if (!takesScenario || positional.length > 0)
+        return err(strayWord(token.value, args[token.index - 1], known));
+      positional.push(token.value);
       continue;
     }
-    const [name, inline] = argument.slice(2).split("=", 2) as [string, string | undefined];
-    if (known.flags.includes(name)) flags.add(name);
-    else if (known.values.includes(name)) {
-      const value = inline ?? args[++i];
-      if (value === undefined) return err(`--${name} needs a value`);
-      values.set(name, value);
-    } else {
-      const all = [...known.values, ...known.flags].map((option) => `--${option}`).join(", ");
-      return err(`there is no option --${name}; known: ${all}`);
+    const { name, value } = token;
+    if (spec.flags.includes(name)) {
+      if (value !== undefined) return err(`--${name} takes no value; got "${value}"`);
+      flags.add(name);
+      continue;
     }
+    if (!valued.includes(name)) return err(unknownOption(args[token.index] ?? name, known));
+    if (value === undefined || (!token.inlineValue && value.startsWith("--")))
+      return err(`--${name} needs a value`);
+    const earlier = values.get(name);
+    if (earlier === undefined || earlier === value) values.set(name, value);
+    else if (lists.includes(name)) values.set(name, `${earlier},${value}`);
+    else return err(`--${name} is given twice, as "${earlier}" and "${value}"; it takes one value`);
   }
   return ok({ positional, values, flags });
 }
 
+function strayWord(word: string, before: string | undefined, known: readonly string[]): string {
+  const isUnit = /^(us|ms|s|min)$/.test(word) && /\d$/.test(before ?? "");
+  return `unexpected argument "${word}"; ${isUnit ? `write the time without a space: ${before}${word}` : `the options are: ${listOf(known)}`}`;
+}
+
+function listOf(known: readonly string[]): string {
+  return known.map((name) => `--${name}`).join(", ") || "none";
+}
+
+function unknownOption(argument: string, known: readonly string[]): string {
+  const written = argument.replace(/=.*/s, "");
+  const nearest = nearestName(written.replace(/^-+/, ""), known);
+  if (nearest === undefined) return `there is no option ${written}; this subcommand has none`;
+  return `there is no option ${written}; did you mean --${nearest}? Known: ${listOf(known)}`;
+}
+
+export interface NumberSpec {
+  readonly initial: number;
+  readonly min: number;
+  readonly max?: number;
+}
+
+/** The whole-number options that `specs` names, or a refusal for the first that is fractional or out of range. */
+export function wholeNumbers<Name extends string>(
+  values: ParsedOptions["values"],
+  specs: Readonly<Record<Name, NumberSpec>>,
+): Result<Record<Name, number>> {
+  const numbers: Record<string, number> = {};
+  for (const [name, { initial, min, max }] of Object.entries<NumberSpec>(specs)) {
+    const text = values.get(name);
+    const value = text === undefined ? initial : parseNumber(text);
+    if (!Number.isSafeInteger(value) || value < min || value > (max ?? value)) {
+      const range = max === undefined ? `, ${min} or more` : ` from ${min} to ${max}`;
+      return err(`--${name} must be a whole number${range}; got "${text ?? initial}"`);
+    }
+    numbers[name] = value;
+  }
+  return ok(numbers as Record<Name, number>);
+}
+
+/** As `Number`, except that blank text is NaN instead of 0. */
+export function parseNumber(text: string): number {
+  return text.trim() === "" ? Number.NaN : Number(text);
+}
+
+/** A time option in µs. Measurements pass `minUs`, since they divide by the time. */
+export function durationOption(
+  values: ParsedOptions["values"],
+  name: string,
+  initial: string,
+  minUs = 0,
+): Result<number> {
+  const duration = parseDuration(values.get(name) ?? initial);
+  if (!duration.ok) return err(`--${name}: ${duration.error}`);
+  return duration.value >= minUs ? duration : err(`--${name} must be at least ${minUs}us`);
+}
+
 /** A virtual time from text: "60s", "1500ms", "20us", "2min"; a bare number is seconds. In µs. */
-export function parseDuration(text: string): Result<number> {
+function parseDuration(text: string): Result<number> {
   const match = /^(\d+(?:\.\d+)?)(us|ms|s|min)?$/.exec(text);
   const unitUs = { us: 1, ms: 1_000, s: 1_000_000, min: 60_000_000 }[match?.[2] ?? "s"];
   const us = match === null || unitUs === undefined ? Number.NaN : Math.round(Number(match[1]) * unitUs);
   if (Number.isSafeInteger(us)) return ok(us);
   return err(`"${text}" is not a time; write it like 60s, 1500ms or 2min`);
+}
+
+/** Says which of the given options the chosen mode does not use; `when` completes "has no effect …". */
+export function noteUnused({ values, flags }: ParsedOptions, names: readonly string[], when: string): void {
+  for (const name of names) if (values.has(name) || flags.has(name)) note(`--${name} has no effect ${when}`);
+}
+
+/** On standard error, so that standard output stays machine-readable. */
+export function note(message: string): void {
+  process.stderr.write(`note: ${message}\n`);
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
 }
 
 export function fail(message: string): number {

@@ -11,11 +11,20 @@ import {
   Run,
   resolveParameters,
   type Scenario,
+  SEED_MAX,
   type Target,
   Timeline,
 } from "../sim/index.ts";
+import { startProgress } from "./progress.ts";
 import { readResources } from "./resources.ts";
-import { fail, parseDuration, parseOptions, type Subcommand } from "./subcommand.ts";
+import {
+  durationOption,
+  fail,
+  noteUnused,
+  parseOptions,
+  type Subcommand,
+  wholeNumbers,
+} from "./subcommand.ts";
 import { everywhereText, travelEverywhere } from "./travel-everywhere.ts";
 
 const USAGE = `usage: npm run -s cli -- travel SCENARIO [options]
@@ -31,7 +40,11 @@ const USAGE = `usage: npm run -s cli -- travel SCENARIO [options]
 
 Exit code 0 when the hash after all moves is the one of before, 1 otherwise.`;
 
-const OPTIONS = { values: ["seed", "until", "events", "moves", "budget"], flags: ["json", "every-kind"] };
+const OPTIONS = {
+  values: ["seed", "until", "events", "moves", "budget"],
+  flags: ["json", "every-kind"],
+  takesScenario: true,
+};
 /** As in the page: work between two checkpoints. */
 const CHECKPOINT_EVERY_MS = 40;
 const EVENTS_PER_SLICE = 256;
@@ -55,24 +68,19 @@ export const travelCommand: Subcommand = {
     const { values, flags, positional } = parsed.value;
     const scenario = findScenario(positional[0] ?? "learning-cluster");
     if (!scenario.ok) return fail(scenario.error);
-    const until = parseDuration(values.get("until") ?? (flags.has("every-kind") ? "3s" : "600s"));
-    if (!until.ok) return fail(`--until: ${until.error}`);
-    const [seed, events, moves, budget] = [
-      ["seed", 42],
-      ["events", 0],
-      ["moves", 400],
-      ["budget", 64],
-    ].map(([name, otherwise]) => Number(values.get(String(name)) ?? otherwise)) as [
-      number,
-      number,
-      number,
-      number,
-    ];
-    for (const [name, value] of Object.entries({ seed, events, moves, budget }))
-      if (!(Number.isSafeInteger(value) && value >= 0))
-        return fail(`--${name} takes a whole number from 0 on`);
+    const until = durationOption(values, "until", flags.has("every-kind") ? "3s" : "600s", 1);
+    if (!until.ok) return fail(until.error);
+    const counts = wholeNumbers(values, {
+      seed: { initial: 42, min: 0, max: SEED_MAX },
+      events: { initial: 0, min: 0 },
+      moves: { initial: 400, min: 0 },
+      budget: { initial: 64, min: 0 },
+    });
+    if (!counts.ok) return fail(counts.error);
+    const { seed, events, moves, budget } = counts.value;
     const budgetBytes = budget * 1024 * 1024;
     if (flags.has("every-kind")) {
+      noteUnused(parsed.value, ["events"], "with --every-kind");
       const all = travelEverywhere({
         scenario: scenario.value.id,
         open: (seedNow) => (inputs) => openRun(scenario.value, seedNow, inputs),
@@ -103,8 +111,12 @@ function travel(plan: Plan) {
   const meter = (): number => performance.now();
   const timeline = new Timeline({ run, meter, interval: CHECKPOINT_EVERY_MS, budgetBytes });
   const startMs = meter();
+  const progress = startProgress(plan.untilUs / 1e6, "virtual s");
+  run.onDomainEvent = ({ atUs }) => progress.update(Math.min(atUs, plan.untilUs) / 1e6);
   timeline.advance(plan.untilUs, Number.POSITIVE_INFINITY);
-  while (run.world.events < plan.events)
+  run.onDomainEvent = undefined;
+  progress.clear();
+  while (run.world.events < plan.events && !run.stopped && Number.isFinite(run.world.nextTimeUs()))
     timeline.advance(run.world.nowUs + 1_000_000, Number.POSITIVE_INFINITY);
   const runMs = meter() - startMs;
   const endUs = run.world.nowUs;
@@ -142,7 +154,9 @@ function move(timeline: Timeline, { seed, moves }: Plan, endUs: number) {
   const seeks: number[] = [];
   const steps: number[] = [];
   let differing = 0;
+  const progress = startProgress(moves, "moves");
   for (let i = 0; i < moves / 2; i++) {
+    progress.update(2 * i);
     // Tenths of seconds, so that moments do come up again.
     const us = chance.nextBelow(Math.max(1, Math.floor(endUs / 100_000))) * 100_000 + 1;
     seeks.push(timed(() => go(timeline, { kind: "time", us })));
@@ -151,6 +165,7 @@ function move(timeline: Timeline, { seed, moves }: Plan, endUs: number) {
     seen.set(us, hash);
     steps.push(timed(() => timeline.stepBack()));
   }
+  progress.clear();
   return { seeks, steps, differing };
 }
 

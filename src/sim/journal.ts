@@ -4,6 +4,7 @@
  */
 
 import { err, ok, type Result } from "../base/index.ts";
+import { INPUT_LIMITS, type InputLimits, tooManyBytes } from "../base/input-limits.ts";
 import { ENGINE_VERSION } from "./engine.ts";
 import { type InputRecord, parseAction } from "./input.ts";
 import type { Parameters, ParameterValue } from "./scenario.ts";
@@ -52,10 +53,11 @@ export function parseSeed(text: string): Result<number> {
 }
 
 /** Reads a journal from JSON text; every refusal names the part that is wrong. */
-export function parseJournal(text: string): Result<Journal> {
+export function parseJournal(text: string, limits: InputLimits = INPUT_LIMITS): Result<Journal> {
+  if (text.length > limits.bytes) return err(tooManyBytes(limits.bytes));
   let value: unknown;
   try {
-    value = JSON.parse(text);
+    value = JSON.parse(text.replace(/^\uFEFF/, ""));
   } catch {
     return err(
       "this is not a journal: the file is not JSON. Export one with “Export journal” and use it unchanged",
@@ -63,11 +65,18 @@ export function parseJournal(text: string): Result<Journal> {
   }
   if (typeof value !== "object" || value === null) return err("this is not a journal: expected an object");
   const fields = value as Record<string, unknown>;
-  if (fields["journal"] !== JOURNAL_VERSION) {
+  const version = fields["journal"];
+  if (version === undefined) return err('this is not a journal: it has no "journal" field');
+  if (typeof version !== "number") return err(`journal.journal must be the number ${JOURNAL_VERSION}`);
+  if (version !== JOURNAL_VERSION)
+    return err(`journal version ${version} cannot be read here; this program reads ${JOURNAL_VERSION}`);
+  const listed = fields["inputs"];
+  if (Array.isArray(listed) && listed.length > limits.inputs)
     return err(
-      `journal version ${String(fields["journal"])} cannot be read here; this program reads ${JOURNAL_VERSION}`,
+      `the journal has ${listed.length} inputs: the limit is ${limits.inputs} (--no-limits lifts it on the command line)`,
     );
-  }
+  const structured = ["seed", "engine", "hash"].find((name) => fields[name] instanceof Object);
+  if (structured !== undefined) return err(`journal.${structured} must be a number or a string`);
   if (typeof fields["scenario"] !== "string") return err("journal.scenario must be the id of a scenario");
   const seed = parseSeed(String(fields["seed"]));
   if (!seed.ok) return err(`journal.seed: ${seed.error}`);
@@ -79,7 +88,7 @@ export function parseJournal(text: string): Result<Journal> {
   if (!parameters.ok) return parameters;
   const defects = fields["defects"] ?? [];
   if (!isNames(defects)) return err("journal.defects must be a list of names");
-  const inputs = parseInputs(fields["inputs"]);
+  const inputs = parseInputs(listed);
   if (!inputs.ok) return inputs;
   return ok({
     journal: JOURNAL_VERSION,
@@ -93,6 +102,12 @@ export function parseJournal(text: string): Result<Journal> {
     ...(events === undefined ? {} : { events }),
     hash: String(fields["hash"] ?? ""),
   });
+}
+
+/** What to tell the user when another engine version made the journal. */
+export function otherEngineNote({ engine }: Pick<Journal, "engine">): string | undefined {
+  if (engine === "" || engine === ENGINE_VERSION) return undefined;
+  return `the journal was made by engine ${engine}, this is ${ENGINE_VERSION}: its inputs are replayed, but the events and the hash may differ`;
 }
 
 export function parseInputs(value: unknown): Result<readonly InputRecord[]> {

@@ -21,6 +21,8 @@ export interface ParameterSpec {
   readonly initial: ParameterValue;
   readonly min?: number;
   readonly max?: number;
+  /** A count: fractions are refused. */
+  readonly isWhole?: boolean;
   /** The words there are to choose from, where it is one of several. */
   readonly choices?: readonly string[];
 }
@@ -102,6 +104,8 @@ function problemWith(spec: ParameterSpec, value: ParameterValue): string | undef
   if (spec.choices?.every((word) => word !== value) === true)
     return `${spec.name} must be one of ${spec.choices.join(", ")}; got ${String(value)}`;
   if (typeof value !== "number") return undefined;
+  if (spec.isWhole === true && !Number.isInteger(value))
+    return `${spec.name} must be a whole number; got ${value}`;
   if (spec.min !== undefined && value < spec.min)
     return `${spec.name} must be at least ${spec.min}; got ${value}`;
   if (spec.max !== undefined && value > spec.max)

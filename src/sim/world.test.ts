@@ -170,7 +170,7 @@ describe("journals from outside", () => {
 
   test.each([
     ["not json", "the file is not JSON"],
-    [JSON.stringify([]), "version undefined cannot be read"],
+    [JSON.stringify([]), 'it has no "journal" field'],
     [JSON.stringify({ ...good, journal: 99 }), "this program reads 1"],
     [JSON.stringify({ ...good, seed: -1 }), "a seed is a whole number from 0 to 4294967295"],
     [JSON.stringify({ ...good, inputs: "none" }), "journal.inputs must be a list"],

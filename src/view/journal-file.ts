@@ -1,10 +1,11 @@
-/**
- * A journal file as a person hands it over: checked for its outer shape here, in plain words; what the inputs mean
- * is the worker's to judge when it opens the run.
- */
+/** Opens a journal file in the page, with the decoder, limits and parser of the command line. */
 
-import type { Parameters, RunSettings } from "../bridge/index.ts";
+import { decodeBytes } from "../base/decode-text.ts";
+import { INPUT_LIMITS, tooManyBytes } from "../base/input-limits.ts";
+import type { RunSettings } from "../bridge/index.ts";
+import * as format from "../bridge/journal-format.ts";
 import type { Parsed, TimedAction } from "./input-codec.ts";
+import { addNotice, type UiStore } from "./ui-store.ts";
 
 export interface JournalRun extends RunSettings {
   readonly scenario: string;
@@ -17,52 +18,33 @@ export interface JournalRun extends RunSettings {
 
 /** The run inside a journal file, or a sentence about what is wrong with the file. */
 export function parseJournal(text: string): Parsed<JournalRun> {
-  const refuse = (why: string): Parsed<JournalRun> => ({ ok: false, error: `This is not a journal: ${why}` });
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return refuse("the file is not JSON.");
-  }
-  if (typeof value !== "object" || value === null) return refuse("the file does not hold an object.");
-  const { scenario, seed, inputs, untilUs, hash, parameters, defects } = value as Readonly<
-    Record<string, unknown>
-  >;
-  if (typeof scenario !== "string") return refuse("it names no scenario.");
-  if (typeof seed !== "number" || !Number.isSafeInteger(seed))
-    return refuse("its seed is not a whole number.");
-  if (!Array.isArray(inputs)) return refuse("it has no list of inputs.");
-  const broken = inputs.findIndex((input) => !isTimedAction(input));
-  if (broken >= 0) return refuse(`input ${broken + 1} has no time or no action.`);
-  if (!isTime(untilUs)) return refuse("it does not say how far the run went.");
-  if (parameters !== undefined && !isParameters(parameters))
-    return refuse("its parameters are not names with values.");
-  if (defects !== undefined && !isNames(defects))
-    return refuse("its planted defects are not a list of names.");
+  const journal = format.parseJournal(text);
+  if (!journal.ok) return { ok: false, error: refusal(journal.error) };
+  const { scenario, seed, inputs, untilUs, hash, parameters, defects } = journal.value;
   const settings: RunSettings = {
-    ...(parameters === undefined || Object.keys(parameters).length === 0 ? {} : { parameters }),
-    ...(defects === undefined || defects.length === 0 ? {} : { defects }),
+    ...(Object.keys(parameters).length === 0 ? {} : { parameters }),
+    ...(defects === undefined ? {} : { defects }),
   };
-  const outer = { scenario, seed, untilUs, hash: String(hash ?? "") };
-  const run = { ...outer, inputs: inputs as readonly TimedAction[], ...settings };
-  return { ok: true, value: run };
+  return { ok: true, value: { scenario, seed, inputs, untilUs, hash, ...settings } };
 }
 
-function isTimedAction(value: unknown): boolean {
-  if (typeof value !== "object" || value === null) return false;
-  const { atUs, action } = value as Readonly<Record<string, unknown>>;
-  return isTime(atUs) && typeof action === "object" && action !== null;
+/** Hands the file's text to `importJournal`, and says so when another engine version made it. */
+export async function openJournalFile(
+  file: Blob,
+  importJournal: (text: string) => Promise<void>,
+  uiStore: UiStore,
+): Promise<void> {
+  if (file.size > INPUT_LIMITS.bytes)
+    return addNotice(uiStore, "problem", refusal(tooManyBytes(INPUT_LIMITS.bytes)));
+  const bytes = await file.arrayBuffer().catch(() => undefined);
+  if (bytes === undefined) return addNotice(uiStore, "problem", refusal("it could not be read"));
+  const text = decodeBytes(new Uint8Array(bytes));
+  await importJournal(text);
+  const journal = format.parseJournal(text);
+  const note = journal.ok ? format.otherEngineNote(journal.value) : undefined;
+  if (note !== undefined) addNotice(uiStore, "info", `Note: ${note}.`);
 }
 
-function isParameters(value: unknown): value is Parameters {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
-  return Object.values(value).every((item) => ["number", "string", "boolean"].includes(typeof item));
-}
-
-function isNames(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.every((item) => typeof item === "string");
-}
-
-function isTime(value: unknown): value is number {
-  return typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
+function refusal(reason: string): string {
+  return `The file was not opened: ${reason}.`;
 }

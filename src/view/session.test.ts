@@ -327,11 +327,13 @@ describe("journal", () => {
 
   test.each([
     ["hello", "the file is not JSON"],
-    ["[]", "it names no scenario"],
-    ['{"scenario":"a"}', "its seed is not a whole number"],
-    ['{"scenario":"a","seed":1}', "it has no list of inputs"],
-    ['{"scenario":"a","seed":1,"inputs":[{}]}', "input 1 has no time or no action"],
-    ['{"scenario":"a","seed":1,"inputs":[]}', "how far the run went"],
+    ["[]", "this is not a journal"],
+    [JSON.stringify({ ...journal, journal: 2 }), "journal version 2 cannot be read"],
+    [JSON.stringify({ ...journal, scenario: 1 }), "journal.scenario"],
+    [JSON.stringify({ ...journal, seed: 1.5 }), "journal.seed"],
+    [JSON.stringify({ ...journal, inputs: null }), "journal.inputs must be a list"],
+    [JSON.stringify({ ...journal, inputs: [{}] }), "journal.inputs[0].atUs"],
+    [JSON.stringify({ ...journal, untilUs: null }), "journal.untilUs"],
   ])("%s is refused in plain words", async (text, sentence) => {
     const { session, calls, uiStore } = setUp();
     await session.importJournal(text);

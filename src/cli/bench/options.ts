@@ -2,7 +2,7 @@
 
 import { err, ok, type Result } from "../../base/index.ts";
 import { BENCH_SHAPES, type BenchShape } from "../../sim/index.ts";
-import { parseOptions } from "../subcommand.ts";
+import { parseOptions, wholeNumbers } from "../subcommand.ts";
 import type { ClockName } from "./beam-metrics.ts";
 
 export type EngineName = "node" | "chromium" | "firefox";
@@ -29,14 +29,13 @@ const ENGINES: Readonly<Record<string, readonly EngineName[]>> = {
   all: ["node", "chromium", "firefox"],
 };
 
-const VALUES = ["shape", "engine", "runs", "by"] as const;
+const VALUES = ["engine", "runs", "by"] as const;
 const FLAGS = ["beam", "no-beam", "quick", "fresh", "slopes", "json"] as const;
 
 export function readOptions(args: readonly string[]): Result<BenchOptions> {
-  const parsed = parseOptions(args, { values: VALUES, flags: FLAGS });
+  const parsed = parseOptions(args, { values: VALUES, lists: ["shape"], flags: FLAGS });
   if (!parsed.ok) return parsed;
-  const { values, flags, positional } = parsed.value;
-  if (positional[0] !== undefined) return err(`"${positional[0]}" is no option; shapes are named by --shape`);
+  const { values, flags } = parsed.value;
   const shapes = shapesNamed(values.get("shape")?.split(","));
   if (!shapes.ok) return shapes;
   const chosen = values.get("engine") ?? "node";
@@ -45,8 +44,9 @@ export function readOptions(args: readonly string[]): Result<BenchOptions> {
     return err(`there is no engine "${chosen}"; known: ${Object.keys(ENGINES).join(", ")}`);
   const isQuick = flags.has("quick");
   const isSlopes = flags.has("slopes");
-  const runs = Number(values.get("runs") ?? (isQuick || isSlopes ? 1 : 3));
-  if (!Number.isInteger(runs) || runs < 1) return err("--runs is a whole number from 1");
+  const counts = wholeNumbers(values, { runs: { initial: isQuick || isSlopes ? 1 : 3, min: 1 } });
+  if (!counts.ok) return counts;
+  const { runs } = counts.value;
   const clock = values.get("by") ?? "wall";
   if (clock !== "wall" && clock !== "cpu") return err("--by is wall or cpu");
   if (flags.has("beam") && flags.has("no-beam")) return err("choose one of --beam and --no-beam");

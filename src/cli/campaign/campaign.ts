@@ -1,7 +1,8 @@
 /** `campaign`: seeds × random faults with every checker on; a failure prints how to see it again. */
 
 import { writeFileSync } from "node:fs";
-import { fail, parseOptions, type Subcommand } from "../subcommand.ts";
+import { startProgress } from "../progress.ts";
+import { fail, noteUnused, parseOptions, type Subcommand } from "../subcommand.ts";
 import type { Block, SeedReport } from "./block.ts";
 import { proveCatalogue } from "./catalogue.ts";
 import { employ } from "./crew.ts";
@@ -37,8 +38,10 @@ export const campaignCommand: Subcommand = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);
-    const plan = parsed.ok ? planOf(parsed.value) : parsed;
+    if (!parsed.ok) return fail(parsed.error);
+    const plan = planOf(parsed.value);
     if (!plan.ok) return fail(plan.error);
+    if (!plan.value.isCatalogue) noteUnused(parsed.value, ["page"], "without --plant all");
     return plan.value.isCatalogue ? proveCatalogue(plan.value) : campaign(plan.value);
   },
 };
@@ -50,7 +53,9 @@ async function campaign(plan: Plan): Promise<number> {
   let events = 0;
   let failures = 0;
   let isFound = false;
+  const progress = startProgress(plan.count * plan.scenarios.length, "seeds");
   await employ(plan.threads, blocksOf(plan), (report, block) => {
+    progress.clear();
     for (const seed of report.seeds) {
       const { violation } = seed.outcome;
       seeds++;
@@ -62,8 +67,10 @@ async function campaign(plan: Plan): Promise<number> {
       if (failures === 1 && plan.save !== undefined) writeFileSync(plan.save, journalText(block, seed));
       if (!isJson && failures <= REPORTS_MAX) process.stdout.write(`${failureText(seed, plan)}\n`);
     }
+    progress.update(seeds);
     return !isFound;
   });
+  progress.clear();
   const perMinute = Math.round((seeds * 60_000) / (performance.now() - startedMs));
   const found = plant === undefined ? {} : { plant: plant.id, found: isFound };
   if (isJson) process.stdout.write(`${JSON.stringify({ seeds, failures, events, perMinute, ...found })}\n`);

@@ -2,8 +2,10 @@
 
 import { availableParallelism } from "node:os";
 import { err, ok, type Result } from "../../base/index.ts";
-import { findDefect, findLargeScenario, type PlantedDefect, SCENARIOS } from "../../sim/index.ts";
-import { type ParsedOptions, parseDuration } from "../subcommand.ts";
+import { findDefect, findLargeScenario, type PlantedDefect, SCENARIOS, SEED_MAX } from "../../sim/index.ts";
+import { outputPath } from "../files.ts";
+import { unknownDefect } from "../run-plan.ts";
+import { durationOption, type ParsedOptions, wholeNumbers } from "../subcommand.ts";
 import type { Block } from "./block.ts";
 
 export interface Plan {
@@ -31,24 +33,31 @@ export const OPTIONS = {
 
 const FAULTS = "8s";
 const HEALTHY = "4s";
+const THREADS_MAX = 1_024;
 const ALL = "all";
 
 export function planOf({ values, flags }: ParsedOptions): Result<Plan> {
   const name = values.get("plant");
   const plant = name === undefined || name === ALL ? undefined : findDefect(name);
-  if (plant?.ok === false) return plant;
+  if (plant?.ok === false) return err(unknownDefect(name ?? ""));
   const scenarios = scenariosOf(values.get("scenario") ?? plant?.value.scenario);
   if (!scenarios.ok) return scenarios;
-  const count = numberOf(values, "seeds", { initial: 200, least: 1 });
-  const first = numberOf(values, "first", { initial: 1, least: 0 });
-  const threads = numberOf(values, "threads", { initial: availableParallelism(), least: 1 });
+  const counts = wholeNumbers(values, {
+    seeds: { initial: 200, min: 1, max: SEED_MAX },
+    first: { initial: 1, min: 0, max: SEED_MAX },
+    threads: { initial: availableParallelism(), min: 1, max: THREADS_MAX },
+  });
+  if (!counts.ok) return counts;
+  const { seeds, first, threads } = counts.value;
+  if (first + seeds - 1 > SEED_MAX) return err(`--first and --seeds go past the last seed, ${SEED_MAX}`);
+  const save = outputPath("save", values.get("save"));
+  const page = outputPath("page", values.get("page"));
   const minutes = Number(values.get("minutes") ?? Number.POSITIVE_INFINITY);
-  const faults = durationOf(values, "faults", FAULTS);
-  const healthy = durationOf(values, "healthy", HEALTHY);
+  const faults = durationOption(values, "faults", FAULTS);
+  const healthy = durationOption(values, "healthy", HEALTHY);
   if (!(minutes > 0)) return err("--minutes takes a number above 0");
-  if (!count.ok) return count;
-  if (!first.ok) return first;
-  if (!threads.ok) return threads;
+  if (!save.ok) return save;
+  if (!page.ok) return page;
   if (!faults.ok) return faults;
   if (!healthy.ok) return healthy;
   const given = ["faults", "healthy"].filter((option) => values.has(option));
@@ -56,33 +65,16 @@ export function planOf({ values, flags }: ParsedOptions): Result<Plan> {
     scenarios: scenarios.value,
     plant: plant?.value,
     isCatalogue: name === ALL,
-    first: first.value,
-    count: count.value,
+    first,
+    count: seeds,
     endMs: performance.now() + minutes * 60_000,
     phases: { faultsUs: faults.value, healthyUs: healthy.value },
     phaseOptions: given.map((option) => ` --${option} ${values.get(option)}`).join(""),
-    threads: threads.value,
-    save: values.get("save"),
-    page: values.get("page"),
+    threads,
+    save: save.value,
+    page: page.value,
     isJson: flags.has("json"),
   });
-}
-
-type Values = ParsedOptions["values"];
-
-function numberOf(
-  values: Values,
-  name: string,
-  { initial, least }: { readonly initial: number; readonly least: number },
-): Result<number> {
-  const value = Number(values.get(name) ?? initial);
-  const isFine = Number.isSafeInteger(value) && value >= least;
-  return isFine ? ok(value) : err(`--${name} takes a whole number, ${least} or more`);
-}
-
-function durationOf(values: Values, name: string, initial: string): Result<number> {
-  const duration = parseDuration(values.get(name) ?? initial);
-  return duration.ok ? duration : err(`--${name}: ${duration.error}`);
 }
 
 function scenariosOf(id: string | undefined): Result<readonly string[]> {

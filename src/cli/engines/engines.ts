@@ -1,7 +1,8 @@
 /** `engines`: the same runs in Node, Chromium, Firefox and WebKit; their hashes must be the same. */
 
 import { err, ok, type Result } from "../../base/index.ts";
-import { fail, type ParsedOptions, parseOptions, type Subcommand } from "../subcommand.ts";
+import { withElapsedTime } from "../progress.ts";
+import { fail, type ParsedOptions, parseOptions, type Subcommand, wholeNumbers } from "../subcommand.ts";
 import { type Comparison, compare, type EngineOutcome, renderComparison } from "./comparison.ts";
 import type { RunAnswer } from "./perform.ts";
 import { ENGINE_NAMES, type EngineName, findPlace, type Place } from "./places.ts";
@@ -22,7 +23,8 @@ seen on the way are the same. FIREFOX_PATH, CHROMIUM_PATH and WEBKIT_PATH name o
 Exit code 0 when all are equal, 1 when not, or when an engine that was asked for by its name is not there, 2 for a wrong
 command.`;
 
-const OPTIONS = { values: ["runs", "only", "engine"], flags: ["json"] };
+const OPTIONS = { values: ["runs"], lists: ["only", "engine"], flags: ["json"] };
+const RUNS_MAX = 100_000;
 
 interface Plan {
   readonly runs: readonly EngineRun[];
@@ -41,19 +43,22 @@ export const enginesCommand: Subcommand = {
     if (!plan.ok) return fail(plan.error);
     // Whoever is interrupted leaves through the exit, where the browsers are ended.
     for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(130));
-    const comparison = await runEverywhere(plan.value);
+    const comparison = await withElapsedTime(runEverywhere(plan.value));
     const isJson = parsed.ok && parsed.value.flags.has("json");
     process.stdout.write(isJson ? `${JSON.stringify(asJson(comparison))}\n` : renderComparison(comparison));
     return isGood(comparison, plan.value) ? 0 : 1;
   },
 };
 
-export function planOf({ values, positional }: ParsedOptions): Result<Plan> {
-  if (positional[0] !== undefined)
-    return err(`"${positional[0]}" is no option; engines are named by --engine`);
+export function planOf({ values }: ParsedOptions): Result<Plan> {
   const only = values.get("only")?.split(",").map(Number);
-  const count = Number(values.get("runs") ?? Math.max(RUNS, ...(only ?? [])));
-  if (!Number.isInteger(count) || count < 1) return err("--runs takes a whole number from 1");
+  if (only?.some((number) => !(Number.isInteger(number) && number <= RUNS_MAX)))
+    return err(`--only takes whole numbers from 1 to ${RUNS_MAX}; got "${values.get("only")}"`);
+  const counts = wholeNumbers(values, {
+    runs: { initial: Math.max(RUNS, ...(only ?? [])), min: 1, max: RUNS_MAX },
+  });
+  if (!counts.ok) return counts;
+  const count = counts.value.runs;
   const list = runList(count);
   const unknown = only?.find((number) => !list.some((run) => run.number === number));
   if (unknown !== undefined) return err(`--only takes numbers from 1 to ${count}; got ${unknown}`);

@@ -1,9 +1,19 @@
 /** `experiments`: the page's spare workers, measured: what a second one gains, and how small and how fast scripts get. */
 
-import { ok, type Result } from "../../base/index.ts";
+import { err, ok, type Result } from "../../base/index.ts";
 import { DEFECTS, findDefect, findScenario, type PlantedDefect } from "../../sim/index.ts";
 import { askInPage } from "../browser/workers-in-page.ts";
-import { fail, type ParsedOptions, parseDuration, parseOptions, type Subcommand } from "../subcommand.ts";
+import { withElapsedTime } from "../progress.ts";
+import { unknownDefect } from "../run-plan.ts";
+import {
+  durationOption,
+  fail,
+  noteUnused,
+  type ParsedOptions,
+  parseOptions,
+  type Subcommand,
+  wholeNumbers,
+} from "../subcommand.ts";
 import type { PoolAnswer, PoolOrder } from "./pool.worker.ts";
 import { measurePool, type PoolPlan, type PoolRound, type PoolSpeed, type Taken } from "./pool-speed.ts";
 import { INPUTS_MAX, type ShrunkDefect, shrinkPlanted } from "./shrink-planted.ts";
@@ -29,6 +39,8 @@ const OPTIONS = {
   flags: ["hunt", "browser", "json"],
 };
 
+const WORKERS_MAX = 64;
+const SEEDS_MAX = 1_000_000;
 const SHRINK_MS_MAX = 60_000;
 
 export const experimentsCommand: Subcommand = {
@@ -39,18 +51,16 @@ export const experimentsCommand: Subcommand = {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
     const { values } = parsed.value;
-    const [workers, seeds, rounds] = [
-      Number(values.get("workers") ?? 2),
-      Number(values.get("seeds") ?? 30),
-      Number(values.get("rounds") ?? 7),
-    ] as const;
-    for (const [name, value] of Object.entries({ workers, seeds, rounds }))
-      if (!(Number.isSafeInteger(value) && value >= 1))
-        return fail(`--${name} takes a whole number from 1 on`);
+    const counts = wholeNumbers(values, {
+      workers: { initial: 2, min: 1, max: WORKERS_MAX },
+      seeds: { initial: 30, min: 1, max: SEEDS_MAX },
+      rounds: { initial: 7, min: 1 },
+    });
+    if (!counts.ok) return fail(counts.error);
     const plant = values.get("shrink");
-    return plant === undefined
-      ? speed(parsed.value, { workers, seeds, rounds })
-      : shrink(parsed.value, plant, workers);
+    if (plant === undefined) return speed(parsed.value, counts.value);
+    noteUnused(parsed.value, ["scenario", "seeds", "until", "rounds", "hunt", "browser"], "with --shrink");
+    return shrink(parsed.value, plant, counts.value.workers);
   },
 };
 
@@ -60,13 +70,13 @@ async function speed(
 ): Promise<number> {
   const scenario = findScenario(values.get("scenario") ?? "learning-cluster");
   if (!scenario.ok) return fail(scenario.error);
-  const until = parseDuration(values.get("until") ?? "10s");
-  if (!until.ok) return fail(`--until: ${until.error}`);
+  const until = durationOption(values, "until", "10s", 1);
+  if (!until.ok) return fail(until.error);
   const isHunt = flags.has("hunt");
   const plan = { scenario: scenario.value.id, untilUs: until.value, isHunt, ...counts };
   const figures = flags.has("browser")
     ? (await askInPage<PoolOrder, PoolAnswer>("src/cli/experiments/pool.worker.ts", [plan]))[0]
-    : await measurePool(startExperimentThread, watchProcess, plan);
+    : await withElapsedTime(measurePool(startExperimentThread, watchProcess, plan));
   if (figures === undefined) return fail("the browser gave no figures");
   process.stdout.write(
     flags.has("json") ? `${JSON.stringify({ version: 1, ...plan, ...figures })}\n` : speedText(plan, figures),
@@ -105,7 +115,7 @@ async function shrink({ flags }: ParsedOptions, name: string, workers: number): 
   if (!defects.ok) return fail(defects.error);
   let isFine = true;
   for (const defect of defects.value) {
-    const row = await shrinkPlanted(startExperimentThread, workers, defect);
+    const row = await withElapsedTime(shrinkPlanted(startExperimentThread, workers, defect));
     isFine &&= row.seed !== null && row.inputsShrunk <= INPUTS_MAX && row.shrinkMs < SHRINK_MS_MAX;
     process.stdout.write(flags.has("json") ? `${JSON.stringify(row)}\n` : shrinkText(row));
   }
@@ -115,7 +125,7 @@ async function shrink({ flags }: ParsedOptions, name: string, workers: number): 
 function defectsOf(name: string): Result<readonly PlantedDefect[]> {
   if (name === "all") return ok(DEFECTS);
   const found = findDefect(name);
-  return found.ok ? ok([found.value]) : found;
+  return found.ok ? ok([found.value]) : err(unknownDefect(name));
 }
 
 function shrinkText({ id, seed, huntMs, shrinkMs, inputs, inputsShrunk, tries }: ShrunkDefect): string {

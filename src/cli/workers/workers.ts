@@ -1,17 +1,28 @@
 /** `workers`: one world over several workers; that its hash stays the same, what it gains, and from when it pays. */
 
 import { availableParallelism } from "node:os";
-import { err, ok, type Result } from "../../base/index.ts";
+import { ok, type Result } from "../../base/index.ts";
 import {
   findLargeScenario,
   resolveParameters,
   SCENARIOS,
   type Scenario,
+  SEED_MAX,
   withSharedCode,
 } from "../../sim/index.ts";
 import { askInPage } from "../browser/workers-in-page.ts";
+import { startProgress, withElapsedTime } from "../progress.ts";
 import { readResources } from "../resources.ts";
-import { fail, type ParsedOptions, parseDuration, parseOptions, type Subcommand } from "../subcommand.ts";
+import { parseSettings } from "../run-plan.ts";
+import {
+  durationOption,
+  fail,
+  noteUnused,
+  type ParsedOptions,
+  parseOptions,
+  type Subcommand,
+  wholeNumbers,
+} from "../subcommand.ts";
 import { compareSeed, runWhole, type SeedVerdict, SHARD_COUNTS } from "./equal-hashes.ts";
 import type { LegSample } from "./measure.ts";
 import type { ProofAnswer, ProofOrder } from "./proof.worker.ts";
@@ -37,7 +48,7 @@ const USAGE = `usage: npm run -s cli -- workers [options]
   --break-even      instead: the events per window from which several workers pay
   --shards K        how many are several (default 2)
   --nodes N         nodes of the large world (default 1000)
-  --set NAME=VALUE  its parameters: processes (per node), farPercent, wakeEveryMs; several separated by commas
+  --set NAME=VALUE  its parameters: processes (per node), farPercent, wakeEveryMs; may be repeated
   --until TIME      virtual time to measure (default 1s)
   --json            one JSON object
 
@@ -45,9 +56,15 @@ Windows are as long as the smallest delay between nodes. Shards exchange message
 hashes are equal, 1 when not, 2 for a wrong command. docs/decisions/0007-many-workers.md has the figures.`;
 
 const OPTIONS = {
-  values: ["seeds", "first", "scenario", "faults", "shards", "nodes", "set", "until"],
+  values: ["seeds", "first", "scenario", "faults", "shards", "nodes", "until"],
+  lists: ["set"],
   flags: ["speed", "break-even", "browser", "json"],
 };
+
+/** The most that the kernel can address. */
+const NODES_MAX = 8_191;
+const SHARDS_MAX = 64;
+const SEEDS_MAX = 1_000_000;
 
 export const workersCommand: Subcommand = {
   name: "workers",
@@ -57,30 +74,40 @@ export const workersCommand: Subcommand = {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
     const { flags } = parsed.value;
-    if (flags.has("browser")) return prove(parsed.value);
-    if (flags.has("speed") || flags.has("break-even")) return time(parsed.value);
-    return compare(parsed.value);
+    const [mode, other] = ["browser", "break-even", "speed"].filter((name) => flags.has(name));
+    if (mode === undefined) {
+      noteUnused(
+        parsed.value,
+        ["shards", "nodes", "set", "until"],
+        "without --speed, --break-even or --browser",
+      );
+      return compare(parsed.value);
+    }
+    noteUnused(
+      parsed.value,
+      ["seeds", "first", "scenario", "faults", ...(other ? [other] : [])],
+      `with --${mode}`,
+    );
+    return mode === "browser" ? prove(parsed.value) : time(parsed.value);
   },
 };
 
-function wholeNumber(options: ParsedOptions, name: string, initial: number): Result<number> {
-  const value = Number(options.values.get(name) ?? initial);
-  return Number.isSafeInteger(value) && value >= 1 ? ok(value) : err(`--${name} takes a whole number from 1`);
-}
-
 function compare(options: ParsedOptions): number {
-  const seeds = wholeNumber(options, "seeds", 20);
-  if (!seeds.ok) return fail(seeds.error);
-  const first = wholeNumber(options, "first", 1);
-  if (!first.ok) return fail(first.error);
-  const faults = parseDuration(options.values.get("faults") ?? "2s");
-  if (!faults.ok) return fail(`--faults: ${faults.error}`);
+  const counts = wholeNumbers(options.values, {
+    seeds: { initial: 20, min: 1, max: SEEDS_MAX },
+    first: { initial: 1, min: 0, max: SEED_MAX },
+  });
+  if (!counts.ok) return fail(counts.error);
+  const { seeds, first } = counts.value;
+  if (first + seeds - 1 > SEED_MAX) return fail(`--first and --seeds go past the last seed, ${SEED_MAX}`);
+  const faults = durationOption(options.values, "faults", "2s");
+  if (!faults.ok) return fail(faults.error);
   const scenarios = scenariosOf(options.values.get("scenario"));
   if (!scenarios.ok) return fail(scenarios.error);
   const isJson = options.flags.has("json");
   const verdicts: SeedVerdict[] = [];
   for (const scenario of scenarios.value) {
-    const own = compareScenario(scenario, { first: first.value, count: seeds.value, faultsUs: faults.value });
+    const own = compareScenario(scenario, { first, count: seeds, faultsUs: faults.value });
     verdicts.push(...own);
     if (!isJson) process.stdout.write(asLine(scenario.id, own));
   }
@@ -120,7 +147,13 @@ function compareScenario(
     healthyUs: 600_000,
     meanGapUs: 100_000,
   };
-  return Array.from({ length: count }, (_, i) => compareSeed({ ...options, seed: first + i }));
+  const progress = startProgress(count, `seeds of ${scenario.id}`);
+  const verdicts = Array.from({ length: count }, (_, i) => {
+    progress.update(i);
+    return compareSeed({ ...options, seed: first + i });
+  });
+  progress.clear();
+  return verdicts;
 }
 
 function asLine(id: string, verdicts: readonly SeedVerdict[]): string {
@@ -172,13 +205,13 @@ async function time(options: ParsedOptions): Promise<number> {
   const isJson = options.flags.has("json");
   if (options.flags.has("break-even")) {
     const { shards } = plan.value;
-    const found = await measureBreakEven(plan.value);
+    const found = await withElapsedTime(measureBreakEven(plan.value));
     process.stdout.write(
       isJson ? `${JSON.stringify({ version: 1, shards, ...found })}\n` : breakEvenText(shards, found),
     );
     return 0;
   }
-  const figures = await measureSpeed(plan.value);
+  const figures = await withElapsedTime(measureSpeed(plan.value));
   process.stdout.write(
     isJson ? `${JSON.stringify({ version: 1, ...figures })}\n` : speedText(plan.value, figures),
   );
@@ -186,26 +219,21 @@ async function time(options: ParsedOptions): Promise<number> {
 }
 
 function planOf(options: ParsedOptions): Result<SpeedPlan> {
-  const shards = wholeNumber(options, "shards", 2);
-  if (!shards.ok) return shards;
-  const nodes = wholeNumber(options, "nodes", 1_000);
-  if (!nodes.ok) return nodes;
-  const until = parseDuration(options.values.get("until") ?? "1s");
-  if (!until.ok) return until;
-  const scenario = findLargeScenario("thousand-nodes", nodes.value);
-  if (!scenario.ok) return scenario;
-  const settings = options.values.get("set")?.split(",") ?? [];
-  const given = Object.fromEntries(
-    settings.map((text) => text.split("=", 2)).map(([name, value]) => [name, Number(value)]),
-  );
-  const parameters = resolveParameters(scenario.value, given);
-  if (!parameters.ok) return parameters;
-  return ok({
-    nodes: nodes.value,
-    parameters: parameters.value,
-    shards: shards.value,
-    untilUs: until.value,
+  const counts = wholeNumbers(options.values, {
+    shards: { initial: 2, min: 1, max: SHARDS_MAX },
+    nodes: { initial: 1_000, min: 1, max: NODES_MAX },
   });
+  if (!counts.ok) return counts;
+  const until = durationOption(options.values, "until", "1s", 1);
+  if (!until.ok) return until;
+  const scenario = findLargeScenario("thousand-nodes", counts.value.nodes);
+  if (!scenario.ok) return scenario;
+  const settings = parseSettings(options.values.get("set"));
+  if (!settings.ok) return settings;
+  const parameters = resolveParameters(scenario.value, settings.value);
+  return parameters.ok
+    ? ok({ ...counts.value, parameters: parameters.value, untilUs: until.value })
+    : parameters;
 }
 
 function breakEvenText(shards: number, found: BreakEven): string {

@@ -90,8 +90,8 @@ export const registersScenario: Scenario = {
   schedulers: 2,
   handlerCostUs: 20,
   parameters: [
-    { name: "clientsPerNode", title: "Clients per node", initial: 2, min: 1, max: 10 },
-    { name: "keys", title: "Registers", initial: 3, min: 1, max: 100 },
+    { name: "clientsPerNode", title: "Clients per node", initial: 2, min: 1, max: 10, isWhole: true },
+    { name: "keys", title: "Registers", initial: 3, min: 1, max: 100, isWhole: true },
     { name: "thinkMs", title: "Pause between two operations in ms", initial: 60, min: 0, max: 60_000 },
     {
       name: "timeoutMs",
@@ -106,6 +106,7 @@ export const registersScenario: Scenario = {
       initial: 512,
       min: 1,
       max: 100_000,
+      isWhole: true,
     },
     {
       name: "staleReadsPercent",

@@ -37,7 +37,7 @@ export const CLUSTER_LINK: LinkModel = {
 
 export const CLUSTER_PARAMETERS: readonly ParameterSpec[] = [
   { name: "learningRate", title: "Learning rate at the start", initial: 0.002, min: 0.000_01, max: 1 },
-  { name: "agentsPerNode", title: "Agents per node", initial: 2, min: 1, max: 4 },
+  { name: "agentsPerNode", title: "Agents per node", initial: 2, min: 1, max: 4, isWhole: true },
   { name: "taskEveryMs", title: "One training task every … ms", initial: 500, min: 100, max: 60_000 },
   {
     name: "trialEveryTasks",
@@ -45,6 +45,7 @@ export const CLUSTER_PARAMETERS: readonly ParameterSpec[] = [
     initial: 8,
     min: 0,
     max: 1_000,
+    isWhole: true,
   },
   { name: "deadlineMs", title: "A proposal may stay open for … ms", initial: 15_000, min: 200, max: 60_000 },
 ];

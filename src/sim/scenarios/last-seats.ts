@@ -76,7 +76,7 @@ export const lastSeats: Scenario = {
   schedulers: 2,
   handlerCostUs: 20,
   parameters: [
-    { name: "seats", title: "Seats in the hall", initial: 200, min: 1, max: 2_000 },
+    { name: "seats", title: "Seats in the hall", initial: 200, min: 1, max: 2_000, isWhole: true },
     { name: "peoplePerSecond", title: "People who want one, per second", initial: 10, min: 0.1, max: 50 },
     {
       name: "patienceMs",

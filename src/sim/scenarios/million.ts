@@ -16,7 +16,7 @@ export const million: Scenario = {
   schedulers: 8,
   handlerCostUs: 0,
   parameters: [
-    { name: "processes", title: "Residents", initial: 1_000_000, min: 1_000, max: 1_000_000 },
+    { name: "processes", title: "Residents", initial: 1_000_000, min: 1_000, max: 1_000_000, isWhole: true },
     {
       name: "churnPerMille",
       title: "Of a thousand residents, end each second",

@@ -85,6 +85,7 @@ export const openAllHours: Scenario = {
       initial: SEATS.length / 2,
       min: 0,
       max: SEATS.length,
+      isWhole: true,
     },
   ],
   charts: CHARTS,

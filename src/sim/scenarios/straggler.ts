@@ -132,7 +132,14 @@ export const straggler: Scenario = {
   schedulers: WORKERS + 1,
   handlerCostUs: 0,
   parameters: [
-    { name: "slowWorkers", title: "Workers that are always slow", initial: 1, min: 0, max: WORKERS },
+    {
+      name: "slowWorkers",
+      title: "Workers that are always slow",
+      initial: 1,
+      min: 0,
+      max: WORKERS,
+      isWhole: true,
+    },
     { name: "slowFactor", title: "How many times slower", initial: 4, min: 1, max: 100 },
     {
       name: "slowPerMille",
@@ -142,7 +149,14 @@ export const straggler: Scenario = {
       max: 1_000,
     },
     { name: "learningRate", title: "Learning rate", initial: 0.15, min: 0.000_01, max: 10 },
-    { name: "batchSize", title: "Digits in a batch of one worker", initial: 16, min: 1, max: 128 },
+    {
+      name: "batchSize",
+      title: "Digits in a batch of one worker",
+      initial: 16,
+      min: 1,
+      max: 128,
+      isWhole: true,
+    },
   ],
   resources: ["digits"],
   charts: CHARTS,

@@ -103,7 +103,7 @@ export const supervisionBasics: Scenario = {
   handlerCostUs: 20,
   parameters: [
     { name: "poisonPerMille", title: "Poisonous jobs per thousand", initial: 4, min: 0, max: 1_000 },
-    { name: "bareWorkers", title: "Workers nobody supervises", initial: 0, min: 0, max: 19 },
+    { name: "bareWorkers", title: "Workers nobody supervises", initial: 0, min: 0, max: 19, isWhole: true },
   ],
   resources: [],
   checkers: SUPERVISION_CHECKERS,

@@ -113,7 +113,7 @@ export function thousandNodes(nodes = 1_000): Scenario {
     handlerCostUs: 0,
     defaultSpeed: 1,
     parameters: [
-      { name: "processes", title: "Processes per node", initial: 100, min: 1, max: 10_000 },
+      { name: "processes", title: "Processes per node", initial: 100, min: 1, max: 10_000, isWhole: true },
       { name: "farPercent", title: "Of a hundred messages, to other nodes", initial: 20, min: 0, max: 100 },
       { name: "wakeEveryMs", title: "A process wakes every … ms", initial: 100, min: 2, max: 60_000 },
     ],

@@ -100,8 +100,8 @@ export const tuneDigits: Scenario = {
   handlerCostUs: 20,
   parameters: [
     ...STUDY_PARAMETERS,
-    { name: "agents", title: "Agents that train", initial: 6, min: 1, max: AGENTS_MAX },
-    { name: "trials", title: "Trials in all", initial: 100, min: 1, max: 1_000 },
+    { name: "agents", title: "Agents that train", initial: 6, min: 1, max: AGENTS_MAX, isWhole: true },
+    { name: "trials", title: "Trials in all", initial: 100, min: 1, max: 1_000, isWhole: true },
   ],
   resources: ["digits"],
   charts: STUDY_CHARTS,

@@ -102,7 +102,7 @@ export const whoGetsTheGpu: Scenario = {
   parameters: [
     { name: "mechanism", title: "Rule that says who gets what", initial: "uniform_price", choices: RULES },
     { name: "lie", title: "Per cent by which agent_1 says less than the truth", initial: 0, min: 0, max: 99 },
-    { name: "supply", title: "Units of GPU time in a second", initial: 100, min: 0, max: 500 },
+    { name: "supply", title: "Units of GPU time in a second", initial: 100, min: 0, max: 500, isWhole: true },
   ],
   resources: [],
   charts: CHARTS,

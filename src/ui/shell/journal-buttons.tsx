@@ -1,12 +1,9 @@
 /** Brings a run back from a journal file. Saving one is an entry of the export menu. */
 import { type ChangeEvent, useRef } from "react";
-import { addNotice, uiStore } from "../../view/index.ts";
+import { uiStore } from "../../view/index.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { useSession } from "./session-context.tsx";
-
-/** A journal is text; a file larger than this is something else. */
-const FILE_BYTES_MAX = 5_000_000;
 
 export function OpenJournalButton() {
   const session = useSession();
@@ -16,8 +13,8 @@ export function OpenJournalButton() {
     const field = event.currentTarget;
     const file = field.files?.[0];
     if (file === undefined) return;
-    if (file.size > FILE_BYTES_MAX) addNotice(uiStore, "problem", "This file is too large to be a journal.");
-    else await session.importJournal(await file.text());
+    const { openJournalFile } = await import("../../view/journal-file.ts");
+    await openJournalFile(file, (text) => session.importJournal(text), uiStore);
     field.value = "";
   };
   return (

@@ -1,0 +1,140 @@
+/** What the command line accepts and refuses, through `main`. */
+
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { ENGINE_VERSION } from "../sim/engine.ts";
+import { main, SUBCOMMANDS } from "./main.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "mabeam-cli-"));
+const SHORT = "run consensus-five --until 1s";
+
+beforeEach(() => void vi.stubEnv("MABEAM_CALLER_DIR", folder));
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+async function cli(command: string) {
+  const printed = { stdout: "", stderr: "" };
+  for (const name of ["stdout", "stderr"] as const)
+    vi.spyOn(process[name], "write").mockImplementation((text) => {
+      printed[name] += String(text);
+      return true;
+    });
+  const code = await main(command.split(" "));
+  return { code, ...printed };
+}
+
+const json = async (command: string) => JSON.parse((await cli(`${command} --json`)).stdout);
+const save = (name: string, content: string | Uint8Array): void => writeFileSync(join(folder, name), content);
+const refusal = (words: string) => ({ code: 2, stdout: "", stderr: expect.stringContaining(words) });
+
+describe("options", { timeout: 60_000 }, () => {
+  it.each([
+    ["run consensus-five --until 500 ms", "without a space: 500ms"],
+    [`${SHORT} -seed 7`, "no option -seed; did you mean --seed?"],
+    [`${SHORT} --seed 1 --seed 2`, "--seed is given twice"],
+    [`${SHORT} --seed --json`, "--seed needs a value"],
+    [`${SHORT} --json=false`, "--json takes no value"],
+    [`${SHORT} --set heartbeatMs=50 --set heartbeatMs=60`, "heartbeatMs twice"],
+    [`${SHORT} --set heartbeatMs=50=60`, "must be a number"],
+    [`${SHORT} --defect raft_small_qourum`, "did you mean raft_small_quorum?"],
+    [`${SHORT} --defect nonsense --defect raft_small_quorum`, '"nonsense"'],
+    [`${SHORT} --faults missing.txt`, "missing.txt: cannot read"],
+    ["run learning-cluster --set agentsPerNode=2.5", "agentsPerNode must be a whole number"],
+    ["history registers --set keys=1.5", "keys must be a whole number"],
+    ["workers --speed --set processes=1.5", "processes must be a whole number"],
+    ["workers --speed --nodes 9000", "--nodes must be a whole number from 1 to 8191"],
+    ["campaign --first 4294967295 --seeds 2", "past the last seed"],
+    ["campaign --save missing/failure.json", "there is no folder"],
+    ["study --scenario supervision-basics", "no agents that tune"],
+    ["study --accuracy 90", "from 0 to 1"],
+    ["study --need 1.5", "--need must be a whole number"],
+    ["travel --seed 4294967296", "--seed must be"],
+    ["speed consensus-five --until 0", "at least"],
+    ["experiments --rounds 0.5", "--rounds must be"],
+    ["engines --only 1.5", "--only takes whole numbers"],
+  ])("refuses %s", async (command, words) => {
+    expect(await cli(command)).toEqual(refusal(words));
+  });
+
+  it.each(SUBCOMMANDS.map(({ name }) => name))(
+    "%s refuses stray words and documents its options",
+    async (name) => {
+      expect(await cli(`${name} one two`)).toEqual(refusal("unexpected argument"));
+      const unknown = await cli(`${name} -zzz`);
+      expect(unknown).toEqual(refusal("there is no option -zzz"));
+      const help = (await cli(`${name} --help`)).stdout.match(/--[a-z-]+/g) ?? [];
+      expect(help).toEqual(expect.arrayContaining([...(unknown.stderr.match(/--[a-z-]+/g) ?? [])]));
+    },
+  );
+
+  it("accumulates --set in both spellings", async () => {
+    const joined = await json(`${SHORT} --set heartbeatMs=37.5,writeEveryMs=50`);
+    expect(await json(`${SHORT} --set=heartbeatMs=37.5 --set writeEveryMs=50`)).toEqual(joined);
+    expect((await json(`${SHORT} --set writeEveryMs=50`)).hash).not.toBe(joined.hash);
+  });
+
+  it("shows progress only on a terminal, with the same result", async () => {
+    let nowMs = 0;
+    vi.spyOn(performance, "now").mockImplementation(() => (nowMs += 500));
+    const { isTTY } = process.stderr;
+    try {
+      process.stderr.isTTY = false;
+      const piped = await cli(`${SHORT} --json`);
+      process.stderr.isTTY = true;
+      const shown = await cli(`${SHORT} --json`);
+      expect(piped.stderr).toBe("");
+      expect(shown.stderr).toContain("0.5 of 1 virtual s (50%)");
+      expect(shown.stdout).toBe(piped.stdout);
+    } finally {
+      process.stderr.isTTY = isTTY;
+    }
+  });
+});
+
+describe("plans", { timeout: 60_000 }, () => {
+  it("reads UTF-16 with CR line ends, and mentions a fault after the end", async () => {
+    save("plan.txt", Buffer.from("\uFEFF# comment\rat 5 s: crash n1\r", "utf16le"));
+    const { code, stdout } = await cli(`${SHORT} --faults plan.txt`);
+    expect([code, stdout]).toEqual([0, expect.stringContaining("1 input was not applied: at 5 s")]);
+  });
+
+  it("applies the size limit unless it is lifted", async () => {
+    save("big.txt", `# ${"x".repeat(5_000_000)}\n`);
+    expect(await cli(`${SHORT} --faults big.txt`)).toEqual(refusal("the limit is 5 MB"));
+    expect((await cli(`${SHORT} --faults big.txt --no-limits`)).code).toBe(0);
+  });
+});
+
+describe("journals", { timeout: 60_000 }, () => {
+  async function journal(changes: object = {}): Promise<string> {
+    await cli("export consensus-five --until 1s --format journal --out made.json");
+    return JSON.stringify({ ...JSON.parse(readFileSync(join(folder, "made.json"), "utf8")), ...changes });
+  }
+
+  it.each(["utf8", "utf16le"] as const)("replays %s with a byte order mark", async (encoding) => {
+    save("j.json", Buffer.from(`\uFEFF${await journal({ comment: "a\u2028b" })}\r\n`, encoding));
+    expect((await json("run --input j.json")).hashMatchesJournal).toBe(true);
+  });
+
+  it("fails on a wrong hash of this engine, and names another engine instead", async () => {
+    save("j.json", await journal({ hash: "0" }));
+    expect((await cli("run --input j.json")).code).toBe(1);
+    save("j.json", await journal({ hash: "0", engine: "3" }));
+    const words = expect.stringContaining(`made by engine 3, this is ${ENGINE_VERSION}`);
+    expect(await cli("run --input j.json")).toMatchObject({ code: 0, stdout: words });
+    expect(await cli("run --input j.json --json")).toMatchObject({ code: 0, stderr: words });
+    expect(await cli("export --input j.json --format journal")).toMatchObject({ code: 0, stderr: words });
+  });
+
+  it("applies the input limit unless it is lifted", async () => {
+    const input = { atUs: 9_000_000, action: { kind: "crash_node", target: "n1" } };
+    save("j.json", await journal({ inputs: Array.from({ length: 10_001 }, () => input) }));
+    expect(await cli("run --input j.json")).toEqual(refusal("10001 inputs: the limit is 10000"));
+    expect((await json("run --input j.json --no-limits")).inputs).toBe(10_001);
+  });
+});

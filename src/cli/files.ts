@@ -1,0 +1,81 @@
+/** The files and the standard input that a user hands to a subcommand. */
+
+import { closeSync, existsSync, fstatSync, openSync, readSync, statSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { TextDecoder } from "node:util";
+import { decodeBytes, utf16Of } from "../base/decode-text.ts";
+import { err, ok, type Result } from "../base/index.ts";
+import { tooManyBytes } from "../base/input-limits.ts";
+import { messageOf } from "./subcommand.ts";
+
+const CHUNK_BYTES = 65_536;
+
+/** The launcher works in the project's folder and records the one that the command was typed in. */
+export function userPath(file: string): string {
+  return resolve(process.env["MABEAM_CALLER_DIR"] ?? ".", file);
+}
+
+/** The path of an output option, checked before the work starts so that no result is lost to a typing error. */
+export function outputPath(option: string, file: string | undefined): Result<string | undefined> {
+  if (file === undefined) return ok(undefined);
+  const path = userPath(file);
+  if (existsSync(path) && statSync(path).isDirectory()) return err(`--${option}: ${path} is a folder`);
+  return existsSync(dirname(path)) ? ok(path) : err(`--${option}: there is no folder ${dirname(path)}`);
+}
+
+/** The bytes of a file. A pipe has no size in advance, so it is read only until it passes the limit. */
+export function readBytes(file: string, bytesMax: number): Result<Uint8Array> {
+  let descriptor: number | undefined;
+  try {
+    descriptor = openSync(userPath(file), "r");
+    if (fstatSync(descriptor).size > bytesMax) return err(tooManyBytes(bytesMax));
+    const chunks: Uint8Array[] = [];
+    const buffer = Buffer.alloc(CHUNK_BYTES);
+    for (let total = 0; total <= bytesMax; ) {
+      const count = readSync(descriptor, buffer);
+      if (count === 0) return ok(Buffer.concat(chunks));
+      chunks.push(Buffer.from(buffer.subarray(0, count)));
+      total += count;
+    }
+    return err(tooManyBytes(bytesMax));
+  } catch (error) {
+    return err(`cannot read the file: ${messageOf(error)}`);
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
+  }
+}
+
+/** The lines of a stream in any encoding of `decodeText`, each as soon as it ends: a caller may wait for its answer. */
+export async function* readLines(stream: AsyncIterable<Uint8Array>): AsyncIterable<string> {
+  // Lines are split as Latin-1, one character per byte, and decoded once they are whole.
+  const decode = (line: string): string => decodeBytes(Buffer.from(line, "latin1"));
+  let pending = "";
+  let isAfterCr = false;
+  for await (const bytes of withoutUtf16(stream)) {
+    if (bytes.length === 0) continue;
+    const text = Buffer.from(bytes).toString("latin1");
+    const parts = (isAfterCr ? text.replace(/^\n/, "") : text).split(/\r\n?|\n/);
+    isAfterCr = text.endsWith("\r");
+    parts[0] = pending + parts[0];
+    pending = parts.pop() ?? "";
+    yield* parts.map(decode);
+  }
+  if (pending !== "") yield decode(pending);
+}
+
+/** Converts a UTF-16 stream to UTF-8 and passes any other through. */
+async function* withoutUtf16(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+  let head: Uint8Array | undefined = new Uint8Array();
+  let decoder: TextDecoder | undefined;
+  for await (let bytes of stream) {
+    if (head !== undefined) {
+      head = Buffer.concat([head, bytes]);
+      if (head.length < 2) continue;
+      const encoding = utf16Of(head);
+      if (encoding !== undefined) decoder = new TextDecoder(encoding);
+      [bytes, head] = [head, undefined];
+    }
+    yield decoder === undefined ? bytes : Buffer.from(decoder.decode(bytes, { stream: true }));
+  }
+  if (head !== undefined) yield head;
+}
