@@ -73,3 +73,36 @@ test("whatever happens, it never lets more than the trials through within a rest
     }),
   );
 });
+
+/** An open breaker in front of a healthy service: one call every `everyUs`, each succeeding after `takesUs`. */
+function recover(config: BreakerConfig, everyUs: number, takesUs: number) {
+  let breaker: Breaker = { ...CLOSED_BREAKER, phase: "open", epoch: 1 };
+  const inFlight: { atUs: number; epoch: number }[] = [];
+  let successes = 0;
+  for (let nowUs = 0; nowUs <= 600_000_000 && breaker.phase !== "closed"; nowUs += 10_000) {
+    for (; inFlight[0] !== undefined && inFlight[0].atUs <= nowUs; inFlight.shift(), successes++)
+      breaker = settle(breaker, config, { epoch: inFlight[0].epoch, isFailure: false }, nowUs);
+    if (nowUs % everyUs !== 0) continue;
+    const [isAdmitted, next] = admit(breaker, config, nowUs);
+    breaker = next;
+    if (isAdmitted) inFlight.push({ atUs: nowUs + takesUs, epoch: next.epoch });
+  }
+  return { phase: breaker.phase, successes };
+}
+
+test.each([
+  [10, 200_000, 300_000],
+  [1, 100_000, 1_500_000],
+  [3, 5_000_000, 20_000_000],
+])("closes after %i successes with a call every %i µs that takes %i µs", (trials, everyUs, takesUs) => {
+  const config = { failuresMax: 5, windowUs: 10_000_000, openUs: 1_000_000, trials };
+  expect(recover(config, everyUs, takesUs)).toEqual({ phase: "closed", successes: trials });
+});
+
+test("a slow trial that fails after it was replaced opens the breaker again", () => {
+  const config = { ...CONFIG, trials: 1 };
+  const [, first] = admit(opened(), config, 5_003);
+  const [isAdmitted, second] = admit(first, config, 10_003);
+  expect(isAdmitted).toBe(true);
+  expect(settle(second, config, { epoch: first.epoch, isFailure: true }, 10_004).phase).toBe("open");
+});

@@ -7,7 +7,8 @@
  * Invariants
  * - An outcome counts only in the phase in which its call was let through: `epoch` tells. A call that was under way when the
  *   breaker opened can neither close it nor open it once more.
- * - Trials that never report are given up after `openUs`, so that a dead caller cannot keep the breaker half-open.
+ * - Trials still unanswered `openUs` after the last admission are replaced, so a dead caller cannot keep the breaker half-open.
+ *   Replacing them keeps the epoch and the successes so far: a slow trial still counts when it reports.
  */
 
 export type BreakerConfig = {
@@ -30,7 +31,7 @@ export const BREAKER_DEFAULTS: BreakerConfig = {
 
 export type Breaker = {
   readonly phase: "closed" | "open" | "half_open";
-  /** Since when it is in this phase. */
+  /** When this phase began; while half-open, when the last trial was admitted. */
   readonly sinceUs: number;
   /** Counts the phases. */
   readonly epoch: number;
@@ -60,8 +61,9 @@ export function admit(
   const isRested = nowUs - breaker.sinceUs >= config.openUs;
   const isFull = breaker.phase === "open" || breaker.admitted >= config.trials;
   if (isFull && !isRested) return [false, breaker];
-  const tried = isFull ? enter(breaker, "half_open", nowUs) : breaker;
-  return [true, { ...tried, admitted: tried.admitted + 1 }];
+  if (breaker.phase === "open") return [true, { ...enter(breaker, "half_open", nowUs), admitted: 1 }];
+  const admitted = (isFull ? breaker.succeeded : breaker.admitted) + 1;
+  return [true, { ...breaker, sinceUs: nowUs, admitted }];
 }
 
 /** Takes in how a call ended that was let through in `epoch`. */

@@ -4,7 +4,7 @@
  * The state of all breakers and the last good answers are rows of public tables: a caller looks and notes by itself, so that no
  * process is in the way of every call. When the owner of the tables is away, calls go through unguarded.
  *
- * What is a failure is said by the body: it returns `err`. A refusal is `err("circuit_open")`.
+ * A call fails when its body returns `err`, raises or exits. A refusal is `err("circuit_open")`.
  */
 
 import { err, type Result } from "../../base/index.ts";
@@ -42,11 +42,16 @@ export function* throughBreaker<T>(
   const [isAdmitted, admitted] = admit(readBreaker(ctx, name), config, ctx.now());
   keep(ctx, name, admitted, config);
   if (!isAdmitted) return err("circuit_open");
-  const result = yield* body();
-  if (!ctx.tableExists(CIRCUITS)) return result;
-  const call = { epoch: admitted.epoch, isFailure: !result.ok };
-  keep(ctx, name, settle(readBreaker(ctx, name), config, call, ctx.now()), config);
-  return result;
+  let isFailure = true;
+  try {
+    const result = yield* body();
+    isFailure = !result.ok;
+    return result;
+  } finally {
+    const call = { epoch: admitted.epoch, isFailure };
+    if (ctx.tableExists(CIRCUITS))
+      keep(ctx, name, settle(readBreaker(ctx, name), config, call, ctx.now()), config);
+  }
 }
 
 export function readBreaker(ctx: Context, name: string): Breaker {
