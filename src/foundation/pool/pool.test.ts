@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ok } from "../../base/index.ts";
-import { type Context, Ref, receiveWithin } from "../../kernel/index.ts";
-import { startLink } from "../../otp/index.ts";
+import { type Context, error, Ref, receiveWithin } from "../../kernel/index.ts";
+import { call, startLink } from "../../otp/index.ts";
 import { type OtpWorld, otpWorld } from "../../testkit/otp-world.ts";
 import { poolModule, readPool, withSlot } from "./pool.ts";
 import { claimSlot, emptyPool, type PoolConfig, returnSlot } from "./pool-state.ts";
@@ -53,6 +53,51 @@ describe("a pool", () => {
     world.run(2_000);
     expect(world.told("done")).toEqual([["hasty", "pool_timeout", PATIENCE_US]]);
     expect(pool(world)).toEqual({ size: 1, held: 1, waiting: 0 });
+  });
+
+  const FAILURES = {
+    raises: () => error("broken"),
+    exits: (ctx: Context) => call(ctx, "nobody", "hello", 100),
+    *"kills its own process"(ctx: Context) {
+      ctx.exit(ctx.self, "kill");
+      return yield* receiveWithin(10, () => false);
+    },
+  };
+
+  describe.each(Object.entries(FAILURES))("gets the slot back when the work %s", (_, fail) => {
+    test.each([true, false])("caught by the caller: %s", (isCaught) => {
+      const world = poolWorld({ size: 1 });
+      world.perform(function* (ctx: Context) {
+        try {
+          yield* withSlot(ctx, "pool", PATIENCE_US, function* () {
+            yield* receiveWithin(50, () => false);
+            yield* fail(ctx);
+            return ok(null);
+          });
+        } catch (raised) {
+          if (!isCaught) throw raised;
+        }
+        yield* receiveWithin(1_000_000, () => false);
+        return null;
+      });
+      use(world, "next", 100);
+      world.run(10_000);
+      expect(world.told("done")).toEqual([["next", 0, 150]]);
+      expect(pool(world)).toEqual({ size: 1, held: 0, waiting: 0 });
+    });
+  });
+
+  test("loses no slot when a wait times out just as the slot is handed over", () => {
+    const world = otpWorld([poolModule], { handlerCostUs: 1 });
+    world.perform((ctx) => startLink(ctx, "pool", { size: 1 }, { name: "pool" }) as never);
+    world.run(100);
+    for (let workUs = PATIENCE_US - 7; workUs <= PATIENCE_US + 7; workUs++) {
+      use(world, "holder", workUs);
+      use(world, "waiter", 10);
+      world.run(world.node.nowUs + 10_000);
+    }
+    expect(world.told("done")).toHaveLength(30);
+    expect(pool(world)).toEqual({ size: 1, held: 0, waiting: 0 });
   });
 
   test("takes the slot of a holder that dies", () => {

@@ -77,9 +77,12 @@ export function* withSlot<T>(
     cast(ctx, pool, ["return", ticket]);
     return err(slot.error === "timeout" ? "pool_timeout" : slot.error);
   }
-  const result = yield* body(slot.value as number);
-  cast(ctx, pool, ["return", ticket]);
-  return result;
+  try {
+    return yield* body(slot.value as number);
+  } finally {
+    // A caller that catches the exception lives on, so the pool's monitor would never free the slot.
+    cast(ctx, pool, ["return", ticket]);
+  }
 }
 
 export interface PoolReading {
