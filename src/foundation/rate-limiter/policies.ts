@@ -3,7 +3,10 @@
  * twice the limit pass across its boundary. The bucket forgets evenly: it allows a burst and then a steady rate.
  */
 
-import type { LimiterPolicy } from "./limiter.ts";
+import { checkLimit, type LimiterPolicy } from "./limiter.ts";
+
+/** The wait under a limit of zero calls. */
+const NEVER_US = Number.POSITIVE_INFINITY;
 
 /** When the calls of the last window were. */
 type Log = readonly number[];
@@ -12,9 +15,10 @@ export const slidingLog: LimiterPolicy<Log> = {
   name: "sliding_log",
   burst: 1,
   take(state, { calls, windowUs }, nowUs) {
+    checkLimit(calls, windowUs);
     const recent = (state ?? []).filter((atUs) => atUs > nowUs - windowUs);
     if (recent.length < calls) return { isAllowed: true, retryInUs: 0, state: [...recent, nowUs] };
-    const oldest = recent[recent.length - calls] as number;
+    const oldest = recent[recent.length - calls] ?? NEVER_US;
     return { isAllowed: false, retryInUs: oldest + windowUs - nowUs, state: recent };
   },
 };
@@ -25,25 +29,30 @@ export const fixedWindow: LimiterPolicy<Window> = {
   name: "fixed_window",
   burst: 2,
   take(state, { calls, windowUs }, nowUs) {
+    checkLimit(calls, windowUs);
     const number = Math.floor(nowUs / windowUs);
     const used = state?.[0] === number ? state[1] : 0;
     if (used < calls) return { isAllowed: true, retryInUs: 0, state: [number, used + 1] };
-    return { isAllowed: false, retryInUs: (number + 1) * windowUs - nowUs, state: [number, used] };
+    const retryInUs = calls === 0 ? NEVER_US : (number + 1) * windowUs - nowUs;
+    return { isAllowed: false, retryInUs, state: [number, used] };
   },
 };
 
-/** What is in the bucket, in µs of refilling: a call costs `windowUs / calls`, the bucket holds `windowUs`. */
-type Bucket = readonly [filledUs: number, atUs: number];
+/** Whole tokens and a part of the next, in units of 1 / `windowUs` token: each µs adds `calls` units, so nothing is rounded. */
+type Bucket = readonly [tokens: number, part: number, atUs: number];
 
 export const tokenBucket: LimiterPolicy<Bucket> = {
   name: "token_bucket",
   burst: 2,
   take(state, { calls, windowUs }, nowUs) {
-    const [before, atUs] = state ?? [windowUs, nowUs];
-    const filledUs = Math.min(windowUs, before + nowUs - atUs);
-    const costUs = Math.ceil(windowUs / calls);
-    if (filledUs >= costUs) return { isAllowed: true, retryInUs: 0, state: [filledUs - costUs, nowUs] };
-    return { isAllowed: false, retryInUs: costUs - filledUs, state: [filledUs, nowUs] };
+    checkLimit(calls, windowUs);
+    const [before, partBefore, atUs] = state ?? [calls, 0, nowUs];
+    const units = partBefore + (nowUs - atUs) * calls;
+    const tokens = Math.min(calls, before + Math.floor(units / windowUs));
+    const part = tokens === calls ? 0 : units % windowUs;
+    if (tokens > 0) return { isAllowed: true, retryInUs: 0, state: [tokens - 1, part, nowUs] };
+    const retryInUs = calls === 0 ? NEVER_US : Math.ceil((windowUs - part) / calls);
+    return { isAllowed: false, retryInUs, state: [0, part, nowUs] };
   },
 };
 
