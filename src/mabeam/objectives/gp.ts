@@ -3,7 +3,8 @@
  * improvement can be expected. Best where trials are few and dear; each costs more thought than the one before.
  *
  * Trials that run count as if they had come out as expected ("kriging believer", Ginsbourger et al. 2010): who asks at the same
- * time is sent elsewhere.
+ * time is sent elsewhere. Failed trials count as the worst value seen, so the search leaves a region that fails. The model alone
+ * does not rule out a repeat, because it allows for noise, so the surroundings of both kinds are also excluded outright.
  */
 
 import { nextOpenUnit, sample, type UniformSource } from "../../numeric/index.ts";
@@ -15,7 +16,15 @@ import { likeliestSettings } from "./process-settings.ts";
 import type { Sampler } from "./sampler.ts";
 import { anywhere } from "./simple-samplers.ts";
 import { cellOf, type Parameter, settledAt } from "./space.ts";
-import { byMerit, isTold, type Place, type ToldTrial, type Trial } from "./trial.ts";
+import {
+  byMerit,
+  isTold,
+  type Place,
+  runningOrFailed,
+  type ToldTrial,
+  type Trial,
+  unresolvedFailures,
+} from "./trial.ts";
 import { tamed } from "./warp.ts";
 
 /** So many trials by chance before there is anything to learn from. */
@@ -31,6 +40,8 @@ const CLIMBS = 3;
 const ROUNDS = 3;
 /** Up to so many values are gone through one by one. */
 const FEW = 16;
+/** Least distance from a running or failed trial, as a share of the range of a float parameter. */
+const SEPARATION = 0.01;
 const CLIMB = { firstStep: 0.02, steps: 40, range: [0, 1] as const };
 
 export const gp: Sampler = {
@@ -38,28 +49,58 @@ export const gp: Sampler = {
   title: "Gaussian process",
   suggest(space, trials, source) {
     if (trials.filter(isTold).length < STARTUP_TRIALS) return anywhere(space.length, source);
-    return suggestByGroups(space, trials, source, (group) => suggestTogether(group, source));
+    return suggestByGroups(space, trials, source, (group) => {
+      // A group that is only part of the point may repeat: other groups can still make the point new.
+      const taken = group.axes.length === space.length ? runningOrFailed(trials) : [];
+      return suggestTogether(group, taken, source);
+    });
   },
 };
 
-function suggestTogether(group: Group, source: UniformSource): Place {
+function suggestTogether(group: Group, taken: readonly Trial[], source: UniformSource): Place {
   const { parameters, trials } = group;
   const told = trials.filter(isTold).sort(byMerit).slice(0, KNOWN_MAX);
   if (told.length < 2) return [];
-  const process = learn(group, told, trials.filter(({ state }) => state === "running").slice(-KNOWN_MAX));
-  const gain = (place: ArrayLike<number>) => lnExpectedImprovement(process.least, expectAt(process, place));
+  const process = learn(group, told);
+  const isTaken = nearAnyOf(taken, parameters);
+  const gain: Gain = (place) => {
+    const improvement = lnExpectedImprovement(process.least, expectAt(process, place));
+    return isTaken(place) ? { ...improvement, height: Number.NEGATIVE_INFINITY } : improvement;
+  };
   const highest = (looks: readonly Float64Array[]) =>
     looks
       .map((place) => ({ place, height: gain(place).height }))
+      .filter(({ height }) => height !== Number.NEGATIVE_INFINITY)
       .sort((a, b) => b.height - a.height)
       .slice(0, CLIMBS);
   const starts = [
     ...highest(farLooks(parameters, source)),
     ...highest(nearLooks(process, parameters, source)),
   ];
+  if (starts.length === 0) return [];
   const tops = starts.map(({ place }) => topNear(place, parameters, gain));
   const best = tops.reduce((most, one) => (one.height > most.height ? one : most));
   return Array.from(best.place, (at, d) => coordinateOf(parameters[d] as Parameter, at));
+}
+
+/** Tests for a place with the integers and choices of one of these trials, and every float within `SEPARATION` of it. */
+function nearAnyOf(
+  trials: readonly Trial[],
+  parameters: readonly Parameter[],
+): (place: ArrayLike<number>) => boolean {
+  if (trials.length === 0) return () => false;
+  const rows = trials.map(({ place }) =>
+    parameters.map((parameter, d) => featureOf(parameter, place[d] as number)),
+  );
+  return (place) => {
+    const features = parameters.map((parameter, d) => settled(parameter, place[d] as number));
+    return rows.some((row) =>
+      parameters.every(({ type }, d) => {
+        const distance = Math.abs((row[d] as number) - (features[d] as number));
+        return type === "float" ? distance < SEPARATION : distance === 0;
+      }),
+    );
+  };
 }
 
 type Gain = (place: ArrayLike<number>) => Slope;
@@ -99,7 +140,9 @@ function fewFeaturesOf(parameter: Parameter): readonly number[] {
   return Array.from({ length: count }, (_, i) => featureOf(parameter, (i + 0.5) / count));
 }
 
-function learn({ axes, parameters }: Group, told: readonly ToldTrial[], running: readonly Trial[]): Process {
+function learn({ axes, parameters, trials }: Group, told: readonly ToldTrial[]): Process {
+  const running = trials.filter(({ state }) => state === "running").slice(-KNOWN_MAX);
+  const failed = unresolvedFailures(trials).slice(-KNOWN_MAX);
   const rowsOf = (some: readonly Trial[]): Float64Array =>
     Float64Array.from(
       some.flatMap(({ place }) =>
@@ -107,8 +150,10 @@ function learn({ axes, parameters }: Group, told: readonly ToldTrial[], running:
       ),
     );
   const isChoice = parameters.map(({ type }) => type === "choice");
-  const values = tamed(told.map(({ value }) => value));
-  const rows = rowsOf(told);
+  const warped = tamed(told.map(({ value }) => value));
+  const worst = Math.max(...warped);
+  const values = Float64Array.of(...warped, ...failed.map(() => worst));
+  const rows = rowsOf([...told, ...failed]);
   const settings = likeliestSettings(isChoice, rows, values);
   const process = processOf(isChoice, settings, rows, values);
   if (running.length === 0) return process;

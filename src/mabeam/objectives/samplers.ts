@@ -5,5 +5,6 @@ import { gp } from "./gp.ts";
 import type { Sampler } from "./sampler.ts";
 import { halving, hillClimb, random } from "./simple-samplers.ts";
 import { tpe } from "./tpe.ts";
+import { withoutRepeats } from "./without-repeats.ts";
 
-export const SAMPLERS: readonly Sampler[] = [random, hillClimb, halving, tpe, gp, cmaes];
+export const SAMPLERS: readonly Sampler[] = [random, hillClimb, halving, tpe, gp, cmaes].map(withoutRepeats);

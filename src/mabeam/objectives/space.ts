@@ -8,32 +8,15 @@
  */
 
 import { exp, ln } from "../../numeric/index.ts";
+import { checkSpace } from "./check-space.ts";
+import type { NumberParameter, Parameter, Point, Space, Value } from "./parameter.ts";
 import type { Place } from "./trial.ts";
 
-export type Value = number | string | boolean;
-export type Point = Readonly<Record<string, Value>>;
+export type { Parameter, Point, Space, Value } from "./parameter.ts";
 
-interface Common {
-  readonly name: string;
-  /** Applies only where these parameters, which come before it, have one of these values. */
-  readonly when?: Readonly<Record<string, readonly Value[]>>;
-}
-
-type NumberParameter = Common & {
-  readonly type: "float" | "int";
-  readonly low: number;
-  readonly high: number;
-  readonly log?: boolean;
-};
-
-export type Parameter =
-  | NumberParameter
-  | (Common & { readonly type: "choice"; readonly choices: readonly Value[] });
-
-export type Space = readonly Parameter[];
-
-/** `place` has a coordinate from 0 to 1 for each parameter. */
+/** `place` has a coordinate from 0 to 1 for each parameter. Throws if the space is invalid. */
 export function pointAt(space: Space, place: Place): Point {
+  checkSpace(space);
   const point: Record<string, Value> = {};
   for (const [i, parameter] of space.entries())
     if (appliesAt(parameter, point)) point[parameter.name] = valueAt(parameter, place[i] ?? 0);

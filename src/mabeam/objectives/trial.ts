@@ -31,3 +31,15 @@ export function byMerit(a: ToldTrial, b: ToldTrial): number {
   if (a.value === b.value) return 0;
   return a.value < b.value ? -1 : 1;
 }
+
+/** Failed trials, except those whose place was tried again and did not fail: there the worker was at fault, not the point. */
+export function unresolvedFailures(trials: readonly Trial[]): readonly Trial[] {
+  const isRetryOf = (failed: Trial, other: Trial): boolean =>
+    other.state !== "fail" && other.place.every((coordinate, axis) => coordinate === failed.place[axis]);
+  return trials.filter((trial) => trial.state === "fail" && !trials.some((other) => isRetryOf(trial, other)));
+}
+
+/** Trials whose points a sampler should not suggest again. */
+export function runningOrFailed(trials: readonly Trial[]): readonly Trial[] {
+  return [...trials.filter(({ state }) => state === "running"), ...unresolvedFailures(trials)];
+}

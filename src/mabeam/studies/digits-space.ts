@@ -4,6 +4,7 @@
  * A study may tune some of the parameters only. The others are then what learning agents have, so that what is found suits them.
  */
 
+import { mistake } from "../../base/index.ts";
 import { LEARNER_PACE } from "../agents/index.ts";
 import type { ModelShape, StepOptions } from "../learning/index.ts";
 import { DIGITS_SHAPE } from "../learning/index.ts";
@@ -18,6 +19,10 @@ export const DIGITS_SPACE: Space = [
 
 /** Those parameters that are named; all of them unless some are. */
 export function spaceOf(parameters: readonly string[] | undefined): Space {
+  const known = DIGITS_SPACE.map(({ name }) => name);
+  const unknown = parameters?.find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    mistake(`invalid search space: no parameter "${unknown}"; known: ${known.join(", ")}`);
   return parameters === undefined
     ? DIGITS_SPACE
     : DIGITS_SPACE.filter(({ name }) => parameters.includes(name));

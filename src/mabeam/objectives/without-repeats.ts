@@ -1,0 +1,36 @@
+/**
+ * Keeps a sampler off points that are being evaluated or have failed. With integers and choices many places are one point, so
+ * even a sampler that never repeats a place repeats points.
+ *
+ * A first suggestion that is free is returned as it is, with no further random draws.
+ */
+
+import { checkSpace } from "./check-space.ts";
+import type { Sampler } from "./sampler.ts";
+import { anywhere } from "./simple-samplers.ts";
+import { pointAt } from "./space.ts";
+import { type Place, runningOrFailed } from "./trial.ts";
+
+/** Further suggestions asked of the sampler before falling back to uniform draws. */
+const RESAMPLES = 4;
+/** With one point free among n + 1, this many draws per taken point miss it with a probability below e^-20. */
+const DRAWS_PER_TAKEN_POINT = 40;
+
+/** The same sampler, repeating a running or failed point only when the space has no other. */
+export function withoutRepeats(sampler: Sampler): Sampler {
+  return {
+    ...sampler,
+    suggest(space, trials, source) {
+      checkSpace(space);
+      const first = sampler.suggest(space, trials, source);
+      const keyOf = (place: Place): string => JSON.stringify(pointAt(space, place));
+      const taken = new Set(runningOrFailed(trials).map(({ place }) => keyOf(place)));
+      if (taken.size === 0 || !taken.has(keyOf(first))) return first;
+      for (let i = 0; i < RESAMPLES + DRAWS_PER_TAKEN_POINT * taken.size; i++) {
+        const place = i < RESAMPLES ? sampler.suggest(space, trials, source) : anywhere(space.length, source);
+        if (!taken.has(keyOf(place))) return place;
+      }
+      return first;
+    },
+  };
+}
