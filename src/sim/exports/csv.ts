@@ -1,9 +1,14 @@
 /**
  * Tables as comma-separated values (RFC 4180): a header line, CRLF between lines, quotes where a field has a comma, a
  * quote or a line break, quotes doubled inside. Numbers as JavaScript writes them, missing values as empty fields.
+ *
+ * Text that a spreadsheet would evaluate as a formula gets a leading apostrophe. Numbers never do.
  */
 
 export type CsvField = string | number | undefined;
+
+/** Also matches after a semicolon, tab or line break, where a spreadsheet set to another separator starts a new cell. */
+const FORMULA_START = /(^|[;\t\r\n])(?=(?:[^\S\t\r\n]|")*[=+\-@＝＋－＠])/g;
 
 export function csvTable(header: readonly string[], rows: readonly (readonly CsvField[])[]): string {
   return `${[header, ...rows].map((row) => row.map(csvField).join(",")).join("\r\n")}\r\n`;
@@ -11,6 +16,6 @@ export function csvTable(header: readonly string[], rows: readonly (readonly Csv
 
 function csvField(field: CsvField): string {
   if (field === undefined) return "";
-  const text = String(field);
+  const text = typeof field === "number" ? String(field) : field.replace(FORMULA_START, "$1'");
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -46,7 +46,9 @@ export function writeShiviz(run: Run): string {
   const hostNames = [...world.nodes.map(({ name }) => name), "outside"];
   const lines = events.map((event) => {
     const text = event.record === undefined ? inputText(world, event.input) : recordText(event.record, names);
-    return `${secondsText(event.atUs)} ${hostNames[event.host]} ${clockText(event, hostNames)} ${text}`;
+    // An event is one line, and a value given by the user may contain line breaks.
+    const oneLine = text.replace(/[\s\u0085]+/g, " ");
+    return `${secondsText(event.atUs)} ${hostNames[event.host]} ${clockText(event, hostNames)} ${oneLine}`;
   });
   return `${[SHIVIZ_LINE, "", ...lines].join("\n")}\n`;
 }
@@ -74,7 +76,7 @@ function inputText({ inputs }: World, number: number): string {
 }
 
 function recordText(record: TraceRecord, names: ProcessNames): string {
-  const text = describeRecord(record).replace(/\s+/g, " ");
+  const text = describeRecord(record);
   return record.actor === 0 ? text : `${names(record.node, record.actor)} ${text}`;
 }
 
