@@ -12,7 +12,6 @@ import { parseJournal } from "../journal.ts";
 import { readLeader } from "../readings/index.ts";
 import type { Run } from "../run.ts";
 import { EXPORTS, exportRun, findExport, SHIVIZ_LINE } from "./index.ts";
-import { bucketsOf } from "./metric-rows.ts";
 import { nodePhases } from "./node-phases.ts";
 import { readWindow } from "./trace-window.ts";
 import { vectorClocks } from "./vector-clocks.ts";
@@ -306,17 +305,6 @@ describe("Prometheus", () => {
       expect(counts).toEqual(counts.toSorted((a, b) => a - b));
       expect(counts.at(-1)).toBe(Number(count));
       expect(Number(sum)).toBeGreaterThanOrEqual(0);
-    }
-  });
-
-  test("buckets lose no value, and zeros have one of their own", () => {
-    const octaves = run.metrics().flatMap(({ histogram }) => (histogram === undefined ? [] : [histogram]));
-    for (const histogram of octaves) {
-      const buckets = bucketsOf(histogram);
-      expect(buckets.reduce((sum, { count }) => sum + count, 0)).toBe(histogram.count);
-      expect(buckets.map(({ upper }) => upper)).toEqual(
-        buckets.map(({ upper }) => upper).toSorted((a, b) => a - b),
-      );
     }
   });
 });

@@ -10,6 +10,7 @@ import { writeOtlpMetrics } from "./otlp-metrics.ts";
 import { writeOtlpTraces } from "./otlp-traces.ts";
 import { writePerfetto } from "./perfetto.ts";
 import { writePrometheus } from "./prometheus.ts";
+import { inBaseUnit, inRecordedUnit } from "./prometheus-names.ts";
 import { writeShiviz } from "./shiviz.ts";
 import { writeMetricsCsv, writeSamplesCsv, writeTelemetryJson } from "./telemetry.ts";
 
@@ -21,7 +22,8 @@ const WRITERS: Readonly<Record<FormatId, (run: Run) => string>> = {
   "samples-csv": writeSamplesCsv,
   "metrics-csv": writeMetricsCsv,
   "telemetry-json": writeTelemetryJson,
-  prometheus: writePrometheus,
+  "prometheus-base-units": (run) => writePrometheus(run, inBaseUnit),
+  prometheus: (run) => writePrometheus(run, inRecordedUnit),
   "otlp-traces": writeOtlpTraces,
   "otlp-metrics": writeOtlpMetrics,
 };

@@ -67,9 +67,16 @@ export const EXPORT_FORMATS = [
     mime: JSON_TYPE,
   },
   {
-    id: "prometheus",
+    id: "prometheus-base-units",
     title: "Metrics, Prometheus",
-    opensIn: "Text format 0.0.4: Prometheus, promtool, any collector",
+    opensIn: "Base units (seconds, ratios): Prometheus, promtool",
+    ending: "-base-units.prom",
+    mime: "text/plain; version=0.0.4",
+  },
+  {
+    id: "prometheus",
+    title: "Metrics, Prometheus (ms)",
+    opensIn: "Durations in milliseconds, names ending in _ms: Prometheus",
     ending: ".prom",
     mime: "text/plain; version=0.0.4",
   },

@@ -2,13 +2,15 @@
  * The metrics as OTLP (MetricsData as JSON; what a collector takes at /v1/metrics): one resource per node with all its
  * series, and one for the run as a whole with the samples at whole virtual seconds.
  *
- * Counters are monotonic cumulative sums since the start of the run, histograms have explicit bounds.
+ * Counters are monotonic cumulative sums since the start of the run, histograms have explicit bounds. A metric without
+ * data points is left out.
  */
 
 import { ENGINE_VERSION } from "../engine.ts";
 import type { Run } from "../run.ts";
 import type { Sample } from "../samples.ts";
-import { bucketsOf, type MetricRow, metricsByNode } from "./metric-rows.ts";
+import { bucketsOf } from "./histogram-buckets.ts";
+import { type MetricRow, uniqueSeriesByNode } from "./metric-rows.ts";
 import { attribute, nanosText, resourceOf } from "./otlp-time.ts";
 
 /** AggregationTemporality of the protocol: since a fixed start. */
@@ -17,7 +19,7 @@ const CUMULATIVE = 2;
 export function writeOtlpMetrics(run: Run): string {
   const { world } = run;
   const scope = { name: "mabeam.telemetry", version: ENGINE_VERSION };
-  const rows = metricsByNode(run);
+  const rows = uniqueSeriesByNode(run);
   const perNode = world.nodes.map(({ name }) => ({
     resource: resourceOf(run, name),
     scopeMetrics: [
@@ -62,7 +64,7 @@ function pointOf({ labels, histogram, value, kind }: MetricRow, nowUs: number): 
     ...(kind === "gauge" ? {} : { startTimeUnixNano: nanosText(0) }),
   };
   if (histogram === undefined) return { attributes, ...times, asDouble: value };
-  const buckets = bucketsOf(histogram);
+  const { bounds, counts } = bucketsOf(histogram);
   const { count, sum, min, max } = histogram;
   return {
     attributes,
@@ -70,18 +72,13 @@ function pointOf({ labels, histogram, value, kind }: MetricRow, nowUs: number): 
     count: String(count),
     sum,
     ...(count === 0 ? {} : { min, max }),
-    explicitBounds: buckets.map(({ upper }) => upper),
-    // One more count than bounds: what lies above the last of them.
-    bucketCounts: [...buckets.map((bucket) => String(bucket.count)), "0"],
+    explicitBounds: bounds,
+    bucketCounts: counts.map(String),
   };
 }
 
 function samplesOf(samples: readonly Sample[]): unknown[] {
-  const gauge = (
-    name: string,
-    description: string,
-    value: (sample: Sample) => number | undefined,
-  ): unknown => {
+  const gauge = (name: string, description: string, value: (sample: Sample) => number | undefined) => {
     const dataPoints = samples.flatMap((sample) => {
       const asDouble = value(sample);
       return asDouble === undefined ? [] : [{ timeUnixNano: nanosText(sample.atUs), asDouble }];
@@ -95,5 +92,5 @@ function samplesOf(samples: readonly Sample[]): unknown[] {
     gauge("messages_lost", "Messages lost between nodes so far.", ({ messagesLost }) => messagesLost),
     gauge("commit_index", "Highest commit index of the replicated log.", ({ committed }) => committed),
     gauge("accuracy", "Held-out accuracy, mean over the agents.", ({ accuracy }) => accuracy?.mean),
-  ];
+  ].filter((metric) => metric.gauge.dataPoints.length > 0);
 }

@@ -1,5 +1,5 @@
 /**
- * The metrics as a Prometheus scrape (text format 0.0.4): what `promtool check metrics` and every collector read.
+ * The metrics as a Prometheus scrape (text format 0.0.4). With base units it also passes the lint of `promtool check metrics`.
  *
  * Series carry the label `node`; what the kernel and the network count themselves stands beside the metrics of the
  * telemetry servers. There are no timestamps: virtual time is a gauge of its own.
@@ -9,8 +9,11 @@
  * - Counters end in `_total`; a histogram has cumulated buckets up to `+Inf`, `_sum` and `_count`.
  */
 
+import type { Histogram } from "../../numeric/index.ts";
 import type { Run } from "../run.ts";
-import { bucketsOf, type MetricRow, metricsByNode, plainName } from "./metric-rows.ts";
+import { bucketsOf } from "./histogram-buckets.ts";
+import { type MetricRow, uniqueSeriesByNode } from "./metric-rows.ts";
+import type { Naming } from "./prometheus-names.ts";
 
 type LabelPair = readonly [name: string, value: string];
 
@@ -21,8 +24,8 @@ interface Family {
   readonly lines: string[];
 }
 
-export function writePrometheus(run: Run): string {
-  const families = [...worldFamilies(run), ...metricFamilies(metricsByNode(run))];
+export function writePrometheus(run: Run, naming: Naming): string {
+  const families = [...worldFamilies(run), ...metricFamilies(uniqueSeriesByNode(run), naming)];
   const text = families.flatMap(({ name, help, type, lines }) => [
     `# HELP ${name} ${help.replaceAll("\\", "\\\\").replaceAll("\n", "\\n")}`,
     `# TYPE ${name} ${type}`,
@@ -102,10 +105,10 @@ function worldFamilies({ world }: Run): Family[] {
   ].filter(({ lines }) => lines.length > 0);
 }
 
-function metricFamilies(rows: readonly MetricRow[]): Family[] {
+function metricFamilies(rows: readonly MetricRow[], naming: Naming): Family[] {
   const families = new Map<string, Family>();
   for (const row of rows) {
-    const base = plainName(row);
+    const { name: base, divisor } = naming(row);
     const name = row.kind === "counter" ? `${base}_total` : base;
     const family = families.get(name) ?? {
       name,
@@ -116,23 +119,30 @@ function metricFamilies(rows: readonly MetricRow[]): Family[] {
     families.set(name, family);
     const labels: LabelPair[] = [["node", row.node], ...Object.entries(row.labels).map(ownLabel)];
     family.lines.push(
-      ...(row.histogram === undefined ? [line(name, labels, row.value)] : histogramLines(name, labels, row)),
+      ...(row.histogram === undefined
+        ? [line(name, labels, row.value / divisor)]
+        : histogramLines(name, labels, row.histogram, divisor)),
     );
   }
   return Array.from(families.values());
 }
 
-function histogramLines(name: string, labels: readonly LabelPair[], { histogram }: MetricRow): string[] {
-  if (histogram === undefined) return [];
+function histogramLines(
+  name: string,
+  labels: readonly LabelPair[],
+  histogram: Histogram,
+  divisor: number,
+): string[] {
+  const { bounds, counts } = bucketsOf(histogram, divisor);
   let cumulated = 0;
-  const buckets = bucketsOf(histogram).map(({ upper, count }) => {
-    cumulated += count;
-    return line(`${name}_bucket`, [...labels, ["le", String(upper)]], cumulated);
+  const buckets = bounds.map((bound, i) => {
+    cumulated += counts[i] as number;
+    return line(`${name}_bucket`, [...labels, ["le", String(bound)]], cumulated);
   });
   return [
     ...buckets,
     line(`${name}_bucket`, [...labels, ["le", "+Inf"]], histogram.count),
-    line(`${name}_sum`, labels, histogram.sum),
+    line(`${name}_sum`, labels, histogram.sum / divisor),
     line(`${name}_count`, labels, histogram.count),
   ];
 }
