@@ -9,15 +9,17 @@ import { applyNode } from "./apply-node.ts";
 import { applyOrder } from "./apply-order.ts";
 import { applyProcess } from "./apply-process.ts";
 import type { Action } from "./input.ts";
+import { whyInvalid } from "./invalid-action.ts";
 import type { World } from "./world.ts";
 
 /** What an input acts on: a world, or one shard of it. */
 export type Affected = Pick<
   World,
-  "nodes" | "network" | "controls" | "nowUs" | "bootNode" | "syncUs" | "taker" | "unclog"
+  "scenario" | "nodes" | "network" | "controls" | "nowUs" | "bootNode" | "syncUs" | "taker" | "unclog"
 >;
 
 export function applyInput(world: Affected, action: Action, inputSeq: number): void {
+  if (whyInvalid(world.scenario, action) !== undefined) return;
   switch (action.kind) {
     case "kill_process":
     case "exit_process":

@@ -1,5 +1,6 @@
 /** Whether an action makes sense in the world as it is: the sentence a person gets when it does not. */
 
+import { ensure, nearestName } from "../base/index.ts";
 import { readAlerts } from "../foundation/alerts/index.ts";
 import type { Node } from "../kernel/index.ts";
 import { TRADER } from "../mabeam/exchange/index.ts";
@@ -11,24 +12,35 @@ import { hasServer } from "./apply-order.ts";
 import {
   type AlertOrder,
   type ConsensusOrder,
-  type LoadAction,
   type MarketOrder,
-  type NetworkAction,
   type NodeAction,
   nodeIndexOf,
   type ProcessAction,
   parseModule,
   parsePid,
   parseRegistered,
-  parseWays,
   type StorageAction,
 } from "./faults/index.ts";
+import { unknownName } from "./faults/unknown-name.ts";
 import { findProcess } from "./find-process.ts";
 import type { Action } from "./input.ts";
+import { whyInvalid } from "./invalid-action.ts";
 import type { World } from "./world.ts";
 
-/** Undefined when the action can be applied. */
+/** Why a person's action is refused at this moment; undefined when it can be applied. */
 export function checkAction(world: World, action: Action): string | undefined {
+  return whyInvalid(world.scenario, action) ?? checkState(world, action) ?? checkOverlap(action);
+}
+
+/** Why a scheduled input has no effect at this moment; undefined when it has one. */
+export function whySkipped(world: World, action: Action): string | undefined {
+  // The later proposals of a burst may still find a node that takes them.
+  const goesOn = action.kind === "burst" && action.count > 1 && action.overMs > 0;
+  return whyInvalid(world.scenario, action) ?? (goesOn ? undefined : checkState(world, action));
+}
+
+/** For an action whose names are valid. */
+function checkState(world: World, action: Action): string | undefined {
   switch (action.kind) {
     case "propose":
     case "burst":
@@ -36,7 +48,7 @@ export function checkAction(world: World, action: Action): string | undefined {
     case "rollback":
     case "freeze":
     case "release":
-      return checkLoad(world, action);
+      return checkLoad(world);
     case "campaign":
     case "transfer_leadership":
     case "align_timers":
@@ -71,12 +83,16 @@ export function checkAction(world: World, action: Action): string | undefined {
     case "send_message":
     case "double_messages":
       return checkProcess(world, action);
+    case "partition":
+    case "split":
+    case "rejoin":
+      return checkGroups(groupsOf(action), world.nodes.length);
     default:
-      return checkNetwork(world.nodes.length, action);
+      return undefined;
   }
 }
 
-function checkLoad({ nodes }: World, _action: LoadAction): string | undefined {
+function checkLoad({ nodes }: World): string | undefined {
   return nodes.some(canTake)
     ? undefined
     : "no node that is up runs the variables service, so nobody can take the proposal";
@@ -84,15 +100,14 @@ function checkLoad({ nodes }: World, _action: LoadAction): string | undefined {
 
 function checkOrder({ nodes }: World, { kind, target }: ConsensusOrder): string | undefined {
   if (kind === "align_timers") return nodes.some(hasServer) ? undefined : "no node runs a consensus server";
-  const node = nodes[nodeIndexOf(target, nodes.length) ?? -1];
-  if (node === undefined) return noNode(target, nodes.length);
+  const node = nodeNamed(nodes, target);
   return hasServer(node) ? undefined : `${node.name} runs no consensus server now`;
 }
 
 function checkTrader(world: World, action: MarketOrder): string | undefined {
   const { kind, target } = action;
   const process = findProcess(world, target);
-  if (process === undefined) return `${target} is not alive`;
+  if (process === undefined) return notAlive(world, target);
   const module = serverModuleOf(process);
   if (kind === "set_rule") {
     const market = readAuctioneer(process);
@@ -106,18 +121,18 @@ function checkTrader(world: World, action: MarketOrder): string | undefined {
 
 function checkRule(world: World, { target, rule }: AlertOrder): string | undefined {
   const process = findProcess(world, target);
-  if (process === undefined) return `${target} is not alive`;
+  if (process === undefined) return notAlive(world, target);
   const rules = readAlerts(process)?.rules;
   if (rules === undefined) return `${target} calls nobody`;
   const ids = rules.map(({ id }) => id);
-  return ids.includes(rule) ? undefined : `${target} has no rule "${rule}"; it has: ${ids.join(", ")}`;
+  return ids.includes(rule)
+    ? undefined
+    : `${unknownName("rule", String(rule), ids)} (${target} has: ${ids.join(", ")})`;
 }
 
 function checkProcess(world: World, { kind, target }: ProcessAction): string | undefined {
-  if (parsePid(target) === undefined && parseRegistered(target) === undefined)
-    return `"${target}" is not a process; processes are named like <n1.17> or n1:consensus`;
   const process = findProcess(world, target);
-  if (process === undefined) return `${target} is not alive (it may have been restarted under a new pid)`;
+  if (process === undefined) return notAlive(world, target);
   if (kind === "resume_process" && process.isHung) return `${target} hangs; only kill ends it`;
   if (kind === "resume_process" && process.suspensions === 0) return `${target} is not suspended`;
   if (kind === "hang_process" && process.isHung) return `${target} hangs already; only kill ends it`;
@@ -132,26 +147,18 @@ function checkFailing(
   const process = findProcess(world, target);
   if (process === undefined && (parsePid(target) ?? parseRegistered(target)) !== undefined)
     return checkProcess(world, action);
-  const named = parseModule(target);
-  const module = process === undefined ? named?.module : serverModuleOf(process);
-  if (module === undefined)
-    return process === undefined
-      ? `"${target}" is neither a process nor a module`
-      : `${target} is no gen_server, so it has no callbacks that could fail`;
+  const module = process === undefined ? parseModule(target)?.module : serverModuleOf(process);
+  if (module === undefined) return `${target} is no gen_server, so it has no callbacks that could fail`;
+  if (!world.code.has(module)) return unknownName("module", module, world.code.keys());
   const wanted = where === "handler" ? "handle" : where;
   const callbacks = Object.keys(world.code.get(module)?.callbacks ?? {});
   if (!callbacks.some((name) => name.startsWith(wanted)))
     return `no module ${module} has a callback for ${where}`;
-  if (named?.node !== undefined && world.nodes[named.node] === undefined)
-    return noNode(`n${named.node + 1}`, world.nodes.length);
   return undefined;
 }
 
 function checkNode(world: World, action: NodeAction | StorageAction): string | undefined {
-  const count = world.nodes.length;
-  const index = nodeIndexOf(action.target, count);
-  const node = index === undefined ? undefined : world.nodes[index];
-  if (node === undefined) return noNode(action.target, count);
+  const node = nodeNamed(world.nodes, action.target);
   switch (action.kind) {
     case "clock":
     case "storage":
@@ -171,38 +178,26 @@ function checkRunning(node: Node, kind: "crash_node" | "pause_node" | "resume_no
   return undefined;
 }
 
-function checkNetwork(count: number, action: NetworkAction): string | undefined {
-  switch (action.kind) {
-    case "heal_all":
-    case "calm_all":
-      return undefined;
-    case "partition":
-    case "split":
-    case "rejoin":
-      return checkGroups(groupsOf(action), count);
-    case "cut_links":
-    case "heal_links": {
-      const wrong = action.links.find((link) => parseWays(link, count) === undefined);
-      return wrong === undefined ? undefined : noLink(wrong, count);
-    }
-    default:
-      return parseWays(action.target, count) === undefined ? noLink(action.target, count) : undefined;
-  }
-}
-
 function checkGroups(groups: readonly (readonly string[])[], count: number): string | undefined {
-  const names = groups.flat();
-  const wrong = names.find((name) => nodeIndexOf(name, count) === undefined);
-  if (wrong !== undefined) return noNode(wrong, count);
-  if (groups.length > 1)
-    return new Set(names).size < names.length ? "a node can be in one group only" : undefined;
-  return new Set(names).size < count ? undefined : "a partition needs at least one node on the other side";
+  return groups.length > 1 || new Set(groups[0]).size < count
+    ? undefined
+    : "a partition needs at least one node on the other side";
 }
 
-function noNode(name: string, count: number): string {
-  return `there is no node "${name}"; nodes are n1 to n${count}`;
+function checkOverlap(action: Action): string | undefined {
+  const names = "groups" in action && action.groups.length > 1 ? action.groups.flat() : [];
+  return new Set(names).size < names.length ? "a node can be in one group only" : undefined;
 }
 
-function noLink(name: string, count: number): string {
-  return `"${name}" is not a link; links are named like n1-n2, or n1>n2 for one way, nodes are n1 to n${count}`;
+function nodeNamed(nodes: readonly Node[], name: string): Node {
+  return ensure(nodes[nodeIndexOf(name, nodes.length) ?? -1], `${name} was not validated`);
+}
+
+function notAlive({ nodes }: World, target: string): string {
+  const registered = parseRegistered(target);
+  if (registered === undefined) return `${target} is not alive (it may have been restarted under a new pid)`;
+  const node = nodes[registered.node];
+  if (node?.up !== true) return `${target} is not alive: its node is down`;
+  const nearest = nearestName(registered.name, node.names.keys());
+  return `${target} is not alive${nearest === undefined ? "" : `; the nearest name is ${node.name}:${nearest}`}`;
 }

@@ -37,8 +37,12 @@ export class Controls {
 
   schedule(atUs: number, control: Control): void {
     const entry = { atUs, seq: ++this.seq, control };
-    let at = this.pending.length;
-    while (at > this.first && isBefore(entry, this.pending[at - 1] as ScheduledControl)) at--;
+    let at = this.first;
+    for (let end = this.pending.length; at < end; ) {
+      const middle = (at + end) >>> 1;
+      if (isBefore(entry, this.pending[middle] as ScheduledControl)) end = middle;
+      else at = middle + 1;
+    }
     this.pending.splice(at, 0, entry);
     this.beginAt(this.first);
   }

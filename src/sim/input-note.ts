@@ -32,6 +32,13 @@ export interface InputNote {
   readonly domainFrom: number;
 }
 
+/** An input that had no effect, because what it names was absent or already in that state. */
+export interface SkippedInput extends InputRecord {
+  /** Place among all inputs, from 1. */
+  readonly number: number;
+  readonly reason: string;
+}
+
 export function noteInput(world: World, record: InputRecord, number: number, domainFrom: number): InputNote {
   const leader = readLeader(world.nodes);
   const process = findProcess(world, record.action.target);

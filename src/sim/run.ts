@@ -14,11 +14,13 @@
 import { type MetricReading, mergeMetrics, readMetrics, totalsOf } from "../foundation/telemetry/index.ts";
 import type { TraceTail } from "../kernel/index.ts";
 import { Aftermath } from "./aftermath.ts";
+import { AppendLog } from "./append-log.ts";
+import { whySkipped } from "./check-action.ts";
 import { type Checks, type ChecksCapture, createChecks } from "./checks.ts";
 import { type DomainEvent, DomainLog, type DomainLogCapture } from "./domain-log.ts";
 import type { FlightsCapture } from "./flights.ts";
 import type { InputRecord } from "./input.ts";
-import { type InputNote, noteInput } from "./input-note.ts";
+import { type InputNote, noteInput, type SkippedInput } from "./input-note.ts";
 import { type Sample, takeSample } from "./samples.ts";
 import { Scoreboard, type ScoreboardCapture } from "./scoreboard.ts";
 import { World, type WorldOptions, type WorldSnapshot } from "./world.ts";
@@ -48,6 +50,7 @@ export interface RunCapture {
   readonly traces: readonly TraceTail[];
   readonly samples: readonly Sample[];
   readonly notes: readonly InputNote[];
+  readonly skipped: readonly SkippedInput[];
   readonly hash: string;
   readonly hashAtUs: number;
   readonly sampleDueUs: number;
@@ -70,7 +73,8 @@ export class Run {
   hash: string;
   hashAtUs = 0;
   #samples: readonly Sample[];
-  #notes: readonly InputNote[] = [];
+  readonly #notes = new AppendLog<InputNote>();
+  readonly #skipped = new AppendLog<SkippedInput>();
   /** The next whole second that has not been sampled. */
   #sampleDueUs = SECOND_US;
   #stopAtViolation = true;
@@ -79,16 +83,13 @@ export class Run {
   constructor(options: RunOptions) {
     this.#isLean = options.isLean === true;
     this.world = new World(options);
-    const { world, domain } = this;
+    const { world } = this;
     this.checks = createChecks(options.checks === false ? [] : options.scenario.checkers, world);
     if (options.checks !== false) world.observer = (node) => this.checks.afterEvent(node);
     for (const node of world.nodes) {
       node.onEmit = (name, data, seq) => this.#hear({ atUs: world.nowUs, node: node.index, seq, name, data });
     }
-    world.onInput = (record, number) => {
-      this.#aftermath.begin();
-      this.#notes = [...this.#notes, noteInput(world, record, number, domain.count)];
-    };
+    world.onInput = (record, number) => this.#noteInput(record, number);
     for (const input of inOrderOfTime(options.inputs ?? [])) world.schedule(input);
     this.hash = world.hash();
     this.#samples = [takeSample(world, undefined)];
@@ -101,7 +102,12 @@ export class Run {
 
   /** What was the case when each input took effect. */
   get notes(): readonly InputNote[] {
-    return this.#notes;
+    return this.#notes.items;
+  }
+
+  /** The inputs so far that had no effect. They have no note, so nothing narrates them. */
+  get skipped(): readonly SkippedInput[] {
+    return this.#skipped.items;
   }
 
   /** The events after the newest input that its outcome speaks of, oldest first. */
@@ -206,7 +212,8 @@ export class Run {
       flights: world.flights.capture(world.nowUs - FLIGHTS_KEPT_US),
       traces: this.#tails(),
       samples: this.#samples,
-      notes: this.#notes,
+      notes: this.#notes.capture(),
+      skipped: this.#skipped.capture(),
       hash: this.hash,
       hashAtUs: this.hashAtUs,
       sampleDueUs: this.#sampleDueUs,
@@ -223,7 +230,8 @@ export class Run {
     this.checks.restore(capture.checks);
     this.world.flights.restore(capture.flights);
     this.#samples = capture.samples;
-    this.#notes = capture.notes;
+    this.#notes.restore(capture.notes);
+    this.#skipped.restore(capture.skipped);
     this.hash = capture.hash;
     this.hashAtUs = capture.hashAtUs;
     this.#sampleDueUs = capture.sampleDueUs;
@@ -233,6 +241,16 @@ export class Run {
     const { nodes } = this.world;
     const count = Math.max(TAIL_RECORDS_MIN, Math.floor(TAIL_RECORDS / nodes.length));
     return nodes.map((node) => node.trace.tail(count));
+  }
+
+  #noteInput(record: InputRecord, number: number): void {
+    const reason = whySkipped(this.world, record.action);
+    if (reason !== undefined) {
+      this.#skipped.add({ ...record, number, reason });
+      return;
+    }
+    this.#aftermath.begin();
+    this.#notes.add(noteInput(this.world, record, number, this.domain.count));
   }
 
   #hear(event: DomainEvent): void {

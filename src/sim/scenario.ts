@@ -8,6 +8,7 @@
 import type { ElectionView } from "../foundation/election/index.ts";
 import type { Mfa, Module, Node } from "../kernel/index.ts";
 import type { Checker } from "./checkers/checker.ts";
+import type { LoadAction, ProposalValue } from "./faults/action.ts";
 import type { InputRecord } from "./input.ts";
 import type { LinkModel } from "./network.ts";
 import type { ScenarioSummary } from "./scenario-summary.ts";
@@ -41,6 +42,17 @@ export interface ScenarioChart {
   readonly limits?: readonly string[];
 }
 
+/** A variable that actions may name. */
+export interface ScenarioVariable {
+  readonly name: string;
+  /** A valid value for forms to suggest. */
+  readonly example: ProposalValue;
+  /** True where the receiver ignores the name, so that every name means this variable. */
+  readonly takesAnyName?: boolean;
+  /** Why an action on it is refused; absent where the simulated system validates and answers by itself. */
+  readonly check?: (action: LoadAction) => string | undefined;
+}
+
 /** Immutable data files by name, read by whoever hosts the world. */
 export type Resources = Readonly<Record<string, Uint8Array>>;
 
@@ -62,6 +74,9 @@ export interface Scenario extends ScenarioSummary {
   readonly boot: (node: number, parameters: Parameters) => Mfa;
   /** Where a service elects the leader people speak of, beside that of the log: how its election stands on a node. */
   readonly election?: (node: Node) => ElectionView | undefined;
+  readonly variables?: readonly ScenarioVariable[];
+  /** Registered names that no process has right after boot, but one may have later. */
+  readonly laterProcesses?: readonly string[];
   /** Inputs that belong to the scenario itself, in order of time; a person's come on top. */
   readonly script?: readonly InputRecord[];
   /** The same where the seed decides what happens; `settled` puts it in the place of `script`. */

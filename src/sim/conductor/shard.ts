@@ -48,6 +48,7 @@ const SENDING: ReadonlySet<string> = new Set([
 const TAKEN: ReadonlySet<string> = new Set(["propose", "burst", "rollback", "freeze", "release"]);
 
 export class Shard {
+  readonly scenario: WorldOptions["scenario"];
   readonly range: NodeRange;
   readonly nodes: readonly Node[];
   readonly network: Network;
@@ -70,6 +71,7 @@ export class Shard {
   constructor(options: ShardOptions) {
     const { seed, parameters, resources, shard, shards } = options;
     const scenario = settled(options.scenario, seed);
+    this.scenario = scenario;
     this.#options = options;
     this.range = rangeOf(shard, shards, scenario.nodes);
     this.network = new Network(scenario.nodes, seed, scenario.link);

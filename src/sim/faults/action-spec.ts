@@ -48,8 +48,12 @@ export interface ActionSpec {
    * fields only (`when`). Optional fields follow after commas, as `clauses` has them.
    */
   readonly phrases: readonly Phrase[];
+  /** Other wordings that are read but never written: those of the page and of links. */
+  readonly aliases?: readonly Phrase[];
   /** By field: words before and after the value. */
   readonly clauses?: Readonly<Record<string, readonly [before: string, after: string]>>;
+  /** How many inputs it counts as towards the limit, when it repeats itself; absent: one. */
+  readonly inputCount?: (action: never) => number;
   /** The action that ends it; absent when it does not last. */
   readonly end?: (action: never) => Action;
 }

@@ -3,17 +3,17 @@
 import { type ActionSpec, type FieldSpec, numberField } from "./action-spec.ts";
 
 /** The names come from the rules of the run, so any text will do here. */
-const nameField = (name: string, title: string): FieldSpec => ({
+const nameField = (name: string, title: string, initial: string): FieldSpec => ({
   name,
   title,
   unit: "",
   type: { is: "value" },
   isOptional: false,
-  initial: "",
+  initial,
 });
 
 const ofAlerts = { family: "load", role: "order", target: "process" } as const;
-const RULE = nameField("rule", "Rule");
+const RULE = nameField("rule", "Rule", "slow");
 
 export const ALERT_ORDERS: readonly ActionSpec[] = [
   {
@@ -31,7 +31,7 @@ export const ALERT_ORDERS: readonly ActionSpec[] = [
     what: "For so long nobody is called for this rule and subject; what is open stays open.",
     fields: [
       RULE,
-      nameField("subject", "Subject"),
+      nameField("subject", "Subject", "n1"),
       numberField("seconds", "For", [1, 300, 86_400], { unit: "s" }),
     ],
     phrases: [{ words: "let {target} sleep {seconds} s over {rule} of {subject}" }],

@@ -21,6 +21,8 @@ const ALSO: FieldSpec = {
 };
 const COUNT = numberField("count", "Proposals", [1, 50, 10_000], { whole: true });
 
+const countOf = ({ count }: { readonly count: number }): number => count;
+
 const ofLoad = { family: "load", role: "fault", target: "variable" } as const;
 
 export const LOAD_ACTIONS: readonly ActionSpec[] = [
@@ -34,6 +36,7 @@ export const LOAD_ACTIONS: readonly ActionSpec[] = [
       { words: "propose {target} = {value} together with {also}" },
       { words: "propose {target} = {value}" },
     ],
+    aliases: [{ words: "set {target} = {value}" }, { words: "set {target} to {value}" }],
   },
   {
     ...ofLoad,
@@ -42,6 +45,7 @@ export const LOAD_ACTIONS: readonly ActionSpec[] = [
     what: "The newest change of a variable is taken back: its earlier value becomes the next version.",
     fields: [],
     phrases: [{ words: "roll back {target}" }],
+    aliases: [{ words: "rollback {target}" }, { words: "roll {target} back" }],
   },
   {
     ...ofLoad,
@@ -68,6 +72,7 @@ export const LOAD_ACTIONS: readonly ActionSpec[] = [
     what: "The same proposal over and over, evenly over a time.",
     fields: [VALUE, COUNT, numberField("overMs", "Within", [0, 1_000, 600_000], { unit: "ms" })],
     phrases: [{ words: "propose {target} = {value}, {count} times within {overMs} ms" }],
+    inputCount: countOf,
   },
   {
     ...ofLoad,
@@ -76,5 +81,6 @@ export const LOAD_ACTIONS: readonly ActionSpec[] = [
     what: "Every node gets so many proposals at the same instant, as when all clients come back after a partition.",
     fields: [VALUE, COUNT],
     phrases: [{ words: "propose {target} = {value} on every node, {count} times at once" }],
+    inputCount: countOf,
   },
 ];

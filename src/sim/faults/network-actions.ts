@@ -99,6 +99,13 @@ export const NETWORK_ACTIONS: readonly ActionSpec[] = [
     target: "world",
     fields: [GROUP],
     phrases: [{ words: "cut off {group}" }],
+    aliases: [
+      { words: "cut {group} off from the rest" },
+      { words: "cut {group} off" },
+      { words: "cut off {group} from the rest" },
+      { words: "partition {group}" },
+      { words: "split {group}" },
+    ],
     end: ({ target, group }: On & { readonly group: readonly string[] }) => ({
       kind: "rejoin",
       target,
@@ -114,6 +121,7 @@ export const NETWORK_ACTIONS: readonly ActionSpec[] = [
     target: "world",
     fields: [GROUPS],
     phrases: [{ words: "split into {groups}" }],
+    aliases: [{ words: "split {groups}" }],
     end: ({ target, groups }: On & { readonly groups: readonly (readonly string[])[] }) => ({
       kind: "rejoin",
       target,
@@ -138,6 +146,7 @@ export const NETWORK_ACTIONS: readonly ActionSpec[] = [
     what: "No link is cut or clogged any more.",
     target: "world",
     phrases: [{ words: "heal every link" }],
+    aliases: [{ words: "heal all links" }, { words: "heal all" }],
   },
   {
     ...inNetwork,
@@ -147,6 +156,7 @@ export const NETWORK_ACTIONS: readonly ActionSpec[] = [
     what: "Signals are lost, each with this chance.",
     fields: [numberField("percent", "Lost", [0, 30, 100], { unit: "%" })],
     phrases: [{ words: "{target} loses {percent} %" }],
+    aliases: [{ words: "lose {percent} % on {target}" }, { words: "lose {target} = {percent} %" }],
     end: ({ target }: On) => ({ kind: "loss", target, percent: 0 }),
   },
   {
@@ -197,6 +207,7 @@ export const NETWORK_ACTIONS: readonly ActionSpec[] = [
       numberField("count", "Times", [1, 10, 1_000], { whole: true }),
     ],
     phrases: [{ words: "flap {target} every {periodMs} ms, {count} times" }],
+    inputCount: ({ count }: { readonly count: number }) => 2 * count,
   },
   {
     ...inNetwork,

@@ -19,6 +19,7 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     what: "All its processes are gone at once; of its disk remains what was durable, or less.",
     fields: [STORAGE],
     phrases: [{ words: "crash {target}" }],
+    aliases: [{ words: "kill {target}" }],
     clauses: DISK_CLAUSE,
     end: ({ target }: On) => ({ kind: "restart_node", target }),
   },

@@ -1,69 +1,113 @@
 /**
- * Plans as text, one sentence a line: `at 5 s: cut n1 from n2 for 3 s`. Blank lines and what follows a `#` at the start
- * of a line mean nothing.
+ * Plans as text, one action a line: `at 5 s: cut n1 from n2 for 3 s`. The format is described in docs/plans.md.
  *
- * Invariant: readPlan(writePlan(plan)) is deeply equal to plan.
+ * Invariants: readPlan(writePlan(plan)) is deeply equal to plan; reading never throws and takes linear time.
  */
 
-import { err, ok, type Result } from "../../base/index.ts";
-import { readPhrase, writePhrase } from "./phrases.ts";
-import { canLast, type FaultPlan, type PlannedFault } from "./plan.ts";
+import { err, INPUT_LIMITS, type InputLimits, normaliseText, ok, type Result } from "../../base/index.ts";
+import type { Action } from "./action.ts";
+import { writePhrase } from "./phrases.ts";
+import { type FaultPlan, inputCountOf, type PlannedFault } from "./plan.ts";
+import { readTime } from "./quantities.ts";
+import { EXAMPLE_LINE, readAction } from "./read-phrase.ts";
+import { Cursor, type Token, tokenise } from "./tokens.ts";
 
-const UNITS_US = { µs: 1, us: 1, ms: 1_000, s: 1_000_000, min: 60_000_000 } as const;
-type Unit = keyof typeof UNITS_US;
+export interface ReadPlanOptions {
+  readonly limits?: InputLimits;
+  /** Says why an action is refused, or undefined to accept it. */
+  readonly check?: (action: Action) => string | undefined;
+}
 
-const TIME = String.raw`(\d+(?:\.\d+)?) ?(µs|us|ms|s|min)`;
-const LINE = new RegExp(`^at ${TIME}: (.+?)(?: for ${TIME})?$`);
+export interface PlanLine {
+  /** From 1. */
+  readonly line: number;
+  readonly fault: PlannedFault;
+}
+
+/** Bullets, numbering, check boxes and mail quoting. A sign or point that belongs to a number is none. */
+const LIST_MARKS = /^(?:\s*(?:[-+–—](?![\d.])|[*•‣◦▪●○·>\uf0b7]|\(?\d{1,9}[.)](?!\d)|\[[ xX]\])){0,4}/;
 
 export function writePlan(plan: FaultPlan): string {
   return plan.map((fault) => `${writeFault(fault)}\n`).join("");
 }
 
-/** One sentence, without the end of the line. */
+/** One line, without its line end. */
 export function writeFault({ atUs, forUs, action }: PlannedFault): string {
   const lasting = forUs === undefined ? "" : ` for ${writeTime(forUs)}`;
   return `at ${writeTime(atUs)}: ${writePhrase(action)}${lasting}`;
 }
 
-/** The plan, or the first line that is wrong, by number, and what is wrong with it. */
-export function readPlan(text: string): Result<FaultPlan> {
-  const plan: PlannedFault[] = [];
-  for (const [i, raw] of text.split("\n").entries()) {
-    const line = raw.trim();
-    if (line === "" || line.startsWith("#")) continue;
-    const fault = readFault(line);
-    if (!fault.ok) return err(`line ${i + 1}: ${fault.error}`);
-    plan.push(fault.value);
-  }
-  return ok(plan);
+/** The plan, or the number of the first wrong line and what is wrong with it. */
+export function readPlan(text: string, options: ReadPlanOptions = {}): Result<FaultPlan> {
+  const lines = readPlanLines(text, options);
+  return lines.ok ? ok(lines.value.map(({ fault }) => fault)) : lines;
 }
 
-export function readFault(line: string): Result<PlannedFault> {
-  const match = LINE.exec(line);
-  if (match === null)
-    return err(`"${line}" is not a sentence of a plan; write e.g. "at 5 s: cut n1 from n2 for 3 s"`);
-  const [, at = "", atUnit, phrase = "", lasting, lastingUnit] = match;
-  const atUs = readTime(at, atUnit as Unit);
-  if (!Number.isSafeInteger(atUs)) return err(`"${at} ${atUnit}" is not a whole number of microseconds`);
-  const action = readPhrase(phrase);
-  if (!action.ok) return action;
-  if (lasting === undefined) return ok({ atUs, action: action.value });
-  const forUs = readTime(lasting, lastingUnit as Unit);
-  if (!Number.isSafeInteger(forUs) || forUs === 0)
-    return err(`"for ${lasting} ${lastingUnit}" is not a whole number of microseconds above 0`);
-  if (!canLast(action.value))
-    return err(`"${phrase}" does not last; leave out "for ${lasting} ${lastingUnit}"`);
-  return ok({ atUs, forUs, action: action.value });
+/** As `readPlan`, with the line that each action stands on. */
+export function readPlanLines(
+  text: string,
+  { limits = INPUT_LIMITS, check }: ReadPlanOptions = {},
+): Result<readonly PlanLine[]> {
+  if (text.length > limits.bytes || utf8Length(text) > limits.bytes) return err(planTooLarge(limits));
+  const lines: PlanLine[] = [];
+  let inputs = 0;
+  for (const [i, raw] of normaliseText(text).split("\n").entries()) {
+    const fault = readLine(raw);
+    if (fault === undefined) continue;
+    if (!fault.ok) return err(`line ${i + 1}: ${fault.error}`);
+    inputs += inputCountOf(fault.value);
+    if (inputs > limits.inputs) return err(`line ${i + 1}: ${tooManyInputs(limits)}`);
+    lines.push({ line: i + 1, fault: fault.value });
+  }
+  // Checks may be costly, so a plan over the limit is refused before any of them runs.
+  for (const { line, fault } of lines) {
+    const problem = check?.(fault.action);
+    if (problem !== undefined) return err(`line ${line}: ${problem}`);
+  }
+  return ok(lines);
+}
+
+export function planTooLarge({ bytes }: InputLimits): string {
+  return `the plan is larger than the limit of ${bytes / 1_000_000} MB`;
+}
+
+function tooManyInputs({ inputs }: InputLimits): string {
+  const limit = String(inputs).replace(/\B(?=(\d{3})+$)/g, ",");
+  return `the plan exceeds the limit of ${limit} inputs (the end of a "for" and every repetition count too)`;
+}
+
+/** Undefined for a line without an action. */
+function readLine(raw: string): Result<PlannedFault> | undefined {
+  const line = raw.trim();
+  if (line === "") return undefined;
+  const tokens = tokenise(line.replace(LIST_MARKS, ""));
+  if (!tokens.ok) return tokens;
+  return tokens.value.length === 0 ? undefined : readFault(tokens.value);
+}
+
+function readFault(tokens: readonly Token[]): Result<PlannedFault> {
+  const cursor = new Cursor(tokens);
+  if (!cursor.skip("at", "@")) cursor.fail('"at"');
+  if (cursor.skip("t")) cursor.skip("=");
+  const atUs = readTime(cursor, false);
+  if (atUs === undefined) return err(`${cursor.problem()}. Example: ${EXAMPLE_LINE}`);
+  cursor.skip(":", ",", "-");
+  const read = readAction(cursor);
+  if (!read.ok) return read;
+  if (!Number.isSafeInteger(atUs + (read.value.forUs ?? 0))) return err("the action ends after 285 years");
+  return ok({ atUs, ...read.value });
 }
 
 function writeTime(us: number): string {
-  if (us === 0 || us >= UNITS_US.s) return `${us / UNITS_US.s} s`;
-  return us >= UNITS_US.ms ? `${us / UNITS_US.ms} ms` : `${us} µs`;
+  if (us === 0 || us >= 1_000_000) return `${us / 1_000_000} s`;
+  return us >= 1_000 ? `${us / 1_000} ms` : `${us} µs`;
 }
 
-/** NaN when it is not a whole number of µs. */
-function readTime(text: string, unit: Unit): number {
-  const us = Number(text) * UNITS_US[unit];
-  const whole = Math.round(us);
-  return Math.abs(us - whole) < 1e-3 ? whole : Number.NaN;
+function utf8Length(text: string): number {
+  let bytes = text.length;
+  for (let i = 0; i < text.length; i++) {
+    const unit = text.charCodeAt(i);
+    if (unit > 0x7f) bytes += unit > 0x7ff && (unit < 0xd800 || unit > 0xdfff) ? 2 : 1;
+  }
+  return bytes;
 }

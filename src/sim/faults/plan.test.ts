@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { NO_LIMITS } from "../../base/index.ts";
 import { actionOf } from "../../testkit/sim/any-action.ts";
 import { openRun } from "../../testkit/sim/open-run.ts";
 import { giveInput } from "../give-input.ts";
@@ -29,7 +30,7 @@ describe("plans as text", () => {
     fc.assert(
       fc.property(fc.array(faultOf(spec), { minLength: 1, maxLength: 3 }), (plan) => {
         const text = writePlan(plan);
-        expect({ text, read: readPlan(text) }).toEqual({ text, read: { ok: true, value: plan } });
+        expect({ text, read: readPlan(text, { limits: NO_LIMITS }) }).toEqual({ text, read: { ok: true, value: plan } });
       }),
       { numRuns: 60 },
     );
@@ -62,17 +63,23 @@ describe("plans as text", () => {
   });
 
   it.each([
-    ["at 1 s: pause n1\nat noon: pause n2", 'line 2: "at noon: pause n2" is not a sentence'],
-    ["at 1 s: explode n1", 'line 1: "explode n1" is not a fault'],
-    [
-      "\n\nat 1 s: pause the leader",
-      'line 3: "pause the leader" cannot be read; it is written: pause {target}',
-    ],
-    ["at 1 s: n1 > n2 loses 300 %", "line 1: loss needs percent from 0 to 100"],
+    ["at 1 s: pause n1\nat noon: pause n2", 'line 2: expected a time, found "noon". Example: at 5 s: cut'],
+    ["at 1 s: crahs n1", 'line 1: "crahs" is not an action; the nearest is "crash"'],
+    ["\n\nat 1 s: pause the leader", 'line 3: expected a node (n3), found "leader". Example: at 5 s: pause n3'],
+    ["at 1 s: n1 > n2 loses 300 %", 'line 1: expected a number from 0 to 100 %, found "300"'],
     ["at 1 s: kill n1:consensus for 2 s", "does not last; leave out"],
-    ["at 1 s: disturb n1 - n2, delays 5 ms", '"delays 5 ms" does not belong to "disturb {target}"'],
+    ["at 1 s: disturb n1 - n2, delays 5 ms", 'found "delays". Example: at 5 s: disturb n1 - n2, delay 50 ms'],
     ["at 1 s: disturb n1 - n2", "link_quality needs at least one of"],
-    ["at 0.0000001 s: pause n1", "not a whole number of microseconds"],
+    ["at 0.0000001 s: pause n1", "a time in whole microseconds"],
+    ["at -1 s: pause n1", 'expected a time of 0 or more, found "-1"'],
+    ["-1 s: pause n1", 'found "-1"'],
+    ["at 1 parsec: pause n1", 'found "parsec"'],
+    ["at 1,500 s: pause n1", "expected 1500 or a decimal point"],
+    ["at 1 s: pause n1 for 800", "expected a unit of time"],
+    ["at 1 s: pause n1 for 0 s", "must be above 0"],
+    ["at 1 s: crash n1 n2", 'found "n2"'],
+    ["at 1 s: propose learning_rate = 1e999", 'found "1e999"'],
+    ["at 1 s:", "an action is missing"],
   ])("%j is refused with the line and the reason", (text, words) => {
     const read = readPlan(text);
     expect(read.ok ? "accepted" : read.error).toContain(words);

@@ -5,7 +5,7 @@
 
 import { assert } from "../../base/index.ts";
 import type { Action, InputRecord } from "./action.ts";
-import { endOf } from "./action-specs.ts";
+import { endOf, specOf } from "./action-specs.ts";
 
 export interface PlannedFault {
   readonly atUs: number;
@@ -20,6 +20,11 @@ export type FaultPlan = readonly PlannedFault[];
 /** Whether there is an action that ends this one. */
 export function canLast(action: Action): boolean {
   return endOf(action) !== undefined;
+}
+
+/** What one line of a plan counts as towards the limit on inputs. */
+export function inputCountOf({ forUs, action }: PlannedFault): number {
+  return (specOf(action.kind).inputCount?.(action as never) ?? 1) + (forUs === undefined ? 0 : 1);
 }
 
 /** The inputs of a plan, in order of time; of one instant in the order of the plan, ends before later beginnings. */

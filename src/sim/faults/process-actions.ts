@@ -16,6 +16,9 @@ const REASON: FieldSpec = {
 
 const POLICIES = ["drop", "drop_oldest", "reject", "kill", "back_pressure"];
 
+/** Keeps the floods of one plan to a million messages. */
+const FLOOD_MESSAGES_PER_INPUT = 100;
+
 const ofProcess = { family: "process", target: "process", fields: [] } as const;
 
 export const PROCESS_ACTIONS: readonly ActionSpec[] = [
@@ -39,6 +42,7 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     what: "It ends by itself with this reason, whether it traps exits or not.",
     fields: [REASON],
     phrases: [{ words: "end {target} with reason {reason}" }],
+    aliases: [{ words: "exit {target} with reason {reason}" }, { words: "exit {target} = {reason}" }],
   },
   {
     ...ofProcess,
@@ -73,6 +77,7 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     what: "So many messages nobody has sent reach it at once.",
     fields: [numberField("count", "Messages", [1, 1_000, 100_000], { whole: true })],
     phrases: [{ words: "flood {target} with {count} messages" }],
+    inputCount: ({ count }: { readonly count: number }) => Math.ceil(count / FLOOD_MESSAGES_PER_INPUT),
   },
   {
     ...ofProcess,

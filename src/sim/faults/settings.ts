@@ -7,7 +7,7 @@
 import type { ProposalValue } from "./action.ts";
 
 /** Numbers as JSON has them, true and false, and words in quotes. */
-export const SETTING_VALUE = String.raw`-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|true|false|"[\w .-]*"`;
+const SETTING_VALUE = String.raw`-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?|true|false|"[\w .-]*"`;
 const SETTING = new RegExp(`^([a-z][a-z0-9_]*)=(${SETTING_VALUE})$`);
 
 export function writeSetting(variable: string, value: ProposalValue): string {

@@ -22,7 +22,7 @@ import { SERVICE_CHECKERS } from "../checkers/services/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import { readElectionOn } from "../readings/index.ts";
 import type { Parameters, Scenario } from "../scenario.ts";
-import { CLUSTER_JOB_MODULES, jobDescriberChild } from "./cluster-jobs.ts";
+import { CLUSTER_JOB_MODULES, JOBS, jobDescriberChild } from "./cluster-jobs.ts";
 import { scriptOf } from "./fault-script.ts";
 import { ROOT } from "./root.ts";
 import { summaryOf } from "./summaries.ts";
@@ -75,6 +75,7 @@ export const clusterServices: Scenario = {
       max: 60_000,
     },
   ],
+  laterProcesses: JOBS,
   resources: [],
   checkers: [...SERVICE_CHECKERS, ...RAFT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [

@@ -123,6 +123,14 @@ export const consensusFive: Scenario = {
     { name: "writeEveryMs", title: "A client writes every … ms", initial: 100, min: 1, max: 60_000 },
   ],
   campaignParameters: { heartbeatMs: 50, writeEveryMs: 80 },
+  variables: [
+    {
+      name: "value",
+      example: 7,
+      takesAnyName: true,
+      check: (action) => ("value" in action ? undefined : "this scenario takes only proposals"),
+    },
+  ],
   resources: [],
   checkers: [...RAFT_CHECKERS, ...SUPERVISION_CHECKERS, ...NETWORK_CHECKERS],
   code: () => [...CORE_MODULES, ROOT, consensusRoot, client, consensusModule, registerMachine],

@@ -10,6 +10,7 @@ import { learningClusterBare } from "./learning-cluster-bare.ts";
 
 export const learningCluster: Scenario = {
   ...learningClusterBare,
+  variables: [{ name: "learning_rate", example: 0.01 }],
   checkers: [
     ...RAFT_CHECKERS,
     ...VARIABLE_CHECKERS,

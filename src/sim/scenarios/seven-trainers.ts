@@ -18,12 +18,14 @@ import { type Context, isTagged, type Module, type Term } from "../../kernel/ind
 import { CORE_MODULES, defineServer, defineSupervisor, noreply, started } from "../../otp/index.ts";
 import { RAFT_CHECKERS } from "../checkers/raft/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
+import type { LoadAction } from "../faults/index.ts";
 import type { Scenario } from "../scenario.ts";
 import { ROOT } from "./root.ts";
 import { summaryOf } from "./summaries.ts";
 
 const NODES = 7;
 const FIRST_SIZE = 64;
+const SIZE_MAX = 65_536;
 const STEP_US = 20_000;
 const LEASE_US = 400_000;
 /** For the entry to become known: longer than a commit takes when there is a leader. */
@@ -192,6 +194,14 @@ const MODULES: readonly Module[] = [
   { name: MACHINE, callbacks: machine },
 ];
 
+function checkChange(action: LoadAction): string | undefined {
+  if (!("value" in action)) return `this scenario takes only proposals for ${VARIABLE}`;
+  const { value } = action;
+  if (typeof value === "number" && Number.isInteger(value) && value >= 1 && value <= SIZE_MAX)
+    return undefined;
+  return `${VARIABLE} must be a whole number from 1 to ${SIZE_MAX}; got ${JSON.stringify(value)}`;
+}
+
 export const sevenTrainers: Scenario = {
   ...summaryOf("seven-trainers"),
   nodes: NODES,
@@ -199,6 +209,7 @@ export const sevenTrainers: Scenario = {
   schedulers: 1,
   handlerCostUs: 20,
   parameters: [{ name: "agreed", title: "Changes are agreed upon, not just told", initial: true }],
+  variables: [{ name: VARIABLE, example: 2 * FIRST_SIZE, check: checkChange }],
   resources: [],
   checkers: [...RAFT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => MODULES,

@@ -24,7 +24,7 @@ import { RAFT_CHECKERS } from "../checkers/raft/index.ts";
 import { LOCK_CHECKERS, PLACEMENT_CHECKERS, SHARED_DATA_CHECKERS } from "../checkers/services/index.ts";
 import { SUPERVISION_CHECKERS } from "../checkers/supervision/index.ts";
 import type { Parameters, Scenario } from "../scenario.ts";
-import { CLUSTER_JOB_MODULES, jobDescriberChild } from "./cluster-jobs.ts";
+import { CLUSTER_JOB_MODULES, JOBS, jobDescriberChild } from "./cluster-jobs.ts";
 import { scriptOf } from "./fault-script.ts";
 import { PRESS_MODULES, pressChildren } from "./press.ts";
 import { pressIsFenced } from "./press-checker.ts";
@@ -82,6 +82,7 @@ export const sharedPress: Scenario = {
   ],
   // Long turns, so that faults strike in the middle of one.
   campaignParameters: { thinkMs: 50, printMs: 1_500 },
+  laterProcesses: JOBS,
   resources: [],
   checkers: [
     ...LOCK_CHECKERS,

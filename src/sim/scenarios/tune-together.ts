@@ -74,6 +74,7 @@ export const tuneTogether: Scenario = {
   },
   charts: STUDY_CHARTS,
   checkers: [...learningCluster.checkers, ...STUDY_CHECKERS, proposesBest],
+  variables: [...(learningCluster.variables ?? []), { name: MOMENTUM.name, example: 0.95 }],
   code: (parameters, resources) => [
     ...clusterCode(parameters, resources),
     ...STUDY_MODULES,

@@ -101,6 +101,7 @@ export const unusedSetting: Scenario = {
     { name: "switchAtS", title: "The setting is changed after … s", initial: 5, min: 1, max: 3_600 },
   ],
   campaignParameters: { lookupsPerSecond: 40, switchAtS: 2 },
+  laterProcesses: ["registry_tables"],
   resources: [],
   charts: CHARTS,
   checkers: [...REGISTRY_CHECKERS, ...SUPERVISION_CHECKERS],

@@ -59,6 +59,7 @@ export const variableRollback: Scenario = {
     { name: "clients", title: "A client on each node reads and proposes momentum", initial: false },
   ],
   checkers: [...learningCluster.checkers, readsAreCurrent],
+  variables: [...(learningCluster.variables ?? []), { name: MOMENTUM.name, example: 0.95 }],
   code: (parameters, resources) => [...clusterCode(parameters, resources), VARIABLE_CLIENT_MODULE],
   campaignParameters: {
     taskEveryMs: 500,

@@ -1,0 +1,163 @@
+/**
+ * Reads an action from the words of a plan, by trying the phrases and aliases of every `ActionSpec`; nothing here knows a
+ * single kind. An error names the furthest word that no phrase could read, with an example of the phrase that got there.
+ */
+
+import { ensure, err, nearestName, ok, type Result } from "../../base/index.ts";
+import type { Action } from "./action.ts";
+import type { ActionSpec, Phrase, TargetKind } from "./action-spec.ts";
+import { ACTION_SPECS } from "./action-specs.ts";
+import { parseAction } from "./parse-action.ts";
+import { fieldNamed, writePhrase } from "./phrases.ts";
+import { canLast, type PlannedFault } from "./plan.ts";
+import { readTime } from "./quantities.ts";
+import { readField, readTarget } from "./read-values.ts";
+import { Cursor, quoted, tokenise } from "./tokens.ts";
+
+export const EXAMPLE_LINE = "at 5 s: cut n1 from n2 for 3 s";
+
+const EXAMPLE_TARGETS: Readonly<Record<TargetKind, string>> = {
+  node: "n3",
+  link: "n1-n2",
+  process: "n3:consensus",
+  module: "n3:consensus",
+  variable: "learning_rate",
+  world: "network",
+};
+
+/** A literal word, or the place of the target or a field. */
+type Part = string | { readonly hole: string };
+type Fields = Record<string, unknown>;
+type Untimed = Omit<PlannedFault, "atUs">;
+
+interface Grammar {
+  readonly spec: ActionSpec;
+  readonly phrase: Phrase;
+  readonly head: readonly Part[];
+  readonly clauses: readonly (readonly Part[])[];
+}
+
+const GRAMMARS: readonly Grammar[] = ACTION_SPECS.flatMap((spec) => {
+  const clauses = Object.entries(spec.clauses ?? {}).map(([name, [before, after]]) =>
+    partsOf(spec, `${before}{${name}}${after}`),
+  );
+  const phrases = [...spec.phrases, ...(spec.aliases ?? [])];
+  return phrases.map((phrase) => ({ spec, phrase, head: partsOf(spec, phrase.words), clauses }));
+});
+
+const VERBS: readonly string[] = GRAMMARS.flatMap(({ head: [first] }) =>
+  typeof first === "string" ? first : [],
+);
+
+/** Commas are optional everywhere, and a field reads its own unit. */
+function partsOf(spec: ActionSpec, words: string): readonly Part[] {
+  const parts: Part[] = [];
+  let unit = "";
+  for (const word of words.split(/[ ,]+/)) {
+    const hole = /^\{(\w+)\}$/.exec(word)?.[1];
+    if (word !== unit) parts.push(hole === undefined ? word : { hole });
+    unit = hole === undefined || hole === "target" ? "" : fieldNamed(spec, hole).unit;
+  }
+  return parts;
+}
+
+/** The action that a phrase without times describes. */
+export function readPhrase(text: string): Result<Action> {
+  const tokens = tokenise(text);
+  const read = tokens.ok ? readAction(new Cursor(tokens.value)) : tokens;
+  if (!read.ok) return read;
+  return read.value.forUs === undefined ? ok(read.value.action) : err("a single action has no duration");
+}
+
+/** Reads the rest of a line: the action, and its duration if one is given. */
+export function readAction(cursor: Cursor): Result<Untimed> {
+  const start = cursor.at;
+  let closest: Grammar | undefined;
+  let isHeadRead = false;
+  for (const grammar of GRAMMARS) {
+    const { spec, phrase, head } = grammar;
+    const { failedAt } = cursor;
+    const fields: Fields = { kind: spec.kind, target: EXAMPLE_TARGETS.world, ...phrase.when };
+    cursor.at = start;
+    const hasHead = readParts(cursor, spec, head, fields);
+    const tail = hasHead ? readTail(cursor, grammar, fields) : undefined;
+    if (tail !== undefined) return finish(grammar, fields, tail);
+    if (cursor.failedAt > Math.max(start, failedAt)) [closest, isHeadRead] = [grammar, hasHead];
+  }
+  if (closest !== undefined) return err(`${cursor.problem()}. Example: ${exampleOf(closest, isHeadRead)}`);
+  cursor.at = start;
+  const word = cursor.peek()?.raw;
+  if (word === undefined) return err(`an action is missing after the time. Example: ${EXAMPLE_LINE}`);
+  const nearest = nearestName(word, VERBS);
+  return err(`${quoted(word)} is not an action; the nearest is "${nearest}". Example: ${EXAMPLE_LINE}`);
+}
+
+function readParts(cursor: Cursor, spec: ActionSpec, parts: readonly Part[], fields: Fields): boolean {
+  for (const part of parts) {
+    cursor.skip(",", ":");
+    if (typeof part === "string") {
+      if (readWord(cursor, part)) continue;
+      cursor.fail(`"${part}"`);
+      return false;
+    }
+    const value =
+      part.hole === "target"
+        ? readTarget(cursor, ensure(spec.target === "world" ? undefined : spec.target, "no target to read"))
+        : readField(cursor, fieldNamed(spec, part.hole));
+    if (value === undefined) return false;
+    fields[part.hole] = value;
+  }
+  return true;
+}
+
+/** An article may be left out, and a plural may be singular: `1 time`. */
+function readWord(cursor: Cursor, word: string): boolean {
+  return cursor.skip(word, word.endsWith("s") ? word.slice(0, -1) : word) || word === "the";
+}
+
+/** Optional clauses and the duration, in any order, up to the end of the line. */
+function readTail(
+  cursor: Cursor,
+  { spec, clauses }: Grammar,
+  fields: Fields,
+): { forUs?: number } | undefined {
+  const tail: { forUs?: number } = {};
+  while (cursor.peek() !== undefined) {
+    cursor.skip(",");
+    cursor.skip("with", "and");
+    const start = cursor.at;
+    if (tail.forUs === undefined && cursor.skip("for")) {
+      const forUs = readTime(cursor, true);
+      if (forUs === undefined) return undefined;
+      tail.forUs = forUs;
+      continue;
+    }
+    const isClause = clauses.some((parts) => {
+      cursor.at = start;
+      return readParts(cursor, spec, parts, fields);
+    });
+    if (isClause) continue;
+    cursor.at = start;
+    if (spec.end !== undefined && tail.forUs === undefined) cursor.fail('"for"');
+    return cursor.fail("the end of the line");
+  }
+  return tail;
+}
+
+function finish(grammar: Grammar, fields: Fields, tail: { forUs?: number }): Result<Untimed> {
+  const action = parseAction(fields);
+  if (!action.ok) return err(`${action.error}. Example: ${exampleOf(grammar, true)}`);
+  if (tail.forUs !== undefined && !canLast(action.value))
+    return err(`"${writePhrase(action.value)}" does not last; leave out "for" and its time`);
+  if (tail.forUs === 0) return err(`the time after "for" must be above 0. Example: ${EXAMPLE_LINE}`);
+  return ok({ ...tail, action: action.value });
+}
+
+/** A whole line made from the initial values of the fields. */
+function exampleOf({ spec, phrase }: Grammar, withClauses: boolean): string {
+  const clause = withClauses || spec.needsOne === true ? Object.keys(spec.clauses ?? {})[0] : undefined;
+  const shown = spec.fields.filter(({ name, isOptional }) => !isOptional || name === clause);
+  const fields = Object.fromEntries(shown.map(({ name, initial }) => [name, initial]));
+  const action = { kind: spec.kind, target: EXAMPLE_TARGETS[spec.target], ...fields, ...phrase.when };
+  return `at 5 s: ${writePhrase(action as Action)}`;
+}

@@ -1,0 +1,73 @@
+/**
+ * Whether an action names something that can never exist in a scenario, so that a plan is refused before it runs.
+ *
+ * Process names are not declared anywhere, so they are taken from a separate copy of the world that has just booted,
+ * together with the scenario's `laterProcesses`. In doubt a name is accepted: if it is absent at its time, the run skips it.
+ */
+
+import { checkAction } from "./check-action.ts";
+import type { Action } from "./faults/action.ts";
+import { specOf } from "./faults/action-specs.ts";
+import { parseModule, parseRegistered } from "./faults/targets.ts";
+import { unknownName } from "./faults/unknown-name.ts";
+import { findProcess } from "./find-process.ts";
+import { whyInvalid } from "./invalid-action.ts";
+import { World } from "./world.ts";
+
+/** Every supervision tree has started by then. */
+const BOOT_US = 100_000;
+const BOOT_EVENTS_MAX = 200_000;
+
+interface Booted {
+  readonly world: World;
+  /** Of all nodes together, because processes move; undefined when booting took too long to tell. */
+  readonly names: ReadonlySet<string> | undefined;
+}
+
+const BOOTED = new WeakMap<World, Booted>();
+
+/** The reason, with the nearest name; undefined when the action may be possible at some time. Does not change `world`. */
+export function whyImpossible(world: World, action: Action): string | undefined {
+  const invalid = whyInvalid(world.scenario, action);
+  if (invalid !== undefined) return invalid;
+  const { target: kind, role } = specOf(action.kind);
+  if (kind === "variable" && world.scenario.variables === undefined)
+    return unknownName("variable", action.target, []);
+  if (kind !== "process" && kind !== "module") return undefined;
+  const registered = parseRegistered(action.target);
+  if (registered === undefined)
+    return parseModule(action.target) === undefined ? undefined : checkAction(world, action);
+  const booted = bootedCopy(world);
+  if (booted.names?.has(registered.name) === false && findProcess(world, action.target) === undefined)
+    return unknownName("process", action.target, targetsOf(booted, registered.node));
+  // Which orders a process takes and which callbacks it has depend on its module, not on the moment.
+  const isAboutModule = role === "order" || kind === "module";
+  return isAboutModule && findProcess(booted.world, action.target) !== undefined
+    ? checkAction(booted.world, action)
+    : undefined;
+}
+
+function bootedCopy(original: World): Booted {
+  const known = BOOTED.get(original);
+  if (known !== undefined) return known;
+  const { scenario, seed, parameters, defects, code } = original;
+  const { drawScript: _drawScript, ...rest } = scenario;
+  const undisturbed = { ...rest, script: [], code: () => [...code.values()] };
+  const world = new World({ scenario: undisturbed, seed, parameters, defects, resources: {}, isLean: true });
+  const isBooted = world.runUntil(BOOT_US, BOOT_EVENTS_MAX) < BOOT_EVENTS_MAX;
+  const names = [
+    ...world.nodes.flatMap((node) => [...node.names.keys()]),
+    ...(scenario.laterProcesses ?? []),
+  ];
+  const booted = { world, names: isBooted ? new Set(names) : undefined };
+  BOOTED.set(original, booted);
+  return booted;
+}
+
+/** Each name on the wanted node, or else on the node where it runs. */
+function targetsOf({ world, names }: Booted, wanted: number): readonly string[] {
+  return [...(names ?? [])].map((name) => {
+    const home = [world.nodes[wanted], ...world.nodes].find((node) => node?.names.has(name));
+    return `n${(home?.index ?? wanted) + 1}:${name}`;
+  });
+}
