@@ -183,7 +183,7 @@ export function receiveWithin(
   timeoutUs: number,
   match?: (message: Term) => boolean,
 ): Blocking<Term | typeof TIMEOUT> {
-  if (timeoutUs < 0) error("timeout_value");
+  if (!(timeoutUs >= 0)) error("timeout_value");
   return blocking(receiving({ match, timeoutUs }));
 }
 
@@ -206,7 +206,7 @@ export function untilAnswered(ref: Ref, timeoutUs: number): Receive {
  * that waits already can match, so the mailbox is not searched.
  */
 export function untilNews(match: (message: Term) => boolean, timeoutUs: number | undefined): Receive {
-  if (timeoutUs !== undefined && timeoutUs < 0) error("timeout_value");
+  if (timeoutUs !== undefined && !(timeoutUs >= 0)) error("timeout_value");
   return { match, tag: undefined, ref: undefined, isFresh: true, timeoutUs };
 }
 

@@ -82,7 +82,8 @@ export function monitor(node: Node, process: Process, to: Pid | string | RemoteN
   const holder = typeof to === "string" ? node.names.get(to) : to;
   if (holder === process.pid) return node.newRef();
   if (holder === undefined) {
-    const ref = node.newRef();
+    // The monitor is over at once, but this kind of alias outlives it.
+    const ref = alias === "explicit_unalias" ? openAlias(node, process, false) : node.newRef();
     keepNotice(node, process, ["DOWN", ref, "process", [to as string, node.name], "noproc"]);
     return ref;
   }

@@ -27,7 +27,7 @@ export function startTimer(node: Node, us: number, to: Pid | string, message: Te
 }
 
 function newTimer(node: Node, us: number, to: Pid | string): Ref {
-  if (us < 0 || (typeof to !== "string" && to.node !== node.index)) refuse(node, "badarg");
+  if (!(us >= 0) || (typeof to !== "string" && to.node !== node.index)) refuse(node, "badarg");
   assert(Number.isSafeInteger(us), "a timer takes a whole number of µs");
   const delayUs = node.clock === undefined ? us : trueDelayUs(node.clock, us);
   const handle = node.at(delayUs + node.spentUs, TIMED_CLASS.timer, TIMER);

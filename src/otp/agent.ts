@@ -16,7 +16,7 @@ import {
 } from "../kernel/index.ts";
 import { isMfa } from "./child-check.ts";
 import { defineServer } from "./gen-server.ts";
-import { asPair, CALL_TIMEOUT_US, call, cast } from "./server-call.ts";
+import { asPair, CALL_TIMEOUT_US, call, cast, checkTimeout } from "./server-call.ts";
 import type { ServerName } from "./server-name.ts";
 import { noreply, reply, type StartResult, started, stop } from "./server-results.ts";
 import { type StartOptions, start, startLink } from "./server-start.ts";
@@ -56,6 +56,11 @@ export const agentModule: Module = {
   },
 };
 
+function ask(ctx: Context, server: ServerName, request: Term, timeoutUs: number): Blocking<Term> {
+  checkTimeout(timeoutUs);
+  return call(ctx, server, request, timeoutUs);
+}
+
 export const agent = {
   /** The state is what `initial` answers. */
   startLink: (ctx: Context, initial: Mfa, options?: StartOptions): Blocking<StartResult> =>
@@ -64,12 +69,12 @@ export const agent = {
     start(ctx, AGENT, initial, options),
   /** What `fn` makes of the state, which stays. */
   get: (ctx: Context, server: ServerName, fn: Mfa, timeoutUs: number = CALL_TIMEOUT_US) =>
-    call(ctx, server, ["get", fn], timeoutUs),
+    ask(ctx, server, ["get", fn], timeoutUs),
   /** The state becomes what `fn` makes of it. */
   update: (ctx: Context, server: ServerName, fn: Mfa, timeoutUs: number = CALL_TIMEOUT_US) =>
-    call(ctx, server, ["update", fn], timeoutUs),
+    ask(ctx, server, ["update", fn], timeoutUs),
   /** `fn` answers `[value, state]`. */
   getAndUpdate: (ctx: Context, server: ServerName, fn: Mfa, timeoutUs: number = CALL_TIMEOUT_US) =>
-    call(ctx, server, ["get_and_update", fn], timeoutUs),
+    ask(ctx, server, ["get_and_update", fn], timeoutUs),
   cast: (ctx: Context, server: ServerName, fn: Mfa): void => cast(ctx, server, ["cast", fn]),
 } as const;

@@ -14,7 +14,8 @@ import {
   Pid,
   type Term,
 } from "../kernel/index.ts";
-import { checkChildSpec, isFields, isMfa, refused } from "./child-check.ts";
+import { binaryText, listItems } from "./boxed-terms.ts";
+import { type Checked, checkChildSpec, isFields, isMfa, refused } from "./child-check.ts";
 import type { Child, ChildSpec } from "./child-spec.ts";
 import { startChild } from "./child-start.ts";
 import { NO_CHILDREN } from "./child-table.ts";
@@ -50,6 +51,17 @@ export type DynamicOptions = StartOptions & {
   readonly maxSeconds?: number;
   /** Unlimited unless said. */
   readonly maxChildren?: number;
+  /** Put before the start arguments of every child. */
+  readonly extraArguments?: readonly Term[];
+  /** The only one there is. */
+  readonly strategy?: "one_for_one";
+};
+
+/** The argument of `init`. It is hashed, so `extraArguments` and `strategy` are absent unless they were given. */
+type Settings = Pick<DynamicOptions, "extraArguments" | "strategy"> & {
+  readonly maxRestarts: number;
+  readonly maxSeconds: number;
+  readonly maxChildren: number | undefined;
 };
 
 type Answer = CallResult<SupervisorState>;
@@ -60,19 +72,22 @@ export function startDynamicSupervisor(ctx: Context, options: DynamicOptions = {
 
 /** Starts a supervisor of dynamic children under the callback module `kind`. */
 export function startKind(ctx: Context, kind: string, options: DynamicOptions): Blocking<StartResult> {
-  const { maxRestarts, maxSeconds, maxChildren, ...start } = options;
-  const limits = { maxRestarts: maxRestarts ?? 3, maxSeconds: maxSeconds ?? 5, maxChildren };
-  return startLink(ctx, kind, limits, start);
+  const { maxRestarts = 3, maxSeconds = 5, maxChildren, extraArguments, strategy, ...start } = options;
+  const settings: Settings = {
+    maxRestarts,
+    maxSeconds,
+    maxChildren,
+    ...(extraArguments === undefined ? {} : { extraArguments }),
+    ...(strategy === undefined ? {} : { strategy }),
+  };
+  return startLink(ctx, kind, settings, start);
 }
 
 export const dynamicCallbacks = {
-  init(
-    ctx: Context,
-    limits: { readonly maxRestarts: number; readonly maxSeconds: number; readonly maxChildren?: number },
-  ) {
+  init(ctx: Context, settings: Settings) {
     ctx.trapExit(true);
-    const { maxRestarts: intensity, maxSeconds: period, maxChildren } = limits;
-    const wrong = wrongLimit(limits);
+    const { maxRestarts: intensity, maxSeconds: period, maxChildren, extraArguments = [] } = settings;
+    const wrong = invalidSetting(settings);
     if (wrong !== undefined) return stopInit(["supervisor_data", wrong]);
     const state: SupervisorState = {
       module: DYNAMIC_SUPERVISOR,
@@ -81,6 +96,7 @@ export const dynamicCallbacks = {
       dynamic: EMPTY_TABLE,
       window: NO_RESTARTS,
       childrenMax: maxChildren ?? Number.POSITIVE_INFINITY,
+      ...(extraArguments.length === 0 ? {} : { extraArguments }),
     };
     return started(state);
   },
@@ -115,8 +131,15 @@ function handleCall(
   if (request === "count_children") return reply(countDynamic(state), state);
   const [verb, subject] = asPair(request);
   if (verb === "start_child" && isFields(subject) && isMfa(subject["start"]))
-    return startOne(ctx, state, subject as Child);
+    return startOne(ctx, state, withExtraArguments(subject as Child, state));
   return verb === "terminate_child" ? stopOne(ctx, state, subject) : error("function_clause");
+}
+
+/** The child keeps the arguments, so its restarts get them too. */
+function withExtraArguments(child: Child, { extraArguments }: SupervisorState): Child {
+  if (extraArguments === undefined) return child;
+  const [module, fn, args] = child.start;
+  return { ...child, start: [module, fn, [...extraArguments, ...args]] };
 }
 
 function* startOne(ctx: Context, state: SupervisorState, child: Child): Blocking<Answer> {
@@ -151,20 +174,15 @@ function ask<T>(ctx: Context, sup: ServerName, request: Term): Blocking<T> {
   return call(ctx, sup, request, Number.POSITIVE_INFINITY) as Blocking<T>;
 }
 
-/** The first limit that is none, in Elixir's words. */
-function wrongLimit({
-  maxRestarts,
-  maxSeconds,
-  maxChildren,
-}: {
-  readonly maxRestarts: number;
-  readonly maxSeconds: number;
-  readonly maxChildren?: number | undefined;
-}): Term {
+/** The first invalid setting, in Elixir's words. */
+function invalidSetting(settings: Settings): Term {
+  const { maxRestarts, maxSeconds, maxChildren, extraArguments = [], strategy = "one_for_one" } = settings;
+  if (strategy !== "one_for_one") return ["invalid_strategy", strategy];
   if (!isCount(maxRestarts, 0)) return ["invalid_intensity", maxRestarts];
   if (!isCount(maxSeconds, 1)) return ["invalid_period", maxSeconds];
   const isAnyNumber = maxChildren === undefined || maxChildren === Number.POSITIVE_INFINITY;
-  return isAnyNumber || isCount(maxChildren, 0) ? undefined : ["invalid_max_children", maxChildren];
+  if (!isAnyNumber && !isCount(maxChildren, 0)) return ["invalid_max_children", maxChildren];
+  return Array.isArray(extraArguments) ? undefined : ["invalid_extra_arguments", extraArguments];
 }
 
 function isCount(value: Term, least: number): boolean {
@@ -173,22 +191,25 @@ function isCount(value: Term, least: number): boolean {
 
 const TYPES: readonly Term[] = [undefined, "worker", "supervisor"];
 
-function isRestart(restart: Term): boolean {
-  return (
-    restart === undefined || restart === "permanent" || restart === "transient" || restart === "temporary"
-  );
+/** Elixir's check of a specification. Unlike OTP's it knows no significance and no shutdown of 0. */
+function checkDynamicSpec(spec: Term): Checked<Child> {
+  if (Array.isArray(spec) && spec.length === 6) return withoutZeroShutdown(checkChildSpec(spec, undefined));
+  if (!isFields(spec) || listItems(spec) !== undefined || binaryText(spec) !== undefined)
+    return error(["argument_error", ["invalid_child_spec", spec]]);
+  const { id, start, type } = spec;
+  if (id === undefined || !Array.isArray(start) || start.length !== 3)
+    return refused(["invalid_child_spec", spec]);
+  // Elixir derives the default shutdown from the type, and fails on an unknown one.
+  if (!TYPES.includes(type)) error(["case_clause", type]);
+  return withoutZeroShutdown(checkChildSpec({ ...spec, significant: false }, undefined));
 }
 
-function* startChecked(ctx: Context, sup: ServerName, spec: ChildSpec): Blocking<StartResult> {
-  const isWhole = isFields(spec) && spec["id"] !== undefined && spec["start"] !== undefined;
-  if (isWhole) {
-    // Elixir derives the default shutdown from the type, and fails when the type is none. It knows no significance.
-    if (!TYPES.includes(spec["type"])) error(["case_clause", spec.type]);
-    if (spec["shutdown"] === 0 && isRestart(spec["restart"])) return ["error", ["invalid_shutdown", 0]];
-  }
-  const checked = isWhole
-    ? checkChildSpec({ ...spec, significant: false }, undefined)
-    : refused(["invalid_child_spec", spec]);
+function withoutZeroShutdown(checked: Checked<Child>): Checked<Child> {
+  return checked.ok && checked.value.shutdown === 0 ? refused(["invalid_shutdown", 0]) : checked;
+}
+
+/** Starts a child whose specification the caller has checked. */
+export function* startChecked(ctx: Context, sup: ServerName, checked: Checked<Child>): Blocking<StartResult> {
   return checked.ok
     ? yield* ask<StartResult>(ctx, sup, ["start_child", checked.value])
     : ["error", checked.error];
@@ -197,10 +218,14 @@ function* startChecked(ctx: Context, sup: ServerName, spec: ChildSpec): Blocking
 export const dynamicSupervisor = {
   startLink: startDynamicSupervisor,
   /** The specification is checked by the caller; `"ignore"`, `["error", "max_children"]` … come as values. */
-  startChild: startChecked,
+  startChild: (ctx: Context, sup: ServerName, spec: ChildSpec): Blocking<StartResult> =>
+    startChecked(ctx, sup, checkDynamicSpec(spec)),
   /** By pid: `"ok"` or `["error", "not_found"]`. */
   terminateChild: (ctx: Context, sup: ServerName, pid: Pid) =>
-    ask<"ok" | readonly ["error", Term]>(ctx, sup, ["terminate_child", pid]),
+    ask<"ok" | readonly ["error", Term]>(ctx, sup, [
+      "terminate_child",
+      pid instanceof Pid ? pid : error("function_clause"),
+    ]),
   whichChildren: (ctx: Context, sup: ServerName) => ask<readonly ChildListing[]>(ctx, sup, "which_children"),
   countChildren: (ctx: Context, sup: ServerName) => ask<ChildCounts>(ctx, sup, "count_children"),
 } as const;

@@ -5,11 +5,13 @@
  * a body a list of expressions of which the last is the answer; a tuple in an expression is written `[[...]]`.
  */
 
-import { Pid, Ref, type Term } from "../kernel/index.ts";
-import { evaluate, FAILED } from "./match-expression.ts";
+import type { Term } from "../kernel/index.ts";
+import { listItems, mapEntries } from "./boxed-terms.ts";
+import { findEntry } from "./map-term.ts";
+import { type Bindings, bodyValue, holds } from "./match-expression.ts";
+import type { MatchScope } from "./match-functions.ts";
 import { sameTerm } from "./same-term.ts";
 
-export type Bindings = Record<string, Term>;
 export type MatchClause = readonly [pattern: Term, guards: readonly Term[], body: readonly Term[]];
 
 /** Matches `term`, adding what variables stand for to `bindings`. */
@@ -20,17 +22,30 @@ export function matchPattern(pattern: Term, term: Term, bindings: Bindings): boo
     bindings[pattern] = term;
     return true;
   }
-  if (typeof pattern !== "object" || pattern === null) return sameTerm(pattern, term);
-  if (pattern instanceof Pid || pattern instanceof Ref || ArrayBuffer.isView(pattern))
-    return sameTerm(pattern, term);
-  if (Array.isArray(pattern)) {
-    if (!Array.isArray(term) || term.length !== pattern.length) return false;
-    return pattern.every((part: Term, index) => matchPattern(part, term[index], bindings));
-  }
-  if (typeof term !== "object" || term === null || Array.isArray(term)) return false;
-  const fields = term as { readonly [key: string]: Term };
-  return Object.entries(pattern).every(
-    ([key, part]) => Object.hasOwn(fields, key) && matchPattern(part, fields[key], bindings),
+  if (Array.isArray(pattern)) return Array.isArray(term) && matchAll(pattern, term, bindings);
+  const items = listItems(pattern);
+  if (items !== undefined) return matchAll(items, listItems(term), bindings);
+  const wanted = mapEntries(pattern);
+  if (wanted === undefined) return sameTerm(pattern, term);
+  const entries = mapEntries(term);
+  // A map may have more keys than its pattern.
+  return (
+    entries !== undefined &&
+    wanted.every(([key, part]) => {
+      const entry = findEntry(entries, key);
+      return entry !== undefined && matchPattern(part, entry[1], bindings);
+    })
+  );
+}
+
+function matchAll(
+  patterns: readonly Term[],
+  terms: readonly Term[] | undefined,
+  bindings: Bindings,
+): boolean {
+  return (
+    terms?.length === patterns.length &&
+    patterns.every((part, index) => matchPattern(part, terms[index], bindings))
   );
 }
 
@@ -47,24 +62,19 @@ function isNumber(text: string): boolean {
   return true;
 }
 
-/** All guards hold; one that fails, or whose operands are unfit, does not. */
-export function holds(guards: readonly Term[], bindings: Bindings): boolean {
-  return guards.every((guard) => evaluate(guard, bindings) === true);
-}
-
 /** The answers for the terms that match, clause by clause. `$_` stands for what `whole` makes of a term. */
 export function selectTerms(
   terms: readonly Term[],
   clauses: readonly MatchClause[],
+  scope: MatchScope,
   whole: (term: Term) => Term = (term) => term,
 ): readonly Term[] {
   const answers: Term[] = [];
   for (const term of terms) {
     for (const [pattern, guards, body] of clauses) {
       const bindings: Bindings = { $_: whole(term) };
-      if (!matchPattern(pattern, term, bindings) || !holds(guards, bindings)) continue;
-      const answer = evaluate(body.at(-1), bindings);
-      answers.push(answer === FAILED ? "EXIT" : answer);
+      if (!matchPattern(pattern, term, bindings) || !holds(guards, bindings, scope)) continue;
+      answers.push(bodyValue(body, bindings, scope));
       break;
     }
   }

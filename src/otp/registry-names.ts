@@ -1,6 +1,7 @@
 /** A registry as a place for names of servers (`via`), and its meta data. */
 
 import { type Context, error, isTagged, type Pid, type Term } from "../kernel/index.ts";
+import { isAtom } from "./match-functions.ts";
 import { lookupKey, registerKey, unregisterKey } from "./registry.ts";
 import { holderOfKey, optionsOf } from "./registry-tables.ts";
 import { termKey } from "./term-order.ts";
@@ -33,24 +34,25 @@ export function sendVia(ctx: Context, [, registry, key]: Via, message: Term): vo
   ctx.send(holder?.[0] ?? error("badarg"), message);
 }
 
-function metaRow(key: Term): string {
+/** Raises unless the key is an atom or a tuple and the registry exists. */
+function metaRow(ctx: Context, registry: string, key: Term): string {
+  if (!isAtom(key) && !Array.isArray(key)) error("function_clause");
+  optionsOf(ctx, registry);
   return `meta ${termKey(key)}`;
 }
 
 /** `["ok", value]` or `"error"`. */
 export function readMeta(ctx: Context, registry: string, key: Term): readonly ["ok", Term] | "error" {
-  optionsOf(ctx, registry);
-  return ctx.tableHas(registry, metaRow(key)) ? ["ok", ctx.tableGet(registry, metaRow(key))] : "error";
+  const row = metaRow(ctx, registry, key);
+  return ctx.tableHas(registry, row) ? ["ok", ctx.tableGet(registry, row)] : "error";
 }
 
 export function putMeta(ctx: Context, registry: string, key: Term, value: Term): "ok" {
-  optionsOf(ctx, registry);
-  ctx.tablePut(registry, metaRow(key), value);
+  ctx.tablePut(registry, metaRow(ctx, registry, key), value);
   return "ok";
 }
 
 export function deleteMeta(ctx: Context, registry: string, key: Term): "ok" {
-  optionsOf(ctx, registry);
-  ctx.tableDelete(registry, metaRow(key));
+  ctx.tableDelete(registry, metaRow(ctx, registry, key));
   return "ok";
 }

@@ -13,6 +13,7 @@ import {
   type Term,
 } from "../kernel/index.ts";
 import { defineServer } from "./gen-server.ts";
+import { isAtom } from "./match-functions.ts";
 import { putMeta } from "./registry-names.ts";
 import { dropProcess, entriesTable, keysTable, OPTIONS_ROW, type RegistryKind } from "./registry-tables.ts";
 import { noreply, type StartResult, started } from "./server-results.ts";
@@ -27,18 +28,36 @@ export type RegistryStart = {
   readonly keys: RegistryKind;
   /** Registered names of processes that are told of entries made and unmade. */
   readonly listeners?: readonly string[];
+  /** Checked as in Elixir; there is always one partition. */
+  readonly partitions?: number;
   readonly meta?: readonly (readonly [Term, Term])[];
 };
 
 /** Registry.start_link. As MFA in child specifications: `["registry", "start_link", [{name, keys}]]`. */
 export function* startRegistry(ctx: Context, options: RegistryStart): Blocking<StartResult> {
   const { name } = options;
-  if (options.meta?.some(([key]) => typeof key !== "string") === true) {
-    return error(["argument_error", "meta data of a registry is a keyword list"]);
-  }
+  const problem = invalidOption(options);
+  if (problem !== undefined) error(["argument_error", problem]);
   const result = yield* startSupervisor(ctx, REGISTRY, options, { name });
   if (isTagged(result, "ok")) for (const [key, value] of options.meta ?? []) putMeta(ctx, name, key, value);
   return result;
+}
+
+function invalidOption({
+  name,
+  keys,
+  meta = [],
+  partitions = 1,
+  listeners = [],
+}: RegistryStart): string | undefined {
+  if (keys !== "unique" && keys !== "duplicate") return "keys must be unique or duplicate";
+  if (typeof name !== "string") return "name must be an atom";
+  if (!Array.isArray(meta) || !meta.every((row) => Array.isArray(row) && row.length === 2 && isAtom(row[0])))
+    return "meta must be a keyword list";
+  if (!Number.isInteger(partitions) || partitions < 1) return "partitions must be a positive integer";
+  return Array.isArray(listeners) && listeners.every(isAtom)
+    ? undefined
+    : "listeners must be a list of names";
 }
 
 const registrySupervisor = defineSupervisor(REGISTRY, (ctx, options: RegistryStart) => {

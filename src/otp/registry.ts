@@ -7,9 +7,11 @@
  * entry was made; registered processes are linked to the registry and die with it.
  */
 
-import { type Context, error, type Pid, type Term } from "../kernel/index.ts";
+import { type Context, error, Pid, type Term } from "../kernel/index.ts";
 import { checkClauses } from "./match-check.ts";
-import { type Bindings, holds, type MatchClause, matchPattern, selectTerms } from "./match-spec.ts";
+import { type Bindings, holds } from "./match-expression.ts";
+import type { MatchScope } from "./match-functions.ts";
+import { type MatchClause, matchPattern, selectTerms } from "./match-spec.ts";
 import {
   addEntry,
   addKey,
@@ -48,11 +50,10 @@ export function unregisterKey(ctx: Context, registry: string, key: Term): "ok" {
   return unregisterWhere(ctx, registry, key, () => true);
 }
 
-/** As `unregisterKey`, but only entries whose value matches the pattern and guards. */
+/** As `unregisterKey`, but only entries whose value matches. Listeners are told when the caller has none left. */
 export function unregisterMatch(ctx: Context, registry: string, key: Term, match: ValueMatch): "ok" {
-  optionsOf(ctx, registry);
-  checkMatch(match);
-  return unregisterWhere(ctx, registry, key, (value) => fits([key, ctx.self, value], match));
+  const fits = matcher(ctx, registry, match);
+  return unregisterWhere(ctx, registry, key, (value) => fits([key, ctx.self, value]));
 }
 
 function unregisterWhere(ctx: Context, registry: string, key: Term, isMeant: (value: Term) => boolean): "ok" {
@@ -66,7 +67,7 @@ function unregisterWhere(ctx: Context, registry: string, key: Term, isMeant: (va
     putKeys(ctx, registry, ctx.self, [...Array<Term>(kept).fill(key), ...others]);
   }
   if (others.length + kept === 0) ctx.unlink(options.partition);
-  tell(ctx, options, ["unregister", registry, key, ctx.self]);
+  if (kept === 0) tell(ctx, options, ["unregister", registry, key, ctx.self]);
   return "ok";
 }
 
@@ -84,6 +85,7 @@ export function lookupKey(ctx: Context, registry: string, key: Term): readonly E
 
 /** Keys of a process, once per entry, the newest first. */
 export function registeredKeys(ctx: Context, registry: string, pid: Pid): readonly Term[] {
+  if (!(pid instanceof Pid)) error("function_clause");
   optionsOf(ctx, registry);
   return keysOf(ctx, registry, pid);
 }
@@ -102,9 +104,8 @@ export function countEntries(ctx: Context, registry: string): number {
 
 /** Entries under a key whose value matches. */
 export function matchEntries(ctx: Context, registry: string, key: Term, match: ValueMatch): readonly Entry[] {
-  optionsOf(ctx, registry);
-  checkMatch(match);
-  return entriesOf(ctx, registry, key).filter(([pid, value]) => fits([key, pid, value], match));
+  const fits = matcher(ctx, registry, match);
+  return entriesOf(ctx, registry, key).filter(([pid, value]) => fits([key, pid, value]));
 }
 
 /** Answers of a match specification over all entries as `[key, pid, value]`. */
@@ -112,10 +113,22 @@ export function selectEntries(
   ctx: Context,
   registry: string,
   clauses: readonly MatchClause[],
+  options: MatchOptions = {},
 ): readonly Term[] {
+  if (!Array.isArray(clauses)) error("function_clause");
+  if (!clauses.every((clause) => isTriple(clause) && isTriple(clause[0])))
+    error([
+      "argument_error",
+      "a clause of a registry's match specification is [[key, pid, value], guards, body]",
+    ]);
   optionsOf(ctx, registry);
-  checkClauses(clauses);
-  return selectTerms(allEntries(ctx, registry), clauses, asStored);
+  const scope = scopeOf(ctx, options);
+  checkClauses(clauses, scope);
+  return selectTerms(allEntries(ctx, registry), clauses, scope, asStored);
+}
+
+function isTriple(term: Term): boolean {
+  return Array.isArray(term) && term.length === 3;
 }
 
 /** Changes the caller's value under a unique key: `[new, old]`, or `"error"` when it has none. */
@@ -125,6 +138,7 @@ export function updateValue(
   key: Term,
   change: (value: Term) => Term,
 ): readonly [Term, Term] | "error" {
+  if (typeof change !== "function") error("function_clause");
   if (optionsOf(ctx, registry).keys !== "unique") error(["argument_error", "update_value needs unique keys"]);
   const entry = entriesOf(ctx, registry, key).find(([pid]) => pid === ctx.self);
   if (entry === undefined) return "error";
@@ -140,16 +154,19 @@ export function dispatch(
   key: Term,
   act: (entries: readonly Entry[]) => void,
 ): "ok" {
+  if (typeof act !== "function") error("function_clause");
   const entries = lookupKey(ctx, registry, key);
   if (entries.length > 0) act(entries);
   return "ok";
 }
 
-/** A pattern for values and guards about its variables. */
-type ValueMatch = { readonly pattern: Term; readonly guards?: readonly Term[] };
+type MatchOptions = Partial<Pick<MatchScope, "hasBoxedTerms">>;
 
-function checkMatch({ pattern, guards = [] }: ValueMatch): void {
-  checkClauses([[pattern, guards, [true]]]);
+/** A pattern for values and guards about its variables. */
+type ValueMatch = MatchOptions & { readonly pattern: Term; readonly guards?: readonly Term[] };
+
+function scopeOf(ctx: Context, { hasBoxedTerms = false }: MatchOptions): MatchScope {
+  return { self: ctx.self, nodeName: ctx.nodeName, hasBoxedTerms };
 }
 
 /** An entry as the table has it, which is what `$_` shows. */
@@ -158,7 +175,19 @@ function asStored(entry: Term): Term {
   return [key, [pid, value]];
 }
 
-function fits(entry: readonly [Term, Pid, Term], match: ValueMatch): boolean {
-  const bindings: Bindings = { $_: asStored(entry) };
-  return matchPattern(match.pattern, entry[2], bindings) && holds(match.guards ?? [], bindings);
+/** Checks the arguments of a match and returns its test of entries. */
+function matcher(
+  ctx: Context,
+  registry: string,
+  match: ValueMatch,
+): (entry: readonly [Term, Pid, Term]) => boolean {
+  const { pattern, guards = [] } = match;
+  if (!Array.isArray(guards)) error("function_clause");
+  optionsOf(ctx, registry);
+  const scope = scopeOf(ctx, match);
+  checkClauses([[pattern, guards, [true]]], scope);
+  return (entry) => {
+    const bindings: Bindings = { $_: asStored(entry) };
+    return matchPattern(pattern, entry[2], bindings) && holds(guards, bindings, scope);
+  };
 }

@@ -9,6 +9,7 @@ import { keepSpecimen } from "../base/index.ts";
 import {
   type Blocking,
   type Context,
+  error,
   isTagged,
   type Limits,
   type Mfa,
@@ -24,6 +25,7 @@ import {
   TIMEOUT,
   untilNews,
 } from "../kernel/index.ts";
+import { isVia } from "./registry-names.ts";
 import { holderOf, nameText, type OwnName } from "./server-name.ts";
 import type { StartResult } from "./server-results.ts";
 
@@ -140,7 +142,10 @@ export function* notBorn(
 }
 
 export function takenBy(ctx: Context, { name }: StartOptions): readonly ["error", Term] | undefined {
-  const holder = name === undefined ? undefined : holderOf(ctx, name);
+  if (name === undefined) return undefined;
+  if (typeof name !== "string" && !isVia(name))
+    error(["argument_error", "name must be an atom or a via tuple"]);
+  const holder = holderOf(ctx, name);
   return holder === undefined ? undefined : ["error", ["already_started", holder]];
 }
 

@@ -34,6 +34,15 @@ import type { From } from "./server-results.ts";
 /** How long a call waits unless told otherwise: OTP's 5 seconds. */
 export const CALL_TIMEOUT_US = 5_000_000;
 
+function isTimeout(timeoutUs: number): boolean {
+  return typeof timeoutUs === "number" && timeoutUs >= 0;
+}
+
+/** Raises `function_clause`, as Elixir's guards do, unless the timeout is a time of 0 or more, or Infinity. */
+export function checkTimeout(timeoutUs: number): void {
+  if (!isTimeout(timeoutUs)) error("function_clause");
+}
+
 /** gen_server:call. Exits with `[reason, mfa]` when the server is not there, ends, or does not answer in time. */
 export function call(ctx: Context, server: ServerName, request: Term, timeoutUs?: number): Blocking<Term> {
   return new Call(ctx, server, request, timeoutUs) as unknown as Blocking<Term>;
@@ -61,7 +70,7 @@ class Call extends Steps<Term> {
       const answer = given as Answer;
       return { done: true, value: isReply(answer, tag) ? answer[1] : fail(this, whyNot(ctx, tag, answer)) };
     }
-    if (timeoutUs !== undefined && timeoutUs < 0) fail(this, ["function_clause", STACK]);
+    if (timeoutUs !== undefined && !isTimeout(timeoutUs)) fail(this, ["function_clause", STACK]);
     const target = this.server instanceof Pid ? this.server : resolve(this);
     if (target === ctx.self) fail(this, "calling_self");
     const fresh = ctx.request(target, "$gen_call", this.request);
@@ -107,7 +116,7 @@ export function* tryAsk(
   [kind, request]: readonly [kind: "$gen_call" | "system", request: Term],
   timeoutUs: number,
 ): Blocking<Result<Term, Term>> {
-  if (timeoutUs < 0) error("function_clause");
+  checkTimeout(timeoutUs);
   const target = resolveServer(ctx, server);
   if (target === undefined) return err("noproc");
   if (target === ctx.self) return err("calling_self");
@@ -183,7 +192,7 @@ export function* stopServer(
   reason: Term = "normal",
   timeoutUs: number = Number.POSITIVE_INFINITY,
 ): Blocking<"ok"> {
-  if (timeoutUs < 0) error("function_clause");
+  checkTimeout(timeoutUs);
   const target = resolveServer(ctx, server);
   if (target === undefined) exit("noproc");
   if (target === ctx.self)

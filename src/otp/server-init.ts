@@ -53,7 +53,8 @@ export function runInit(ctx: Context, birth: Birth): unknown {
   const { name, module, args, init } = birth;
   if (name !== undefined) {
     const holder = holderOf(ctx, name);
-    if (holder !== undefined) {
+    // `undefined` cannot be registered, and OTP reports every failure to register as `already_started`.
+    if (holder !== undefined || name === "undefined") {
       ack(ctx, birth, ["error", ["already_started", holder]]);
       return IGNORED;
     }

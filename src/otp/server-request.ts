@@ -72,5 +72,5 @@ export function readResponse(ctx: Context, request: Ref, message: Term): Respons
 
 export function remainingUs(ctx: Context, timeout: ResponseTimeout): number {
   if (typeof timeout !== "number") return Math.max(0, timeout.atUs - ctx.now());
-  return timeout < 0 ? error("badarg") : timeout;
+  return timeout >= 0 ? timeout : error("badarg");
 }

@@ -1,5 +1,6 @@
 /** What a supervisor process keeps: plain data, so that observers can read the tree without asking it. */
 
+import type { Term } from "../kernel/index.ts";
 import type { Child } from "./child-spec.ts";
 import type { ChildTable } from "./child-table.ts";
 import type { PidTable } from "./pid-table.ts";
@@ -19,6 +20,8 @@ export type SupervisorState = {
   readonly window: RestartWindow;
   /** Set for dynamic supervisors: how many children they may have. */
   readonly childrenMax?: number | undefined;
+  /** What a dynamic supervisor puts before the start arguments of each child; absent when it has none. */
+  readonly extraArguments?: readonly Term[];
   /** Restarts that wait for their time; absent when none does. */
   readonly waits?: readonly RestartWait[] | undefined;
   /** What OTP's bookkeeping of simple_one_for_one has wrong by now; absent when it is right. */

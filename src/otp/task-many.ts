@@ -9,7 +9,7 @@ import {
   type Term,
   TIMEOUT,
 } from "../kernel/index.ts";
-import { CALL_TIMEOUT_US, downReason } from "./server-call.ts";
+import { CALL_TIMEOUT_US, checkTimeout, downReason } from "./server-call.ts";
 import { checkOwner, outcomeWithin, TASK, type Task, type TaskOutcome } from "./task.ts";
 
 /** The values in the order of the tasks; exits when one fails or the time is over. */
@@ -18,6 +18,7 @@ export function* taskAwaitMany(
   tasks: readonly Task[],
   timeoutUs: number = CALL_TIMEOUT_US,
 ): Blocking<readonly Term[]> {
+  checkTimeout(timeoutUs);
   for (const task of tasks) checkOwner(ctx, task);
   const endUs = ctx.now() + timeoutUs;
   const values = new Map<Ref, Term>();
@@ -46,6 +47,7 @@ export function* taskYieldMany(
   tasks: readonly Task[],
   timeoutUs: number = CALL_TIMEOUT_US,
 ): Blocking<readonly TaskOutcome[]> {
+  checkTimeout(timeoutUs);
   const endUs = ctx.now() + timeoutUs;
   const asked = [TASK, "yield_many", [tasks, timeoutUs]] as const;
   const outcomes: TaskOutcome[] = [];

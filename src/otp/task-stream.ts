@@ -22,12 +22,12 @@ import {
 } from "../kernel/index.ts";
 import { CALL_TIMEOUT_US } from "./server-call.ts";
 import type { ServerName } from "./server-name.ts";
-import { TASK } from "./task.ts";
+import { checkWork, TASK } from "./task.ts";
 import { STREAM_NEWS, type StreamNews, taskStreamModule } from "./task-stream-watch.ts";
 import type { TaskOptions } from "./task-supervisor.ts";
 
 export type StreamOptions = {
-  /** Tasks at once; 8 unless said. */
+  /** Tasks at once, a positive integer; 8 by default. */
   readonly maxConcurrency?: number;
   /** Results in the order of the work; true unless said. */
   readonly ordered?: boolean;
@@ -53,6 +53,9 @@ export function* taskStream(
   options: StreamOptions = {},
 ): Blocking<readonly StreamResult[]> {
   const { maxConcurrency = 8, ordered = true, onTimeout = "exit" } = options;
+  if (!Number.isInteger(maxConcurrency) || maxConcurrency <= 0)
+    error(["argument_error", "maxConcurrency must be an integer greater than zero"]);
+  for (const { work } of items) checkWork(work);
   const watch = startWatch(ctx, sup, options);
   const finished: (StreamResult | undefined)[] = [];
   const results: StreamResult[] = [];

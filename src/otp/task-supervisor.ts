@@ -14,13 +14,20 @@ import {
   type Pid,
   type Term,
 } from "../kernel/index.ts";
+import { checkChildSpec } from "./child-check.ts";
 import type { ChildSpec, RestartType, Shutdown } from "./child-spec.ts";
-import { type DynamicOptions, dynamicCallbacks, dynamicSupervisor, startKind } from "./dynamic-supervisor.ts";
+import {
+  type DynamicOptions,
+  dynamicCallbacks,
+  dynamicSupervisor,
+  startChecked,
+  startKind,
+} from "./dynamic-supervisor.ts";
 import { defineServer } from "./gen-server.ts";
 import type { ServerName } from "./server-name.ts";
 import type { StartResult } from "./server-results.ts";
 import type { SupervisorState } from "./supervisor-state.ts";
-import { handWork, TASK, type Task } from "./task.ts";
+import { checkWork, handWork, TASK, type Task } from "./task.ts";
 
 export const TASK_SUPERVISOR = "task_supervisor";
 
@@ -31,8 +38,13 @@ export type TaskOptions = {
   readonly label?: string;
 };
 
-export function startTaskSupervisor(ctx: Context, options: DynamicOptions = {}): Blocking<StartResult> {
-  return startKind(ctx, TASK_SUPERVISOR, options);
+export function startTaskSupervisor(
+  ctx: Context,
+  options: Omit<DynamicOptions, "extraArguments" | "strategy"> = {},
+): Blocking<StartResult> {
+  // Elixir's Task.Supervisor does not read these two.
+  const { extraArguments: _extra, strategy: _strategy, ...own }: DynamicOptions = options;
+  return startKind(ctx, TASK_SUPERVISOR, own);
 }
 
 export const taskSupervisorModule: Module = {
@@ -52,25 +64,29 @@ function startTaskChild(
   work: Mfa,
   options: TaskOptions = {},
 ): Blocking<StartResult> {
-  return dynamicSupervisor.startChild(ctx, sup, specOf("run", [work], options));
+  checkWork(work);
+  return startChecked(ctx, sup, checkChildSpec(specOf("run", [work], options), undefined));
 }
 
 /** Raises an error when the supervisor takes no more tasks, as Elixir does. */
-function* startAsync(ctx: Context, sup: ServerName, options: TaskOptions): Blocking<Pid> {
+function* startAsync(ctx: Context, sup: ServerName, work: Mfa, options: TaskOptions): Blocking<Pid> {
+  checkWork(work);
   const spec = specOf("reply", [ctx.self, true], { ...options, restart: "temporary" });
-  const result = yield* dynamicSupervisor.startChild(ctx, sup, spec);
+  const checked = checkChildSpec(spec, undefined);
+  if (!checked.ok) error(["argument_error", checked.error]);
+  const result = yield* startChecked(ctx, sup, checked);
   if (result === "ignore" || result[0] === "error") error(["runtime_error", "max_children"]);
   return result[1];
 }
 
 function* asyncLinked(ctx: Context, sup: ServerName, work: Mfa, options: TaskOptions = {}): Blocking<Task> {
-  const pid = yield* startAsync(ctx, sup, options);
+  const pid = yield* startAsync(ctx, sup, work, options);
   ctx.link(pid);
   return handWork(ctx, pid, work);
 }
 
 function* asyncNolink(ctx: Context, sup: ServerName, work: Mfa, options: TaskOptions = {}): Blocking<Task> {
-  return handWork(ctx, yield* startAsync(ctx, sup, options), work);
+  return handWork(ctx, yield* startAsync(ctx, sup, work, options), work);
 }
 
 export const taskSupervisor = {

@@ -20,7 +20,8 @@ import {
   type Term,
   TIMEOUT,
 } from "../kernel/index.ts";
-import { CALL_TIMEOUT_US, downReason } from "./server-call.ts";
+import { isMfa } from "./child-check.ts";
+import { CALL_TIMEOUT_US, checkTimeout, downReason } from "./server-call.ts";
 
 export const TASK = "task";
 
@@ -30,6 +31,7 @@ export type TaskOutcome = readonly ["ok", Term] | readonly ["exit", Term] | null
 
 /** Task.async: linked to the caller, who is told the result. */
 export function taskAsync(ctx: Context, work: Mfa, label = TASK): Task {
+  checkWork(work);
   const pid = ctx.spawn([TASK, "reply", [ctx.self, false]], { link: true, label });
   return handWork(ctx, pid, work);
 }
@@ -47,11 +49,13 @@ export function taskStart(
   work: Mfa,
   options: { readonly link?: boolean; readonly label?: string } = {},
 ) {
+  checkWork(work);
   return ctx.spawn([TASK, "run", [work]], { link: options.link === true, label: options.label ?? TASK });
 }
 
 /** Task.await: the value; exits when the task fails or is late. */
 export function* taskAwait(ctx: Context, task: Task, timeoutUs: number = CALL_TIMEOUT_US): Blocking<Term> {
+  checkTimeout(timeoutUs);
   checkOwner(ctx, task);
   const news = yield* receiveWithin(timeoutUs, answerTo(task.ref));
   if (news === TIMEOUT) {
@@ -80,6 +84,7 @@ export function* outcomeWithin(
   timeoutUs: number,
   asked: Mfa,
 ): Blocking<TaskOutcome> {
+  checkTimeout(timeoutUs);
   checkOwner(ctx, task);
   const news = yield* receiveWithin(timeoutUs, answerTo(task.ref));
   if (news === TIMEOUT) return null;
@@ -105,6 +110,7 @@ export function* taskShutdown(
   how: number | "brutal_kill" = CALL_TIMEOUT_US,
 ): Blocking<TaskOutcome> {
   checkOwner(ctx, task);
+  if (how !== "brutal_kill") checkTimeout(how);
   const watch = ctx.monitor(task.pid);
   const isDown = (message: Term) => isTagged(message, "DOWN") && message[1] === watch;
   ctx.unlink(task.pid);
@@ -133,6 +139,10 @@ export function* taskShutdown(
 function endReason(down: Term, asked: Mfa): Term {
   const reason = (down as readonly Term[])[4];
   return reason === "noconnection" ? exit([downReason(down), asked]) : reason;
+}
+
+export function checkWork(work: Mfa): void {
+  if (!isMfa(work)) error("function_clause");
 }
 
 export function checkOwner(ctx: Context, task: Task): void {

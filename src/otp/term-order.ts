@@ -1,9 +1,11 @@
 /**
- * Erlang's order of terms, for guards: number < atom < reference < pid < tuple < map; the empty words `undefined`,
- * `null`, `true` and `false` are atoms. Tuples compare by size, then by elements.
+ * Erlang's order of terms, for guards: number < atom < reference < pid < tuple < map < list < binary; `undefined`,
+ * `null`, `true` and `false` are atoms. Tuples compare by size, then by elements; maps by size,
+ * then by keys, then by values.
  */
 
 import { Pid, Ref, type Term } from "../kernel/index.ts";
+import { binaryBytes, binaryText, listItems, mapEntries } from "./boxed-terms.ts";
 
 export function compareTerms(a: Term, b: Term): number {
   const rank = rankOf(a) - rankOf(b);
@@ -15,7 +17,16 @@ export function compareTerms(a: Term, b: Term): number {
   }
   if (Array.isArray(a)) return compareSequences(a, b as readonly Term[]);
   if (typeof a !== "object" || a === null) return compareText(String(a), String(b));
-  return compareSequences(flatten(a), flatten(b));
+  const items = listItems(a) ?? binaryBytes(a);
+  if (items !== undefined) return compareItems(items, listItems(b) ?? binaryBytes(b) ?? []);
+  return compareSequences(keysThenValues(a), keysThenValues(b));
+}
+
+function keysThenValues(map: Term): readonly Term[] {
+  const entries = (mapEntries(map) ?? Object.entries(map as object)).toSorted(([a], [b]) =>
+    compareTerms(a, b),
+  );
+  return [...entries.map(([key]) => key), ...entries.map(([, value]) => value)];
 }
 
 function rankOf(term: Term): number {
@@ -23,16 +34,22 @@ function rankOf(term: Term): number {
   if (typeof term !== "object" || term === null) return 1;
   if (term instanceof Ref) return 2;
   if (term instanceof Pid) return 3;
-  return Array.isArray(term) ? 4 : 5;
+  if (Array.isArray(term)) return 4;
+  if (listItems(term) !== undefined) return 6;
+  return binaryText(term) === undefined ? 5 : 7;
 }
 
 function compareSequences(a: readonly Term[], b: readonly Term[]): number {
-  if (a.length !== b.length) return a.length - b.length;
-  for (const [index, item] of a.entries()) {
-    const order = compareTerms(item, b[index]);
+  return a.length - b.length || compareItems(a, b);
+}
+
+/** Lexicographic order. */
+function compareItems(a: readonly Term[], b: readonly Term[]): number {
+  for (let index = 0; index < Math.min(a.length, b.length); index++) {
+    const order = compareTerms(a[index], b[index]);
     if (order !== 0) return order;
   }
-  return 0;
+  return a.length - b.length;
 }
 
 function flatten(term: Term): readonly Term[] {

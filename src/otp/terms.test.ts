@@ -2,11 +2,13 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Pid, Raise, type Term } from "../kernel/index.ts";
 import { checkClauses } from "./match-check.ts";
-import { type Bindings, holds, matchPattern, selectTerms } from "./match-spec.ts";
+import { type Bindings, holds } from "./match-expression.ts";
+import { matchPattern, selectTerms } from "./match-spec.ts";
 import { sameTerm } from "./same-term.ts";
 import { compareTerms, termKey } from "./term-order.ts";
 
 const pids = [new Pid(0, 1, 0), new Pid(0, 2, 1)];
+const scope = { self: new Pid(0, 3, 2), nodeName: "n1", hasBoxedTerms: false };
 const term: fc.Arbitrary<Term> = fc.letrec<{ term: Term }>((tie) => ({
   term: fc.oneof(
     { maxDepth: 3 },
@@ -54,8 +56,8 @@ describe("match specifications", () => {
 
   test("guards compare, test and combine", () => {
     const bindings = { $1: 5 };
-    expect(holds([["andalso", [">", "$1", 1], ["is_integer", "$1"]]], bindings)).toBe(true);
-    expect(holds([["orelse", ["<", "$1", 1], ["not", ["==", "$1", 5]]]], bindings)).toBe(false);
+    expect(holds([["andalso", [">", "$1", 1], ["is_integer", "$1"]]], bindings, scope)).toBe(true);
+    expect(holds([["orelse", ["<", "$1", 1], ["not", ["==", "$1", 5]]]], bindings, scope)).toBe(false);
   });
 
   test("select answers with the body of the first clause that matches", () => {
@@ -70,16 +72,17 @@ describe("match specifications", () => {
           ["b", 2],
         ],
         clauses,
+        scope,
       ),
     ).toEqual(["other", [2, "b"]]);
   });
 
   test("a guard that fails does not hold, a body that fails answers EXIT", () => {
     const bindings = { $1: "a" };
-    expect(holds([["or", true, ["+", "$1", 1]]], bindings)).toBe(false);
-    expect(holds([["orelse", true, ["+", "$1", 1]]], bindings)).toBe(true);
-    expect(holds([["and", true, 1]], bindings)).toBe(false);
-    expect(selectTerms(["a", 1], [["$1", [], [["+", "$1", 1]]]])).toEqual(["EXIT", 2]);
+    expect(holds([["or", true, ["+", "$1", 1]]], bindings, scope)).toBe(false);
+    expect(holds([["orelse", true, ["+", "$1", 1]]], bindings, scope)).toBe(true);
+    expect(holds([["and", true, 1]], bindings, scope)).toBe(false);
+    expect(selectTerms(["a", 1], [["$1", [], [["+", "$1", 1]]]], scope)).toEqual(["EXIT", 2]);
   });
 
   test.each([
@@ -87,17 +90,19 @@ describe("match specifications", () => {
     ["an unbound variable in the body", ["_", [], ["$1"]]],
     ["a function that does not exist", ["$1", [["sometimes", "$1"]], ["$1"]]],
     ["too few operands", ["$1", [[">", "$1"]], ["$1"]]],
+    ["a function on lists, which only boxed terms have", ["$1", [["length", "$1"]], ["$1"]]],
+    ["a name from the prototype of objects", ["$1", [["constructor", "$1"]], ["$1"]]],
     ["no body", ["$1", [], []]],
   ] as const)("%s makes a specification none", (_what, clause) => {
-    expect(() => checkClauses([clause])).toThrow(Raise);
+    expect(() => checkClauses([clause], scope)).toThrow(Raise);
   });
 
   test("variables anywhere in the pattern may be used anywhere", () => {
     const clause = [[{ role: "$1" }, "$2"], [["==", "$1", "$2"]], [[["$1", { of: "$2" }, ["const", "$9"]]]]];
-    expect(() => checkClauses([clause as never])).not.toThrow();
+    expect(() => checkClauses([clause as never], scope)).not.toThrow();
   });
 
   test("a guard that is none raises badarg", () => {
-    expect(() => holds([["sometimes", 1]], {})).toThrow(Raise);
+    expect(() => holds([["sometimes", 1]], {}, scope)).toThrow(Raise);
   });
 });

@@ -289,6 +289,24 @@ describe("Processes 14.4: process aliases", () => {
     });
     expect(told).toEqual([[]]);
   });
+
+  test("P14.4-11: an explicit_unalias monitor of an unregistered name is an alias until unalias", () => {
+    const { told } = play({
+      *main(ctx) {
+        for (const alias of ["explicit_unalias", "demonitor", "reply_demonitor"] as const) {
+          const ref = ctx.monitor("nobody", { alias });
+          ctx.send(ref, "hello");
+          yield* pause(5);
+          tell(ctx, [ctx.unalias(ref), ctx.unalias(ref), (yield* takeAll()).length]);
+        }
+      },
+    });
+    expect(told).toEqual([
+      [true, false, 2],
+      [false, false, 1],
+      [false, false, 1],
+    ]);
+  });
 });
 
 describe("Processes 14.5: process termination", () => {

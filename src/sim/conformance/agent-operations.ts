@@ -4,7 +4,7 @@ import type { Blocking, Context, Mfa, Module, Term } from "../../kernel/index.ts
 import { agent } from "../../otp/index.ts";
 import { stopElixir } from "./dynamic-operations.ts";
 import { type Json, type JsonRecord, type Op, record, text } from "./json.ts";
-import { type OperationTable, type Run, serverOf, timeUs } from "./operation.ts";
+import { type OperationTable, optionsOf, type Run, serverOf, timeUs } from "./operation.ts";
 import { raiseJson } from "./raise-json.ts";
 import { applyFunction } from "./state-function.ts";
 import { Unlabelled, type World } from "./world.ts";
@@ -31,9 +31,8 @@ export function agentFixture(world: World): Module {
 
 function* start(run: Run, op: Op): Blocking<Json> {
   if (run.world.pids.has(text(op, "as") ?? "")) throw new Unlabelled("$duplabel");
-  const name = text(op, "name");
   const begin = op["how"] === "start_link" ? agent.startLink : agent.start;
-  const options = name === undefined ? {} : { name };
+  const options = op["name"] === "nil" ? {} : optionsOf(run.world, op, { name: "name" });
   return run.world.encode(yield* begin(run.ctx, [FIXTURE, "init", [op as Term]], options));
 }
 

@@ -1,6 +1,6 @@
 /** Operations about Elixir's DynamicSupervisor. */
 
-import { type Blocking, exit, Raise, type Term } from "../../kernel/index.ts";
+import { type Blocking, exit, Raise, STACK, type Term } from "../../kernel/index.ts";
 import { dynamicSupervisor, stopServer } from "../../otp/index.ts";
 import { childSpec } from "./child-term.ts";
 import { type Json, type Op, record, text } from "./json.ts";
@@ -20,8 +20,21 @@ export function* stopElixir(run: Run, to: Json | undefined, op: Op): Blocking<Js
   const { ctx, world } = run;
   const reason = op["reason"] === undefined ? "normal" : world.decode(op["reason"]);
   const us = timeUs(op["timeout"] ?? "infinity", 0);
+  const server = serverOf(run, to);
   try {
-    return yield* stopServer(ctx, serverOf(run, to), reason, us);
+    // Elixir does not check the timeout: it fails inside sys:terminate, after the name has been looked up.
+    if (!(us >= 0)) {
+      const isAbsent = typeof server === "string" && ctx.whereis(server) === undefined;
+      exit(
+        isAbsent
+          ? "noproc"
+          : [
+              ["function_clause", STACK],
+              ["sys", "terminate", [server, reason]],
+            ],
+      );
+    }
+    return yield* stopServer(ctx, server, reason, us);
   } catch (raised) {
     if (!(raised instanceof Raise)) throw raised;
     return exit([raised.reason, ["gen_server", "stop", [reason, us]]]);

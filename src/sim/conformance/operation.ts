@@ -1,6 +1,6 @@
 /** What an operation is, and how operations find what they mention. */
 
-import type { Address, Blocking, Context, Pid, Ref } from "../../kernel/index.ts";
+import type { Address, Blocking, Context, Pid, Ref, Term } from "../../kernel/index.ts";
 import { isRecord, type Json, type JsonRecord, type Op } from "./json.ts";
 import { Unlabelled, type World } from "./world.ts";
 
@@ -40,10 +40,25 @@ export function serverOf(run: Run, to: Json | undefined): Pid | string {
   return isRecord(to) && typeof to["name"] === "string" ? to["name"] : pidOf(run, to);
 }
 
-/** A time of the scenario, in ms or "infinity", as virtual µs. */
+/** A time of the scenario, in whole ms or "infinity", as virtual µs. Any other is NaN, which every function refuses. */
 export function timeUs(value: Json | undefined, absentMs: number): number {
   if (value === "infinity") return Number.POSITIVE_INFINITY;
-  return (typeof value === "number" ? value : absentMs) * MS_US;
+  const ms = value ?? absentMs;
+  return Number.isInteger(ms) ? (ms as number) * MS_US : Number.NaN;
+}
+
+/** The fields that are present, as terms under the names of our options. Invalid values are for the callee to refuse. */
+export function optionsOf(
+  world: World,
+  source: JsonRecord,
+  names: Readonly<Record<string, string>>,
+): Record<string, Term> {
+  const options: Record<string, Term> = {};
+  for (const [key, option] of Object.entries(names)) {
+    const isDefault = source[key] === undefined || (key === "max_children" && source[key] === "infinity");
+    if (!isDefault) options[option] = world.decode(source[key]);
+  }
+  return options;
 }
 
 export function tuple(...items: readonly Json[]): JsonRecord {

@@ -25,6 +25,10 @@ const OPERATIONS: OperationTable = {
 /** They end the process, so they never complete and are not logged. */
 const RAISING = new Set(["exit", "error", "throw"]);
 
+export function isOperation(name: string): boolean {
+  return RAISING.has(name) || Object.hasOwn(OPERATIONS, name);
+}
+
 export function* runOperations(ctx: Context, world: World, list: readonly Op[]): Blocking<void> {
   for (const op of list) {
     if (RAISING.has(op.op)) {

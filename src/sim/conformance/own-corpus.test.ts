@@ -16,8 +16,8 @@ function difference({ scenario, expect: recorded }: ConformanceCase) {
   return compareTraces(recorded ?? { steps: [] }, runScenario(scenario));
 }
 
-describe("a rule of OTP", () => {
-  test.each(corpus("rules").map((one) => [one.id, one] as const))("%s", (_id, one) => {
+describe.each(["rules", "arguments-and-maps", "match-specifications"])("%s", (name) => {
+  test.each(corpus(name).map((one) => [one.id, one] as const))("%s", (_id, one) => {
     expect(difference(one)).toBeUndefined();
   });
 });

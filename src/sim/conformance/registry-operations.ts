@@ -1,6 +1,7 @@
 /** Operations about registries. All work on behalf of the process that carries them out. */
 
 import { type Blocking, error, type Term } from "../../kernel/index.ts";
+import { listItems } from "../../otp/boxed-terms.ts";
 import {
   countEntries,
   deleteMeta,
@@ -24,8 +25,8 @@ import {
   type Via,
   whereisName,
 } from "../../otp/index.ts";
-import { type Json, list, type Op, record, text } from "./json.ts";
-import { type OperationTable, pidOf, type Run, tuple } from "./operation.ts";
+import { type Json, type Op, record, text } from "./json.ts";
+import { type OperationTable, optionsOf, pidOf, type Run, tuple } from "./operation.ts";
 import { raiseJson } from "./raise-json.ts";
 import { applyPlain } from "./state-function.ts";
 
@@ -48,32 +49,29 @@ function each(run: Run, terms: readonly Term[]): Json {
 function* start(run: Run, op: Op): Blocking<Json> {
   const { ctx, world } = run;
   const result = yield* startRegistry(ctx, {
-    name: text(op, "name") ?? "",
-    keys: op["keys"] === "duplicate" ? "duplicate" : "unique",
-    listeners: list(op, "listeners") as readonly string[],
-    meta: list(op, "meta").map((row) => (row as Json[]).map((one) => world.decode(one)) as never),
-  });
+    ...optionsOf(world, op, { name: "name", keys: "keys", partitions: "partitions" }),
+    listeners: arrayOf(world.decode(op["listeners"] ?? [])),
+    meta: arrayOf(world.decode(op["meta"] ?? []), (row) => listItems(row) ?? row),
+  } as never);
   if (result[0] === "ok") world.nameProcess(text(op, "as") ?? "", result[1] as never);
   return world.encode(result);
 }
 
-function matchOf({ world }: Run, op: Op): { readonly pattern: Term; readonly guards: readonly Term[] } {
-  return {
-    pattern: world.decode(op["pattern"]),
-    guards: list(op, "guards").map((guard) => world.decode(guard)),
-  };
+/** A list as the array that our functions take. Any other term becomes one that they refuse. */
+function arrayOf(list: Term, convert: (item: Term) => Term = (item) => item): readonly Term[] {
+  return listItems(list)?.map(convert) ?? ("not_a_list" as never);
 }
 
-function clausesOf({ world }: Run, op: Op): readonly MatchClause[] {
-  return list(op, "spec").map((clause) => {
-    const [pattern, guards, body] = record(clause)["t"] as readonly [Json, readonly Json[], readonly Json[]];
-    const decode = (one: Json) => world.decode(one);
-    return [decode(pattern), guards.map(decode), body.map(decode)] as const;
-  });
+function matchOf({ world }: Run, op: Op): Parameters<typeof matchEntries>[3] {
+  const guards = arrayOf(world.decode(op["guards"] ?? []));
+  return { pattern: world.decode(op["pattern"]), guards, hasBoxedTerms: true };
 }
 
-function count(run: Run, op: Op): Json {
-  return selectEntries(run.ctx, nameOf(op), clausesOf(run, op)).filter((answer) => answer === true).length;
+function select({ ctx, world }: Run, op: Op): readonly Term[] {
+  const clauses = arrayOf(world.decode(op["spec"]), (clause) =>
+    Array.isArray(clause) ? clause.map((part, index) => (index === 0 ? part : arrayOf(part))) : clause,
+  );
+  return selectEntries(ctx, nameOf(op), clauses as readonly MatchClause[], { hasBoxedTerms: true });
 }
 
 function register(run: Run, op: Op): Json {
@@ -105,8 +103,8 @@ export const REGISTRY_OPERATIONS: OperationTable = {
   "reg.count": (run, op) => countEntries(run.ctx, nameOf(op)),
   "reg.match": (run, op) => each(run, matchEntries(run.ctx, nameOf(op), keyOf(run, op), matchOf(run, op))),
   "reg.count_match": (run, op) => matchEntries(run.ctx, nameOf(op), keyOf(run, op), matchOf(run, op)).length,
-  "reg.select": (run, op) => each(run, selectEntries(run.ctx, nameOf(op), clausesOf(run, op))),
-  "reg.count_select": count,
+  "reg.select": (run, op) => each(run, select(run, op)),
+  "reg.count_select": (run, op) => select(run, op).filter((answer) => answer === true).length,
   "reg.update_value": (run, op) => {
     const change = (value: Term) => applyPlain(run.ctx, run.world, record(op["fn"]), value);
     return run.world.encode(updateValue(run.ctx, nameOf(op), keyOf(run, op), change));

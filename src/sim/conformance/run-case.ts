@@ -4,6 +4,7 @@ import { createCode, EVENT_KIND, Node, type NodeOptions, SIGNAL } from "../../ke
 import { OTP_MODULES } from "../../otp/index.ts";
 import { actorModule } from "./actor.ts";
 import { agentFixture } from "./agent-operations.ts";
+import { checkScenario } from "./check-scenario.ts";
 import { ACTOR, command } from "./command.ts";
 import type { Scenario, ScenarioTrace, StepTrace } from "./json.ts";
 import { MS_US } from "./operation.ts";
@@ -23,6 +24,7 @@ const SLACK_US = 20;
 export type Machine = Pick<NodeOptions, "schedulers" | "handlerCostUs">;
 
 export function runScenario(scenario: Scenario, machine: Machine = {}): ScenarioTrace {
+  checkScenario(scenario);
   const world = new World();
   const code = createCode([
     ...OTP_MODULES,

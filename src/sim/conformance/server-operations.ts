@@ -1,6 +1,6 @@
 /** Operations about gen_servers. */
 
-import type { Blocking, Pid, Term } from "../../kernel/index.ts";
+import { type Blocking, error, type Pid, type Term } from "../../kernel/index.ts";
 import {
   call,
   cast,
@@ -17,7 +17,7 @@ import {
 } from "../../otp/index.ts";
 import { instruction, SERVER } from "./instruction.ts";
 import { isRecord, type Json, type Op, record, text } from "./json.ts";
-import { addressOf, MS_US, type OperationTable, type Run, refOf, serverOf, timeUs } from "./operation.ts";
+import { addressOf, type OperationTable, type Run, refOf, serverOf, timeUs } from "./operation.ts";
 import { Unlabelled } from "./world.ts";
 
 function* startServer(run: Run, op: Op): Blocking<Json> {
@@ -27,7 +27,7 @@ function* startServer(run: Run, op: Op): Blocking<Json> {
   const args = { label, spec: op, init: record(op["init"]) } as Term;
   const options: StartOptions = {
     ...(op["name"] === undefined ? {} : { name: nameOf(run, op["name"]) as never }),
-    ...(typeof op["timeout"] === "number" ? { timeoutUs: op["timeout"] * MS_US } : {}),
+    ...(op["timeout"] === undefined ? {} : { timeoutUs: timeUs(op["timeout"], 0) }),
   };
   if (op["how"] === "start_monitor") {
     const result = yield* startMonitor(ctx, SERVER, args, options);
@@ -39,7 +39,8 @@ function* startServer(run: Run, op: Op): Blocking<Json> {
 }
 
 function nameOf({ world }: Run, name: Json | undefined): Term {
-  if (!isRecord(name)) return name as Term;
+  if (typeof name === "string") return name;
+  if (!isRecord(name) || !("via" in name)) return error("badarg");
   const [registry, key] = name["via"] as readonly [string, Json];
   return ["via", registry, world.decode(key)];
 }

@@ -5,7 +5,7 @@ import { defineSupervisor, dynamicSupervisor, startLink, supervisor } from "../.
 import { childSpec } from "./child-term.ts";
 import { SERVER } from "./instruction.ts";
 import { type Json, type JsonRecord, list, record, text } from "./json.ts";
-import { MS_US } from "./operation.ts";
+import { optionsOf, timeUs } from "./operation.ts";
 import { raiseJson } from "./raise-json.ts";
 import type { World } from "./world.ts";
 
@@ -41,7 +41,7 @@ function* startWorker(ctx: Context, world: World, path: string, spec: JsonRecord
   const name = text(spec, "name");
   const result = yield* startLink(ctx, SERVER, { path, incarnation, spec, init: outcome } as Term, {
     ...(name === undefined ? {} : { name }),
-    ...(typeof limitMs === "number" ? { timeoutUs: limitMs * MS_US } : {}),
+    ...(limitMs === undefined ? {} : { timeoutUs: timeUs(limitMs, 0) }),
   });
   const whole: Term =
     "extra" in outcome && isTagged(result, "ok")
@@ -70,13 +70,13 @@ function* startSup(ctx: Context, world: World, path: string, spec: JsonRecord): 
 function* startDynsup(ctx: Context, world: World, path: string, spec: JsonRecord): Blocking<Term> {
   const incarnation = world.nextIncarnation(path);
   world.logSupervised(["init", path, incarnation]);
-  const number = (key: string, option: string) =>
-    typeof spec[key] === "number" ? { [option]: spec[key] } : {};
-  const result = yield* dynamicSupervisor.startLink(ctx, {
-    ...number("intensity", "maxRestarts"),
-    ...number("period", "maxSeconds"),
-    ...number("max_children", "maxChildren"),
-  });
+  const names = {
+    intensity: "maxRestarts",
+    period: "maxSeconds",
+    max_children: "maxChildren",
+    strategy: "strategy",
+  };
+  const result = yield* dynamicSupervisor.startLink(ctx, optionsOf(world, spec, names));
   if (isTagged(result, "ok")) {
     world.nameSupervised(path, incarnation, result[1] as never);
     world.supervisors.add(result[1] as never);
@@ -87,16 +87,13 @@ function* startDynsup(ctx: Context, world: World, path: string, spec: JsonRecord
 }
 
 function flagsTerm(world: World, spec: JsonRecord): Term {
-  const flags: Record<string, Term> = {};
-  for (const [key, name] of [
-    ["strategy", "strategy"],
-    ["intensity", "intensity"],
-    ["period", "period"],
-    ["auto_shutdown", "autoShutdown"],
-  ] as const) {
-    if (spec[key] !== undefined) flags[name] = world.decode(spec[key]);
-  }
-  return flags;
+  const names = {
+    strategy: "strategy",
+    intensity: "intensity",
+    period: "period",
+    auto_shutdown: "autoShutdown",
+  };
+  return optionsOf(world, spec, names);
 }
 
 export function supervisorModules(world: World): readonly Module[] {

@@ -1,6 +1,7 @@
 /** Operations about supervisors. */
 
 import { type Blocking, isTagged, type Pid, Raise, type Term } from "../../kernel/index.ts";
+import { listTerm } from "../../otp/boxed-terms.ts";
 import {
   type ChildCounts,
   type ChildListing,
@@ -11,7 +12,6 @@ import {
 import { childSpec } from "./child-term.ts";
 import { type Json, list, type Op, record, text } from "./json.ts";
 import { type OperationTable, pidOf, type Run, serverOf, tuple } from "./operation.ts";
-import { listTerm } from "./terms.ts";
 
 function* startRoot(run: Run, op: Op): Blocking<Json> {
   const { ctx, world } = run;

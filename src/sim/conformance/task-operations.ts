@@ -16,7 +16,7 @@ import {
   taskYieldMany,
 } from "../../otp/index.ts";
 import { type Json, type JsonRecord, list, type Op, record, text } from "./json.ts";
-import { type OperationTable, pidOf, type Run, serverOf, timeUs } from "./operation.ts";
+import { type OperationTable, optionsOf, pidOf, type Run, serverOf, timeUs } from "./operation.ts";
 import { Unlabelled } from "./world.ts";
 
 function workOf(op: JsonRecord): Mfa {
@@ -46,11 +46,8 @@ function taskOf(run: Run, label: Json | undefined): Task {
 }
 
 function* start(run: Run, op: Op): Blocking<Json> {
-  const number = (key: string, option: string) => (typeof op[key] === "number" ? { [option]: op[key] } : {});
-  const result = yield* taskSupervisor.startLink(run.ctx, {
-    ...number("max_children", "maxChildren"),
-    ...number("max_restarts", "maxRestarts"),
-  });
+  const names = { max_children: "maxChildren", max_restarts: "maxRestarts", max_seconds: "maxSeconds" };
+  const result = yield* taskSupervisor.startLink(run.ctx, optionsOf(run.world, op, names));
   if (result[0] === "ok") run.world.nameProcess(text(op, "as") ?? "", result[1] as never);
   return run.world.encode(result);
 }

@@ -1,11 +1,13 @@
 /**
  * Terms between the scenario language and the kernel.
  *
- * The kernel has one kind of array and takes it for a tuple, so lists, strings and maps of the language travel as
- * records with one marked key. What the language hides (stacks, call records, child records) is recognised here.
+ * The kernel has one kind of array and takes it for a tuple, so lists and strings of the language travel as
+ * boxed terms. What the language hides (stacks, call records, child records) is recognised here.
  */
 
 import { Pid, Ref, type Term } from "../../kernel/index.ts";
+import { BINARY, binaryText, listItems, listTerm, type MapEntry, mapEntries } from "../../otp/boxed-terms.ts";
+import { mapTerm } from "../../otp/map-term.ts";
 import { isRecord, type Json } from "./json.ts";
 
 export interface Naming {
@@ -15,29 +17,23 @@ export interface Naming {
   refLabel(ref: Ref): string;
 }
 
-export const LIST = "$list";
-const STRING = "$string";
-const MAP = "$map";
 /** Marks JSON that travels as it is; Elixir sees maps with strings in them. */
 export const JSON_MARK = "$json";
 /** The node's name; no scenario has a word like it. */
 export const NODE_INDEX = 776;
 const NODE_NAME = `n${NODE_INDEX + 1}`;
 
-export function listTerm(items: readonly Term[]): Term {
-  return { [LIST]: items };
-}
-
 export function decodeTerm(json: Json | undefined, naming: Naming): Term {
   if (Array.isArray(json)) return listTerm(json.map((item) => decodeTerm(item, naming)));
   if (!isRecord(json)) return json;
   if (Array.isArray(json["t"])) return json["t"].map((item: Json) => decodeTerm(item, naming));
   if (Array.isArray(json["m"])) {
-    return {
-      [MAP]: json["m"].map((row: Json) => (row as Json[]).map((item) => decodeTerm(item, naming))),
-    };
+    const rows = json["m"] as readonly (readonly Json[])[];
+    return mapTerm(
+      rows.map(([key, value]): MapEntry => [decodeTerm(key, naming), decodeTerm(value, naming)]),
+    );
   }
-  if (typeof json["s"] === "string") return { [STRING]: json["s"] };
+  if (typeof json["s"] === "string") return { [BINARY]: json["s"] };
   if (typeof json["pid"] === "string") return naming.pids.get(json["pid"]) ?? "$nolabel";
   if (typeof json["ref"] === "string") return naming.refs.get(json["ref"]) ?? "$noref";
   return "$unknown";
@@ -66,13 +62,12 @@ export function encodeTerm(term: Term, naming: Naming): Json {
   if (term instanceof Ref) return { ref: naming.refLabel(term) };
   if (Array.isArray(term)) return encodeTuple(term, naming);
   const fields = term as { readonly [key: string]: Term };
-  if (Array.isArray(fields[LIST])) return fields[LIST].map((item: Term) => encodeTerm(item, naming));
-  if (typeof fields[STRING] === "string") return { s: fields[STRING] };
+  const items = listItems(term);
+  if (items !== undefined) return items.map((item) => encodeTerm(item, naming));
+  const text = binaryText(term);
+  if (text !== undefined) return { s: text };
   if (Object.hasOwn(fields, JSON_MARK)) return foreignJson(fields[JSON_MARK] as Json);
-  const rows = Array.isArray(fields[MAP])
-    ? (fields[MAP] as readonly (readonly Term[])[])
-    : Object.entries(fields);
-  return encodeMap(rows, naming);
+  return encodeMap(mapEntries(term) ?? [], naming);
 }
 
 /** JSON as Elixir's decoder gives it: strings are binaries, objects are maps. */
