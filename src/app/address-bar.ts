@@ -5,6 +5,8 @@
  * moment later, and the page writes with a delay of its own.
  */
 
+import { withPlainSeparators } from "../view/url-state.ts";
+
 /** Entries that the page itself made carry this state; an address that a person typed or pasted has none. */
 const OWN_ENTRY = "mabeam";
 
@@ -24,7 +26,7 @@ export function createAddressBar(
     known = location.hash;
   });
   return {
-    read: () => location.hash,
+    read: () => withPlainSeparators(location.hash),
     write(hash, isNavigation) {
       if (location.hash !== known) return;
       if (isNavigation) history.pushState(OWN_ENTRY, "", hash);

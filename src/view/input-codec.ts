@@ -7,6 +7,7 @@
  * Invariant: parse(write(inputs)) is deeply equal to inputs.
  */
 
+import { INPUT_LIMITS } from "../base/input-limits.ts";
 import type { Action } from "../bridge/index.ts";
 import { parseFields, writeFields } from "./codec-fields.ts";
 import {
@@ -47,8 +48,8 @@ export const VERBS: readonly string[] = [
   "set",
   "do",
 ];
-/** Longer scripts belong into a journal file. */
-export const INPUTS_MAX = 200;
+export const INPUTS_MAX: number = INPUT_LIMITS.inputs;
+export const TOO_MANY_INPUTS: string = `A link can hold at most ${INPUTS_MAX.toLocaleString("en-US")} interventions.`;
 
 export function writeInputs(inputs: readonly TimedAction[]): string {
   return inputs.map((input) => `${writeSeconds(input.atUs)}:${writeAction(input.action)}`).join(";");
@@ -57,8 +58,7 @@ export function writeInputs(inputs: readonly TimedAction[]): string {
 export function parseInputs(text: string): Parsed<readonly TimedAction[]> {
   if (text === "") return { ok: true, value: [] };
   const parts = text.split(";");
-  if (parts.length > INPUTS_MAX)
-    return { ok: false, error: `At most ${INPUTS_MAX} interventions fit in a link.` };
+  if (parts.length > INPUTS_MAX) return { ok: false, error: TOO_MANY_INPUTS };
   const inputs: TimedAction[] = [];
   for (const part of parts) {
     const parsed = parseInput(part);

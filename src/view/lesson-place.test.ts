@@ -8,7 +8,7 @@ const run: Address = {
   ...{ scenario: "two-halves", seed: 1, lens: "stage", selection: null, atUs: 2_600_000, untilUs: null },
   ...{ speed: 0.1, inputs: [] },
 };
-const name = fc.string({ minLength: 1, maxLength: 12 }).filter((text) => !text.includes("!"));
+const name = fc.stringMatching(/^[\w#<>.:,=&-]{1,12}$/);
 const place: fc.Arbitrary<LessonPlace> = fc.record({
   id: fc.option(name.filter((id) => id !== "all")),
   step: fc.constantFrom(null, ...LESSON_STEPS),

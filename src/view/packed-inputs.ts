@@ -10,7 +10,15 @@
  * - Verbs keep their numbers for ever: new ones are added at the end of `VERBS`.
  */
 
-import { INPUTS_MAX, type Parsed, parseInputs, type TimedAction, VERBS, writeInputs } from "./input-codec.ts";
+import {
+  INPUTS_MAX,
+  type Parsed,
+  parseInputs,
+  type TimedAction,
+  TOO_MANY_INPUTS,
+  VERBS,
+  writeInputs,
+} from "./input-codec.ts";
 import { parseSeconds, writeSeconds } from "./virtual-time.ts";
 
 const PID_OBJECT = 1;
@@ -37,7 +45,7 @@ export function packInputs(inputs: readonly TimedAction[]): string {
 export function unpackInputs(text: string): Parsed<readonly TimedAction[]> {
   const bytes = fromBase64Url(text);
   if (bytes === undefined || bytes.length < 2)
-    return damaged("it is not written in the letters of a packed part");
+    return damaged("it has a wrong character or length; perhaps the link was cut off");
   const body = bytes.slice(2);
   if (checksum(body) !== (((bytes[0] as number) << 8) | (bytes[1] as number)))
     return damaged("its checksum does not fit; perhaps the link was cut off");
@@ -45,10 +53,11 @@ export function unpackInputs(text: string): Parsed<readonly TimedAction[]> {
   const parts: string[] = [];
   let atUs = 0;
   while (reader.at < body.length) {
+    if (parts.length === INPUTS_MAX) return { ok: false, error: TOO_MANY_INPUTS };
     const sinceUs = readVarint(reader);
     const verb = VERBS[readVarint(reader) ?? VERBS.length];
     const object = readObject(reader);
-    if (sinceUs === undefined || verb === undefined || object === undefined || parts.length > INPUTS_MAX)
+    if (sinceUs === undefined || verb === undefined || object === undefined)
       return damaged(`intervention ${parts.length + 1} cannot be read`);
     atUs += sinceUs;
     parts.push(`${writeSeconds(atUs)}:${verb}:${object}`);
@@ -72,11 +81,11 @@ function writeObject(bytes: number[], object: string): void {
   const text = new TextEncoder().encode(object);
   bytes.push(TEXT_OBJECT);
   writeVarint(bytes, text.length);
-  bytes.push(...text);
+  for (const byte of text) bytes.push(byte);
 }
 
 interface Reader {
-  readonly bytes: readonly number[];
+  readonly bytes: Uint8Array;
   at: number;
 }
 
@@ -89,7 +98,7 @@ function readObject(reader: Reader): string | undefined {
     return serial === undefined ? undefined : `n${first}.${serial}`;
   }
   if (kind !== TEXT_OBJECT || reader.at + first > reader.bytes.length) return undefined;
-  const text = new TextDecoder().decode(Uint8Array.from(reader.bytes.slice(reader.at, reader.at + first)));
+  const text = new TextDecoder().decode(reader.bytes.subarray(reader.at, reader.at + first));
   reader.at += first;
   return text;
 }
@@ -117,7 +126,7 @@ function readVarint(reader: Reader): number | undefined {
 }
 
 /** Fletcher's checksum over bytes, 16 bits: sees a swapped, a lost and a changed letter. */
-function checksum(bytes: readonly number[]): number {
+function checksum(bytes: Iterable<number>): number {
   let low = 1;
   let high = 0;
   for (const byte of bytes) {
@@ -128,14 +137,15 @@ function checksum(bytes: readonly number[]): number {
 }
 
 function toBase64Url(bytes: readonly number[]): string {
-  const text = btoa(String.fromCharCode(...bytes));
+  const text = btoa(bytes.map((byte) => String.fromCharCode(byte)).join(""));
   return text.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
 }
 
-function fromBase64Url(text: string): readonly number[] | undefined {
+function fromBase64Url(text: string): Uint8Array | undefined {
   if (!/^[A-Za-z0-9_-]*$/.test(text)) return undefined;
   try {
-    return Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (char) => char.charCodeAt(0));
+    const binary = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
+    return new Uint8Array(binary.length).map((_, i) => binary.charCodeAt(i));
   } catch {
     return undefined;
   }

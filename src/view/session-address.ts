@@ -9,7 +9,8 @@
 
 import { NOTHING_CARRIED } from "./carried.ts";
 import { WHOLE_PAGE } from "./display.ts";
-import { INPUTS_MAX } from "./input-codec.ts";
+import { INPUTS_MAX, TOO_MANY_INPUTS } from "./input-codec.ts";
+import { withEndCheck } from "./link-fields.ts";
 import type { RunState } from "./run-store.ts";
 import type { SessionOptions } from "./session.ts";
 import { addNotice } from "./ui-store.ts";
@@ -20,7 +21,7 @@ export const FIRST_SCENARIO = "learning-cluster";
 const DEFAULT_SEED = 42;
 /** Safari refuses more than a hundred address changes in thirty seconds. */
 const ADDRESS_DELAY_MS = 250;
-const TOO_MANY_INPUTS = `After ${INPUTS_MAX} interventions the address bar cannot hold the run any more; download the journal to keep it.`;
+const NOT_IN_ADDRESS = `${TOO_MANY_INPUTS} The address no longer follows this run; download the journal to keep it.`;
 
 export function defaultAddress(scenarios: readonly string[]): Address {
   return {
@@ -48,7 +49,7 @@ export function followAddress(options: SessionOptions): () => void {
     }
     const address = currentAddress(options);
     if (address.inputs.length > INPUTS_MAX) {
-      addNotice(options.uiStore, "info", TOO_MANY_INPUTS);
+      addNotice(options.uiStore, "info", NOT_IN_ADDRESS);
       return;
     }
     const isNavigation = written !== undefined && isElsewhere(address, written);
@@ -116,7 +117,7 @@ export function linkToNow(options: SessionOptions): string {
   const address = currentAddress(options);
   const { assigns, engineVersion } = options.runStore.getState();
   const atUs = assigns.run?.nowUs ?? address.atUs;
-  return writeAddress({ ...address, atUs }, engineVersion ?? undefined);
+  return withEndCheck(writeAddress({ ...address, atUs }, engineVersion ?? undefined));
 }
 
 /** The address of what is on the screen; the moment belongs to it only while the run is paused. */

@@ -112,7 +112,11 @@ const address: fc.Arbitrary<Address> = fc
   })
   .chain((address) =>
     fc
-      .constantFrom({}, { defects: ["raft_small_quorum"] }, { defects: ["vote_counted_twice", "a;b &c"] })
+      .constantFrom(
+        {},
+        { defects: ["raft_small_quorum"] },
+        { defects: ["vote_counted_twice", "raft_small_quorum"] },
+      )
       .map((planted) => ({ ...address, ...planted })),
   )
   .chain((address) =>

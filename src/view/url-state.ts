@@ -13,12 +13,23 @@
  *   that says what is wrong and what is allowed.
  */
 
+import { INPUT_LIMITS } from "../base/input-limits.ts";
 import type { Parameters } from "../bridge/index.ts";
 import { CARRIED_KEYS, type Carried, NOTHING_CARRIED, parseCarried, writeCarried } from "./carried.ts";
 import { parseTarget, writeTarget } from "./codec-words.ts";
-import { DISPLAY_KEYS, type Display, parseDisplay, WHOLE_PAGE, writeDisplay } from "./display.ts";
+import {
+  DISPLAY_KEYS,
+  type Display,
+  LOCKS,
+  PARTS,
+  parseDisplay,
+  WHOLE_PAGE,
+  writeDisplay,
+} from "./display.ts";
 import { parseInputs, type TimedAction, writeInputs } from "./input-codec.ts";
-import { LESSON_KEYS, type LessonPlace, parseLesson, writeLesson } from "./lesson-place.ts";
+import { LESSON_KEYS, LESSON_STEPS, type LessonPlace, parseLesson, writeLesson } from "./lesson-place.ts";
+import { readLinkFields } from "./link-fields.ts";
+import { guardEnd, splitLink } from "./link-repair.ts";
 import { packInputs, unpackInputs } from "./packed-inputs.ts";
 import { LENS_IDS, type LensId } from "./ui-store.ts";
 import { parseSeconds, TIME_MAX_S, writeSeconds } from "./virtual-time.ts";
@@ -84,7 +95,15 @@ export function writeAddress(address: Address, engineVersion?: string): string {
   if (inputs.length > READABLE_MAX) parts.push(`x=${packInputs(inputs)}`);
   else if (inputs.length > 0) parts.push(`do=${writeInputs(inputs)}`);
   parts.push(...writeCarried(address.carried ?? NOTHING_CARRIED));
-  return `#/run/${encodeURIComponent(address.scenario)}?${parts.join("&")}`;
+  return guardEnd(`#/run/${encodeURIComponent(address.scenario)}?${parts.join("&")}`);
+}
+
+/** The same link with plain separators between its fields, for code that searches it for a key. */
+export function withPlainSeparators(hash: string): string {
+  if (hash === "" || hash.length > INPUT_LIMITS.bytes) return hash;
+  const { path, fields, hasEllipsis } = splitLink(hash, KEYS);
+  const query = fields.map(([key, value]) => (value === undefined ? key : `${key}=${value}`)).join("&");
+  return guardEnd(query === "" ? `#${path}` : `#${path}?${query}`) + (hasEllipsis ? "..." : "");
 }
 
 /** `scenarios` are the known ids, `fallback` what to open when the bar says nothing. */
@@ -94,10 +113,9 @@ export function parseAddress(
   fallback: Address,
   engineVersion?: string,
 ): ParsedAddress {
-  const problems: string[] = [];
-  const [path = "", query = ""] = splitQuery(hash.replace(/^#/, ""));
+  const { path, fields, lastKey, problems: ofLink } = readLinkFields(hash, KEYS);
+  const problems = [...ofLink];
   const scenario = parseScenario(path, scenarios, fallback.scenario, problems);
-  const fields = parseQuery(query, problems);
   const read = <T>(key: string, parse: (text: string) => number | string, otherwise: T): number | T => {
     const text = fields.get(key);
     if (text === undefined) return otherwise;
@@ -121,6 +139,10 @@ export function parseAddress(
     ...parseCarried(fields),
   };
   const lesson = parseLesson(fields);
+  if (lesson?.step === null && fields.has("step"))
+    problems.push(`“${fields.get("step")}” is not a step of a lesson; there are ${LESSON_STEPS.join(", ")}.`);
+  if (problems.length > 0 && endsInError(fields, lastKey, scenarios.includes(path.slice("/run/".length))))
+    problems.push(`${problems.pop()} The link may have been cut off.`);
   const version = decode(fields.get("v") ?? "");
   if (version !== "" && engineVersion !== undefined && version !== engineVersion)
     problems.push(
@@ -169,16 +191,20 @@ function parseScenario(
   return fallback;
 }
 
-function parseQuery(query: string, problems: string[]): ReadonlyMap<string, string> {
-  const fields = new Map<string, string>();
-  for (const part of query.split("&").filter((text) => text !== "")) {
-    const at = part.indexOf("=");
-    const key = at < 0 ? part : part.slice(0, at);
-    if (KEYS.includes(key)) fields.set(key, at < 0 ? "" : part.slice(at + 1));
-    else
-      problems.push(`“${key}” in the address is not known and was left out; known are ${KEYS.join(", ")}.`);
-  }
-  return fields;
+/** Whether the very end of the link is what cannot be read, as after a cut. */
+function endsInError(
+  fields: ReadonlyMap<string, string>,
+  lastKey: string | undefined,
+  hasScenario: boolean,
+): boolean {
+  if (lastKey === undefined) return false;
+  if (lastKey === "") return !hasScenario;
+  const value = fields.get(lastKey) ?? "";
+  if (lastKey === "do") return !parseInputs(value.slice(value.lastIndexOf(";") + 1)).ok;
+  const words: readonly string[] =
+    { lens: LENS_IDS, step: LESSON_STEPS, lock: LOCKS, hide: PARTS }[lastKey] ?? [];
+  const last = value.slice(value.lastIndexOf(",") + 1);
+  return words.some((word) => word !== last && word.startsWith(last));
 }
 
 function readLens(text: string | undefined, fallback: LensId, problems: string[]): LensId {
@@ -198,8 +224,7 @@ function readSelection(text: string | undefined, problems: string[]): string | n
 
 function readInputs(fields: ReadonlyMap<string, string>, problems: string[]): readonly TimedAction[] {
   const packed = fields.get("x");
-  const parsed =
-    packed === undefined ? parseInputs(undoEncoding(fields.get("do") ?? "")) : unpackInputs(packed);
+  const parsed = packed === undefined ? parseInputs(fields.get("do") ?? "") : unpackInputs(packed);
   if (parsed.ok) return parsed.value;
   problems.push(`The interventions in the address were left out. ${parsed.error}`);
   return [];
@@ -238,16 +263,6 @@ function readDisplay(
 ): { readonly display?: Display } {
   const display = parseDisplay(fields, problems);
   return writeDisplay(display).length === 0 ? {} : { display };
-}
-
-/** Some programs percent-encode a whole link on its way; a script without a single colon was encoded once more. */
-function undoEncoding(text: string): string {
-  return text.includes(":") ? text : (decode(text) ?? text);
-}
-
-function splitQuery(text: string): readonly [string, string] {
-  const at = text.indexOf("?");
-  return at < 0 ? [text, ""] : [text.slice(0, at), text.slice(at + 1)];
 }
 
 function decode(text: string): string | null {

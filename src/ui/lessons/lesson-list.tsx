@@ -1,6 +1,7 @@
 /** The catalogue: what there is to learn, how long each lesson takes, what one has done, and paths through them. */
 import { useRef } from "react";
 import { useStore } from "zustand";
+import { decodeText } from "../../base/decode-text.ts";
 import {
   addNotice,
   type Language,
@@ -13,7 +14,7 @@ import {
 import { saveFile } from "../shell/save-file.ts";
 import { Button } from "../widgets/button.tsx";
 import { PATHS } from "./paths.ts";
-import { emptyProgress, parseProgress, progressStore } from "./progress.ts";
+import { emptyProgress, mergeProgress, parseProgress, progressStore } from "./progress.ts";
 import { WORDS } from "./words.ts";
 
 interface ListProps {
@@ -38,11 +39,11 @@ export function LessonList({ kit: { lessons }, language }: ListProps) {
           {`${words.goOn}: ${leftLesson.title[language]}`}
         </Button>
       )}
+      <PathMap lessons={lessons} language={language} />
       {fitting.length === 0 ? null : <h3>{words.fits}</h3>}
       <Cards lessons={fitting} language={language} />
-      {fitting.length === 0 || rest.length === 0 ? null : <h3>{words.all}</h3>}
+      {rest.length === 0 ? null : <h3>{words.all}</h3>}
       <Cards lessons={rest} language={language} />
-      <PathMap lessons={lessons} language={language} />
       <ProgressVerbs language={language} />
     </>
   );
@@ -123,9 +124,13 @@ function ProgressVerbs({ language }: { readonly language: Language }) {
     saveFile("mabeam-lessons.json", new Blob([text], { type: "application/json" }));
   };
   const load = async (file: File | undefined): Promise<void> => {
-    const progress = file === undefined ? null : parseProgress(await file.text());
-    if (progress !== null) progressStore.setState(progress);
-    else if (file !== undefined) addNotice(uiStore, "problem", words.notProgress);
+    if (file === undefined) return;
+    const loaded = parseProgress(decodeText(new Uint8Array(await file.arrayBuffer())));
+    // Otherwise choosing the same file again would do nothing.
+    if (picker.current !== null) picker.current.value = "";
+    if (loaded === null) return addNotice(uiStore, "problem", words.notProgress);
+    progressStore.setState(mergeProgress(progressStore.getState(), loaded));
+    addNotice(uiStore, "info", words.merged);
   };
   return (
     <section className="lesson-part">

@@ -27,6 +27,21 @@ export const progressStore: StoreApi<Progress> = createStore<Progress>(
 
 progressStore.subscribe((progress) => writeKept(STORAGE_KEY, JSON.stringify(progress)));
 
+/** Keeps every lesson of both, each with its better score. A browser that has progress keeps its language and open lesson. */
+export function mergeProgress(own: Progress, loaded: Progress): Progress {
+  const share = ({ right, of }: Progress["taken"][string]): number => right / Math.max(1, of);
+  const better = Object.entries(loaded.taken).filter(([id, score]) => {
+    const known = own.taken[id];
+    return known === undefined || share(score) > share(known);
+  });
+  const isNew = own.open === null && Object.keys(own.taken).length === 0;
+  return {
+    language: isNew ? loaded.language : own.language,
+    open: own.open ?? loaded.open,
+    taken: { ...own.taken, ...Object.fromEntries(better) },
+  };
+}
+
 /** Null where the text holds no progress. */
 export function parseProgress(text: string | null): Progress | null {
   try {
@@ -35,7 +50,10 @@ export function parseProgress(text: string | null): Progress | null {
     const taken = Object.entries(value.taken).filter(
       ([, score]) => Number.isInteger(score?.right) && Number.isInteger(score?.of),
     );
-    const isPlace = typeof value.open?.id === "string" && typeof value.open.guesses === "object";
+    const isPlace =
+      typeof value.open?.id === "string" &&
+      typeof value.open.guesses === "object" &&
+      value.open.guesses !== null;
     return {
       language: value.language === "de" ? "de" : "en",
       open: isPlace ? (value.open as LessonPlace) : null,

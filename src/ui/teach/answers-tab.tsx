@@ -66,8 +66,9 @@ function Results({ sheet, list, isEmpty }: Found & { readonly isEmpty: boolean }
       </p>
       {misread.length === 0 ? null : (
         <ul className="bench-misread">
-          {misread.map(({ line, text, why }) => (
-            <li key={line}>
+          {misread.map(({ line, text, why }, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a line can hold several unreadable codes.
+            <li key={i}>
               {`Line ${line}, `}
               <q>{text.length > 60 ? `${text.slice(0, 60)}…` : text}</q>
               {`: ${why}.`}

@@ -1,5 +1,6 @@
 /** The link for a class: the run that is open, from its beginning to the first question, with what is locked and hidden. */
 import { changedHash, type RunStore, type Sheet, WHOLE_PAGE, writeSheet } from "../../view/index.ts";
+import { withEndCheck } from "../../view/link-fields.ts";
 import type { Bench } from "./bench-store.ts";
 
 /** Fragment of the page's address; null while no run is open. `hash` is that of the run as it stands. */
@@ -14,5 +15,6 @@ export function classHash(
   // What is asked before anything happens is asked of a run that rests.
   const moment = firstUs === 0 ? { atUs: 0, untilUs: null } : { atUs: null, untilUs: firstUs };
   const carried = { ask: writeSheet(sheet) };
-  return changedHash(hash, { ...moment, selection: null, display, carried }, runStore);
+  const link = changedHash(hash, { ...moment, selection: null, display, carried }, runStore);
+  return link === null ? null : withEndCheck(link);
 }

@@ -1,4 +1,5 @@
 /** Who answered what, one student to a row; can be copied into a spreadsheet. */
+import { tabSeparated } from "../../base/spreadsheet-text.ts";
 import { addNotice, type Sheet, type Student, uiStore } from "../../view/index.ts";
 import { Button } from "../widgets/button.tsx";
 import { answerText } from "./class-code.tsx";
@@ -15,10 +16,7 @@ export function ClassTable({ sheet, students }: Props) {
   }));
   const head = ["Name", ...sheet.questions.map(({ text }) => text)];
   const copy = async (): Promise<void> => {
-    const clean = (cell: string): string => cell.replace(/[\t\n]/g, " ");
-    const text = [head, ...rows.map(({ cells }) => cells)]
-      .map((cells) => cells.map(clean).join("\t"))
-      .join("\n");
+    const text = tabSeparated([head, ...rows.map(({ cells }) => cells)]);
     try {
       await navigator.clipboard.writeText(text);
       addNotice(uiStore, "info", "Copied. Paste it into a spreadsheet.");
@@ -43,8 +41,9 @@ export function ClassTable({ sheet, students }: Props) {
             </tr>
           </thead>
           <tbody>
-            {rows.map(({ line, cells: [name, ...cells] }) => (
-              <tr key={line}>
+            {rows.map(({ line, cells: [name, ...cells] }, row) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: several students can share a line and a name.
+              <tr key={row}>
                 <th scope="row">{name || `line ${line}`}</th>
                 {cells.map((cell, i) => (
                   // biome-ignore lint/suspicious/noArrayIndexKey: one cell to each question.

@@ -11,6 +11,7 @@ import {
   useRun,
   wholeSheet,
 } from "../../view/index.ts";
+import { linkIn } from "../../view/link-repair.ts";
 import { openLessonRun } from "../lessons/lesson-run.tsx";
 import { progressStore } from "../lessons/progress.ts";
 import { useKit } from "../lessons/use-measured.ts";
@@ -90,14 +91,17 @@ function FromLesson() {
   );
 }
 
+const NO_QUESTIONS = { ok: false, error: "This link holds no questions; it may have been cut off." } as const;
+
 /** On another machine, or after a while: a link for the class holds all that the bench needs. */
 function FromLink() {
   const session = useSession();
   const [text, setText] = useState("");
   const open = async (): Promise<void> => {
-    const hash = text.slice(text.indexOf("#"));
+    const hash = linkIn(text) ?? "";
     const address = addressOfHash(hash, runStore);
-    const read = readSheet(address?.carried?.ask ?? "");
+    const ask = address?.carried?.ask;
+    const read = ask === undefined ? NO_QUESTIONS : readSheet(ask);
     const sheet = read.ok ? wholeSheet(read.value) : read;
     if (address === null || !sheet.ok) {
       addNotice(uiStore, "problem", sheet.ok ? "No run is open yet." : sheet.error);
@@ -116,7 +120,7 @@ function FromLink() {
         Or from a link you gave to a class
         <input type="text" value={text} onChange={(event) => setText(event.currentTarget.value)} />
       </label>
-      <Button disabled={!text.includes("ask=")} onPress={() => void open()}>
+      <Button disabled={linkIn(text) === undefined} onPress={() => void open()}>
         Take over
       </Button>
     </div>

@@ -48,7 +48,7 @@ export function TalkBar({ deck }: { readonly deck: string }) {
         {read.ok ? talk[place]?.caption || `Moment ${place + 1}` : read.error}
       </h1>
       {damaged === 0 ? null : (
-        <span className="talk-damaged">{`${damaged} of ${talk.length} moments were damaged on the way`}</span>
+        <span className="talk-damaged">{`${damaged} of ${talk.length} moments were damaged or cut off on the way`}</span>
       )}
       <span className="number">{`${place + 1} / ${talk.length}`}</span>
       <IconButton label="Next moment" shortcut="→" icon={<Icon name="chevronRight" />} {...go(1)} />

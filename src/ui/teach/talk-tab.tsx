@@ -3,9 +3,11 @@ import { useEffect, useState } from "react";
 import { useStore } from "zustand";
 import {
   addNotice,
+  changedHash,
   LINK_LENGTH_MAX,
   loadMomentLinks,
   type MomentLink,
+  parseAddress,
   runStore,
   SLIDES_MAX,
   type Slide,
@@ -13,6 +15,8 @@ import {
   useRun,
   useRunState,
 } from "../../view/index.ts";
+import { linkIn } from "../../view/link-repair.ts";
+import { defaultAddress } from "../../view/session-address.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
@@ -21,6 +25,9 @@ import { benchStore } from "./bench-store.ts";
 import { beginTalk, talkHash } from "./talk.ts";
 
 const setTalk = (talk: readonly Slide[]) => benchStore.setState({ talk });
+
+/** The link as the page would write it: repaired, and without the end check that the whole talk has. */
+const slideHash = (hash: string): string => changedHash(hash, {}, runStore) ?? hash;
 
 export function TalkTab() {
   const talk = useStore(benchStore, (state) => state.talk);
@@ -63,7 +70,7 @@ export function TalkTab() {
       <div className="lesson-verbs">
         <Button
           disabled={talk.length >= SLIDES_MAX}
-          onPress={() => add({ caption: caption(), hash: session.linkHash() })}
+          onPress={() => add({ caption: caption(), hash: slideHash(session.linkHash()) })}
         >
           {`Add ${formatTime(nowUs)} of this run`}
         </Button>
@@ -153,10 +160,16 @@ function Gallery({ add }: { readonly add: (slide: Slide) => void }) {
 
 function PastedLink({ add }: { readonly add: (slide: Slide) => void }) {
   const [text, setText] = useState("");
-  const hash = /#\/run\/\S+/.exec(text)?.[0];
+  const hash = linkIn(text);
   const take = (): void => {
     if (hash === undefined) return;
-    add({ caption: "", hash });
+    const ids = runStore.getState().scenarios.map(({ id }) => id);
+    const [problem] = parseAddress(hash, ids, defaultAddress(ids)).problems;
+    if (problem !== undefined) {
+      addNotice(uiStore, "problem", problem);
+      return;
+    }
+    add({ caption: "", hash: slideHash(hash) });
     setText("");
   };
   return (

@@ -14,13 +14,15 @@ import {
   WHOLE_PAGE,
   writeDeck,
 } from "../../view/index.ts";
+import { withEndCheck } from "../../view/link-fields.ts";
 
 const PRESENTING = { ...WHOLE_PAGE, frame: "present" } as const;
 
 /** The link to a talk: its first moment, with all of them behind it. Null while no run is open. */
 export function talkHash(talk: readonly Slide[], store: RunStore): string | null {
   const carried = { deck: writeDeck(talk), slide: "1" };
-  return changedHash(talk[0]?.hash ?? "", { display: PRESENTING, carried }, store);
+  const link = changedHash(talk[0]?.hash ?? "", { display: PRESENTING, carried }, store);
+  return link === null ? null : withEndCheck(link);
 }
 
 export async function beginTalk(session: Session, talk: readonly Slide[]): Promise<void> {

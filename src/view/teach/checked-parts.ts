@@ -9,9 +9,22 @@
 
 import { createLanes, mixString } from "../../base/index.ts";
 import type { Parsed } from "../input-codec.ts";
+import { decodeFully, ENCODED_BLANKS } from "../link-repair.ts";
 import { toLetters } from "./letters.ts";
+import { readingsOf } from "./part-repair.ts";
 
 const CHECK_LETTERS = 2;
+const BLANKS = `(?:${ENCODED_BLANKS.source}){0,4}`;
+const SEMICOLON = "(?:;|%(?:25){0,3}3B)";
+/** The check letters that end a text. */
+const CHECK = new RegExp(
+  `(?:~|%(?:25){0,3}7E)(${BLANKS}[0-9A-Z]${BLANKS}[0-9A-Z])${BLANKS}(?:${SEMICOLON}|$)`,
+  "g",
+);
+/** How often a text may contain something that only looks like its end. */
+const FALSE_ENDS_MAX = 6;
+/** More texts than any sheet or deck has. */
+const TEXTS_MAX = 64;
 
 /** No text may hold `;` or `~`. */
 export function writeParts(version: number, texts: readonly string[]): string {
@@ -22,17 +35,45 @@ export function writeParts(version: number, texts: readonly string[]): string {
 
 /** Null stands for a text that is damaged or missing. An error when the whole cannot be told apart. */
 export function readParts(version: number, written: string): Parsed<readonly (string | null)[]> {
-  const [head = "", ...texts] = undoEncoding(written).split(";");
-  const match = /^(\d{1,3})\.(\d{1,3})$/.exec(head);
-  if (match === null) return { ok: false, error: "its first letters are damaged" };
+  const semicolon = new RegExp(SEMICOLON).exec(written);
+  const match = /^(\d{1,3})\.(\d{1,3})$/.exec(decodeFully(written.slice(0, semicolon?.index)));
+  if (match === null) return { ok: false, error: "its first letters are damaged, or the link was cut off" };
   if (Number(match[1]) > version)
     return { ok: false, error: "it was made by a newer version of this page; reload the page" };
-  return { ok: true, value: Array.from({ length: Number(match[2]) }, (_, i) => readPart(texts[i], i)) };
+  const body = semicolon === null ? "" : written.slice(semicolon.index + semicolon[0].length);
+  const count = Math.min(Number(match[2]), TEXTS_MAX);
+  // Plain semicolons keep the texts in their places even where check letters were lost.
+  const texts =
+    semicolon?.[0] === ";"
+      ? body.split(";", count).flatMap((part, i) => readTexts(part, i, 1))
+      : readTexts(body, 0, count);
+  return { ok: true, value: Array.from({ length: count }, (_, i) => texts[i] ?? null) };
 }
 
-function readPart(part: string | undefined, place: number): string | null {
-  const [text = "", check] = (part ?? "").split("~");
-  return check === seal(`${place} ${text}`) ? text : null;
+/** Reads `count` texts, the first of which has the place `first`. */
+function readTexts(body: string, first: number, count: number): readonly (string | null)[] {
+  const ends = [...body.matchAll(CHECK)];
+  let start = 0;
+  let next = 0;
+  return Array.from({ length: count }, (_, i) => {
+    let text: string | null = null;
+    let used = 0;
+    for (const [skipped, end] of ends.slice(next, next + FALSE_ENDS_MAX).entries()) {
+      text = checkedReading(body.slice(start, end.index), decodeFully(end[1] ?? ""), first + i);
+      if (text === null) continue;
+      used = skipped;
+      break;
+    }
+    const end = ends[next + used];
+    start = end === undefined ? body.length : end.index + end[0].length;
+    next += used + 1;
+    return text;
+  });
+}
+
+function checkedReading(text: string, check: string, place: number): string | null {
+  for (const reading of readingsOf(text)) if (seal(`${place} ${reading}`) === check) return reading;
+  return null;
 }
 
 /** A short sum over a text: other texts have another one, but for one in 32 to the power of `length`. */
@@ -54,16 +95,6 @@ export function writeWords(text: string): string {
 export function readWords(text: string): string {
   try {
     return decodeURIComponent(text.replaceAll("_", "%20"));
-  } catch {
-    return text;
-  }
-}
-
-/** Some programs percent-encode a whole link on its way; then not a single semicolon is left. */
-function undoEncoding(text: string): string {
-  if (text.includes(";") || !text.includes("%3B")) return text;
-  try {
-    return decodeURIComponent(text);
   } catch {
     return text;
   }

@@ -159,7 +159,7 @@ describe("a pasted class", () => {
     ].join("\n");
     const { students, misread, repeated } = readClass(CLASS, pasted);
     expect(students).toEqual([
-      { line: 1, name: "[10:31] Ana-Lena", answers: [1, 180] },
+      { line: 1, name: "Ana-Lena", answers: [1, 180] },
       { line: 2, name: "ben", answers: [1, 200] },
       { line: 3, name: "", answers: [2, null] },
     ]);

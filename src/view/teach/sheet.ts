@@ -1,6 +1,8 @@
 /**
  * A sheet of questions that a teacher places on a run, as it travels in a link: `ask=1.3;title~..;question~..`.
  *
+ * The title may be followed by `:` and an introduction; only such a sheet is written as version 2.
+ *
  * One question is `seconds:kind:text:answers`, where the answers of `one` (of several) and `some` (of them) are options
  * with a star before the right ones, `n1/*n2/n3`, and those of `number` a range, `0/100/1/ms`, with the right value and
  * how far off still counts after it: `0/500/10/ms*180/20`.
@@ -40,38 +42,49 @@ export type Question = ChoiceQuestion | NumberQuestion;
 
 export interface Sheet {
   readonly title: string;
+  /** What the students need to know for all questions. Left out when empty. */
+  readonly intro?: string;
   readonly questions: readonly Question[];
 }
 
-export const SHEET_VERSION = 1;
+export const SHEET_VERSION = 2;
 export const QUESTIONS_MAX = 12;
 export const OPTIONS_MAX = 10;
 /** Values a number question can have; more make the codes long and the histogram empty. */
 export const STEPS_MAX = 10_000;
 
-export function writeSheet({ title, questions }: Sheet): string {
-  return writeParts(SHEET_VERSION, [writeWords(title), ...questions.map(writeQuestion)]);
+export function writeSheet({ title, intro, questions }: Sheet): string {
+  const head = intro ? `${writeWords(title)}:${writeWords(intro)}` : writeWords(title);
+  return writeParts(intro ? SHEET_VERSION : 1, [head, ...questions.map(writeQuestion)]);
 }
 
 /** Null stands for a question that is damaged. */
 export interface ReadSheet {
-  readonly title: string;
+  /** Null where title and introduction are damaged. */
+  readonly title: string | null;
+  readonly intro?: string;
   readonly questions: readonly (Question | null)[];
 }
 
 export function readSheet(text: string): Parsed<ReadSheet> {
   const parts = readParts(SHEET_VERSION, text);
   if (!parts.ok) return { ok: false, error: `The questions in this link cannot be read: ${parts.error}.` };
-  const [title = null, ...questions] = parts.value;
+  const [head = null, ...questions] = parts.value;
   const read = questions.slice(0, QUESTIONS_MAX).map((part) => (part === null ? null : readQuestion(part)));
-  return { ok: true, value: { title: title === null ? "" : readWords(title), questions: read } };
+  const [title = null, intro] = head?.split(":").map(readWords) ?? [];
+  return { ok: true, value: { title, ...(intro && { intro }), questions: read } };
 }
 
 /** The sheet, where nothing of it is damaged; otherwise a sentence that says what is. */
-export function wholeSheet({ title, questions }: ReadSheet): Parsed<Sheet> {
+export function wholeSheet({ title, intro, questions }: ReadSheet): Parsed<Sheet> {
   const whole = questions.flatMap((question) => question ?? []);
-  if (questions.length === 0) return { ok: false, error: "This link holds no questions." };
-  if (whole.length === questions.length) return { ok: true, value: { title, questions: whole } };
+  if (questions.length === 0)
+    return { ok: false, error: "This link holds no questions; it may have been cut off." };
+  if (whole.length === questions.length)
+    // Codes are sealed with the title too, so the teacher could not read one made without it.
+    return title === null
+      ? { ok: false, error: "The title is damaged: a part of the link was changed on its way." }
+      : { ok: true, value: { title, ...(intro && { intro }), questions: whole } };
   const damaged = questions.flatMap((question, i) => (question === null ? i + 1 : []));
   const which =
     damaged.length === 1
