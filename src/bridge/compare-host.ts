@@ -6,6 +6,7 @@
  * - The curves are those the lenses draw, made by the same views.
  */
 
+import { firstFieldDifference } from "../sim/compare/field-difference.ts";
 import { type Divergence, differenceOf, Lockstep, type Run } from "../sim/index.ts";
 import type {
   CompareApi,
@@ -133,6 +134,7 @@ function factsOf(a: Run, b: Run, divergence: Divergence | undefined): Divergence
     node: `n${node + 1}`,
     a: divergence.a === undefined ? null : eventRow(a.world.nodes, divergence.a),
     b: divergence.b === undefined ? null : eventRow(b.world.nodes, divergence.b),
+    field: divergence.a && divergence.b && firstFieldDifference(divergence.a.payload, divergence.b.payload),
     common,
   };
 }

@@ -5,6 +5,7 @@
  * Invariant: plain, structured-cloneable data; every reply is a `Reply`.
  */
 
+import type { FieldDifference } from "../sim/compare/field-difference.ts";
 import type { DifferenceRow, InputRecord, ParameterSpec } from "../sim/index.ts";
 import type { AssignsByView, EventRow, TelemetryAssigns, VariablesAssigns, ViewName } from "./assigns.ts";
 import type { Reply, RunSettings } from "./protocol.ts";
@@ -30,6 +31,8 @@ export interface DivergenceFacts {
   /** The event of each run at that moment; null where the other run alone does something. */
   readonly a: EventRow | null;
   readonly b: EventRow | null;
+  /** The first field in which the payloads differ; the rows are cut off and may not reach it. */
+  readonly field?: FieldDifference | undefined;
   /** Events before it that are the same in both. */
   readonly common: number;
 }

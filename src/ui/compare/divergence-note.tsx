@@ -52,13 +52,18 @@ interface MomentProps {
 }
 
 function Moment({ title, text, divergence, jump, onJump }: MomentProps) {
-  const { atUs, node, a, b, common } = divergence;
+  const { atUs, node, a, b, field, common } = divergence;
   return (
     <section className="compare-moment" aria-label={title}>
       <h3>
         {title} <span className="number">{`${formatTime(atUs)} on ${node}`}</span>
       </h3>
       <p className="compare-hint">{`${text} ${formatCount(common)} events before are the same.`.trim()}</p>
+      {field === undefined ? null : (
+        <p className="compare-field">
+          <code>{field.path}</code> is <code>{field.a}</code> in A and <code>{field.b}</code> in B.
+        </p>
+      )}
       <dl>
         <dt>A</dt>
         <dd>{eventText(a)}</dd>
