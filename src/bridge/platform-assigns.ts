@@ -130,7 +130,8 @@ export interface ProposalRow {
 }
 
 export interface AgentStage {
-  readonly stage: "asked" | "accept" | "reject" | "abstain" | "applied" | "absent";
+  /** `absent`: it went down before it voted. `unvoted`: the vote closed before its vote was counted. */
+  readonly stage: "asked" | "accept" | "reject" | "abstain" | "applied" | "absent" | "unvoted";
   /** Measured change of held-out loss that led to the vote, in loss units; null when it did not measure. */
   readonly score: number | null;
 }

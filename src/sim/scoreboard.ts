@@ -31,6 +31,7 @@ export interface Activation {
 export interface Switches {
   readonly firstUs: number;
   readonly lastUs: number;
+  readonly agents: readonly string[];
 }
 
 export interface ScoreboardCapture {
@@ -39,6 +40,9 @@ export interface ScoreboardCapture {
   readonly activations: readonly Activation[];
   readonly switches: ReadonlyMap<string, Switches>;
 }
+
+/** More than the replicated state keeps, so every proposal that can be shown has its times. */
+const PROPOSALS_MAX = 256;
 
 export class Scoreboard {
   #accuracy: ReadonlyMap<string, number> = new Map();
@@ -91,8 +95,12 @@ export class Scoreboard {
       }
       case "agent.applied": {
         const key = `${textOf(event, "variable")}:${numberOf(event, "version")}`;
-        const firstUs = this.#switches.get(key)?.firstUs ?? event.atUs;
-        this.#switches = new Map(this.#switches).set(key, { firstUs, lastUs: event.atUs });
+        const { firstUs = event.atUs, agents = [] } = this.#switches.get(key) ?? {};
+        const agent = textOf(event, "agent");
+        // A restarted agent applies the version again, which is not part of the rollout.
+        if (agents.includes(agent)) return;
+        const switches = { firstUs, lastUs: event.atUs, agents: [...agents, agent] };
+        this.#switches = new Map(this.#switches).set(key, switches);
         return;
       }
       case "variables.activated":
@@ -105,7 +113,10 @@ export class Scoreboard {
   }
 
   #setProposal(id: string, times: ProposalTimes): void {
-    this.#proposals = new Map(this.#proposals).set(id, times);
+    const proposals = new Map(this.#proposals).set(id, times);
+    const [oldest] = proposals.keys();
+    if (proposals.size > PROPOSALS_MAX && oldest !== undefined) proposals.delete(oldest);
+    this.#proposals = proposals;
   }
 
   switchesTo(variable: string, version: number): Switches | undefined {

@@ -58,7 +58,7 @@ function render(run: Run, hasConsensus: boolean): Omit<VariablesAssigns, "study"
   const state = readVariables(run.world.nodes);
   const variables = variablesOf(state);
   const rows: Record<string, VariableRow> = {};
-  for (const variable of variables) rows[variable.spec.name] = rowOf(variable, state);
+  for (const variable of variables) rows[variable.spec.name] = rowOf(run, variable, state);
   return {
     endUs: Math.ceil(run.world.nowUs / AXIS_STEP_US) * AXIS_STEP_US,
     hasConsensus,
@@ -67,7 +67,7 @@ function render(run: Run, hasConsensus: boolean): Omit<VariablesAssigns, "study"
     proposals: state.proposals
       .slice(-PROPOSALS_MAX)
       .reverse()
-      .map((proposal) => proposalRow(run, proposal)),
+      .map((proposal) => proposalRow(run, proposal, state)),
     agents: Object.keys(state.agents).sort(),
     accuracy: run.samples.flatMap(({ atUs, accuracy }) =>
       accuracy === undefined ? [] : [{ atUs, ...accuracy }],
@@ -93,10 +93,17 @@ function searchRow({ pid, agents, trials, trialsMax, lossOfBest, optimum }: Sear
   };
 }
 
-function rowOf(variable: Variable, state: VariablesState): VariableRow {
+function rowOf(run: Run, variable: Variable, state: VariablesState): VariableRow {
   const { spec, value, version } = variable;
   const up = agentsUp(state);
-  const applied = up.filter((agent) => version === 1 || (agent.applied[spec.name] ?? 0) >= version);
+  // An agent uses a version some milliseconds before its acknowledgement is in the log.
+  const switched = run.scoreboard.switchesTo(spec.name, version)?.agents ?? [];
+  const applied = up.filter(
+    ({ agent, applied: acknowledged, index }) =>
+      version === 1 ||
+      (acknowledged[spec.name] ?? 0) >= version ||
+      (index < variable.token && switched.includes(agent)),
+  );
   const hasRange = spec.type === "float" || spec.type === "integer";
   return {
     name: spec.name,
@@ -136,12 +143,15 @@ function boundsOf(spec: Variable["spec"]): string {
   }
 }
 
-function proposalRow(run: Run, proposal: Proposal): ProposalRow {
+function proposalRow(run: Run, proposal: Proposal, state: VariablesState): ProposalRow {
   const times = run.scoreboard.proposals.get(proposal.id);
   const count = (decision: string): number =>
     proposal.votes.filter((vote) => vote.decision === decision).length;
   const stages: Record<string, AgentStage> = {};
-  for (const { agent } of proposal.electorate) stages[agent] = stageOf(proposal, agent);
+  const [change] = proposal.changes;
+  const switched = change && run.scoreboard.switchesTo(change.variable, change.version)?.agents;
+  for (const elector of proposal.electorate)
+    stages[elector.agent] = stageOf(proposal, elector, switched ?? [], state);
   return {
     id: proposal.id,
     changes: proposal.changes.map(({ variable, baseVersion, baseValue, value }) => {
@@ -181,13 +191,23 @@ function skewOf(
   return switches === undefined ? null : switches.lastUs - switches.firstUs;
 }
 
-function stageOf(proposal: Proposal, agent: string): AgentStage {
+function stageOf(
+  proposal: Proposal,
+  { agent, incarnation }: Proposal["electorate"][number],
+  switched: readonly string[],
+  state: VariablesState,
+): AgentStage {
   const vote = proposal.votes.find((candidate) => candidate.agent === agent);
   // A score is loss saved; shown is the change of the loss.
   const score = vote === undefined ? null : -vote.score * SCORE_UNIT;
-  if (proposal.acks.some((ack) => ack.agent === agent)) return { stage: "applied", score };
+  if (switched.includes(agent) || proposal.acks.some((ack) => ack.agent === agent))
+    return { stage: "applied", score };
   if (vote !== undefined) return { stage: vote.decision, score };
-  return { stage: proposal.state === "open" ? "asked" : "absent", score };
+  const closedAt = proposal.transitions[1]?.index ?? Number.POSITIVE_INFINITY;
+  const record = state.agents[agent];
+  const isGone = record !== undefined && (!record.isUp || record.incarnation !== incarnation);
+  if (isGone && record.index < closedAt) return { stage: "absent", score };
+  return { stage: proposal.state === "open" ? "asked" : "unvoted", score };
 }
 
 function historyOf(run: Run, variable: Variable): VariablesAssigns["history"] {

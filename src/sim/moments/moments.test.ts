@@ -2,11 +2,15 @@
 // look for the new instant with `npm run golden` in the trace of the scenario, and correct `atUs`.
 
 import { expect, test } from "vitest";
+import type { Node } from "../../kernel/index.ts";
 import { optionsFor } from "../../testkit/sim/open-run.ts";
 import { readConsensus } from "../../testkit/sim/read-consensus.ts";
 import { readLanes, readSales } from "../readings/index.ts";
+import { readEntryTerm } from "../readings/open-entries.ts";
 import { Run } from "../run.ts";
 import { MOMENTS, type NamedMoment } from "./index.ts";
+
+const ALL = Number.POSITIVE_INFINITY;
 
 /** Events of this name shortly before the moment, by the numbers of their nodes. */
 function justBefore(run: Run, name: string, withinUs: number): readonly number[] {
@@ -28,6 +32,8 @@ const CLAIMS: Readonly<Record<string, (run: Run) => void>> = {
   "three-against-two"(run) {
     const commits = readConsensus(run.world).map(({ commitIndex }) => commitIndex);
     expect(Math.min(...commits.slice(2))).toBeGreaterThan(Math.max(...commits.slice(0, 2)));
+    expect(run.notes.map(({ record }) => record.atUs)).toContain(run.world.nowUs - 2_000_000);
+    expect(run.world.inputs.find(({ atUs }) => atUs === 14_000_000)?.action.kind).toMatch(/heal|rejoin/);
   },
   "deaf-leader"(run) {
     expect(justBefore(run, "raft.stepped_down", 1_000)).toEqual([1]);
@@ -40,6 +46,8 @@ const CLAIMS: Readonly<Record<string, (run: Run) => void>> = {
       [2, 1],
       [3, 1],
     ]);
+    run.advance(4_200_000, ALL);
+    expect(readEntryTerm(run.world.nodes[1] as Node, 2)).not.toBe(1);
   },
   "one-failure-too-many"(run) {
     expect(justBefore(run, "otp.restart_intensity_reached", 1_000)).toEqual([1]);
@@ -47,12 +55,16 @@ const CLAIMS: Readonly<Record<string, (run: Run) => void>> = {
   "nobody-moves-alone"(run) {
     expect(justBefore(run, "variables.activated", 20_000)).toHaveLength(1);
     expect(justBefore(run, "agent.applied", 20_000)).toHaveLength(5);
+    run.advance(run.world.nowUs + 50_000, ALL);
+    expect(justBefore(run, "agent.applied", 70_000)).toHaveLength(10);
   },
   "doomed-call"(run) {
     const [lane] = readLanes(run.world.nodes);
     expect(lane?.waiting).toBeGreaterThan(2_450);
     expect(lane?.waiting).toBeLessThan(2_550);
     expect(justBefore(run, "load.call_timed_out", 25_000_000)).toEqual([]);
+    run.advance(30_500_000, ALL);
+    expect(justBefore(run, "load.call_timed_out", 5_500_000)).not.toEqual([]);
   },
   "sold-twice"(run) {
     const tickets = readSales(run.world.nodes).map(({ protocol, sold, late }) => [protocol, sold + late]);
@@ -66,7 +78,7 @@ const CLAIMS: Readonly<Record<string, (run: Run) => void>> = {
     expect(slowest?.["p99"]).toBeGreaterThan(800);
     expect(mean?.["answer"]).toBeGreaterThan(35);
     expect(mean?.["answer"]).toBeLessThan(65);
-    expect(justBefore(run, "alerts.raised", 40_000_000)).not.toEqual([]);
+    expect(justBefore(run, "alerts.raised", 40_000_000)).toHaveLength(2);
   },
   "nobody-noticed"(run) {
     const alive = run.samples.at(-1)?.charts["alive"];
@@ -76,12 +88,14 @@ const CLAIMS: Readonly<Record<string, (run: Run) => void>> = {
   "one-name-two-holders"(run) {
     expect(justBefore(run, "desk.taken", 5_500_000).length).toBeGreaterThan(0);
     expect(justBefore(run, "desk.handed_over", 5_500_000)).toEqual([]);
+    run.advance(11_000_000, ALL);
+    expect(justBefore(run, "desk.handed_over", 1_000_000)).not.toEqual([]);
   },
 };
 
 function openMoment({ scenario, seed, atUs }: NamedMoment): Run {
   const run = new Run(optionsFor(scenario, seed, {}));
-  run.advance(atUs, Number.POSITIVE_INFINITY);
+  run.advance(atUs, ALL);
   return run;
 }
 

@@ -63,7 +63,7 @@ export function AgentStages({ proposal }: AgentStagesProps) {
   );
 }
 
-/** The hexagon of one stage: dashed asked, ringed accept, filled applied, crossed reject, barred abstain, dot absent. */
+/** The hexagon of one stage: dashed asked, empty unvoted, ringed accept, filled applied, crossed reject, barred abstain, dot absent. */
 export function AgentHexagon({ stage }: { readonly stage: AgentStage["stage"] }) {
   const half = SIZE / 2;
   return (
@@ -98,5 +98,7 @@ function agentSentence(agent: string, { stage, score }: AgentStage): string {
 function agentSummary(proposal: ProposalRow): string {
   const counts = new Map<string, number>();
   for (const { stage } of Object.values(proposal.stages)) counts.set(stage, (counts.get(stage) ?? 0) + 1);
-  return [...counts].map(([stage, count]) => `${count} ${stage}`).join(" · ");
+  return [...counts]
+    .map(([stage, count]) => `${count} ${stage === "unvoted" ? "had not voted at close" : stage}`)
+    .join(" · ");
 }

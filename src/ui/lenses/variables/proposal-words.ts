@@ -92,7 +92,8 @@ const STAGE_WORDS: Readonly<Record<AgentStage["stage"], string>> = {
   reject: "voted against it",
   abstain: "abstained",
   applied: "applied it",
-  absent: "absent when it was asked",
+  absent: "went down before it voted",
+  unvoted: "had not voted when the vote closed",
 };
 
 export function stageWords(stage: AgentStage["stage"]): string {
