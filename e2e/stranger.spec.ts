@@ -14,7 +14,7 @@ const hash = (page: Page) => page.getByRole("definition").filter({ hasText: /at 
 async function breakAndUndo(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Kill the leader" }).click();
   const outcome = page.getByRole("status").filter({ hasText: /became the leader of term/ });
-  await expect(outcome).toContainText(/it had waited [\d.]+\sm?s \(expected [\d.]+\sm?s\)/);
+  await expect(outcome).toContainText(/\([\d.]+\sm?s after the last heartbeat; expected [\d.]+\sm?s\)/);
   await page.getByRole("region", { name: "What next?" }).getByRole("button", { name: "Undo" }).click();
   await expect(page.getByText(/running in this tab\. Break it\.$/)).toBeVisible();
 }

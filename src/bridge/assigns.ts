@@ -146,6 +146,8 @@ export interface Outcome {
   readonly id: string;
   readonly atUs: number;
   readonly text: string;
+  /** When the event that the sentence reports happened, if that is later than the input at `atUs`. */
+  readonly eventAtUs?: number;
   /** True while the system is still reacting: the sentence is not final. */
   readonly pending: boolean;
   /** Whether a person did it, and not the script of the scenario: then it can be taken back. */

@@ -7,6 +7,8 @@
 
 import type { DomainEvent } from "./domain-log.ts";
 
+export const REFUSALS_KEPT = 500;
+
 /** What outcomes speak of, and how much of it is kept. */
 const KEPT: Readonly<Record<string, number>> = {
   otp: 500,
@@ -14,6 +16,7 @@ const KEPT: Readonly<Record<string, number>> = {
   registry: 200,
   trainer: 200,
   variables: 500,
+  "variables.proposal_refused": REFUSALS_KEPT,
   raft: 200,
   "raft.committed": 500,
 };
@@ -72,7 +75,7 @@ export class Aftermath {
   }
 }
 
-/** Commits come with every write: they have a bound of their own, so that they never crowd out an election. */
+/** Commits and refusals come in floods: each has its own bound, so that it never crowds out an election or a decision. */
 function groupOf(name: string): string {
-  return name === "raft.committed" ? name : name.slice(0, name.indexOf("."));
+  return name in KEPT ? name : name.slice(0, name.indexOf("."));
 }

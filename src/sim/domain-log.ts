@@ -1,6 +1,7 @@
 /**
  * The domain events of a run: what processes told observers through `ctx.emit`, in the order in which it happened,
- * each with its place in the trace. Bounded: at least the newest `KEPT` are there.
+ * each with its place in the trace. Bounded: at least the newest `KEPT` are there, and of older ones the last few of
+ * each name, so that frequent events never push out the only election.
  *
  * Invariant: full chunks never change, so a captured log shares them with the running one.
  */
@@ -18,15 +19,18 @@ export interface DomainEvent {
 export interface DomainLogCapture {
   readonly chunks: readonly (readonly DomainEvent[])[];
   readonly tail: readonly DomainEvent[];
+  readonly archive: readonly DomainEvent[];
   readonly count: number;
 }
 
 const CHUNK = 128;
 const KEPT = 4096;
+const ARCHIVED_PER_NAME = 20;
 
 export class DomainLog {
   #chunks: readonly (readonly DomainEvent[])[] = [];
   #tail: DomainEvent[] = [];
+  #archive: readonly DomainEvent[] = [];
   /** How many events there have been; the number of the next one. */
   count = 0;
 
@@ -34,6 +38,8 @@ export class DomainLog {
     this.#tail.push(event);
     this.count++;
     if (this.#tail.length < CHUNK) return;
+    const evicted = this.#chunks.length === KEPT / CHUNK ? this.#chunks[0] : undefined;
+    if (evicted !== undefined) this.#archive = lastOfEachName([...this.#archive, ...evicted]);
     this.#chunks = [...this.#chunks, this.#tail].slice(-KEPT / CHUNK);
     this.#tail = [];
   }
@@ -48,13 +54,33 @@ export class DomainLog {
     return found.length > wanted ? found.slice(-wanted) : found;
   }
 
-  capture(): DomainLogCapture {
-    return { chunks: this.#chunks, tail: this.#tail.slice(), count: this.count };
+  /** Everything that is still kept, oldest first. Unlike `since`, the older part has gaps. */
+  withArchive(): DomainEvent[] {
+    return [...this.#archive, ...this.since(0)];
   }
 
-  restore({ chunks, tail, count }: DomainLogCapture): void {
+  capture(): DomainLogCapture {
+    return { chunks: this.#chunks, tail: this.#tail.slice(), archive: this.#archive, count: this.count };
+  }
+
+  restore({ chunks, tail, archive, count }: DomainLogCapture): void {
     this.#chunks = chunks;
     this.#tail = tail.slice();
+    this.#archive = archive;
     this.count = count;
   }
+}
+
+/** The last `ARCHIVED_PER_NAME` items of each name, in their order. */
+export function lastOfEachName<T extends { readonly name: string }>(items: readonly T[]): T[] {
+  const counts = new Map<string, number>();
+  const kept: T[] = [];
+  for (let i = items.length - 1; i >= 0; i--) {
+    const item = items[i] as T;
+    const count = counts.get(item.name) ?? 0;
+    if (count === ARCHIVED_PER_NAME) continue;
+    counts.set(item.name, count + 1);
+    kept.push(item);
+  }
+  return kept.reverse();
 }

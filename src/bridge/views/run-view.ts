@@ -1,16 +1,12 @@
 /** The run as a whole: transport, narration, invariant lights, the invitation, and what the last intervention did. */
 
 import {
-  type DomainEvent,
   describeAction,
   eventIdText,
   findProcess,
   headlineIn,
   type Language,
-  type Level,
   languageOf,
-  type NameOf,
-  narrate,
   outcomeOf,
   type Run,
   readLeader,
@@ -21,30 +17,18 @@ import {
 import type { InvariantLight, Invitation, NarrationLine, Outcome, RunAssigns } from "../assigns.ts";
 import type { Driving, LiveView } from "../live-view.ts";
 import { levelOf, namesOf } from "./names.ts";
+import { createNews } from "./news.ts";
 import { runFacts } from "./run-facts.ts";
 
-const LINES_MAX = 80;
 const INPUTS_MAX = 60;
 
 export function createRunView(): LiveView<"run"> {
-  let read = 0;
-  let told: Level = "operator";
-  let narration: readonly NarrationLine[] = [];
+  const news = createNews();
   return {
     name: "run",
     render(run, driving, params) {
       const level = levelOf(params["level"]);
-      if (level !== told) {
-        told = level;
-        read = 0;
-        narration = [];
-      }
-      const events = run.domain.since(read);
-      const { nameOf } = namesOf(run);
-      const fresh = events.flatMap((event) => lineOf(event, nameOf, level));
-      read = run.domain.count;
-      if (fresh.length > 0) narration = [...narration, ...fresh].slice(-LINES_MAX);
-      return render(run, driving, narration, languageOf(level));
+      return render(run, driving, news(run, level), languageOf(level));
     },
   };
 }
@@ -65,13 +49,6 @@ function render(
     invitation: invitationOf(run, sayIn(language)),
     outcome: outcomeNow(run, language),
   };
-}
-
-function lineOf(event: DomainEvent, nameOf: NameOf, level: Level): NarrationLine[] {
-  const narration = narrate(event, nameOf, level);
-  if (narration === undefined) return [];
-  const id = eventIdText(event.node, event.seq);
-  return [{ id, atUs: event.atUs, text: narration.text, importance: narration.importance, event: id }];
 }
 
 function lightsOf(run: Run): Record<string, InvariantLight> {
@@ -169,7 +146,7 @@ function outcomeNow(run: Run, language: Language): Outcome | null {
   const note = run.notes.at(-1);
   if (note === undefined) return null;
   const { nameOf } = namesOf(run);
-  const { text, pending } = outcomeOf(run.world, note, run.aftermath, { nameOf, language });
+  const outcome = outcomeOf(run.world, note, run.aftermath, { nameOf, language });
   const isYours = note.number > (run.world.scenario.script?.length ?? 0);
-  return { id: `input ${note.number}`, atUs: note.record.atUs, text, pending, isYours };
+  return { id: `input ${note.number}`, atUs: note.record.atUs, ...outcome, isYours };
 }

@@ -85,7 +85,8 @@ describe("killing the leader", () => {
 
   test("says how long the next leader waited, beside how long it should have", () => {
     for (const { en } of outcomes) {
-      const [, waited, expected] = /it had waited ([\d.]+) ms \(expected ([\d.]+) ms\)/.exec(en) ?? [];
+      const [, waited, expected] =
+        /\(([\d.]+) ms after the last heartbeat; expected ([\d.]+) ms\)/.exec(en) ?? [];
       expect(Math.abs(Number(waited) - Number(expected)), en).toBeLessThan(20);
     }
   });
@@ -94,7 +95,7 @@ describe("killing the leader", () => {
     const figures = (text: string) => text.replaceAll(",", ".").match(/[\d.]+ m?s/g);
     for (const { en, de } of outcomes) {
       expect(figures(de)).toEqual(figures(en));
-      expect(de).toMatch(/^n\d führt in Amtszeit \d+, .* \(erwartet /);
+      expect(de).toMatch(/^n\d führt in Amtszeit \d+, .*; erwartet /);
     }
   });
 });

@@ -28,16 +28,21 @@ export function leaderLost(
   const elected = nextLeader(note, events);
   if (elected === undefined) return waiting(say("no_heartbeat", { lost }));
   const expectedUs = expectedWaitUs(world, note, elected.node);
-  return final(
-    say("new_leader", {
-      node: nodeText(elected.node),
-      term: textOf(elected, "term"),
-      after: spanText(elected.atUs - note.record.atUs),
-      cause,
-      waited: spanText(numberOf(elected, "waitedUs")),
-      expected: expectedUs === undefined ? "" : say("expected", { time: spanText(expectedUs) }),
-    }),
+  const text = say("new_leader", {
+    node: nodeText(elected.node),
+    term: textOf(elected, "term"),
+    after: spanText(elected.atUs - note.record.atUs),
+    cause,
+    waited: spanText(numberOf(elected, "waitedUs")),
+    expected: expectedUs === undefined ? "" : say("expected", { time: spanText(expectedUs) }),
+  });
+  // Explains why no node looks dead afterwards.
+  const restarted = events.find(
+    (event) => event.name === "otp.child_restarted" && textOf(event, "previous") === note.pid,
   );
+  const restart =
+    restarted === undefined ? "" : ` ${say("leader_restarted", { node: nodeText(restarted.node) })}`;
+  return { ...final(text + restart), eventAtUs: elected.atUs };
 }
 
 export function nextLeader(note: InputNote, events: readonly DomainEvent[]): DomainEvent | undefined {

@@ -36,7 +36,8 @@ export function electedLost(
   if (elected === undefined) return waiting(say("no_heartbeat", { lost }));
   const after = spanText(elected.atUs - note.record.atUs);
   const [node, term] = [nodeText(elected.node), textOf(elected, "term")];
-  return final(say("new_elected", { node, term, after, cause: say(cause, { node: target }) }));
+  const text = say("new_elected", { node, term, after, cause: say(cause, { node: target }) });
+  return { ...final(text), eventAtUs: elected.atUs };
 }
 
 /** The one elected leader there is, by the word of its own node; undefined where no election service runs or nobody leads. */

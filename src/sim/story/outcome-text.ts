@@ -7,6 +7,8 @@ import type { NameOf } from "./words.ts";
 export interface OutcomeText {
   readonly text: string;
   readonly pending: boolean;
+  /** When the event that the sentence reports happened, if that is not the input itself. */
+  readonly eventAtUs?: number;
 }
 
 /** How it is told: in which language, and what processes are called. */

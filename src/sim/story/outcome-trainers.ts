@@ -15,8 +15,13 @@ export function changedByTrainers(
   say: Say,
 ): OutcomeText | undefined {
   const variable = action.target;
+  // An earlier proposal may still be taking effect: its events carry another value.
+  const wanted = "value" in action ? String(action.value) : "";
   const about = (name: string): readonly DomainEvent[] =>
-    events.filter((event) => event.name === name && textOf(event, "variable") === variable);
+    events.filter(
+      (event) =>
+        event.name === name && textOf(event, "variable") === variable && textOf(event, "value") === wanted,
+    );
   const [agreed] = about("trainer.change_agreed");
   const switched = about("trainer.switched");
   const [first, last] = [switched[0], switched.at(-1)];

@@ -17,9 +17,10 @@ export const OUTCOMES = {
   node_paused: "{node} was paused.",
   no_heartbeat: "{lost} The others wait for a heartbeat that does not come…",
   new_leader:
-    "{node} became the leader of term {term}, {after} after {cause}; it had waited {waited}{expected}. Nothing that was committed is lost.",
+    "{node} became the leader of term {term}, {after} after {cause} ({waited} after the last heartbeat{expected}). Nothing that was committed is lost.",
+  leader_restarted: "A supervisor restarted the process on {node}.",
   new_elected: "{node} was elected leader of term {term}, {after} after {cause}.",
-  expected: " (expected {time})",
+  expected: "; expected {time}",
   restarted:
     "{name} was restarted by its supervisor {when} as {pid} (restart {count} of {intensity} allowed in {period} s).",
   immediately: "at once",
@@ -82,6 +83,12 @@ export const OUTCOMES = {
   proposal_on_its_way: "The proposal for {variable} is on its way to the leader…",
   proposal_stuck:
     "{node} has the proposal for {variable} but reaches no majority: nobody can decide on it there…",
+  proposal_cut_off: "{node} has the proposal for {variable} but cannot reach the leader {leader}…",
+  proposal_lost: "{whose} proposal {settings} was lost: no leader answered it, and no vote was held.",
+  proposal_ended: "{whose} proposal {settings} was {state}.",
+  proposal_tally: "Proposals for {settings}: {opened} put to a vote, {refused} refused",
+  at_least: "at least {count}",
+  lost_count: "{lost} lost",
   no_taker: "Nobody is there to take a proposal…",
   voting: "The agents measure {settings} on their own data and vote…",
   proposal_decided:
@@ -92,6 +99,9 @@ export const OUTCOMES = {
     "{whose} proposal {settings} was accepted, and taken back by the guard after {later}, because {complaints} agents learnt clearly worse with it: {back} again.",
   order_refused: "That was refused: {reason}.",
   order_on_its_way: "The order for {variable} is on its way to the leader…",
+  order_lost: "The order for {variable} was lost: it was not carried out.",
+  order_no_change: "{variable} is already {state}.",
+  already_rolled_back: "The last change of {variable} had already been rolled back.",
   ordered: "{variable} was {state} {after} later.",
   rolled_back: "Taken back {after} later: {settings} again.",
   accepted: "accepted",

@@ -20,7 +20,8 @@ import { reunited } from "./outcome-names.ts";
 import { processKilled } from "./outcome-process.ts";
 import { final, type OutcomeText } from "./outcome-text.ts";
 import { changedByTrainers } from "./outcome-trainers.ts";
-import { ordered, proposed } from "./outcome-variables.ts";
+import { ordered, proposed, proposedMany } from "./outcome-variables.ts";
+import { hasVariablesServer } from "./request-tracking.ts";
 import { type Say, sayIn } from "./say-outcome.ts";
 import type { NameOf } from "./words.ts";
 
@@ -79,10 +80,14 @@ export function outcomeOf(
         written(world, note, events, say) ??
         proposed(world, note, events, say)
       );
+    case "burst":
+    case "herd":
+      if (hasVariablesServer(world)) return proposedMany(world, note, events, say);
+      return final(`${say("done", { action: describeAction(action) })}${led}`);
     case "rollback":
     case "freeze":
     case "release":
-      return ordered(note, events, say);
+      return ordered(world, note, events, say);
     case "campaign":
     case "transfer_leadership":
       return stoodForElection(world, note, events, say);

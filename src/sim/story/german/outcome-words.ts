@@ -16,9 +16,10 @@ export const GERMAN_OUTCOMES: OutcomeWords = {
   node_paused: "{node} steht still.",
   no_heartbeat: "{lost} Die anderen warten auf einen Heartbeat, der nicht kommt…",
   new_leader:
-    "{node} führt in Amtszeit {term}, {after} nach {cause}; gewartet hatte der Knoten {waited}{expected}. Nichts, was festgeschrieben war, ist verloren.",
+    "{node} führt in Amtszeit {term}, {after} nach {cause} ({waited} nach dem letzten Heartbeat{expected}). Nichts, was festgeschrieben war, ist verloren.",
+  leader_restarted: "Ein Supervisor hat den Prozess auf {node} neu gestartet.",
   new_elected: "{node} wurde zum Anführer von Amtszeit {term} gewählt, {after} nach {cause}.",
-  expected: " (erwartet {time})",
+  expected: "; erwartet {time}",
   restarted:
     "{name} wurde {when} vom Supervisor neu gestartet, als {pid} (Neustart {count} von {intensity} erlaubten in {period} s).",
   immediately: "sofort",
@@ -83,6 +84,13 @@ export const GERMAN_OUTCOMES: OutcomeWords = {
   proposal_on_its_way: "Der Vorschlag für {variable} ist auf dem Weg zum Anführer…",
   proposal_stuck:
     "{node} hat den Vorschlag für {variable}, erreicht aber keine Mehrheit: Dort kann niemand darüber entscheiden…",
+  proposal_cut_off: "{node} hat den Vorschlag für {variable}, erreicht aber den Anführer {leader} nicht…",
+  proposal_lost:
+    "{whose} Vorschlag {settings} ging verloren: Kein Anführer hat geantwortet, abgestimmt wurde nicht.",
+  proposal_ended: "{whose} Vorschlag {settings} wurde {state}.",
+  proposal_tally: "Vorschläge für {settings}: {opened} zur Abstimmung gestellt, {refused} abgewiesen",
+  at_least: "mindestens {count}",
+  lost_count: "{lost} verloren",
   no_taker: "Niemand ist da, der einen Vorschlag annimmt…",
   voting: "Die Agenten messen {settings} an ihren eigenen Daten und stimmen ab…",
   proposal_decided:
@@ -93,6 +101,9 @@ export const GERMAN_OUTCOMES: OutcomeWords = {
     "{whose} Vorschlag {settings} wurde angenommen und nach {later} vom Wächter zurückgenommen, weil {complaints} Agenten deutlich schlechter lernten: wieder {back}.",
   order_refused: "Das wurde abgewiesen: {reason}.",
   order_on_its_way: "Die Anweisung für {variable} ist auf dem Weg zum Anführer…",
+  order_lost: "Die Anweisung für {variable} ging verloren: Sie wurde nicht ausgeführt.",
+  order_no_change: "{variable} ist bereits {state}.",
+  already_rolled_back: "Die letzte Änderung von {variable} war schon zurückgenommen.",
   ordered: "{variable} wurde {after} später {state}.",
   rolled_back: "{after} später zurückgenommen: wieder {settings}.",
   accepted: "angenommen",
