@@ -16,6 +16,8 @@ test("many seeds give a table with intervals, and each seed opens at the state t
   const panel = page.getByRole("complementary", { name: "Measure" });
   const start = panel.getByRole("button", { name: "Run 10 seeds" });
   await expect(start).toBeEnabled(PATIENT);
+  await expect(panel.getByLabel("Up to, in s")).toHaveValue("10");
+  await panel.getByLabel("Up to, in s").fill("3");
   await start.press("Enter");
   await expect(panel.getByRole("progressbar", { name: "Seeds" })).toHaveAttribute(
     "aria-valuetext",

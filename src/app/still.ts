@@ -4,6 +4,14 @@
  */
 import type { RunStore } from "../view/index.ts";
 
+/** The still shows the default scenario. A link to anything else gets a neutral one. */
+export function neutraliseStill(hash: string): void {
+  if (/^#?\/?$|^#\/run\/learning-cluster(\?|$)/.test(hash)) return;
+  document.querySelector("#still .still-stage")?.remove();
+  const sentence = document.getElementById("still-sentence");
+  if (sentence !== null) sentence.textContent = "Loading…";
+}
+
 export function removeStillWhenLive(runStore: RunStore): void {
   const still = document.getElementById("still");
   if (still === null) return;

@@ -19,9 +19,8 @@ import { closeOnPhone, writeInputs } from "./words.ts";
 
 const COUNTS = [10, 30, 100] as const;
 const EVERY = "every";
-/** Where to measure when the open run has hardly begun. */
-const EARLY_US = 1_000_000;
-const USUAL_S = "10";
+/** The shortest default horizon: by then agents have reported their first accuracy. */
+const HORIZON_MIN_US = 10_000_000;
 
 export function SeedsTab() {
   const run = useStore(experimentStore, (state) => state.measure);
@@ -46,7 +45,7 @@ function SeedsForm({ figure, setFigure }: SeedsFormProps) {
   const title = useRun((open) => open.scenarioTitle);
   const inputs = useRunState((state) => state.assigns.timeline?.inputs.length ?? 0);
   const [count, setCount] = useState<number>(COUNTS[0]);
-  const [until, setUntil] = useState(momentShown);
+  const [until, setUntil] = useState(defaultHorizon);
   const [problem, setProblem] = useState<string | null>(null);
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -105,10 +104,10 @@ function SeedsForm({ figure, setFigure }: SeedsFormProps) {
   );
 }
 
-/** In whole milliseconds: a moment a person can type again. */
-function momentShown(): string {
+/** The moment shown, if that is late enough; in whole milliseconds, so that it can be typed again. */
+function defaultHorizon(): string {
   const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
-  return nowUs < EARLY_US ? USUAL_S : writeSeconds(Math.floor(nowUs / 1000) * 1000);
+  return writeSeconds(Math.max(HORIZON_MIN_US, Math.floor(nowUs / 1000) * 1000));
 }
 
 function MeasureResult({ run, figure }: { readonly run: MeasureRun; readonly figure: string | null }) {

@@ -19,6 +19,7 @@ import { useSession } from "./session-context.tsx";
 import { PlayControls, VirtualTime } from "./transport-bar.tsx";
 
 const TalkBar = lazy(async () => ({ default: (await import("../teach/talk-bar.tsx")).TalkBar }));
+const SlideStory = lazy(async () => ({ default: (await import("./slide-story.tsx")).SlideStory }));
 
 export function FrameBar({ frame }: { readonly frame: Exclude<Display["frame"], "page"> }) {
   return frame === "embed" ? <EmbedBar /> : <Presenter />;
@@ -90,6 +91,7 @@ function Presenter() {
       {deck === undefined ? null : (
         <Suspense fallback={null}>
           <TalkBar deck={deck} />
+          <SlideStory deck={deck} />
         </Suspense>
       )}
     </>

@@ -1,8 +1,8 @@
 /**
  * One place above the lens, always of the same height: first what this scenario is and what to try, after the first
- * intervention what came of it, in one sentence with the measured time. What a phone cuts off opens over the lens.
+ * intervention what came of it, in one sentence with the measured time. What does not fit opens over the lens.
  */
-import { lazy, Suspense, useState } from "react";
+import { lazy, type RefObject, Suspense, useLayoutEffect, useRef, useState } from "react";
 import { languageOf, type Outcome, useRun, useUi } from "../../view/index.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
@@ -14,9 +14,6 @@ export const FRONT_SENTENCE = "A fault-tolerant cluster of learning agents is ru
 /** What fits on one line of a usual window. */
 const LINE_CHARS = 80;
 
-/** What fits on the three lines of a phone. */
-const PHONE_CHARS = 110;
-
 const Offers = lazy(async () => ({ default: (await import("./offers.tsx")).Offers }));
 
 export function Headline() {
@@ -26,8 +23,11 @@ export function Headline() {
   const text = outcome?.text ?? headline;
   const [opened, setOpened] = useState("");
   const isWhole = opened === text;
+  const section = useRef<HTMLElement>(null);
+  const isClipped = useIsClipped(section, text);
   return (
     <section
+      ref={section}
       className="headline"
       data-whole={isWhole}
       aria-label="What this is, and what your last intervention did"
@@ -47,7 +47,7 @@ export function Headline() {
           )}
         </>
       )}
-      {text.length > PHONE_CHARS ? (
+      {isClipped || isWhole ? (
         <button
           type="button"
           className="headline-more icon-button"
@@ -62,12 +62,30 @@ export function Headline() {
   );
 }
 
+/** Whether the sentence has more lines than the headline shows. */
+function useIsClipped(section: RefObject<HTMLElement | null>, text: string): boolean {
+  const [isClipped, setIsClipped] = useState(false);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new text is measured again, maybe in a new element.
+  useLayoutEffect(() => {
+    const sentence = section.current?.querySelector(".headline-sentence, .headline-outcome > span");
+    if (!sentence) return;
+    // Glyphs may overhang a tight line by a pixel or two; a hidden line is far more.
+    const observer = new ResizeObserver(() =>
+      setIsClipped(sentence.scrollHeight > sentence.clientHeight + 4),
+    );
+    observer.observe(sentence);
+    return () => observer.disconnect();
+  }, [section, text]);
+  return isClipped;
+}
+
 function OutcomeSentence({ outcome }: { readonly outcome: Outcome }) {
   return (
     <p className="headline-outcome" data-pending={outcome.pending} role="status">
       <Icon name={outcome.pending ? "clock" : "check"} size={18} />
       <span>
-        <span className="headline-time data">{formatTime(outcome.atUs)}</span> {unbroken(outcome.text)}
+        <span className="headline-time data">{formatTime(outcome.eventAtUs ?? outcome.atUs)}</span>{" "}
+        {unbroken(outcome.text)}
       </span>
     </p>
   );

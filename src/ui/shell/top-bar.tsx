@@ -10,7 +10,7 @@ import { CompareButton } from "../compare/compare-button.tsx";
 import { LessonButton } from "../lessons/lesson-button.tsx";
 import { MeasureButton } from "../measure/measure-button.tsx";
 import { TeachButton } from "../teach/teach-button.tsx";
-import { IconButton } from "../widgets/button.tsx";
+import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { MakeRoom } from "../widgets/panel-button.tsx";
 import { useDismiss } from "../widgets/use-dismiss.ts";
@@ -49,6 +49,7 @@ export function TopBar() {
           <CompareButton />
           <TeachButton />
         </MakeRoom>
+        <PresentButton />
         <ShareButton />
         <ExportMenu />
         <OpenJournalButton />
@@ -64,6 +65,16 @@ export function TopBar() {
         />
       </div>
     </header>
+  );
+}
+
+function PresentButton() {
+  // What a link has locked stays locked.
+  const present = () => uiStore.setState(({ display }) => ({ display: { ...display, frame: "present" } }));
+  return (
+    <Button onPress={present} hint="Large text and no tools, for a projector">
+      Present
+    </Button>
   );
 }
 

@@ -67,6 +67,8 @@ function paintLane(context: Context, scene: LaneScene, palette: Palette, lane: L
   context.fillStyle = palette.line;
   context.fillRect(0, top + layout.laneHeight - 1, layout.width, 1);
   context.globalAlpha = server.status === "up" ? 1 : 0.55;
+  if (server.lastIndex < from && server.lastIndex < assigns.window.last)
+    paintBehind(context, scene, palette, lane);
   if (server.baseIndex >= from) paintCompacted(context, scene, palette, lane);
   for (let index = Math.max(from, server.baseIndex + 1); index <= Math.min(to, server.lastIndex); index++) {
     const cell = cellAt(server, index);
@@ -84,6 +86,21 @@ function paintLane(context: Context, scene: LaneScene, palette: Palette, lane: L
   paintProgressLines(context, scene, palette, lane);
   if (server.progress !== null && assigns.leader !== null) paintMarks(context, scene, palette, lane);
   context.globalAlpha = 1;
+}
+
+/** A log that ends left of the window has no cell in it: says where it ends. */
+function paintBehind(context: Context, { assigns, layout }: LaneScene, palette: Palette, lane: Lane): void {
+  const { lastIndex } = lane.server;
+  const behind = assigns.window.last - lastIndex;
+  context.font = `${AXIS_FONT_PX + 2}px ${palette.fontData}`;
+  context.textAlign = "left";
+  context.textBaseline = "middle";
+  context.fillStyle = palette.text;
+  context.fillText(
+    lastIndex === 0 ? "empty log" : `← log ends at ${lastIndex}, ${behind} behind`,
+    layout.left + 2,
+    lane.top + layout.cellTop + layout.cellHeight / 2,
+  );
 }
 
 /** Everything before the log as one block. */
