@@ -8,7 +8,8 @@ import { writePrometheus } from "./prometheus.ts";
 import { inBaseUnit, inRecordedUnit } from "./prometheus-names.ts";
 
 const run = openRun("learning-cluster", 5);
-run.advance(6_500_000, Number.POSITIVE_INFINITY);
+// Agents report their first accuracy after ten tasks, at about 20 s.
+run.advance(23_000_000, Number.POSITIVE_INFINITY);
 
 test.each([
   ["raft.leaderless_ms", "ms", "mabeam_raft_leaderless_ms", "mabeam_raft_leaderless_seconds", 1_000],
