@@ -199,4 +199,13 @@ export const CONSENSUS_DEFECTS: readonly PlantedDefect[] = [
     checker: "raft_leader_undisturbed",
     scenario: "registers",
   },
+  {
+    id: "raft_leaving_server_never_campaigns",
+    room: "consensus",
+    description:
+      "A server stops campaigning as soon as its log removes or demotes it, before that entry is committed.",
+    invariant: "R26",
+    checker: "raft_liveness",
+    scenario: "joint-consensus",
+  },
 ];

@@ -11,8 +11,8 @@ import { unreachable } from "../../base/index.ts";
 import { becomeLeader } from "./leader.ts";
 import { lastIndexOf, lastTermOf } from "./log.ts";
 import type { VoteReply, VoteRequest } from "./message.ts";
-import { isQuorum, isVoter } from "./quorum.ts";
-import { hasDefect, type RaftState, type Role } from "./raft-state.ts";
+import { configurationAt, isQuorum, isVoter } from "./quorum.ts";
+import { configurationBefore, hasDefect, type RaftState, type Role } from "./raft-state.ts";
 import {
   becomeFollower,
   drawElectionTimeout,
@@ -22,12 +22,26 @@ import {
   type Turn,
 } from "./turn.ts";
 
+/**
+ * A voter may campaign, and so may a server whose removal or demotion is not known to be committed (dissertation §4.2.2):
+ * the others may still need its vote, which it refuses them because its log is longer. Its own vote does not count then.
+ */
+function mayCampaign(state: RaftState): boolean {
+  const { config, configuration, configurationIndex, commitIndex, durable } = state;
+  if (isVoter(configuration, config.id)) return true;
+  if (configurationIndex <= commitIndex || hasDefect(config, "raft_leaving_server_never_campaigns"))
+    return false;
+  // A change begins only when the one before it is committed, so no older configuration can be in force.
+  const previous = configurationAt(durable.log, configurationIndex - 1, configurationBefore(state));
+  return isVoter(previous.configuration, config.id);
+}
+
 /** The election timer has run out (or a campaign is asked for): try a pre-vote. */
 export function campaign(turn: Turn): void {
   const { next, moment } = turn;
   drawElectionTimeout(turn);
   if (next.role.kind === "leader" || next.loss !== undefined) return;
-  if (!isVoter(next.configuration, next.config.id)) return;
+  if (!mayCampaign(next)) return;
   const startedUs = "startedUs" in next.role ? next.role.startedUs : moment.nowUs;
   if (!next.config.preVote || hasDefect(next.config, "raft_no_pre_vote")) {
     becomeCandidate(turn, startedUs);
@@ -128,6 +142,7 @@ export function takeVoteReply(turn: Turn, reply: VoteReply): void {
 function count(turn: Turn, from: number, granted: boolean): void {
   const { next } = turn;
   const { role, configuration, config } = next;
+  if (!isVoter(configuration, from)) return;
   if (role.kind !== "pre_candidate" && role.kind !== "candidate") return;
   if (role.ballots.some((ballot) => ballot.from === from)) return;
   const ballots = [...role.ballots, { from, granted }];

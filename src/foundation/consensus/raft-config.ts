@@ -30,6 +30,7 @@ export const RAFT_DEFECTS = [
   "raft_leaves_joint_early",
   "raft_changes_before_own_entry",
   "raft_no_pre_vote",
+  "raft_leaving_server_never_campaigns",
 ] as const;
 
 export type RaftDefect = (typeof RAFT_DEFECTS)[number];
