@@ -10,9 +10,10 @@ import {
   SESSION_TTL_US,
   SESSION_WINDOW,
 } from "../../../foundation/consensus/index.ts";
-import { AppendList } from "../memory/append-list.ts";
-import { AppendMap } from "../memory/append-map.ts";
 import { Cell } from "../memory/memory.ts";
+import { SmallMap } from "../memory/small-map.ts";
+import { CompactionHorizon } from "./compaction-horizon.ts";
+import { IndexWindow } from "./index-window.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
@@ -33,11 +34,21 @@ function isAmong(last: Performed | undefined, sequence: number): boolean {
   return false;
 }
 
+/** Sequences up to `staleUpTo` are refused whether they were performed or not, so their ranges become one. */
+function merged(last: Performed | undefined, staleUpTo: number): Performed | undefined {
+  if (last?.before === undefined) return last;
+  if (last.highest > staleUpTo) return { ...last, before: merged(last.before, staleUpTo) };
+  let { from } = last;
+  for (let one: Performed | undefined = last; one !== undefined; one = one.before)
+    from = Math.min(from, one.from);
+  return { ...last, from, sequence: last.highest, before: undefined };
+}
+
 /** Counts the commands to be performed along the applied sequence. */
 class Expected {
   /** By index: commands that should have been performed up to there. */
-  private readonly counts = new AppendList<number>();
-  private readonly sessions = new AppendMap<string, Performed>();
+  readonly counts = new IndexWindow<number>();
+  private readonly sessions = new SmallMap<string, Performed>();
   /** Log time. */
   private readonly timeUs = new Cell(0);
   readonly memory = [this.counts, this.sessions, this.timeUs];
@@ -74,7 +85,7 @@ class Expected {
       usedUs: nowUs,
       newest: Math.max(newest ?? sequence, sequence),
       highest: Math.max(last?.highest ?? sequence, sequence),
-      before: isNext ? last.before : last,
+      before: isNext ? last.before : merged(last, (newest ?? sequence) - SESSION_WINDOW),
     });
     return true;
   }
@@ -87,12 +98,14 @@ export const exactlyOnce = raftChecker(
     source: "Raft paper §8, dissertation §6.3",
     news: NEWS.commit,
   },
-  () => {
+  ({ nodes }) => {
     const expected = new Expected();
+    const horizon = new CompactionHorizon(nodes.length, [expected.counts]);
     return {
-      memory: expected.memory,
+      memory: [...expected.memory, horizon],
       inspect({ node, after, server }) {
         const { index, performed } = server.replicated;
+        horizon.observe(node.index, after.durable);
         for (let at = expected.length; at <= index; at++) {
           const entry = entryAt(after.durable.log, at);
           if (entry === undefined) return undefined;

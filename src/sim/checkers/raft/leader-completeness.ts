@@ -7,13 +7,16 @@
 
 import { lastIndexOf, termAt } from "../../../foundation/consensus/index.ts";
 import { AppendList } from "../memory/append-list.ts";
+import { Cell } from "../memory/memory.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
+/** Committed entries from index `from` up to the next run. One run a term or two, however long the log is. */
 interface Committed {
-  /** Term of the entry. */
+  readonly from: number;
+  /** Term of the entries. */
   readonly term: number;
-  /** Term in which its index was first declared committed; never decreases with the index. */
+  /** Term in which they were first declared committed; never decreases with the index. */
   readonly declaredIn: number;
 }
 
@@ -25,26 +28,29 @@ export const leaderCompleteness = raftChecker(
     news: NEWS.role | NEWS.decision,
   },
   () => {
-    /** By index; nothing has index 0. */
-    const committed = new AppendList<Committed>();
-    committed.push({ term: 0, declaredIn: 0 });
+    const runs = new AppendList<Committed>();
+    runs.push({ from: 0, term: 0, declaredIn: 0 });
+    const lastCommitted = new Cell(0);
     return {
-      memory: [committed],
+      memory: [runs, lastCommitted],
       inspect({ node, before, after }) {
         const { log } = after.durable;
         const isNew = after.role.kind === "leader" && before?.role.kind !== "leader";
         if (isNew) {
-          for (let index = committed.length - 1; index > log.baseIndex; index--) {
-            const { term, declaredIn } = committed.at(index) as Committed;
+          let run = runs.length - 1;
+          for (let index = lastCommitted.value; index > log.baseIndex; index--) {
+            if (index < (runs.at(run) as Committed).from) run--;
+            const { term, declaredIn } = runs.at(run) as Committed;
             if (declaredIn >= after.durable.term || termAt(log, index) === term) continue;
             const held = index > lastIndexOf(log) ? "does not have" : "has another entry instead of";
             return `${node.name}, new leader of term ${after.durable.term}, ${held} committed entry ${index}`;
           }
         }
-        for (let index = committed.length; index <= after.commitIndex; index++) {
-          const last = committed.at(index - 1) as Committed;
-          const next = { term: termAt(log, index) ?? 0, declaredIn: after.durable.term };
-          committed.push(next.term === last.term && next.declaredIn === last.declaredIn ? last : next);
+        for (let index = lastCommitted.value + 1; index <= after.commitIndex; index++) {
+          const last = runs.at(runs.length - 1) as Committed;
+          const next = { from: index, term: termAt(log, index) ?? 0, declaredIn: after.durable.term };
+          if (next.term !== last.term || next.declaredIn !== last.declaredIn) runs.push(next);
+          lastCommitted.value = index;
         }
         return undefined;
       },

@@ -16,38 +16,43 @@ import {
   type RaftLog,
   termAt,
 } from "../../../foundation/consensus/index.ts";
-import { AppendList } from "../memory/append-list.ts";
-import { AppendMap } from "../memory/append-map.ts";
 import { Cell } from "../memory/memory.ts";
+import { CompactionHorizon } from "./compaction-horizon.ts";
 import { isEqualEntry } from "./equal-entry.ts";
+import { IndexWindow } from "./index-window.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
 /** Entries by their names, each with the term of the one before it. Most indexes only ever have an entry of one term. */
 class Prefixes {
-  /** Of the first entry of each index, from 1. */
-  private readonly entries = new AppendList<LogEntry>();
-  private readonly termsBefore = new AppendList<number>();
-  private readonly others = new AppendMap<
-    readonly [term: number, index: number],
-    readonly [LogEntry, number]
-  >();
+  /** Of the first entry of each index. */
+  private readonly entries = new IndexWindow<LogEntry>(1);
+  private readonly termsBefore = new IndexWindow<number>(1);
+  private readonly others = new Cell<ReadonlyMap<string, readonly [LogEntry, number]>>(new Map());
   readonly memory = [this.entries, this.termsBefore, this.others];
 
   /** Learns of an entry; false when its name is known as that of another one, or behind another one. */
   agree(index: number, entry: LogEntry, termBefore: number): boolean {
-    const first = this.entries.at(index - 1);
+    if (index < this.entries.start) return true;
+    const first = this.entries.at(index);
     if (first === undefined) {
-      assert(index === this.entries.length + 1, "the prefix of an entry is known");
+      assert(index === this.entries.length, "the prefix of an entry is known");
       this.entries.push(entry);
       this.termsBefore.push(termBefore);
       return true;
     }
     if (first.term === entry.term)
-      return this.termsBefore.at(index - 1) === termBefore && isEqualEntry(first, entry);
-    const other = this.others.get([entry.term, index]);
-    if (other === undefined) this.others.set([entry.term, index], [entry, termBefore]);
+      return this.termsBefore.at(index) === termBefore && isEqualEntry(first, entry);
+    const name = `${entry.term}/${index}`;
+    const other = this.others.value.get(name);
+    if (other === undefined) this.others.value = new Map(this.others.value).set(name, [entry, termBefore]);
     return other === undefined || (other[1] === termBefore && isEqualEntry(other[0], entry));
+  }
+
+  forgetBefore(index: number): void {
+    this.entries.forgetBefore(index);
+    this.termsBefore.forgetBefore(index);
+    this.others.value = new Map(Array.from(this.others.value).filter(([, [entry]]) => entry.index >= index));
   }
 }
 
@@ -61,12 +66,14 @@ export const logMatching = raftChecker(
   ({ nodes }) => {
     const logs = nodes.map(() => new Cell(EMPTY_LOG));
     const prefixes = new Prefixes();
+    const horizon = new CompactionHorizon(nodes.length, [prefixes]);
     return {
-      memory: [...prefixes.memory, ...logs],
+      memory: [...prefixes.memory, horizon, ...logs],
       inspect({ node, after, before, news }) {
         const last = logs[node.index] as Cell<RaftLog>;
         const { log } = after.durable;
         if (log === last.value) return undefined;
+        horizon.observe(node.index, after.durable);
         const isAppended = before !== undefined && (news & NEWS.rewrite) === 0;
         const changed = isAppended ? lastIndexOf(before.durable.log) + 1 : firstDifference(last.value, log);
         const from = Math.max(changed, log.baseIndex + 1);

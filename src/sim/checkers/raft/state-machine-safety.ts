@@ -1,8 +1,9 @@
 /** R10: for each index, one entry is applied anywhere, ever. */
 
 import { entryAt, type LogEntry } from "../../../foundation/consensus/index.ts";
-import { AppendList } from "../memory/append-list.ts";
+import { CompactionHorizon } from "./compaction-horizon.ts";
 import { isEqualEntry } from "./equal-entry.ts";
+import { IndexWindow } from "./index-window.ts";
 import { NEWS } from "./news.ts";
 import { raftChecker } from "./raft-checker.ts";
 
@@ -13,13 +14,15 @@ export const stateMachineSafety = raftChecker(
     source: "Raft paper §5.4.3, figure 3",
     news: NEWS.commit,
   },
-  () => {
+  ({ nodes }) => {
     /** By index; undefined where it was applied before the checker began. */
-    const applied = new AppendList<LogEntry | undefined>();
+    const applied = new IndexWindow<LogEntry | undefined>();
+    const horizon = new CompactionHorizon(nodes.length, [applied]);
     return {
-      memory: [applied],
+      memory: [applied, horizon],
       inspect({ node, before, after }) {
         const { log, snapshot } = after.durable;
+        horizon.observe(node.index, after.durable);
         const isInstalled = before !== undefined && log.baseIndex > before.appliedIndex;
         const from = before === undefined || isInstalled ? (snapshot?.index ?? 0) : before.appliedIndex;
         for (let index = from + 1; index <= after.appliedIndex; index++) {
