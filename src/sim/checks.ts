@@ -32,9 +32,16 @@ export interface Checks {
   restore(captured: ChecksCapture): void;
 }
 
-export function createChecks(checkers: readonly Checker[], { nodes }: WorldView): Checks {
+export function createChecks(checkers: readonly Checker[], world: WorldView): Checks {
   // A view of their own: checkers share their readers with all who have the same.
-  return new SideBySide(checkers, { nodes });
+  return new SideBySide(checkers, {
+    nodes: world.nodes,
+    network: world.network,
+    // A restore replaces the list.
+    get inputs() {
+      return world.inputs;
+    },
+  });
 }
 
 class SideBySide implements Checks {

@@ -54,6 +54,8 @@ export interface Link {
   clog: Clog | undefined;
 }
 
+export type LinkState = Readonly<Pick<Link, "model" | "cut" | "lastArrivalUs" | "lost" | "weather" | "clog">>;
+
 /** Arrival time of a signal, or undefined when it is lost on the way. */
 export type Passage = number | undefined;
 
@@ -86,6 +88,20 @@ export class Network {
 
   link(from: number, to: number): Link {
     return this.rows[from]?.[to] ?? this.open(from, to);
+  }
+
+  /** The state of a link for an observer, which must not create one. */
+  peek(from: number, to: number): LinkState {
+    return (
+      this.rows[from]?.[to] ?? {
+        model: this.model,
+        cut: false,
+        lastArrivalUs: 0,
+        lost: 0,
+        weather: undefined,
+        clog: undefined,
+      }
+    );
   }
 
   /** The delay in µs of a signal that is being sent, or undefined when a cut or chance takes it. */

@@ -11,6 +11,7 @@ import { Run } from "../run.ts";
 import type { Parameters, Resources, Scenario } from "../scenario.ts";
 import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
 import { cureOf } from "./cure.ts";
+import { membershipStrike } from "./membership-strike.ts";
 import { Nemesis } from "./nemesis.ts";
 import { passTime, standstillOf } from "./pass-time.ts";
 import { carryOut } from "./strike.ts";
@@ -47,6 +48,7 @@ export function runSeed(options: SeedOptions): SeedOutcome {
   const { world } = run;
   const { seed, faultsUs, meanGapUs } = options;
   const nemesis = new Nemesis({ seed, meanGapUs, untilUs: faultsUs }, world.nodes.length);
+  carryOut(run, membershipStrike(world, faultsUs), faultsUs - 2);
   while (nemesis.nextUs < faultsUs && !run.stopped) {
     if (!passTime(run, nemesis.nextUs) || run.stopped) break;
     // The last fault has taken effect before the first cure.

@@ -13,6 +13,8 @@
  */
 
 import type { EventId, Node } from "../../kernel/index.ts";
+import type { InputRecord } from "../input.ts";
+import type { Network } from "../network.ts";
 import type { Gate } from "./gates.ts";
 import type { Memory } from "./memory/memory.ts";
 
@@ -26,6 +28,9 @@ export interface Violation {
 /** What a checker may look at. */
 export interface WorldView {
   readonly nodes: readonly Node[];
+  /** Liveness is promised only under conditions that these two tell; without them it is not judged. */
+  readonly network?: Pick<Network, "peek"> | undefined;
+  readonly inputs?: readonly InputRecord[] | undefined;
 }
 
 /** A checker at work in one world: the whole of what it knows can be captured and restored. */

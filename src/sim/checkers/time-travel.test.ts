@@ -58,13 +58,21 @@ describe.each(SCENARIOS.map(({ id }) => id))("the checkers of %s", (id) => {
     const other = new CheckedWorld(otherOptions);
     const first = new CheckedWorld(options);
     const nodes = Array.from(first.world.nodes);
-    const checks = createChecks(options.scenario.checkers, { nodes });
+    let watched = first.world;
+    const checks = createChecks(options.scenario.checkers, {
+      nodes,
+      network: { peek: (from, to) => watched.network.peek(from, to) },
+      get inputs() {
+        return watched.inputs;
+      },
+    });
     const beginning = checks.capture();
     first.world.observer = (node) => checks.afterEvent(node);
     first.runToEvent(events);
     expect(checks.states()).toEqual(end);
 
     checks.restore(beginning);
+    watched = other.world;
     nodes.splice(0, nodes.length, ...other.world.nodes);
     other.world.observer = (node) => {
       other.checks.afterEvent(node);

@@ -8,6 +8,7 @@ import type { InputRecord } from "../input.ts";
 import { type Parameters, type Resources, resolveParameters, type Scenario } from "../scenario.ts";
 import { consensusFive } from "../scenarios/consensus-five.ts";
 import { findScenario } from "../scenarios/index.ts";
+import { membershipChanges } from "../scenarios/membership-changes.ts";
 import { thousandNodes } from "../scenarios/thousand-nodes.ts";
 import { Member, type MemberOptions } from "./member.ts";
 
@@ -35,8 +36,9 @@ const LARGE = thousandNodes();
 export function findLargeScenario(id: string, nodes?: number): Result<Scenario> {
   if (id === LARGE.id) return { ok: true, value: nodes === undefined ? LARGE : thousandNodes(nodes) };
   if (id === consensusFive.id) return { ok: true, value: consensusFive };
+  if (id === membershipChanges.id) return { ok: true, value: membershipChanges };
   const found = findScenario(id);
-  return found.ok ? found : err(`${found.error}, ${LARGE.id}, ${consensusFive.id}`);
+  return found.ok ? found : err(`${found.error}, ${LARGE.id}, ${consensusFive.id}, ${membershipChanges.id}`);
 }
 
 /** The member an order describes; the host adds how buffers are carried. */

@@ -4,7 +4,7 @@ import { changeMembership, type MembershipChange } from "../../foundation/consen
 import { become, type Context, type Module, receiveWithin } from "../../kernel/index.ts";
 import type { ChildSpec } from "../../otp/index.ts";
 
-const STEWARD = "membership_steward";
+export const STEWARD = "membership_steward";
 
 /** Each step is one change of membership; `everyUs` lie between the end of one and the beginning of the next. */
 export type Rota = {

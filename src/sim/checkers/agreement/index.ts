@@ -1,8 +1,11 @@
 /** S1: offices that agree before they sell have one list of who got a unit, and it is never longer than the stock. */
 
+import type { LogState } from "../../../foundation/agreement/by-log.ts";
 import { type ProtocolName, readOffice, STRICT_PROTOCOLS } from "../../../foundation/agreement/index.ts";
+import type { OfficeState } from "../../../foundation/agreement/office-state.ts";
 import type { Checker } from "../checker.ts";
 import { Cell } from "../memory/memory.ts";
+import { livenessOf } from "../raft/liveness.ts";
 import { serviceChanges, serviceChecker } from "../services/service-checker.ts";
 
 type Office = NonNullable<ReturnType<typeof readOffice>>;
@@ -36,4 +39,9 @@ function oneBook(protocol: ProtocolName): Checker {
   );
 }
 
-export const AGREEMENT_CHECKERS: readonly Checker[] = STRICT_PROTOCOLS.map(oneBook);
+const officesLiveness = livenessOf({
+  name: "raft_log",
+  raftOf: (process) => (readOffice(process, "raft_log") as OfficeState<LogState> | undefined)?.core.raft,
+});
+
+export const AGREEMENT_CHECKERS: readonly Checker[] = [...STRICT_PROTOCOLS.map(oneBook), officesLiveness];

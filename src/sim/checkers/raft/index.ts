@@ -8,6 +8,7 @@ import { electionSafety } from "./election-safety.ts";
 import { exactlyOnce } from "./exactly-once.ts";
 import { leaderAppendOnly } from "./leader-append-only.ts";
 import { leaderCompleteness } from "./leader-completeness.ts";
+import { raftLiveness } from "./liveness.ts";
 import { logMatching } from "./log-matching.ts";
 import { onePendingConfiguration, removedLeaderStepsDown } from "./membership-rules.ts";
 import { indexOrder, noTruncationBelowCommit } from "./order.ts";
@@ -21,7 +22,7 @@ export type { DefectCase } from "./defects.ts";
 export { RAFT_DEFECT_CASES } from "./defects.ts";
 
 /**
- * All of them, in the order of the invariants R1 … R19, R21, R24, R25. Only R12 goes before R11: who has lost a committed entry
+ * All of them, in the order of the invariants R1 … R19, R21, R24 … R26. Only R12 goes before R11: who has lost a committed entry
  * has a log that ends too early, too.
  */
 export const RAFT_CHECKERS: readonly Checker[] = [
@@ -45,4 +46,5 @@ export const RAFT_CHECKERS: readonly Checker[] = [
   exactlyOnce,
   leaderUndisturbed,
   boundedMemory,
+  raftLiveness,
 ];

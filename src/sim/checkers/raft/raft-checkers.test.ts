@@ -27,7 +27,7 @@ const CALM_US = 1_500_000;
 function watchedStorm(seed: number, defects: readonly string[]): { cluster: Cluster; checks: Checks } {
   const watching: { checks?: Checks } = {};
   const cluster = runStorm(seed, defects, (storm) => {
-    const checks = createChecks(RAFT_CHECKERS, storm);
+    const checks = createChecks(RAFT_CHECKERS, { nodes: storm.nodes });
     watching.checks = checks;
     return {
       afterEvent: (node) => checks.afterEvent(node),
@@ -52,7 +52,9 @@ describe("in storms", () => {
       cluster.run(cluster.nowUs + CALM_US);
       expect([seed, checks.firstViolation]).toEqual([seed, undefined]);
       for (const { id, checked } of checks.states()) {
-        if (!id.endsWith("reads_are_current")) expect([id, checked > 100]).toEqual([id, true]);
+        // A storm has neither reads nor a network that the liveness checker could inspect.
+        if (!id.endsWith("reads_are_current") && id !== "raft_liveness")
+          expect([id, checked > 100]).toEqual([id, true]);
       }
       const leaders = new Set(cluster.nodes.map((node) => leaderOf(serverOf(node).raft)));
       expect([seed, leaders.size, leaders.has(null)]).toEqual([seed, 1, false]);
@@ -96,7 +98,7 @@ describe("in storms", () => {
 function calm(): { cluster: Cluster; checks: Checks; leader: Node; follower: Node } {
   const cluster = new Cluster({ seed: 7, clients: [0] });
   cluster.run(3_000_000);
-  const checks = createChecks(RAFT_CHECKERS, cluster);
+  const checks = createChecks(RAFT_CHECKERS, { nodes: cluster.nodes });
   for (const node of cluster.nodes) {
     node.ran = processOf(node);
     checks.afterEvent(node);
@@ -320,7 +322,10 @@ describe("a checker that is told only of the news it names", () => {
     ({ defect, seed }) => {
       const both: Checks[] = [];
       runStorm(seed, [defect], (storm) => {
-        both.push(createChecks(RAFT_CHECKERS, storm), createChecks(toldOfAll, storm));
+        both.push(
+          createChecks(RAFT_CHECKERS, { nodes: storm.nodes }),
+          createChecks(toldOfAll, { nodes: storm.nodes }),
+        );
         return {
           afterEvent(node) {
             for (const checks of both) checks.afterEvent(node);

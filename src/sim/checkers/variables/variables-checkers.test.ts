@@ -20,7 +20,7 @@ function watched(options: Partial<TeamOptions> = {}) {
     initialRate: 0.0005,
     ...options,
   });
-  const checks = createChecks(VARIABLE_CHECKERS, team);
+  const checks = createChecks(VARIABLE_CHECKERS, { nodes: team.nodes });
   team.observer = (node) => checks.afterEvent(node);
   team.run(3 * SECOND);
   return {
