@@ -9,6 +9,7 @@
  * - A missing fact is `null`, never an empty string or a zero that looks like a measurement.
  */
 
+import type { InputFacts } from "./input-facts.ts";
 import type { ClusterAssigns } from "./cluster-assigns.ts";
 import type { ConsensusAssigns } from "./consensus-assigns.ts";
 import type { DensityAssigns } from "./density-assigns.ts";
@@ -91,7 +92,7 @@ export type ProcessStatus = "waiting" | "ready" | "running" | "blocked" | "suspe
 export type ConsensusRole = "leader" | "candidate" | "follower" | "unknown";
 
 /** Always mounted: transport, narration, invariant lights, the invitation and its outcome. */
-export interface RunAssigns {
+export interface RunAssigns extends InputFacts {
   readonly scenario: string;
   readonly scenarioTitle: string;
   /** What this scenario is and what to try; null where the page's own opening sentence says it. */

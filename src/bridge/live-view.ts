@@ -11,9 +11,10 @@
 
 import type { BareWorld, Run, Timeline } from "../sim/index.ts";
 import type { AssignsByView, ViewName } from "./assigns.ts";
+import type { InputFacts } from "./input-facts.ts";
 
 /** How the run is being driven; the part of what the page shows that is not in the world. */
-export interface Driving {
+export interface Driving extends InputFacts {
   readonly playing: boolean;
   readonly speed: number;
   readonly untilUs: number | null;

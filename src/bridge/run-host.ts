@@ -13,11 +13,14 @@
 
 import { journalOf, parseAction, parseInputs, type Run } from "../sim/index.ts";
 import type { ViewName } from "./assigns.ts";
+import { checkPlan, type PlannedInput } from "./check-plan.ts";
+import { inputFacts } from "./input-facts.ts";
 import { Driver } from "./driver.ts";
 import type { FirstPicture } from "./first-picture.ts";
 import { createFrames, type Frames } from "./frames.ts";
 import { greet } from "./hello.ts";
 import { lastEventLines } from "./last-events.ts";
+import type { Driving } from "./live-view.ts";
 import { openSpec } from "./open-spec.ts";
 import type {
   Action,
@@ -116,10 +119,12 @@ export class RunHost implements WorkerApi {
     });
   }
 
-  async plan(coming: readonly InputRecord[]): Promise<Reply> {
+  async plan(coming: readonly PlannedInput[]): Promise<Reply> {
     return this.#withDriver((driver) => {
       const parsed = parseInputs(coming);
-      return parsed.ok ? driver.plan(parsed.value) : parsed;
+      if (!parsed.ok) return parsed;
+      const problem = checkPlan(driver.run.world, coming);
+      return problem === undefined ? driver.plan(parsed.value) : refuse(problem);
     });
   }
 
@@ -168,8 +173,11 @@ export class RunHost implements WorkerApi {
   }
 
   #post(): void {
-    if (this.#driver === undefined || this.#port === undefined || this.#halted) return;
-    const frame = this.#frames.take(this.#driver);
+    const driver = this.#driver;
+    if (driver === undefined || this.#port === undefined || this.#halted) return;
+    const { run, timeline } = driver;
+    const driving = (): Driving => ({ ...driver.driving(), ...inputFacts(run) });
+    const frame = this.#frames.take({ run, timeline, driving });
     if (frame !== undefined) this.#port.postMessage(frame.message, frame.transfer);
   }
 

@@ -72,10 +72,12 @@ export function readPhrase(text: string): Result<Action> {
 /** Reads the rest of a line: the action, and its duration if one is given. */
 export function readAction(cursor: Cursor): Result<Untimed> {
   const start = cursor.at;
+  const verb = cursor.peek()?.value;
   let closest: Grammar | undefined;
   let isHeadRead = false;
   for (const grammar of GRAMMARS) {
     const { spec, phrase, head } = grammar;
+    if (typeof head[0] === "string" && head[0] !== verb) continue;
     const { failedAt } = cursor;
     const fields: Fields = { kind: spec.kind, target: EXAMPLE_TARGETS.world, ...phrase.when };
     cursor.at = start;

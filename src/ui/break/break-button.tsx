@@ -2,6 +2,7 @@
 import { lazy, Suspense } from "react";
 import { toggleBreak, uiStore, useUi } from "../../view/index.ts";
 import { PanelButton } from "../widgets/panel-button.tsx";
+import { useSkippedNotice } from "./skipped-notice.ts";
 
 const BreakPanel = lazy(async () => ({ default: (await import("./break-panel.tsx")).BreakPanel }));
 
@@ -22,6 +23,7 @@ export function BreakButton() {
 
 /** Its place in the frame. */
 export function BreakRoom() {
+  useSkippedNotice();
   return useUi((state) => state.breakOpen) ? <Suspense fallback={null}>{<BreakPanel />}</Suspense> : null;
 }
 

@@ -34,6 +34,17 @@ describe("a form means a sentence, or says what is missing", () => {
   ])("%#", (one, sentence) => {
     expect(means(one)).toBe(sentence);
   });
+  test("a proposal begins with a variable and a value of the scenario, and takes decimal commas", () => {
+    const first = draftOf(faultOf("propose"), "n3", [{ name: "batch_size", example: 128 }]);
+    expect(means(first)).toBe("now: propose batch_size = 128");
+    expect(means({ ...first, at: "5,5 s", values: { value: "0,5" } })).toBe("at 5.5 s: propose batch_size = 0.5");
+  });
+  test("a plan file is decoded, and one over the limits is refused", async () => {
+    const utf16 = new Uint8Array([0xff, 0xfe, ...Buffer.from("at 1 s: crash n1\r", "utf16le")]);
+    expect(await faultKit.readFile(new Blob([utf16]))).toEqual({ ok: true, value: "at 1 s: crash n1\n" });
+    const long = await faultKit.readFile(new Blob(["at 1 s: crash n1\n".repeat(10_001)]));
+    expect(long).toEqual({ ok: false, error: expect.stringContaining("limit of 10,000 inputs") });
+  });
   test("no target, a moment that has passed, a wrong number", () => {
     expect(means(draft("pause_node"))).toContain("Which node?");
     expect(means(draft("pause_node", { target: "n3", at: "1" }))).toContain("has passed");
@@ -141,8 +152,8 @@ describe("the panel", () => {
         [
           "plan",
           [
-            { atUs: 5_000_000, action: { kind: "cut_link", target: "n1-n2" } },
-            { atUs: 8_000_000, action: { kind: "heal_link", target: "n1-n2" } },
+            { atUs: 5_000_000, action: { kind: "cut_link", target: "n1-n2" }, line: 1 },
+            { atUs: 8_000_000, action: { kind: "heal_link", target: "n1-n2" }, line: 1 },
           ],
         ],
       ]),

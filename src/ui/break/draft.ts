@@ -4,6 +4,7 @@
  *
  * Invariant: a draft knows no fault by name; it is made from the parameters of the palette.
  */
+import type { VariableSuggestion } from "../../bridge/input-facts.ts";
 import type { Action, FaultFacts, FaultKit, FaultParameter } from "../../view/index.ts";
 
 export interface Draft {
@@ -31,9 +32,8 @@ export type Meaning =
 
 /** What every fault of the whole network names as its target. */
 const WHOLE = "network";
-const SECOND_US = 1_000_000;
 
-export function draftOf(fault: FaultFacts, selection: string | null): Draft {
+export function draftOf(fault: FaultFacts, selection: string | null, variables: readonly VariableSuggestion[] = []): Draft {
   const values = Object.fromEntries(
     fault.parameters.map((parameter) => [
       parameter.name,
@@ -48,6 +48,12 @@ export function draftOf(fault: FaultFacts, selection: string | null): Draft {
     fault.id !== "crash_node"
   )
     values[first.name] = textOf(first.initial);
+  if (fault.target === "variable") {
+    const variable = variables.find(({ name }) => name === selection) ?? variables[0];
+    for (const { name, type } of fault.parameters)
+      if (type.is === "value" && variable !== undefined) values[name] = String(variable.example);
+    return { fault, target: variable?.name ?? "", values, at: "", lasting: "" };
+  }
   return { fault, target: fits(fault, selection) ? (selection ?? "") : "", values, at: "", lasting: "" };
 }
 
@@ -75,16 +81,19 @@ export function meaningOf(kit: FaultKit, draft: Draft, nowUs: number): Meaning {
     return {
       ok: false,
       isUnfinished: true,
-      error: `Which ${fault.target}? Select one, or write ${EXAMPLE[fault.target]}.`,
+      error:
+        fault.target === "variable"
+          ? "Which variable? The field lists those of this scenario, if it has any."
+          : `Which ${fault.target}? Select one, or write ${EXAMPLE[fault.target]}.`,
     };
   const given = fault.parameters.filter(({ name }) => (draft.values[name] ?? "").trim() !== "");
   const values = Object.fromEntries(
-    given.map((parameter) => [parameter.name, readValue(parameter, draft.values[parameter.name] ?? "")]),
+    given.map((parameter) => [parameter.name, readValue(kit, parameter, draft.values[parameter.name] ?? "")]),
   );
   const made = kit.make(fault, target, values);
   if (!made.ok) return made;
-  const atUs = timeOf(draft.at);
-  const forUs = timeOf(draft.lasting);
+  const atUs = timeOf(kit, draft.at);
+  const forUs = timeOf(kit, draft.lasting);
   if (Number.isNaN(atUs) || Number.isNaN(forUs))
     return { ok: false, error: "Times are seconds, such as 2.5; empty is now, or until something ends it." };
   if (atUs !== null && atUs <= nowUs)
@@ -102,15 +111,15 @@ export const EXAMPLE: Readonly<Record<FaultFacts["target"], string>> = {
   link: "n1-n2, or n1>n2 for one way",
   process: "<n3.17>, or n3:consensus by its name",
   module: "job_worker, or n3/job_worker",
-  variable: "learning_rate",
+  variable: "",
   world: "",
 };
 
 /** Null for an empty field, NaN for one that is no time. */
-function timeOf(text: string): number | null {
+function timeOf(kit: FaultKit, text: string): number | null {
   if (text.trim() === "") return null;
-  const us = Math.round(Number(text.replace(/\s*s$/, "")) * SECOND_US);
-  return us >= 0 ? us : Number.NaN;
+  const us = kit.parseTime(text);
+  return us.ok ? us.value : Number.NaN;
 }
 
 /** Lists with commas, lists of lists with bars between them. */
@@ -120,11 +129,11 @@ function textOf(value: FaultParameter["initial"]): string {
   return value.map((item) => (Array.isArray(item) ? item.join(" ") : item)).join(isNested ? " | " : ", ");
 }
 
-function readValue({ type }: FaultParameter, text: string): unknown {
+function readValue(kit: FaultKit, { type }: FaultParameter, text: string): unknown {
   const words = (part: string): readonly string[] => part.split(/[\s,]+/).filter(Boolean);
   switch (type.is) {
     case "number":
-      return Number(text);
+      return kit.parseNumber(text, type.isWhole) ?? Number.NaN;
     case "nodes":
     case "links":
     case "settings":
@@ -132,11 +141,7 @@ function readValue({ type }: FaultParameter, text: string): unknown {
     case "groups":
       return text.split("|").map(words);
     case "value":
-      return text === "true" || text === "false"
-        ? text === "true"
-        : Number.isFinite(Number(text))
-          ? Number(text)
-          : text;
+      return text === "true" || text === "false" ? text === "true" : (kit.parseNumber(text) ?? text);
     default:
       return text;
   }

@@ -1,6 +1,6 @@
 /** The fields of one fault: its target, its parameters with units and limits, when, and for how long. */
 import { type ReactNode, useId } from "react";
-import { type FaultKit, type FaultParameter, useAssigns } from "../../view/index.ts";
+import { type FaultKit, type FaultParameter, useAssigns, useRun } from "../../view/index.ts";
 import { type Draft, EXAMPLE } from "./draft.ts";
 
 interface FaultFieldsProps {
@@ -117,12 +117,14 @@ function TargetInput({
 }: Pick<TextInputProps, "id" | "onType"> & { readonly draft: Draft }) {
   const nodes = useAssigns("stage", (stage) => stage.order);
   const list = useId();
+  const variables = useRun((run) => run.variables) ?? [];
   const kind = draft.fault.target;
+  const names = kind === "variable" ? variables.map(({ name }) => name) : kind === "node" ? nodes : null;
   return (
     <>
       <TextInput id={id} text={draft.target} placeholder={EXAMPLE[kind]} list={list} onType={onType} />
       <datalist id={list}>
-        {kind === "node" ? (nodes ?? []).map((node) => <option key={node} value={node} />) : null}
+        {names?.map((name) => <option key={name} value={name} />)}
       </datalist>
     </>
   );
@@ -159,7 +161,7 @@ function hintOf({ type }: FaultParameter): string {
     case "links":
       return "n1-n2, n3>n1";
     case "settings":
-      return "momentum=0.95";
+      return "name=value";
     default:
       return "";
   }

@@ -35,7 +35,7 @@ export function PaletteTab({ kit }: { readonly kit: FaultKit }) {
     const fault = kit.faults.find(({ id }) => id === wanted);
     if (fault === undefined) return;
     setFamily(fault.family);
-    setDraft(draftOf(fault, uiStore.getState().selection));
+    setDraft(firstDraft(fault));
     uiStore.setState({ wantedFault: null });
   }, [kit, wanted]);
   const show = (value: Family) => {
@@ -62,7 +62,7 @@ export function PaletteTab({ kit }: { readonly kit: FaultKit }) {
                 className="break-fault"
                 aria-expanded={fault.id === draft?.fault.id}
                 onClick={() =>
-                  setDraft(fault.id === draft?.fault.id ? null : draftOf(fault, uiStore.getState().selection))
+                  setDraft(fault.id === draft?.fault.id ? null : firstDraft(fault))
                 }
               >
                 <span className="break-fault-title">{fault.title}</span>
@@ -76,6 +76,10 @@ export function PaletteTab({ kit }: { readonly kit: FaultKit }) {
       </ul>
     </>
   );
+}
+
+function firstDraft(fault: FaultFacts): Draft {
+  return draftOf(fault, uiStore.getState().selection, runStore.getState().assigns.run?.variables);
 }
 
 const CLASS_OF = { said: "break-sentence", missing: "break-missing", wrong: "break-problem" } as const;

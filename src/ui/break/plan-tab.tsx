@@ -5,29 +5,36 @@
  * Invariant: the text follows the run until somebody edits it; from then on it is theirs until applied or dropped.
  */
 import { useId, useMemo, useRef, useState } from "react";
-import { type FaultKit, useAssigns, useRun } from "../../view/index.ts";
+import { type FaultKit, runStore, useAssigns, useRun } from "../../view/index.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
 
+const DONE_SHOWN_MAX = 100;
+
 export function PlanTab({ kit }: { readonly kit: FaultKit }) {
   const session = useSession();
   const id = useId();
-  const inputs = useAssigns("timeline", (timeline) => timeline.inputs) ?? [];
-  const nowUs = useRun((run) => run.nowUs) ?? 0;
+  const { inputs, pastCount } = useInputs();
   const [edited, setEdited] = useState<string | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
-  const coming = inputs.filter(({ atUs }) => atUs > nowUs);
-  const ahead = useMemo(() => kit.write(kit.ofInputs(coming)), [kit, coming]);
+  const lines = useMemo(() => inputs.map((input) => `${kit.sentence(input)}\n`), [kit, inputs]);
+  const ahead = useMemo(() => lines.slice(pastCount).join(""), [lines, pastCount]);
   const apply = async () => {
     const plan = kit.read(edited ?? ahead);
     if (!plan.ok) return setProblem(plan.error);
+    const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
     const late = plan.value.find(({ atUs }) => atUs <= nowUs);
     if (late !== undefined)
-      return setProblem(`“${kit.sentence(late)}”: that has passed, it is ${formatTime(nowUs)}.`);
+      return setProblem(`line ${late.line}: “${kit.sentence(late)}”: that has passed, it is ${formatTime(nowUs)}.`);
     setProblem(null);
-    if (await session.plan(kit.compile(plan.value))) setEdited(null);
+    if (await session.plan(plan.value)) setEdited(null);
+  };
+  const load = async (file: File) => {
+    const text = await kit.readFile(file);
+    setProblem(text.ok ? null : `${file.name}: ${text.error}`);
+    if (text.ok) setEdited(text.value);
   };
   return (
     <>
@@ -68,30 +75,40 @@ export function PlanTab({ kit }: { readonly kit: FaultKit }) {
         <Button
           disabled={inputs.length === 0}
           onPress={() =>
-            saveFile("plan.txt", new Blob([kit.write(kit.ofInputs(inputs))], { type: "text/plain" }))
+            saveFile("plan.txt", new Blob([lines.join("")], { type: "text/plain" }))
           }
         >
           Save as text
         </Button>
-        <LoadButton onText={setEdited} />
+        <LoadButton onFile={(file) => void load(file)} />
       </div>
     </>
   );
 }
 
-/** What has been done in this branch; each line leads to the moment before it. */
+/** The inputs of this branch in order of time, and how many of them are past. */
+function useInputs() {
+  const inputs = useAssigns("timeline", (timeline) => timeline.inputs) ?? [];
+  const firstComing = useRun(({ nowUs }) => inputs.findIndex(({ atUs }) => atUs > nowUs)) ?? 0;
+  return { inputs, pastCount: firstComing === -1 ? inputs.length : firstComing };
+}
+
+/** The past inputs of this branch, done or skipped; each line leads to the moment before it. */
 function DoneList({ kit }: { readonly kit: FaultKit }) {
   const session = useSession();
-  const inputs = useAssigns("timeline", (timeline) => timeline.inputs) ?? [];
-  const nowUs = useRun((run) => run.nowUs) ?? 0;
-  const done = inputs.filter(({ atUs }) => atUs <= nowUs);
-  if (done.length === 0) return <p className="break-hint">Nothing has been done to this run so far.</p>;
+  const { inputs, pastCount } = useInputs();
+  const skipped = useRun((run) => run.skipped) ?? [];
+  if (pastCount === 0) return <p className="break-hint">Nothing has been done to this run so far.</p>;
+  const first = Math.max(0, pastCount - DONE_SHOWN_MAX);
+  const reasons = new Map(skipped.map(({ index, reason }) => [index, reason]));
+  const rows = inputs.slice(first, pastCount).map((input, i) => ({ input, index: first + i }));
   return (
     <>
-      <h3 className="break-label">Done</h3>
+      <h3 className="break-label">
+        So far{first > 0 ? ` (the last ${DONE_SHOWN_MAX} of ${pastCount})` : ""}
+      </h3>
       <ol className="break-done">
-        {done.map((input, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: inputs have no other name than their place.
+        {rows.map(({ input, index }) => (
           <li key={index}>
             <button
               type="button"
@@ -99,6 +116,7 @@ function DoneList({ kit }: { readonly kit: FaultKit }) {
               onClick={() => void session.transport({ kind: "seek", us: input.atUs - 1 })}
             >
               {kit.sentence(input)}
+              {reasons.has(index) ? <span className="break-skipped"> Skipped: {reasons.get(index)}</span> : null}
             </button>
           </li>
         ))}
@@ -107,7 +125,7 @@ function DoneList({ kit }: { readonly kit: FaultKit }) {
   );
 }
 
-function LoadButton({ onText }: { readonly onText: (text: string) => void }) {
+function LoadButton({ onFile }: { readonly onFile: (file: File) => void }) {
   const file = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -118,10 +136,10 @@ function LoadButton({ onText }: { readonly onText: (text: string) => void }) {
         accept=".txt,text/plain"
         hidden
         aria-label="A plan as text"
-        onChange={async (event) => {
+        onChange={(event) => {
           const chosen = event.currentTarget.files?.[0];
           event.currentTarget.value = "";
-          if (chosen !== undefined) onText(await chosen.text());
+          if (chosen !== undefined) onFile(chosen);
         }}
       />
     </>
