@@ -42,3 +42,18 @@ test("a fault now, painted, and planned as sentences; the link brings all of it 
   await waitForRun(page, (run) => run.nowUs === 6_000_000 && run.hashAtUs === 6_000_000);
   expect((await readRun(page))?.hash).toBe(hash);
 });
+
+test("an impossible action is skipped in a link and refused in a plan", async ({ page }) => {
+  await openPage(page, "#/run/seven-trainers?seed=7&t=2&do=1:kill:n9");
+  await expect(page.getByText(/Skipped “crash node n9”.*nodes are n1 to n7/)).toBeVisible();
+  await page.keyboard.press("d");
+  const panel = page.getByRole("complementary", { name: "Break" });
+  await panel.getByRole("button", { name: "Load", exact: true }).click();
+  await panel.getByRole("button", { name: /^Propose/ }).click();
+  await expect(panel.getByRole("status")).toHaveText("now: propose batch_size = 128");
+  await panel.getByRole("tab", { name: "Plan" }).click();
+  await expect(panel.getByRole("listitem")).toContainText("Skipped: there is no node");
+  await panel.getByLabel("To come, a sentence a line").fill("- At 5s: Crash N1.\nat 3 s: kill n1:concensus");
+  await panel.getByRole("button", { name: "Apply" }).click();
+  await expect(page.getByText(/line 2: .*the nearest is "n1:consensus"/)).toBeVisible();
+});

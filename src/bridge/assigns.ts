@@ -9,11 +9,11 @@
  * - A missing fact is `null`, never an empty string or a zero that looks like a measurement.
  */
 
-import type { InputFacts } from "./input-facts.ts";
 import type { ClusterAssigns } from "./cluster-assigns.ts";
 import type { ConsensusAssigns } from "./consensus-assigns.ts";
 import type { DensityAssigns } from "./density-assigns.ts";
 import type { EventsAssigns } from "./events-assigns.ts";
+import type { InputFacts } from "./input-facts.ts";
 import type { InspectorAssigns } from "./inspector-assigns.ts";
 import type { MarketAssigns } from "./market-assigns.ts";
 import type { TelemetryAssigns, VariablesAssigns } from "./platform-assigns.ts";

@@ -4,7 +4,8 @@ import { expect, it } from "vitest";
 import { openRun } from "../testkit/sim/open-run.ts";
 import { checkPlan } from "./check-plan.ts";
 
-const crash = (target: string, atUs = 1_000_000) => ({ atUs, action: { kind: "crash_node", target } }) as const;
+const crash = (target: string, atUs = 1_000_000) =>
+  ({ atUs, action: { kind: "crash_node", target } }) as const;
 
 it("names the first wrong line, also when a later line comes earlier in time", () => {
   const { world } = openRun("two-halves", 1);

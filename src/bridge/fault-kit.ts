@@ -1,5 +1,8 @@
 /** The palette of faults and the language of plans, for the page; only to be fetched on demand. */
 
+import { decodeText, err, INPUT_LIMITS, ok, type Result } from "../base/index.ts";
+import { planTooLarge, readPlanLines } from "../sim/faults/plan-text.ts";
+import { parseNumber, parseTime } from "../sim/faults/quantities.ts";
 import {
   bridge,
   chain,
@@ -11,9 +14,6 @@ import {
   makeFault,
   writeFault,
 } from "../sim/index.ts";
-import { decodeText, err, INPUT_LIMITS, ok, type Result } from "../base/index.ts";
-import { planTooLarge, readPlanLines } from "../sim/faults/plan-text.ts";
-import { parseNumber, parseTime } from "../sim/faults/quantities.ts";
 import type { PlannedInput } from "./check-plan.ts";
 
 export type { FaultFacts, FaultParameter } from "../sim/index.ts";
@@ -31,7 +31,9 @@ const SHAPES = {
 function readInputs(text: string): Result<readonly PlannedInput[]> {
   const lines = readPlanLines(text);
   if (!lines.ok) return lines;
-  const inputs = lines.value.flatMap(({ line, fault }) => compilePlan([fault]).map((input) => ({ ...input, line })));
+  const inputs = lines.value.flatMap(({ line, fault }) =>
+    compilePlan([fault]).map((input) => ({ ...input, line })),
+  );
   return ok(inputs.sort((a, b) => a.atUs - b.atUs));
 }
 
@@ -45,7 +47,8 @@ async function readPlanFile(file: Blob): Promise<Result<string>> {
     return err("the file could not be read; choose it again");
   }
   // A short file is shown even when it is wrong, so that it can be corrected in place.
-  const lines = text.split("\n", INPUT_LIMITS.inputs + 1).length > INPUT_LIMITS.inputs ? readPlanLines(text) : undefined;
+  const lines =
+    text.split("\n", INPUT_LIMITS.inputs + 1).length > INPUT_LIMITS.inputs ? readPlanLines(text) : undefined;
   return lines?.ok === false ? lines : ok(text);
 }
 

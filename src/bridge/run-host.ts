@@ -14,11 +14,11 @@
 import { journalOf, parseAction, parseInputs, type Run } from "../sim/index.ts";
 import type { ViewName } from "./assigns.ts";
 import { checkPlan, type PlannedInput } from "./check-plan.ts";
-import { inputFacts } from "./input-facts.ts";
 import { Driver } from "./driver.ts";
 import type { FirstPicture } from "./first-picture.ts";
 import { createFrames, type Frames } from "./frames.ts";
 import { greet } from "./hello.ts";
+import { inputFacts } from "./input-facts.ts";
 import { lastEventLines } from "./last-events.ts";
 import type { Driving } from "./live-view.ts";
 import { openSpec } from "./open-spec.ts";

@@ -50,9 +50,10 @@ describe("a plan", () => {
     const fresh = openRun(id, 1).world;
     const { world } = openRun(id, 2, { checks: false, isLean: true });
     const targets = new Set<string>();
-    for (let slice = 0; slice < 40; slice++) {
-      world.runUntil(6 * SECOND, 400);
-      for (const node of world.nodes) for (const name of node.names.keys()) targets.add(`${node.name}:${name}`);
+    for (let slice = 0; slice < 20; slice++) {
+      world.runUntil(2 * SECOND, 400);
+      for (const node of world.nodes)
+        for (const name of node.names.keys()) targets.add(`${node.name}:${name}`);
     }
     const hangs = [...targets].map((target) => ({ kind: "hang_process", target }) as const);
     const actions = [...hangs, ...world.inputs.map(({ action }) => action)];

@@ -50,7 +50,10 @@ const TYPED: Readonly<Record<string, readonly string[]>> = {
     "at 1 s: set learning_rate to .05",
     "at 1 s: propose learning_rate = 005E-2",
   ],
-  'at 1 s: propose optimizer = "adam"': ["at 1 s: propose optimizer = “adam”", "at 1 s: propose optimizer=adam"],
+  'at 1 s: propose optimizer = "adam"': [
+    "at 1 s: propose optimizer = “adam”",
+    "at 1 s: propose optimizer=adam",
+  ],
   'at 1 s: propose note = "No. #1"': ["at 1 s: propose note = ‘No. #1’ # remark"],
   "at 1 s: propose a = 5 together with b = 0.9 and c = 7": ["at 1 s: propose a=05 together with b=0,9, c=07"],
   "at 1 s: cut off n1, n2": ["at 1 s: cut n1 and n2 off from the rest", "at 1 s: partition n1,n2"],
@@ -73,7 +76,9 @@ describe("a typed plan", () => {
     // The page prints the name and value of a proposal without quotes, so they have to be words.
     const action = fc
       .oneof(...ACTION_SPECS.map((spec) => actionOf(spec)))
-      .filter((one) => one.kind !== "propose" || (one.target === "learning_rate" && typeof one.value !== "string"));
+      .filter(
+        (one) => one.kind !== "propose" || (one.target === "learning_rate" && typeof one.value !== "string"),
+      );
     fc.assert(
       fc.property(action, (one) => {
         expect(readPhrase(describeAction(one))).toEqual({ ok: true, value: one });

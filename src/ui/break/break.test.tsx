@@ -37,7 +37,9 @@ describe("a form means a sentence, or says what is missing", () => {
   test("a proposal begins with a variable and a value of the scenario, and takes decimal commas", () => {
     const first = draftOf(faultOf("propose"), "n3", [{ name: "batch_size", example: 128 }]);
     expect(means(first)).toBe("now: propose batch_size = 128");
-    expect(means({ ...first, at: "5,5 s", values: { value: "0,5" } })).toBe("at 5.5 s: propose batch_size = 0.5");
+    expect(means({ ...first, at: "5,5 s", values: { value: "0,5" } })).toBe(
+      "at 5.5 s: propose batch_size = 0.5",
+    );
   });
   test("a plan file is decoded, and one over the limits is refused", async () => {
     const utf16 = new Uint8Array([0xff, 0xfe, ...Buffer.from("at 1 s: crash n1\r", "utf16le")]);

@@ -33,7 +33,11 @@ export type Meaning =
 /** What every fault of the whole network names as its target. */
 const WHOLE = "network";
 
-export function draftOf(fault: FaultFacts, selection: string | null, variables: readonly VariableSuggestion[] = []): Draft {
+export function draftOf(
+  fault: FaultFacts,
+  selection: string | null,
+  variables: readonly VariableSuggestion[] = [],
+): Draft {
   const values = Object.fromEntries(
     fault.parameters.map((parameter) => [
       parameter.name,

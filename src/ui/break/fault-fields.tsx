@@ -124,7 +124,9 @@ function TargetInput({
     <>
       <TextInput id={id} text={draft.target} placeholder={EXAMPLE[kind]} list={list} onType={onType} />
       <datalist id={list}>
-        {names?.map((name) => <option key={name} value={name} />)}
+        {names?.map((name) => (
+          <option key={name} value={name} />
+        ))}
       </datalist>
     </>
   );

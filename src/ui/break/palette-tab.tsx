@@ -61,9 +61,7 @@ export function PaletteTab({ kit }: { readonly kit: FaultKit }) {
                 type="button"
                 className="break-fault"
                 aria-expanded={fault.id === draft?.fault.id}
-                onClick={() =>
-                  setDraft(fault.id === draft?.fault.id ? null : firstDraft(fault))
-                }
+                onClick={() => setDraft(fault.id === draft?.fault.id ? null : firstDraft(fault))}
               >
                 <span className="break-fault-title">{fault.title}</span>
                 <span className="break-hint">{fault.what}</span>

@@ -27,7 +27,9 @@ export function PlanTab({ kit }: { readonly kit: FaultKit }) {
     const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
     const late = plan.value.find(({ atUs }) => atUs <= nowUs);
     if (late !== undefined)
-      return setProblem(`line ${late.line}: “${kit.sentence(late)}”: that has passed, it is ${formatTime(nowUs)}.`);
+      return setProblem(
+        `line ${late.line}: “${kit.sentence(late)}”: that has passed, it is ${formatTime(nowUs)}.`,
+      );
     setProblem(null);
     if (await session.plan(plan.value)) setEdited(null);
   };
@@ -74,9 +76,7 @@ export function PlanTab({ kit }: { readonly kit: FaultKit }) {
         </Button>
         <Button
           disabled={inputs.length === 0}
-          onPress={() =>
-            saveFile("plan.txt", new Blob([lines.join("")], { type: "text/plain" }))
-          }
+          onPress={() => saveFile("plan.txt", new Blob([lines.join("")], { type: "text/plain" }))}
         >
           Save as text
         </Button>
@@ -116,7 +116,9 @@ function DoneList({ kit }: { readonly kit: FaultKit }) {
               onClick={() => void session.transport({ kind: "seek", us: input.atUs - 1 })}
             >
               {kit.sentence(input)}
-              {reasons.has(index) ? <span className="break-skipped"> Skipped: {reasons.get(index)}</span> : null}
+              {reasons.has(index) ? (
+                <span className="break-skipped"> Skipped: {reasons.get(index)}</span>
+              ) : null}
             </button>
           </li>
         ))}
