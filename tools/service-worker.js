@@ -1,33 +1,36 @@
-// The service worker of the built page: everything the page consists of is kept, so a second visit needs no network.
+// The service worker of the built page. It precaches the build, so a second visit needs no network.
 //
 // Invariants
-// - A version is kept whole or not at all, under a name of its own; what is shown is one version, never a mixture.
-// - A new version waits until the person asks for it: it takes over at the message "activate", or when no page of the
-//   old one is open any more.
+// - A version is cached whole or not at all, in a cache of its own; a page is never a mixture of two versions.
+// - A new version waits for the message "activate", or until no tab of the old one is open. The exception is an old
+//   version whose cache is broken: its page cannot start, so it could never send the message.
+// - Only the page and the files of a build are answered; everything else in the folder goes to the network.
 //
-// The build puts version and files in the place of the two constants (tools/page-plugins.mjs).
+// The build replaces the two constants (tools/page-plugins.mjs).
 const version = "development";
 /** Paths relative to this file. */
 const files = ["./"];
 
 /**
- * What of a service worker's global scope is used here.
+ * The parts of a service worker's global scope that are used here.
  *
  * @typedef {{ request: Request, data: unknown, waitUntil(work: Promise<unknown>): void, respondWith(answer: Promise<Response>): void }} WorkerEvent
- * @typedef {{ registration: { scope: string }, skipWaiting(): Promise<void>, addEventListener(type: string, listener: (event: WorkerEvent) => void): void }} Scope
+ * @typedef {{ url: string, navigate(url: string): Promise<unknown> }} Tab
+ * @typedef {{ claim(): Promise<void>, matchAll(options: { type: "window" }): Promise<Tab[]> }} Clients
+ * @typedef {{ registration: { scope: string }, clients: Clients, skipWaiting(): Promise<void>, addEventListener(type: string, listener: (event: WorkerEvent) => void): void }} Scope
  */
 const scope = /** @type {Scope} */ (/** @type {unknown} */ (self));
 
+const folder = scope.registration.scope;
 const prefix = "mabeam-live ";
-const name = prefix + version;
+// Caches belong to the origin, which may host several copies of the app.
+const name = `${prefix}${version} ${folder}`;
+/** Files here have a content hash in their name, so any cached copy is the right one. */
+const hashedFolder = "assets/";
 
-scope.addEventListener("install", (event) => {
-  event.waitUntil(caches.open(name).then((cache) => cache.addAll(files)));
-});
+scope.addEventListener("install", (event) => event.waitUntil(install()));
 
-scope.addEventListener("activate", (event) => {
-  event.waitUntil(dropOthers());
-});
+scope.addEventListener("activate", (event) => event.waitUntil(activate()));
 
 scope.addEventListener("message", (event) => {
   if (event.data === "activate") void scope.skipWaiting();
@@ -35,22 +38,84 @@ scope.addEventListener("message", (event) => {
 
 scope.addEventListener("fetch", (event) => {
   const { request } = event;
-  if (request.method === "GET" && request.url.startsWith(scope.registration.scope))
-    event.respondWith(answer(request));
+  if (request.method !== "GET" || !request.url.startsWith(folder)) return;
+  const path = request.url.slice(folder.length).replace(/[?#].*/, "");
+  const file = path === "" || path === "index.html" ? "./" : path;
+  if (files.includes(file) || file.startsWith(hashedFolder)) event.respondWith(answer(file, request));
 });
 
+async function install() {
+  // The HTTP cache may still hold the previous page, and so may a CDN. After a failed install the browser tries again
+  // at the next visit.
+  const page = await fetch("./", { cache: "reload" });
+  if (!page.ok || !(await assetsOf(page.clone())).every((asset) => files.includes(asset)))
+    throw new Error("The host's index.html does not belong to this version yet.");
+  const requests = files
+    .filter((file) => file !== "./")
+    .map((file) => new Request(file, { cache: file.startsWith(hashedFolder) ? "default" : "reload" }));
+  const cache = await caches.open(name);
+  await cache.addAll(requests);
+  await cache.put("./", page);
+  const [oldest] = await otherVersions();
+  if (oldest?.isBroken) await scope.skipWaiting();
+}
+
+async function activate() {
+  const others = await otherVersions();
+  await scope.clients.claim();
+  const tabs = await scope.clients.matchAll({ type: "window" });
+  // Other tabs still run an old version and may load its lazy chunks, which the host no longer has.
+  const unused = others.filter(({ isBroken }) => isBroken || tabs.length <= 1);
+  await Promise.all(unused.map(({ cacheName }) => caches.delete(cacheName)));
+  // Not awaited: a navigation waits for this activation to end.
+  if (others[0]?.isBroken) for (const tab of tabs) tab.navigate(reloadUrl(tab.url)).catch(() => {});
+}
+
 /**
+ * Navigating to the same address would only scroll to its fragment, so the query is changed.
+ *
+ * @param {string} address
+ * @returns {string}
+ */
+function reloadUrl(address) {
+  const url = new URL(address);
+  url.searchParams.set("updated", version);
+  return url.href;
+}
+
+/**
+ * @param {string} file
  * @param {Request} request
  * @returns {Promise<Response>}
  */
-async function answer(request) {
-  const cache = await caches.open(name);
-  const wanted = request.mode === "navigate" ? "./" : request;
-  return (await cache.match(wanted, { ignoreSearch: true, ignoreVary: true })) ?? fetch(request);
+async function answer(file, request) {
+  const where = file.startsWith(hashedFolder) ? {} : { cacheName: name };
+  return (await caches.match(file, { ...where, ignoreVary: true })) ?? fetch(request);
 }
 
-async function dropOthers() {
-  const names = await caches.keys();
-  const others = names.filter((other) => other.startsWith(prefix) && other !== name);
-  await Promise.all(others.map((other) => caches.delete(other)));
+/**
+ * The other cached versions of this folder, oldest first. A cache is broken when its page needs a file that it lacks.
+ * Activation deletes all broken caches, so the oldest one can be broken only if it is that of the active worker.
+ *
+ * @returns {Promise<{ cacheName: string, isBroken: boolean }[]>}
+ */
+async function otherVersions() {
+  const versions = [];
+  for (const cacheName of await caches.keys()) {
+    if (!cacheName.startsWith(prefix) || cacheName === name) continue;
+    const match = (/** @type {string} */ file) => caches.match(file, { cacheName, ignoreVary: true });
+    const page = await match("./");
+    if (page === undefined) continue;
+    const assets = await Promise.all((await assetsOf(page)).map(match));
+    versions.push({ cacheName, isBroken: assets.includes(undefined) });
+  }
+  return versions;
+}
+
+/**
+ * @param {Response} page
+ * @returns {Promise<string[]>} the hashed files that the page refers to
+ */
+async function assetsOf(page) {
+  return (await page.text()).match(/(?<="\.\/)assets\/[^"]+/g) ?? [];
 }

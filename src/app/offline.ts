@@ -14,19 +14,23 @@ export async function keepOffline(uiStore: UiStore): Promise<void> {
   // A private window, a policy or a test may refuse or answer with nothing: the page then works with network only.
   const registration = await register(serviceWorker);
   if (registration === undefined) return;
-  const offer = (): void => {
-    const { waiting } = registration;
-    if (waiting === null || serviceWorker.controller === null) return;
-    const press = (): void => {
+  const press = (): void => {
+    // Another tab may have activated the new version already.
+    if (registration.waiting === null) location.reload();
+    else {
       serviceWorker.addEventListener("controllerchange", () => location.reload(), { once: true });
-      waiting.postMessage("activate");
-    };
-    addNotice(uiStore, "info", READY, { label: "Use it", press });
+      registration.waiting.postMessage("activate");
+    }
   };
+  const offer = (): void => {
+    if (registration.waiting !== null && serviceWorker.controller !== null)
+      addNotice(uiStore, "info", READY, { label: "Use it", press });
+  };
+  const watchInstall = (): void => registration.installing?.addEventListener("statechange", offer);
   offer();
-  registration.addEventListener("updatefound", () => {
-    registration.installing?.addEventListener("statechange", offer);
-  });
+  // The browser looks for an update at each navigation, so an install may be under way by now.
+  watchInstall();
+  registration.addEventListener("updatefound", watchInstall);
 }
 
 async function register(container: ServiceWorkerContainer): Promise<ServiceWorkerRegistration | undefined> {

@@ -1,0 +1,154 @@
+/** Deploying a new build on a host that sends `max-age=600`, as GitHub Pages does. */
+
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, type Page, test } from "playwright/test";
+import { serviceWorkerFor, withPolicy } from "../tools/page-plugins.mjs";
+import { waitForRun } from "./page.ts";
+import { DIST, StaticHost } from "./static-host.ts";
+
+const RUN = "#/run/supervision-basics?t=1";
+const RELEASED_WORKER = new URL("../fixtures/released/service-worker-0e92253.js", import.meta.url);
+
+const host = new StaticHost();
+host.headers = { "cache-control": "max-age=600" };
+let address = "";
+let builds = "";
+
+test.use({ serviceWorkers: "allow" });
+test.setTimeout(120_000);
+test.beforeEach(async () => {
+  builds = mkdtempSync(join(tmpdir(), "builds-"));
+  address = await host.start();
+});
+test.afterEach(() => {
+  host.stop();
+  rmSync(builds, { recursive: true });
+});
+
+/** Deploys a copy of dist/ in which every script has another name, as after a change to the sources. */
+function deploy(label: string, worker: "current" | "released" = "current"): string {
+  const root = join(builds, label);
+  cpSync(DIST, root, { recursive: true });
+  const scripts = readdirSync(join(root, "assets")).filter((file) => file.endsWith(".js"));
+  const names = new RegExp(scripts.map((file) => file.replaceAll(".", "\\.")).join("|"), "g");
+  const renamed = (text: string): string => text.replace(names, (file) => `${label}.${file}`);
+  for (const file of scripts) {
+    const path = join(root, "assets", file);
+    writeFileSync(join(root, "assets", renamed(file)), renamed(readFileSync(path, "utf8")));
+    rmSync(path);
+  }
+  const html = readFileSync(join(root, "index.html"), "utf8")
+    .replace(/<meta http-equiv="Content-Security-Policy"[^>]*>/, "")
+    .replace("<html", `<html data-build="${label}"`);
+  writeFileSync(join(root, "index.html"), withPolicy(renamed(html)));
+  const current = serviceWorkerFor(root);
+  const constants = /const version = .*?const files = .*?\];/s;
+  const released = readFileSync(RELEASED_WORKER, "utf8").replace(
+    constants,
+    constants.exec(current)?.[0] ?? "",
+  );
+  writeFileSync(join(root, "sw.js"), worker === "current" ? current : released);
+  host.root = root;
+  return root;
+}
+
+async function expectRunning(page: Page, label: string): Promise<void> {
+  await expect(page.locator("html")).toHaveAttribute("data-build", label, { timeout: 60_000 });
+  await waitForRun(page, (run) => run.nowUs === 1_000_000);
+}
+
+/** Opens the page and installs its service worker without the page's own delay. */
+async function firstVisit(page: Page): Promise<void> {
+  await page.goto(address + RUN);
+  await page.evaluate(async () => {
+    await navigator.serviceWorker.register("./sw.js");
+    await navigator.serviceWorker.ready;
+  });
+  await page.reload();
+}
+
+/** Makes the browser look for an update now; resolves to the state in which the install ends. */
+function update(page: Page): Promise<string> {
+  return page.evaluate(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    await registration.update();
+    const worker = registration.installing ?? registration.waiting;
+    while (worker?.state === "installing")
+      await new Promise((resolve) => worker.addEventListener("statechange", resolve, { once: true }));
+    return worker?.state ?? "redundant";
+  });
+}
+
+/** Stands for the ten minutes passing. */
+async function expireHttpCache(page: Page): Promise<void> {
+  await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+}
+
+const useIt = (page: Page) => page.getByRole("button", { name: "Use it" }).click({ timeout: 60_000 });
+
+test("a new version comes when asked for and outlasts the HTTP cache; another tab keeps the old one", async ({
+  page,
+  context,
+}) => {
+  deploy("old");
+  await firstVisit(page);
+  const other = await context.newPage();
+  await other.goto(address + RUN);
+  deploy("new");
+  expect(await update(page)).toBe("installed");
+  await expectRunning(page, "old");
+  await useIt(page);
+  await expectRunning(page, "new");
+  await expireHttpCache(page);
+  await page.reload();
+  await expectRunning(page, "new");
+
+  await expectRunning(other, "old");
+  await other.keyboard.press("e");
+  await expect(other.getByRole("tab", { name: "Answers" }), "a lazy chunk of the old build").toBeVisible();
+  await useIt(other);
+  await expectRunning(other, "new");
+});
+
+test("a visitor whose cache the released service worker broke recovers without doing anything", async ({
+  page,
+}) => {
+  deploy("first", "released");
+  await firstVisit(page);
+  deploy("second", "released");
+  await update(page);
+  await Promise.all([page.waitForEvent("load", { timeout: 60_000 }), useIt(page)]);
+  await expireHttpCache(page);
+  await page.reload();
+  await expect(page.getByRole("status")).toContainText("Reload to try again");
+
+  deploy("fixed");
+  await page.reload();
+  await expectRunning(page, "fixed");
+  expect(await page.evaluate(() => caches.keys())).toHaveLength(1);
+});
+
+test("a new service worker is not installed with the old page, as a CDN may serve it", async ({ page }) => {
+  const old = deploy("old");
+  await firstVisit(page);
+  const root = deploy("new");
+  const html = readFileSync(join(root, "index.html"));
+  cpSync(join(old, "index.html"), join(root, "index.html"));
+  expect(await update(page)).toBe("redundant");
+  writeFileSync(join(root, "index.html"), html);
+  expect(await update(page)).toBe("installed");
+});
+
+test("another page in the folder is not answered with the app", async ({ page }) => {
+  const root = deploy("only");
+  writeFileSync(join(root, "notes.html"), "<h1>Notes</h1>");
+  await firstVisit(page);
+  await page.goto(`${address}notes.html`);
+  await expect(page.getByRole("heading")).toHaveText("Notes");
+  host.stop();
+  await expireHttpCache(page);
+  await page.goto(`${address}index.html${RUN}`);
+  await expectRunning(page, "only");
+});
