@@ -17,6 +17,7 @@ import { crowdGoals } from "./crowd.mjs";
 import { renewed } from "./document.mjs";
 import { measurePage, PAGES } from "./lighthouse.mjs";
 import { liveGoals } from "./live.mjs";
+import { memoryGoals } from "./memory.mjs";
 import { spacetimeGoals } from "./spacetime.mjs";
 
 /**
@@ -77,6 +78,7 @@ function measurements(browser, url) {
     { name: "Live", measure: () => liveGoals(browser, url) },
     { name: "Space-time", measure: () => spacetimeGoals(browser, url) },
     { name: "Crowd", measure: () => crowdGoals(browser, url) },
+    { name: "Memory", measure: () => memoryGoals(browser, url) },
     { name: "Axe", measure: async () => [await axeGoal()] },
     ...PAGES.map((page) => ({
       name: `Page: ${page.name}`,

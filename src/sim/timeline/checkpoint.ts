@@ -1,7 +1,7 @@
 /** A checkpoint: a run at one moment, with what is needed to find it and to know what it weighs. */
 
-import { snapshotBytes } from "../../kernel/index.ts";
 import type { Run, RunCapture } from "../run.ts";
+import { captureBytes } from "./capture-bytes.ts";
 
 /** A place in a run. Steps name it exactly; the time may lie after the last step, while nothing happens. */
 export interface Moment {
@@ -19,12 +19,6 @@ export interface Checkpoint extends Moment {
   /** Estimated bytes beside what it shares with the checkpoint before it. */
   readonly bytes: number;
 }
-
-/** Samples, notes, lists of the capture itself. */
-const FIXED_BYTES = 4_096;
-const FLIGHT_BYTES = 160;
-const TAIL_BYTES = 200;
-const WORD_BYTES = 8;
 
 export function momentOf(run: Run): Moment {
   return { nowUs: run.world.nowUs, steps: run.world.steps };
@@ -56,15 +50,5 @@ export function takeCheckpoint(run: Run, previous: Checkpoint | undefined, work:
 
 /** The same checkpoint weighed against another one before it. */
 export function weighAgainst(checkpoint: Checkpoint, previous: Checkpoint | undefined): Checkpoint {
-  return { ...checkpoint, bytes: bytesBeside(checkpoint.capture, previous?.capture) };
-}
-
-function bytesBeside(capture: RunCapture, other: RunCapture | undefined): number {
-  let bytes = FIXED_BYTES + FLIGHT_BYTES * capture.flights.flights.length;
-  for (const { words, payloads } of capture.traces) {
-    bytes += words.byteLength + WORD_BYTES * payloads.length + TAIL_BYTES;
-  }
-  bytes += WORD_BYTES * (capture.samples.length + capture.domain.chunks.length + capture.domain.tail.length);
-  for (const [i, node] of capture.world.nodes.entries()) bytes += snapshotBytes(node, other?.world.nodes[i]);
-  return bytes;
+  return { ...checkpoint, bytes: captureBytes(checkpoint.capture, previous?.capture) };
 }

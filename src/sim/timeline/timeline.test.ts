@@ -239,10 +239,10 @@ describe("undo", () => {
 
 describe("checkpoints", () => {
   test("stay within the budget, and what was given up is counted", () => {
-    const timeline = open("learning-cluster", 5, 100, 1_500_000);
+    const timeline = open("learning-cluster", 5, 100, 3_000_000);
     timeline.advance(6 * S, ALL);
     const { bytes, thinned, checkpoints } = timeline.recording();
-    expect(bytes).toBeLessThanOrEqual(1_500_000);
+    expect(bytes).toBeLessThanOrEqual(3_000_000);
     expect(thinned).toBeGreaterThan(0);
     expect(checkpoints).toBeGreaterThan(1);
     go(timeline, toTime(S));

@@ -1,19 +1,26 @@
 /**
- * A map kept as the list of its settings, for keys that come and stay: capturing it is capturing the list.
+ * A map kept as the list of its settings, for keys that keep coming: capturing it is capturing the list.
  *
- * A key that is set again adds to the list once between two captures. A restore reads the list again from its beginning, which
- * is a millisecond for ten thousand settings.
+ * A key that is set again adds to the list once between two captures. A restore reads the list again from its beginning.
+ *
+ * Invariants
+ * - The newest `KEYS_KEPT` keys, by when they were first set, are always there, and at most twice as many. A checker must
+ *   treat a missing key as unknown.
+ * - Which keys are there depends on the settings alone, not on when captures were taken.
  */
 
 import { Rows, type TableKey } from "../../../kernel/index.ts";
 import { AppendList } from "./append-list.ts";
 import type { Captured, Memory } from "./memory.ts";
 
+export const KEYS_KEPT = 2_048;
+
 export class AppendMap<K extends TableKey, V> implements Memory {
   /** Keys and values in turns. */
-  private readonly settings = new AppendList<K | V>();
+  private settings = new AppendList<K | V>();
   /** Where the value of a key stands. */
   private index = new Rows<number>();
+  private keyCount = 0;
 
   get(key: K): V | undefined {
     const at = this.index.get(key);
@@ -27,9 +34,24 @@ export class AppendMap<K extends TableKey, V> implements Memory {
   set(key: K, value: V): void {
     const at = this.index.get(key);
     if (at !== undefined && this.settings.amend(at, value)) return;
+    if (at === undefined && this.keyCount === 2 * KEYS_KEPT) this.forgetOldest();
+    if (at === undefined) this.keyCount++;
     this.index.set(key, this.settings.length + 1);
     this.settings.push(key);
     this.settings.push(value);
+  }
+
+  /** Starts a new list, because captures share the old one. */
+  private forgetOldest(): void {
+    const entries: [K, V][] = [];
+    for (let i = 0; i < this.settings.length; i += 2) {
+      const key = this.settings.at(i) as K;
+      const value = this.get(key) as V;
+      if (this.index.delete(key)) entries.push([key, value]);
+    }
+    this.settings = new AppendList();
+    this.keyCount = 0;
+    for (const [key, value] of entries.slice(-KEYS_KEPT)) this.set(key, value);
   }
 
   capture(): Captured {
@@ -39,8 +61,11 @@ export class AppendMap<K extends TableKey, V> implements Memory {
   restore(captured: Captured): void {
     this.settings.restore(captured as ReturnType<AppendList<K | V>["capture"]>);
     this.index = new Rows();
+    this.keyCount = 0;
     for (let i = 0; i < this.settings.length; i += 2) {
-      this.index.set(this.settings.at(i) as K, i + 1);
+      const key = this.settings.at(i) as K;
+      if (!this.index.has(key)) this.keyCount++;
+      this.index.set(key, i + 1);
     }
   }
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { AppendList } from "./append-list.ts";
-import { AppendMap } from "./append-map.ts";
+import { AppendMap, KEYS_KEPT } from "./append-map.ts";
 import { Cell, captureAll, type Memory, restoreAll } from "./memory.ts";
 import { SmallMap } from "./small-map.ts";
 
@@ -113,5 +113,39 @@ describe("captures share", () => {
     expect(map.capture()).toBe(first);
     map.set("a", 2);
     expect(map.capture()).not.toBe(first);
+  });
+});
+
+describe("an AppendMap in a long run", () => {
+  const keys = Array.from({ length: 5 * KEYS_KEPT + 7 }, (_, key) => key);
+  const keptOf = (map: AppendMap<number, number>): number[] => keys.filter((key) => map.has(key));
+
+  /** Sets every key twice, with `between` in between. */
+  function filled(between: (map: AppendMap<number, number>, key: number) => void): AppendMap<number, number> {
+    const map = new AppendMap<number, number>();
+    for (const key of keys) {
+      map.set(key, 0);
+      between(map, key);
+      map.set(key, key + 1);
+    }
+    return map;
+  }
+
+  it("keeps the newest keys only, and the same ones with and without time travel", () => {
+    const plain = filled(() => {});
+    expect(keptOf(plain)).toEqual(keys.slice(-KEYS_KEPT - 7));
+    const travelled = filled((map, key) => {
+      if (key % 500 === 0) map.restore(map.capture());
+    });
+    expect(keys.map((key) => travelled.get(key))).toEqual(keys.map((key) => plain.get(key)));
+  });
+
+  it("has forgotten keys again after a restore", () => {
+    let early: unknown;
+    const map = filled((current, key) => {
+      if (key === 2) early = current.capture();
+    });
+    map.restore(early);
+    expect(keptOf(map)).toEqual([0, 1, 2]);
   });
 });
