@@ -73,3 +73,16 @@ test("on a phone picture and questions share the page", async ({ page }) => {
   const isWider = await page.evaluate(() => document.documentElement.scrollWidth > innerWidth);
   expect(isWider).toBe(false);
 });
+
+test("the prediction screen shows no answer, and the run shows each node's batch size", async ({ page }) => {
+  await openPage(page, "#/?lesson=seven-trainers");
+  await expect(page.getByRole("main")).toContainText("7 nodes up");
+  await expect(page.getByRole("main")).not.toContainText("4 of 7");
+  await expect(page.locator(".headline")).toBeHidden();
+  await panel(page).getByRole("button", { name: "I’d rather watch" }).click();
+  const sizes = panel(page)
+    .getByRole("table", { name: /Batch size/ })
+    .getByRole("cell");
+  await panel(page).getByRole("button", { name: "Show the result now" }).click();
+  await expect(sizes).toHaveText(["128", "128", "128", "128"], { timeout: 120_000 });
+});

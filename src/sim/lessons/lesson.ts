@@ -162,6 +162,16 @@ export interface Lesson {
   /** What one needs to know to make a prediction: two or three sentences. */
   readonly setting: Text;
   readonly run: LessonRun;
+  /** Where the run rests while predictions are made, if its first moment already shows an answer. */
+  readonly predictUs?: number;
+  /** A value that nodes change during the run, shown beside it. `figure` holds the millisecond at which each does. */
+  readonly nodeValues?: {
+    readonly title: Text;
+    readonly nodes: readonly string[];
+    readonly before: number;
+    readonly after: number;
+    readonly figure: string;
+  };
   /** Said while the run goes, from this moment on. */
   readonly captions: readonly { readonly atUs: number; readonly text: Text }[];
   readonly gates: readonly Gate[];

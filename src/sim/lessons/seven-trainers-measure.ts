@@ -11,6 +11,7 @@ import type { Measured, OpenRun } from "./lesson.ts";
 const scenario = "seven-trainers";
 export const CHANGE_US = 1_600_000;
 export const END_US = 3_200_000;
+export const DEAD_IN_RUN = 3;
 const NODES = 7;
 const US_PER_MS = 1_000;
 const STEP_US = 20_000;
@@ -47,21 +48,29 @@ export function measureSevenTrainers(open: OpenRun): Measured {
   agreed.advance(END_US, Number.POSITIVE_INFINITY);
   let dead = 1;
   let run = agreed;
+  let switchedAt: readonly number[] = [];
   for (; dead < NODES; dead++) {
     run = open({ scenario, inputs: inputsWith(dead) });
     run.advance(END_US, Number.POSITIVE_INFINITY);
+    if (dead === DEAD_IN_RUN) switchedAt = trainersOf(run).map(firstChangedMs);
     if (!isChanged(run)) break;
   }
   return {
     told: mixedSteps(told),
     agreed: mixedSteps(agreed),
     commit,
+    switchedAt,
     dead: dead - 1,
     leftOut: trainersOf(run).reduce(
       (sum, { steps }) => sum + steps.filter(([, size]) => size === 0).length,
       0,
     ),
   };
+}
+
+function firstChangedMs({ steps }: Trainer): number {
+  const step = steps.find(([, size]) => size === 128)?.[0] ?? Number.POSITIVE_INFINITY;
+  return (step * STEP_US) / US_PER_MS;
 }
 
 export function trainersOf({ world }: Run): readonly Trainer[] {

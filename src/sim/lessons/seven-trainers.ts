@@ -3,6 +3,7 @@
 import type { Lesson, LessonRun } from "./lesson.ts";
 import {
   CHANGE_US,
+  DEAD_IN_RUN,
   END_US,
   inputsWith,
   isChanged,
@@ -14,7 +15,7 @@ import {
 const run: LessonRun = {
   scenario: "seven-trainers",
   seed: 1,
-  inputs: inputsWith(3),
+  inputs: inputsWith(DEAD_IN_RUN),
   fromUs: 1_100_000,
   untilUs: END_US,
   speed: 0.2,
@@ -36,6 +37,14 @@ export const sevenTrainersLesson: Lesson = {
     de: "Jeder trainiert alle 20 ms einen Schritt, und ein Schritt taugt nur, wenn alle dieselbe Batch-Größe hatten. Nachrichten brauchen 8 ms und mehr; n7 hört alles 60 ms später. Eine Änderung kann man allen sagen, oder sie vereinbaren: als Eintrag in einem Log, das eine Mehrheit hat, mit dem Augenblick, ab dem er gilt.",
   },
   run,
+  predictUs: 800_000,
+  nodeValues: {
+    title: { en: "Batch size on each running node", de: "Batch-Größe auf jedem laufenden Knoten" },
+    nodes: ["n1", "n2", "n3", "n7"],
+    before: 64,
+    after: 128,
+    figure: "switchedAt",
+  },
   captions: [
     {
       atUs: 1_100_000,
@@ -123,6 +132,11 @@ export const sevenTrainersLesson: Lesson = {
           de: "Eine Mehrheit von sieben sind vier: 7 − 4 = 3.",
         },
       },
+    },
+    switchedAt: {
+      title: { en: "First step with the new batch size", de: "Erster Schritt mit der neuen Batch-Größe" },
+      unit: "ms",
+      band: [2_200, 3_200],
     },
     leftOut: {
       title: { en: "Steps left out by three that are alone", de: "Schritte, die drei Übrige auslassen" },

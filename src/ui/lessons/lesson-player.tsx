@@ -12,7 +12,8 @@ import { readGuesses } from "./guess.ts";
 import { useLesson, useText } from "./lesson-context.ts";
 import { LessonExplanation } from "./lesson-explanation.tsx";
 import { LessonHunts } from "./lesson-hunts.tsx";
-import { openLessonRun, useIsAway, WayBack } from "./lesson-run.tsx";
+import { openLessonRun, runToPredict, useIsAway, WayBack } from "./lesson-run.tsx";
+import { NodeValues } from "./node-values.tsx";
 import { type Measurement, useMeasured } from "./use-measured.ts";
 
 const STEPS = ["predict", "run", "explain"] as const;
@@ -30,7 +31,7 @@ export function LessonPlayer({ kit }: { readonly kit: LessonKit }) {
     if (step !== null) return undefined;
     let isWaiting = true;
     // The address then holds the run as well as the lesson. Who has gone on meanwhile is not called back.
-    void openLessonRun(session, lesson.run, false).then((isOpen) => {
+    void openLessonRun(session, runToPredict(lesson), false).then((isOpen) => {
       if (isOpen && isWaiting) go({ step: "predict" });
     });
     return () => {
@@ -41,7 +42,7 @@ export function LessonPlayer({ kit }: { readonly kit: LessonKit }) {
   useEffect(() => heading.current?.focus(), [shown]);
   return (
     <>
-      <ol className="lesson-steps">
+      <ol className="lesson-steps" data-step={shown}>
         {STEPS.map((name, i) => (
           <li key={name} aria-current={name === shown ? "step" : undefined}>
             {`${i + 1} ${words[name]}`}
@@ -53,6 +54,7 @@ export function LessonPlayer({ kit }: { readonly kit: LessonKit }) {
       </h3>
       {shown === "predict" ? <Predict /> : null}
       {step === "run" ? <Running measurement={measurement} /> : null}
+      {step === "explain" ? <NodeValues figures={measurement.figures} /> : null}
       {step === "explain" ? <LessonExplanation kit={kit} measurement={measurement} /> : null}
     </>
   );
@@ -115,6 +117,7 @@ function Running({ measurement: { done, of, error, figures } }: { readonly measu
       <p className="lesson-caption" aria-live="polite">
         <Terms text={text(caption?.text ?? lesson.setting)} language={language} />
       </p>
+      <NodeValues figures={figures} />
       <LessonHunts />
       <p className="lesson-hint">
         {error ?? (figures === null ? `${words.measuring}: ${done} / ${of} ${words.seeds}` : "")}

@@ -2,6 +2,7 @@
 import {
   addNotice,
   type LensId,
+  type Lesson,
   type LessonRun,
   type Session,
   uiStore,
@@ -19,6 +20,11 @@ export function openLessonRun(session: Session, run: LessonRun, isPlaying: boole
   const settings = { ...(parameters && { parameters }), ...(defects && { defects }) };
   const place = { lens: lens as LensId, selection, atUs: fromUs, untilUs, speed, inputs };
   return session.openLink({ scenario, seed, ...settings, ...place }, isPlaying);
+}
+
+/** The lesson's run, resting at a moment that gives no answer away. */
+export function runToPredict({ run, predictUs = run.fromUs }: Lesson): LessonRun {
+  return { ...run, fromUs: predictUs };
 }
 
 /** Whether another run than the lesson's is in the picture. */

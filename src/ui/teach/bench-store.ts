@@ -30,6 +30,8 @@ export interface DraftQuestion {
 export interface Bench {
   readonly tab: BenchTab;
   readonly title: string;
+  /** Shown above every question. */
+  readonly intro: string;
   readonly questions: readonly DraftQuestion[];
   readonly lock: readonly Lock[];
   readonly hide: readonly Part[];
@@ -44,6 +46,7 @@ export interface Bench {
 export const EMPTY_BENCH: Bench = {
   tab: "questions",
   title: "",
+  intro: "",
   questions: [],
   lock: ["faults", "seed", "scenario"],
   hide: [],

@@ -60,6 +60,7 @@ export function ClassQuestions({ sheet, language }: Props) {
         <ClassCode id={id} sheet={sheet} gates={lesson.gates} work={work} words={words} />
       ) : (
         <>
+          {sheet.intro === undefined ? null : <p className="class-intro">{sheet.intro}</p>}
           <p className="lesson-title">{`${words.question} ${work.done + 1} ${words.of} ${total}`}</p>
           <AtItsMoment key={work.done} atUs={sheet.questions[work.done]?.atUs ?? 0} language={language}>
             <GateField gate={gate} />

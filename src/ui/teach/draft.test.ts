@@ -2,18 +2,32 @@
 import { expect, test } from "vitest";
 import { LESSONS } from "../../sim/index.ts";
 import { EMPTY_BENCH, parseBench } from "./bench-store.ts";
-import { draftOf, draftsOfLesson, NEW_QUESTION, questionOf, sheetOf } from "./draft.ts";
+import { draftOf, homeworkOf, NEW_QUESTION, questionOf, sheetOf } from "./draft.ts";
 
 const draft = (change: object) => ({ ...NEW_QUESTION, atUs: 3e6, text: "Who leads?", ...change });
 
 test("the questions of every lesson can be taken over, edited, and say the same", () => {
-  const drafts = LESSONS.flatMap((lesson) => draftsOfLesson(lesson, "en"));
+  const drafts = LESSONS.flatMap((lesson) => homeworkOf(lesson, {}, "en").questions);
   expect(drafts.length).toBeGreaterThan(LESSONS.length);
   for (const one of drafts) {
     const question = questionOf(one);
     if (!question.ok) throw new Error(`${one.text}: ${question.error}`);
     expect(questionOf(draftOf(question.value))).toEqual(question);
   }
+});
+
+test("homework keeps the premise, takes the measured answers and names what it leaves out", () => {
+  const lesson = LESSONS.find(({ id }) => id === "bottleneck");
+  if (lesson === undefined) throw new Error("no such lesson");
+  const figure = lesson.gates[1]?.figure ?? "";
+  const homework = homeworkOf(lesson, { [figure]: { value: 25.012, interval: null } }, "en");
+  expect(sheetOf(homework)).toMatchObject({
+    value: {
+      intro: expect.stringContaining("gives up after 5 s"),
+      questions: [{ right: { value: 25 } }, {}],
+    },
+  });
+  expect(homework.leftOut).toEqual([lesson.gates[0]?.question.en]);
 });
 
 test.each([

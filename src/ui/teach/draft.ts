@@ -1,5 +1,12 @@
 /** From the form of a question to the question, or to the sentence that says what it lacks; and back. */
-import { isRange, type Lesson, OPTIONS_MAX, type Question, type Sheet } from "../../view/index.ts";
+import {
+  isRange,
+  type Lesson,
+  OPTIONS_MAX,
+  type Question,
+  type Sheet,
+  type Stated,
+} from "../../view/index.ts";
 import type { Bench, DraftQuestion } from "./bench-store.ts";
 
 export const NEW_QUESTION: Omit<DraftQuestion, "atUs"> = {
@@ -17,7 +24,11 @@ export const NEW_QUESTION: Omit<DraftQuestion, "atUs"> = {
 type Made<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
 
 /** The sheet in the order of the moments, or what is missing in the first question that lacks something. */
-export function sheetOf({ title, questions }: Pick<Bench, "title" | "questions">): Made<Sheet> {
+export function sheetOf({
+  title,
+  intro = "",
+  questions,
+}: Pick<Bench, "title" | "questions"> & Partial<Pick<Bench, "intro">>): Made<Sheet> {
   const made: Question[] = [];
   for (const [i, draft] of questions.entries()) {
     const question = questionOf(draft);
@@ -25,7 +36,11 @@ export function sheetOf({ title, questions }: Pick<Bench, "title" | "questions">
     made.push(question.value);
   }
   if (made.length === 0) return { ok: false, error: "Place a question on the run first." };
-  return { ok: true, value: { title: title.trim(), questions: made.sort((a, b) => a.atUs - b.atUs) } };
+  const given = intro.trim() === "" ? {} : { intro: intro.trim() };
+  return {
+    ok: true,
+    value: { title: title.trim(), ...given, questions: made.sort((a, b) => a.atUs - b.atUs) },
+  };
 }
 
 export function questionOf(draft: DraftQuestion): Made<Question> {
@@ -77,25 +92,41 @@ export function draftOf(question: Question): DraftQuestion {
   return { ...NEW_QUESTION, kind, atUs, text, min, max, step, unit, ...solution };
 }
 
-/** What a lesson asks, as questions of one's own; drawn curves are left out. The right answers are those it was measured with. */
-export function draftsOfLesson(lesson: Lesson, language: "en" | "de"): readonly DraftQuestion[] {
-  return lesson.gates.flatMap((gate): DraftQuestion[] => {
-    const figure = lesson.figures[gate.figure];
-    if (gate.kind === "curve" || figure === undefined) return [];
-    const head = { ...NEW_QUESTION, atUs: lesson.run.fromUs, text: gate.question[language] };
-    const { band } = figure;
+export interface Homework extends Pick<Bench, "title" | "intro" | "questions"> {
+  /** Questions that ask for a drawn curve, which a result code cannot hold. */
+  readonly leftOut: readonly string[];
+}
+
+/** A lesson as questions of one's own. The right answers are the measured `figures`. */
+export function homeworkOf(
+  lesson: Lesson,
+  figures: Readonly<Record<string, Stated>>,
+  language: "en" | "de",
+): Homework {
+  const questions = lesson.gates.flatMap((gate): DraftQuestion[] => {
+    if (gate.kind === "curve") return [];
+    const head = {
+      ...NEW_QUESTION,
+      atUs: lesson.predictUs ?? lesson.run.fromUs,
+      text: gate.question[language],
+    };
+    const measured = figures[gate.figure]?.value ?? [];
     if (gate.kind !== "number") {
-      const right = "is" in band ? [band.is].flat() : [];
+      const right = [measured].flat();
       const options = gate.options.map(
         ({ id, text }) => `${right.includes(id) ? "* " : ""}${text[language]}`,
       );
       return [{ ...head, kind: gate.kind === "pick" ? "some" : "one", options: options.join("\n") }];
     }
     const [min, max, step] = [gate.min, gate.max, gate.step].map(String) as [string, string, string];
-    const middle = "is" in band ? "" : String(Number(((band[0] + band[1]) / 2).toPrecision(3)));
-    const { unit } = figure;
-    return [
-      { ...head, kind: "number", min, max, step, unit, right: middle, tolerance: String(gate.tolerance) },
-    ];
+    const right = typeof measured === "number" ? String(Number(measured.toPrecision(3))) : "";
+    const unit = lesson.figures[gate.figure]?.unit ?? "";
+    return [{ ...head, kind: "number", min, max, step, unit, right, tolerance: String(gate.tolerance) }];
   });
+  return {
+    title: lesson.title[language],
+    intro: `${lesson.question[language]}\n${lesson.setting[language]}`,
+    questions,
+    leftOut: lesson.gates.flatMap((gate) => (gate.kind === "curve" ? gate.question[language] : [])),
+  };
 }

@@ -59,6 +59,7 @@ export function LinkTab() {
           <p className="lesson-hint">
             {`Opens “${scenario}” with all that you have done in it, and plays to the first question.`}
           </p>
+          <p>{NOT_FOR_MARKS}</p>
           <ReadyLink hash={hash} />
         </>
       ) : (
@@ -101,6 +102,8 @@ function ReadyLink({ hash }: { readonly hash: string }) {
   );
 }
 
+const NOT_FOR_MARKS =
+  "For practice, not for marks: the right answers can be read in the link, and students can answer again after seeing them.";
 const TOO_LONG =
   "This link is longer than some mail and chat programs keep whole. Ask fewer or shorter questions, or put the link on a page.";
 const ONLY_HERE =

@@ -4,6 +4,7 @@ import { useStore } from "zustand";
 import {
   addNotice,
   addressOfHash,
+  type LessonMeasurement,
   QUESTIONS_MAX,
   readSheet,
   runStore,
@@ -12,18 +13,19 @@ import {
   wholeSheet,
 } from "../../view/index.ts";
 import { linkIn } from "../../view/link-repair.ts";
-import { openLessonRun } from "../lessons/lesson-run.tsx";
+import { openLessonRun, runToPredict } from "../lessons/lesson-run.tsx";
 import { progressStore } from "../lessons/progress.ts";
 import { useKit } from "../lessons/use-measured.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
 import { benchStore } from "./bench-store.ts";
-import { draftOf, draftsOfLesson, NEW_QUESTION } from "./draft.ts";
+import { draftOf, homeworkOf, NEW_QUESTION } from "./draft.ts";
 import { QuestionForm } from "./question-form.tsx";
 
 export function QuestionsTab() {
   const title = useStore(benchStore, (state) => state.title);
+  const intro = useStore(benchStore, (state) => state.intro);
   const questions = useStore(benchStore, (state) => state.questions);
   const nowUs = useRun((run) => run.nowUs) ?? 0;
   const isFull = questions.length >= QUESTIONS_MAX;
@@ -42,6 +44,15 @@ export function QuestionsTab() {
           value={title}
           maxLength={80}
           onChange={(event) => benchStore.setState({ title: event.currentTarget.value })}
+        />
+      </label>
+      <label className="bench-field">
+        Introduction, shown above every question
+        <textarea
+          rows={intro === "" ? 1 : 5}
+          value={intro}
+          maxLength={1_000}
+          onChange={(event) => benchStore.setState({ intro: event.currentTarget.value })}
         />
       </label>
       <ol className="bench-questions">
@@ -69,25 +80,49 @@ function FromLesson() {
   const session = useSession();
   const kit = useKit();
   const language = useStore(progressStore, (state) => state.language);
+  const [status, setStatus] = useState("");
+  const [isMeasuring, setIsMeasuring] = useState(false);
   if (typeof kit === "string") return null;
   const take = async (id: string): Promise<void> => {
     const lesson = kit.lessons.find((one) => one.id === id);
-    if (lesson === undefined || !(await openLessonRun(session, lesson.run, false))) return;
-    const questions = draftsOfLesson(lesson, language);
-    benchStore.setState({ title: lesson.title[language], questions });
+    if (lesson === undefined || !(await openLessonRun(session, runToPredict(lesson), false))) return;
+    let figures: LessonMeasurement["figures"] = null;
+    setIsMeasuring(true);
+    setStatus("Measuring the right answers…");
+    const reply = await kit.measure(lesson, (progress) => {
+      figures = progress.figures;
+      setStatus(`Measuring the right answers: ${progress.done} of ${progress.of} seeds…`);
+    });
+    kit.rest();
+    setIsMeasuring(false);
+    if (!reply.ok) return setStatus(`The questions were not copied: ${reply.error}`);
+    const { leftOut, ...homework } = homeworkOf(lesson, figures ?? {}, language);
+    // Headline and narration describe the run in words, which would answer the questions.
+    const hide = [...new Set([...benchStore.getState().hide, "headline", "narration"] as const)];
+    benchStore.setState({ ...homework, hide });
+    const note = `Left out, because students cannot draw a curve here: “${leftOut.join("”, “")}”`;
+    setStatus(leftOut.length === 0 ? "" : note);
+    if (leftOut.length > 0) addNotice(uiStore, "info", note);
   };
   return (
-    <label className="bench-field lesson-part">
-      Start from a lesson: its run and its questions
-      <select value="" onChange={(event) => void take(event.currentTarget.value)}>
-        <option value="">Choose…</option>
-        {kit.lessons.map(({ id, number, title }) => (
-          <option key={id} value={id}>
-            {`${number} ${title[language]}`}
-          </option>
-        ))}
-      </select>
-    </label>
+    <>
+      <label className="bench-field lesson-part">
+        Start from a lesson: its run and its questions
+        <select value="" onChange={(event) => void (isMeasuring || take(event.currentTarget.value))}>
+          <option value="">Choose…</option>
+          {kit.lessons.map(({ id, number, title }) => (
+            <option key={id} value={id}>
+              {`${number} ${title[language]}`}
+            </option>
+          ))}
+        </select>
+      </label>
+      {status === "" ? null : (
+        <p role="status" className="lesson-hint">
+          {status}
+        </p>
+      )}
+    </>
   );
 }
 
@@ -109,9 +144,9 @@ function FromLink() {
     }
     const { display, lesson: _lesson, carried: _carried, ...run } = address;
     if (!(await session.openLink({ ...run, atUs: run.atUs ?? 0 }, false))) return;
-    const { title, questions } = sheet.value;
+    const { title, intro = "", questions } = sheet.value;
     const { lock = [], hide = [] } = display ?? {};
-    benchStore.setState({ title, questions: questions.map(draftOf), lock, hide });
+    benchStore.setState({ title, intro, questions: questions.map(draftOf), lock, hide });
     setText("");
   };
   return (
