@@ -27,7 +27,7 @@ export const bottleneckLesson: Lesson = {
     de: "Der Server braucht 2 ms für einen Aufruf und erledigt einen nach dem anderen. Wer anruft, während er beschäftigt ist, wartet in seinem Postfach, und das hat keine Grenze. Nach 5 s gibt ein Anrufer auf, wie bei GenServer.call.",
   },
   run,
-  predictUs: 0,
+  predict: { fromUs: 1_000, lens: "stage" },
   captions: [
     {
       atUs: 0,

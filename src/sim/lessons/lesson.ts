@@ -162,8 +162,8 @@ export interface Lesson {
   /** What one needs to know to make a prediction: two or three sentences. */
   readonly setting: Text;
   readonly run: LessonRun;
-  /** Where the run rests while predictions are made, if its first moment already shows an answer. */
-  readonly predictUs?: number;
+  /** Moment and lens while predictions are made, if those of the run already show an answer. */
+  readonly predict?: Partial<Pick<LessonRun, "fromUs" | "lens">>;
   /** A value that nodes change during the run, shown beside it. `figure` holds the millisecond at which each does. */
   readonly nodeValues?: {
     readonly title: Text;

@@ -31,7 +31,7 @@ export const overloadLesson: Lesson = {
     de: "Vier Server bekommen genau dieselben 600 Meldungen pro Sekunde, und jeder schafft 500. keep_all hat ein Postfach ohne Grenze. Die anderen haben Platz für 100: drop_newest weist ab, wer kommt, wenn es voll ist, drop_oldest wirft weg, wer am längsten wartet, hold_source lässt seinen Absender warten, bis Platz ist.",
   },
   run,
-  predictUs: 0,
+  predict: { fromUs: 1_000, lens: "stage" },
   captions: [
     {
       atUs: 0,

@@ -29,7 +29,7 @@ export const readElsewhereLesson: Lesson = {
     de: "Ein Server führt einen Preis. 600 Leute kommen in der Sekunde: 95 von 100 wollen ihn wissen, 5 ändern ihn. Für eine Frage wie für eine Änderung braucht er 2 ms. Dieselben Leute kommen zu drei Bauarten. Bei ask_server fragen alle den Server. Bei read_table und read_versions lesen sie eine Tabelle, die der Server nach jeder Änderung erneuert; wer den Preis ändert, schickt das ab und wartet auf nichts.",
   },
   run,
-  predictUs: 0,
+  predict: { fromUs: 1_000, lens: "stage" },
   captions: [
     {
       atUs: 0,

@@ -37,7 +37,7 @@ export const sevenTrainersLesson: Lesson = {
     de: "Jeder trainiert alle 20 ms einen Schritt, und ein Schritt taugt nur, wenn alle dieselbe Batch-Größe hatten. Nachrichten brauchen 8 ms und mehr; n7 hört alles 60 ms später. Eine Änderung kann man allen sagen, oder sie vereinbaren: als Eintrag in einem Log, das eine Mehrheit hat, mit dem Augenblick, ab dem er gilt.",
   },
   run,
-  predictUs: 800_000,
+  predict: { fromUs: 800_000 },
   nodeValues: {
     title: { en: "Batch size on each running node", de: "Batch-Größe auf jedem laufenden Knoten" },
     nodes: ["n1", "n2", "n3", "n7"],

@@ -28,7 +28,7 @@ export const trueTestsLesson: Lesson = {
     de: "In der Hälfte der Fälle ist der Dienst nach 20 ms bereit, ab und zu braucht er ein Mehrfaches. Der Test auf n1 schläft 50 ms und sieht nach. Der auf n2 wartet, bis der Dienst sagt, dass er bereit ist. Auf n3 ist der Dienst um 20 % langsamer geworden. Der Test auf n4 beendet nicht, was er gestartet hat.",
   },
   run,
-  predictUs: 0,
+  predict: { fromUs: 1_000 },
   captions: [
     {
       atUs: 0,

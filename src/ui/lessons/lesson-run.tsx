@@ -23,8 +23,8 @@ export function openLessonRun(session: Session, run: LessonRun, isPlaying: boole
 }
 
 /** The lesson's run, resting at a moment that gives no answer away. */
-export function runToPredict({ run, predictUs = run.fromUs }: Lesson): LessonRun {
-  return { ...run, fromUs: predictUs };
+export function runToPredict({ run, predict }: Lesson): LessonRun {
+  return { ...run, ...predict };
 }
 
 /** Whether another run than the lesson's is in the picture. */

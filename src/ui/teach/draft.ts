@@ -107,7 +107,7 @@ export function homeworkOf(
     if (gate.kind === "curve") return [];
     const head = {
       ...NEW_QUESTION,
-      atUs: lesson.predictUs ?? lesson.run.fromUs,
+      atUs: lesson.predict?.fromUs ?? lesson.run.fromUs,
       text: gate.question[language],
     };
     const measured = figures[gate.figure]?.value ?? [];
@@ -125,7 +125,7 @@ export function homeworkOf(
   });
   return {
     title: lesson.title[language],
-    intro: `${lesson.question[language]}\n${lesson.setting[language]}`,
+    intro: `${lesson.question[language]} ${lesson.setting[language]}`,
     questions,
     leftOut: lesson.gates.flatMap((gate) => (gate.kind === "curve" ? gate.question[language] : [])),
   };

@@ -35,7 +35,9 @@ function* allReadings(text: string): Generator<string> {
   const isEncoded = (level: string): boolean => !level.includes(":") && ENCODED_AGAIN.test(level);
   yield* levels.filter((level) => !isEncoded(level));
   yield* levels;
-  for (const level of levels) yield level.replace(ENCODED_BLANKS, "").replaceAll(" ", "");
+  // An author's blanks are written as `_`, but an author's line breaks look like those added on the way.
+  for (const blanks of [/%20| /g, ENCODED_BLANKS])
+    for (const level of levels) yield level.replace(blanks, "");
   // Some programs decode what they take for harmless.
   yield text.replace(/[()!']/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
   // Others escape separators but leave `%` alone, so that their escapes look like the author's.
