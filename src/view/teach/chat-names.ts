@@ -12,6 +12,8 @@ const STAMP = new RegExp(
 /** Zoom and Webex: "From Ana to Everyone:". */
 const SENDER = /^(?:from|von)\s+(.+?)(?:\s+(?:to|an)\s+[^:]+)?\s*(?::|$)/i;
 const LABEL = /^(?:name|code|my code(?: is)?|mein code(?: ist)?)$/i;
+const REMARK =
+  /^(?:hi|hello|hallo|hey|thanks?|thx|danke|done|fertig|ok|okay|here|hier|sorry|please|bitte|my|mein)(?!\p{L})/iu;
 const PARTICLE = /^(?:van|von|de|der|den|da|di|del|la|le|al|bin|zu|dos|y)$/;
 const SEPARATORS = /^[\s:;,|/&>~•·–—]+|[\s:;,|=>→~•·–—\-(["“„'`*]+$/gu;
 
@@ -30,7 +32,7 @@ export function nameBefore(text: string): string {
     .map((part) => tidy(part.replace(/[,;]\s*code$/i, "")))
     .filter((part) => /[\p{L}\p{N}\p{Extended_Pictographic}]/u.test(part) && !LABEL.test(part));
   // A student may send a code under another name, or for a neighbour.
-  const names = new Set([sender, ...message.filter(isCapitalised)]);
+  const names = new Set([sender, ...message.filter((part) => isCapitalised(part) && looksLikeName(part))]);
   return [...names].join(": ").slice(0, NAME_LENGTH_MAX);
 }
 
@@ -41,7 +43,12 @@ export function nameAlone(text: string): string {
 }
 
 export function looksLikeName(text: string): boolean {
-  return /\p{L}/u.test(text) && !/[?!]/.test(text) && (text.split(" ").length <= 2 || isCapitalised(text));
+  return (
+    /\p{L}/u.test(text) &&
+    !/[?!]/.test(text) &&
+    !REMARK.test(text) &&
+    (text.split(" ").length <= 2 || isCapitalised(text))
+  );
 }
 
 function isCapitalised(text: string): boolean {

@@ -36,6 +36,7 @@ test.each([
     "Ana Li=1|Ben=2",
   ],
   ["[10:31 AM] Ana Li\nmy code is #1\nBen — Today at 10:32\n#2\nCem\n10:33\n#3", "Ana Li=1|Ben=2|Cem=3"],
+  ["[10:31] Ana\n#1 Thanks\n[10:32] Ben: Hi #2", "Ana=1|Ben=2"],
   ["Ana, [26.12.2026 10:31]\n#1", "Ana=1"],
   [
     "\u200E[26/12/2026, 10:31:22] ~ Ana: here it is: #1\n12/26/26, 10:32\u202FAM - Ben: Ben: #2",
