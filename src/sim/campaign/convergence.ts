@@ -111,7 +111,9 @@ function aboutLogs({ nodes }: World): readonly Complaint[] {
   if (leader === undefined) {
     const text = "there is no leader";
     const graceUs = 2 * Math.max(...servers.map(({ electionTimeoutMaxUs }) => electionTimeoutMaxUs));
-    return [{ checker: "converges_leader", key: "", graceUs, text }];
+    // A leader that commits its own removal may come and go between two looks.
+    const key = `after entry ${Math.max(...servers.map(({ commitIndex }) => commitIndex))}`;
+    return [{ checker: "converges_leader", key, graceUs, text }];
   }
   const { configuration } = leader;
   return servers

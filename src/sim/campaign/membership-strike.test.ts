@@ -6,14 +6,21 @@ import { PHASES } from "../../testkit/sim/planted-seeds.ts";
 import { membershipChanges } from "../scenarios/membership-changes.ts";
 import { runSeed } from "./seed-run.ts";
 
+function violationOf(seed: number, defects: readonly string[]): string | undefined {
+  const { parameters, resources } = optionsFor("registers", seed, membershipChanges.campaignParameters);
+  const options = { scenario: membershipChanges, parameters, resources, seed, defects, ...PHASES };
+  return runSeed(options).violation?.checker;
+}
+
 test.each([
   { change: "removal", seed: 4 },
   { change: "demotion", seed: 8 },
   { change: "joint change", seed: 12 },
 ])("an interrupted $change, seed $seed", { timeout: 120_000 }, ({ seed }) => {
-  const { parameters, resources } = optionsFor("registers", seed, membershipChanges.campaignParameters);
-  const options = { scenario: membershipChanges, parameters, resources, seed, ...PHASES };
-  expect(runSeed({ ...options, defects: [] }).violation).toBeUndefined();
-  const planted = runSeed({ ...options, defects: ["raft_leaving_server_never_campaigns"] });
-  expect(planted.violation?.checker).toBe("raft_liveness");
+  expect(violationOf(seed, [])).toBeUndefined();
+  expect(violationOf(seed, ["raft_leaving_server_never_campaigns"])).toBe("raft_liveness");
+});
+
+test("leaders that remove themselves between two looks count as progress", { timeout: 120_000 }, () => {
+  expect(violationOf(5, [])).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 /**
  * membership-changes: for campaigns. While clients go on, five servers shrink to one and grow again, by removals,
- * demotions and joint changes, half of which take the vote from the leader itself.
+ * demotions and joint changes, some of which take the vote from the leader itself.
  */
 
 import { registersBoot, registersScenario } from "../histories/registers-scenario.ts";
