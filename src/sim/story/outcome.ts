@@ -50,15 +50,8 @@ export function outcomeOf(
         ? leaderLost(world, note, events, say)
         : processKilled(world, note, events, { say, nameOf });
     case "crash_node":
-    case "pause_node": {
-      const elected = electedLost(world, note, events, say);
-      if (elected !== undefined) return elected;
-      if (note.leaderNode !== undefined && target === world.nodes[note.leaderNode]?.name)
-        return leaderLost(world, note, events, say);
-      return final(
-        `${say(action.kind === "crash_node" ? "node_crashed" : "node_paused", { node: target })} ${majorityText(world, say)}`,
-      );
-    }
+    case "pause_node":
+      return electedLost(world, note, events, say) ?? nodeLost(world, note, events, say);
     case "restart_node":
     case "resume_node":
     case "heal_all":
@@ -104,6 +97,14 @@ export function outcomeOf(
     default:
       return final(`${say("done", { action: describeAction(action) })}${led}`);
   }
+}
+
+function nodeLost(world: World, note: InputNote, events: readonly DomainEvent[], say: Say): OutcomeText {
+  const { kind, target } = note.record.action;
+  if (note.leaderNode !== undefined && target === world.nodes[note.leaderNode]?.name)
+    return leaderLost(world, note, events, say);
+  const lost = say(kind === "crash_node" ? "node_crashed" : "node_paused", { node: target });
+  return final(`${lost} ${majorityText(world, say)}`);
 }
 
 function storageText(node: string, state: string, say: Say): string {

@@ -34,6 +34,8 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonVer
     const variation = variationOf(choice, value, branches);
     if (typeof variation === "string") return setProblem(variation);
     setProblem(null);
+    // The default choice changes when the parameters arrive; the form keeps showing what is being compared.
+    setChosen(choice);
     void comparison.start(variation);
   };
   const choose = (id: string) => {
