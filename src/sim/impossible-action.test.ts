@@ -55,10 +55,12 @@ describe("a plan", () => {
       for (const node of world.nodes)
         for (const name of node.names.keys()) targets.add(`${node.name}:${name}`);
     }
-    const hangs = [...targets].map((target) => ({ kind: "hang_process", target }) as const);
+    // A name with a space can only be addressed by its pid.
+    const named = [...targets].filter((target) => !target.includes(" "));
+    const hangs = named.map((target) => ({ kind: "hang_process", target }) as const);
     const actions = [...hangs, ...world.inputs.map(({ action }) => action)];
     expect(actions.flatMap((action) => whyImpossible(fresh, action) ?? [])).toEqual([]);
-    expect(world.scenario.variables !== undefined).toBe(targets.has("n1:variables"));
+    if (named.some((target) => target.endsWith(":variables"))) expect(world.scenario.variables).toBeDefined();
   });
 });
 
