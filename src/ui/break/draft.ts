@@ -4,8 +4,7 @@
  *
  * Invariant: a draft knows no fault by name; it is made from the parameters of the palette.
  */
-import type { VariableSuggestion } from "../../bridge/input-facts.ts";
-import type { Action, FaultFacts, FaultKit, FaultParameter } from "../../view/index.ts";
+import type { Action, FaultFacts, FaultKit, FaultParameter, RunAssigns } from "../../view/index.ts";
 
 export interface Draft {
   readonly fault: FaultFacts;
@@ -36,7 +35,7 @@ const WHOLE = "network";
 export function draftOf(
   fault: FaultFacts,
   selection: string | null,
-  variables: readonly VariableSuggestion[] = [],
+  variables: RunAssigns["variables"] = [],
 ): Draft {
   const values = Object.fromEntries(
     fault.parameters.map((parameter) => [

@@ -12,6 +12,8 @@ import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
 
 const DONE_SHOWN_MAX = 100;
+const EXAMPLE_PLAN =
+  "at 5 s: cut n1 from n2 for 3 s\nat 8 s: pause n3 for 800 ms\nat 9 s: n1 > n2 loses 30 %";
 
 export function PlanTab({ kit }: { readonly kit: FaultKit }) {
   const session = useSession();
@@ -49,9 +51,7 @@ export function PlanTab({ kit }: { readonly kit: FaultKit }) {
         className="break-plan data"
         rows={8}
         spellCheck={false}
-        placeholder={
-          "at 5 s: cut n1 from n2 for 3 s\nat 8 s: pause n3 for 800 ms\nat 9 s: n1 > n2 loses 30 %"
-        }
+        placeholder={EXAMPLE_PLAN}
         value={edited ?? ahead}
         aria-invalid={problem !== null}
         onChange={(event) => setEdited(event.currentTarget.value)}

@@ -13,9 +13,17 @@ export function useSkippedNotice(): void {
   useEffect(() => {
     if (text === null) return;
     addNotice(uiStore, "problem", text);
-    return () => {
+    const dismiss = (): void => {
       const notice = uiStore.getState().notices.find((one) => one.text === text);
       if (notice !== undefined) dismissNotice(uiStore, notice.id);
+    };
+    // The notice would cover the tabs of the Break panel, which lists skipped inputs itself.
+    const unsubscribe = uiStore.subscribe(({ breakOpen }, before) => {
+      if (breakOpen && !before.breakOpen) dismiss();
+    });
+    return () => {
+      unsubscribe();
+      dismiss();
     };
   }, [text]);
 }
