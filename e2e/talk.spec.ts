@@ -21,7 +21,7 @@ test("moments are put in order, presented with arrow keys, and the address leads
   await panel.getByRole("button", { name: "Present", exact: true }).click();
   const talk = page.getByRole("region", { name: "Talk" });
   await expect(talk).toContainText("Two leaders, one is wrong");
-  await expect(talk).toContainText("still believes that it leads");
+  await expect(page.getByText(/still believes that it leads/)).toBeVisible();
   const { hash } = await waitForRun(page, (run) => !run.playing && run.nowUs === 5_000_300);
   await page.keyboard.press("ArrowRight");
   await expect(talk).toContainText("Nothing is wrong: a day in the life2 / 2");

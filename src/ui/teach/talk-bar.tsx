@@ -4,12 +4,11 @@
  * Invariant: a key that a field or a slider needs is left to it.
  */
 import { useEffect, useMemo } from "react";
-import { readDeck, type Slide, useRun, useUi } from "../../view/index.ts";
+import { readDeck, type Slide, useUi } from "../../view/index.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
-import { showSlide, storyOf } from "./talk.ts";
-import { useMomentLinks } from "./use-moment-links.ts";
+import { showSlide } from "./talk.ts";
 import "./talk.css";
 
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
@@ -41,20 +40,13 @@ export function TalkBar({ deck }: { readonly deck: string }) {
       onPress: () => void (next === undefined ? undefined : showSlide(session, talk, next)),
     };
   };
-  const moments = useMomentLinks();
-  const isOpen = useRun(() => true) ?? false;
-  const slide = talk[place];
-  const story = isOpen && slide ? storyOf(slide, moments) : undefined;
   const damaged = talk.filter((slide) => slide === null).length;
   return (
     <section className="talk-bar" aria-label="Talk">
       <IconButton label="Moment before" shortcut="←" icon={<Icon name="chevronLeft" />} {...go(-1)} />
-      <div className="talk-text">
-        <h1 className="talk-caption" aria-live="polite">
-          {read.ok ? talk[place]?.caption || `Moment ${place + 1}` : read.error}
-        </h1>
-        {story === undefined ? null : <p className="talk-story">{story}</p>}
-      </div>
+      <h1 className="talk-caption" aria-live="polite">
+        {read.ok ? talk[place]?.caption || `Moment ${place + 1}` : read.error}
+      </h1>
       {damaged === 0 ? null : (
         <span className="talk-damaged">{`${damaged} of ${talk.length} moments were damaged or cut off on the way`}</span>
       )}

@@ -1,16 +1,19 @@
 /** A talk: moments from the gallery, from other links and from the run that is open, put in order and captioned. */
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { useStore } from "zustand";
 import {
   addNotice,
   changedHash,
   LINK_LENGTH_MAX,
+  loadMomentLinks,
+  type MomentLink,
   parseAddress,
   runStore,
   SLIDES_MAX,
   type Slide,
   uiStore,
   useRun,
+  useRunState,
 } from "../../view/index.ts";
 import { linkIn } from "../../view/link-repair.ts";
 import { defaultAddress } from "../../view/session-address.ts";
@@ -20,7 +23,6 @@ import { formatTime } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { benchStore } from "./bench-store.ts";
 import { beginTalk, talkHash } from "./talk.ts";
-import { useMomentLinks } from "./use-moment-links.ts";
 
 const setTalk = (talk: readonly Slide[]) => benchStore.setState({ talk });
 
@@ -126,7 +128,17 @@ function SlideRow({ place, talk, slide }: SlideRowProps) {
 }
 
 function Gallery({ add }: { readonly add: (slide: Slide) => void }) {
-  const links = useMomentLinks();
+  const engineVersion = useRunState((state) => state.engineVersion);
+  const [links, setLinks] = useState<readonly MomentLink[]>([]);
+  useEffect(() => {
+    let isWanted = true;
+    void loadMomentLinks(engineVersion).then((loaded) => {
+      if (isWanted) setLinks(loaded);
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [engineVersion]);
   const take = (id: string): void => {
     const link = links.find((one) => one.id === id);
     if (link !== undefined) add({ caption: link.title, hash: link.hash });

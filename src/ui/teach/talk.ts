@@ -6,7 +6,6 @@
 import {
   addressOfHash,
   changedHash,
-  type MomentLink,
   type RunStore,
   runStore,
   type Session,
@@ -24,18 +23,6 @@ export function talkHash(talk: readonly Slide[], store: RunStore): string | null
   const carried = { deck: writeDeck(talk), slide: "1" };
   const link = changedHash(talk[0]?.hash ?? "", { display: PRESENTING, carried }, store);
   return link === null ? null : withEndCheck(link);
-}
-
-/** The gallery's explanation of a slide that shows one of its moments, whatever its caption, lens or engine version. */
-export function storyOf(slide: Slide, moments: readonly MomentLink[]): string | undefined {
-  const momentOf = (hash: string): string | undefined => {
-    const address = addressOfHash(hash, runStore);
-    if (address === null) return undefined;
-    const { scenario, seed, atUs, inputs, parameters, defects } = address;
-    return JSON.stringify([scenario, seed, atUs, inputs, parameters, defects]);
-  };
-  const shown = momentOf(slide.hash);
-  return shown === undefined ? undefined : moments.find(({ hash }) => momentOf(hash) === shown)?.story;
 }
 
 export async function beginTalk(session: Session, talk: readonly Slide[]): Promise<void> {
