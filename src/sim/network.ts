@@ -15,7 +15,8 @@
 
 import { assert, createPrng, type Lanes, mix, mixNumber, type Prng, resumePrng } from "../base/index.ts";
 import type { SignalKind } from "../kernel/index.ts";
-import { type Distribution, meanOf, sampleDurationUs } from "../numeric/index.ts";
+import { meanOf, sampleDurationUs } from "../numeric/index.ts";
+import { type LinkModel, type LinkState, unusedLink } from "./link-state.ts";
 import {
   type Clog,
   drawWeather,
@@ -29,14 +30,7 @@ import {
   type WeatherSnapshot,
 } from "./link-weather.ts";
 
-export interface LinkModel {
-  /** Delay in µs. */
-  readonly latencyUs: Distribution;
-  /** Smallest delay: the look-ahead of the world. At least 1. */
-  readonly minUs: number;
-  /** Lost signals per million. */
-  readonly lossPpm: number;
-}
+export type { LinkModel };
 
 export interface Link {
   readonly from: number;
@@ -53,8 +47,6 @@ export interface Link {
   /** What the link holds while it is clogged. */
   clog: Clog | undefined;
 }
-
-export type LinkState = Readonly<Pick<Link, "model" | "cut" | "lastArrivalUs" | "lost" | "weather" | "clog">>;
 
 /** Arrival time of a signal, or undefined when it is lost on the way. */
 export type Passage = number | undefined;
@@ -92,16 +84,7 @@ export class Network {
 
   /** The state of a link for an observer, which must not create one. */
   peek(from: number, to: number): LinkState {
-    return (
-      this.rows[from]?.[to] ?? {
-        model: this.model,
-        cut: false,
-        lastArrivalUs: 0,
-        lost: 0,
-        weather: undefined,
-        clog: undefined,
-      }
-    );
+    return this.rows[from]?.[to] ?? unusedLink(this.model);
   }
 
   /** The delay in µs of a signal that is being sent, or undefined when a cut or chance takes it. */
