@@ -25,6 +25,8 @@ export interface Activation {
   readonly atUs: number;
   readonly variable: string;
   readonly version: number;
+  /** Its place among all activations of the run, from 1. */
+  readonly number: number;
 }
 
 /** When the first and the last agent so far have switched to a version. */
@@ -41,8 +43,8 @@ export interface ScoreboardCapture {
   readonly switches: ReadonlyMap<string, Switches>;
 }
 
-/** More than the replicated state keeps, so every proposal that can be shown has its times. */
-const PROPOSALS_MAX = 256;
+/** Of proposals, rollouts and activations each. More than the replicated state keeps, so all that is shown has its times. */
+const KEPT_MAX = 256;
 
 export class Scoreboard {
   #accuracy: ReadonlyMap<string, number> = new Map();
@@ -100,23 +102,21 @@ export class Scoreboard {
         // A restarted agent applies the version again, which is not part of the rollout.
         if (agents.includes(agent)) return;
         const switches = { firstUs, lastUs: event.atUs, agents: [...agents, agent] };
-        this.#switches = new Map(this.#switches).set(key, switches);
+        this.#switches = withEntry(this.#switches, key, switches);
         return;
       }
       case "variables.activated":
       case "variables.rolled_back": {
         const { atUs } = event;
         const variable = textOf(event, "variable");
-        this.#activations = [...this.#activations, { atUs, variable, version: numberOf(event, "version") }];
+        const number = (this.#activations.at(-1)?.number ?? 0) + 1;
+        this.#activations = [...this.#activations.slice(1 - KEPT_MAX), { atUs, variable, version: numberOf(event, "version"), number }];
       }
     }
   }
 
   #setProposal(id: string, times: ProposalTimes): void {
-    const proposals = new Map(this.#proposals).set(id, times);
-    const [oldest] = proposals.keys();
-    if (proposals.size > PROPOSALS_MAX && oldest !== undefined) proposals.delete(oldest);
-    this.#proposals = proposals;
+    this.#proposals = withEntry(this.#proposals, id, times);
   }
 
   switchesTo(variable: string, version: number): Switches | undefined {
@@ -135,4 +135,12 @@ export class Scoreboard {
     for (const value of values) sum += value;
     return { mean: sum / values.length, low: Math.min(...values), high: Math.max(...values) };
   }
+}
+
+/** A copy with one entry set, less the oldest when it has grown too large. */
+function withEntry<V>(map: ReadonlyMap<string, V>, key: string, value: V): ReadonlyMap<string, V> {
+  const copy = new Map(map).set(key, value);
+  const [oldest] = copy.keys();
+  if (copy.size > KEPT_MAX && oldest !== undefined) copy.delete(oldest);
+  return copy;
 }

@@ -75,7 +75,7 @@ function figuresOf(run: Run): readonly Figure[] {
     figure("agents.accuracy.low", "Held-out accuracy, lowest agent", percent(accuracy?.low), "%"),
     figure("agents.accuracy.high", "Held-out accuracy, highest agent", percent(accuracy?.high), "%"),
     figure("log.committed", "Log entries committed", sample.committed),
-    figure("variables.versions", "Versions activated", scoreboard.activations.length),
+    figure("variables.versions", "Versions activated", scoreboard.activations.at(-1)?.number ?? 0),
     figure("network.sent", "Messages sent between nodes", sample.messagesSent),
     figure("network.lost", "Messages lost", sample.messagesLost),
     figure("kernel.events", "Events handled", sample.events),

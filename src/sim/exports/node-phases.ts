@@ -76,11 +76,11 @@ const INPUT_CHANGES: Partial<Record<Action["kind"], Change["what"]>> = {
   resume_node: "resumed",
 };
 
-function inputChanges({ world }: Run): Change[] {
-  return world.inputs.flatMap(({ atUs, action }) => {
+function inputChanges({ world, notes }: Run): Change[] {
+  return notes.flatMap(({ record: { atUs, action } }) => {
     const what = INPUT_CHANGES[action.kind];
     const node = nodeIndexOf(action.target, world.nodes.length);
-    return what === undefined || node === undefined || atUs > world.nowUs ? [] : [{ atUs, node, what }];
+    return what === undefined || node === undefined ? [] : [{ atUs, node, what }];
   });
 }
 

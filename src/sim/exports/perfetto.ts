@@ -80,10 +80,9 @@ function threadNames(records: readonly TraceRecord[], names: ProcessNames): Trac
   return events;
 }
 
-function inputMarks({ world }: Run, worldPid: number): TraceEvent[] {
-  return world.inputs.flatMap(({ atUs, action }, index) => {
-    if (atUs > world.nowUs) return [];
-    const args = { input: index + 1, target: action.target };
+function inputMarks({ notes }: Run, worldPid: number): TraceEvent[] {
+  return notes.flatMap(({ number, record: { atUs, action } }) => {
+    const args = { input: number, target: action.target };
     const place = { pid: worldPid, tid: worldPid, ts: atUs };
     return [{ ph: "i", s: "g", cat: "input", name: describeAction(action), ...place, args }];
   });

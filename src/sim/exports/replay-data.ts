@@ -62,11 +62,10 @@ function momentsOf(run: Run): Moment[] {
   const { world } = run;
   const names = processNames(world, []);
   const nameOf = (pid: Pid): string => names(pid.node, pid.serial);
-  const moments: Moment[] = world.inputs.flatMap(({ atUs, action }, index) => {
-    if (atUs > world.nowUs) return [];
-    const isScripted = index < (world.scenario.script?.length ?? 0);
+  const moments: Moment[] = run.notes.flatMap(({ number, record: { atUs, action } }) => {
+    const isScripted = number <= (world.scenario.script?.length ?? 0);
     const text = `${isScripted ? "The script" : "Input"}: ${describeAction(action)}.`;
-    return [{ atUs, kind: "input", importance: 3, text, id: `input ${index + 1}` }];
+    return [{ atUs, kind: "input", importance: 3, text, id: `input ${number}` }];
   });
   for (const event of run.domain.since(0)) {
     const told = narrate(event, nameOf);

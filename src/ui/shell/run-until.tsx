@@ -1,5 +1,6 @@
 /** Runs to a moment and pauses there by itself. An empty field means: run on. */
-import { parseTime, useRun, writeSeconds } from "../../view/index.ts";
+import { parseTime } from "../../sim/faults/quantities.ts";
+import { useRun, writeSeconds } from "../../view/index.ts";
 import { useSession } from "./session-context.tsx";
 import { useDraft } from "./use-draft.ts";
 
@@ -8,7 +9,10 @@ export function RunUntil() {
   const untilUs = useRun((run) => run.untilUs);
   const isOpen = useRun(() => true) ?? false;
   const { draft, problem, inputId, problemId, reset, submit, field } = useDraft({
-    parse: (text) => parseTime("run until", text),
+    parse: (text) => {
+      const time = parseTime(text);
+      return time.ok ? time.value : time.error;
+    },
     take: (us) => void session.transport({ kind: "run_until", us }),
   });
   return (
