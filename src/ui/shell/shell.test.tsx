@@ -127,7 +127,7 @@ describe("transport", () => {
     const field = screen.getByLabelText("until");
     fireEvent.change(field, { target: { value: "soon" } });
     fireEvent.submit(field);
-    expect(screen.getByRole("alert").textContent).toContain("“soon” is not a time");
+    expect(screen.getByRole("alert").textContent).toContain('"soon" is not a time');
     fireEvent.change(field, { target: { value: "20.5" } });
     fireEvent.submit(field);
     expect(calls).toEqual([["transport", { kind: "run_until", us: 20_500_000 }]]);

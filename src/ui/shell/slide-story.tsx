@@ -19,7 +19,11 @@ export function SlideStory({ deck }: { readonly deck: string }) {
   const talk = readDeck(deck);
   const shown = instantOf(talk.ok ? talk.value[place]?.hash : undefined);
   const moment = shown === null ? undefined : moments.find(({ hash }) => instantOf(hash) === shown);
-  return moment === undefined ? null : <p className="present-story">{moment.story}</p>;
+  return moment === undefined ? null : (
+    <section className="present-story" aria-label="Explanation">
+      {moment.story}
+    </section>
+  );
 }
 
 /** The run and the time that a link opens; how it is looked at does not matter. */
