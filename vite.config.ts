@@ -6,40 +6,26 @@ import { fileURLToPath } from "node:url";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
 import { assembled } from "./tools/assembly-plugin.mjs";
-import { pageChunks, workerChunks } from "./tools/chunks.mjs";
-import {
-  contentSecurityPolicy,
-  idleLessons,
-  offline,
-  silentDefects,
-  silentLessons,
-  styleInPage,
-  workerAtOnce,
-} from "./tools/page-plugins.mjs";
+import { chunkFileName, pageChunks, workerChunks } from "./tools/chunks.mjs";
+import { contentSecurityPolicy, offline, styleInPage, workerAtOnce } from "./tools/page-plugins.mjs";
 
 /** The engine: plain TypeScript, without styles, pictures or JSX. */
-const engine = /\/src\/(base|numeric|kernel|otp|foundation|mabeam|sim)\/.*(?<!\.test)\.ts$/;
+const engine =
+  /\/src\/(?!.*\/(ui|view|testkit)\/)(engine|platform|analysis|features|dev)\/.*(?<!\.test)\.ts$/;
 
 /** Constants are written where they are used: a kB less, and a twentieth faster in Firefox. */
 const optimization = { inlineConst: { mode: "all" } } as const;
 
 export default defineConfig(({ isSsrBuild }) => ({
   base: "./",
-  plugins: [
-    react(),
-    assembled(),
-    idleLessons(),
-    styleInPage(),
-    workerAtOnce(),
-    contentSecurityPolicy(),
-    offline(),
-  ],
+  plugins: [react(), assembled(), styleInPage(), workerAtOnce(), contentSecurityPolicy(), offline()],
   worker: {
     format: "es",
-    plugins: () => [assembled(), silentLessons(), silentDefects()],
+    plugins: () => [assembled()],
     rolldownOptions: {
       optimization,
       output: {
+        chunkFileNames: chunkFileName,
         codeSplitting: { groups: workerChunks },
       },
     },
@@ -52,7 +38,8 @@ export default defineConfig(({ isSsrBuild }) => ({
     rolldownOptions: {
       optimization,
       // Only of the page: entries for threads of Node must stay apart, or each would do the work of all.
-      output: isSsrBuild === true ? {} : { codeSplitting: { groups: pageChunks } },
+      output:
+        isSsrBuild === true ? {} : { chunkFileNames: chunkFileName, codeSplitting: { groups: pageChunks } },
     },
     // The budget prints its own table, with what is loaded first kept apart from what is loaded on demand.
     reportCompressedSize: false,
@@ -62,7 +49,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     include: ["src/**/*.test.{ts,tsx}", "tools/**/*.test.{ts,mjs}"],
     // Machines differ; a test may be slow but never wrong by the clock.
     testTimeout: 120_000,
-    setupFiles: ["./src/testkit/setup.ts"],
+    setupFiles: ["./src/dev/testkit/setup.ts"],
     pool: "threads",
     // Reading the code again for every file took more time than most tests do. Nothing here keeps state between files.
     isolate: false,

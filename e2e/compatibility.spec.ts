@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
-import { ENGINE_VERSION } from "../src/sim/engine.ts";
+import { ENGINE_VERSION } from "../src/engine/world/engine.ts";
 import { openPage } from "./page.ts";
 
 interface ReleasedLink {

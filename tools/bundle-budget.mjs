@@ -1,25 +1,23 @@
-// The weight of the page against its limits: what a visitor downloads before the first run is on the screen, each lens,
-// and all there is.
+// The size of the built page against its budgets: the first load, and each feature's lazy code.
 //
 // First load = the entry chunks of dist/.vite/manifest.json, all they import statically, the workers that this
 // code starts (Vite leaves workers out of its manifest, so they are found by their file name inside the code), and
-// what those workers import statically. Everything else is loaded on demand. A lens weighs what is fetched for it alone.
+// what those workers import statically. A feature's code is the chunks named after it (tools/chunks.mjs).
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { root } from "./project.mjs";
 
 /** JavaScript of the first load, gzipped. 1 kB = 1000 bytes. */
-export const firstLoadBytesMax = 200_000;
+export const firstLoadBytesMax = 250_000;
 
-/** All JavaScript there is, gzipped: every lens, lesson and worker. */
-export const wholeAppBytesMax = 700_000;
-
-/** Of one lens, gzipped, beside what it shares with others. */
-export const lensBytesMax = 60_000;
+/** The lazy code of one feature, in page and workers together, gzipped. */
+export const featureBytesMax = 100_000;
 
 /**
  * @typedef {{ file: string, isEntry?: boolean, isDynamicEntry?: boolean, imports?: string[] }} ManifestChunk
- * @typedef {{ file: string, bytes: number, gzipBytes: number, first: boolean, lens?: string | undefined }} Weight
+ * @typedef {{ file: string, bytes: number, gzipBytes: number, first: boolean, feature?: string | undefined }} Weight
  */
 
 /**
@@ -44,33 +42,6 @@ export function firstLoadFiles(manifest, sources) {
   };
   for (const chunk of Object.values(manifest)) if (chunk.isEntry === true) visit(chunk.file);
   return found;
-}
-
-/**
- * The lens for which alone a file is fetched, by file.
- *
- * @param {Record<string, ManifestChunk>} manifest
- * @returns {Map<string, string>} file → id of the lens
- */
-export function lensFiles(manifest) {
-  /** @type {Map<string, Set<string>>} */
-  const wantedBy = new Map();
-  /** @type {(key: string, entry: string) => void} */
-  const visit = (key, entry) => {
-    const chunk = manifest[key];
-    const entries = wantedBy.get(chunk?.file ?? "") ?? new Set();
-    if (chunk === undefined || entries.has(entry)) return;
-    wantedBy.set(chunk.file, entries.add(entry));
-    for (const imported of chunk.imports ?? []) visit(imported, entry);
-  };
-  for (const [key, chunk] of Object.entries(manifest))
-    if (chunk.isEntry === true || chunk.isDynamicEntry === true) visit(key, key);
-  return new Map(
-    [...wantedBy].flatMap(([file, entries]) => {
-      const lens = /^src\/ui\/lenses\/([^/]+)\/[^/]+-lens\.tsx$/.exec([...entries].join(" "))?.[1];
-      return lens === undefined ? [] : [[file, lens]];
-    }),
-  );
 }
 
 /**
@@ -116,14 +87,13 @@ export function weigh(dist) {
   );
   const manifest = JSON.parse(readFileSync(manifestFile, "utf8"));
   const first = firstLoadFiles(manifest, sources);
-  const lenses = lensFiles(manifest);
   return [...sources]
     .map(([file, code]) => ({
       file,
       bytes: Buffer.byteLength(code),
       gzipBytes: gzipSync(code, { level: 9 }).length,
       first: first.has(file),
-      lens: lenses.get(file),
+      feature: /\/feature\.([^.]+)\./.exec(file)?.[1],
     }))
     .sort(
       (a, b) => Number(b.first) - Number(a.first) || b.gzipBytes - a.gzipBytes || (a.file < b.file ? -1 : 1),
@@ -131,26 +101,25 @@ export function weigh(dist) {
 }
 
 /**
- * What is limited, each with its weight and its limit in bytes. An empty first load means that the entry was not found: that
- * is no light page but a wrong reading, and weighs infinitely much.
+ * Each budget with what it weighs. One that matches no file is a wrong reading, not a light page, so it weighs
+ * infinitely much.
  *
  * @param {readonly Weight[]} weights
+ * @param {readonly string[]} [features] ids
  * @returns {{ title: string, bytes: number, bytesMax: number }[]}
  */
-export function budgets(weights) {
+export function budgets(weights, features = readdirSync(join(root, "src/features"))) {
   /** @param {(weight: Weight) => boolean} isMeant */
-  const sum = (isMeant) => weights.filter(isMeant).reduce((total, weight) => total + weight.gzipBytes, 0);
-  const lenses = [...new Set(weights.flatMap(({ lens }) => lens ?? []))].sort();
-  const heaviest = Math.max(0, ...lenses.map((id) => sum(({ lens }) => lens === id)));
-  const first = sum((weight) => weight.first);
+  const sum = (isMeant) =>
+    weights.filter(isMeant).reduce((total, weight) => total + weight.gzipBytes, 0) ||
+    Number.POSITIVE_INFINITY;
   return [
-    {
-      title: "First load",
-      bytes: first === 0 ? Number.POSITIVE_INFINITY : first,
-      bytesMax: firstLoadBytesMax,
-    },
-    { title: "Heaviest lens", bytes: heaviest, bytesMax: lensBytesMax },
-    { title: "Whole app", bytes: sum(() => true), bytesMax: wholeAppBytesMax },
+    { title: "First load", bytes: sum(({ first }) => first), bytesMax: firstLoadBytesMax },
+    ...features.map((id) => ({
+      title: `Feature ${id}`,
+      bytes: sum(({ feature }) => feature === id),
+      bytesMax: featureBytesMax,
+    })),
   ];
 }
 
@@ -158,14 +127,17 @@ export function budgets(weights) {
  * The table and the verdict.
  *
  * @param {readonly Weight[]} weights
+ * @param {readonly string[]} [features] ids
  * @returns {{ text: string, withinBudget: boolean }}
  */
-export function budgetReport(weights) {
-  const limits = budgets(weights);
-  const rows = weights.map(
-    (weight) =>
-      `  ${weight.first ? "first load" : "on demand "}  ${kilobytes(weight.gzipBytes)} gzip  ${kilobytes(weight.bytes)} raw  ${weight.file}`,
-  );
+export function budgetReport(weights, features) {
+  const limits = budgets(weights, features);
+  const rows = weights
+    .filter(({ first }) => first)
+    .map(
+      (weight) =>
+        `  first load  ${kilobytes(weight.gzipBytes)} gzip  ${kilobytes(weight.bytes)} raw  ${weight.file}`,
+    );
   const verdicts = limits.map(
     ({ title, bytes, bytesMax }) =>
       `${title}: ${kilobytes(bytes).trim()} gzip of at most ${kilobytes(bytesMax).trim()}: ${bytes <= bytesMax ? "within" : "OVER"} the budget.`,

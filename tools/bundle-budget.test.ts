@@ -1,12 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  budgetReport,
-  firstLoadBytesMax,
-  firstLoadFiles,
-  lensBytesMax,
-  lensFiles,
-  wholeAppBytesMax,
-} from "./bundle-budget.mjs";
+import { budgetReport, featureBytesMax, firstLoadBytesMax, firstLoadFiles } from "./bundle-budget.mjs";
 
 const manifest = {
   "index.html": { file: "assets/index.js", isEntry: true, imports: ["_shared.js"] },
@@ -49,45 +42,25 @@ describe("firstLoadFiles", () => {
   });
 });
 
-it("counts for a lens what is fetched for it alone", () => {
-  const entry = (name: string, ...imports: string[]) => ({
-    file: `${name}.js`,
-    isDynamicEntry: true,
-    imports,
-  });
-  const files = lensFiles({
-    "src/ui/lenses/stage/stage-lens.tsx": entry("stage", "_own", "_shared"),
-    "src/ui/lenses/events/events-lens.tsx": entry("events", "_shared"),
-    _own: { file: "own.js" },
-    _shared: { file: "shared.js" },
-  });
-  expect(Object.fromEntries(files)).toEqual({
-    "stage.js": "stage",
-    "own.js": "stage",
-    "events.js": "events",
-  });
-});
-
 describe("budgetReport", () => {
   const weight = (gzipBytes: number, first: boolean) => ({ file: "assets/a.js", bytes: 1, gzipBytes, first });
 
   it("passes at the limit and fails one byte over it", () => {
-    expect(budgetReport([weight(firstLoadBytesMax, true)]).withinBudget).toBe(true);
-    expect(budgetReport([weight(firstLoadBytesMax + 1, true)]).withinBudget).toBe(false);
+    expect(budgetReport([weight(firstLoadBytesMax, true)], []).withinBudget).toBe(true);
+    expect(budgetReport([weight(firstLoadBytesMax + 1, true)], []).withinBudget).toBe(false);
   });
 
-  it("limits all there is, and each lens by itself", () => {
+  it("limits each feature by itself, and fails one that matches no file", () => {
     const within = (...more: readonly object[]) =>
-      budgetReport([weight(1000, true), ...more.map((one) => ({ ...weight(0, false), ...one }))])
+      budgetReport([weight(1000, true), ...more.map((one) => ({ ...weight(0, false), ...one }))], ["a", "b"])
         .withinBudget;
-    expect(within({ gzipBytes: wholeAppBytesMax - 1000 })).toBe(true);
-    expect(within({ gzipBytes: wholeAppBytesMax - 999 })).toBe(false);
-    const lens = (id: string, gzipBytes: number) => ({ lens: id, gzipBytes });
-    expect(within(lens("stage", lensBytesMax), lens("events", lensBytesMax))).toBe(true);
-    expect(within(lens("stage", lensBytesMax), lens("stage", 1))).toBe(false);
+    const of = (feature: string, gzipBytes: number) => ({ feature, gzipBytes });
+    expect(within(of("a", featureBytesMax), of("b", featureBytesMax))).toBe(true);
+    expect(within(of("a", featureBytesMax), of("a", 1), of("b", 1))).toBe(false);
+    expect(within(of("a", 1))).toBe(false);
   });
 
   it("does not call a page light when its entry was not found", () => {
-    expect(budgetReport([weight(1000, false)]).withinBudget).toBe(false);
+    expect(budgetReport([weight(1000, false)], []).withinBudget).toBe(false);
   });
 });

@@ -3,8 +3,8 @@
 //   node tools/pack-digits.mjs PATH/TO/digits.csv.gz
 //
 // Input: gzipped CSV, 64 integers 0–16 (8×8 grey values, row by row) and the label per line.
-// Output: src/mabeam/learning/data/digits.bin, the same bytes for the same input. The format is specified and read by
-// src/mabeam/learning/digits-format.ts and digits-reader.ts: what is expected there must be expected here, number by number.
+// Output: src/platform/mabeam/learning/data/digits.bin, the same bytes for the same input. The format is specified and read by
+// src/platform/mabeam/learning/digits-format.ts and digits-reader.ts: what is expected there must be expected here, number by number.
 import { readFileSync, writeFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 
@@ -19,7 +19,7 @@ const VERSION = 2;
 const HEADER_BYTES = 16;
 const CERTAIN = 0x1_0000;
 const DOUBT = 32;
-const OUTPUT = new URL("../src/mabeam/learning/data/digits.bin", import.meta.url);
+const OUTPUT = new URL("../src/platform/mabeam/learning/data/digits.bin", import.meta.url);
 
 const input = process.argv[2];
 if (input === undefined) {

@@ -89,7 +89,7 @@ export function styleInPage() {
  * door shows. It runs once the still first frame has been painted, which it would hold up otherwise; when it does not arrive, the
  * still says so.
  *
- * `src/bridge/start-worker.ts` takes the worker over; one that failed before that is started again there, where somebody listens.
+ * `src/host/start-worker.ts` takes the worker over; one that failed before that is started again there, where somebody listens.
  *
  * @param {string} html
  * @param {readonly string[]} files of the build
@@ -101,7 +101,7 @@ export function withWorker(html, files) {
   if (file === undefined || script === undefined)
     throw new Error("the page has no script, or no worker to start");
   // Whoever comes by a link may want something else.
-  const frontDoor = [/\.bin$/, /\/stage-lens-.*\.js$/, /\/stage-lens-.*\.css$/, /\/glyph-shapes-/]
+  const landingFiles = [/\.bin$/, /\/stage-lens-.*\.js$/, /\/stage-lens-.*\.css$/, /\/glyph-shapes-/]
     .flatMap((wanted) => files.filter((name) => wanted.test(name)))
     .map((name) => `./${name}`);
   const lines = [
@@ -110,7 +110,7 @@ export function withWorker(html, files) {
     "const startOthers = () => {",
     `  earlyWorker = new Worker("./${file}", { type: "module", name: "simulation" });`,
     "  earlyWorker.onerror = () => { earlyWorker = undefined; };",
-    `  if (location.hash === "") for (const file of ${JSON.stringify(frontDoor)}) fetch(file).then(whole).catch(() => {});`,
+    `  if (location.hash === "") for (const file of ${JSON.stringify(landingFiles)}) fetch(file).then(whole).catch(() => {});`,
     "};",
     `const fetched = fetch("${entry}").then((response) => { startOthers(); return whole(response); }).catch(() => {});`,
     "const painted = new Promise((resolve) => {",
@@ -133,66 +133,6 @@ export function workerAtOnce() {
       order: "post",
       handler: (html, { bundle }) => withWorker(html, Object.keys(bundle ?? {})),
     },
-  };
-}
-
-/**
- * A lesson's file as workers need it: they measure its figures and say nothing.
- *
- * @param {string} code
- * @returns {string}
- */
-export function withoutWords(code) {
-  return code.replace(/\b(en|de):\s*"(?:[^"\\]|\\.)*"/g, '$1: ""').replace(/\bcode:\s*`[^`]*`/g, 'code: ""');
-}
-
-/** @returns {import("vite").Plugin} */
-export function silentLessons() {
-  return {
-    name: "silent-lessons",
-    apply: "build",
-    enforce: "pre",
-    transform: (code, id) =>
-      /\/src\/sim\/lessons\//.test(id) ? { code: withoutWords(code), map: null } : null,
-  };
-}
-
-/**
- * The catalogue of planted defects as workers need it: they plant them, and the page describes them.
- *
- * @returns {import("vite").Plugin}
- */
-export function silentDefects() {
-  const words = /\b(description|invariant):\s*"(?:[^"\\]|\\.)*"/g;
-  return {
-    name: "silent-defects",
-    apply: "build",
-    enforce: "pre",
-    transform: (code, id) =>
-      /\/src\/sim\/[a-z-]*defects\.ts$/.test(id) ? { code: code.replace(words, '$1: ""'), map: null } : null,
-  };
-}
-
-/**
- * A lesson's file as the page needs it: it says everything and leaves the measuring to workers, and what counter-examples show
- * to the test.
- *
- * @param {string} code as the formatter leaves it
- * @returns {string}
- */
-export function withoutMeasuring(code) {
-  return code.replace(/^( +)(?:measure|shows): [\s\S]*?,\n(?!\1 )/gm, "");
-}
-
-/** @returns {import("vite").Plugin} */
-export function idleLessons() {
-  return {
-    name: "idle-lessons",
-    // The headless runtime measures by itself.
-    apply: (_config, { command, isSsrBuild }) => command === "build" && isSsrBuild !== true,
-    enforce: "pre",
-    transform: (code, id) =>
-      /\/src\/sim\/lessons\//.test(id) ? { code: withoutMeasuring(code), map: null } : null,
   };
 }
 

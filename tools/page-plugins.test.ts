@@ -1,15 +1,8 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import {
-  serviceWorkerFor,
-  withoutMeasuring,
-  withoutWords,
-  withPolicy,
-  withStyle,
-  withWorker,
-} from "./page-plugins.mjs";
+import { serviceWorkerFor, withPolicy, withStyle, withWorker } from "./page-plugins.mjs";
 
 describe("content security policy", () => {
   const page = (script: string) =>
@@ -119,40 +112,6 @@ describe("the beginning of the page", () => {
     expect(() => withWorker(page, ["a.js"])).toThrow("no worker");
     expect(() => withWorker("<head></head>", files)).toThrow("no script");
   });
-});
-
-test("workers get lessons without their words, and with everything else", () => {
-  const code = 'const a = { id: "x", text: { en: "Say \\"no\\".", de:\n "Nein." }, code: `x\ny` };';
-  expect(withoutWords(code)).toBe('const a = { id: "x", text: { en: "", de: "" }, code: "" };');
-});
-
-test("the page gets lessons without what runs are measured by, and with everything else", () => {
-  const code = `const a = {
-  measure: measureA,
-  misconceptions: [
-    {
-      counterExample: {
-        shows: (world) => {
-          const { lost } = laneOf(world, "a", {
-            b: 1,
-          });
-          return lost;
-        },
-      },
-    },
-  ],
-  seeds: [1],
-};
-`;
-  const lesson = new Function(`${withoutMeasuring(code)} return a;`)();
-  expect(lesson).toEqual({ misconceptions: [{ counterExample: {} }], seeds: [1] });
-});
-
-test("no lesson keeps any of it", () => {
-  const folder = new URL("../src/sim/lessons/", import.meta.url);
-  const files = readdirSync(folder).filter((name) => !/(lesson|measures?|test)\.ts$/.test(name));
-  const texts = files.map((name) => withoutMeasuring(readFileSync(new URL(name, folder), "utf8")));
-  expect(texts.filter((text) => /\b(measure|shows):/.test(text))).toEqual([]);
 });
 
 describe("service worker of a folder", () => {

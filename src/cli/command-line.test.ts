@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { ENGINE_VERSION } from "../sim/engine.ts";
+import { ENGINE_VERSION } from "../engine/world/engine.ts";
 import { main, SUBCOMMANDS } from "./main.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-cli-"));

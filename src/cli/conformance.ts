@@ -3,7 +3,7 @@
  * `{id, error}` when it could not be run; a blank line by nothing. Every scenario gets a fresh node, so answers depend on
  * their own line only and come in the order of the lines.
  */
-import { type ConformanceScenario, runConformanceScenario } from "../sim/index.ts";
+import { type ConformanceScenario, runConformanceScenario } from "../dev/conformance/index.ts";
 
 export interface Answer {
   /** The JSON line to write. */

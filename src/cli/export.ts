@@ -2,8 +2,9 @@
 
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { err, type Result } from "../base/index.ts";
-import { EXPORTS, type ExportFile, exportRun, findExport } from "../sim/index.ts";
+import type { ExportFile } from "../analysis/exports/export-format.ts";
+import { EXPORTS, exportRun, findExport } from "../analysis/exports/exports.ts";
+import { err, type Result } from "../engine/base/index.ts";
 import { userPath } from "./files.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, runPlan } from "./run-plan.ts";
 import { fail, messageOf, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";

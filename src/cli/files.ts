@@ -3,9 +3,7 @@
 import { closeSync, existsSync, fstatSync, openSync, readSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { TextDecoder } from "node:util";
-import { decodeBytes, utf16Of } from "../base/decode-text.ts";
-import { err, ok, type Result } from "../base/index.ts";
-import { tooManyBytes } from "../base/input-limits.ts";
+import { decodeBytes, err, ok, type Result, tooManyBytes, utf16Of } from "../engine/base/index.ts";
 import { messageOf } from "./subcommand.ts";
 
 const CHUNK_BYTES = 65_536;

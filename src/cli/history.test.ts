@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { readHistory } from "../sim/index.ts";
+import { readHistory } from "../analysis/linearizability/operation-lines.ts";
 import { historyCommand } from "./history.ts";
 
 let out = "";

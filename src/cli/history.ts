@@ -3,23 +3,20 @@
  * checkers, or judged here and now.
  */
 
-import { err, ok, type Result } from "../base/index.ts";
-import {
-  judgeHistory,
-  LAG_US,
-  recordHistory,
-  SCENARIOS,
-  SCENARIOS_WITH_CLIENTS,
-  type Scenario,
-  verdictText,
-  writeHistory,
-} from "../sim/index.ts";
+import { judgeHistory, LAG_US } from "../analysis/linearizability/judge.ts";
+import { writeHistory } from "../analysis/linearizability/operation-lines.ts";
+import { recordHistory } from "../analysis/linearizability/recorded-run.ts";
+import { verdictText } from "../analysis/linearizability/verdict.ts";
+import { SCENARIOS } from "../catalog/scenarios.ts";
+import { err, ok, type Result } from "../engine/base/index.ts";
+import type { Scenario } from "../engine/world/scenario.ts";
 import { askInPage } from "./browser/workers-in-page.ts";
 import type { Judged, JudgeOrder } from "./history.worker.ts";
 import { startProgress } from "./progress.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf } from "./run-plan.ts";
 import { durationOption, fail, note, noteUnused, parseOptions, type Subcommand } from "./subcommand.ts";
 
+const SCENARIOS_WITH_CLIENTS = SCENARIOS.filter(({ recordsHistory }) => recordsHistory === true);
 const NAMES = SCENARIOS_WITH_CLIENTS.map(({ id }) => id).join(", ");
 
 const USAGE = `usage: npm run -s cli -- history SCENARIO [options]

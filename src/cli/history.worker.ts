@@ -1,6 +1,6 @@
 /** In a browser: judges a history, and says how long that took. */
 
-import { judgeHistory } from "../sim/index.ts";
+import { judgeHistory } from "../analysis/linearizability/judge.ts";
 
 export type JudgeOrder = Parameters<typeof judgeHistory>;
 

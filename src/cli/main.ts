@@ -3,8 +3,8 @@
  * with --json, and exits non-zero on failure. The formats are public interfaces.
  */
 
-import { nearestName } from "../base/nearest-name.ts";
-import { loadSimd } from "../bridge/index.ts";
+import { nearestName } from "../engine/base/index.ts";
+import { loadSimd } from "../host/load-simd.ts";
 import { benchCommand } from "./bench/bench.ts";
 import { campaignCommand } from "./campaign/campaign.ts";
 import { conformanceCommand } from "./conformance-command.ts";

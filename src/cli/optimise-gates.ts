@@ -16,7 +16,7 @@ import {
   search,
   standingOf,
   suggestAfter,
-} from "../sim/index.ts";
+} from "../platform/mabeam/objectives/index.ts";
 
 interface Row {
   readonly objective: string;

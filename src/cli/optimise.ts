@@ -1,7 +1,13 @@
 /** `optimise`: samplers on objectives with a known optimum; the best found after each trial, over many seeds. */
 
-import { err, ok, type Result } from "../base/index.ts";
-import { OBJECTIVES, type Objective, SAMPLERS, type Sampler, search } from "../sim/index.ts";
+import { err, ok, type Result } from "../engine/base/index.ts";
+import {
+  OBJECTIVES,
+  type Objective,
+  SAMPLERS,
+  type Sampler,
+  search,
+} from "../platform/mabeam/objectives/index.ts";
 import { holdToGates } from "./optimise-gates.ts";
 import { startProgress } from "./progress.ts";
 import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "./subcommand.ts";

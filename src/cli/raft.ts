@@ -1,7 +1,7 @@
 /** `raft`: commands for a cluster of Raft servers as JSON lines on standard input, what can be observed as JSON lines on output. */
 
 import { once } from "node:events";
-import { ScriptRun } from "../sim/index.ts";
+import { ScriptRun } from "../dev/raft-scripts/index.ts";
 import { readLines } from "./files.ts";
 import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 

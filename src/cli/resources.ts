@@ -2,9 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Resources, Scenario } from "../sim/index.ts";
+import type { Resources, Scenario } from "../engine/world/scenario.ts";
 
-const FILES: Readonly<Record<string, string>> = { digits: "src/mabeam/learning/data/digits.bin" };
+const FILES: Readonly<Record<string, string>> = { digits: "src/platform/mabeam/learning/data/digits.bin" };
 
 export function readResources(scenario: Scenario): Resources {
   return Object.fromEntries(scenario.resources.map((name) => [name, readResource(name)]));

@@ -1,25 +1,24 @@
 /** Which run a command means: scenario, seed, parameters and inputs from its options or from a journal. */
 
-import { decodeBytes, decodeText } from "../base/decode-text.ts";
-import { err, ok, type Result } from "../base/index.ts";
-import { INPUT_LIMITS, type InputLimits, NO_LIMITS } from "../base/input-limits.ts";
-import { nearestName } from "../base/nearest-name.ts";
+import { Run, type RunOptions } from "../analysis/run/run.ts";
+import { findScenario } from "../catalog/scenarios.ts";
+import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
 import {
-  compilePlan,
-  DEFECTS,
-  describeAction,
-  findLargeScenario,
-  type InputRecord,
-  type Parameters,
-  parseJournal,
-  parseSeed,
-  Run,
-  type RunOptions,
-  readPlan,
-  resolveParameters,
-  type Scenario,
-} from "../sim/index.ts";
-import { type Journal, otherEngineNote } from "../sim/journal.ts";
+  decodeBytes,
+  decodeText,
+  err,
+  INPUT_LIMITS,
+  type InputLimits,
+  NO_LIMITS,
+  nearestName,
+  ok,
+  type Result,
+} from "../engine/base/index.ts";
+import { compilePlan } from "../engine/world/faults/plan.ts";
+import { readPlan } from "../engine/world/faults/plan-text.ts";
+import { describeAction, type InputRecord } from "../engine/world/input.ts";
+import { type Journal, otherEngineNote, parseJournal, parseSeed } from "../engine/world/journal.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { readBytes } from "./files.ts";
 import { startProgress } from "./progress.ts";
 import { readResources } from "./resources.ts";
@@ -56,7 +55,7 @@ const SLICE_US = 100_000;
 /** Reads SCENARIO and the options of `PLAN_USAGE`; every refusal names the option or file that is wrong. */
 export function planOf(
   { positional, values, flags }: ParsedOptions,
-  findScenario: (id: string) => Result<Scenario> = findLargeScenario,
+  find: (id: string) => Result<Scenario> = findScenario,
 ): Result<RunPlan> {
   const limits = flags.has("no-limits") ? NO_LIMITS : INPUT_LIMITS;
   const journal = readJournal(values.get("input"), limits);
@@ -64,7 +63,7 @@ export function planOf(
   const recorded = journal.value;
   const id = positional[0] ?? recorded?.scenario;
   if (id === undefined) return err("which scenario? name one, or give --input FILE; see --help");
-  const scenario = findScenario(id);
+  const scenario = find(id);
   if (!scenario.ok) return scenario;
   const seed = parseSeed(values.get("seed") ?? String(recorded?.seed ?? 42));
   if (!seed.ok) return seed;
@@ -147,7 +146,7 @@ function readJournal(file: string | undefined, limits: InputLimits): Result<Jour
 
 /** An empty name selects nothing, so `--defect ""` replays a journal without its defects. */
 function checkDefects(names: readonly string[]): Result<readonly string[]> {
-  const known = DEFECTS.map(({ id }) => id);
+  const known = SEEDED_BUGS.map(({ id }) => id);
   const wanted = [...new Set(names)].filter((name) => name !== "");
   const unknown = wanted.find((name) => !known.includes(name));
   return unknown === undefined ? ok(wanted) : err(unknownDefect(unknown));
@@ -156,7 +155,7 @@ function checkDefects(names: readonly string[]): Result<readonly string[]> {
 export function unknownDefect(name: string): string {
   const nearest = nearestName(
     name,
-    DEFECTS.map(({ id }) => id),
+    SEEDED_BUGS.map(({ id }) => id),
   );
   return `there is no planted defect "${name}"; did you mean ${nearest}? docs/planted-defects.md lists them all`;
 }

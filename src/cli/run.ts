@@ -1,6 +1,6 @@
 /** `run SCENARIO`: one run at full speed; prints events, virtual time, invariants and the hash. */
 
-import { err, ok, type Result } from "../base/index.ts";
+import { err, ok, type Result } from "../engine/base/index.ts";
 import { withElapsedTime } from "./progress.ts";
 import { readResources } from "./resources.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf as planOfRun, type RunPlan, runPlan } from "./run-plan.ts";

@@ -5,7 +5,7 @@
  * same events in it. Medians over the legs leave out the first ones, in which the engine compiles; "in all" has them.
  */
 
-import type { Run } from "../sim/index.ts";
+import type { Run } from "../analysis/run/run.ts";
 import { quantileOf } from "./bench/statistics.ts";
 import { startProgress } from "./progress.ts";
 import { openPlan, planOf } from "./run-plan.ts";

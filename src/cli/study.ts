@@ -4,16 +4,11 @@
  * held-out digits right than they do with the start value on the same seed.
  */
 
-import {
-  findScenario,
-  type Parameters,
-  Run,
-  readVariables,
-  resolveParameters,
-  type Scenario,
-  SEED_MAX,
-  variableOf,
-} from "../sim/index.ts";
+import { Run } from "../analysis/run/run.ts";
+import { findScenario } from "../catalog/scenarios.ts";
+import { SEED_MAX } from "../engine/world/journal.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { readVariables, variableOf } from "../platform/mabeam/variables/index.ts";
 import { startProgress } from "./progress.ts";
 import { readResources } from "./resources.ts";
 import {

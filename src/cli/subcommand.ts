@@ -1,8 +1,7 @@
 /** What a subcommand of the headless runtime is, and how its options are read. */
 
 import { parseArgs } from "node:util";
-import { err, ok, type Result } from "../base/index.ts";
-import { nearestName } from "../base/nearest-name.ts";
+import { err, nearestName, ok, type Result } from "../engine/base/index.ts";
 
 export interface Subcommand {
   readonly name: string;

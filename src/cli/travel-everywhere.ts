@@ -3,7 +3,7 @@
  * moved about in every way there is; a moment must have one hash, whichever way and in whichever branch one comes there.
  */
 
-import { WANDER_KINDS, type WanderKind, type WanderReport, wander } from "../sim/index.ts";
+import { WANDER_KINDS, type WanderKind, type WanderReport, wander } from "../analysis/timeline/wander.ts";
 
 /** Opens the run of a seed with inputs. */
 export type OpenSeed = (seed: number) => Parameters<typeof wander>[0]["open"];

@@ -4,17 +4,14 @@
  * seek to a moment that was seen before. With `--every-kind` nothing is timed and every kind of move is made.
  */
 
-import { createPrng } from "../base/index.ts";
-import {
-  findScenario,
-  type InputRecord,
-  Run,
-  resolveParameters,
-  type Scenario,
-  SEED_MAX,
-  type Target,
-  Timeline,
-} from "../sim/index.ts";
+import { Run } from "../analysis/run/run.ts";
+import type { Target } from "../analysis/timeline/target.ts";
+import { Timeline } from "../analysis/timeline/timeline.ts";
+import { findScenario } from "../catalog/scenarios.ts";
+import { createPrng } from "../engine/base/index.ts";
+import type { InputRecord } from "../engine/world/input.ts";
+import { SEED_MAX } from "../engine/world/journal.ts";
+import { resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { startProgress } from "./progress.ts";
 import { readResources } from "./resources.ts";
 import {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { BENCH_SHAPES } from "../../sim/index.ts";
+import { BENCH_CASES } from "../../dev/bench/index.ts";
 import { beamNamesFor, beamValue, parseMetric } from "./beam-metrics.ts";
 import { BEAM_SHAPES } from "./beam-shapes.ts";
 import { titleOf } from "./browser-engine.ts";
@@ -18,7 +18,7 @@ import { geometricMean, quantileOf, spreadOf } from "./statistics.ts";
 import { figureText, renderTable } from "./table.ts";
 import { levelValue, ratioOf, verdictOf } from "./verdict.ts";
 
-const ids = BENCH_SHAPES.map(({ id }) => id);
+const ids = BENCH_CASES.map(({ id }) => id);
 const order = (id: string, changes: Partial<Order> = {}): Order => ({
   id,
   size: 1_000,
@@ -227,7 +227,7 @@ describe("options", () => {
     expect(ordersFor(options()).map(({ id }) => id)).toEqual(ids);
     const sizes = ordersFor(options("--slopes", "--shape", "timers_1m,network")).map(({ size }) => size);
     expect(sizes).toEqual([1_000, 10_000, 100_000, 1_000_000]);
-    for (const { quickSize, size } of BENCH_SHAPES) expect(quickSize).toBeLessThan(size);
+    for (const { quickSize, size } of BENCH_CASES) expect(quickSize).toBeLessThan(size);
   });
 });
 

@@ -6,8 +6,8 @@
  * neighbour did, the second still says what the code costs (all threads of the engine, its collector included).
  */
 
-import { ensure, keepSpecimen } from "../../base/index.ts";
-import { BENCH_SHAPES, type BenchShape, type PreparedShape } from "../../sim/index.ts";
+import { BENCH_CASES, type BenchCase, type PreparedCase } from "../../dev/bench/index.ts";
+import { ensure, retainShape } from "../../engine/base/index.ts";
 import { highestOf, quantileOf } from "./statistics.ts";
 
 /** What a host can tell about itself. */
@@ -62,17 +62,17 @@ export interface Sample {
  * stay, as that of a real program does: without any, a collection between two passes takes code and type feedback with it.
  */
 export function warmUpAll(): void {
-  for (const { prepare, quickSize } of BENCH_SHAPES) {
+  for (const { prepare, quickSize } of BENCH_CASES) {
     const prepared = prepare(quickSize / 10);
     prepared.run();
-    keepSpecimen(prepared);
+    retainShape(prepared);
   }
 }
 
 /** Carries out an order. */
 export async function measure(order: Order, host: Host): Promise<Sample> {
   const shape = ensure(
-    BENCH_SHAPES.find(({ id }) => id === order.id),
+    BENCH_CASES.find(({ id }) => id === order.id),
     `there is no shape "${order.id}"`,
   );
   const taken: Taken[] = [];
@@ -98,7 +98,7 @@ interface Taken extends Omit<Sample, "id" | "passes"> {
   readonly pass: Pass;
 }
 
-async function takePass(shape: BenchShape, order: Order, host: Host): Promise<Taken> {
+async function takePass(shape: BenchCase, order: Order, host: Host): Promise<Taken> {
   const isWeighed = shape.leavesProcesses === true && !order.ofPopulation;
   const before = isWeighed ? await host.heapBytes() : undefined;
   const prepared = prepare(shape, order);
@@ -114,15 +114,15 @@ async function takePass(shape: BenchShape, order: Order, host: Host): Promise<Ta
   return { pass, hash, eventsPerOperation, ...weight, ...(slices === undefined ? {} : { slices }) };
 }
 
-function prepare(shape: BenchShape, { size, ofPopulation }: Order): PreparedShape {
+function prepare(shape: BenchCase, { size, ofPopulation }: Order): PreparedCase {
   if (!ofPopulation) return shape.prepare(size);
   return ensure(shape.population, `${shape.id} has no population`).prepare(size);
 }
 
 /** Runs a prepared shape, at one go or in its slices. */
 function time(
-  shape: BenchShape,
-  prepared: PreparedShape,
+  shape: BenchCase,
+  prepared: PreparedCase,
   host: Host,
 ): { readonly pass: Pass; readonly slices: Slices | undefined } {
   const lengthsMs: number[] = [];

@@ -1,14 +1,14 @@
 /** The options of `bench`, read and checked. */
 
-import { err, ok, type Result } from "../../base/index.ts";
-import { BENCH_SHAPES, type BenchShape } from "../../sim/index.ts";
+import { BENCH_CASES, type BenchCase } from "../../dev/bench/index.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
 import { parseOptions, wholeNumbers } from "../subcommand.ts";
 import type { ClockName } from "./beam-metrics.ts";
 
 export type EngineName = "node" | "chromium" | "firefox";
 
 export interface BenchOptions {
-  readonly shapes: readonly BenchShape[];
+  readonly shapes: readonly BenchCase[];
   readonly engines: readonly EngineName[];
   /** Whole runs. */
   readonly runs: number;
@@ -56,11 +56,11 @@ export function readOptions(args: readonly string[]): Result<BenchOptions> {
 }
 
 /** The shapes of these ids, or all; or which id there is none of. */
-export function shapesNamed(ids: readonly string[] | undefined): Result<readonly BenchShape[]> {
-  if (ids === undefined) return ok(BENCH_SHAPES);
-  const unknown = ids.find((id) => !BENCH_SHAPES.some((shape) => shape.id === id));
+export function shapesNamed(ids: readonly string[] | undefined): Result<readonly BenchCase[]> {
+  if (ids === undefined) return ok(BENCH_CASES);
+  const unknown = ids.find((id) => !BENCH_CASES.some((shape) => shape.id === id));
   if (unknown !== undefined) {
-    return err(`there is no shape "${unknown}"; known: ${BENCH_SHAPES.map(({ id }) => id).join(", ")}`);
+    return err(`there is no shape "${unknown}"; known: ${BENCH_CASES.map(({ id }) => id).join(", ")}`);
   }
-  return ok(BENCH_SHAPES.filter(({ id }) => ids.includes(id)));
+  return ok(BENCH_CASES.filter(({ id }) => ids.includes(id)));
 }

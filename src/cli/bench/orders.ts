@@ -1,6 +1,6 @@
 /** What is asked of each engine in one whole run. */
 
-import type { BenchShape } from "../../sim/index.ts";
+import type { BenchCase } from "../../dev/bench/index.ts";
 import type { Order } from "./measure.ts";
 import type { BenchOptions } from "./options.ts";
 
@@ -19,7 +19,7 @@ export function ordersFor(options: BenchOptions): readonly Order[] {
   );
 }
 
-function orderFor(shape: BenchShape, { isQuick, isFresh }: BenchOptions): Order {
+function orderFor(shape: BenchCase, { isQuick, isFresh }: BenchOptions): Order {
   return {
     id: shape.id,
     size: isQuick ? shape.quickSize : shape.size,
@@ -30,7 +30,7 @@ function orderFor(shape: BenchShape, { isQuick, isFresh }: BenchOptions): Order 
   };
 }
 
-function slopeOrders({ id, population }: BenchShape, isQuick: boolean): readonly Order[] {
+function slopeOrders({ id, population }: BenchCase, isQuick: boolean): readonly Order[] {
   if (population === undefined) return [];
   const most = Math.min(population.max ?? Number.POSITIVE_INFINITY, isQuick ? 10_000 : 1_000_000);
   return POPULATIONS.filter((size) => size <= most).map((size) => {
@@ -46,6 +46,6 @@ function timesFor(isQuick: boolean): Pick<Order, "budgetMs" | "timeoutMs"> {
 }
 
 /** An isolate that has seen all shapes needs one pass at full size to be compiled again; a million births do it alone. */
-function warmUpsFor({ leavesProcesses }: BenchShape, isFresh: boolean): number {
+function warmUpsFor({ leavesProcesses }: BenchCase, isFresh: boolean): number {
   return (isFresh ? 2 : 1) - (leavesProcesses === true ? 1 : 0);
 }

@@ -1,7 +1,7 @@
 /** A thread of Node that carries out blocks of seeds. */
 
 import { parentPort } from "node:worker_threads";
-import { loadSimd } from "../../bridge/index.ts";
+import { loadSimd } from "../../host/load-simd.ts";
 import { type Block, carryOut } from "./block.ts";
 
 await loadSimd();

@@ -3,19 +3,12 @@
  * report is the same whoever did.
  */
 
-import { err, ok, type Result } from "../../base/index.ts";
-import {
-  findLargeScenario,
-  type Parameters,
-  resolveParameters,
-  runSeed,
-  type Scenario,
-  type SeedOptions,
-  type SeedOutcome,
-  type Shrunk,
-  shrink,
-  withSharedCode,
-} from "../../sim/index.ts";
+import { runSeed, type SeedOptions, type SeedOutcome } from "../../analysis/campaign/seed-run.ts";
+import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
+import { type Shrunk, shrink } from "../../analysis/campaign/shrink.ts";
+import { findScenario } from "../../catalog/scenarios.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../../engine/world/scenario.ts";
 import { readResources } from "../resources.ts";
 
 export interface Block {
@@ -72,7 +65,7 @@ export function carryOut(block: Block): BlockReport {
 }
 
 export function optionsOf(block: Block): Result<SeedOptions> {
-  const found = findLargeScenario(block.scenario);
+  const found = findScenario(block.scenario);
   if (!found.ok) return found;
   const scenario = prepared.get(block.scenario) ?? withSharedCode(found.value);
   prepared.set(block.scenario, scenario);

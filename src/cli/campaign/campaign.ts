@@ -5,9 +5,9 @@ import { startProgress } from "../progress.ts";
 import { fail, noteUnused, parseOptions, type Subcommand } from "../subcommand.ts";
 import type { Block, SeedReport } from "./block.ts";
 import { proveCatalogue } from "./catalogue.ts";
-import { employ } from "./crew.ts";
 import { failureText, journalText } from "./failure.ts";
 import { OPTIONS, type Plan, planOf } from "./plan.ts";
+import { employ } from "./thread-pool.ts";
 
 const USAGE = `usage: npm run -s cli -- campaign [options]
 

@@ -5,11 +5,11 @@
  */
 
 import { writeFileSync } from "node:fs";
-import { DEFECTS } from "../../sim/index.ts";
+import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import type { Block, BlockReport } from "./block.ts";
-import { employ } from "./crew.ts";
 import { pageText } from "./page.ts";
 import type { Plan } from "./plan.ts";
+import { employ } from "./thread-pool.ts";
 
 /** What has to be found. */
 interface Wanted {
@@ -43,7 +43,7 @@ export async function proveCatalogue(plan: Plan): Promise<number> {
   const startedMs = performance.now();
   const wanted: readonly Wanted[] = [
     CANARY,
-    ...DEFECTS.map(({ id, checker, scenario }) => ({ id, checker, block: { scenario, defects: [id] } })),
+    ...SEEDED_BUGS.map(({ id, checker, scenario }) => ({ id, checker, block: { scenario, defects: [id] } })),
   ];
   const rows: Row[] = [];
   if (!plan.isJson) process.stdout.write(`${HEAD}\n`);
@@ -60,12 +60,13 @@ export async function proveCatalogue(plan: Plan): Promise<number> {
       pageText((id) => rows.find((row) => row.id === id)?.seed ?? null),
     );
   const found = defects.filter((row) => row.found).length;
-  const share = found / DEFECTS.length;
+  const share = found / SEEDED_BUGS.length;
   const seconds = Math.round((performance.now() - startedMs) / 100) / 10;
   const isProven = canary?.found === true && share >= SHARE_MIN;
   if (plan.isJson)
-    process.stdout.write(`${JSON.stringify({ defects: DEFECTS.length, found, share, seconds })}\n`);
-  else process.stdout.write(`\n${found} of ${DEFECTS.length} found (${percent(share)}) in ${seconds} s\n`);
+    process.stdout.write(`${JSON.stringify({ defects: SEEDED_BUGS.length, found, share, seconds })}\n`);
+  else
+    process.stdout.write(`\n${found} of ${SEEDED_BUGS.length} found (${percent(share)}) in ${seconds} s\n`);
   return isProven ? 0 : 1;
 }
 

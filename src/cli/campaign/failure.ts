@@ -1,6 +1,8 @@
 /** A failing seed for people, and as a journal that any other command and the page can open. */
 
-import { describeAction, ENGINE_VERSION, JOURNAL_VERSION } from "../../sim/index.ts";
+import { ENGINE_VERSION } from "../../engine/world/engine.ts";
+import { describeAction } from "../../engine/world/input.ts";
+import { JOURNAL_VERSION } from "../../engine/world/journal.ts";
 import { type Block, optionsOf, type SeedReport } from "./block.ts";
 import type { Plan } from "./plan.ts";
 

@@ -1,6 +1,6 @@
 /** docs/planted-defects.md: every planted defect with the seed that finds it. */
 
-import { DEFECTS } from "../../sim/index.ts";
+import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 
 const HEAD = `# Every planted defect, and the seed that finds it
 
@@ -13,7 +13,7 @@ campaign, and change with whatever changes the runs.
 `;
 
 export function pageText(seedOf: (defect: string) => number | null): string {
-  const rows = DEFECTS.map(({ id, description, invariant, checker, scenario }) => {
+  const rows = SEEDED_BUGS.map(({ id, description, invariant, checker, scenario }) => {
     const seed = seedOf(id) ?? "not found";
     return `| \`${id}\` | ${description} | ${invariant} | \`${checker}\` | ${scenario} | ${seed} |\n`;
   });

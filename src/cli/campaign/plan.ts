@@ -1,8 +1,11 @@
 /** What a campaign is asked to do, from the options of the command. */
 
 import { availableParallelism } from "node:os";
-import { err, ok, type Result } from "../../base/index.ts";
-import { findDefect, findLargeScenario, type PlantedDefect, SCENARIOS, SEED_MAX } from "../../sim/index.ts";
+import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
+import { findSeededBug } from "../../catalog/seeded-bugs.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
+import { SEED_MAX } from "../../engine/world/journal.ts";
 import { outputPath } from "../files.ts";
 import { unknownDefect } from "../run-plan.ts";
 import { durationOption, type ParsedOptions, wholeNumbers } from "../subcommand.ts";
@@ -10,7 +13,7 @@ import type { Block } from "./block.ts";
 
 export interface Plan {
   readonly scenarios: readonly string[];
-  readonly plant: PlantedDefect | undefined;
+  readonly plant: SeededBug | undefined;
   /** Every defect of the catalogue in its turn. */
   readonly isCatalogue: boolean;
   readonly first: number;
@@ -38,7 +41,7 @@ const ALL = "all";
 
 export function planOf({ values, flags }: ParsedOptions): Result<Plan> {
   const name = values.get("plant");
-  const plant = name === undefined || name === ALL ? undefined : findDefect(name);
+  const plant = name === undefined || name === ALL ? undefined : findSeededBug(name);
   if (plant?.ok === false) return err(unknownDefect(name ?? ""));
   const scenarios = scenariosOf(values.get("scenario") ?? plant?.value.scenario);
   if (!scenarios.ok) return scenarios;
@@ -79,6 +82,6 @@ export function planOf({ values, flags }: ParsedOptions): Result<Plan> {
 
 function scenariosOf(id: string | undefined): Result<readonly string[]> {
   if (id === undefined) return ok(SCENARIOS.map((scenario) => scenario.id));
-  const found = findLargeScenario(id);
+  const found = findScenario(id);
   return found.ok ? ok([found.value.id]) : found;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { SCENARIOS } from "../../sim/index.ts";
+import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { readResources } from "../resources.ts";
 import { parseOptions } from "../subcommand.ts";
 import { compare, type EngineOutcome, renderComparison } from "./comparison.ts";

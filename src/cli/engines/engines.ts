@@ -1,6 +1,6 @@
 /** `engines`: the same runs in Node, Chromium, Firefox and WebKit; their hashes must be the same. */
 
-import { err, ok, type Result } from "../../base/index.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
 import { withElapsedTime } from "../progress.ts";
 import { fail, type ParsedOptions, parseOptions, type Subcommand, wholeNumbers } from "../subcommand.ts";
 import { type Comparison, compare, type EngineOutcome, renderComparison } from "./comparison.ts";

@@ -3,8 +3,9 @@
  * have are refused by the world, which is part of the comparison.
  */
 
-import { createPrng } from "../../base/index.ts";
-import type { Action, InputRecord, World } from "../../sim/index.ts";
+import { createPrng } from "../../engine/base/index.ts";
+import type { Action, InputRecord } from "../../engine/world/input.ts";
+import type { World } from "../../engine/world/world.ts";
 
 export interface Deed {
   /** Of the whole run's time. */

@@ -6,17 +6,14 @@
  * the hash it had; where it has not, `problems` says so, which is wrong in any engine.
  */
 
-import {
-  describeAction,
-  type Resources,
-  Run,
-  runSeed,
-  runShardsInProcess,
-  type Scenario,
-  type Target,
-  Timeline,
-  withSharedCode,
-} from "../../sim/index.ts";
+import { runSeed } from "../../analysis/campaign/seed-run.ts";
+import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
+import { Run } from "../../analysis/run/run.ts";
+import type { Target } from "../../analysis/timeline/target.ts";
+import { Timeline } from "../../analysis/timeline/timeline.ts";
+import { describeAction } from "../../engine/world/input.ts";
+import type { Resources, Scenario } from "../../engine/world/scenario.ts";
+import { runShardsInProcess } from "../../engine/world/shards/in-process.ts";
 
 import { HANDS, inputsOf, victimOf } from "./hands.ts";
 import { type EngineRun, scenarioNamed } from "./run-list.ts";

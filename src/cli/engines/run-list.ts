@@ -5,13 +5,8 @@
  * Invariants: a pure function of the catalogue. A shorter list is the beginning of the longer one.
  */
 
-import {
-  findLargeScenario,
-  type Parameters,
-  resolveParameters,
-  SCENARIOS,
-  type Scenario,
-} from "../../sim/index.ts";
+import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../../engine/world/scenario.ts";
 
 /**
  * - `plain`: the scenario as a visitor meets it, with every checker.
@@ -86,7 +81,7 @@ function parametersFor(scenario: Scenario, way: Way, round: number): Parameters 
 
 /** A scenario of the catalogue, or the large one with few nodes. */
 export function scenarioNamed(id: string): Scenario {
-  const found = findLargeScenario(id, id === LARGE ? LARGE_NODES : undefined);
+  const found = findScenario(id, id === LARGE ? LARGE_NODES : undefined);
   if (!found.ok) throw new Error(found.error);
   return found.value;
 }

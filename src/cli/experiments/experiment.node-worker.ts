@@ -1,7 +1,8 @@
 /** A thread of Node as a spare worker: the page's own host of experiments behind another door. */
 
 import { parentPort } from "node:worker_threads";
-import { type ExperimentCall, loadSimd, serveExperiments } from "../../bridge/index.ts";
+import { type ExperimentCall, serveExperiments } from "../../host/experiment-host.ts";
+import { loadSimd } from "../../host/load-simd.ts";
 import { readResource } from "../resources.ts";
 
 const serve = serveExperiments({

@@ -1,7 +1,9 @@
 /** `experiments`: the page's spare workers, measured: what a second one gains, and how small and how fast scripts get. */
 
-import { err, ok, type Result } from "../../base/index.ts";
-import { DEFECTS, findDefect, findScenario, type PlantedDefect } from "../../sim/index.ts";
+import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { findScenario } from "../../catalog/scenarios.ts";
+import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
 import { askInPage } from "../browser/workers-in-page.ts";
 import { withElapsedTime } from "../progress.ts";
 import { unknownDefect } from "../run-plan.ts";
@@ -16,7 +18,7 @@ import {
 } from "../subcommand.ts";
 import type { PoolAnswer, PoolOrder } from "./pool.worker.ts";
 import { measurePool, type PoolPlan, type PoolRound, type PoolSpeed, type Taken } from "./pool-speed.ts";
-import { INPUTS_MAX, type ShrunkDefect, shrinkPlanted } from "./shrink-planted.ts";
+import { INPUTS_MAX, type ShrunkBug, shrinkSeededBugs } from "./shrink-seeded-bugs.ts";
 import { startExperimentThread, watchProcess } from "./threads.ts";
 
 const USAGE = `usage: npm run -s cli -- experiments [options]
@@ -115,20 +117,20 @@ async function shrink({ flags }: ParsedOptions, name: string, workers: number): 
   if (!defects.ok) return fail(defects.error);
   let isFine = true;
   for (const defect of defects.value) {
-    const row = await withElapsedTime(shrinkPlanted(startExperimentThread, workers, defect));
+    const row = await withElapsedTime(shrinkSeededBugs(startExperimentThread, workers, defect));
     isFine &&= row.seed !== null && row.inputsShrunk <= INPUTS_MAX && row.shrinkMs < SHRINK_MS_MAX;
     process.stdout.write(flags.has("json") ? `${JSON.stringify(row)}\n` : shrinkText(row));
   }
   return isFine ? 0 : 1;
 }
 
-function defectsOf(name: string): Result<readonly PlantedDefect[]> {
-  if (name === "all") return ok(DEFECTS);
-  const found = findDefect(name);
+function defectsOf(name: string): Result<readonly SeededBug[]> {
+  if (name === "all") return ok(SEEDED_BUGS);
+  const found = findSeededBug(name);
   return found.ok ? ok([found.value]) : err(unknownDefect(name));
 }
 
-function shrinkText({ id, seed, huntMs, shrinkMs, inputs, inputsShrunk, tries }: ShrunkDefect): string {
+function shrinkText({ id, seed, huntMs, shrinkMs, inputs, inputsShrunk, tries }: ShrunkBug): string {
   const secondsOf = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
   if (seed === null) return `${id.padEnd(36)}NOT FOUND in ${secondsOf(huntMs)}\n`;
   const found = `seed ${seed} in ${secondsOf(huntMs)}`.padEnd(20);

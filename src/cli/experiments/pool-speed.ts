@@ -8,9 +8,8 @@ import {
   createExperimentPool,
   type ExperimentPool,
   type ExperimentWorker,
-  huntSeeds,
-  measureSeeds,
-} from "../../bridge/index.ts";
+} from "../../host/experiment-pool.ts";
+import { measureSeeds, searchSeeds } from "../../host/experiments.ts";
 import { quantileOf } from "../bench/statistics.ts";
 
 /** What an experiment took. */
@@ -83,7 +82,7 @@ export async function measurePool(
 function work(pool: ExperimentPool, { scenario, seeds, untilUs, isHunt }: PoolPlan): Promise<unknown> {
   const run = { scenario, parameters: {}, defects: [] };
   const ignore = (): void => undefined;
-  if (isHunt) return huntSeeds(pool, { ...run, first: 1, count: seeds, checker: null }, ignore);
+  if (isHunt) return searchSeeds(pool, { ...run, first: 1, count: seeds, checker: null }, ignore);
   const all = Array.from({ length: seeds }, (_, i) => i + 1);
   return measureSeeds(pool, { ...run, inputs: [], untilUs, seeds: all }, ignore);
 }

@@ -1,6 +1,6 @@
 /** In a browser: measures the pool with the very workers of the page. */
 
-import { startExperimentWorker } from "../../bridge/index.ts";
+import { startExperimentWorker } from "../../host/start-experiment-worker.ts";
 import { measurePool, type PoolPlan, type PoolSpeed, type Taken } from "./pool-speed.ts";
 
 /** What the page hands over, and what it is given. */

@@ -1,7 +1,8 @@
 /** Threads of Node as the spare workers of the page's pool, and what they take of the machine. */
 
 import { Worker } from "node:worker_threads";
-import type { ExperimentAnswer, ExperimentWorker } from "../../bridge/index.ts";
+import type { ExperimentAnswer } from "../../host/experiment-host.ts";
+import type { ExperimentWorker } from "../../host/experiment-pool.ts";
 import { isCalm, watchNeighbours } from "../bench/neighbours.ts";
 import type { Taken } from "./pool-speed.ts";
 

@@ -1,6 +1,9 @@
 /** Whether a world has the same hash on one worker and spread over 1, 2, 4 and 8 shards, under a nemesis. */
 
-import { type InputRecord, runSeed, runShardsInProcess, type SeedOptions, World } from "../../sim/index.ts";
+import { runSeed, type SeedOptions } from "../../analysis/campaign/seed-run.ts";
+import type { InputRecord } from "../../engine/world/input.ts";
+import { runShardsInProcess } from "../../engine/world/shards/in-process.ts";
+import { World } from "../../engine/world/world.ts";
 
 export const SHARD_COUNTS = [1, 2, 4, 8] as const;
 

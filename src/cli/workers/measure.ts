@@ -1,7 +1,8 @@
 /** How long a world takes on so many threads, leg by leg, in wall and processor time. */
 
-import { openSpreadWorld, type ShardFigures } from "../../bridge/index.ts";
-import type { WorldOrder } from "../../sim/index.ts";
+import type { WorldOrder } from "../../engine/world/shards/order.ts";
+import type { ShardFigures } from "../../host/shard-server.ts";
+import { openSpreadWorld } from "../../host/shards.ts";
 import { watchNeighbours } from "../bench/neighbours.ts";
 import { startThread } from "./threads.ts";
 

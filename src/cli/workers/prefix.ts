@@ -1,6 +1,8 @@
 /** How busy a world is and what an event costs, measured on one worker over the beginning of a run. */
 
-import { openMember, type WindowFigures, type WorldOrder } from "../../sim/index.ts";
+import { findScenario } from "../../catalog/scenarios.ts";
+import type { WindowFigures } from "../../engine/world/shards/mode.ts";
+import { openMember, type WorldOrder } from "../../engine/world/shards/order.ts";
 
 /** Half of the prefix warms the code up. Time is processor time: how busy the machine is changes no choice. */
 export function measurePrefix(
@@ -8,7 +10,13 @@ export function measurePrefix(
   prefixUs: number,
 ): Pick<WindowFigures, "eventsPerWindow" | "eventUs"> {
   const ignore = (): void => undefined;
-  const opened = openMember({ ...order, shard: 0, shards: 1 }, { post: ignore, onReached: ignore });
+  const scenario = findScenario(order.scenario);
+  if (!scenario.ok) throw new Error(scenario.error);
+  const opened = openMember(
+    scenario.value,
+    { ...order, shard: 0, shards: 1 },
+    { post: ignore, onReached: ignore },
+  );
   if (!opened.ok) throw new Error(opened.error);
   const member = opened.value;
   member.start();

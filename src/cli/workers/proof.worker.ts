@@ -3,8 +3,9 @@
  * of them. The page it is opened from is not cross-origin isolated.
  */
 
-import { openSpreadWorld, startShardWorker } from "../../bridge/index.ts";
-import type { WorldOrder } from "../../sim/index.ts";
+import type { WorldOrder } from "../../engine/world/shards/order.ts";
+import { openSpreadWorld } from "../../host/shards.ts";
+import { startShardWorker } from "../../host/start-shard-worker.ts";
 
 /** A world to run and for how long. */
 export interface ProofOrder {

@@ -1,14 +1,12 @@
 /** `run … --workers K`: a run on several threads, and the choice of how many when nobody says. */
 
 import { availableParallelism } from "node:os";
-import { measureExchangeUs, openSpreadWorld } from "../../bridge/index.ts";
-import {
-  breakEvenEvents,
-  chooseShards,
-  lookAheadUs,
-  type Scenario,
-  type WorldOrder,
-} from "../../sim/index.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
+import { breakEvenEvents, chooseShards } from "../../engine/world/shards/mode.ts";
+import type { WorldOrder } from "../../engine/world/shards/order.ts";
+import { lookAheadUs } from "../../engine/world/shards/placement.ts";
+import { measureExchangeUs } from "../../host/mode-choice.ts";
+import { openSpreadWorld } from "../../host/shards.ts";
 import { measurePrefix } from "./prefix.ts";
 import { startThread, THREADS } from "./threads.ts";
 

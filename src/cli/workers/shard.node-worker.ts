@@ -7,7 +7,8 @@ import {
   type MessagePort as ThreadPort,
   type TransferListItem,
 } from "node:worker_threads";
-import { loadSimd, serveShard, type Wire } from "../../bridge/index.ts";
+import { loadSimd } from "../../host/load-simd.ts";
+import { serveShard, type Wire } from "../../host/shard-server.ts";
 
 function wireOf(port: ThreadPort): Wire {
   return {

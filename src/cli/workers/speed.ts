@@ -1,7 +1,9 @@
 /** One worker against two, on the large world; and how busy a window must be for two to pay. */
 
-import { measureExchangeUs } from "../../bridge/index.ts";
-import { breakEvenEvents, type Parameters, type WorldOrder } from "../../sim/index.ts";
+import type { Parameters } from "../../engine/world/scenario.ts";
+import { breakEvenEvents } from "../../engine/world/shards/mode.ts";
+import type { WorldOrder } from "../../engine/world/shards/order.ts";
+import { measureExchangeUs } from "../../host/mode-choice.ts";
 import { isCalm } from "../bench/neighbours.ts";
 import { quantileOf } from "../bench/statistics.ts";
 import { type LegSample, openTimedWorld } from "./measure.ts";

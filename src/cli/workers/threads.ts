@@ -1,7 +1,8 @@
 /** Threads of Node as the workers of a spread world. */
 
 import { type TransferListItem, Worker } from "node:worker_threads";
-import type { ModeHost, ShardWorker } from "../../bridge/index.ts";
+import type { ModeHost } from "../../host/mode-choice.ts";
+import type { ShardWorker } from "../../host/shards.ts";
 
 /** Beside the bundle of the program; see `entries` in tools/cli.mjs. */
 const ENTRY = "shard.node-worker.js";

@@ -1,7 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import { findLargeScenario, World } from "../../sim/index.ts";
-import { optionsFor } from "../../testkit/sim/open-run.ts";
+import { findScenario } from "../../catalog/scenarios.ts";
+import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { World } from "../../engine/world/world.ts";
 
 function cli(...args: readonly string[]): Record<string, unknown> {
   const command = ["tools/cli.mjs", ...args, "--json"];
@@ -16,7 +17,7 @@ describe("threads", () => {
       readonly reachedUs: number;
       readonly legs: readonly { readonly spread: { readonly letters: number } }[];
     };
-    const scenario = findLargeScenario("thousand-nodes", 8);
+    const scenario = findScenario("thousand-nodes", 8);
     if (!scenario.ok) throw new Error(scenario.error);
     const parameters = { processes: 3, farPercent: 50, wakeEveryMs: 10 };
     const world = new World({ scenario: scenario.value, seed: 1, parameters, resources: {} });

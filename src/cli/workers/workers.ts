@@ -1,15 +1,11 @@
 /** `workers`: one world over several workers; that its hash stays the same, what it gains, and from when it pays. */
 
 import { availableParallelism } from "node:os";
-import { ok, type Result } from "../../base/index.ts";
-import {
-  findLargeScenario,
-  resolveParameters,
-  SCENARIOS,
-  type Scenario,
-  SEED_MAX,
-  withSharedCode,
-} from "../../sim/index.ts";
+import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
+import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
+import { ok, type Result } from "../../engine/base/index.ts";
+import { SEED_MAX } from "../../engine/world/journal.ts";
+import { resolveParameters, type Scenario } from "../../engine/world/scenario.ts";
 import { askInPage } from "../browser/workers-in-page.ts";
 import { startProgress, withElapsedTime } from "../progress.ts";
 import { readResources } from "../resources.ts";
@@ -122,10 +118,10 @@ function compare(options: ParsedOptions): number {
 
 function scenariosOf(id: string | undefined): Result<readonly Scenario[]> {
   if (id !== undefined) {
-    const found = findLargeScenario(id, SMALL_NODES);
+    const found = findScenario(id, SMALL_NODES);
     return found.ok ? ok([found.value]) : found;
   }
-  const small = findLargeScenario("thousand-nodes", SMALL_NODES);
+  const small = findScenario("thousand-nodes", SMALL_NODES);
   return small.ok ? ok([...SCENARIOS.filter(({ nodes }) => nodes > 1), small.value]) : small;
 }
 
@@ -170,7 +166,7 @@ async function prove(options: ParsedOptions): Promise<number> {
   const plan = planOf(options);
   if (!plan.ok) return fail(plan.error);
   const { nodes, parameters, untilUs } = plan.value;
-  const found = findLargeScenario("thousand-nodes", nodes);
+  const found = findScenario("thousand-nodes", nodes);
   if (!found.ok) return fail(found.error);
   const world = {
     scenario: found.value.id,
@@ -226,7 +222,7 @@ function planOf(options: ParsedOptions): Result<SpeedPlan> {
   if (!counts.ok) return counts;
   const until = durationOption(options.values, "until", "1s", 1);
   if (!until.ok) return until;
-  const scenario = findLargeScenario("thousand-nodes", counts.value.nodes);
+  const scenario = findScenario("thousand-nodes", counts.value.nodes);
   if (!scenario.ok) return scenario;
   const settings = parseSettings(options.values.get("set"));
   if (!settings.ok) return settings;

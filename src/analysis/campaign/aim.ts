@@ -1,0 +1,84 @@
+/**
+ * What a fault of the palette hits: nodes, links and processes that are there, the leader more often than chance would
+ * have it, because that is the most productive single target.
+ *
+ * Invariants: draws only from the given stream; the world is read, never touched.
+ */
+
+import type { Prng } from "../../engine/base/index.ts";
+import type { Node, Process } from "../../engine/kernel/index.ts";
+import type { TargetKind } from "../../engine/world/faults/action-spec.ts";
+import { bridge, chain, deafOrMute, majoritiesRing } from "../../engine/world/faults/partition-shapes.ts";
+import type { World } from "../../engine/world/world.ts";
+import { readLeader } from "../../platform/foundation/consensus/index.ts";
+
+/** One of so many aims is the leader. */
+const LEADER_EVERY = 3;
+
+/** The target in the words of actions; undefined when there is nothing to aim at. */
+export function aim(target: TargetKind, world: World, prng: Prng): string | undefined {
+  switch (target) {
+    case "node":
+      return aimAtNode(world, prng)?.name;
+    case "link":
+      return aimAtLink(world, prng);
+    case "process":
+    case "module":
+      return aimAtProcess(world, prng)?.pid.toString();
+    case "variable":
+      return "learning_rate";
+    case "world":
+      return "network";
+  }
+}
+
+/** A node that runs. */
+export function aimAtNode(world: World, prng: Prng): Node | undefined {
+  const well = world.nodes.filter((node) => node.up && !node.paused);
+  const drawn = well[prng.nextBelow(Math.max(1, well.length))];
+  if (prng.nextBelow(LEADER_EVERY) !== 0) return drawn;
+  const leader = readLeader(world.nodes);
+  return leader === undefined ? drawn : world.nodes[leader.node];
+}
+
+/** Both ways, or one in three times one way only. */
+function aimAtLink(world: World, prng: Prng): string {
+  const count = world.nodes.length;
+  const a = prng.nextBelow(count);
+  const b = (a + 1 + prng.nextBelow(count - 1)) % count;
+  if (prng.nextBelow(3) === 0) return `n${a + 1}>n${b + 1}`;
+  return `n${Math.min(a, b) + 1}-n${Math.max(a, b) + 1}`;
+}
+
+/** Never the first process of a node: its end is a crash of the node, which is a fault of its own. */
+function aimAtProcess(world: World, prng: Prng): Process | undefined {
+  const leader = readLeader(world.nodes)?.process;
+  if (prng.nextBelow(LEADER_EVERY) === 0 && leader !== undefined) return leader;
+  const processes = world.nodes
+    .flatMap((node) => node.processes())
+    .filter((process) => process.parent !== undefined);
+  return processes[prng.nextBelow(Math.max(1, processes.length))];
+}
+
+/** Some nodes but not all, next to each other in a ring; the leader is among them in half of the cases. */
+export function aimAtGroup(world: World, prng: Prng): readonly string[] {
+  const names = world.nodes.map(({ name }) => name);
+  const size = 1 + prng.nextBelow(names.length - 1);
+  const drawn = prng.nextBelow(names.length);
+  const from = prng.nextBelow(2) === 0 ? (readLeader(world.nodes)?.node ?? drawn) : drawn;
+  return Array.from({ length: size }, (_, i) => names[(from + i) % names.length] as string);
+}
+
+/** A partial partition: one of the shapes that leave everybody somebody to talk to, or a node that is deaf or mute. */
+export function aimAtLinks(world: World, prng: Prng): readonly string[] {
+  const names = world.nodes.map(({ name }) => name);
+  const middle = aimAtNode(world, prng)?.name ?? (names[0] as string);
+  const shapes = [
+    () => majoritiesRing(names),
+    () => bridge(names, middle),
+    () => chain(names),
+    () => deafOrMute(names, middle, "deaf"),
+    () => deafOrMute(names, middle, "mute"),
+  ];
+  return (shapes[prng.nextBelow(shapes.length)] as () => readonly string[])();
+}

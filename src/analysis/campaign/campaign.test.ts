@@ -1,0 +1,132 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { SCENARIOS } from "../../catalog/scenarios.ts";
+import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
+import { runThatFinds } from "../../dev/testkit/sim/bug-seeds.ts";
+import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { AGREEMENT_DEFECTS } from "../../features/agreement/model/index.ts";
+import { MARKET_DEFECTS } from "../../features/market/auction/index.ts";
+import { EXCHANGE_DEFECTS } from "../../features/market/exchange/index.ts";
+import { STUDY_DEFECTS } from "../../features/studies/model/index.ts";
+import { ALERT_DEFECTS } from "../../platform/foundation/alerts/index.ts";
+import { RAFT_DEFECTS } from "../../platform/foundation/consensus/index.ts";
+import { DETECTOR_DEFECTS } from "../../platform/foundation/detectors/index.ts";
+import { PLACEMENT_DEFECTS } from "../../platform/foundation/distributed-supervision/index.ts";
+import { ELECTION_DEFECTS } from "../../platform/foundation/election/index.ts";
+import { SWIM_DEFECTS } from "../../platform/foundation/membership/index.ts";
+import { LOCK_IGNORES_LEASE } from "../../platform/foundation/primitives/index.ts";
+import { DEAD_HOLDERS, TWO_HOLDERS } from "../../platform/foundation/process-registry/index.ts";
+import { KEEPS_LOST_NAME, MISSES_CHANGE } from "../../platform/foundation/replicated-registry/index.ts";
+import { SHARED_DATA_DEFECTS } from "../../platform/foundation/shared-data/index.ts";
+import { VARIABLE_DEFECTS } from "../../platform/mabeam/variables/index.ts";
+import { Nemesis } from "./nemesis.ts";
+import { replaySeed, runSeed, type SeedOptions } from "./seed-run.ts";
+import { shrink } from "./shrink.ts";
+
+const SECOND = 1_000_000;
+/** `npm test` runs many more, side by side: see tools/test.mjs. */
+const SLICE = 1;
+
+/** One seed with the phases the catalogue's seeds hold for, or with shorter ones. */
+function seedOf(scenario: string, seed: number, more: Partial<SeedOptions> = {}): SeedOptions {
+  const phases = { faultsUs: 8 * SECOND, healthyUs: 4 * SECOND, meanGapUs: SECOND / 4 };
+  return { ...optionsFor(scenario, seed), defects: [], ...phases, ...more };
+}
+
+describe("sound code", { timeout: 600_000 }, () => {
+  it.each(SCENARIOS.map(({ id }) => id))("%s survives a slice of the campaign", (id) => {
+    for (let seed = 1; seed <= SLICE; seed++) {
+      const { violation } = runSeed(seedOf(id, seed, { faultsUs: 3 * SECOND, healthyUs: 3 * SECOND }));
+      expect({ seed, violation }).toEqual({ seed, violation: undefined });
+    }
+  });
+});
+
+describe("the catalogue of planted defects", () => {
+  it("lists every defect of the rooms, once", () => {
+    const ids = SEEDED_BUGS.map(({ id }) => id);
+    const ofServices = [...DETECTOR_DEFECTS, ...SWIM_DEFECTS, ...ELECTION_DEFECTS, ...PLACEMENT_DEFECTS];
+    const ofShared = [...SHARED_DATA_DEFECTS, LOCK_IGNORES_LEASE];
+    const ofRooms = [
+      ...RAFT_DEFECTS,
+      ...VARIABLE_DEFECTS,
+      TWO_HOLDERS,
+      KEEPS_LOST_NAME,
+      MISSES_CHANGE,
+      ...ofServices,
+      ...ofShared,
+      ...MARKET_DEFECTS,
+      ...EXCHANGE_DEFECTS,
+      ...ALERT_DEFECTS,
+      ...STUDY_DEFECTS,
+      ...AGREEMENT_DEFECTS,
+      DEAD_HOLDERS,
+    ];
+    expect(new Set(ids).size).toBe(ids.length);
+    const named = SEEDED_BUGS.filter(
+      ({ component }) => component !== "supervisor" && component !== "network",
+    );
+    expect(named.map(({ id }) => id).sort()).toEqual([...ofRooms].sort());
+  });
+
+  it("names checkers and scenarios that exist", () => {
+    for (const { scenario, checker } of SEEDED_BUGS) {
+      if (checker === "messages_conserved" || checker.startsWith("converges_")) continue;
+      const checkers = SCENARIOS.find(({ id }) => id === scenario)?.checkers.map(({ id }) => id);
+      expect(checkers).toContain(checker);
+    }
+  });
+
+  it("and the checkers are what the page of invariants names", () => {
+    const page = readFileSync(new URL("../../../docs/invariants.md", import.meta.url), "utf8");
+    const checkers = SCENARIOS.flatMap((scenario) => scenario.checkers.map(({ id }) => id));
+    const known = new Set([...checkers, ...SEEDED_BUGS.map(({ id }) => id), "messages_conserved"]);
+    const named = Array.from(page.matchAll(/`([a-z]+(?:_[a-z]+)+)`/g), ([, id]) => id as string);
+    expect(named.filter((id) => !known.has(id) && !id.startsWith("converges_"))).toEqual([]);
+    expect(named.length).toBeGreaterThan(60);
+  });
+
+  it("refuses a name it does not know, and says which it knows", () => {
+    const found = findSeededBug("raft_small_quorums");
+    expect(found.ok ? "" : found.error).toMatch(
+      /no planted defect "raft_small_quorums"; known: raft_small_quorum,/,
+    );
+  });
+});
+
+describe("a seed", () => {
+  const options = seedOf("supervision-basics", 3);
+
+  it("gives the same run each time, and the same run again from the faults alone", () => {
+    const first = runSeed(options);
+    expect(first.faults.length).toBeGreaterThan(3);
+    expect(runSeed(options)).toEqual(first);
+    expect(replaySeed(options, first.faults)).toEqual(first);
+  });
+
+  it("of a cluster under directed faults is replayed from its faults to the same hash", () => {
+    const isDirected = (seed: number) =>
+      new Nemesis({ seed, meanGapUs: 1, untilUs: 1 }, 5).directedFaults.length > 1;
+    const seed = [1, 2, 3, 4, 5, 6, 7, 8, 9].find(isDirected) ?? 0;
+    const cluster = seedOf("learning-cluster", seed, { faultsUs: 4 * SECOND, healthyUs: SECOND });
+    const first = runSeed(cluster);
+    expect(replaySeed(cluster, first.faults).hash).toBe(first.hash);
+  });
+});
+
+describe("shrinking", () => {
+  it("keeps the complaint and leaves out what it does not need", () => {
+    const { options, outcome: failing } = runThatFinds("supervisor_orphans_child");
+    const small = shrink(options, failing);
+    expect(small.faults.length).toBeLessThan(failing.faults.length);
+    expect(small.outcome.violation?.checker).toBe("no_orphan");
+    expect(replaySeed(options, small.faults).violation).toEqual(small.outcome.violation);
+  });
+});
+
+describe("a canary that must fail", () => {
+  it("workers nobody supervises are orphans", () => {
+    const { parameters } = optionsFor("supervision-basics", 1, { bareWorkers: 3 });
+    expect(runSeed(seedOf("supervision-basics", 1, { parameters })).violation?.checker).toBe("no_orphan");
+  });
+});

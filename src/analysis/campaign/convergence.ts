@@ -1,0 +1,169 @@
+/**
+ * What must become true in a healthy phase, and how long it may take: a leader, logs that catch up, proposals that come
+ * to an end, agents that use the newest version, children that run.
+ *
+ * A complaint has a key that names what is stuck (not merely that something is open: there is always something open).
+ * It counts when the same key was there at every look for longer than it may be.
+ *
+ * What has to hold at any time but is too dear to be looked at after every event is looked at here, too.
+ *
+ * Source: invariants R23, V12, N11, S2, S3 and Z4.
+ */
+
+import type { Node } from "../../engine/kernel/index.ts";
+import { readTree } from "../../engine/world/read-tree.ts";
+import { readTraffic } from "../../engine/world/traffic.ts";
+import type { World } from "../../engine/world/world.ts";
+import { readServices } from "../../platform/foundation/checkers/index.ts";
+import { isVoter, readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
+import { readAgent, readDirectory } from "../../platform/mabeam/agents/index.ts";
+import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
+import { readVariables, variablesOf } from "../../platform/mabeam/variables/index.ts";
+
+/** What is not as it should be at the moment. */
+export interface Complaint {
+  readonly checker: string;
+  /** What is stuck: the same complaint later has the same key. */
+  readonly key: string;
+  /** How long this may be so in a healthy world, in µs. */
+  readonly graceUs: number;
+  readonly text: string;
+}
+
+/** How often a healthy world is looked at, in µs. */
+export const LOOK_EVERY_US = 100_000;
+
+/** The longest election timeout of the clusters whose agents vote. */
+const ELECTION_TIMEOUT_US = 800_000;
+/** Two rounds of messages and the heartbeat between them, generously. */
+const CATCH_UP_US = 1_000_000;
+const RESTART_US = 300_000;
+/** Whole lists are exchanged once a second with somebody drawn by lot, and who was taken for dead has to hear of it. */
+const MEETING_US = 3_000_000;
+
+/** Remembers since when each complaint has been there. */
+export class Convergence {
+  #sinceUs = new Map<string, number>();
+
+  /** Looks at the world; the first complaint that has lasted too long. */
+  look(world: World): Complaint | undefined {
+    const { nowUs } = world;
+    const before = this.#sinceUs;
+    this.#sinceUs = new Map();
+    let worst: Complaint | undefined;
+    for (const complaint of complaintsOf(world)) {
+      const key = `${complaint.checker} ${complaint.key}`;
+      const sinceUs = before.get(key) ?? nowUs;
+      this.#sinceUs.set(key, sinceUs);
+      if (nowUs - sinceUs > complaint.graceUs) worst ??= complaint;
+    }
+    return worst;
+  }
+}
+
+/** Everything that is not as it should be in a world without faults. */
+export function complaintsOf(world: World): readonly Complaint[] {
+  // A world of one node may lose it by the scenario's own weather; nobody would start it again.
+  if (world.nodes.length === 1 && world.nodes[0]?.up === false) return [];
+  return [
+    ...aboutTraffic(world),
+    ...world.nodes.flatMap(aboutNode),
+    ...aboutLogs(world),
+    ...world.nodes.flatMap((node) => aboutMembers(world, node)),
+    ...aboutProposals(world),
+    ...world.nodes.flatMap((node) => aboutVersions(world, node)),
+  ];
+}
+
+/** Every signal that was sent is somewhere (Z4). */
+function aboutTraffic(world: World): readonly Complaint[] {
+  const { sent, duplicated, delivered, lost, underWay } = readTraffic(world);
+  const missing = sent + duplicated - delivered - lost - underWay;
+  if (missing === 0) return [];
+  const text = `${missing} signals between nodes are neither delivered nor lost nor under way`;
+  return [{ checker: "messages_conserved", key: "", graceUs: 0, text }];
+}
+
+function aboutNode(node: Node): readonly Complaint[] {
+  const graceUs = RESTART_US;
+  if (!node.up) {
+    const text = `${node.name} is down although nothing harms it any more`;
+    return [{ checker: "converges_nodes", key: node.name, graceUs, text }];
+  }
+  const { rows } = readTree(node);
+  return rows
+    .filter(({ child, process }) => child?.restart === "permanent" && process === undefined)
+    .map(({ path, parentPath }) => {
+      // A supervisor that works off a flood comes to its child in its turn.
+      const waiting = rows.find((row) => row.path === parentPath)?.process?.mailboxLength ?? 0;
+      const text = `${path} is permanent and still does not run`;
+      return { checker: "converges_children", key: `${path} behind ${waiting}`, graceUs, text };
+    });
+}
+
+/** A leader, and no member that stands still behind it (R23). A server that has been removed gets no entries. */
+function aboutLogs({ nodes }: World): readonly Complaint[] {
+  const servers = nodes.flatMap((node) => readServer(node) ?? []);
+  if (servers.length === 0) return [];
+  const leader = readLeader(nodes);
+  if (leader === undefined) {
+    const text = "there is no leader";
+    const graceUs = 2 * Math.max(...servers.map(({ electionTimeoutMaxUs }) => electionTimeoutMaxUs));
+    // A leader that commits its own removal may come and go between two looks.
+    const key = `after entry ${Math.max(...servers.map(({ commitIndex }) => commitIndex))}`;
+    return [{ checker: "converges_leader", key, graceUs, text }];
+  }
+  const { configuration } = leader;
+  return servers
+    .filter(({ node }) => isVoter(configuration, node) || configuration.learners.includes(node))
+    .filter((server) => server.commitIndex < leader.commitIndex)
+    .map(({ node, commitIndex }) => ({
+      checker: "converges_logs",
+      key: `n${node + 1} at ${commitIndex}`,
+      graceUs: CATCH_UP_US,
+      text: `n${node + 1} stays at ${commitIndex} committed entries; the leader has ${leader.commitIndex}`,
+    }));
+}
+
+/** Every node that runs membership knows all others to be there (N11): in a healthy world they are. */
+function aboutMembers({ nodes }: World, node: Node): readonly Complaint[] {
+  const { membership } = readServices(node);
+  if (membership === undefined) return [];
+  const running = nodes.filter((other) => readServices(other).membership !== undefined);
+  const missed = running.find(({ index }) => {
+    const status = membership.members.find((member) => member.node === index)?.status;
+    return status !== "alive" && status !== "left";
+  });
+  if (missed === undefined) return [];
+  const text = `${node.name} still does not take ${missed.name} for a living member`;
+  return [{ checker: "converges_members", key: `${node.name} ${missed.name}`, graceUs: MEETING_US, text }];
+}
+
+/** No proposal stays open beyond its deadline and two election timeouts (V12). */
+function aboutProposals({ nodes }: World): readonly Complaint[] {
+  return readVariables(nodes)
+    .proposals.filter(({ state }) => state === "open" || state === "accepted")
+    .map(({ id, number, state, deadlineTicks }) => ({
+      checker: "converges_proposals",
+      key: id,
+      graceUs: deadlineTicks * TICK_US + 2 * ELECTION_TIMEOUT_US,
+      text: `proposal ${number} is ${state} beyond its ${deadlineTicks} ticks and two election timeouts`,
+    }));
+}
+
+/** Every agent that is up uses the newest version (V12). */
+function aboutVersions({ nodes }: World, node: Node): readonly Complaint[] {
+  const newest = variablesOf(readVariables(nodes));
+  return readDirectory(node).flatMap(({ spec, pid }) => {
+    const process = pid === null ? undefined : node.find(pid);
+    const agent = process === undefined ? undefined : readAgent(process);
+    if (agent === undefined) return [];
+    return newest.flatMap(({ spec: { name }, version }) => {
+      const used = agent.applied.find(({ variable }) => variable === name)?.version ?? 0;
+      if (used >= version) return [];
+      const text = `${spec.id} goes on with version ${used} of ${name}; the newest is ${version}`;
+      const key = `${spec.id} ${name} ${used}`;
+      return [{ checker: "converges_versions", key, graceUs: CATCH_UP_US, text }];
+    });
+  });
+}

@@ -1,0 +1,46 @@
+/**
+ * The atlas of a campaign: which disks may be damaged now. A replicated log survives the loss of durable records on a
+ * minority of its servers at a time, and promises nothing beyond; a nemesis that goes further proves nothing.
+ *
+ * A damaged server counts until it knows everything again that was committed when its disk was hurt.
+ */
+
+import type { Node, StorageFate } from "../../engine/kernel/index.ts";
+import type { World } from "../../engine/world/world.ts";
+import { readServer } from "../../platform/foundation/consensus/index.ts";
+
+/** What a crash may leave when nothing that was durable may be lost. */
+const HARMLESS: readonly StorageFate[] = ["lost_unsynced", "kept"];
+/**
+ * One damaged record, which servers notice and repair. A wiped disk is never among the faults: a server that has forgotten its
+ * vote must not come back under its old identity (R3).
+ */
+const HARMFUL: readonly StorageFate[] = ["torn", "corrupt"];
+
+export class DiskFaultBudget {
+  /** By node: entries that were committed anywhere when its disk was damaged. */
+  readonly #damaged = new Map<number, number>();
+
+  /** What may be left of this node's disk by a crash now. */
+  fatesOf(world: World, node: Node): readonly StorageFate[] {
+    this.#forgetRepaired(world.nodes);
+    const others = this.#damaged.size - (this.#damaged.has(node.index) ? 1 : 0);
+    return others < Math.floor((world.nodes.length - 1) / 2) ? [...HARMLESS, ...HARMFUL] : HARMLESS;
+  }
+
+  /** Has to be told of each crash with its fate. */
+  note(world: World, node: Node, fate: StorageFate): void {
+    if (HARMFUL.includes(fate)) this.#damaged.set(node.index, committedBy(world.nodes));
+  }
+
+  #forgetRepaired(nodes: readonly Node[]): void {
+    for (const [index, committed] of this.#damaged) {
+      const server = readServer(nodes[index] as Node);
+      if (server !== undefined && server.commitIndex >= committed) this.#damaged.delete(index);
+    }
+  }
+}
+
+function committedBy(nodes: readonly Node[]): number {
+  return nodes.reduce((most, node) => Math.max(most, readServer(node)?.commitIndex ?? 0), 0);
+}

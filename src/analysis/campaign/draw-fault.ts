@@ -1,0 +1,135 @@
+/**
+ * A fault of the palette with everything left open drawn: its target, its parameters, and how long it lasts.
+ *
+ * Strengths lie around what the palette begins with, up to four times weaker or stronger, within what is allowed.
+ */
+
+import type { Prng } from "../../engine/base/index.ts";
+import type { StorageFate } from "../../engine/kernel/index.ts";
+import { readSupervisor } from "../../engine/otp/index.ts";
+import type { Action } from "../../engine/world/faults/action.ts";
+import { endOf } from "../../engine/world/faults/action-specs.ts";
+import { type FaultFacts, type FaultParameter, makeFault } from "../../engine/world/faults/catalogue.ts";
+import { findProcess } from "../../engine/world/find-process.ts";
+import type { World } from "../../engine/world/world.ts";
+import { aim, aimAtGroup, aimAtLinks } from "./aim.ts";
+import type { DiskFaultBudget } from "./disk-fault-budget.ts";
+
+export interface DrawnFault {
+  readonly action: Action;
+  /** Ends it; undefined when there is nothing to end. */
+  readonly end: Action | undefined;
+  readonly lastsUs: number;
+}
+
+export interface Drawing {
+  readonly world: World;
+  readonly prng: Prng;
+  readonly diskBudget: DiskFaultBudget;
+  /** Until when faults may go on by themselves. */
+  readonly untilUs: number;
+}
+
+const REASONS = ["shutdown", "{shutdown, done}", "oops", "normal"];
+/**
+ * What is not left to chance, because nothing is meant to survive it: within a node no message is ever lost, and a server
+ * that misses the end of a child or its own timer waits for ever. So a full mailbox ends its process.
+ */
+const SURVIVABLE: Partial<Record<FaultFacts["id"], Readonly<Record<string, unknown>>>> = {
+  limit_process: { policy: "kill" },
+};
+
+const SHORTEST_US = 20_000;
+/** The longest is 2^8 times as long: some crashes are over before anybody notices, some outlast an election. */
+const DOUBLINGS = 8;
+
+/** Undefined when there is nothing to aim at. */
+export function drawFault(fault: FaultFacts, drawing: Drawing): DrawnFault | undefined {
+  const { world, prng } = drawing;
+  const target = aim(fault.target, world, prng);
+  if (target === undefined) return undefined;
+  const values: Record<string, unknown> = {};
+  const optional = fault.parameters.filter(({ isOptional }) => isOptional);
+  const certain = optional[prng.nextBelow(Math.max(1, optional.length))];
+  for (const parameter of fault.parameters) {
+    if (parameter.isOptional && parameter !== certain && prng.nextBelow(2) === 0) continue;
+    values[parameter.name] = drawValue(parameter, target, drawing);
+  }
+  const made = makeFault(fault, target, { ...values, ...SURVIVABLE[fault.id] });
+  if (!made.ok) return undefined;
+  const action = fitted(made.value, drawing);
+  const lastsUs = Math.round(SHORTEST_US * (1 << prng.nextBelow(DOUBLINGS)) * (1 + prng.nextUnit()));
+  return { action, end: endOfDrawn(action), lastsUs };
+}
+
+function drawValue(parameter: FaultParameter, target: string, { world, prng, diskBudget }: Drawing): unknown {
+  const { type, initial } = parameter;
+  switch (type.is) {
+    case "number": {
+      const scaled = ((Number(initial) * (1 << prng.nextBelow(5))) / 4) * (0.5 + prng.nextUnit());
+      const value = Math.min(type.max, Math.max(type.min, scaled));
+      return type.isWhole ? Math.round(value) : Math.round(value * 1_000) / 1_000;
+    }
+    case "choice":
+      return drawChoice(parameter.name, type.of, target, { world, prng, diskBudget });
+    case "reason":
+      return REASONS[prng.nextBelow(REASONS.length - (isSupervisor(world, target) ? 1 : 0))];
+    case "nodes":
+      return aimAtGroup(world, prng);
+    case "groups":
+      return deal(world, prng);
+    case "links":
+      return aimAtLinks(world, prng);
+    case "settings":
+      return [`learning_rate=${(1 + prng.nextBelow(999)) / 1_000}`];
+    case "value":
+      return (1 + prng.nextBelow(999)) / 1_000;
+  }
+}
+
+/** One that ended as `normal` behind its own back would leave its children alone; no supervisor of OTP does. */
+function isSupervisor(world: World, target: string): boolean {
+  const process = findProcess(world, target);
+  return process !== undefined && readSupervisor(process) !== undefined;
+}
+
+function drawChoice(
+  name: string,
+  choices: readonly string[],
+  target: string,
+  { world, prng, diskBudget }: Omit<Drawing, "untilUs">,
+): string {
+  const node = world.nodes.find((known) => known.name === target);
+  const isFate = name === "storage" && node !== undefined;
+  const of = isFate ? diskBudget.fatesOf(world, node) : choices.filter((choice) => choice !== "ok");
+  const drawn = of[prng.nextBelow(of.length)] as string;
+  if (isFate) diskBudget.note(world, node, drawn as StorageFate);
+  return drawn;
+}
+
+/** All nodes dealt out to two or three groups. */
+function deal({ nodes }: World, prng: Prng): readonly (readonly string[])[] {
+  const groups: string[][] = Array.from({ length: Math.min(nodes.length, 2 + prng.nextBelow(2)) }, () => []);
+  const first = prng.nextBelow(groups.length);
+  for (const [i, { name }] of nodes.entries()) {
+    const group = i < groups.length ? (first + i) % groups.length : prng.nextBelow(groups.length);
+    groups[group]?.push(name);
+  }
+  return groups;
+}
+
+/** What goes on by itself is over when the faults are. */
+function fitted(action: Action, { world, untilUs }: Drawing): Action {
+  const leftMs = Math.max(1, (untilUs - world.nowUs) / 1_000);
+  if (action.kind === "flap_link") {
+    const periodMs = Math.min(action.periodMs, leftMs);
+    return { ...action, periodMs, count: Math.max(1, Math.min(action.count, Math.floor(leftMs / periodMs))) };
+  }
+  return action.kind === "burst" ? { ...action, overMs: Math.min(action.overMs, leftMs) } : action;
+}
+
+/** Who hangs is killed in the end, as an operator would. */
+function endOfDrawn(action: Action): Action | undefined {
+  if (action.kind === "hang_process") return { kind: "kill_process", target: action.target, reason: "kill" };
+  return endOf(action);
+}

@@ -1,0 +1,51 @@
+/**
+ * A strike: what the nemesis does at one moment, in steps. A single fault is one step at once; a directed one waits in
+ * between for what it needs, e.g. that somebody has voted.
+ *
+ * What a strike does are ordinary inputs at their own times, so it is replayed without the nemesis.
+ */
+
+import { giveInput } from "../../engine/world/give-input.ts";
+import type { Action } from "../../engine/world/input.ts";
+import type { World } from "../../engine/world/world.ts";
+import type { Run } from "../run/run.ts";
+import { INSTANT_EVENTS_MAX, passTime } from "./pass-time.ts";
+
+/** Asked after every event: what to do now, or undefined to go on waiting. Draws nothing. */
+export type Watch = () => readonly Action[] | undefined;
+
+export interface Step {
+  /** Begins to watch the world as it is now. */
+  readonly arm: (world: World) => Watch;
+  /** How long to wait at most, in µs; then the step is left out and the next one begins. */
+  readonly patienceUs: number;
+}
+
+export type Injection = readonly Step[];
+
+/** A step that does not wait. */
+export function atOnce(aim: (world: World) => readonly Action[]): Step {
+  return { arm: (world) => () => aim(world), patienceUs: 0 };
+}
+
+/** Carries a strike out in a run, at the latest until `untilUs`. */
+export function carryOut(run: Run, injection: Injection, untilUs: number): void {
+  const { world } = run;
+  for (const { arm, patienceUs } of injection) {
+    if (world.nowUs >= untilUs) return;
+    const watch = arm(world);
+    const giveUpUs = Math.min(world.nowUs + patienceUs, untilUs);
+    let actions = watch();
+    let [nowUs, events] = [world.nowUs, 0];
+    while (actions === undefined && world.nowUs < giveUpUs && !run.stopped) {
+      run.advance(giveUpUs, 1);
+      if (nowUs !== world.nowUs) [nowUs, events] = [world.nowUs, 0];
+      if (++events > INSTANT_EVENTS_MAX) return;
+      actions = watch();
+    }
+    if (run.stopped) return;
+    for (const action of actions ?? []) giveInput(world, action);
+    // The next step finds these in effect.
+    if (!passTime(run, world.nowUs + 1)) return;
+  }
+}

@@ -1,0 +1,26 @@
+/** Campaigns interrupt removals, demotions and joint changes; only the planted defect leaves the cluster without a leader. */
+
+import { expect, test } from "vitest";
+import { PHASES } from "../../dev/testkit/sim/bug-seeds.ts";
+import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { membershipChanges } from "../../features/raft/scenarios/membership-changes.ts";
+import { runSeed } from "./seed-run.ts";
+
+function violationOf(seed: number, defects: readonly string[]): string | undefined {
+  const { parameters, resources } = optionsFor("registers", seed, membershipChanges.campaignParameters);
+  const options = { scenario: membershipChanges, parameters, resources, seed, defects, ...PHASES };
+  return runSeed(options).violation?.checker;
+}
+
+test.each([
+  { change: "removal", seed: 4 },
+  { change: "demotion", seed: 8 },
+  { change: "joint change", seed: 12 },
+])("an interrupted $change, seed $seed", { timeout: 120_000 }, ({ seed }) => {
+  expect(violationOf(seed, [])).toBeUndefined();
+  expect(violationOf(seed, ["raft_leaving_server_never_campaigns"])).toBe("raft_liveness");
+});
+
+test("leaders that remove themselves between two looks count as progress", { timeout: 120_000 }, () => {
+  expect(violationOf(5, [])).toBeUndefined();
+});

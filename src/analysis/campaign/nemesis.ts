@@ -1,0 +1,122 @@
+/**
+ * The nemesis: random faults from a seed, drawn from the whole palette and aimed at whatever is there when they strike.
+ *
+ * Swarm settings: each seed first draws which families and which faults of them it uses at all, then how rough they are,
+ * because mixes of few faults find more than everything at once. Faults and calms last a minimum time. What it does
+ * are ordinary inputs, so a run under faults is replayed from its journal without the nemesis.
+ */
+
+import { createPrng, type Prng } from "../../engine/base/index.ts";
+import type { Action } from "../../engine/world/faults/action.ts";
+import type { FaultFamily } from "../../engine/world/faults/action-spec.ts";
+import { FAULTS, type FaultFacts } from "../../engine/world/faults/catalogue.ts";
+import type { World } from "../../engine/world/world.ts";
+import { DIRECTED_FAULTS, type DirectedFault, plan } from "./directed-fault.ts";
+import { DiskFaultBudget } from "./disk-fault-budget.ts";
+import { drawFault } from "./draw-fault.ts";
+import { atOnce, type Injection } from "./injection.ts";
+
+export interface NemesisOptions {
+  readonly seed: number;
+  /** Mean time between faults in µs. */
+  readonly meanGapUs: number;
+  /** End of the phase with faults, in µs. */
+  readonly untilUs: number;
+}
+
+const MIN_GAP_US = 20_000;
+
+/** Percent of the seeds that use a family of faults, and of those that use a fault of a family they use. */
+const FAMILY_SHARE = 70;
+const FAULT_SHARE = 40;
+/** Directed faults take their time, so fewer seeds use them. */
+const DIRECTED_SHARE = 20;
+
+/** How much more often the faults strike that change who can do what than those that merely annoy. */
+const WEIGHTS: Partial<Record<FaultFacts["id"], number>> = {
+  kill_process: 3,
+  crash_node: 3,
+  pause_node: 2,
+  partition: 2,
+  propose: 3,
+};
+
+interface End {
+  readonly atUs: number;
+  readonly action: Action;
+}
+
+export class Nemesis {
+  /** What this seed uses. */
+  readonly faults: readonly FaultFacts[];
+  readonly directedFaults: readonly DirectedFault[];
+  readonly #options: NemesisOptions;
+  readonly #prng: Prng;
+  readonly #diskBudget = new DiskFaultBudget();
+  /** Each fault as often as it weighs. */
+  readonly #lots: readonly (FaultFacts | DirectedFault)[];
+  readonly #roughness: number;
+  #strikeUs: number;
+  /** Ends of faults that last, in order of time. */
+  #ends: readonly End[] = [];
+
+  constructor(options: NemesisOptions, nodeCount: number) {
+    this.#options = options;
+    this.#prng = createPrng(options.seed, "nemesis");
+    const prng = this.#prng;
+    const known = FAULTS.filter(({ family }) => nodeCount > 1 || family !== "network");
+    this.faults = drawSwarm(known, prng);
+    this.directedFaults =
+      nodeCount > 1 ? DIRECTED_FAULTS.filter(() => prng.nextBelow(100) < DIRECTED_SHARE) : [];
+    this.#lots = [
+      ...this.faults.flatMap((fault) => new Array<FaultFacts>(WEIGHTS[fault.id] ?? 1).fill(fault)),
+      ...this.directedFaults,
+    ];
+    this.#roughness = [0.4, 1, 2.5][prng.nextBelow(3)] as number;
+    this.#strikeUs = this.#afterGap(0);
+  }
+
+  /** When it acts next, in µs. */
+  get nextUs(): number {
+    return Math.min(this.#strikeUs, this.#ends[0]?.atUs ?? Number.POSITIVE_INFINITY);
+  }
+
+  /** What it does now, aimed at the world as it is; empty when there is nothing to aim at. */
+  injection(world: World): Injection {
+    const over = this.#ends.filter(({ atUs }) => atUs <= world.nowUs).map(({ action }) => action);
+    if (over.length > 0) {
+      this.#ends = this.#ends.slice(over.length);
+      return [atOnce(() => over)];
+    }
+    this.#strikeUs = this.#afterGap(world.nowUs);
+    const lot = this.#lots[this.#prng.nextBelow(this.#lots.length)] as FaultFacts | DirectedFault;
+    return typeof lot === "string" ? plan(lot, world, this.#prng) : this.#single(lot, world);
+  }
+
+  #single(fault: FaultFacts, world: World): Injection {
+    const drawing = { world, prng: this.#prng, diskBudget: this.#diskBudget, untilUs: this.#options.untilUs };
+    const drawn = drawFault(fault, drawing);
+    if (drawn === undefined) return [];
+    const { action, end, lastsUs } = drawn;
+    if (end !== undefined) {
+      const ends = [...this.#ends, { atUs: world.nowUs + lastsUs, action: end }];
+      this.#ends = ends.sort((a, b) => a.atUs - b.atUs);
+    }
+    return [atOnce(() => [action])];
+  }
+
+  #afterGap(nowUs: number): number {
+    const meanUs = this.#options.meanGapUs * this.#roughness;
+    return nowUs + MIN_GAP_US + Math.round(2 * meanUs * this.#prng.nextUnit());
+  }
+}
+
+/** Some faults of some families, and always proposals: where nobody wants anything, nothing goes wrong. */
+function drawSwarm(known: readonly FaultFacts[], prng: Prng): readonly FaultFacts[] {
+  const families = Array.from(new Set(known.map(({ family }) => family)));
+  const used = new Set<FaultFamily>(families.filter(() => prng.nextBelow(100) < FAMILY_SHARE));
+  return known.filter(({ id, family }) => {
+    const isDrawn = prng.nextBelow(100) < FAULT_SHARE && used.has(family);
+    return isDrawn || id === "propose";
+  });
+}

@@ -1,0 +1,26 @@
+/**
+ * Letting time pass in a run that may be caught in a loop: servers that keep each other busy without any time going by would
+ * hold a campaign for ever. A million events at one instant are such a loop, and a violation like any other.
+ */
+
+import type { FirstViolation } from "../../engine/world/checks.ts";
+import type { Run } from "../run/run.ts";
+
+/** More than the largest world that campaigns run handles at one instant. */
+export const INSTANT_EVENTS_MAX = 1_000_000;
+
+/** Runs up to `untilUs`, or to a violation; false when time stands still before. */
+export function passTime(run: Run, untilUs: number, eventsMax = INSTANT_EVENTS_MAX): boolean {
+  const { world } = run;
+  for (;;) {
+    const beforeUs = world.nowUs;
+    if (run.advance(untilUs, eventsMax) < eventsMax) return true;
+    if (world.nowUs === beforeUs) return false;
+  }
+}
+
+/** What is said of a run whose time stands still. */
+export function standstillOf({ world: { nowUs } }: Run): FirstViolation {
+  const text = `more than ${INSTANT_EVENTS_MAX} events at one instant: something goes round in a circle`;
+  return { atUs: nowUs, text, event: undefined, checker: "time_passes" };
+}

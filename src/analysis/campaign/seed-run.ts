@@ -1,0 +1,118 @@
+/**
+ * One seed of a campaign: a phase with faults in which nothing bad may happen, then a healthy phase in which something
+ * good must. Faults that heal hide livelocks, so the second phase is part of every seed.
+ */
+
+import type { FirstViolation } from "../../engine/world/checks.ts";
+import { giveInput } from "../../engine/world/give-input.ts";
+import type { InputRecord } from "../../engine/world/input.ts";
+import type { Parameters, Resources, Scenario } from "../../engine/world/scenario.ts";
+import { retainRun } from "../run/retained-runs.ts";
+import { Run } from "../run/run.ts";
+import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
+import { healingActions } from "./heal.ts";
+import { carryOut } from "./injection.ts";
+import { membershipFault } from "./membership-fault.ts";
+import { Nemesis } from "./nemesis.ts";
+import { passTime, standstillOf } from "./pass-time.ts";
+
+export interface SeedOptions {
+  readonly scenario: Scenario;
+  readonly parameters: Parameters;
+  readonly resources: Resources;
+  readonly seed: number;
+  readonly defects: readonly string[];
+  readonly faultsUs: number;
+  readonly healthyUs: number;
+  readonly meanGapUs: number;
+}
+
+export interface SeedOutcome {
+  readonly seed: number;
+  readonly events: number;
+  /** What the nemesis did. */
+  readonly faults: readonly InputRecord[];
+  /** The same and the cure: what a journal needs. */
+  readonly inputs: readonly InputRecord[];
+  readonly untilUs: number;
+  readonly violation: FirstViolation | undefined;
+  readonly hash: string;
+}
+
+/** What was broken while a node was paused may break it only after it was resumed: health is given twice. */
+const SECOND_HEAL_US = 500_000;
+
+/** The faulty phase under a nemesis, then the healthy phase. */
+export function runSeed(options: SeedOptions): SeedOutcome {
+  const run = createRun(options, []);
+  const { world } = run;
+  const { seed, faultsUs, meanGapUs } = options;
+  const nemesis = new Nemesis({ seed, meanGapUs, untilUs: faultsUs }, world.nodes.length);
+  carryOut(run, membershipFault(world, faultsUs), faultsUs - 2);
+  while (nemesis.nextUs < faultsUs && !run.stopped) {
+    if (!passTime(run, nemesis.nextUs) || run.stopped) break;
+    // The last fault has taken effect before the first cure.
+    carryOut(run, nemesis.injection(world), faultsUs - 2);
+  }
+  return finish(run, options);
+}
+
+/** The same seed with given faults instead of a nemesis: what a failing run is shrunk with. */
+export function replaySeed(options: SeedOptions, faults: readonly InputRecord[]): SeedOutcome {
+  return finish(createRun(options, faults), options);
+}
+
+/** Up to the end of the faulty phase, then the healthy one. The cure belongs to the phase, not to the faults. */
+function finish(run: Run, options: SeedOptions): SeedOutcome {
+  const { world } = run;
+  const { seed, healthyUs } = options;
+  const calmUs = Math.max(options.faultsUs, endOfScriptUs(world.scenario.script ?? []));
+  let isPassing = passTime(run, calmUs);
+  const faults = world.givenInputs();
+  for (const afterUs of [0, SECOND_HEAL_US]) {
+    isPassing &&= passTime(run, calmUs + afterUs);
+    if (isPassing && !run.stopped) for (const action of healingActions(world)) giveInput(world, action);
+  }
+  const quietUs = calmUs + longestReplayUs(faults);
+  isPassing &&= passTime(run, quietUs);
+  const stuck = isPassing ? watchHealth(run, quietUs + healthyUs) : standstillOf(run);
+  const violation = run.checks.firstViolation ?? stuck;
+  const { events, nowUs: untilUs } = world;
+  return { seed, events, faults, inputs: world.givenInputs(), untilUs, violation, hash: world.hash() };
+}
+
+/** When the scenario itself harms nothing any more: health begins no sooner. */
+function endOfScriptUs(script: readonly InputRecord[]): number {
+  const ends = script.map(({ atUs, action }) => {
+    const goesOnMs = action.kind === "flap_link" ? action.periodMs * action.count : 0;
+    return atUs + 1 + Math.ceil(goesOnMs * 1_000);
+  });
+  return Math.max(0, ...ends);
+}
+
+/** Copies that are still to come may speak of a leader that is long gone: health begins when the last has arrived. */
+function longestReplayUs(faults: readonly InputRecord[]): number {
+  const replays = faults.map(({ action }) => (action.kind === "link_quality" ? (action.replayMs ?? 0) : 0));
+  return Math.ceil(1_000 * Math.max(0, ...replays));
+}
+
+/** Runs the healthy phase; what has not become true in time. */
+function watchHealth(run: Run, untilUs: number): FirstViolation | undefined {
+  const { world } = run;
+  const convergence = new Convergence();
+  while (world.nowUs < untilUs && !run.stopped) {
+    if (!passTime(run, Math.min(untilUs, world.nowUs + LOOK_EVERY_US))) return standstillOf(run);
+    if (run.stopped) break;
+    const stuck = convergence.look(world);
+    if (stuck === undefined) continue;
+    return { atUs: world.nowUs, text: stuck.text, event: undefined, checker: stuck.checker };
+  }
+  return undefined;
+}
+
+function createRun(
+  { scenario, parameters, resources, seed, defects }: SeedOptions,
+  inputs: readonly InputRecord[],
+): Run {
+  return retainRun(new Run({ scenario, parameters, resources, seed, defects, inputs, isLean: true }));
+}

@@ -1,0 +1,16 @@
+/** Worlds of one scenario that share their code: it holds no state, and making it costs more than a short run. */
+
+import type { Scenario } from "../../engine/world/scenario.ts";
+
+/** The scenario with its code made once for each set of parameters in a row. */
+export function withSharedCode(scenario: Scenario): Scenario {
+  let made: { readonly key: string; readonly code: ReturnType<Scenario["code"]> } | undefined;
+  return {
+    ...scenario,
+    code(parameters, resources) {
+      const key = JSON.stringify(parameters);
+      if (made?.key !== key) made = { key, code: scenario.code(parameters, resources) };
+      return made.code;
+    },
+  };
+}

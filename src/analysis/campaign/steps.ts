@@ -1,0 +1,56 @@
+/** Steps that directed faults are made of: waiting for somebody to lead, waiting a while, and who is hit. */
+
+import type { Prng } from "../../engine/base/index.ts";
+import type { Node } from "../../engine/kernel/index.ts";
+import type { Action } from "../../engine/world/input.ts";
+import type { World } from "../../engine/world/world.ts";
+import { readLeader, type ServerReading } from "../../platform/foundation/consensus/index.ts";
+import { atOnce, type Step } from "./injection.ts";
+
+/** Long enough for an election with a split vote. */
+export const ELECTION_US = 2_500_000;
+
+/** Waits for a leader of a later term than any so far. */
+export function onSuccession(
+  isMeant: (leader: ServerReading) => boolean,
+  act: (leader: ServerReading) => readonly Action[],
+): Step {
+  return {
+    patienceUs: ELECTION_US,
+    arm: ({ nodes }) => {
+      const term = readLeader(nodes)?.term ?? 0;
+      return () => {
+        const leader = readLeader(nodes);
+        return leader !== undefined && leader.term > term && isMeant(leader) ? act(leader) : undefined;
+      };
+    },
+  };
+}
+
+/** Lets time pass. */
+export function wait(us: number): Step {
+  return { arm: () => () => undefined, patienceUs: us };
+}
+
+export const HEAL = atOnce(() => [{ kind: "heal_all", target: "network" }]);
+
+/** The supervisor starts a killed server again at once, with what its disk holds. */
+export function bounce({ process }: ServerReading): Action {
+  return { kind: "kill_process", target: process.pid.toString(), reason: "kill" };
+}
+
+export function nameOf({ nodes }: World, index: number): string {
+  return (nodes[index] as Node).name;
+}
+
+/** Somebody beside `node`. A person's proposals go to the first node, so it is that one whenever it can be. */
+export function companionOf({ nodes }: World, node: number, prng: Prng): number {
+  return node === 0 ? 1 + prng.nextBelow(nodes.length - 1) : 0;
+}
+
+export function proposals(count: number, prng: Prng): Step {
+  const actions = Array.from({ length: count }, (): Action => {
+    return { kind: "propose", target: "learning_rate", value: (1 + prng.nextBelow(999)) / 1_000 };
+  });
+  return atOnce(() => actions);
+}

@@ -1,0 +1,27 @@
+// Messages that make no sense reach every process of every scenario: it may ignore them or crash like any process, but the
+// simulator itself goes on.
+
+import { expect, it } from "vitest";
+import { SCENARIOS } from "../../catalog/scenarios.ts";
+import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { giveInput } from "../../engine/world/give-input.ts";
+
+const SECOND = 1_000_000;
+/** Of worlds with very many processes these are enough. */
+const PROCESSES_MAX = 200;
+
+it.each(SCENARIOS.map(({ id }) => id))("%s takes strange messages", (id) => {
+  const run = openRun(id, 1, { isLean: true, checks: false });
+  run.advance(1.5 * SECOND, Number.POSITIVE_INFINITY);
+  const pids = run.world.nodes.flatMap((node) =>
+    node
+      .processes()
+      .slice(0, PROCESSES_MAX)
+      .map(({ pid }) => pid.toString()),
+  );
+  for (const message of ["unknown", "malformed"] as const) {
+    for (const target of pids) giveInput(run.world, { kind: "send_message", target, message });
+    run.advance(run.world.nowUs + SECOND / 4, Number.POSITIVE_INFINITY);
+  }
+  expect(run.world.applied).toBeGreaterThan(pids.length);
+});

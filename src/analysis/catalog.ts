@@ -1,0 +1,48 @@
+/** The contract between a feature and the catalog: what is known of a feature before its code is loaded. */
+
+import { ensure } from "../engine/base/index.ts";
+import type { ScenarioGroup, ScenarioSummary } from "../engine/world/scenario-summary.ts";
+
+/** A scenario as menus list it. */
+export interface ScenarioEntry extends ScenarioSummary {
+  readonly group: ScenarioGroup;
+  /** Menus are sorted by it, across all features. The lowest is the default scenario. */
+  readonly position: number;
+}
+
+/** A page as the navigation lists it. */
+export interface PageEntry {
+  /** Also the name of its view, and the value of `lens` in a link. */
+  readonly id: string;
+  readonly title: string;
+  /** One line, shown in the help and as a tooltip. */
+  readonly hint: string;
+  /** The key that opens it. */
+  readonly key?: string;
+  /** SVG path of a 20 × 20 outline. */
+  readonly icon: string;
+  /** The navigation is sorted by it. */
+  readonly position: number;
+}
+
+/** Plain data only: every manifest is part of the first load. */
+export interface FeatureManifest {
+  /** The name of the feature's folder. */
+  readonly id: string;
+  readonly title: string;
+  readonly scenarios: readonly ScenarioEntry[];
+  /** Ids of scenarios that can be run by name, for benchmarks and campaigns, but are in no menu. */
+  readonly unlistedScenarios?: readonly string[];
+  readonly pages?: readonly PageEntry[];
+}
+
+/** The manifest's entry for a scenario, to spread into its definition. */
+export function summaryIn<M extends FeatureManifest>(
+  manifest: M,
+  id: M["scenarios"][number]["id"],
+): ScenarioSummary {
+  return ensure(
+    manifest.scenarios.find((entry) => entry.id === id),
+    `the manifest of ${manifest.id} does not list the scenario ${id}`,
+  );
+}

@@ -1,0 +1,62 @@
+/**
+ * Reads the figures of a run. Counts of what happened come from the domain events, which survive the crash of a node
+ * (its own metrics do not); everything else is read from the world as it stands.
+ *
+ * Invariant: a reader is created with its run, and hears every event: in a storm the log forgets them quickly.
+ */
+
+import { assert } from "../../engine/base/index.ts";
+import { readServer } from "../../platform/foundation/consensus/index.ts";
+import type { Run } from "../run/run.ts";
+import { takeSample } from "../run/samples.ts";
+import type { Figures } from "./metric-list.ts";
+
+const US_PER_MS = 1_000;
+/** Accuracy is a share to four decimals: 0.9123 is 91.23 %. */
+const SHARE_STEPS = 10_000;
+
+export class MetricReader {
+  readonly #run: Run;
+  readonly #counts = new Map<string, number>();
+  #firstLeaderUs: number | null = null;
+  #hasLog = false;
+
+  constructor(run: Run) {
+    this.#run = run;
+    assert(run.domain.count === 0, "figures are read from the beginning of a run");
+    run.onDomainEvent = ({ name, atUs }) => {
+      this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
+      if (name === "raft.leader_elected") this.#firstLeaderUs ??= atUs;
+    };
+  }
+
+  /** Notes whether there is a replicated log: at the end all of its servers may be down. */
+  look(): void {
+    this.#hasLog ||= this.#run.world.nodes.some((node) => readServer(node) !== undefined);
+  }
+
+  figures(): Figures {
+    this.look();
+    const { world, scoreboard } = this.#run;
+    const sample = takeSample(world, scoreboard.accuracy());
+    const { accuracy } = sample;
+    const count = (name: string): number => this.#counts.get(name) ?? 0;
+    const ofLog = (value: number): number | null => (this.#hasLog ? value : null);
+    const hasAgents = count("agent.started") > 0;
+    return {
+      accuracy: accuracy === undefined ? null : Math.round(accuracy.mean * SHARE_STEPS) / 100,
+      committed: ofLog(sample.committed),
+      activated: ofLog(count("variables.activated")),
+      first_leader: this.#firstLeaderUs === null ? null : this.#firstLeaderUs / US_PER_MS,
+      elections: ofLog(count("raft.election_started")),
+      leaders: ofLog(count("raft.leader_elected")),
+      restarts: count("otp.child_restarted"),
+      tasks: hasAgents ? count("agent.task_finished") : null,
+      sent: world.nodes.length > 1 ? sample.messagesSent : null,
+      lost: world.nodes.length > 1 ? sample.messagesLost : null,
+      waiting: sample.mailboxTotal,
+      processes: sample.processes,
+      events: sample.events,
+    };
+  }
+}

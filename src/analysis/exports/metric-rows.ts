@@ -1,0 +1,53 @@
+/**
+ * The metrics of a run as rows for every format: once for all nodes together, as the telemetry lens shows them, and once
+ * per node with all labels, as a collector would fetch them.
+ */
+
+import {
+  type MetricReading,
+  mergeMetrics,
+  quantilesOf,
+  readMetrics,
+} from "../../platform/foundation/telemetry/index.ts";
+import type { Run } from "../run/run.ts";
+
+export interface MetricRow extends MetricReading {
+  /** "n3", or "all" for the nodes together. */
+  readonly node: string;
+}
+
+/** All nodes together, one row per metric. */
+export function metricsTogether(run: Run): readonly MetricRow[] {
+  return run.metrics().map((reading) => ({ ...reading, node: "all" }));
+}
+
+/** Every series of every node that is up. */
+export function metricsByNode({ world }: Run): readonly MetricRow[] {
+  return world.nodes.flatMap((node) =>
+    node.up ? readMetrics(node).map((reading) => ({ ...reading, node: node.name })) : [],
+  );
+}
+
+/** As `metricsByNode`, with one row per label set: collectors reject duplicates, such as two supervisors with one label. */
+export function uniqueSeriesByNode({ world }: Run): readonly MetricRow[] {
+  return world.nodes.flatMap((node) =>
+    node.up ? mergeMetrics([readMetrics(node)]).map((reading) => ({ ...reading, node: node.name })) : [],
+  );
+}
+
+export interface RowFigures {
+  readonly sum: number;
+  readonly min: number;
+  readonly max: number;
+  readonly p50: number;
+  readonly p90: number;
+  readonly p99: number;
+}
+
+/** What a histogram says in six numbers; undefined for counters, gauges and empty histograms. */
+export function figuresOf(row: MetricReading): RowFigures | undefined {
+  const quantiles = quantilesOf(row);
+  const { histogram } = row;
+  if (histogram === undefined || quantiles === undefined || histogram.count === 0) return undefined;
+  return { sum: histogram.sum, min: histogram.min, max: histogram.max, ...quantiles };
+}

@@ -1,0 +1,193 @@
+/**
+ * A lesson: one question, answered by a run. Ask → predict → run → compare → explain → vary → share.
+ *
+ * A lesson is one file: data, and one function that measures its figures in runs of its own. The page draws it, spare
+ * workers measure it, and `lessons.test.ts` measures it at its reference seeds and fails when a figure leaves its band.
+ * The built page has it without `measure` and `shows`, workers without its texts (`tools/page-plugins.mjs`).
+ *
+ * Invariants
+ * - Every number that is shown was measured or follows from a formula: texts hold `{figure}`, never the figure itself.
+ * - Every text is there in every language.
+ * - A lesson imports types and its readings only, never a scenario: the page loads it without the simulation behind it.
+ */
+
+import type { Action, InputRecord } from "../../engine/world/input.ts";
+import type { Parameters } from "../../engine/world/scenario.ts";
+import type { FaultRate } from "../experiments/order.ts";
+import type { Run } from "../run/run.ts";
+
+export const LANGUAGES = ["en", "de"] as const;
+export type Language = (typeof LANGUAGES)[number];
+
+/** A text in every language. `{wait}` stands for the figure `wait` with its unit. */
+export type Text = Readonly<Record<Language, string>>;
+
+/** A run that can be opened: what a link holds. */
+export interface LessonRun {
+  readonly scenario: string;
+  readonly seed: number;
+  readonly parameters?: Parameters;
+  readonly inputs?: readonly InputRecord[];
+  readonly defects?: readonly string[];
+  /** Where it rests when it is opened, and where it stops by itself. */
+  readonly fromUs: number;
+  readonly untilUs: number;
+  /** Virtual seconds per second while it plays; slow enough to follow. */
+  readonly speed: number;
+  /** The view that shows it best. */
+  readonly lens: string;
+  readonly selection?: string;
+}
+
+/** What a figure can be: a quantity, one of several answers, a set of names, or a curve over the gate's x values. */
+export type FigureValue = number | string | readonly string[] | readonly number[];
+export type Measured = Readonly<Record<string, FigureValue>>;
+
+/** A figure that the lesson states. */
+export interface Figure {
+  readonly title: Text;
+  /** After the number; empty for a plain count. */
+  readonly unit: string;
+  /** Where the value lies at every reference seed: from … to, for curves at every point; or the one answer there is. */
+  readonly band: readonly [number, number] | { readonly is: string | readonly string[] };
+  /** Stated as the mean over all reference seeds with its 95 % interval, instead of the value of one run. */
+  readonly mean?: { readonly band: readonly [number, number] };
+  /** The same with the median, for figures that are now and then very large. */
+  readonly median?: { readonly band: readonly [number, number] };
+  /** The closed-form value, drawn beside the measured one, and the formula in words. */
+  readonly theory?: { readonly value: number | readonly number[]; readonly text: Text };
+}
+
+interface GateBase {
+  /** Id of the figure that is predicted. */
+  readonly figure: string;
+  readonly question: Text;
+}
+
+export interface Option {
+  readonly id: string;
+  /** What it is called in the picture, where it can be clicked there and that is not its id: `<n1.14>`. */
+  readonly target?: string;
+  readonly text: Text;
+}
+
+/** Pick the number. `tolerance`: how far off still counts as right, in the figure's unit. */
+export interface NumberGate extends GateBase {
+  readonly kind: "number";
+  readonly min: number;
+  readonly max: number;
+  readonly step: number;
+  readonly tolerance: number;
+}
+
+/** One of several answers; the figure is the id of the right one. */
+export interface ChoiceGate extends GateBase {
+  readonly kind: "choice";
+  readonly options: readonly Option[];
+}
+
+/** Some of several things; the figure is the list of the right ids, in the order of the options. */
+export interface PickGate extends GateBase {
+  readonly kind: "pick";
+  readonly options: readonly Option[];
+}
+
+/** Draw the curve: a height at each x. `tolerance`: the mean distance that still counts as right. */
+export interface CurveGate extends GateBase {
+  readonly kind: "curve";
+  readonly x: { readonly title: Text; readonly values: readonly number[] };
+  readonly min: number;
+  readonly max: number;
+  readonly step: number;
+  readonly tolerance: number;
+}
+
+export type Gate = NumberGate | ChoiceGate | PickGate | CurveGate;
+
+/** What was predicted, by figure; a gate that was passed over is missing. */
+export type Guesses = Readonly<Record<string, FigureValue>>;
+
+/** A wrong idea that some predictions come from, and a short run that shows why it cannot be true. */
+export interface Misconception {
+  readonly id: string;
+  readonly isBehind: (guesses: Guesses) => boolean;
+  readonly text: Text;
+  readonly counterExample: LessonRun & {
+    /** What to look at. */
+    readonly look: Text;
+    /** Whether the run, where it stops, shows it; the test holds it to that. */
+    readonly shows: (run: Run) => boolean;
+  };
+}
+
+/** Opens runs for `measure`, with the scenario's data files; a run that an invariant stops is a failed lesson. */
+export type OpenRun = (run: Pick<LessonRun, "scenario" | "parameters" | "inputs" | "defects">) => Run;
+
+/** A hunt through the seeds of the lesson's own run for one that breaks an invariant. */
+export interface LessonSeedSearch {
+  /** Planted defect. */
+  readonly defect: string;
+  /** Id of the checker that must object. */
+  readonly checker: string;
+  readonly strikes: FaultRate;
+  /** Seeds at most, from that of the lesson on. */
+  readonly count: number;
+}
+
+/** What a hunt has come to. */
+export interface SeedSearchMetrics {
+  /** Seeds looked at, with the one that broke the invariant. */
+  readonly seeds: number;
+  /** Null where none did. */
+  readonly found: {
+    readonly inputs: number;
+    /** The run with as few inputs as still break the invariant, resting where it breaks. */
+    readonly shrink: () => Run;
+  } | null;
+}
+
+/** Hunts for `measure`: as the page does, in one thread. */
+export type SearchSeeds = (hunt: LessonSeedSearch & Pick<LessonRun, "scenario">) => SeedSearchMetrics;
+
+export interface Lesson {
+  /** Also part of its address: `lesson=two-halves`. */
+  readonly id: string;
+  /** Its place in the curriculum: L7. */
+  readonly number: number;
+  readonly minutes: number;
+  /** Interventions after which it is offered first. */
+  readonly after: readonly Action["kind"][];
+  readonly title: Text;
+  readonly question: Text;
+  /** What one needs to know to make a prediction: two or three sentences. */
+  readonly setting: Text;
+  readonly run: LessonRun;
+  /** Moment and lens while predictions are made, if those of the run already show an answer. */
+  readonly predict?: Partial<Pick<LessonRun, "fromUs" | "lens">>;
+  /** A value that nodes change during the run, shown beside it. `figure` holds the millisecond at which each does. */
+  readonly nodeValues?: {
+    readonly title: Text;
+    readonly nodes: readonly string[];
+    readonly before: number;
+    readonly after: number;
+    readonly figure: string;
+  };
+  /** Said while the run goes, from this moment on. */
+  readonly captions: readonly { readonly atUs: number; readonly text: Text }[];
+  readonly gates: readonly Gate[];
+  readonly figures: Readonly<Record<string, Figure>>;
+  /** Measured with each of these by the test, and by the page where a figure is a mean. The first is that of the run. */
+  readonly seeds: readonly number[];
+  readonly measure: (open: OpenRun, hunt: SearchSeeds) => Measured;
+  /** Where the learner has to look for a run: hunts to begin with one press, in this order. */
+  readonly hunts?: readonly { readonly text: Text; readonly hunt: LessonSeedSearch }[];
+  /** One idea per paragraph. */
+  readonly explanation: readonly Text[];
+  readonly misconceptions: readonly Misconception[];
+  /** What to try next, each a run to play with. */
+  readonly variations: readonly { readonly text: Text; readonly run: LessonRun }[];
+  /** What leads over to incidents (`../../features/alerts/incidents`), where a lesson is a preparation for them. */
+  readonly incident?: Text;
+  /** The same thing in Elixir: a few lines that would run, and what to see in them. */
+  readonly elixir: { readonly code: string; readonly text: Text };
+}

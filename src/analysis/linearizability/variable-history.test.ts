@@ -1,0 +1,66 @@
+// V14: what clients of a variable were told is explained by one order of all proposals, rollbacks and reads.
+
+import { expect, it } from "vitest";
+import { createVersionedModel } from "../../dev/testkit/linearizability/versioned-variable.ts";
+import { openRun, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import type { InputRecord } from "../../engine/world/input.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
+import { clusterBoot, variableSpecs } from "../../features/learning/scenarios/cluster.ts";
+import { MOMENTUM } from "../../features/learning/scenarios/variable-rollback.ts";
+import { variableClientChild } from "../../platform/mabeam/coordination/variable-client.ts";
+import { decide } from "./decide.ts";
+import { recordHistory } from "./recorded-run.ts";
+import { verdictText } from "./verdict.ts";
+
+const SECOND = 1_000_000;
+const MOMENTUM_INITIAL = MOMENTUM.initial;
+
+/** A leader is cut off with a neighbour while proposals go on, and another node crashes. */
+const FAULTS: readonly InputRecord[] = [
+  { atUs: 3 * SECOND, action: { kind: "partition", target: "network", group: ["n4", "n5"] } },
+  { atUs: 5 * SECOND, action: { kind: "heal_all", target: "network" } },
+  { atUs: 6 * SECOND, action: { kind: "crash_node", target: "n2" } },
+  { atUs: 7 * SECOND, action: { kind: "restart_node", target: "n2" } },
+];
+
+/** The cluster of the scenario, in which nobody but the clients changes momentum: no guard and no script. */
+function record(seed: number, defects: readonly string[] = []) {
+  const base = scenarioNamed("variable-rollback");
+  const scenario: Scenario = {
+    ...base,
+    script: [],
+    boot: (node, parameters) =>
+      clusterBoot(node, parameters, {
+        variables: { specs: [...variableSpecs(parameters), MOMENTUM] },
+        children: [
+          variableClientChild({
+            name: `c${node}`,
+            variable: "momentum",
+            values: [0.8, 0.99],
+            thinkUs: 100_000,
+          }),
+        ],
+      }),
+  };
+  const run = openRun("variable-rollback", seed, { scenario, inputs: FAULTS, defects, checks: false });
+  return recordHistory(run, 9 * SECOND);
+}
+
+it.each([1, 2])(
+  "seed %i: proposals, rollbacks and reads are linearizable under faults",
+  (seed) => {
+    const history = record(seed);
+    const changes = history.filter(({ op, result }) => op !== "read" && result !== null);
+    expect(history.length).toBeGreaterThan(50);
+    expect(changes.length).toBeGreaterThan(0);
+    expect(verdictText(decide(history, createVersionedModel(MOMENTUM_INITIAL)))).toMatch(/^linearizable/);
+  },
+  60_000,
+);
+
+it("shows reads that take the copy of a node for the truth: the defect read_from_copy", () => {
+  const verdicts = [1, 2, 3, 4].map((seed) => {
+    return decide(record(seed, ["read_from_copy"]), createVersionedModel(MOMENTUM_INITIAL)).kind;
+  });
+  expect(verdicts).toContain("violation");
+}, 60_000);

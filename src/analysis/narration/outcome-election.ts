@@ -1,0 +1,62 @@
+/**
+ * What became of a cluster that elects its leader by a service of its own, beside the replicated log's: when a person speaks of
+ * the leader there, they mean the elected one.
+ */
+
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { World } from "../../engine/world/world.ts";
+import { readElectionOn } from "../../platform/foundation/checkers/index.ts";
+import type { ElectionView } from "../../platform/foundation/election/index.ts";
+import type { InputNote } from "../run/input-note.ts";
+import { nodeText, numberOf, spanText, textOf } from "./facts.ts";
+import { majorityText } from "./outcome-majority.ts";
+import { final, listed, type OutcomeText, waiting } from "./outcome-text.ts";
+import type { Say } from "./say-outcome.ts";
+
+/** A node was crashed or paused; undefined where no election service runs. */
+export function electedLost(
+  world: World,
+  note: InputNote,
+  events: readonly DomainEvent[],
+  say: Say,
+): OutcomeText | undefined {
+  const beliefs = viewsOf(world).map(({ leader }) => leader);
+  if (beliefs.length === 0) return undefined;
+  const { kind, target } = note.record.action;
+  const [fate, cause] =
+    kind === "crash_node" ? (["node_crashed", "crashed"] as const) : (["node_paused", "paused"] as const);
+  const lost = say(fate, { node: target });
+  const isTarget = (leader: number | null | undefined): boolean =>
+    typeof leader === "number" && world.nodes[leader]?.name === target;
+  const hasLed = events.some(
+    (event) => event.name === "election.leader_lost" && isTarget(numberOf(event, "leader")),
+  );
+  if (!hasLed && !beliefs.some(isTarget)) return final(`${lost} ${majorityText(world, say)}`);
+  const elected = events.find((event) => event.name === "election.leader_elected");
+  if (elected === undefined) return waiting(say("no_heartbeat", { lost }));
+  const after = spanText(elected.atUs - note.record.atUs);
+  const [node, term] = [nodeText(elected.node), textOf(elected, "term")];
+  const text = say("new_elected", { node, term, after, cause: say(cause, { node: target }) });
+  return { ...final(text), eventAtUs: elected.atUs };
+}
+
+/** The one elected leader there is, by the word of its own node; undefined where no election service runs or nobody leads. */
+export function electedLeader(world: World): ElectionView | undefined {
+  const leaders = viewsOf(world).filter(({ isLeader }) => isLeader);
+  return leaders.length === 1 ? leaders[0] : undefined;
+}
+
+/** Two or more that lead at once, each on its side of a cut; undefined where at most one does. */
+export function rivalsText(world: World, say: Say): string | undefined {
+  const leaders = viewsOf(world).filter(({ isLeader }) => isLeader);
+  if (leaders.length < 2) return undefined;
+  const nodes = listed(
+    leaders.map(({ node }) => node),
+    say,
+  );
+  return say("rivals", { nodes });
+}
+
+function viewsOf({ nodes }: World): readonly ElectionView[] {
+  return nodes.flatMap((node) => (node.paused ? undefined : readElectionOn(node)) ?? []);
+}

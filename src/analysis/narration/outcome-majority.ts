@@ -1,0 +1,22 @@
+/** Who can still decide after a node is gone or the network was cut. */
+
+import type { World } from "../../engine/world/world.ts";
+import { readConfiguration, readQuorum } from "../../platform/foundation/consensus/index.ts";
+import { nodeText } from "./facts.ts";
+import { listed } from "./outcome-text.ts";
+import type { Say } from "./say-outcome.ts";
+
+/** Who can still commit, if any; of a world without a replicated log, who is left. */
+export function majorityText(world: World, say: Say): string {
+  const configuration = readConfiguration(world.nodes);
+  if (configuration === undefined) {
+    const left = world.nodes.filter(({ up, paused }) => up && !paused);
+    return left.length === 0 ? say("nobody_left", {}) : say("go_on", { nodes: listed(left, say) });
+  }
+  const all = new Set([...configuration.voters, ...configuration.outgoing]).size;
+  const quorum = readQuorum(world);
+  if (quorum === undefined) return say("no_majority", { all });
+  const { members, centre } = quorum;
+  if (members.length === all) return say("reaches_all", { node: nodeText(centre) });
+  return say("majority", { nodes: listed(members, say), count: members.length, all });
+}

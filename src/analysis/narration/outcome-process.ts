@@ -1,0 +1,63 @@
+/** What became of a process that was killed or ended: its supervisor starts it again, does not, or gives up over it. */
+
+import { formatTerm, Pid } from "../../engine/kernel/index.ts";
+import { readSupervisor } from "../../engine/otp/index.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { World } from "../../engine/world/world.ts";
+import type { InputNote } from "../run/input-note.ts";
+import { field, numberOf, spanText, textOf } from "./facts.ts";
+import { final, type OutcomeText, type Telling, waiting } from "./outcome-text.ts";
+
+/** A supervisor hears of the end of a child at once; later than this there is none that listens. */
+const NOTICED_WITHIN_US = 100_000;
+
+export function processKilled(
+  world: World,
+  note: InputNote,
+  events: readonly DomainEvent[],
+  { say, nameOf }: Telling,
+): OutcomeText {
+  const target = note.pid ?? note.record.action.target;
+  const name = note.processLabel ?? target;
+  const restarted = events.find(
+    (event) => event.name === "otp.child_restarted" && textOf(event, "previous") === target,
+  );
+  if (restarted !== undefined) {
+    const afterUs = restarted.atUs - note.record.atUs;
+    const when = afterUs === 0 ? say("immediately", {}) : say("later", { time: spanText(afterUs) });
+    const [count, intensity] = [textOf(restarted, "restartsInWindow"), textOf(restarted, "intensity")];
+    const [pid, period] = [textOf(restarted, "pid"), textOf(restarted, "period")];
+    return final(say("restarted", { name, when, pid, count, intensity, period }));
+  }
+  const gone = events.find(
+    (event) => event.name === "otp.child_terminated" && textOf(event, "pid") === target,
+  );
+  if (gone === undefined) {
+    const isAlone = world.nowUs > note.record.atUs + NOTICED_WITHIN_US;
+    return isAlone ? final(say("dead_alone", { name })) : waiting(say("dead", { name }));
+  }
+  const about = (event: DomainEvent): boolean =>
+    ["supervisor", "id"].every((key) => textOf(event, key) === textOf(gone, key));
+  const gaveUp = events.find((event) => event.name === "otp.restart_intensity_reached" && about(event));
+  if (gaveUp !== undefined) {
+    const supervisor = field(gaveUp, "supervisor");
+    const boss = supervisor instanceof Pid ? nameOf(supervisor) : textOf(gaveUp, "supervisor");
+    return final(say("gave_up", { name: boss }));
+  }
+  const delayed = events.find((event) => event.name === "otp.restart_delayed" && about(event));
+  if (delayed !== undefined)
+    return waiting(say("restart_delayed", { name, delay: spanText(numberOf(delayed, "delayUs")) }));
+  if (isSettled(world, gone)) return final(say("not_restarted", { name, reason: textOf(gone, "reason") }));
+  return waiting(say("dead", { name }));
+}
+
+/** Whether the supervisor that told of the end has done what it was going to do. */
+function isSettled(world: World, event: DomainEvent): boolean {
+  const pid = field(event, "supervisor");
+  const supervisor = pid instanceof Pid ? world.nodes[pid.node]?.find(pid) : undefined;
+  if (supervisor === undefined || supervisor.isHandling) return false;
+  const child = readSupervisor(supervisor)?.children.find(
+    ({ id }) => formatTerm(id) === formatTerm(field(event, "id")),
+  );
+  return child?.pid !== "restarting";
+}

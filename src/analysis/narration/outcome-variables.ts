@@ -1,0 +1,162 @@
+/**
+ * What became of a user's proposal, a burst of them, or an operator's order about a variable.
+ *
+ * Invariant: only events that answer this request are credited to it. Once a proposal is open it is followed by its id.
+ */
+
+import { canTake } from "../../engine/world/apply-load.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { World } from "../../engine/world/world.ts";
+import { reachedFrom, readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
+import { readVariables, variableOf } from "../../platform/mabeam/variables/index.ts";
+import { REFUSALS_KEPT } from "../run/input-effects.ts";
+import type { InputNote } from "../run/input-note.ts";
+import { nodeText, reasonOf, spanText, textOf } from "./facts.ts";
+import { final, type OutcomeText, waiting } from "./outcome-text.ts";
+import {
+  answersTo,
+  holderOf,
+  isDelivered,
+  replicatedProposal,
+  requestedSettings,
+} from "./request-tracking.ts";
+import type { Say } from "./say-outcome.ts";
+import { settingsText } from "./words.ts";
+
+const STATES = ["accepted", "rejected", "stale", "expired", "withdrawn", "frozen", "released"] as const;
+
+export function proposed(
+  world: World,
+  note: InputNote,
+  events: readonly DomainEvent[],
+  say: Say,
+): OutcomeText {
+  // Identical requests are answered in order and this input is the newest, so the last answer is its own.
+  const answer = answersTo(note, events).at(-1);
+  if (answer?.name === "variables.proposal_refused")
+    return final(say("proposal_refused", { reason: reasonOf(answer) }));
+  const replicated = replicatedProposal(world, note);
+  const id = answer === undefined ? replicated?.id : textOf(answer, "proposal");
+  const whose = say(note.number > (world.scenario.script?.length ?? 0) ? "yours" : "scripted", {});
+  const settings = answer === undefined ? requestedText(note) : settingsText(answer);
+  if (id === undefined) {
+    const isLost = isDelivered(world, note) && holderOf(world, note) === undefined;
+    return isLost ? final(say("proposal_lost", { whose, settings })) : waiting(onItsWay(world, note, say));
+  }
+  const own = events.filter((event) => textOf(event, "proposal") === id);
+  const decided = own.findLast(({ name }) => name === "variables.proposal_decided");
+  if (decided === undefined) {
+    const state = replicated?.id === id ? replicated.transitions[1]?.state : undefined;
+    if (state === undefined) return waiting(say("voting", { settings }));
+    return final(say("proposal_ended", { whose, settings, state: stateText(state, say) }));
+  }
+  const undone = own.filter((event) => isRollback(event, "guard"));
+  if (undone[0] !== undefined) {
+    const [later, complaints] = [spanText(undone[0].atUs - decided.atUs), textOf(undone[0], "complaints")];
+    return final(say("taken_back", { whose, settings, later, complaints, back: settingsOf(undone, id) }));
+  }
+  const after = spanText(decided.atUs - note.record.atUs);
+  const [accepts, rejects] = [textOf(decided, "accepts"), textOf(decided, "rejects")];
+  const state = stateText(textOf(decided, "state"), say);
+  return final(say("proposal_decided", { whose, settings, state, after, accepts, rejects }));
+}
+
+/** A burst or a herd: how many of its proposals were put to a vote, refused or lost. */
+export function proposedMany(
+  world: World,
+  note: InputNote,
+  events: readonly DomainEvent[],
+  say: Say,
+): OutcomeText {
+  const { action, atUs } = note.record;
+  const isRefusal = ({ name }: DomainEvent): boolean => name === "variables.proposal_refused";
+  const answers = answersTo(note, events);
+  const refused = answers.filter(isRefusal).length;
+  const opened = new Set(answers.filter((one) => !isRefusal(one)).map((one) => textOf(one, "proposal"))).size;
+  const isCapped = events.filter(isRefusal).length >= REFUSALS_KEPT;
+  const tally = say("proposal_tally", {
+    settings: requestedText(note),
+    opened,
+    refused: isCapped ? say("at_least", { count: refused }) : refused,
+  });
+  const sentUs = atUs + (action.kind === "burst" ? action.overMs * 1_000 : 0);
+  if (world.nowUs <= sentUs || !isDelivered(world, note) || holderOf(world, note) !== undefined)
+    return waiting(`${tally}…`);
+  const takers = action.kind === "herd" ? world.nodes.filter(canTake).length : 1;
+  const lost = ("count" in action ? Number(action.count) : 0) * takers - opened - refused;
+  return final(lost > 0 && !isCapped ? `${tally}, ${say("lost_count", { lost })}.` : `${tally}.`);
+}
+
+function requestedText(note: InputNote): string {
+  return requestedSettings(note)
+    .map(({ variable, value }) => `${variable} = ${String(value)}`)
+    .join(", ");
+}
+
+function isRollback(event: DomainEvent, reason: "guard" | "operator"): boolean {
+  return event.name === "variables.rolled_back" && textOf(event, "reason") === reason;
+}
+
+/** What a rollback has brought back: there is an event for each variable of the proposal. */
+function settingsOf(rollbacks: readonly DomainEvent[], proposal: string): string {
+  return rollbacks
+    .filter((event) => textOf(event, "proposal") === proposal)
+    .map(settingsText)
+    .join(", ");
+}
+
+/** A proposal is given to the first node that takes any. It may be on a side that decides nothing. */
+function onItsWay(world: World, note: InputNote, say: Say): string {
+  const variable = note.record.action.target;
+  const taker = holderOf(world, note) ?? world.nodes.find(canTake);
+  if (taker === undefined) return say("no_taker", {});
+  const quorum = readQuorum(world);
+  if (quorum !== undefined && !world.network.isCut(taker.index, quorum.centre))
+    return say("proposal_on_its_way", { variable });
+  const leader = readLeader(world.nodes)?.node;
+  if (
+    leader !== undefined &&
+    leader === quorum?.centre &&
+    reachedFrom(world, taker.index).length * 2 > world.nodes.length
+  )
+    return say("proposal_cut_off", { variable, node: taker.name, leader: nodeText(leader) });
+  return say("proposal_stuck", { variable, node: taker.name });
+}
+
+export function ordered(
+  world: World,
+  note: InputNote,
+  events: readonly DomainEvent[],
+  say: Say,
+): OutcomeText {
+  const { kind, target: variable } = note.record.action;
+  const state = kind === "freeze" ? "frozen" : "released";
+  const about = events.filter((event) => textOf(event, "variable") === variable);
+  const answer = about.findLast((event) => {
+    if (event.name === "variables.order_refused") return textOf(event, "order") === kind;
+    if (kind === "rollback") return isRollback(event, "operator");
+    return event.name === "variables.frozen" && textOf(event, "state") === state;
+  });
+  if (answer?.name === "variables.order_refused")
+    return final(say("order_refused", { reason: reasonOf(answer) }));
+  if (answer !== undefined) {
+    const after = spanText(answer.atUs - note.record.atUs);
+    if (kind !== "rollback") return final(say("ordered", { variable, state: say(state, {}), after }));
+    const rollbacks = events.filter((event) => isRollback(event, "operator"));
+    return final(say("rolled_back", { settings: settingsOf(rollbacks, textOf(answer, "proposal")), after }));
+  }
+  if (!isDelivered(world, note) || holderOf(world, note) !== undefined)
+    return waiting(say("order_on_its_way", { variable }));
+  // An order that changes nothing is acknowledged without an event.
+  const current = variableOf(readVariables(world.nodes), variable);
+  if (kind === "rollback" && current?.history.at(-1)?.rollback)
+    return final(say("already_rolled_back", { variable }));
+  if (kind !== "rollback" && current?.isFrozen === (kind === "freeze"))
+    return final(say("order_no_change", { variable, state: say(state, {}) }));
+  return final(say("order_lost", { variable }));
+}
+
+function stateText(state: string, say: Say): string {
+  const known = STATES.find((one) => one === state);
+  return known === undefined ? state : say(known, {});
+}

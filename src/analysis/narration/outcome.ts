@@ -1,0 +1,123 @@
+/**
+ * What an intervention did, in one sentence with the measured time. While the system is still reacting the sentence
+ * says what it is waiting for and is marked as pending.
+ *
+ * Invariant: every figure is read from domain events of this run.
+ */
+
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { describeAction } from "../../engine/world/input.ts";
+import type { World } from "../../engine/world/world.ts";
+import { readConfiguration } from "../../platform/foundation/consensus/index.ts";
+import type { Language } from "../lessons/lesson.ts";
+import type { InputNote } from "../run/input-note.ts";
+import { leaderLost, leadershipText, stoodForElection, stopped } from "./outcome-cluster.ts";
+import { cut } from "./outcome-cut.ts";
+import { electedLost } from "./outcome-election.ts";
+import { caughtUp, written } from "./outcome-log.ts";
+import { majorityText } from "./outcome-majority.ts";
+import { reunited } from "./outcome-names.ts";
+import { processKilled } from "./outcome-process.ts";
+import { final, type OutcomeText } from "./outcome-text.ts";
+import { changedByTrainers } from "./outcome-trainers.ts";
+import { ordered, proposed, proposedMany } from "./outcome-variables.ts";
+import { hasVariablesServer } from "./request-tracking.ts";
+import { type Say, sayIn } from "./say-outcome.ts";
+import type { NameOf } from "./words.ts";
+
+export interface OutcomeOptions {
+  /** Names a process that may be dead by now. */
+  readonly nameOf?: NameOf;
+  readonly language?: Language;
+}
+
+/** `events` are the domain events after the input. */
+export function outcomeOf(
+  world: World,
+  note: InputNote,
+  events: readonly DomainEvent[],
+  { nameOf = (pid) => pid.toString(), language = "en" }: OutcomeOptions = {},
+): OutcomeText {
+  const say = sayIn(language);
+  const { action } = note.record;
+  const { target } = action;
+  const name = note.processLabel ?? target;
+  const led = leadershipText(world, note, events, say);
+  switch (action.kind) {
+    case "kill_process":
+    case "exit_process":
+      return note.isLeaderProcess
+        ? leaderLost(world, note, events, say)
+        : processKilled(world, note, events, { say, nameOf });
+    case "crash_node":
+    case "pause_node":
+      return electedLost(world, note, events, say) ?? nodeLost(world, note, events, say);
+    case "restart_node":
+    case "resume_node":
+    case "heal_all":
+    case "heal_link":
+    case "heal_links":
+    case "rejoin":
+    case "unclog_link":
+      return readConfiguration(world.nodes) === undefined
+        ? reunited(note, events, say)
+        : caughtUp(world, note, events, say);
+    case "cut_link":
+    case "partition":
+    case "cut_links":
+    case "split":
+      return cut(world, note, events, say);
+    case "propose":
+      return (
+        changedByTrainers(world, note, events, say) ??
+        written(world, note, events, say) ??
+        proposed(world, note, events, say)
+      );
+    case "burst":
+    case "herd":
+      if (hasVariablesServer(world)) return proposedMany(world, note, events, say);
+      return final(`${say("done", { action: describeAction(action) })}${led}`);
+    case "rollback":
+    case "freeze":
+    case "release":
+      return ordered(world, note, events, say);
+    case "campaign":
+    case "transfer_leadership":
+      return stoodForElection(world, note, events, say);
+    case "suspend_process":
+      return stopped(world, note, events, { say, lost: say("suspended", { name }) });
+    case "resume_process":
+      return final(say("runs_again", { name }));
+    case "hang_process":
+      return stopped(world, note, events, { say, lost: say("hangs", { name }) });
+    case "clog_link":
+      return final(`${say("clogged", { link: target })}${led}`);
+    case "storage":
+      return final(storageText(target, action.state, say));
+    default:
+      return final(`${say("done", { action: describeAction(action) })}${led}`);
+  }
+}
+
+function nodeLost(world: World, note: InputNote, events: readonly DomainEvent[], say: Say): OutcomeText {
+  const { kind, target } = note.record.action;
+  if (note.leaderNode !== undefined && target === world.nodes[note.leaderNode]?.name)
+    return leaderLost(world, note, events, say);
+  const lost = say(kind === "crash_node" ? "node_crashed" : "node_paused", { node: target });
+  return final(`${lost} ${majorityText(world, say)}`);
+}
+
+function storageText(node: string, state: string, say: Say): string {
+  switch (state) {
+    case "full":
+      return say("disk_full", { node });
+    case "read_only":
+      return say("disk_read_only", { node });
+    case "stuck":
+      return say("disk_stuck", { node });
+    case "slow":
+      return say("disk_slow", { node });
+    default:
+      return say("disk_sound", { node });
+  }
+}

@@ -1,0 +1,180 @@
+// What came of each intervention, as the page tells it when the next one begins.
+
+import { describe, expect, test } from "vitest";
+import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { giveInput } from "../../engine/world/give-input.ts";
+import { type Action, describeAction } from "../../engine/world/input.ts";
+import { readTree } from "../../engine/world/read-tree.ts";
+import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
+import { Run } from "../run/run.ts";
+import { outcomeOf } from "./outcome.ts";
+
+const ALL = Number.POSITIVE_INFINITY;
+
+function told(run: Run, language: "en" | "de" = "en"): string {
+  const note = run.notes.at(-1);
+  return note === undefined ? "" : outcomeOf(run.world, note, run.inputEffects, { language }).text;
+}
+
+/** The last word on every input of the script up to a moment. */
+function lastWords(run: Run, untilUs: number): Readonly<Record<string, string>> {
+  const inputs = (run.world.scenario.script ?? []).filter(({ atUs }) => atUs < untilUs);
+  const words = inputs.map(({ atUs, action }, i) => {
+    run.advance((inputs[i + 1]?.atUs ?? untilUs) - 1, ALL);
+    return [`${atUs / 1_000_000} s: ${describeAction(action)}`, told(run)];
+  });
+  return Object.fromEntries(words);
+}
+
+function having(id: string, atUs: number, choose: (run: Run) => Action, laterUs: number): Run {
+  const run = openRun(id, 1);
+  run.advance(atUs, ALL);
+  giveInput(run.world, choose(run));
+  run.advance(atUs + laterUs, ALL);
+  return run;
+}
+
+test("figure 8 is told as what it shows: an entry on a majority that nobody was promised is replaced", () => {
+  expect(lastWords(openRun("figure-8", 1), 7_000_000)).toMatchObject({
+    "0.2 s: let n1 stand for election": "n1 was elected and leads in term 1, 40 ms later.",
+    "1 s: cut the links n1 > n3, n1 > n4, n1 > n5":
+      "The leader n1 no longer reaches a majority. The others are going to elect another one…",
+    "1.1 s: propose colour = blue":
+      "The write of blue is entry 2 on n1 and n2 (2 of 5), and not committed yet…",
+    "2.6 s: heal every link": "Enough nodes are there to decide, but none of them leads yet…",
+    "4 s: let n5 stand for election":
+      "n5 was elected and leads in term 4, 40 ms later. n5 has replaced entry 2 of term 1: it had reached 3 of 5 servers but was never committed, so nobody had been promised it.",
+    "6 s: restart node n1":
+      "All 5 nodes agree again 140 ms later: every log holds entry 3. n5 has replaced 2 entries that were never committed, so nobody had been promised them.",
+  });
+});
+
+test("where a service elects a leader, that one is meant, and the log's is told apart", () => {
+  const run = new Run(optionsFor("cluster-services", 42, {}));
+  run.advance(2_000_000, ALL);
+  expect(told(run)).toMatch(/\. n2 has led all along\. The log has a leader of its own: n5\.$/);
+  expect(told(run, "de")).toMatch(
+    /\. n2 führt seitdem ununterbrochen\. Das Log hat einen eigenen Anführer: n5\.$/,
+  );
+  run.advance(9_000_000, ALL);
+  expect(told(run)).toMatch(/n1, n2 and n3 .* can commit\. n2 has led all along\.$/);
+});
+
+test("a proposal that the guard has taken back says so, and why", () => {
+  const run = new Run(optionsFor("variable-rollback", 42, {}));
+  run.advance(3_000_000, ALL);
+  expect(told(run)).toBe("The proposal learning_rate = 0.55 was accepted 212 ms later (6 for, 4 against).");
+  run.advance(5_000_000, ALL);
+  expect(told(run)).toBe(
+    "The proposal learning_rate = 0.55 was accepted, and taken back by the guard after 2.29 s, because 3 agents learnt clearly worse with it: learning_rate = 0.002 again.",
+  );
+  expect(told(run, "de")).toMatch(/nach 2,29 s vom Wächter zurückgenommen, weil 3 Agenten/);
+});
+
+test("a proposal on the smaller side of a cut is not said to be on its way", () => {
+  const run = openRun("partition-3-2", 42);
+  run.advance(9_000_000, ALL);
+  expect(told(run)).toBe(
+    "n1 has the proposal for learning_rate but reaches no majority: nobody can decide on it there…",
+  );
+});
+
+test("an outcome is still the same when the log of events has long forgotten its beginning", () => {
+  const run = having("learning-cluster", 2_000_000, () => ({ kind: "crash_node", target: "n3" }), 500_000);
+  giveInput(run.world, { kind: "restart_node", target: "n3" });
+  run.advance(4_000_000, ALL);
+  const text = told(run);
+  expect(text).toMatch(/^All 5 nodes agree again/);
+  const chatter = { atUs: 4_000_000, node: 0, seq: 1, name: "raft.committed", data: { index: 9_999 } };
+  for (let i = 0; i < 10_000; i++) run.domain.add({ ...chatter, seq: i });
+  expect(told(run)).toBe(text);
+});
+
+describe("a process that is killed", () => {
+  const kill = (name: string) => (run: Run) => {
+    const [node] = run.world.nodes;
+    const row = node === undefined ? undefined : readTree(node).rows.find(({ label }) => label === name);
+    const bare = node?.processes().find(({ label }) => label === name);
+    return { kind: "kill_process", target: String((row?.process ?? bare)?.pid), reason: "kill" } as const;
+  };
+
+  test("where no supervisor looks after it stays dead", () => {
+    expect(told(having("who-noticed", 500_000, kill("test_cleaner"), 500_000))).toBe(
+      "test_cleaner is dead. No supervisor has taken notice, so nobody starts it again.",
+    );
+  });
+
+  test("is not blamed for a supervisor elsewhere that gives up", () => {
+    const run = having("supervision-strategies", 5_300_000, kill("temporary"), 500_000);
+    expect(run.inputEffects.some(({ name }) => name === "otp.restart_intensity_reached")).toBe(true);
+    expect(told(run)).toBe("temporary ended with reason killed, and its supervisor does not start it again.");
+  });
+});
+
+describe("a cut", () => {
+  test("that leaves the leader a majority in reach names it; one that does not, too", () => {
+    const cutOff = (count: number): Run =>
+      having(
+        "partition-3-2",
+        2_000_000,
+        ({ world }) => {
+          const leader = readLeader(world.nodes)?.node ?? 0;
+          const others = [1, 2, 3, 4].map((step) => (leader + step) % 5).slice(0, count);
+          return {
+            kind: "cut_links",
+            target: "network",
+            links: others.map((to) => `n${to + 1}>n${leader + 1}`),
+          };
+        },
+        900_000,
+      );
+    expect(told(cutOff(2))).toMatch(
+      /^2 links are cut\. .* are still a majority \(3 of 5\) and can commit\.$/,
+    );
+    expect(told(cutOff(3))).toMatch(
+      /^n\d led before, but no longer reaches a majority and can commit nothing/,
+    );
+  });
+
+  test("where nothing is decided together only parts the sides, and names taken twice are told when it heals", () => {
+    const run = openRun("split-heal-registry", 42);
+    run.advance(5_000_000, ALL);
+    expect(told(run)).toBe("The network is cut. Each side goes on by itself: n1, n2 and n3 | n4 and n5.");
+    run.advance(11_000_000, ALL);
+    expect(told(run)).toBe(
+      "The nodes hear each other again. 3 names had been taken twice: each newer holder has given its name up.",
+    );
+  });
+
+  test("that makes two leaders of a bully election says that there are two", () => {
+    const run = openRun("bully-election", 42);
+    run.advance(14_000_000, ALL);
+    expect(told(run)).toBe("The network is cut. n3 and n5 each believe that they lead.");
+  });
+});
+
+test("a leader that is suspended is replaced; a server that stands against one that works is not elected", () => {
+  const suspend = ({ world }: Run): Action => ({
+    kind: "suspend_process",
+    target: String(readLeader(world.nodes)?.process.pid),
+  });
+  expect(told(having("learning-cluster", 2_000_000, suspend, 20_000))).toMatch(
+    /heartbeat that does not come…$/,
+  );
+  expect(told(having("learning-cluster", 2_000_000, suspend, 1_500_000))).toMatch(
+    /wait in its mailbox\. The leader has changed once since: n\d leads now, in term 2\.$/,
+  );
+  const stand = ({ world }: Run): Action => {
+    const other = ((readLeader(world.nodes)?.node ?? 0) + 1) % 5;
+    return { kind: "campaign", target: `n${other + 1}` };
+  };
+  expect(told(having("learning-cluster", 2_000_000, stand, 1_000_000))).toMatch(
+    /^n\d was not elected: the others still follow n\d\.$/,
+  );
+});
+
+test("a link that comes and goes: whether the leader has stayed", () => {
+  const run = openRun("flapping-link", 1);
+  run.advance(6_000_000, ALL);
+  expect(told(run)).toMatch(/^Done: flap n1 - n2 .*\. n1 has led all along\.$/);
+});

@@ -1,0 +1,95 @@
+/**
+ * Finds a user's request (a proposal or an operator's order) in the cluster, by reading alone: which events answer it, and
+ * whether a variables server is still working on it.
+ */
+
+import { isTagged, type Term } from "../../engine/kernel/index.ts";
+import { serverStateOf } from "../../engine/otp/index.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { readSetting } from "../../engine/world/faults/settings.ts";
+import type { World } from "../../engine/world/world.ts";
+import { type CoordinatorState, VARIABLES } from "../../platform/mabeam/coordination/index.ts";
+import type { OpenCommand } from "../../platform/mabeam/variables/index.ts";
+import { readVariables } from "../../platform/mabeam/variables/index.ts";
+import type { InputNote } from "../run/input-note.ts";
+import { field } from "./facts.ts";
+
+/** The proposer that the variables server records for every proposal from outside the cluster. */
+const USER = "person";
+/** By then an input has left the node's arrival queue and is in a mailbox or handled. */
+const DELIVERED_WITHIN_US = 100_000;
+
+export interface Setting {
+  readonly variable: string;
+  readonly value: Term;
+}
+
+/** What a proposal, burst or herd asks for, in the order in which events list it. */
+export function requestedSettings({ record: { action } }: InputNote): readonly Setting[] {
+  const also = action.kind === "propose" ? (action.also ?? []) : [];
+  const others = also.flatMap((text) => {
+    const setting = readSetting(text);
+    return setting === undefined ? [] : [{ variable: setting[0], value: setting[1] }];
+  });
+  return [{ variable: action.target, value: "value" in action ? (action.value as Term) : null }, ...others];
+}
+
+/** The events that open or refuse a user's proposal for exactly these settings. Agents' proposals never match. */
+export function answersTo(note: InputNote, events: readonly DomainEvent[]): readonly DomainEvent[] {
+  const wanted = keyOf(requestedSettings(note));
+  return events.filter(
+    (event) =>
+      (event.name === "variables.proposal_opened" || event.name === "variables.proposal_refused") &&
+      field(event, "proposer") === USER &&
+      `${String(field(event, "variable"))} = ${String(field(event, "value"))}` === wanted,
+  );
+}
+
+/** The proposal in the replicated state. Only a leader emits events, so a change of leader can leave a proposal without any. */
+export function replicatedProposal(world: World, note: InputNote) {
+  const wanted = keyOf(requestedSettings(note));
+  return readVariables(world.nodes).proposals.findLast(
+    ({ proposer, changes, transitions }) =>
+      proposer === USER && keyOf(changes) === wanted && (transitions[0]?.index ?? 0) > note.committed,
+  );
+}
+
+/** The node whose variables server holds the request unanswered, in its mailbox or submitted to the log. */
+export function holderOf(world: World, note: InputNote): World["nodes"][number] | undefined {
+  const { kind, target } = note.record.action;
+  const isOrder = kind === "rollback" || kind === "freeze" || kind === "release";
+  const wanted = keyOf(requestedSettings(note));
+  const isSubmission = ({ key, command }: CoordinatorState["outstanding"][number]): boolean => {
+    if (isOrder) return key.startsWith(`order:${kind}:${target}:`);
+    const open = command as unknown as OpenCommand;
+    return open.kind === "open" && open.proposer === USER && keyOf(open.changes) === wanted;
+  };
+  const isRequest = (body: Term): boolean => isTagged(body, isOrder ? kind : "propose") && body[1] === target;
+  return world.nodes.find((node) => {
+    const server = serverOn(node);
+    if (server === undefined) return false;
+    return server.state.outstanding.some(isSubmission) || (server.mailbox?.find(isRequest) ?? -1) >= 0;
+  });
+}
+
+/** Whether a variables server should have received the request by now. Other kinds of taker cannot be inspected. */
+export function isDelivered(world: World, note: InputNote): boolean {
+  return world.nowUs > note.record.atUs + DELIVERED_WITHIN_US && hasVariablesServer(world);
+}
+
+export function hasVariablesServer(world: World): boolean {
+  return world.nodes.some((node) => serverOn(node) !== undefined);
+}
+
+function serverOn(node: World["nodes"][number]) {
+  const pid = node.up ? node.names.get(VARIABLES) : undefined;
+  const process = pid === undefined ? undefined : node.find(pid);
+  const server = process === undefined ? undefined : serverStateOf(process);
+  if (process === undefined || server?.module !== VARIABLES) return undefined;
+  return { state: server.state as unknown as CoordinatorState, mailbox: process.mailbox };
+}
+
+function keyOf(settings: readonly Setting[]): string {
+  const names = settings.map(({ variable }) => variable);
+  return `${names.join(", ")} = ${settings.map(({ value }) => String(value)).join(", ")}`;
+}

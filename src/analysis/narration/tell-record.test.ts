@@ -1,0 +1,47 @@
+// A record of the trace stands beside the process it is about: the sentence has that process as its subject.
+
+import { describe, expect, test } from "vitest";
+import { EVENT_KIND, type EventKind, type Term } from "../../engine/kernel/index.ts";
+import { LEVELS } from "./language.ts";
+import { tellRecord } from "./tell-record.ts";
+
+const where = { node: 1, seq: 3, timeUs: 9, actor: 4, peerNode: 4, peer: 5, cause: undefined };
+
+const tell = (kind: EventKind, payload: Term) =>
+  Object.fromEntries(LEVELS.map((level) => [level, tellRecord({ ...where, kind, payload }, String, level)]));
+
+test("a spawned process did not spawn itself", () => {
+  expect(tell(EVENT_KIND.spawned, "consensus")).toMatchObject({
+    novice: "was started, as a small program of its own",
+    operator: "was spawned as consensus",
+    novice_de: "wurde gestartet, als eigenes kleines Programm",
+  });
+});
+
+describe("a message", () => {
+  const vote = ["$gen_cast", ["raft", { kind: "vote_reply", granted: true }]];
+
+  test("is told by what it is about, in German too", () => {
+    expect(tell(EVENT_KIND.net_sent, vote)).toMatchObject({
+      novice: "sent an answer to a request for votes to n5",
+      novice_de: "hat eine Antwort auf die Bitte um Stimmen an n5 geschickt",
+    });
+    expect(tell(EVENT_KIND.message, vote)["novice_de"]).toBe(
+      "hat eine Antwort auf die Bitte um Stimmen gelesen und bearbeitet",
+    );
+  });
+
+  test("that nobody has words for is a message", () => {
+    expect(tell(EVENT_KIND.message, 7)).toMatchObject({
+      novice: "read a message and dealt with it",
+      novice_de: "hat eine Nachricht gelesen und bearbeitet",
+    });
+  });
+});
+
+test("a node that starts says for which time", () => {
+  expect(tell(EVENT_KIND.boot, 2)).toMatchObject({
+    operator: "node started for the second time",
+    operator_de: "Knoten zum 2. Mal gestartet",
+  });
+});

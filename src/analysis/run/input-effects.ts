@@ -1,0 +1,81 @@
+/**
+ * What came of the newest input: the events after it that its outcome speaks of. The log of all events forgets the oldest, and
+ * a busy cluster fills it within seconds; who reads the sentence a minute later is told the same.
+ *
+ * Invariant: bounded; what came first stays, because an outcome is about what came first.
+ */
+
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+
+export const REFUSALS_KEPT = 500;
+
+/** What outcomes speak of, and how much of it is kept. */
+const KEPT: Readonly<Record<string, number>> = {
+  otp: 500,
+  election: 200,
+  registry: 200,
+  trainer: 200,
+  variables: 500,
+  "variables.proposal_refused": REFUSALS_KEPT,
+  raft: 200,
+  "raft.committed": 500,
+};
+
+/** Told too often to be kept, and of no outcome. */
+const BACKGROUND: ReadonlySet<string> = new Set([
+  "otp.child_started",
+  "raft.entry_applied",
+  "raft.pre_vote_started",
+  "raft.snapshot_taken",
+  "registry.registered",
+  "registry.metadata_updated",
+  "variables.vote_cast",
+  "variables.health_reported",
+]);
+
+export class InputEffects {
+  #events: DomainEvent[] = [];
+  #counts = new Map<string, number>();
+  /** The last capture, while nothing has been added since. */
+  #captured: readonly DomainEvent[] | undefined;
+
+  /** Oldest first. */
+  get events(): readonly DomainEvent[] {
+    return this.#events;
+  }
+
+  /** An input takes effect: what came of the one before is over. */
+  begin(): void {
+    this.restore([]);
+  }
+
+  add(event: DomainEvent): void {
+    if (BACKGROUND.has(event.name)) return;
+    const group = groupOf(event.name);
+    const count = this.#counts.get(group) ?? 0;
+    if (count >= (KEPT[group] ?? 0)) return;
+    this.#counts.set(group, count + 1);
+    this.#events.push(event);
+    this.#captured = undefined;
+  }
+
+  capture(): readonly DomainEvent[] {
+    this.#captured ??= this.#events.slice();
+    return this.#captured;
+  }
+
+  restore(events: readonly DomainEvent[]): void {
+    this.#events = events.slice();
+    this.#captured = events;
+    this.#counts = new Map();
+    for (const { name } of events) {
+      const group = groupOf(name);
+      this.#counts.set(group, (this.#counts.get(group) ?? 0) + 1);
+    }
+  }
+}
+
+/** Commits and refusals come in floods: each has its own bound, so that it never crowds out an election or a decision. */
+function groupOf(name: string): string {
+  return name in KEPT ? name : name.slice(0, name.indexOf("."));
+}

@@ -1,0 +1,81 @@
+/** What was the case at the moment an input took effect: enough to tell afterwards what it did. */
+
+import type { Process } from "../../engine/kernel/index.ts";
+import { findProcess } from "../../engine/world/find-process.ts";
+import type { InputRecord } from "../../engine/world/input.ts";
+import { readTree } from "../../engine/world/read-tree.ts";
+import type { World } from "../../engine/world/world.ts";
+import {
+  committedOn,
+  type OpenEntry,
+  quorumIndex,
+  readConfiguration,
+  readLeader,
+  readOpenEntries,
+  readServer,
+  shortestElectionTimeoutUs,
+} from "../../platform/foundation/consensus/index.ts";
+
+export interface InputNote {
+  /** Place in the journal, from 1. */
+  readonly number: number;
+  readonly record: InputRecord;
+  readonly leaderNode: number | undefined;
+  readonly term: number;
+  /** Up to where a quorum knew the log to be committed, and who did not know it yet, or was down. */
+  readonly committed: number;
+  readonly behind: readonly number[];
+  /** Entries that were not committed, and the last index of the longest log. */
+  readonly open: readonly OpenEntry[];
+  readonly lastIndex: number;
+  /** How long the first of the others was going to wait for the leader; undefined where nobody follows one. */
+  readonly electionTimeoutUs: number | undefined;
+  /** The killed, suspended or resumed process, while it still was one. */
+  readonly processLabel: string | undefined;
+  /** Its pid, which the target may name by a registered name instead. */
+  readonly pid: string | undefined;
+  readonly isLeaderProcess: boolean;
+  /** Number of the first domain event after it. */
+  readonly domainFrom: number;
+}
+
+/** An input that had no effect, because what it names was absent or already in that state. */
+export interface SkippedInput extends InputRecord {
+  /** Place among all inputs, from 1. */
+  readonly number: number;
+  readonly reason: string;
+}
+
+export function noteInput(world: World, record: InputRecord, number: number, domainFrom: number): InputNote {
+  const leader = readLeader(world.nodes);
+  const process = findProcess(world, record.action.target);
+  const servers = world.nodes.map(readServer);
+  const configuration = readConfiguration(world.nodes);
+  const known = world.nodes.map(committedOn);
+  const committed = configuration === undefined ? 0 : quorumIndex(configuration, (id) => known[id] ?? 0);
+  return {
+    number,
+    record,
+    leaderNode: leader?.node,
+    term: leader?.term ?? 0,
+    committed,
+    behind: world.nodes
+      .map(({ index }) => index)
+      .filter((index) => (servers[index]?.commitIndex ?? -1) < committed),
+    open: readOpenEntries(world.nodes),
+    lastIndex: Math.max(0, ...servers.map((server) => server?.lastIndex ?? 0)),
+    electionTimeoutUs: shortestElectionTimeoutUs(world.nodes),
+    processLabel: process === undefined ? undefined : labelOf(world, process),
+    pid: process?.pid.toString(),
+    isLeaderProcess: process !== undefined && process === leader?.process,
+    domainFrom,
+  };
+}
+
+/** The id of a supervised child, which people know it by; the label of any other process. */
+function labelOf(world: World, process: Process): string {
+  const node = world.nodes[process.pid.node];
+  const row =
+    node === undefined ? undefined : readTree(node).rows.find((candidate) => candidate.process === process);
+  return row?.label ?? process.label;
+}

@@ -1,0 +1,149 @@
+/**
+ * How well the agents do: the newest held-out accuracy each has reported, and when the proposals came to what. Fed by
+ * domain events, so that it knows times the replicated state rightly does not.
+ *
+ * Invariant: what it holds is replaced, never changed, so that a capture is a handful of references.
+ */
+
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { numberOf, textOf } from "../narration/facts.ts";
+
+export interface ProposalTimes {
+  readonly openedAtUs: number;
+  readonly decidedAtUs: number | undefined;
+  /** The event that opened it. */
+  readonly opened: DomainEvent;
+}
+
+export interface Accuracy {
+  readonly mean: number;
+  readonly low: number;
+  readonly high: number;
+}
+
+export interface Activation {
+  readonly atUs: number;
+  readonly variable: string;
+  readonly version: number;
+  /** Its place among all activations of the run, from 1. */
+  readonly number: number;
+}
+
+/** When the first and the last agent so far have switched to a version. */
+export interface Switches {
+  readonly firstUs: number;
+  readonly lastUs: number;
+  readonly agents: readonly string[];
+}
+
+export interface ScoreboardCapture {
+  readonly accuracy: ReadonlyMap<string, number>;
+  readonly proposals: ReadonlyMap<string, ProposalTimes>;
+  readonly activations: readonly Activation[];
+  readonly switches: ReadonlyMap<string, Switches>;
+}
+
+/** Of proposals, rollouts and activations each. More than the replicated state keeps, so all that is shown has its times. */
+const KEPT_MAX = 256;
+
+export class Scoreboard {
+  #accuracy: ReadonlyMap<string, number> = new Map();
+  #proposals: ReadonlyMap<string, ProposalTimes> = new Map();
+  #activations: readonly Activation[] = [];
+  #switches: ReadonlyMap<string, Switches> = new Map();
+
+  get proposals(): ReadonlyMap<string, ProposalTimes> {
+    return this.#proposals;
+  }
+
+  get activations(): readonly Activation[] {
+    return this.#activations;
+  }
+
+  capture(): ScoreboardCapture {
+    return {
+      accuracy: this.#accuracy,
+      proposals: this.#proposals,
+      activations: this.#activations,
+      switches: this.#switches,
+    };
+  }
+
+  restore({ accuracy, proposals, activations, switches }: ScoreboardCapture): void {
+    this.#accuracy = accuracy;
+    this.#proposals = proposals;
+    this.#activations = activations;
+    this.#switches = switches;
+  }
+
+  add(event: DomainEvent): void {
+    switch (event.name) {
+      case "agent.evaluated":
+        this.#accuracy = new Map(this.#accuracy).set(textOf(event, "agent"), numberOf(event, "accuracy"));
+        return;
+      case "variables.proposal_opened":
+        this.#setProposal(textOf(event, "proposal"), {
+          openedAtUs: event.atUs,
+          decidedAtUs: undefined,
+          opened: event,
+        });
+        return;
+      case "variables.proposal_decided": {
+        const id = textOf(event, "proposal");
+        const times = this.#proposals.get(id);
+        if (times !== undefined && times.decidedAtUs === undefined)
+          this.#setProposal(id, { ...times, decidedAtUs: event.atUs });
+        return;
+      }
+      case "agent.applied": {
+        const key = `${textOf(event, "variable")}:${numberOf(event, "version")}`;
+        const { firstUs = event.atUs, agents = [] } = this.#switches.get(key) ?? {};
+        const agent = textOf(event, "agent");
+        // A restarted agent applies the version again, which is not part of the rollout.
+        if (agents.includes(agent)) return;
+        const switches = { firstUs, lastUs: event.atUs, agents: [...agents, agent] };
+        this.#switches = withEntry(this.#switches, key, switches);
+        return;
+      }
+      case "variables.activated":
+      case "variables.rolled_back": {
+        const { atUs } = event;
+        const variable = textOf(event, "variable");
+        const number = (this.#activations.at(-1)?.number ?? 0) + 1;
+        this.#activations = [
+          ...this.#activations.slice(1 - KEPT_MAX),
+          { atUs, variable, version: numberOf(event, "version"), number },
+        ];
+      }
+    }
+  }
+
+  #setProposal(id: string, times: ProposalTimes): void {
+    this.#proposals = withEntry(this.#proposals, id, times);
+  }
+
+  switchesTo(variable: string, version: number): Switches | undefined {
+    return this.#switches.get(`${variable}:${version}`);
+  }
+
+  accuracyOf(agent: string): number | undefined {
+    return this.#accuracy.get(agent);
+  }
+
+  /** Over all agents that have reported; undefined before the first report. */
+  accuracy(): Accuracy | undefined {
+    const values = Array.from(this.#accuracy.values());
+    if (values.length === 0) return undefined;
+    let sum = 0;
+    for (const value of values) sum += value;
+    return { mean: sum / values.length, low: Math.min(...values), high: Math.max(...values) };
+  }
+}
+
+/** A copy with one entry set, less the oldest when it has grown too large. */
+function withEntry<V>(map: ReadonlyMap<string, V>, key: string, value: V): ReadonlyMap<string, V> {
+  const copy = new Map(map).set(key, value);
+  const [oldest] = copy.keys();
+  if (copy.size > KEPT_MAX && oldest !== undefined) copy.delete(oldest);
+  return copy;
+}

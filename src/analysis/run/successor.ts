@@ -1,0 +1,49 @@
+/**
+ * The process that a supervisor has started in the place of one that has ended. For whoever looks at the screen the two are
+ * one: the inspector leads from one to the other, and a press that comes a moment late means the one that lives.
+ */
+
+import type { Pid, Term } from "../../engine/kernel/index.ts";
+import { parsePid } from "../../engine/world/faults/targets.ts";
+import { findProcess } from "../../engine/world/find-process.ts";
+import type { Action } from "../../engine/world/input.ts";
+import type { Run } from "./run.ts";
+
+/** What supervisors tell of a child that has ended, and of one that was started again. */
+interface News {
+  readonly supervisor: Pid;
+  readonly id: Term;
+  readonly pid: Pid;
+  readonly previous?: Pid;
+}
+
+/** The newest process in the place of this one, as far as the log of events goes back; undefined when nobody has taken it. */
+export function successorOf({ domain }: Pick<Run, "domain">, target: string): string | undefined {
+  let current = target;
+  let place: News | undefined;
+  for (const { name, data } of domain.since(0)) {
+    if (name !== "otp.child_terminated" && name !== "otp.child_restarted") continue;
+    const news = data as unknown as News;
+    if (name === "otp.child_terminated") {
+      if (`${news.pid}` === current) place = news;
+    } else if (`${news.previous}` === current || isSamePlace(place, news)) {
+      current = `${news.pid}`;
+      place = undefined;
+    }
+  }
+  return current === target ? undefined : current;
+}
+
+/** The action as it is meant now. Unchanged when its target lives, is no process, or has no living successor. */
+export function aimedAtLiving(run: Pick<Run, "world" | "domain">, action: Action): Action {
+  const { target } = action;
+  if (parsePid(target) === undefined || findProcess(run.world, target) !== undefined) return action;
+  const successor = successorOf(run, target);
+  const isAlive = successor !== undefined && findProcess(run.world, successor) !== undefined;
+  return isAlive ? ({ ...action, target: successor } as Action) : action;
+}
+
+/** Children of a simple_one_for_one supervisor have no id: only their pid tells them apart. */
+function isSamePlace(place: News | undefined, { supervisor, id }: News): boolean {
+  return place !== undefined && place.supervisor === supervisor && place.id === id && id !== undefined;
+}

@@ -1,0 +1,21 @@
+/**
+ * A seeded bug: a mistake that can be switched on in a run, to show that a checker finds it. The command line and the
+ * file formats call it a defect.
+ */
+
+export interface SeededBug {
+  /** The name that code asks for with `ctx.hasDefect`. */
+  readonly id: string;
+  /** The service or module in which the mistake is made. */
+  readonly component: string;
+  /** What goes wrong, as a sentence. */
+  readonly description: string;
+  /** The invariants it breaks, as the docs name them. */
+  readonly invariant: string;
+  /** Id of the checker that finds it. */
+  readonly checker: string;
+  /** Id of the scenario in which it is found. */
+  readonly scenario: string;
+  /** The seed at which a search begins. */
+  readonly seed?: number;
+}

@@ -1,0 +1,68 @@
+/**
+ * Estimates the memory that a capture keeps alive beyond what the capture before it does. The checkpoint budget bounds a
+ * tab's memory only if this covers everything, including what the run itself has long dropped: models in trace records,
+ * old domain events, samples and checker memory.
+ */
+
+import { snapshotBytes } from "../../engine/kernel/index.ts";
+import type { RunCapture } from "../run/run.ts";
+
+/** The capture's own objects and lists. */
+const FIXED_BYTES = 4_096;
+const WORD_BYTES = 8;
+const OBJECT_BYTES = 32;
+const MAP_ENTRY_BYTES = 40;
+const TYPED_ARRAY_BYTES = 100;
+/** Averages: walking thousands of events and samples would cost more than taking the checkpoint. */
+const EVENT_BYTES = 160;
+const SAMPLE_BYTES = 320;
+
+export function captureBytes(capture: RunCapture, previous: RunCapture | undefined): number {
+  const { world, domain, samples } = capture;
+  let bytes = FIXED_BYTES;
+  for (const [i, node] of world.nodes.entries()) bytes += snapshotBytes(node, previous?.world.nodes[i]);
+
+  const events = domain.chunks.reduce((sum, chunk) => sum + chunk.length, domain.tail.length);
+  bytes += EVENT_BYTES * Math.min(events, domain.count - (previous?.domain.count ?? 0));
+  bytes += WORD_BYTES * (domain.chunks.length + domain.tail.length + samples.length);
+  bytes += SAMPLE_BYTES * samples.filter(({ atUs }) => atUs > (previous?.world.nowUs ?? -1)).length;
+  if (capture.inputEffects !== previous?.inputEffects) bytes += WORD_BYTES * capture.inputEffects.length;
+
+  // A trace record often holds the present state of a process, which the snapshot has counted.
+  const seen = new Set<object>();
+  for (const node of world.nodes) for (const process of node.slots) markFields(process?.state, seen);
+  reachableBytes([previous?.scoreboard, previous?.checks], seen);
+  return bytes + reachableBytes([capture.traces, capture.flights, capture.scoreboard, capture.checks], seen);
+}
+
+function markFields(value: unknown, seen: Set<object>): void {
+  if (!isObject(value) || ArrayBuffer.isView(value)) return;
+  for (const field of [value, ...Object.values(value)]) if (isObject(field)) seen.add(field);
+}
+
+/** Bytes of the objects that can be reached from `root` and are not in `seen`; adds them to it. */
+export function reachableBytes(root: object, seen: Set<object>): number {
+  let bytes = 0;
+  const pending = [root];
+  const visit = (value: unknown): void => {
+    if (!isObject(value) || seen.has(value)) return;
+    seen.add(value);
+    pending.push(value);
+  };
+  for (let value = pending.pop(); value !== undefined; value = pending.pop()) {
+    if (ArrayBuffer.isView(value)) bytes += TYPED_ARRAY_BYTES + value.byteLength;
+    else if (value instanceof Map || value instanceof Set) {
+      bytes += OBJECT_BYTES + MAP_ENTRY_BYTES * value.size;
+      for (const item of value.values()) visit(item);
+    } else {
+      const fields: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
+      bytes += OBJECT_BYTES + WORD_BYTES * fields.length;
+      for (const field of fields) visit(field);
+    }
+  }
+  return bytes;
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === "object" && value !== null;
+}

@@ -1,0 +1,287 @@
+/**
+ * The rules of the codebase: who may import what, what deterministic code may not use, how long a file may be. The
+ * table below is the one place where the layers are written down; docs/ARCHITECTURE.md explains them.
+ */
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { checkTree, renderViolation } from "./dev/testkit/architecture/check-tree.ts";
+import type { Architecture, Layer } from "./dev/testkit/architecture/layers.ts";
+
+function layer(folder: string, imports: readonly string[], npm?: readonly string[]): Layer {
+  return { files: new RegExp(`^src/${folder}`), imports, npm: npm ?? [], isPure: npm === undefined };
+}
+
+const toOtp = ["base", "numeric", "kernel", "otp"];
+const engine = [...toOtp, "world"];
+const platform = [...engine, "foundation", "mabeam"];
+const analysis = [...platform, "analysis"];
+const screen = ["qr", "react", "react-dom", "recharts", "zustand"];
+
+/** A layer without a list of packages is pure. */
+const architecture: Architecture = {
+  layers: {
+    base: layer("engine/base/", []),
+    numeric: layer("engine/numeric/", ["base"]),
+    kernel: layer("engine/kernel/", ["base"]),
+    otp: layer("engine/otp/", ["base", "kernel"]),
+    world: layer("engine/world/", toOtp),
+    foundation: layer("platform/foundation/", engine),
+    mabeam: layer("platform/mabeam/", [...engine, "foundation"]),
+    analysis: layer("analysis/", platform),
+    "feature ui": layer(
+      "features/[^/]+/ui/",
+      [...analysis, "feature", "feature view", "host", "web"],
+      screen,
+    ),
+    "feature view": layer("features/[^/]+/view/", [...analysis, "feature", "host"], []),
+    feature: layer("features/", analysis),
+    catalog: layer("catalog/", [...analysis, "feature", "feature view", "feature ui", "host", "web"], []),
+    host: layer("host/", [...analysis, "catalog"], ["comlink"]),
+    web: layer("web/", [...analysis, "catalog", "host"], screen),
+    dev: layer("dev/", [...analysis, "feature"]),
+    cli: layer("cli/", [...analysis, "catalog", "host", "dev"], ["node:*"]),
+  },
+  modules: /^src\/(engine\/(base|numeric|kernel|otp)|platform\/[^/]+\/[^/]+|features\/[^/]+)\//,
+  catalog: "catalog",
+  entryPoints: [
+    "src/web/app/main.tsx",
+    "src/host/sim.worker.ts",
+    "src/cli/main.ts",
+    "src/dev/testkit/setup.ts",
+  ],
+};
+
+/** Every TypeScript file under src/, by its path from the top folder. AssemblyScript is another language. */
+function allSources(): Map<string, string> {
+  const names = readdirSync("src", { recursive: true, encoding: "utf8" });
+  const paths = names
+    .map((name) => `src/${name.replaceAll("\\", "/")}`)
+    .filter((path) => /\.tsx?$/.test(path) && !path.includes("/assembly/"));
+  return new Map(paths.sort().map((path) => [path, readFileSync(path, "utf8")]));
+}
+
+describe("the codebase", () => {
+  it("follows its architecture", () => {
+    expect(checkTree(architecture, allSources()).map(renderViolation)).toEqual([]);
+  });
+});
+
+/** A small tree without a violation; each case below adds files to it or replaces some. */
+const cleanTree: Readonly<Record<string, string>> = {
+  "src/engine/base/index.ts": `// Index.\nexport { assert } from "./assert.ts";`,
+  "src/engine/base/assert.ts": "// Assert.\nexport const assert = 1;",
+  "src/engine/kernel/index.ts": `// Index.\nexport { clock } from "./clock.ts";`,
+  "src/engine/kernel/clock.ts": `// Clock.\nimport { assert } from "../base/index.ts";\nexport const clock = assert;`,
+  "src/engine/kernel/clock.test.ts": `import { it } from "vitest";\nimport { clock } from "./clock.ts";\nit("x", () => clock);`,
+  "src/cli/main.ts": `// Main.\nimport "../engine/kernel/index.ts";\nimport "../catalog/all.ts";`,
+  "src/catalog/all.ts": `// All.\nimport "../features/serving/index.ts";`,
+  "src/features/market/index.ts": `// Index.\nexport { a } from "./auction.ts";`,
+  "src/features/market/auction.ts": "// Auction.\nexport const a = 1;",
+  "src/features/serving/index.ts": `// Index.\nimport { a } from "../market/index.ts";\nexport const b = a;`,
+  "src/dev/testkit/setup.ts": "// Setup.\nexport {};",
+};
+
+function violationsWith(changes: Readonly<Record<string, string>>): string[] {
+  const sources = new Map(Object.entries({ ...cleanTree, ...changes }));
+  return checkTree(architecture, sources).map(({ rule, path }) => `${rule} ${path}`);
+}
+
+/** Code in a file of a pure layer that its index exports, so that only the code itself can be the violation. */
+function inKernel(code: string): Readonly<Record<string, string>> {
+  return { "src/engine/kernel/clock.ts": `// Clock.\nexport const clock = 1;\n${code}\n` };
+}
+
+describe("the checker", () => {
+  it("finds nothing in a clean tree, nor in an empty one", () => {
+    expect(violationsWith({})).toEqual([]);
+    expect(checkTree(architecture, new Map())).toEqual([]);
+  });
+
+  const importing: readonly [rule: string, path: string, code: string][] = [
+    [
+      "layers",
+      "src/engine/base/assert.ts",
+      `import type { a } from "../../features/market/index.ts";\nexport const assert: a = 1;`,
+    ],
+    ["layers", "src/engine/kernel/clock.test.ts", `import "../../web/index.ts";`],
+    [
+      "layers",
+      "src/engine/kernel/clock.ts",
+      `import data from "../../../package.json";\nexport const clock = data;`,
+    ],
+    ["layers", "src/cellar/wine.ts", "export const wine = 1;"],
+    [
+      "entry-points",
+      "src/engine/kernel/clock.ts",
+      `import { assert } from "../base/assert.ts";\nexport const clock = assert;`,
+    ],
+    [
+      "entry-points",
+      "src/features/serving/index.ts",
+      `import { a } from "../market/auction.ts";\nexport const b = a;`,
+    ],
+    ["layers", "src/analysis/campaign.ts", `import "../features/market/index.ts";`],
+    ["layers", "src/analysis/campaign.ts", `import "../catalog/all.ts";`],
+    ["layers", "src/host/views.ts", `import "../features/market/index.ts";`],
+    ["layers", "src/engine/world/world.ts", `import "../../platform/foundation/consensus/index.ts";`],
+    ["re-export", "src/engine/kernel/index.ts", `export { assert } from "../base/index.ts";`],
+    ["npm", "src/engine/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
+    ["npm", "src/engine/kernel/clock.ts", `import { a } from "node:fs";\nexport const clock = a;`],
+    ["npm", "src/engine/kernel/clock.ts", `export { clock } from "@stdlib/math";`],
+    [
+      "testkit",
+      "src/engine/kernel/clock.ts",
+      `import "../../dev/testkit/setup.ts";\nexport const clock = 1;`,
+    ],
+    ["export-all", "src/engine/kernel/index.ts", `export * from "./clock.ts";`],
+  ];
+  it.each(importing)("finds a violation of %s in %s", (rule, path, code) => {
+    const extra = path.includes("cellar")
+      ? { "src/engine/kernel/clock.test.ts": `import "../../cellar/wine.ts";` }
+      : {};
+    expect(violationsWith({ ...extra, [path]: `// Seeded.\n${code}` })).toEqual([`${rule} ${path}`]);
+  });
+
+  it("finds files that import each other", () => {
+    const back = `// Assert.\nimport { assert as a } from "./index.ts";\nexport const assert = () => a;`;
+    expect(violationsWith({ "src/engine/base/assert.ts": back })).toEqual([
+      "cycles src/engine/base/index.ts",
+    ]);
+  });
+
+  it("finds modules that know each other, also where no two files do", () => {
+    const changes = {
+      "src/features/market/auction.ts": `// Auction.\nimport { c } from "../serving/index.ts";\nexport const a = c;`,
+      "src/features/serving/index.ts": `// Index.\nexport { b } from "./b.ts";\nexport { c } from "./c.ts";`,
+      "src/features/serving/b.ts": "// B.\nexport const b = 1;",
+      "src/features/serving/c.ts": `// C.\nexport const c = 1;`,
+    };
+    expect(violationsWith(changes)).toEqual([]);
+    const tied = `// Server.\nimport { d } from "../market/index.ts";\nexport const b = d;`;
+    const found = violationsWith({ ...changes, "src/features/serving/b.ts": tied });
+    expect(found).toContain("module-cycles src/features/market/");
+  });
+
+  it("lets two files name each other's types", () => {
+    const back = `// Assert.\nimport type { assert as a } from "./index.ts";\nexport const assert: a = 1;`;
+    expect(violationsWith({ "src/engine/base/assert.ts": back })).toEqual([]);
+  });
+
+  it("finds a file that only its own test uses, once the tree is whole", () => {
+    const orphan = {
+      "src/engine/kernel/orphan.ts": "// Orphan.\nexport const orphan = 1;",
+      "src/engine/kernel/orphan.test.ts": `import "./orphan.ts";`,
+    };
+    expect(violationsWith(orphan)).toEqual([]);
+    const whole = Object.fromEntries(
+      architecture.entryPoints.map((path) => [path, cleanTree[path] ?? "// Entry.\nexport {};"]),
+    );
+    expect(violationsWith({ ...whole, ...orphan })).toEqual(["unused src/engine/kernel/orphan.ts"]);
+  });
+
+  it.each([
+    "Math.random();",
+    "Math.exp(1);",
+    "Math.pow(2, 3);",
+    "Math[name](1);",
+    "const { sin } = Math;",
+    "2 ** 0.5;",
+    "x ** 2;",
+    "x **= 3;",
+    "Date.now();",
+    "new Date();",
+    "performance.now();",
+    "console.log(1);",
+    "const f = async () => 1;",
+    "async function g() {}",
+    "const o = { async h() {} };",
+    "let p: Promise<number>;",
+    `import("../base/index.ts");`,
+    "for (const key in {}) key;",
+    "new WeakRef({});",
+    `"a".localeCompare("b");`,
+    "new Intl.NumberFormat();",
+    "const all = { Date };",
+    "setTimeout(() => 1, 1);",
+    "globalThis.x;",
+  ])("finds %s in a pure layer", (code) => {
+    expect(violationsWith(inKernel(code))).toEqual(["purity src/engine/kernel/clock.ts"]);
+  });
+
+  it.each([
+    "Math.sqrt(2) + Math.PI + Math.imul(2, 3);",
+    "2 ** 32 + 2 ** -20;",
+    "10n ** 3n;",
+    `"Math.random() and new Date()"; // Math.random()`,
+    "/Date.now()/.test('');",
+    "const record = { Date: 1, console: 2 }; record.Date; record.console;",
+    "const run = (process: number, window: number) => process + window;",
+    "const { document, fetch: performance } = event; document + performance;",
+    "class Promise {} ; new Promise();",
+    "type Console = { console: string; Date: number };",
+  ])("allows %s in a pure layer", (code) => {
+    expect(violationsWith(inKernel(code))).toEqual([]);
+  });
+
+  it("bans nothing of this in the page, nor in tests", () => {
+    const code = `// Free.\nexport const now = async () => Date.now() + Math.exp(Math.random());`;
+    const index = `// Index.\nexport { now } from "./now.ts";`;
+    expect(violationsWith({ "src/web/now.ts": code, "src/web/index.ts": index })).toEqual([]);
+    expect(violationsWith({ "src/engine/kernel/now.test.ts": code })).toEqual([]);
+  });
+
+  const lines = (count: number) => Array.from({ length: count }, (_, line) => `x(${line});`).join("\n");
+  it.each([
+    ["length", inKernel(lines(300))],
+    ["length", inKernel(`const long = () => {\n${lines(70)}\n};`)],
+    ["length", inKernel(`class C { method() {\n${lines(70)}\n} }`)],
+    ["header", { "src/engine/kernel/clock.ts": "export const clock = 1;\n// Too late." }],
+    ["leftover", inKernel("// FIXME: later")],
+    ["leftover", inKernel("/* TODO later */")],
+    ["syntax", inKernel("const = ;")],
+  ])("finds a violation of %s in a file", (rule, changes) => {
+    expect(violationsWith(changes)).toEqual([`${rule} src/engine/kernel/clock.ts`]);
+  });
+
+  it("allows a file of 300 lines and a function of 70", () => {
+    expect(violationsWith(inKernel(lines(298)))).toEqual([]);
+    expect(violationsWith(inKernel(`const long = () => {\n${lines(68)}\n};`))).toEqual([]);
+  });
+
+  it.each(["it.only", "test.only", "describe.skip.only"])("finds %s in a test", (call) => {
+    const path = "src/engine/kernel/clock.test.ts";
+    expect(violationsWith({ [path]: `${call}("x", () => undefined);` })).toEqual([`leftover ${path}`]);
+  });
+
+  it.each([
+    "src/engine/kernel/eventQueue.ts",
+    "src/engine/kernel/Clock.ts",
+    "src/engine/kernel/time-utils.ts",
+    "src/engine/kernel/common/x.ts",
+  ])("refuses the name %s", (path) => {
+    const used = {
+      "src/engine/kernel/index.ts": `// Index.\nexport { clock } from "./clock.ts";\nexport { y } from ".//${path.slice(18)}";`,
+    };
+    expect(violationsWith({ ...used, [path]: "// Named.\nexport const y = 1;" })).toEqual([
+      `file-name ${path}`,
+    ]);
+  });
+
+  it("takes a worker that is started by its address as used", () => {
+    const changes = {
+      "src/host/index.ts": `// Index.\nexport const w = new Worker(new URL("./lab.worker.ts", import.meta.url), { type: "module" });`,
+      "src/host/lab.worker.ts": "// Worker.\nexport {};",
+    };
+    expect(violationsWith(changes)).toEqual([]);
+  });
+
+  it("writes a violation as a place, a rule and what to do", () => {
+    const [violation] = checkTree(
+      architecture,
+      new Map([["src/engine/base/index.ts", "// Index.\nexport const now = Date.now();\n"]]),
+    );
+    expect(violation && renderViolation(violation)).toBe(
+      "src/engine/base/index.ts:2 [purity] Date: read the virtual clock",
+    );
+  });
+});

@@ -1,0 +1,71 @@
+import { describe, expect, it } from "vitest";
+import { runThatFinds } from "../dev/testkit/sim/bug-seeds.ts";
+import { CheckedWorld } from "../dev/testkit/sim/checked-world.ts";
+import { scenarioNamed } from "../dev/testkit/sim/open-run.ts";
+import { SEEDED_BUGS } from "./seeded-bugs.ts";
+
+/** A violation is put back by its checker; one defect for each is enough. */
+const ONE_OF_EACH_CHECKER = SEEDED_BUGS.filter(({ checker, scenario }, i) => {
+  const isFirst = SEEDED_BUGS.findIndex((other) => other.checker === checker) === i;
+  return isFirst && scenarioNamed(scenario).checkers.some(({ id }) => id === checker);
+});
+
+describe("a planted defect", { timeout: 600_000 }, () => {
+  it.each(ONE_OF_EACH_CHECKER)("$id: its violation comes and goes with time", ({ id }) => {
+    const { options, outcome } = runThatFinds(id);
+    const { inputs, events, violation } = outcome;
+    /** Up to the violation; one that an input makes comes after the last event. */
+    const runToViolation = (run: CheckedWorld): void => {
+      run.runToEvent(events);
+      run.runUntil(violation?.atUs ?? 0);
+    };
+    const here = new CheckedWorld({ ...options, inputs });
+    const before = [0.9, 0.99, 1].map((part) => {
+      here.runToEvent(Math.floor((events - 1) * part));
+      return here.capture();
+    });
+    runToViolation(here);
+    const found = here.capture();
+    // On beyond the first complaint, so that more checkers complain.
+    here.runToEvent(events * 1.1);
+    const end = here.checks.states();
+
+    // Here the latest moment first, so that each restore goes further back; there with checkers that have seen nothing.
+    const there = new CheckedWorld({ ...options, inputs: [] });
+    for (const [run, moments] of [
+      [here, [...before].reverse()],
+      [there, before.slice(0, 1)],
+    ] as const) {
+      for (const moment of moments) {
+        run.restore(found);
+        expect(run.checks.firstViolation).toEqual(violation);
+        run.restore(moment);
+        expect(run.checks.firstViolation).toBeUndefined();
+        runToViolation(run);
+        expect(run.checks.firstViolation).toEqual(violation);
+        run.runToEvent(events * 1.1);
+        expect(run.checks.states()).toEqual(end);
+      }
+    }
+  });
+});
+
+describe("checkers that follow the roll", { timeout: 600_000 }, () => {
+  const ofRaftAlone = /^(raft|variables?)_/;
+
+  it.each(ONE_OF_EACH_CHECKER.filter(({ checker }) => !ofRaftAlone.test(checker)))(
+    "$id: say what twins say that find everything anew after each event",
+    ({ id }) => {
+      const { options, outcome } = runThatFinds(id);
+      const open = () => new CheckedWorld({ ...options, inputs: outcome.inputs });
+      const [lean, thorough] = [open(), open()];
+      thorough.world.observer = (node) => {
+        node.dirtyProcesses.noteAll();
+        thorough.checks.afterEvent(node);
+      };
+      for (const run of [lean, thorough]) run.runToEvent(outcome.events * 1.1);
+      expect(lean.checks.firstViolation).toBeDefined();
+      expect(lean.checks.states()).toEqual(thorough.checks.states());
+    },
+  );
+});

@@ -1,0 +1,17 @@
+/** Loads a scenario's code on demand: only the feature that it belongs to is fetched. */
+
+import { err, ok, type Result } from "../engine/base/index.ts";
+import type { Scenario } from "../engine/world/scenario.ts";
+import { MANIFESTS } from "./generated/manifests.ts";
+import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";
+import { featureOf, scenarioIdsOf } from "./summaries.ts";
+
+export async function loadScenario(id: string): Promise<Result<Scenario>> {
+  const scenarios = await SCENARIO_LOADERS[featureOf(id) ?? ""]?.();
+  const scenario = scenarios?.find((known) => known.id === id);
+  return scenario === undefined ? err(noSuchScenario(id)) : ok(scenario);
+}
+
+export function noSuchScenario(id: string): string {
+  return `there is no scenario "${id}"; choose one of: ${MANIFESTS.flatMap(scenarioIdsOf).sort().join(", ")}`;
+}

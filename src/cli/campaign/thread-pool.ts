@@ -1,0 +1,76 @@
+/**
+ * A crew of threads that carries out blocks of seeds.
+ *
+ * Invariant: reports come in the order of the blocks, whoever was faster, so a campaign says the same on one thread and
+ * on many; only how far it got within a time differs.
+ */
+
+import { Worker } from "node:worker_threads";
+import { type Block, type BlockReport, carryOut } from "./block.ts";
+
+/** Beside the bundle of the program; see `entries` in tools/cli.mjs. */
+const ENTRY = "block.node-worker.js";
+
+/** Hears of each block; answers false when the rest is not needed. */
+export type Hear = (report: BlockReport, block: Block) => boolean;
+
+/** With one thread everything happens here. */
+export async function employ(threads: number, blocks: Iterable<Block>, hear: Hear): Promise<void> {
+  if (threads > 1) {
+    await employThreads(threads, blocks, hear);
+    return;
+  }
+  for (const block of blocks) if (!hear(carryOut(block), block)) return;
+}
+
+async function employThreads(threads: number, blocks: Iterable<Block>, hear: Hear): Promise<void> {
+  const waiting = blocks[Symbol.iterator]();
+  const done = new Map<number, readonly [BlockReport, Block]>();
+  let given = 0;
+  let heard = 0;
+  let isOver = false;
+  let end = (): void => undefined;
+  const ended = new Promise<void>((resolve) => {
+    end = resolve;
+  });
+
+  const tell = (): void => {
+    for (let next = done.get(heard); next !== undefined && !isOver; next = done.get(heard)) {
+      done.delete(heard++);
+      if (hear(...next)) continue;
+      isOver = true;
+      end();
+    }
+  };
+
+  const work = async (worker: Worker): Promise<void> => {
+    while (!isOver) {
+      const next = waiting.next();
+      if (next.done === true) return;
+      const number = given++;
+      done.set(number, [await ask(worker, next.value), next.value]);
+      tell();
+    }
+  };
+
+  const threadPool = Array.from({ length: threads }, () => new Worker(new URL(ENTRY, import.meta.url)));
+  try {
+    // Whoever is still at a block that nobody needs any more is not waited for.
+    await Promise.race([Promise.all(threadPool.map(work)), ended]);
+  } finally {
+    isOver = true;
+    await Promise.all(threadPool.map((worker) => worker.terminate()));
+  }
+}
+
+function ask(worker: Worker, block: Block): Promise<BlockReport> {
+  return new Promise((resolve, reject) => {
+    const settle = (report: BlockReport): void => {
+      worker.off("error", reject);
+      resolve(report);
+    };
+    worker.once("message", settle);
+    worker.once("error", reject);
+    worker.postMessage(block);
+  });
+}

@@ -1,0 +1,92 @@
+/** No name that the released version offered has vanished: commands, flags, ids, parameters, phrases and link keys. */
+
+import { describe, expect, it } from "vitest";
+import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
+import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
+import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
+import { readReleased, runCli } from "../../dev/testkit/released.ts";
+import { ACTION_SPECS } from "../../engine/world/faults/action-specs.ts";
+import { LENS_IDS } from "../../web/pages/index.ts";
+import { VERBS } from "../../web/state/input-codec.ts";
+import { type Address, parseAddress } from "../../web/state/url-state.ts";
+
+interface Parameter {
+  readonly initial: unknown;
+  readonly min?: number;
+  readonly max?: number;
+  readonly choices?: readonly string[];
+}
+
+type NameList = "exportFormats" | "defects" | "actionKinds" | "planPhrases" | "lenses";
+
+interface Surface extends Record<NameList | "linkKeys" | "linkVerbsInPackedOrder", string[]> {
+  readonly subcommands: Record<string, string[]>;
+  readonly scenarios: Record<string, { inPage: boolean; parameters: Record<string, Parameter> }>;
+}
+
+const surface = readReleased<Surface>("surface.json");
+
+function missing(released: readonly string[], present: readonly string[]): string[] {
+  return released.filter((name) => !present.includes(name));
+}
+
+describe("the released surface", () => {
+  it.each(Object.entries(surface.subcommands))(
+    "keeps the subcommand %s and its flags",
+    async (name, flags) => {
+      const { exitCode, stdout } = await runCli(name, "--help");
+      expect(exitCode).toBe(0);
+      if (flags.length === 0) return;
+      // The refusal of an unknown option lists what the parser accepts, which can be more than the help does.
+      const refusal = await runCli(name, "--no-such-option");
+      expect(refusal.exitCode).toBe(2);
+      expect(missing(flags, `${stdout} ${refusal.stderr}`.match(/--[a-z-]+/g) ?? [])).toEqual([]);
+    },
+  );
+
+  it.each(Object.entries(surface.scenarios))("keeps the scenario %s and its parameters", (id, released) => {
+    const found = findScenario(id);
+    if (!found.ok) throw new Error(found.error);
+    if (released.inPage) expect(SCENARIOS.map((scenario) => scenario.id)).toContain(id);
+    for (const [name, { initial, min, max, choices }] of Object.entries(released.parameters)) {
+      const spec = found.value.parameters.find((parameter) => parameter.name === name);
+      expect(spec?.initial, name).toBe(initial);
+      expect(spec?.min ?? -Infinity, name).toBeLessThanOrEqual(min ?? -Infinity);
+      expect(spec?.max ?? Infinity, name).toBeGreaterThanOrEqual(max ?? Infinity);
+      expect(missing(choices ?? [], spec?.choices ?? []), name).toEqual([]);
+    }
+  });
+
+  it.each<[NameList, readonly string[]]>([
+    ["exportFormats", EXPORT_FORMATS.map(({ id }) => id)],
+    ["defects", SEEDED_BUGS.map(({ id }) => id)],
+    ["actionKinds", ACTION_SPECS.map(({ kind }) => kind)],
+    ["planPhrases", ACTION_SPECS.flatMap(({ phrases }) => phrases.map(({ words }) => words))],
+    ["lenses", LENS_IDS],
+  ])("keeps all %s", (list, present) => {
+    expect(missing(surface[list], present)).toEqual([]);
+  });
+
+  it("keeps the order of link verbs, which packed links refer to by index", () => {
+    expect(VERBS.slice(0, surface.linkVerbsInPackedOrder.length)).toEqual(surface.linkVerbsInPackedOrder);
+  });
+
+  it("knows every link key", () => {
+    const fallback: Address = {
+      scenario: "a",
+      seed: 1,
+      lens: "stage",
+      selection: null,
+      atUs: null,
+      untilUs: null,
+      speed: null,
+      inputs: [],
+    };
+    const problemsOf = (key: string): readonly string[] =>
+      parseAddress(`#/run/a?${key}=1`, ["a"], fallback).problems;
+    const [unknown = ""] = problemsOf("nosuchkey");
+    expect(unknown).toContain("nosuchkey");
+    const isUnknown = (key: string): boolean => problemsOf(key).includes(unknown.replace("nosuchkey", key));
+    expect(surface.linkKeys.filter(isUnknown)).toEqual([]);
+  });
+});

@@ -1,0 +1,79 @@
+/**
+ * Planted defects as the page finds them: hunt from the first seed on, then leave out inputs for as long as the same
+ * invariant breaks. When the script stays long, the next failing seed may tell a shorter story. Told for each defect: how
+ * small its script became, and how long that took.
+ */
+
+import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import {
+  createExperimentPool,
+  type ExperimentPool,
+  type ExperimentWorker,
+} from "../../host/experiment-pool.ts";
+import { searchSeeds, shrinkFound } from "../../host/experiments.ts";
+
+export interface ShrunkBug {
+  readonly id: string;
+  /** The seed that broke the defect's own invariant; null when none did. */
+  readonly seed: number | null;
+  readonly huntMs: number;
+  readonly shrinkMs: number;
+  readonly inputs: number;
+  readonly inputsShrunk: number;
+  /** Runs that shrinking took, of all stories together. */
+  readonly tries: number;
+}
+
+const SEEDS_MAX = 200;
+/** A script that stays longer is given up for that of a later seed: some seeds meet a bug by a detour. */
+export const INPUTS_MAX = 10;
+/** How many failing seeds are shrunk at most. */
+const STORIES_MAX = 4;
+
+export async function shrinkSeededBugs(
+  start: () => ExperimentWorker,
+  workers: number,
+  defect: SeededBug,
+): Promise<ShrunkBug> {
+  const pool = createExperimentPool(start, workers);
+  try {
+    let best = await shrinkFirst(pool, defect, 1);
+    let last = best;
+    for (let story = 1; story < STORIES_MAX && best.inputsShrunk > INPUTS_MAX; story++) {
+      last = await shrinkFirst(pool, defect, (last.seed as number) + 1);
+      const { id, seed, huntMs, shrinkMs, tries } = last;
+      const times = { huntMs: best.huntMs + huntMs, shrinkMs: best.shrinkMs + shrinkMs };
+      const isShorter = seed !== null && last.inputsShrunk < best.inputsShrunk;
+      best = { ...(isShorter ? last : best), id, ...times, tries: best.tries + tries };
+      if (seed === null) break;
+    }
+    return best;
+  } finally {
+    pool.rest();
+  }
+}
+
+/** Of the seeds from `first` on the first that breaks the defect's invariant, made small. */
+async function shrinkFirst(
+  pool: ExperimentPool,
+  { id, scenario, checker }: SeededBug,
+  first: number,
+): Promise<ShrunkBug> {
+  const ignore = (): void => undefined;
+  const defects = [id];
+  const startedMs = performance.now();
+  const plan = { scenario, defects, checker, parameters: {}, first, count: SEEDS_MAX };
+  const hunted = await searchSeeds(pool, plan, ignore);
+  if (!hunted.ok) throw new Error(hunted.error);
+  const { found } = hunted.value;
+  // As in the page: a new experiment ends what is still under way.
+  pool.cancel();
+  const foundMs = performance.now();
+  const huntMs = foundMs - startedMs;
+  if (found === null) return { id, seed: null, huntMs, shrinkMs: 0, inputs: 0, inputsShrunk: 0, tries: 0 };
+  const shrunk = await shrinkFound(pool, { scenario, defects, found }, ignore);
+  if (!shrunk.ok) throw new Error(shrunk.error);
+  const { inputs, tries } = shrunk.value;
+  const counts = { inputs: found.inputs.length, inputsShrunk: inputs.length, tries };
+  return { id, seed: found.seed, huntMs, shrinkMs: performance.now() - foundMs, ...counts };
+}

@@ -1,0 +1,86 @@
+/**
+ * Who may import what: layers, module entry points, packages and the test kit.
+ *
+ * Invariant: whatever the table does not allow is refused.
+ */
+import {
+  type Architecture,
+  isTest,
+  isTestkit,
+  layerOf,
+  moduleOf,
+  rulesOf,
+  type Violation,
+} from "./layers.ts";
+import type { ImportEdge, SourceFile } from "./syntax.ts";
+
+type Finding = readonly [rule: string, message: string] | undefined;
+
+export function checkImports(architecture: Architecture, file: SourceFile): Violation[] {
+  return file.imports.flatMap((edge) => {
+    const check = edge.target === undefined ? checkPackage : checkPath;
+    return [check(architecture, file.path, edge), checkExportAll(file.path, edge)].flatMap((found) =>
+      found === undefined ? [] : [{ rule: found[0], path: file.path, line: edge.line, message: found[1] }],
+    );
+  });
+}
+
+function checkPackage(architecture: Architecture, path: string, { specifier }: ImportEdge): Finding {
+  const layer = rulesOf(architecture, path);
+  if (layer === undefined) return undefined;
+  const isAllowed = layer.npm.some((name) =>
+    name.endsWith("*")
+      ? specifier.startsWith(name.slice(0, -1))
+      : specifier === name || specifier.startsWith(`${name}/`),
+  );
+  if (isAllowed) return undefined;
+  const list = layer.npm.length === 0 ? "no package" : `only ${layer.npm.join(", ")}`;
+  return ["npm", `${layerOf(architecture, path)} may import ${list}, not "${specifier}"`];
+}
+
+function checkPath(
+  architecture: Architecture,
+  path: string,
+  { target = "", specifier }: ImportEdge,
+): Finding {
+  const [from = "", to] = [layerOf(architecture, path), layerOf(architecture, target)];
+  if (isTest(path)) {
+    const needsScreen = architecture.layers[to ?? ""]?.npm.includes("react") === true;
+    const isPure = architecture.layers[from]?.isPure === true;
+    return isPure && needsScreen ? ["layers", `a test of ${from} may not import ${to}`] : undefined;
+  }
+  const layer = rulesOf(architecture, path);
+  if (layer === undefined) return undefined;
+  if (isTestkit(target)) return ["testkit", `"${specifier}": only tests may use the test kit`];
+  if (to === undefined) return ["layers", `"${specifier}" is in no layer`];
+  if (to !== from && !layer.imports.includes(to))
+    return ["layers", `${from} may not import ${to}; it may import ${layer.imports.join(", ") || "nothing"}`];
+  const module = moduleOf(architecture, target);
+  const isOutside = module !== undefined && module !== moduleOf(architecture, path);
+  if (!isOutside || target === `${module}index.ts` || from === architecture.catalog) return undefined;
+  return ["entry-points", `import from ${module}index.ts instead of ${target}`];
+}
+
+function checkExportAll(path: string, { isExportAll, specifier }: ImportEdge): Finding {
+  if (!isExportAll || isTest(path)) return undefined;
+  return ["export-all", `export * from "${specifier}" hides what is exported; list the names`];
+}
+
+/** A module's `index.ts` exports only what the module itself defines. */
+export function checkReexports(architecture: Architecture, file: SourceFile): Violation[] {
+  const module = moduleOf(architecture, file.path);
+  if (module === undefined || file.path !== `${module}index.ts`) return [];
+  const body = file.program["body"] as readonly {
+    type: string;
+    start: number;
+    source?: { value: string } | null;
+  }[];
+  return body
+    .filter(({ type, source }) => type.startsWith("Export") && source?.value.startsWith("../") === true)
+    .map(({ start }) => ({
+      rule: "re-export",
+      path: file.path,
+      line: file.lineAt(start),
+      message: "this name belongs to another module; import it from there",
+    }));
+}

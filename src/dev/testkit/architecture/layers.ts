@@ -1,0 +1,60 @@
+/**
+ * The vocabulary of the architecture checker: layers, modules and violations.
+ *
+ * Paths are relative to the repository and use slashes: `src/engine/kernel/clock.ts`.
+ */
+
+export interface Layer {
+  /** The files in it. A file belongs to the first layer that matches. */
+  readonly files: RegExp;
+  /** Other layers it may import, by name. */
+  readonly imports: readonly string[];
+  /** Packages it may import; a name ending in `*` allows all that start so. */
+  readonly npm: readonly string[];
+  /** Whether its code must be deterministic, which rules out the host's clock, randomness and promises. */
+  readonly isPure: boolean;
+}
+
+export interface Architecture {
+  readonly layers: Readonly<Record<string, Layer>>;
+  /** Matches the folder of a module: from outside, only its `index.ts` may be imported. */
+  readonly modules: RegExp;
+  /** The layer that lists all features, and so may import any of their files. */
+  readonly catalog: string;
+  /** Files that are started by something other than an import. */
+  readonly entryPoints: readonly string[];
+}
+
+/** Source text by path. */
+export type Sources = ReadonlyMap<string, string>;
+
+/** One place where the code breaks a rule. The message says what to do instead. */
+export interface Violation {
+  readonly rule: string;
+  readonly path: string;
+  readonly line: number;
+  readonly message: string;
+}
+
+export function isTest(path: string): boolean {
+  return /\.(test|bench)\.tsx?$/.test(path);
+}
+
+/** Fixtures that only tests may import: the shared test kit, or a feature's own. */
+export function isTestkit(path: string): boolean {
+  return path.includes("/testkit/");
+}
+
+export function layerOf({ layers }: Architecture, path: string): string | undefined {
+  return Object.keys(layers).find((name) => layers[name]?.files.test(path));
+}
+
+/** The folder of the module that a file is in, if it is in one. */
+export function moduleOf({ modules }: Architecture, path: string): string | undefined {
+  return modules.exec(path)?.[0];
+}
+
+/** The rules that bind a file; none for tests and their fixtures. */
+export function rulesOf(architecture: Architecture, path: string): Layer | undefined {
+  return isTest(path) || isTestkit(path) ? undefined : architecture.layers[layerOf(architecture, path) ?? ""];
+}

@@ -1,0 +1,50 @@
+/**
+ * Every view at one moment, for component tests and screenshots only; the shipped page never contains it.
+ */
+import type { AssignsByView } from "../../../host/assigns/views.ts";
+import { clusterFixture } from "./cluster.ts";
+import { consensusFixture } from "./consensus.ts";
+import { densityFixture } from "./density.ts";
+import { eventsFixture } from "./events.ts";
+import { FIXTURE_NOW_US } from "./facts.ts";
+import { inspectorFixture } from "./inspector.ts";
+import { processesFixture } from "./processes.ts";
+import { runFixture } from "./run.ts";
+import { spacetimeFixture } from "./spacetime.ts";
+import { stageFixture } from "./stage.ts";
+import { supervisionFixture } from "./supervision.ts";
+import { telemetryFixture } from "./telemetry.ts";
+import { timelineFixture } from "./timeline.ts";
+import { variablesFixture } from "./variables.ts";
+
+/** All views at one moment. */
+export function assignsFixture(nowUs: number = FIXTURE_NOW_US): AssignsByView {
+  return {
+    run: runFixture(nowUs),
+    stage: stageFixture(nowUs),
+    supervision: supervisionFixture(),
+    processes: processesFixture(),
+    density: densityFixture(),
+    variables: variablesFixture(),
+    telemetry: telemetryFixture(nowUs),
+    queues: { order: [], lanes: {}, timeS: [], series: {} },
+    market: {
+      rule: null,
+      rules: [],
+      target: "",
+      order: [],
+      agents: {},
+      round: null,
+      path: { timeS: [], prices: [], wanted: [] },
+      timeS: [],
+      series: {},
+      exchange: null,
+    },
+    events: eventsFixture(),
+    timeline: timelineFixture(nowUs),
+    spacetime: spacetimeFixture(nowUs),
+    consensus: consensusFixture(),
+    cluster: clusterFixture(),
+    inspector: inspectorFixture(),
+  };
+}

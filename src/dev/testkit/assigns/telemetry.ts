@@ -1,0 +1,99 @@
+/**
+ * Cards of every kind, with a value and without, and lines with a gap where the node is down.
+ */
+import type { TelemetryAssigns } from "../../../host/assigns/views.ts";
+import { FIXTURE_NOW_US } from "./facts.ts";
+
+export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssigns {
+  const seconds = Math.max(2, Math.floor(nowUs / 1_000_000));
+  const timeS = Array.from({ length: seconds }, (_, i) => i);
+  const wave = (base: number, swing: number, phase: number) =>
+    timeS.map((t) => Math.round((base + swing * Math.sin(t / 3 + phase)) * 100) / 100);
+  return {
+    cards: [
+      {
+        id: "messages",
+        title: "Messages handled",
+        kind: "counter",
+        value: 38_214,
+        unit: "messages",
+        hint: "all processes, since the start",
+        quantiles: null,
+      },
+      {
+        id: "mailbox",
+        title: "Messages waiting",
+        kind: "gauge",
+        value: 37,
+        unit: "messages",
+        hint: "sum over all mailboxes",
+        quantiles: null,
+      },
+      {
+        id: "commit",
+        title: "Commit latency",
+        kind: "histogram",
+        value: 12.4,
+        unit: "ms",
+        hint: "append to majority, last 10 s",
+        quantiles: { p50: 11.2, p90: 19.8, p99: 204 },
+      },
+      {
+        id: "restarts",
+        title: "Restarts",
+        kind: "counter",
+        value: 3,
+        unit: "restarts",
+        hint: "by supervisors, since the start",
+        quantiles: null,
+      },
+      {
+        id: "lost",
+        title: "Messages lost",
+        kind: "counter",
+        value: 118,
+        unit: "messages",
+        hint: "dropped by links or sent to a node that is down",
+        quantiles: null,
+      },
+      {
+        id: "accuracy",
+        title: "Held-out accuracy",
+        kind: "gauge",
+        value: null,
+        unit: "%",
+        hint: "mean over the agents",
+        quantiles: null,
+      },
+    ],
+    timeS,
+    alerts: null,
+    incident: null,
+    series: {
+      handled: {
+        id: "handled",
+        title: "Messages handled",
+        unit: "messages/s",
+        lines: {
+          n1: wave(920, 80, 0),
+          n2: wave(640, 60, 1),
+          n3: wave(600, 50, 2).map((v, i) => (i > 10 ? null : v)),
+          n4: wave(610, 90, 3),
+          n5: wave(590, 40, 4),
+        },
+      },
+      commit: {
+        id: "commit",
+        title: "Commit latency",
+        unit: "ms",
+        lines: { p50: wave(11, 1, 0), p99: wave(24, 8, 2) },
+      },
+      mailbox: {
+        id: "mailbox",
+        title: "Messages waiting",
+        unit: "messages",
+        lines: { total: wave(30, 18, 1).map((v) => Math.max(0, Math.round(v))) },
+      },
+    },
+  };
+}

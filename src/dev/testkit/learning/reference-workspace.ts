@@ -1,0 +1,63 @@
+/**
+ * What every workspace has to pass: beside the plain one, it finds the same bits. Whatever shape the network has, how long the batches
+ * are, and also when the training diverges.
+ */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import {
+  type Dataset,
+  initModel,
+  type ModelShape,
+  type Workspace,
+} from "../../../platform/mabeam/learning/index.ts";
+import { PlainWorkspace } from "../../../platform/mabeam/learning/plain-workspace.ts";
+
+/** A small training, drawn from a seed. */
+export interface Problem {
+  readonly shape: ModelShape;
+  readonly rows: number;
+  readonly batchSize: number;
+  readonly steps: number;
+  readonly learningRate: number;
+  readonly weightDecay: number;
+  readonly seed: number;
+}
+
+/** Everything the workspace has said and holds at the end, bit by bit. NaN is NaN, whatever its payload. */
+export function traceOf(work: Workspace, problem: Problem): readonly string[] {
+  const { shape, rows, batchSize, steps, learningRate, weightDecay, seed } = problem;
+  const dataset = datasetOf(problem);
+  const prng = createPrng("workspace", seed);
+  const model = initModel(shape, prng);
+  work.weights.set(model.weights);
+  work.velocity.set(model.velocity);
+  const said: (number | boolean)[] = [];
+  for (let step = 0; step < steps; step++) {
+    const batch = Uint32Array.from({ length: batchSize }, () => prng.nextUint32() % rows);
+    said.push(work.sumGradient(dataset, batch));
+    said.push(work.applyGradient(0.9, learningRate / batchSize, learningRate * weightDecay));
+  }
+  for (let row = 0; row < rows; row++) said.push(work.lossOf(dataset, row), work.predicted);
+  return [...said, ...work.weights, ...work.velocity].map((value) =>
+    Object.is(value, -0) ? "-0" : `${value}`,
+  );
+}
+
+/** The same of the reference. */
+export function plainTraceOf(problem: Problem): readonly string[] {
+  return traceOf(new PlainWorkspace(problem.shape, problem.batchSize), problem);
+}
+
+/** Inputs are zero as often as the pixels of a digit, or negative. */
+function datasetOf({ shape, rows, seed }: Problem): Dataset {
+  const prng = createPrng("rows", seed);
+  const value = (): number =>
+    Math.max(0, (prng.nextUint32() % 33) - 16) / 16 - (prng.nextUint32() % 7 === 0 ? 0.5 : 0);
+  return {
+    rows,
+    featureCount: shape.inputs,
+    classCount: shape.outputs,
+    features: Float32Array.from({ length: rows * shape.inputs }, value),
+    labels: Uint8Array.from({ length: rows }, () => prng.nextUint32() % shape.outputs),
+  };
+}

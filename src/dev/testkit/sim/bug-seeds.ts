@@ -1,0 +1,44 @@
+/**
+ * Seeds that find planted defects. The page that lists them is where to look first; when the runs have changed since it was
+ * written, the next seeds are tried, so that a change elsewhere is no failure here as long as campaigns find the defect.
+ */
+
+import { readFileSync } from "node:fs";
+import { runSeed, type SeedOptions, type SeedOutcome } from "../../../analysis/campaign/seed-run.ts";
+import { findSeededBug } from "../../../catalog/seeded-bugs.ts";
+import { optionsFor } from "./open-run.ts";
+
+const PAGE = new URL("../../../../docs/planted-defects.md", import.meta.url);
+const TRIES_MAX = 60;
+const SECOND = 1_000_000;
+
+/** The phases of a campaign for which seeds are told. */
+export const PHASES = { faultsUs: 8 * SECOND, healthyUs: 4 * SECOND, meanGapUs: SECOND / 4 } as const;
+
+export interface FoundDefect {
+  readonly options: SeedOptions;
+  readonly outcome: SeedOutcome;
+}
+
+/** The first run, from the seed of the page or from `from` on, in which the defect's own checker objects. */
+export function runThatFinds(id: string, from?: number): FoundDefect {
+  const defect = findSeededBug(id);
+  if (!defect.ok) throw new Error(defect.error);
+  const { scenario, checker, seed: hint = 1 } = defect.value;
+  const first = from ?? seedOnPage(id) ?? hint;
+  for (let seed = first; seed < first + TRIES_MAX; seed++) {
+    const options = { ...optionsFor(scenario, seed), defects: [id], ...PHASES };
+    const outcome = runSeed(options);
+    if (outcome.violation?.checker === checker) return { options, outcome };
+  }
+  throw new Error(`${checker} does not find ${id} with the seeds from ${first} on; see docs/defects.md`);
+}
+
+/** Undefined for a defect that is new. */
+function seedOnPage(id: string): number | undefined {
+  const row = readFileSync(PAGE, "utf8")
+    .split("\n")
+    .find((line) => line.startsWith(`| \`${id}\``));
+  const seed = / (\d+) \|$/.exec(row ?? "")?.[1];
+  return seed === undefined ? undefined : Number(seed);
+}

@@ -1,0 +1,42 @@
+/** Runs of the shipped scenarios for tests, with their data files and, by default, the cheap settings of campaigns. */
+
+import { readFileSync } from "node:fs";
+import { withSharedCode } from "../../../analysis/campaign/shared-code.ts";
+import { Run, type RunOptions } from "../../../analysis/run/run.ts";
+import { findScenario } from "../../../catalog/scenarios.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../../../engine/world/scenario.ts";
+
+const DIGITS = new URL("../../../platform/mabeam/learning/data/digits.bin", import.meta.url);
+
+export function scenarioNamed(id: string): Scenario {
+  const found = findScenario(id);
+  if (!found.ok) throw new Error(found.error);
+  return found.value;
+}
+
+/** Tests open very many runs: the data is read once, and the code of a scenario made once. */
+const shared = new Map<string, Scenario>();
+let bytes: Uint8Array | undefined;
+
+function prepared(scenario: Scenario): Scenario {
+  const known = shared.get(scenario.id) ?? withSharedCode(scenario);
+  shared.set(scenario.id, known);
+  return known;
+}
+
+function digits(): Uint8Array {
+  bytes ??= new Uint8Array(readFileSync(DIGITS));
+  return bytes;
+}
+
+export function optionsFor(id: string, seed: number, given?: Parameters): RunOptions {
+  const scenario = scenarioNamed(id);
+  const parameters = resolveParameters(scenario, given ?? scenario.campaignParameters ?? {});
+  if (!parameters.ok) throw new Error(parameters.error);
+  const resources = scenario.resources.includes("digits") ? { digits: digits() } : {};
+  return { scenario: prepared(scenario), seed, parameters: parameters.value, resources };
+}
+
+export function openRun(id: string, seed: number, more: Partial<RunOptions> = {}): Run {
+  return new Run({ ...optionsFor(id, seed), ...more });
+}

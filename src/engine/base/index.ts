@@ -1,0 +1,17 @@
+/** Door of the ground floor: the words we wish the language had. */
+
+export { AssertionError, assert, ensure, mistake, unreachable } from "./assert.ts";
+export { decodeBytes, decodeText, normaliseText, utf16Of } from "./decode-text.ts";
+export type { Draft } from "./draft.ts";
+export { INPUT_LIMITS, type InputLimits, NO_LIMITS, tooManyBytes } from "./input-limits.ts";
+export { KeyHeap } from "./key-heap.ts";
+export type { Lanes } from "./lanes.ts";
+export { createLanes, lanesToHex, mix, mixNumber, mixString } from "./lanes.ts";
+export { nearestName } from "./nearest-name.ts";
+export type { Prng } from "./prng.ts";
+export { createPrng, resumePrng } from "./prng.ts";
+export type { Result } from "./result.ts";
+export { err, ok } from "./result.ts";
+export { retainShape } from "./retain-shape.ts";
+export { Ring } from "./ring.ts";
+export { tabSeparated } from "./spreadsheet-text.ts";

@@ -1,0 +1,259 @@
+/**
+ * Code as a node sees it: functions found by name. A process never owns a closure; it holds the *name* of what it
+ * runs plus plain data, so it can be captured, restored, forked and moved.
+ *
+ * Two forms of running:
+ * - a *function process* runs a named generator (`spawn(module, function, args)`) that yields `Request`s when it has
+ *   to wait. It is rebuilt after a restore by running it again from its recorded answers, so it must end, or hand
+ *   over by returning `become(...)`, now and then: the answers are kept since the last hand-over.
+ * - a *loop process* is `{loop name, state}` and handles one message per turn. A plain handler returns the next state
+ *   (the fast path); one that must wait is a generator and returns the next state in the end.
+ */
+
+import { assert, retainShape } from "../base/index.ts";
+import type { Context } from "./context.ts";
+import { error } from "./raise.ts";
+import type { Pid, Ref, Term } from "./term.ts";
+
+/** Module, function, arguments. */
+export type Mfa = readonly [module: string, fn: string, args: readonly Term[]];
+
+export const TIMEOUT = Symbol("timeout");
+
+/**
+ * Waits for a message. `match` selects (selective receive; absent: any message), unmatched messages stay in the
+ * mailbox in order. The answer is the message, or `TIMEOUT` after `timeoutUs` of virtual time.
+ */
+export interface Receive {
+  /** Only work has it. */
+  readonly us?: undefined;
+  readonly match?: ((message: Term) => boolean) | undefined;
+  /** Instead of `match`: takes tuples that begin with this, and finds them without running code of the process. */
+  readonly tag?: Term;
+  /** Instead of `match`: takes `[ref, value]`, or the `DOWN` of this monitor. */
+  readonly ref?: Ref | undefined;
+  /** The reference was made in this very turn: nothing that waits already can match, so the mailbox is not searched. */
+  readonly isFresh?: boolean;
+  readonly timeoutUs?: number | undefined;
+}
+
+/** Keeps a scheduler busy for `us` before going on: work whose cost is known before its result is sent. */
+export interface Work {
+  readonly us: number;
+}
+
+export type Request = Receive | Work;
+
+/** What a blocking piece of code is: it yields requests, is resumed with answers, and returns `T`. */
+export type Blocking<T> = Generator<Request, T, unknown>;
+
+/** Goes on as another function process: Erlang's tail call. Recorded answers are dropped. */
+export interface Become {
+  readonly become: Mfa;
+}
+
+/** Goes on as a loop process (OTP's gen_server:enter_loop). */
+export interface EnterLoop {
+  /** The module whose loop it is, or the loop itself. */
+  readonly enterLoop: string | Loop;
+  readonly state: Term;
+}
+
+export type FunctionResult = Become | EnterLoop | undefined;
+/** What `spawn` runs: a generator (or a plain function that needs no wait) returning a `FunctionResult`. */
+export type ProcessFunction = (ctx: Context, ...args: never[]) => unknown;
+
+/** `run(ctx, ...args)`, which takes a hundred instructions more than a call whose arguments are counted. */
+export function apply(run: ProcessFunction, ctx: Context, args: readonly Term[]): unknown {
+  const call = run as (ctx: Context, ...args: Term[]) => unknown;
+  switch (args.length) {
+    case 0:
+      return call(ctx);
+    case 1:
+      return call(ctx, args[0]);
+    case 2:
+      return call(ctx, args[0], args[1]);
+    case 3:
+      return call(ctx, args[0], args[1], args[2]);
+    case 4:
+      return call(ctx, args[0], args[1], args[2], args[3]);
+    case 5:
+      return call(ctx, args[0], args[1], args[2], args[3], args[4]);
+    default:
+      return call(ctx, ...args);
+  }
+}
+
+export interface Loop {
+  readonly name: string;
+  /** Handles one message: the next state, or a generator that returns it. Raise to end the process. */
+  readonly handle: (ctx: Context, state: never, message: Term) => Term | Blocking<Term>;
+  /** Of a loop that itself stands for a part of its processes' state: all of that state, as it is hashed and measured. */
+  readonly wholeState?: (state: Term, parent: Pid | undefined) => Term;
+}
+
+export interface Module {
+  readonly name: string;
+  /** Functions found by name: what processes run, and the start functions of child specifications. */
+  readonly functions?: Readonly<Record<string, ProcessFunction>>;
+  readonly loop?: Loop;
+  /** Callbacks of a behaviour (gen_server, supervisor …); the behaviour knows their shape. */
+  readonly callbacks?: object;
+}
+
+export function become(module: string, fn: string, args: readonly Term[]): Become {
+  return { become: [module, fn, args] };
+}
+
+export function enterLoop(loop: string | Loop, state: Term): EnterLoop {
+  return { enterLoop: loop, state };
+}
+
+/**
+ * Blocking code written as an object instead of a generator: without a stack frame of its own that is kept, left and
+ * entered at every wait. `next` answers with a request, and when it is given the answer, with the next one or the result.
+ * Such objects are short-lived: each class of them keeps a specimen.
+ */
+export abstract class Steps<T> {
+  abstract next(answer?: unknown): IteratorResult<Request, T>;
+}
+
+/**
+ * Blocking code that makes one request and returns its answer. What `function* (request) { return yield request; }` makes
+ * does the same.
+ */
+class Wait<T> extends Steps<T> {
+  private readonly request: Request;
+  private isMade = false;
+
+  constructor(request: Request) {
+    super();
+    this.request = request;
+  }
+
+  next(answer?: unknown): IteratorResult<Request, T> {
+    if (this.isMade) return { done: true, value: answer as T };
+    this.isMade = true;
+    return { done: false, value: this.request };
+  }
+}
+
+/** What all generators inherit from; steps do, too. */
+const generatorPrototype: Blocking<unknown> = Object.getPrototypeOf(
+  Object.getPrototypeOf((function* () {})()),
+);
+Object.setPrototypeOf(Steps.prototype, generatorPrototype);
+const nextOfGenerator = generatorPrototype.next as (this: Blocking<unknown>, answer: unknown) => Step;
+
+type Step = IteratorResult<Request, unknown>;
+
+/**
+ * Resumes blocking code with an answer. Every generator function has objects of its own kind: their method is not searched.
+ * `isSteps` is `code instanceof Steps`, which its holder asks once: of a generator that walks five prototypes.
+ */
+export function resume(code: Blocking<unknown>, isSteps: boolean, answer: unknown): Step {
+  return isSteps === true ? code.next(answer) : nextOfGenerator.call(code, answer);
+}
+
+function blocking<T>(request: Request): Blocking<T> {
+  return new Wait<T>(request) as unknown as Blocking<T>;
+}
+
+/** All receives have the same fields in the same order: the kernel looks at them with every message. */
+function receiving({ match, tag, ref, timeoutUs }: Omit<Receive, "isFresh">): Receive {
+  return { match, tag, ref, isFresh: ref !== undefined, timeoutUs };
+}
+
+/** One for all: a million processes may wait for whatever comes. */
+const ANY_MESSAGE = receiving({});
+retainShape(new Wait(ANY_MESSAGE));
+
+/** Waits for a message in a generator: `const message = yield* receive()`. */
+export function receive(match?: (message: Term) => boolean): Blocking<Term> {
+  return blocking(match === undefined ? ANY_MESSAGE : receiving({ match }));
+}
+
+/** Waits for a tuple that begins with `tag`: the quickest selective receive past a long mailbox. */
+export function receiveTagged(tag: Term): Blocking<readonly Term[]> {
+  return blocking(receiving({ tag }));
+}
+
+/** As `receive`, but answers `TIMEOUT` when nothing matched for `timeoutUs`. Raises `timeout_value` when that is below 0. */
+export function receiveWithin(
+  timeoutUs: number,
+  match?: (message: Term) => boolean,
+): Blocking<Term | typeof TIMEOUT> {
+  if (!(timeoutUs >= 0)) error("timeout_value");
+  return blocking(receiving({ match, timeoutUs }));
+}
+
+/** Spends virtual time on a scheduler. */
+export function work(us: number): Blocking<void> {
+  assert(us >= 0, "work takes a time in µs, 0 or more");
+  return blocking({ us });
+}
+
+/**
+ * To be yielded: the wait for the answer to a request just made with `ctx.request`, or the news that its receiver is gone.
+ * The answer is `[ref, value]`, a DOWN, or `TIMEOUT`.
+ */
+export function untilAnswered(ref: Ref, timeoutUs: number): Receive {
+  return receiving({ ref, timeoutUs });
+}
+
+/**
+ * To be yielded: the wait for news of something that began in this very turn, a process just spawned for example. Nothing
+ * that waits already can match, so the mailbox is not searched.
+ */
+export function untilNews(match: (message: Term) => boolean, timeoutUs: number | undefined): Receive {
+  if (timeoutUs !== undefined && !(timeoutUs >= 0)) error("timeout_value");
+  return { match, tag: undefined, ref: undefined, isFresh: true, timeoutUs };
+}
+
+/** True for `[ref, value]`, and for the DOWN of the monitor `ref`. */
+export function isAnswer(message: Term, ref: Ref): boolean {
+  if (!Array.isArray(message)) return false;
+  return (message[0] === ref && message.length === 2) || (message[0] === "DOWN" && message[1] === ref);
+}
+
+/** `isAnswer` as a match. */
+export function answerTo(ref: Ref): (message: Term) => boolean {
+  return (message) => isAnswer(message, ref);
+}
+
+/** Has the prototype that all generators share, so that `instanceof` tells them from plain results. */
+function AnyGenerator(): void {}
+AnyGenerator.prototype = generatorPrototype;
+
+/** Whether what a handler returned is code that waits (a generator) and not its result. */
+export function isBlocking(value: unknown): value is Blocking<unknown> {
+  return (
+    value !== undefined &&
+    !Array.isArray(value) &&
+    value instanceof (AnyGenerator as unknown as new () => object)
+  );
+}
+
+/** A function that processes are spawned with, found once. */
+export interface Entry {
+  readonly module: string;
+  readonly fn: string;
+  readonly run: ProcessFunction;
+  /** What people call its processes: `module:fn` unless they were given a label. */
+  readonly label: string;
+}
+
+/** All code of a node, by module name. */
+export type Code = ReadonlyMap<string, Module>;
+
+/** Collects modules; two modules of one name are a mistake. */
+export function createCode(modules: readonly Module[]): Code {
+  const code = new Map<string, Module>();
+  for (const module of modules) {
+    if (code.has(module.name) && code.get(module.name) !== module) {
+      throw new Error(`two modules are named "${module.name}": rename one of them`);
+    }
+    code.set(module.name, module);
+  }
+  return code;
+}

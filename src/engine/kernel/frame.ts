@@ -1,0 +1,120 @@
+/**
+ * Frames: how a process that waits inside its code is data.
+ *
+ * A generator cannot be copied, so it is never the holder of anything: running the same code again on the same input
+ * and feeding it the recorded answers leads to the same point, because code learns about the world only through its
+ * context and its answers. While a frame is rebuilt, calls that act are skipped and calls that answer are answered
+ * from the record.
+ */
+
+import { assert, ensure } from "../base/index.ts";
+import { apply, type Blocking, type Entry, isBlocking, type Receive, type Request, Steps } from "./code.ts";
+import { InjectedFailures } from "./injected-failures.ts";
+import type { Node } from "./node.ts";
+import type { Process } from "./process.ts";
+import type { Term } from "./term.ts";
+
+const NO_ANSWERS: readonly unknown[] = [];
+
+/** A handler or function that has not finished: enough to run it again to the point where it waits. */
+export class Frame {
+  /** The function it runs; undefined for a handler, whose `input` is the state and the message. */
+  readonly entry: Entry | undefined;
+  readonly input: readonly Term[];
+  /** Shared while it is empty: add through `answer`. */
+  answers: readonly unknown[] = NO_ANSWERS;
+  generator: Blocking<unknown> | undefined = undefined;
+  /** Of its code, asked once: see `resume`. */
+  isSteps = false;
+  waiting: Receive | undefined = undefined;
+  started = false;
+  /** The receive timeout has fired but the process could not run yet. */
+  timedOut = false;
+  /** Event in which it last ran: the cause of its timeout. */
+  lastSeq = 0;
+  /** Matches a receive timeout of 0 under way; stale ones are ignored. */
+  waitSerial = 0;
+  /** Use `noted` to add to them. */
+  injectedFailures: InjectedFailures | undefined = undefined;
+
+  constructor(entry: Entry | undefined, input: readonly Term[]) {
+    this.entry = entry;
+    this.input = input;
+  }
+
+  /** Its code runs for the first time, in the event `seq`. */
+  start(seq: number): void {
+    this.started = true;
+    this.lastSeq = seq;
+  }
+
+  hold(code: Blocking<unknown>): void {
+    this.generator = code;
+    this.isSteps = code instanceof Steps;
+  }
+
+  answer(value: unknown): void {
+    if (this.answers === NO_ANSWERS) this.answers = [value];
+    else (this.answers as unknown[]).push(value);
+  }
+
+  noted(): InjectedFailures {
+    this.injectedFailures ??= new InjectedFailures();
+    return this.injectedFailures;
+  }
+
+  copy(): Frame {
+    const copy = new Frame(this.entry, this.input);
+    copy.answers = this.answers.length === 0 ? NO_ANSWERS : this.answers.slice();
+    copy.started = this.started;
+    copy.timedOut = this.timedOut;
+    copy.lastSeq = this.lastSeq;
+    copy.waitSerial = this.waitSerial;
+    if (this.injectedFailures !== undefined)
+      copy.injectedFailures = Object.assign(new InjectedFailures(), this.injectedFailures);
+    return copy;
+  }
+}
+
+/** The frame's generator, run up to where it waits. Does nothing when it is already there. */
+export function rebuildFrame(node: Node, process: Process, frame: Frame): Blocking<unknown> {
+  return frame.generator ?? rebuild(node, process, frame);
+}
+
+function rebuild(node: Node, process: Process, frame: Frame): Blocking<unknown> {
+  const { ran, isRunning, spentUs } = node;
+  node.ran = process;
+  node.isRunning = true;
+  if (frame.injectedFailures !== undefined) frame.injectedFailures.writes = 0;
+  node.replayCursor = 0;
+  const generator = enter(node, process, frame);
+  assert(isBlocking(generator), `${process.label} cannot be rebuilt: its code did not wait this time`);
+  frame.hold(generator);
+  let step = generator.next();
+  while (node.replayCursor < frame.answers.length) {
+    assert(
+      step.done !== true,
+      `${process.label} cannot be rebuilt: its code took another way than it did before`,
+    );
+    step = generator.next(frame.answers[node.replayCursor++]);
+  }
+  assert(
+    step.done !== true,
+    `${process.label} cannot be rebuilt: its code ended before all answers were used`,
+  );
+  const request = step.value as Request;
+  frame.waiting = request.us === undefined ? request : undefined;
+  node.replayCursor = -1;
+  node.ran = ran;
+  node.isRunning = isRunning;
+  node.spentUs = spentUs;
+  return generator;
+}
+
+/** Runs the frame's code: a generator when it waits, else its result. */
+export function enter(node: Node, process: Process, frame: Frame): unknown {
+  const { entry, input } = frame;
+  if (entry !== undefined) return apply(entry.run, node.context, input);
+  const loop = ensure(process.loop, "only a loop process handles messages");
+  return loop.handle(node.context, input[0] as never, input[1] as Term);
+}

@@ -1,0 +1,280 @@
+/**
+ * The context of the running process: system calls carried out by its node.
+ *
+ * While a frame is being recorded, what a call answers is appended to the frame; while one is rebuilt, answers come
+ * from the frame and calls that only act do nothing (see `answers.ts`).
+ */
+
+import type { Prng } from "../base/index.ts";
+import type { Code, Mfa } from "./code.ts";
+import type { Context, SpawnOptions, TableOptions } from "./context.ts";
+import { writeOrRaise } from "./disk-calls.ts";
+import { spawnProcess } from "./lifecycle.ts";
+import * as links from "./link-calls.ts";
+import type { Node } from "./node.ts";
+import { peersOf } from "./node-control.ts";
+import type { AliasMode } from "./process.ts";
+import { SIGNAL } from "./signal.ts";
+import { answer, isReplaying, refuse, replay } from "./syscall-results.ts";
+import * as tables from "./table-calls.ts";
+import type { TableKey } from "./table-key.ts";
+import type { Address, Pid, Ref, RemoteName, Term } from "./term.ts";
+import * as timers from "./timer-calls.ts";
+import { EVENT_KIND } from "./trace.ts";
+
+function streamOf(node: Node, purpose: string): Prng {
+  return node.streams.get(purpose, node.incarnation);
+}
+
+export class NodeContext implements Context {
+  private readonly home: Node;
+
+  constructor(node: Node) {
+    this.home = node;
+  }
+
+  get self(): Pid {
+    return this.home.running.pid;
+  }
+  get node(): number {
+    return this.home.index;
+  }
+  get nodeName(): string {
+    return this.home.name;
+  }
+  get nodeIncarnation(): number {
+    return this.home.incarnation;
+  }
+  get code(): Code {
+    return this.home.code;
+  }
+
+  now(): number {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, node.localUs(node.spentUs));
+  }
+
+  systemTimeUs(): number {
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, node.localUs(node.spentUs) + (node.clock?.offsetUs ?? 0));
+  }
+
+  hasDefect(name: string): boolean {
+    const { defects } = this.home;
+    return defects.size > 0 && defects.has(name);
+  }
+
+  send(to: Address, message: Term): void {
+    const node = this.home;
+    if (typeof to === "string") this.sendToName(to, message);
+    else if (!isReplaying(node)) node.emit(SIGNAL.message, to, message);
+  }
+
+  private sendToName(name: string, message: Term): void {
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, node.emit(SIGNAL.message, node.names.get(name) ?? refuse(node, "badarg"), message));
+  }
+
+  cast(to: Pid | RemoteName, request: Term): void {
+    const node = this.home;
+    if (!isReplaying(node)) node.emit(SIGNAL.cast, to, request);
+  }
+
+  request(to: Pid | RemoteName, tag: string, request: Term): Ref {
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, links.request(node, node.running, to, tag, request));
+  }
+
+  exit(to: Pid, reason: Term): void {
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, links.exitTo(node, node.running, to, reason));
+  }
+  link(to: Pid): void {
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, links.link(node, node.running, to));
+  }
+  unlink(to: Pid): void {
+    if (!isReplaying(this.home)) links.unlink(this.home, this.home.running, to);
+  }
+  monitor(to: Pid | string | RemoteName, options?: { readonly alias?: AliasMode }): Ref {
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, links.monitor(node, node.running, to, options?.alias));
+  }
+  demonitor(ref: Ref, options?: { readonly flush?: boolean }): boolean {
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, links.demonitor(node, node.running, ref, options?.flush === true));
+  }
+  trapExit(value: boolean): boolean {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, links.trapExit(node.running, value));
+  }
+
+  spawn(mfa: Mfa, options?: SpawnOptions): Pid {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, spawnProcess(node, mfa, options).pid);
+  }
+  spawnMonitor(mfa: Mfa, options?: SpawnOptions): readonly [Pid, Ref] {
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, links.watchDirectly(node, node.running, spawnProcess(node, mfa, options)));
+  }
+  isAlive(pid: Pid): boolean {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, links.isAlive(node, node.running, pid));
+  }
+  setLabel(label: string): void {
+    this.home.running.label = label;
+  }
+  parent(): Pid | undefined {
+    return this.home.running.parent;
+  }
+
+  register(name: string, pid: Pid): void {
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, links.register(node, name, pid));
+  }
+  unregister(name: string): void {
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, links.unregister(node, name));
+  }
+  whereis(name: string): Pid | undefined {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, node.names.get(name));
+  }
+
+  makeRef(): Ref {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, node.newRef());
+  }
+  alias(options?: { readonly reply?: boolean }): Ref {
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, links.openAlias(node, node.running, options?.reply === true));
+  }
+  unalias(ref: Ref): boolean {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, links.unalias(node, node.running, ref));
+  }
+
+  sendAfter(us: number, to: Pid | string, message: Term): Ref {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, timers.sendAfter(node, us, to, message));
+  }
+  startTimer(us: number, to: Pid | string, message: Term): Ref {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, timers.startTimer(node, us, to, message));
+  }
+  cancelTimer(ref: Ref): number | false {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, timers.cancelTimer(node, ref));
+  }
+  readTimer(ref: Ref): number | false {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, timers.readTimer(node, ref));
+  }
+
+  draw(purpose: string): number {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, streamOf(node, purpose).nextUint32());
+  }
+  drawBetween(purpose: string, low: number, high: number): number {
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, low + streamOf(node, purpose).nextBelow(high - low + 1));
+  }
+
+  spend(us: number): void {
+    if (isReplaying(this.home)) return;
+    this.home.spentUs += us;
+  }
+
+  tableNew(name: string, options: TableOptions = {}): boolean {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, tables.create(node, node.running, name, options));
+  }
+  tableGet(name: string, key: TableKey): Term {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, tables.readable(node, name).get(key));
+  }
+  tableHas(name: string, key: TableKey): boolean {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, tables.readable(node, name).has(key));
+  }
+  tablePut(name: string, key: TableKey, value: Term): void {
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, tables.writable(node, node.running, name).put(key, value));
+  }
+  tablePutNew(name: string, key: TableKey, value: Term): boolean {
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, tables.writable(node, node.running, name).putNew(key, value));
+  }
+  tableAppend(name: string, key: TableKey, value: Term): void {
+    const node = this.home;
+    if (isReplaying(node)) replay(node);
+    else answer(node, tables.writable(node, node.running, name).append(key, value));
+  }
+  tableDelete(name: string, key: TableKey): boolean {
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, tables.writable(node, node.running, name).delete(key));
+  }
+  tableEntries(name: string): readonly (readonly [TableKey, Term])[] {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, Array.from(tables.readable(node, name).rows));
+  }
+  tableSize(name: string): number {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, tables.readable(node, name).rows.size);
+  }
+  tableExists(name: string): boolean {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, node.tables.has(name));
+  }
+
+  diskGet(key: string): Term {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, node.disk.get(key));
+  }
+  diskPut(key: string, value: Term): void {
+    writeOrRaise(this.home, key, value, false);
+  }
+  diskDelete(key: string): void {
+    writeOrRaise(this.home, key, undefined, true);
+  }
+
+  emit(event: string, data: Term): void {
+    if (isReplaying(this.home)) return;
+    const node = this.home;
+    node.record(EVENT_KIND.emitted, this.home.running, undefined, node.index, node.currentSeq, [event, data]);
+    node.onEmit?.(event, data, node.trace.seq);
+  }
+  connectedNodes(): readonly number[] {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, peersOf(node));
+  }
+  monitorNodes(on: boolean): void {
+    if (isReplaying(this.home)) return;
+    if (on) this.home.nodeWatchers.add(this.self);
+    else this.home.nodeWatchers.delete(this.self);
+  }
+}

@@ -1,0 +1,54 @@
+/**
+ * What the running handler has been told while nobody knows yet whether it is going to wait. Nearly none does, and the next one
+ * writes over it. When one does, its frame begins with this, and so is rebuilt from the handler's first line: a callback that
+ * replies and then stops with a `terminate` that waits does not reply again after a restore.
+ *
+ * Invariant: means nothing between two turns, and so is no part of a snapshot.
+ */
+
+import { mistake } from "../base/index.ts";
+import type { Frame } from "./frame.ts";
+import { InjectedFailures } from "./injected-failures.ts";
+
+/** Answers that are kept. A handler that never waits may ask a million times. */
+const KEPT = 1024;
+const NOTHING: readonly unknown[] = [...new Array<unknown>(KEPT)];
+
+class ReplayBuffer {
+  /** Answers so far. */
+  count = 0;
+  private readonly answers: unknown[] = NOTHING.slice();
+  private injectedFailures: InjectedFailures | undefined = undefined;
+
+  begin(): void {
+    this.count = 0;
+    this.injectedFailures = undefined;
+  }
+
+  answer(value: unknown): void {
+    const at = this.count++;
+    if (at < KEPT) this.answers[at] = value;
+  }
+
+  noted(): InjectedFailures {
+    this.injectedFailures ??= new InjectedFailures();
+    return this.injectedFailures;
+  }
+
+  /** Makes it the beginning of a frame. */
+  handTo(frame: Frame): void {
+    frame.injectedFailures = this.injectedFailures;
+    if (this.count > 0) frame.answers = this.answers.slice(0, this.count);
+  }
+
+  /** To be called when the frame it was handed to has come to wait. */
+  checkWhole(label: string): void {
+    if (this.count > KEPT)
+      mistake(
+        `${label} asked its context more than ${KEPT} times before it came to wait: make that callback a generator`,
+      );
+  }
+}
+
+/** One for all nodes, since one turn runs at a time: it stays in the processor's cache however many there are. */
+export const REPLAY_BUFFER = new ReplayBuffer();

@@ -1,0 +1,43 @@
+/**
+ * The answers of system calls, as a frame keeps them: appended while its code runs, read back while it is rebuilt
+ * (`frame.ts`). Until a handler has a frame they go to the prelude.
+ *
+ * Invariant: a system call that answers leaves exactly one answer, by `answer` or by `refuse`.
+ */
+
+import type { Node } from "./node.ts";
+import { error } from "./raise.ts";
+import type { Term } from "./term.ts";
+
+/** An answer that was an error. Other answers are kept as they are. */
+export class Refusal {
+  readonly reason: Term;
+
+  constructor(reason: Term) {
+    this.reason = reason;
+  }
+}
+
+/** Whether the code that runs has run before: its calls do nothing, and answer with `replay`. */
+export function isReplaying(node: Node): boolean {
+  return node.replayCursor >= 0;
+}
+
+/** What the call answered or raised the first time. */
+export function replay<T>(node: Node): T {
+  const kept = node.frame?.answers[node.replayCursor++];
+  return kept instanceof Refusal ? error(kept.reason) : (kept as T);
+}
+
+export function answer<T>(node: Node, value: T): T {
+  const { frame } = node;
+  if (frame !== undefined) frame.answer(value);
+  else node.replayBuffer.answer(value);
+  return value;
+}
+
+/** Raises an error in the caller. */
+export function refuse(node: Node, reason: Term): never {
+  answer(node, new Refusal(reason));
+  return error(reason);
+}

@@ -1,0 +1,61 @@
+/**
+ * System calls about timers (erlang:send_after, start_timer, cancel_timer, read_timer). A timer to a pid is gone when
+ * that process is; a timer to a name looks the name up when it fires; timers outlive the process that set them.
+ *
+ * A timer's reference says where in the node's timed queue it is; it is found without a table of references.
+ */
+
+import { assert } from "../base/index.ts";
+import { localDelayUs, trueDelayUs } from "./clock.ts";
+import { TIMER } from "./later.ts";
+import type { Node } from "./node.ts";
+import { refuse } from "./syscall-results.ts";
+import { type Pid, Ref, type Term } from "./term.ts";
+import { TIMED_CLASS } from "./timed-queue.ts";
+
+export function sendAfter(node: Node, us: number, to: Pid | string, message: Term): Ref {
+  const ref = newTimer(node, us, to);
+  node.timers.put(ref.slot, ref.serial, to, message, node.currentSeq);
+  return ref;
+}
+
+/** As `sendAfter`, but what arrives is `["timeout", ref, message]`. */
+export function startTimer(node: Node, us: number, to: Pid | string, message: Term): Ref {
+  const ref = newTimer(node, us, to);
+  node.timers.put(ref.slot, ref.serial, to, ["timeout", ref, message], node.currentSeq);
+  return ref;
+}
+
+function newTimer(node: Node, us: number, to: Pid | string): Ref {
+  if (!(us >= 0) || (typeof to !== "string" && to.node !== node.index)) refuse(node, "badarg");
+  assert(Number.isSafeInteger(us), "a timer takes a whole number of µs");
+  const delayUs = node.clock === undefined ? us : trueDelayUs(node.clock, us);
+  const handle = node.at(delayUs + node.spentUs, TIMED_CLASS.timer, TIMER);
+  return new Ref(node.index, ++node.refSerial, handle);
+}
+
+export function cancelTimer(node: Node, ref: Ref): number | false {
+  const to = receiverOf(node, ref);
+  if (to === undefined) return false;
+  const leftUs = timeLeftUs(node, ref, to);
+  node.later.cancel(ref.slot);
+  node.timers.forget(ref.slot);
+  return leftUs;
+}
+
+export function readTimer(node: Node, ref: Ref): number | false {
+  const to = receiverOf(node, ref);
+  return to !== undefined && timeLeftUs(node, ref, to);
+}
+
+/** Of a pending timer, from the caller's present on; false when the process it is for has ended. */
+function timeLeftUs(node: Node, ref: Ref, to: Pid | string): number | false {
+  if (typeof to !== "string" && node.find(to) === undefined) return false;
+  const leftUs = Math.max(0, node.later.timeAt(ref.slot) - node.nowUs - node.spentUs);
+  return node.clock === undefined ? leftUs : localDelayUs(node.clock, leftUs);
+}
+
+/** Undefined unless it names a timer of this node that is pending. */
+function receiverOf(node: Node, ref: Ref): Pid | string | undefined {
+  return ref.node === node.index ? node.timers.receiver(ref.slot, ref.serial) : undefined;
+}

@@ -1,0 +1,113 @@
+/**
+ * Applications: trees started in the order of their dependencies and stopped in reverse (application(3)).
+ *
+ * One controller per node holds them. The end of a permanent application takes all others and the controller down,
+ * of a transient one unless its reason is `normal`, of a temporary one never. Nothing is restarted here: restarting is
+ * the business of the supervisors inside.
+ */
+
+import { type Blocking, type Context, error, isTagged, type Module, type Term } from "../../kernel/index.ts";
+import { defineServer } from "../gen-server/gen-server.ts";
+import { asPair, call } from "../gen-server/server-call.ts";
+import type { ServerName } from "../gen-server/server-name.ts";
+import {
+  type CallResult,
+  type InitResult,
+  type NoreplyResult,
+  noreply,
+  reply,
+  type StartResult,
+  started,
+  stop,
+  stopInit,
+} from "../gen-server/server-results.ts";
+import { type StartOptions, startLink } from "../gen-server/server-start.ts";
+import type { Child } from "../supervisor/child-spec.ts";
+import { stopChild, stopChildren } from "../supervisor/child-stop.ts";
+import { findById, findByPid, removeById } from "../supervisor/children.ts";
+import { type Application, type Applications, startAll, startOne, withStarted } from "./application-start.ts";
+
+const CONTROLLER = "application_controller";
+
+type Answer = Blocking<CallResult<Applications>>;
+
+function* init(ctx: Context, loaded: readonly Application[]): Blocking<InitResult<Applications>> {
+  ctx.trapExit(true);
+  const apps = { loaded, started: [] };
+  const names = loaded.map(({ name }) => name);
+  const all = yield* startAll(ctx, apps, names);
+  return all.ok ? started(withStarted(apps, all.value)) : stopInit(all.error);
+}
+
+function* handleCall(ctx: Context, request: Term, _from: unknown, apps: Applications): Answer {
+  if (request === "which_applications")
+    return reply(apps.started.map((app) => [app.id, app.pid]).reverse(), apps);
+  const [verb, name] = asPair(request);
+  if (verb === "start") return yield* handleStart(ctx, apps, name);
+  if (verb === "ensure_all_started") return yield* handleEnsure(ctx, apps, name);
+  return verb === "stop" ? yield* handleStop(ctx, apps, name) : error("function_clause");
+}
+
+function* handleStart(ctx: Context, apps: Applications, name: Term): Answer {
+  const one = yield* startOne(ctx, apps, name);
+  return one.ok ? reply("ok", withStarted(apps, [one.value])) : reply(["error", one.error], apps);
+}
+
+function* handleEnsure(ctx: Context, apps: Applications, name: Term): Answer {
+  const all = yield* startAll(ctx, apps, [name]);
+  if (!all.ok) return reply(["error", all.error], apps);
+  return reply(["ok", all.value.map(({ id }) => id)], withStarted(apps, all.value));
+}
+
+function* handleStop(ctx: Context, apps: Applications, name: Term): Answer {
+  const app = findById(apps.started, name);
+  if (app === undefined) return reply(["error", ["not_started", name]], apps);
+  yield* stopChild(ctx, app);
+  return reply("ok", without(apps, app));
+}
+
+function without(apps: Applications, { id }: Child): Applications {
+  return { ...apps, started: removeById(apps.started, id) };
+}
+
+function handleInfo(ctx: Context, message: Term, apps: Applications): NoreplyResult<Applications> {
+  const app = isTagged(message, "EXIT") ? findByPid(apps.started, message[1]) : undefined;
+  if (app === undefined) return noreply(apps);
+  const reason = (message as readonly Term[])[2];
+  ctx.emit("otp.application_stopped", { name: app.id, pid: app.pid, reason });
+  const left = without(apps, app);
+  const isFatal = app.restart === "permanent" || (app.restart === "transient" && reason !== "normal");
+  return isFatal ? stop(["application_terminated", app.id, reason], left) : noreply(left);
+}
+
+export const applicationModule: Module = {
+  ...defineServer<Applications>(CONTROLLER, {
+    init,
+    handleCall,
+    handleInfo,
+    *terminate(ctx, _reason, apps) {
+      yield* stopChildren(ctx, apps.started);
+    },
+  }),
+  functions: {
+    start_link: ((ctx: Context, apps: readonly Application[], options?: StartOptions) =>
+      startLink(ctx, CONTROLLER, apps as Term, options)) as never,
+  },
+};
+
+export const application = {
+  /** Starts a controller and all applications; none runs when one of them cannot, and the reason is `[name, reason]`. */
+  startLink: (ctx: Context, apps: readonly Application[], options?: StartOptions): Blocking<StartResult> =>
+    startLink(ctx, CONTROLLER, apps as Term, options),
+  /** `"ok"`, or `["error", reason]`: `already_started`, `not_started` of one it needs, `not_loaded`, or why its start failed. */
+  start: (ctx: Context, controller: ServerName, name: string) =>
+    call(ctx, controller, ["start", name], Number.POSITIVE_INFINITY),
+  /** Starts it and what it needs: `["ok", names]` of those it started, or `["error", [name, reason]]` and none of them runs. */
+  ensureAllStarted: (ctx: Context, controller: ServerName, name: string) =>
+    call(ctx, controller, ["ensure_all_started", name], Number.POSITIVE_INFINITY),
+  /** Stops one application; those that need it run on. */
+  stop: (ctx: Context, controller: ServerName, name: string) =>
+    call(ctx, controller, ["stop", name], Number.POSITIVE_INFINITY),
+  /** Running applications as `[name, pid]`, newest first. */
+  which: (ctx: Context, controller: ServerName) => call(ctx, controller, "which_applications"),
+} as const;

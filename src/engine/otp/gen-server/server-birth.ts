@@ -1,0 +1,165 @@
+/**
+ * What waits while a server starts: its process is spawned, and the starter waits until `init` has said how it went
+ * (proc_lib.erl: sync_start*).
+ *
+ * The usual way is steps instead of a generator, since supervisors wait in little else. What is rare goes on as a generator.
+ */
+
+import { retainShape } from "../../base/index.ts";
+import {
+  type Blocking,
+  type Context,
+  error,
+  isTagged,
+  type Limits,
+  type Mfa,
+  type Pid,
+  type Receive,
+  type Ref,
+  type Request,
+  receive,
+  receiveWithin,
+  type SpawnOptions,
+  Steps,
+  type Term,
+  TIMEOUT,
+  untilNews,
+} from "../../kernel/index.ts";
+import { isVia } from "../registry/registry-names.ts";
+import { holderOf, nameText, type OwnName } from "./server-name.ts";
+import type { StartResult } from "./server-results.ts";
+
+export type StartOptions = {
+  /** Name to register under before `init` runs: a local one, or `["via", registry, key]`. */
+  readonly name?: OwnName;
+  /** How long `init` may take. Infinite unless said. */
+  readonly timeoutUs?: number;
+  /** Text that names the process in views; the name or the module otherwise. */
+  readonly label?: string;
+  /** Virtual time each handled message takes. */
+  readonly costUs?: number;
+  readonly limits?: Limits;
+};
+
+export type What = { readonly module: string; readonly args: Term; readonly options: StartOptions };
+
+/** A start that links, or one that only watches. */
+export class Start extends Steps<StartResult> {
+  readonly ctx: Context;
+  readonly behaviour: string;
+  readonly what: What;
+  readonly isLinked: boolean;
+  pid: Pid | undefined = undefined;
+  ref: Ref | undefined = undefined;
+  rest: Blocking<StartResult> | undefined = undefined;
+
+  constructor(ctx: Context, behaviour: string, what: What, isLinked: boolean) {
+    super();
+    this.ctx = ctx;
+    this.behaviour = behaviour;
+    this.what = what;
+    this.isLinked = isLinked;
+  }
+
+  next(answer?: unknown): IteratorResult<Request, StartResult> {
+    const { ctx, what, pid, ref, rest } = this;
+    if (rest !== undefined) return rest.next(answer);
+    if (pid === undefined) {
+      const taken = takenBy(ctx, what.options);
+      return taken === undefined ? { done: false, value: begin(this) } : { done: true, value: taken };
+    }
+    const news = answer as News;
+    if (isAck(news) && (ref !== undefined || !isTagged(news[2], "error"))) {
+      if (ref !== undefined) ctx.demonitor(ref, FLUSH);
+      return { done: true, value: news[2] as StartResult };
+    }
+    this.rest = ref === undefined ? notLinked(ctx, pid, news) : notBorn(ctx, [pid, ref], news);
+    return this.rest.next();
+  }
+}
+
+retainShape(new Start(undefined as never, "", { module: "", args: undefined, options: {} }, false));
+
+const FLUSH = { flush: true } as const;
+
+function begin(start: Start): Receive {
+  const { ctx, behaviour, what } = start;
+  if (!start.isLinked) {
+    const watched = ctx.spawnMonitor(birthOf(ctx, behaviour, what, undefined), optionsOf(what, false));
+    start.pid = watched[0];
+    start.ref = watched[1];
+    return untilBorn(watched[0], watched[1], what.options);
+  }
+  const pid = ctx.spawn(birthOf(ctx, behaviour, what, ctx.self), optionsOf(what, true));
+  start.pid = pid;
+  return untilNews(
+    (message) =>
+      Array.isArray(message) && message[1] === pid && (message[0] === "ack" || message[0] === "EXIT"),
+    what.options.timeoutUs,
+  );
+}
+
+/** The linked process has failed, ended before it answered, or took too long and is ended. */
+function* notLinked(ctx: Context, pid: Pid, news: News): Blocking<StartResult> {
+  if (news !== TIMEOUT) {
+    if (news[0] !== "ack") return ["error", news[2]];
+    // The exit signal of a failed start is on its way: a starter that does not trap exits dies of it here.
+    yield* receiveWithin(0, () => false);
+    return news[2] as StartResult;
+  }
+  ctx.unlink(pid);
+  ctx.exit(pid, "kill");
+  yield* receiveWithin(0, (message) => isTagged(message, "EXIT") && message[1] === pid);
+  return ["error", "timeout"];
+}
+
+/** What a starter hears of a process it has spawned: `["ack", pid, result]`, its end, or nothing in time. */
+export type News = readonly Term[] | typeof TIMEOUT;
+
+export function isAck(news: News): news is readonly Term[] {
+  return news !== TIMEOUT && news[0] === "ack";
+}
+
+export function untilBorn(pid: Pid, ref: Ref, { timeoutUs }: StartOptions): Receive {
+  return untilNews(
+    (message) =>
+      Array.isArray(message) &&
+      ((message[0] === "ack" && message[1] === pid) || (message[0] === "DOWN" && message[1] === ref)),
+    timeoutUs,
+  );
+}
+
+/** The watched process ended before it answered, or took too long and is ended. */
+export function* notBorn(
+  ctx: Context,
+  [pid, ref]: readonly [Pid, Ref],
+  news: News,
+): Blocking<readonly ["error", Term]> {
+  if (news !== TIMEOUT) return ["error", news[4]];
+  ctx.exit(pid, "kill");
+  yield* receive((message) => isTagged(message, "DOWN") && message[1] === ref);
+  return ["error", "timeout"];
+}
+
+export function takenBy(ctx: Context, { name }: StartOptions): readonly ["error", Term] | undefined {
+  if (name === undefined) return undefined;
+  if (typeof name !== "string" && !isVia(name))
+    error(["argument_error", "name must be an atom or a via tuple"]);
+  const holder = holderOf(ctx, name);
+  return holder === undefined ? undefined : ["error", ["already_started", holder]];
+}
+
+/** The first call of a server's process. A linked or monitored server has its starter as parent; others have none. */
+export function birthOf(
+  ctx: Context,
+  behaviour: string,
+  { module, args, options }: What,
+  parent: Pid | undefined,
+): Mfa {
+  return [behaviour, "init_it", [ctx.self, parent, module, args, options.name]];
+}
+
+export function optionsOf({ module, options }: What, link: boolean): SpawnOptions {
+  const { name, label = nameText(name) ?? module, costUs, limits } = options;
+  return { label, link, costUs, limits };
+}

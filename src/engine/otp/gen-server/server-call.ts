@@ -1,0 +1,215 @@
+/**
+ * Talking to a gen_server: call, cast, reply, stop (gen.erl: call, reply; gen_server.erl).
+ *
+ * A call watches the server and takes the monitor as an alias, so that its end is noticed and an answer that comes
+ * after the caller has given up vanishes instead of turning up in its mailbox.
+ */
+
+import { err, ok, type Result, retainShape } from "../../base/index.ts";
+import {
+  answerTo,
+  type Blocking,
+  type Context,
+  error,
+  exit,
+  exitReasonOf,
+  isTagged,
+  Pid,
+  Raise,
+  Ref,
+  type RemoteName,
+  type Request,
+  receiveWithin,
+  STACK,
+  Steps,
+  type Term,
+  TIMEOUT,
+  untilAnswered,
+} from "../../kernel/index.ts";
+import { isVia, sendVia } from "../registry/registry-names.ts";
+import { sameTerm } from "../same-term.ts";
+import { nameTerm, resolveServer, type ServerName } from "./server-name.ts";
+import type { From } from "./server-results.ts";
+
+/** How long a call waits unless told otherwise: OTP's 5 seconds. */
+export const CALL_TIMEOUT_US = 5_000_000;
+
+function isTimeout(timeoutUs: number): boolean {
+  return typeof timeoutUs === "number" && timeoutUs >= 0;
+}
+
+/** Raises `function_clause`, as Elixir's guards do, unless the timeout is a time of 0 or more, or Infinity. */
+export function checkTimeout(timeoutUs: number): void {
+  if (!isTimeout(timeoutUs)) error("function_clause");
+}
+
+/** gen_server:call. Exits with `[reason, mfa]` when the server is not there, ends, or does not answer in time. */
+export function call(ctx: Context, server: ServerName, request: Term, timeoutUs?: number): Blocking<Term> {
+  return new Call(ctx, server, request, timeoutUs) as unknown as Blocking<Term>;
+}
+
+/** Steps instead of a generator, since nothing else waits as often. */
+class Call extends Steps<Term> {
+  readonly ctx: Context;
+  readonly server: ServerName;
+  readonly request: Term;
+  readonly timeoutUs: number | undefined;
+  tag: Ref | undefined = undefined;
+
+  constructor(ctx: Context, server: ServerName, request: Term, timeoutUs: number | undefined) {
+    super();
+    this.ctx = ctx;
+    this.server = server;
+    this.request = request;
+    this.timeoutUs = timeoutUs;
+  }
+
+  next(given?: unknown): IteratorResult<Request, Term> {
+    const { ctx, tag, timeoutUs } = this;
+    if (tag !== undefined) {
+      const answer = given as Answer;
+      return { done: true, value: isReply(answer, tag) ? answer[1] : fail(this, whyNot(ctx, tag, answer)) };
+    }
+    if (timeoutUs !== undefined && !isTimeout(timeoutUs)) fail(this, ["function_clause", STACK]);
+    const target = this.server instanceof Pid ? this.server : resolve(this);
+    if (target === ctx.self) fail(this, "calling_self");
+    const fresh = ctx.request(target, "$gen_call", this.request);
+    this.tag = fresh;
+    return { done: false, value: untilAnswered(fresh, timeoutUs ?? CALL_TIMEOUT_US) };
+  }
+}
+
+retainShape(new Call(undefined as never, "", undefined, undefined));
+
+/** Looking a name up in a registry may raise: for a call that is one more way to fail. */
+function resolve(asked: Call): Pid | RemoteName {
+  let problem: Term = "noproc";
+  try {
+    const target = resolveServer(asked.ctx, asked.server);
+    if (target !== undefined) return target;
+  } catch (raised) {
+    if (!(raised instanceof Raise)) throw raised;
+    problem = exitReasonOf(raised);
+  }
+  return fail(asked, problem);
+}
+
+function fail({ server, request, timeoutUs }: Call, problem: Term): never {
+  const asked = [nameTerm(server), request];
+  exit([problem, ["gen_server", "call", timeoutUs === undefined ? asked : [...asked, timeoutUs]]]);
+}
+
+/** As `call`, with the failure as a value: `noproc`, `timeout`, `calling_self`, `nodedown`, or the exit reason. */
+export function* tryCall(
+  ctx: Context,
+  server: ServerName,
+  request: Term,
+  timeoutUs: number = CALL_TIMEOUT_US,
+): Blocking<Result<Term, Term>> {
+  return yield* tryAsk(ctx, server, ["$gen_call", request], timeoutUs);
+}
+
+/** A question of any kind, sent as `[kind, from, request]` (gen:call). */
+export function* tryAsk(
+  ctx: Context,
+  server: ServerName,
+  [kind, request]: readonly [kind: "$gen_call" | "system", request: Term],
+  timeoutUs: number,
+): Blocking<Result<Term, Term>> {
+  checkTimeout(timeoutUs);
+  const target = resolveServer(ctx, server);
+  if (target === undefined) return err("noproc");
+  if (target === ctx.self) return err("calling_self");
+  const tag = ctx.request(target, kind, request);
+  const answer = (yield untilAnswered(tag, timeoutUs)) as Answer;
+  return isReply(answer, tag) ? ok(answer[1]) : err(whyNot(ctx, tag, answer));
+}
+
+/** What a call waits for: `[tag, value]`, DOWN, or the end of its patience. */
+type Answer = readonly Term[] | typeof TIMEOUT;
+
+function isReply(answer: Answer, tag: Ref): answer is readonly Term[] {
+  return answer !== TIMEOUT && answer[0] === tag;
+}
+
+/** Why there is no reply. The reply itself ends the monitor; a timeout has to. */
+function whyNot(ctx: Context, tag: Ref, answer: Answer): Term {
+  if (answer !== TIMEOUT) return downReason(answer);
+  ctx.demonitor(tag, { flush: true });
+  return "timeout";
+}
+
+/** A timeout as exit reasons name it. */
+export function timeoutTerm(timeoutUs: number): Term {
+  return timeoutUs === Number.POSITIVE_INFINITY ? "infinity" : timeoutUs;
+}
+
+/** Why the watched process is gone, as a call or a task's owner says it. */
+export function downReason(down: Term): Term {
+  const [, , , object, reason] = down as readonly Term[];
+  if (reason !== "noconnection") return reason;
+  return ["nodedown", Array.isArray(object) ? object[1] : `n${(object as Pid).node + 1}`];
+}
+
+/** gen_server:cast: always succeeds, also to nobody. */
+export function cast(ctx: Context, server: ServerName, request: Term): void {
+  if (server instanceof Pid) ctx.cast(server, request);
+  else castToName(ctx, server, request);
+}
+
+function castToName(ctx: Context, server: ServerName, request: Term): void {
+  try {
+    if (isVia(server)) {
+      sendVia(ctx, server, ["$gen_cast", request]);
+      return;
+    }
+    const to = resolveServer(ctx, server);
+    if (to !== undefined) ctx.cast(to, request);
+  } catch (raised) {
+    if (!(raised instanceof Raise)) throw raised;
+  }
+}
+
+/** gen_server:reply: answers a call; any process may do it. Raises `function_clause` unless `from` is a pair. */
+export function replyTo(ctx: Context, from: From, value: Term): void {
+  const tag = asPair(from)[1];
+  if (tag instanceof Ref) ctx.send(tag, [tag, value]);
+  else if (from[0] instanceof Pid) ctx.send(from[0], [tag, value]);
+}
+
+/** For functions that have clauses only for pairs. */
+export function asPair(term: Term): readonly Term[] {
+  return Array.isArray(term) && term.length === 2 ? term : error("function_clause");
+}
+
+/**
+ * gen_server:stop: asks a server to end with `reason` and waits for it. Exits when it ends of another reason, and, with
+ * `[reason, mfa]`, when it ended before it had heard of the request.
+ */
+export function* stopServer(
+  ctx: Context,
+  server: ServerName,
+  reason: Term = "normal",
+  timeoutUs: number = Number.POSITIVE_INFINITY,
+): Blocking<"ok"> {
+  checkTimeout(timeoutUs);
+  const target = resolveServer(ctx, server);
+  if (target === undefined) exit("noproc");
+  if (target === ctx.self)
+    exit(["calling_self", ["gen_server", "stop", [nameTerm(server), reason, timeoutUs]]]);
+  const ref = ctx.monitor(target, { alias: "demonitor" });
+  ctx.send(target, ["system", [ctx.self, ref], ["terminate", reason]]);
+  const down = yield* receiveWithin(timeoutUs, (message) => isTagged(message, "DOWN") && message[1] === ref);
+  if (down === TIMEOUT) ctx.demonitor(ref, { flush: true });
+  const heard = yield* receiveWithin(0, answerTo(ref));
+  if (down === TIMEOUT) exit("timeout");
+  const last = downReason(down);
+  if (heard === TIMEOUT)
+    exit(
+      last === "noproc"
+        ? last
+        : [last, ["sys", "terminate", [nameTerm(server), reason, timeoutTerm(timeoutUs)]]],
+    );
+  if (!sameTerm(last, reason)) exit(last);
+  return "ok";
+}

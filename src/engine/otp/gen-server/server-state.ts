@@ -1,0 +1,52 @@
+/**
+ * What a gen_server's process holds, and how observers read it without asking it.
+ *
+ * Invariant: the process holds the state of its callbacks and nothing around it, but while an idle timeout runs. Its module, and
+ * whether it has a parent, are told by its loop, which all servers of that kind share.
+ */
+
+import { type Code, isTagged, type Loop, type Process, type Ref, type Term } from "../../kernel/index.ts";
+import type { AnyCallbacks } from "./gen-server.ts";
+
+/** Name of the behaviour's module, and of the loops of all gen_servers. */
+export const GEN_SERVER = "gen_server";
+
+/** The loop of one kind of server. */
+export interface Server extends Loop {
+  readonly module: string;
+  /** Whether the exit signal of who spawned it stops it; not after a start without link. */
+  readonly hasParent: boolean;
+  callbacksIn(code: Code): AnyCallbacks;
+}
+
+/** Reserved: no state of a callback begins with it. */
+export const IDLE = "$gen_idle";
+
+/** A state while an idle timeout of `us` runs. */
+export type Idling = readonly [
+  tag: typeof IDLE,
+  state: Term,
+  timeout: { readonly timer: Ref; readonly us: number },
+];
+
+export function isIdling(held: Term): held is Idling {
+  return isTagged(held, IDLE);
+}
+
+/** The state of the callbacks in what a process holds. */
+export function stateIn(held: Term): Term {
+  return isIdling(held) ? held[1] : held;
+}
+
+/** Module and state of a gen_server, or undefined for other processes and for one that is still in `init`. */
+export function serverStateOf(
+  process: Process,
+): { readonly module: string; readonly state: Term } | undefined {
+  const module = serverModuleOf(process);
+  return module === undefined ? undefined : { module, state: stateIn(process.state) };
+}
+
+/** Name of the callback module of a gen_server. */
+export function serverModuleOf({ loop }: Process): string | undefined {
+  return loop?.name === GEN_SERVER ? (loop as Server).module : undefined;
+}

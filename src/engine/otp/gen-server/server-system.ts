@@ -1,0 +1,104 @@
+/**
+ * System messages of a gen_server (sys.erl): its state read and replaced, itself suspended and resumed.
+ *
+ * A suspended server serves system messages and its parent's exit; everything else waits in the mailbox. A running
+ * idle timeout starts anew after a system message, as in OTP.
+ */
+
+import {
+  type Blocking,
+  type Context,
+  isBlocking,
+  isTagged,
+  type Mfa,
+  type Pid,
+  Raise,
+  receive,
+  type Term,
+} from "../../kernel/index.ts";
+import { replyTo } from "./server-call.ts";
+import type { From } from "./server-results.ts";
+
+/** What system messages can learn of a server. */
+type ServerState = {
+  readonly behaviour: string;
+  readonly module: string;
+  readonly parent: Pid | undefined;
+  readonly state: Term;
+};
+
+type StopReason = readonly [Term] | undefined;
+type Mode = "running" | "suspended";
+type Answered = readonly [server: ServerState, answer: Term];
+
+/**
+ * Answers a system message, and the following ones while the server is suspended. With a reason when a message came
+ * meanwhile that ends the server.
+ */
+export function* serveSystem(
+  ctx: Context,
+  server: ServerState,
+  first: Term,
+): Blocking<readonly [server: ServerState, reason: StopReason]> {
+  const parent = server.parent ?? ctx.self;
+  let current = server;
+  let message = first;
+  let mode: Mode = "running";
+  for (;;) {
+    const reason = stopReason(parent, message);
+    if (reason !== undefined) {
+      hearStop(ctx, message as readonly Term[]);
+      return [current, reason];
+    }
+    const [, from, request] = message as readonly [string, From, Term];
+    if (request === "suspend") mode = "suspended";
+    if (request === "resume") mode = "running";
+    const [next, answer] = yield* answerSystem(ctx, current, request, mode);
+    replyTo(ctx, from, answer);
+    current = next;
+    if (mode === "running") return [current, undefined];
+    message = yield* receive((one) => isSystem(one) || stopReason(parent, one) !== undefined);
+  }
+}
+
+export function isSystem(message: Term): boolean {
+  return isTagged(message, "system") && message.length === 3;
+}
+
+/** Of the messages that end every server: the exit of its parent (without one, it is its own), and the request of `stopServer`. */
+export function stopReason(parent: Pid, message: Term): StopReason {
+  if (!Array.isArray(message) || message.length !== 3) return undefined;
+  if (message[0] === "EXIT") return message[1] === parent ? [message[2]] : undefined;
+  return message[0] === "system" && isTagged(message[2], "terminate") ? [message[2][1]] : undefined;
+}
+
+/** Tells who asked for the end that it was heard; an end of another kind is nobody's request. */
+export function hearStop(ctx: Context, end: readonly Term[]): void {
+  if (end[0] === "system") replyTo(ctx, end[1] as From, "ok");
+}
+
+/** Carries a request out. The answer is what the client gets. */
+function* answerSystem(ctx: Context, server: ServerState, request: Term, mode: Mode): Blocking<Answered> {
+  if (request === "suspend" || request === "resume") return [server, "ok"];
+  if (request === "get_state") return [server, ["ok", server.state]];
+  if (request === "get_status") {
+    const { module, state, parent } = server;
+    return [server, ["ok", { module, state, parent, status: mode }]];
+  }
+  if (isTagged(request, "replace_state")) return yield* replaceState(ctx, server, request[1] as Mfa);
+  return [server, ["error", ["unknown_system_msg", request]]];
+}
+
+function* replaceState(ctx: Context, server: ServerState, [module, fn, args]: Mfa): Blocking<Answered> {
+  try {
+    const change = ctx.code.get(module)?.functions?.[fn];
+    if (change === undefined) throw new Raise("error", ["undef", module, fn]);
+    const result = change(ctx, server.state as never, ...(args as never[]));
+    const state = (isBlocking(result) ? yield* result : result) as Term;
+    return [{ ...server, state }, ["ok", state]];
+  } catch (raised) {
+    if (!(raised instanceof Raise)) throw raised;
+    const callback = [server.behaviour, "system_replace_state"];
+    return [server, ["error", ["callback_failed", callback, [raised.class, raised.reason]]]];
+  }
+}

@@ -1,0 +1,134 @@
+/** Door of the OTP floor: behaviours on the simulated BEAM, with OTP's names and OTP's semantics. */
+
+export { application } from "./application/application.ts";
+export type { Application } from "./application/application-start.ts";
+export type { MapEntry } from "./boxed-terms.ts";
+export { BINARY, binaryText, listItems, listTerm, mapEntries } from "./boxed-terms.ts";
+export { CORE_MODULES } from "./core-modules.ts";
+export type { DomainEvent, OtpEvent } from "./events.ts";
+export { OTP_EVENTS } from "./events.ts";
+export { agent } from "./gen-server/agent.ts";
+export type { ServerCallbacks } from "./gen-server/gen-server.ts";
+export { defineServer } from "./gen-server/gen-server.ts";
+export { CALL_TIMEOUT_US, call, cast, replyTo, stopServer, tryCall } from "./gen-server/server-call.ts";
+export type { EnterOptions } from "./gen-server/server-enter.ts";
+export { enterServer } from "./gen-server/server-enter.ts";
+export type { Everywhere, ManyReplies } from "./gen-server/server-many.ts";
+export { abcast, multiCall } from "./gen-server/server-many.ts";
+export type { OwnName, ServerName } from "./gen-server/server-name.ts";
+export type { Response, ResponseTimeout } from "./gen-server/server-request.ts";
+export { checkResponse, receiveResponse, sendRequest, waitResponse } from "./gen-server/server-request.ts";
+export type { Handled, LabelledResponse, RequestSet } from "./gen-server/server-request-set.ts";
+export {
+  checkAnyResponse,
+  receiveAnyResponse,
+  reqids,
+  sendRequestInto,
+  waitAnyResponse,
+} from "./gen-server/server-request-set.ts";
+export type {
+  CallResult,
+  From,
+  InitResult,
+  NoreplyResult,
+  StartResult,
+  Then,
+} from "./gen-server/server-results.ts";
+export { ignore, noreply, reply, started, stop, stopInit, stopReply } from "./gen-server/server-results.ts";
+export type { StartOptions } from "./gen-server/server-start.ts";
+export { start, startLink, startMonitor } from "./gen-server/server-start.ts";
+export { serverModuleOf, serverStateOf } from "./gen-server/server-state.ts";
+export type { ServerStatus } from "./gen-server/sys.ts";
+export { sys } from "./gen-server/sys.ts";
+export type {
+  EventHandler,
+  StateFunction,
+  StateFunctions,
+  StatemCallbacks,
+} from "./gen-statem/gen-statem.ts";
+export { defineStatem } from "./gen-statem/gen-statem.ts";
+export { genStatem } from "./gen-statem/statem-client.ts";
+export type {
+  Action,
+  EnterAction,
+  EventType,
+  ReplyAction,
+  StatemEvent,
+  StatemInit,
+  StatemResult,
+  TimeoutAction,
+  TimeoutType,
+} from "./gen-statem/statem-results.ts";
+export {
+  keepState,
+  keepStateAndData,
+  nextState,
+  repeatState,
+  repeatStateAndData,
+  startedIn,
+  stopAndReply,
+} from "./gen-statem/statem-results.ts";
+export type { SetTimeout, StatemState } from "./gen-statem/statem-state.ts";
+export { statemStateOf } from "./gen-statem/statem-state.ts";
+export { mapTerm } from "./map-term.ts";
+export { OTP_MODULES } from "./modules.ts";
+export { PLATFORM_MODULES } from "./platform-modules.ts";
+export type { MatchClause } from "./registry/match-spec.ts";
+export {
+  countEntries,
+  dispatch,
+  lookupKey,
+  matchEntries,
+  registeredKeys,
+  registeredValues,
+  registerKey,
+  selectEntries,
+  unregisterKey,
+  unregisterMatch,
+  updateValue,
+} from "./registry/registry.ts";
+export type { Via } from "./registry/registry-names.ts";
+export {
+  deleteMeta,
+  putMeta,
+  readMeta,
+  registerName,
+  sendVia,
+  unregisterName,
+  whereisName,
+} from "./registry/registry-names.ts";
+export type { RegistryStart } from "./registry/registry-server.ts";
+export { startRegistry } from "./registry/registry-server.ts";
+export type { Entry as RegistryEntry, RegistryKind } from "./registry/registry-tables.ts";
+export { sameTerm } from "./same-term.ts";
+export type {
+  AutoShutdown,
+  ChildSpec,
+  ChildType,
+  Modules,
+  RestartType,
+  Shutdown,
+} from "./supervisor/child-spec.ts";
+export type { DynamicOptions } from "./supervisor/dynamic-supervisor.ts";
+export { dynamicSupervisor } from "./supervisor/dynamic-supervisor.ts";
+export {
+  decideAutoShutdown,
+  decideRestart,
+  enterRestart,
+  restartGroup,
+} from "./supervisor/restart-decision.ts";
+export type { BackOff, RestartDelay } from "./supervisor/restart-delay.ts";
+export type { SupervisorInit } from "./supervisor/supervisor.ts";
+export { defineSupervisor } from "./supervisor/supervisor.ts";
+export type { ChildCounts, ChildListing } from "./supervisor/supervisor-client.ts";
+export { supervisor } from "./supervisor/supervisor-client.ts";
+export type { Strategy, SupFlags } from "./supervisor/supervisor-flags.ts";
+export type { SupervisedChild, SupervisorView } from "./supervisor/supervisor-view.ts";
+export { isSupervisor, readSupervisor } from "./supervisor/supervisor-view.ts";
+export type { Task, TaskOutcome } from "./task/task.ts";
+export { taskAsync, taskAwait, taskIgnore, taskShutdown, taskStart, taskYield } from "./task/task.ts";
+export { taskAwaitMany, taskYieldMany } from "./task/task-many.ts";
+export type { StreamItem, StreamOptions, StreamResult } from "./task/task-stream.ts";
+export { taskStream } from "./task/task-stream.ts";
+export type { TaskOptions } from "./task/task-supervisor.ts";
+export { taskSupervisor } from "./task/task-supervisor.ts";

@@ -1,0 +1,17 @@
+/** The behaviours' own modules: what a node's code needs before any process of this floor can run. */
+
+import type { Module } from "../kernel/index.ts";
+import { applicationModule } from "./application/application.ts";
+import { agentModule } from "./gen-server/agent.ts";
+import { genStatemModule } from "./gen-statem/statem-client.ts";
+import { PLATFORM_MODULES } from "./platform-modules.ts";
+import { taskStreamModule } from "./task/task-stream-watch.ts";
+
+/** To be put into `createCode([...OTP_MODULES, ...yours])`. */
+export const OTP_MODULES: readonly Module[] = [
+  ...PLATFORM_MODULES,
+  genStatemModule,
+  taskStreamModule,
+  agentModule,
+  applicationModule,
+];

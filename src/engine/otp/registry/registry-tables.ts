@@ -1,0 +1,177 @@
+/**
+ * Where a registry keeps its entries: three tables that every process of the node reads, and writes for itself, without
+ * asking anybody (Elixir's Registry does the same with ETS).
+ *
+ * - the registry's own table: meta data;
+ * - entries: key → `[pid, value]`, the usual case, and only of a unique key; or `[[key], …entries]`, which grows with each registration;
+ * - keys: pid → its keys in order of registration, so that the partition can take out the entries of who ends; and the options.
+ */
+
+import { type Context, error, Pid, Raise, Ref, type TableKey, type Term } from "../../kernel/index.ts";
+import { termKey } from "../term-order.ts";
+
+export type RegistryKind = "unique" | "duplicate";
+export type Entry = readonly [pid: Pid, value: Term];
+
+export type RegistryOptions = {
+  readonly keys: RegistryKind;
+  readonly listeners: readonly string[];
+  /** Who owns the tables of entries and keys; registered processes are linked to it. */
+  readonly partition: Pid;
+};
+
+export const OPTIONS_ROW = 0;
+
+interface Names {
+  readonly registry: string;
+  readonly entries: string;
+  readonly keys: string;
+}
+
+/** Names made once: every lookup asks for them. */
+const known = new Map<string, Names>();
+let last = makeNames("");
+
+function namesOf(registry: string): Names {
+  if (last.registry !== registry) last = known.get(registry) ?? makeNames(registry);
+  return last;
+}
+
+function makeNames(registry: string): Names {
+  const names = { registry, entries: `${registry}.entries`, keys: `${registry}.keys` };
+  known.set(registry, names);
+  return names;
+}
+
+export function entriesTable(registry: string): string {
+  return namesOf(registry).entries;
+}
+
+export function keysTable(registry: string): string {
+  return namesOf(registry).keys;
+}
+
+/** The key of a row: scalars as they are, tuples of scalars too, anything else by its text. */
+function rowKey(key: Term): TableKey {
+  return typeof key === "number" || typeof key === "string" ? key : compoundKey(key);
+}
+
+function compoundKey(key: Term): TableKey {
+  return (Array.isArray(key) ? key.every(isScalar) : isScalar(key)) ? (key as TableKey) : [[], termKey(key)];
+}
+
+function isScalar(key: Term): key is string | number | Pid | Ref {
+  return typeof key === "string" || typeof key === "number" || key instanceof Pid || key instanceof Ref;
+}
+
+/** The options of a registry; raises an argument error when there is none of this name. */
+export function optionsOf(ctx: Context, registry: string): RegistryOptions {
+  return readFrom(ctx, registry, keysTable(registry), OPTIONS_ROW) as RegistryOptions;
+}
+
+/** A row of a table of the registry; without the table there is no such registry. */
+function readFrom(ctx: Context, registry: string, table: string, key: TableKey): Term {
+  try {
+    return ctx.tableGet(table, key);
+  } catch (raised) {
+    if (!(raised instanceof Raise)) throw raised;
+    return error(["argument_error", ["unknown_registry", registry]]);
+  }
+}
+
+const NO_ENTRIES: readonly Entry[] = [];
+
+type Listing = readonly [head: readonly [key: Term], ...entries: Entry[]];
+type Row = Entry | Listing;
+
+function isEntry(row: Row): row is Entry {
+  return row[0] instanceof Pid;
+}
+
+function entriesIn(row: Row): readonly Entry[] {
+  return isEntry(row) ? [row] : (row.slice(1) as Entry[]);
+}
+
+/** Entries under a key, in order of registration; raises as `optionsOf` does. */
+export function entriesOf(ctx: Context, registry: string, key: Term): readonly Entry[] {
+  const row = readFrom(ctx, registry, entriesTable(registry), rowKey(key)) as Row | undefined;
+  return row === undefined ? NO_ENTRIES : entriesIn(row);
+}
+
+/** Whether keys of the registry have one holder; raises as `optionsOf` does. */
+export function isUnique(ctx: Context, registry: string): boolean {
+  return optionsOf(ctx, registry).keys === "unique";
+}
+
+/** The living holder of a unique key; raises an argument error where keys are not unique. */
+export function holderOfKey(ctx: Context, registry: string, key: Term): Pid | undefined {
+  const row = readFrom(ctx, registry, entriesTable(registry), rowKey(key)) as Row | undefined;
+  if (row !== undefined && isEntry(row)) return ctx.isAlive(row[0]) ? row[0] : undefined;
+  if (!isUnique(ctx, registry)) error(["argument_error", "only unique keys are names"]);
+  const pid = row?.[1]?.[0];
+  return pid !== undefined && ctx.isAlive(pid) ? pid : undefined;
+}
+
+/** Gives a unique key this entry, unless it has a living holder: then that is the answer. */
+export function claimKey(ctx: Context, registry: string, key: Term, entry: Entry): Pid | undefined {
+  const table = entriesTable(registry);
+  const at = rowKey(key);
+  const row = at === key ? entry : [[key], entry];
+  if (ctx.tablePutNew(table, at, row)) return undefined;
+  const holder = holderOfKey(ctx, registry, key);
+  if (holder === undefined) ctx.tablePut(table, at, row);
+  return holder;
+}
+
+/** A duplicate key has one more entry, at the same cost however many it has. */
+export function addEntry(ctx: Context, registry: string, key: Term, entry: Entry): void {
+  const table = entriesTable(registry);
+  const at = rowKey(key);
+  if (!ctx.tablePutNew(table, at, [[key], entry])) ctx.tableAppend(table, at, entry);
+}
+
+export function putEntries(ctx: Context, registry: string, key: Term, entries: readonly Entry[]): void {
+  if (entries.length === 0) ctx.tableDelete(entriesTable(registry), rowKey(key));
+  else ctx.tablePut(entriesTable(registry), rowKey(key), [[key], ...entries]);
+}
+
+/** Keys a process has, once per entry, the newest first. */
+export function keysOf(ctx: Context, registry: string, pid: Pid): readonly Term[] {
+  const keys = ctx.tableGet(keysTable(registry), pid) as readonly Term[] | undefined;
+  return keys?.toReversed() ?? [];
+}
+
+/** The process has one more key. */
+export function addKey(ctx: Context, registry: string, pid: Pid, key: Term): void {
+  ctx.tableAppend(keysTable(registry), pid, key);
+}
+
+/** The process has these keys and no others, the newest first. */
+export function putKeys(ctx: Context, registry: string, pid: Pid, keys: readonly Term[]): void {
+  if (keys.length === 0) ctx.tableDelete(keysTable(registry), pid);
+  else ctx.tablePut(keysTable(registry), pid, keys.toReversed());
+}
+
+/** All entries as `[key, pid, value]`. */
+export function allEntries(ctx: Context, registry: string): readonly (readonly [Term, Pid, Term])[] {
+  const rows = ctx.tableEntries(entriesTable(registry)) as readonly (readonly [Term, Row])[];
+  return rows.flatMap(([at, row]) => {
+    const key = isEntry(row) ? at : row[0][0];
+    return entriesIn(row).map(([pid, value]) => [key, pid, value] as const);
+  });
+}
+
+/** Takes all entries of a process out. */
+export function dropProcess(ctx: Context, registry: string, pid: Pid): void {
+  const table = entriesTable(registry);
+  for (const key of keysOf(ctx, registry, pid)) {
+    const at = rowKey(key);
+    const row = ctx.tableGet(table, at) as Row | undefined;
+    if (row === undefined) continue;
+    if (!isEntry(row)) {
+      const left = entriesIn(row).filter((entry) => entry[0] !== pid);
+      putEntries(ctx, registry, key, left);
+    } else if (row[0] === pid) ctx.tableDelete(table, at);
+  }
+  ctx.tableDelete(keysTable(registry), pid);
+}

@@ -1,0 +1,193 @@
+/**
+ * Elixir's Registry: processes found by key, locally. `unique` keys have one holder, `duplicate` keys many.
+ *
+ * Entries belong to the process that made them and vanish with it. All functions act at once, without a message.
+ * Surprises kept from Elixir: registering one's own unique key again is an error; listeners hear of `unregister`, also
+ * of one that removed nothing, but not of deaths; a listener nobody has the name of makes `register` raise *after* the
+ * entry was made; registered processes are linked to the registry and die with it.
+ */
+
+import { type Context, error, Pid, type Term } from "../../kernel/index.ts";
+import { sameTerm } from "../same-term.ts";
+import { checkClauses } from "./match-check.ts";
+import { type Bindings, holds } from "./match-expression.ts";
+import type { MatchScope } from "./match-functions.ts";
+import { type MatchClause, matchPattern, selectTerms } from "./match-spec.ts";
+import {
+  addEntry,
+  addKey,
+  allEntries,
+  claimKey,
+  type Entry,
+  entriesOf,
+  entriesTable,
+  isUnique,
+  keysOf,
+  optionsOf,
+  putEntries,
+  putKeys,
+  type RegistryOptions,
+} from "./registry-tables.ts";
+
+type Registered = readonly ["ok", Pid] | readonly ["error", readonly ["already_registered", Pid]];
+
+/** Makes an entry for the calling process. Answers the process it is linked to, or who has the key. */
+export function registerKey(ctx: Context, registry: string, key: Term, value: Term): Registered {
+  const options = optionsOf(ctx, registry);
+  const entry: Entry = [ctx.self, value];
+  if (options.keys === "unique") {
+    const holder = claimKey(ctx, registry, key, entry);
+    if (holder !== undefined) return ["error", ["already_registered", holder]];
+  } else addEntry(ctx, registry, key, entry);
+  ctx.link(options.partition);
+  addKey(ctx, registry, ctx.self, key);
+  if (options.listeners.length > 0) tell(ctx, options, ["register", registry, key, ctx.self, value]);
+  return ["ok", options.partition];
+}
+
+/** Takes the caller's entries under this key out; it does not matter whether there are any. */
+export function unregisterKey(ctx: Context, registry: string, key: Term): "ok" {
+  return unregisterWhere(ctx, registry, key, () => true);
+}
+
+/** As `unregisterKey`, but only entries whose value matches. Listeners are told when the caller has none left. */
+export function unregisterMatch(ctx: Context, registry: string, key: Term, match: ValueMatch): "ok" {
+  const fits = matcher(ctx, registry, match);
+  return unregisterWhere(ctx, registry, key, (value) => fits([key, ctx.self, value]));
+}
+
+function unregisterWhere(ctx: Context, registry: string, key: Term, isMeant: (value: Term) => boolean): "ok" {
+  const options = optionsOf(ctx, registry);
+  const entries = entriesOf(ctx, registry, key);
+  const left = entries.filter(([pid, value]) => pid !== ctx.self || !isMeant(value));
+  putEntries(ctx, registry, key, left);
+  const kept = left.filter(([pid]) => pid === ctx.self).length;
+  const others = keysOf(ctx, registry, ctx.self).filter((one) => !sameTerm(one, key));
+  if (left.length < entries.length) {
+    putKeys(ctx, registry, ctx.self, [...Array<Term>(kept).fill(key), ...others]);
+  }
+  if (others.length + kept === 0) ctx.unlink(options.partition);
+  if (kept === 0) tell(ctx, options, ["unregister", registry, key, ctx.self]);
+  return "ok";
+}
+
+function tell(ctx: Context, options: RegistryOptions, news: Term): void {
+  for (const listener of options.listeners) ctx.send(listener, news);
+}
+
+/** Who is registered under a key, as `[pid, value]`. */
+export function lookupKey(ctx: Context, registry: string, key: Term): readonly Entry[] {
+  const entries = entriesOf(ctx, registry, key);
+  if (entries.length === 1 && ctx.isAlive((entries[0] as Entry)[0])) return entries;
+  if (!isUnique(ctx, registry)) return entries;
+  return entries.filter(([pid]) => ctx.isAlive(pid));
+}
+
+/** Keys of a process, once per entry, the newest first. */
+export function registeredKeys(ctx: Context, registry: string, pid: Pid): readonly Term[] {
+  if (!(pid instanceof Pid)) error("function_clause");
+  optionsOf(ctx, registry);
+  return keysOf(ctx, registry, pid);
+}
+
+/** Values a process has under a key. */
+export function registeredValues(ctx: Context, registry: string, key: Term, pid: Pid): readonly Term[] {
+  optionsOf(ctx, registry);
+  return entriesOf(ctx, registry, key)
+    .filter(([owner]) => owner === pid)
+    .map(([, value]) => value);
+}
+
+export function countEntries(ctx: Context, registry: string): number {
+  return isUnique(ctx, registry) ? ctx.tableSize(entriesTable(registry)) : allEntries(ctx, registry).length;
+}
+
+/** Entries under a key whose value matches. */
+export function matchEntries(ctx: Context, registry: string, key: Term, match: ValueMatch): readonly Entry[] {
+  const fits = matcher(ctx, registry, match);
+  return entriesOf(ctx, registry, key).filter(([pid, value]) => fits([key, pid, value]));
+}
+
+/** Answers of a match specification over all entries as `[key, pid, value]`. */
+export function selectEntries(
+  ctx: Context,
+  registry: string,
+  clauses: readonly MatchClause[],
+  options: MatchOptions = {},
+): readonly Term[] {
+  if (!Array.isArray(clauses)) error("function_clause");
+  if (!clauses.every((clause) => isTriple(clause) && isTriple(clause[0])))
+    error([
+      "argument_error",
+      "a clause of a registry's match specification is [[key, pid, value], guards, body]",
+    ]);
+  optionsOf(ctx, registry);
+  const scope = scopeOf(ctx, options);
+  checkClauses(clauses, scope);
+  return selectTerms(allEntries(ctx, registry), clauses, scope, asStored);
+}
+
+function isTriple(term: Term): boolean {
+  return Array.isArray(term) && term.length === 3;
+}
+
+/** Changes the caller's value under a unique key: `[new, old]`, or `"error"` when it has none. */
+export function updateValue(
+  ctx: Context,
+  registry: string,
+  key: Term,
+  change: (value: Term) => Term,
+): readonly [Term, Term] | "error" {
+  if (typeof change !== "function") error("function_clause");
+  if (optionsOf(ctx, registry).keys !== "unique") error(["argument_error", "update_value needs unique keys"]);
+  const entry = entriesOf(ctx, registry, key).find(([pid]) => pid === ctx.self);
+  if (entry === undefined) return "error";
+  const next = change(entry[1]);
+  putEntries(ctx, registry, key, [[ctx.self, next]]);
+  return [next, entry[1]];
+}
+
+/** Calls `act` with the entries under a key, unless there are none. */
+export function dispatch(
+  ctx: Context,
+  registry: string,
+  key: Term,
+  act: (entries: readonly Entry[]) => void,
+): "ok" {
+  if (typeof act !== "function") error("function_clause");
+  const entries = lookupKey(ctx, registry, key);
+  if (entries.length > 0) act(entries);
+  return "ok";
+}
+
+type MatchOptions = Partial<Pick<MatchScope, "hasBoxedTerms">>;
+
+/** A pattern for values and guards about its variables. */
+type ValueMatch = MatchOptions & { readonly pattern: Term; readonly guards?: readonly Term[] };
+
+function scopeOf(ctx: Context, { hasBoxedTerms = false }: MatchOptions): MatchScope {
+  return { self: ctx.self, nodeName: ctx.nodeName, hasBoxedTerms };
+}
+
+/** An entry as the table has it, which is what `$_` shows. */
+function asStored(entry: Term): Term {
+  const [key, pid, value] = entry as readonly Term[];
+  return [key, [pid, value]];
+}
+
+/** Checks the arguments of a match and returns its test of entries. */
+function matcher(
+  ctx: Context,
+  registry: string,
+  match: ValueMatch,
+): (entry: readonly [Term, Pid, Term]) => boolean {
+  const { pattern, guards = [] } = match;
+  if (!Array.isArray(guards)) error("function_clause");
+  optionsOf(ctx, registry);
+  const scope = scopeOf(ctx, match);
+  checkClauses([[pattern, guards, [true]]], scope);
+  return (entry) => {
+    const bindings: Bindings = { $_: asStored(entry) };
+    return matchPattern(pattern, entry[2], bindings) && holds(guards, bindings, scope);
+  };
+}

@@ -1,0 +1,79 @@
+/**
+ * Stopping children (supervisor.erl: shutdown/1, terminate_children/2).
+ *
+ * A child gets `shutdown` and, when it takes longer than its specification allows, `kill`. The supervisor watches it
+ * by monitor, because a child may have unlinked itself, and takes the exit message of the link out of its mailbox.
+ */
+
+import {
+  andThen,
+  type Blocking,
+  type Context,
+  isTagged,
+  type Pid,
+  receive,
+  receiveWithin,
+  type Term,
+  TIMEOUT,
+  untilNews,
+} from "../../kernel/index.ts";
+import type { Child } from "./child-spec.ts";
+import { isRunning, stopped } from "./children.ts";
+
+const MS_US = 1000;
+
+/** Stops the child if it runs: the child without a process, with what it died of. */
+export function* stopChild(ctx: Context, child: Child): Blocking<Child> {
+  const children = [child];
+  yield* stopAll(ctx, children, children);
+  return children[0] as Child;
+}
+
+/** Stops children in reverse order. Temporary ones are dropped, the others stay as specifications. */
+export function stopChildren(ctx: Context, children: readonly Child[]): Blocking<readonly Child[]> {
+  const left = children.slice();
+  return andThen(
+    () => stopAll(ctx, children, left),
+    () => left.filter(({ restart }) => restart !== "temporary"),
+  );
+}
+
+/**
+ * Ends each process as its shutdown value says, in reverse order. What is left of a child is put into its place in `left`, if
+ * anybody wants it. One generator for all: there may be a hundred thousand.
+ */
+export function* stopAll(ctx: Context, children: readonly Child[], left?: Child[]): Blocking<void> {
+  for (let i = children.length - 1; i >= 0; i--) {
+    const child = children[i] as Child;
+    if (!isRunning(child)) {
+      if (left !== undefined) left[i] = stopped(child);
+      continue;
+    }
+    const { id, pid, shutdown } = child;
+    const isDown = about("DOWN", ctx.monitor(pid));
+    ctx.exit(pid, shutdown === "brutal_kill" ? "kill" : "shutdown");
+    let down = yield untilNews(isDown, typeof shutdown === "number" ? shutdown * MS_US : undefined);
+    if (down === TIMEOUT) {
+      ctx.exit(pid, "kill");
+      down = yield* receive(isDown);
+    }
+    const reason = reasonOf(yield* takeExit(ctx, pid), down as readonly Term[]);
+    ctx.emit("otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
+    if (left !== undefined) left[i] = stopped(child, { reason, atUs: ctx.now() });
+  }
+}
+
+/** Unlinks and takes the exit message that may already be there. */
+export function takeExit(ctx: Context, pid: Pid): Blocking<Term | typeof TIMEOUT> {
+  ctx.unlink(pid);
+  return receiveWithin(0, about("EXIT", pid));
+}
+
+/** The exit message knows the reason also when the monitor came too late. */
+export function reasonOf(exit: Term | typeof TIMEOUT, down: readonly Term[]): Term {
+  return exit === TIMEOUT ? down[4] : (exit as readonly Term[])[2];
+}
+
+function about(tag: "DOWN" | "EXIT", subject: Term): (message: Term) => boolean {
+  return (message) => isTagged(message, tag) && message[1] === subject;
+}

@@ -1,0 +1,136 @@
+/**
+ * The children of a supervisor in start order, as plain immutable data that a restart changes in one place.
+ *
+ * A child is found by its process through `bySlot`: where the processes of children have their slots, the child's place.
+ * That is a hint only. A slot may be used again, and pids of two nodes may have the same, so what is found there is
+ * compared with the pid, and when it is another child all are looked at. So stale hints need no cleaning.
+ *
+ * A few children are searched for an id, and close ranks when one goes. Many get a `directory` when it is first needed: then
+ * neither costs more than among a few.
+ */
+
+import { Pid, type Term } from "../../kernel/index.ts";
+import { sameTerm } from "../same-term.ts";
+import type { Child } from "./child-spec.ts";
+import { findByPid, stopped } from "./children.ts";
+import { type IdIndex, indexOfIds, placesOfId, withId } from "./id-index.ts";
+import {
+  arrayGet,
+  arrayOf,
+  arraySet,
+  arrayValues,
+  EMPTY_ARRAY,
+  type RadixArray,
+  sparseArrayOf,
+} from "./radix-array.ts";
+
+export type ChildTable = {
+  /** Rows in use. Each holds a child; with a directory, it may be a gap that one has left. */
+  readonly size: number;
+  readonly rows: RadixArray<Child>;
+  readonly bySlot: RadixArray<number>;
+  readonly directory?: { readonly byId: IdIndex; readonly gaps: number };
+};
+
+export const FEW_CHILDREN = 128;
+
+export const NO_CHILDREN: ChildTable = { size: 0, rows: EMPTY_ARRAY, bySlot: EMPTY_ARRAY };
+
+export function toTable(children: readonly Child[]): ChildTable {
+  const slots = children.map(({ pid }) => pid?.slot ?? -1);
+  const places = children.map((_, at) => at);
+  return { size: children.length, rows: arrayOf(children), bySlot: sparseArrayOf(slots, places) };
+}
+
+/** The same children, ready to be asked for by id. */
+export function indexed(table: ChildTable): ChildTable {
+  if (table.size <= FEW_CHILDREN || table.directory !== undefined) return table;
+  return { ...table, directory: { byId: indexOfIds(listed(table).map(({ id }) => id)), gaps: 0 } };
+}
+
+/** In start order. */
+export function listed({ rows, size, directory }: ChildTable): readonly Child[] {
+  const children = arrayValues(rows, size);
+  return directory === undefined ? children : children.filter((child) => child !== undefined);
+}
+
+/** The only specification of simple_one_for_one. */
+export function firstChild({ rows }: ChildTable): Child | undefined {
+  return arrayGet(rows, 0);
+}
+
+/** The child whose running process is `pid`. */
+export function childByPid(table: ChildTable, pid: Term): Child | undefined {
+  if (!(pid instanceof Pid)) return undefined;
+  const hinted = arrayGet(table.rows, hintOf(table, pid));
+  return hinted?.pid === pid && !hinted.restarting ? hinted : findByPid(listed(table), pid);
+}
+
+export function childById(table: ChildTable, id: Term): Child | undefined {
+  return arrayGet(table.rows, placeOf(table, id, undefined));
+}
+
+/** The table with the child of the same id replaced; the process that it had makes the search short. */
+export function replaceById(table: ChildTable, next: Child, pid = next.pid): ChildTable {
+  const at = placeOf(table, next.id, pid);
+  return at < 0 ? table : withChild(table, at, next);
+}
+
+export function append(table: ChildTable, child: Child): ChildTable {
+  const { size, directory } = table;
+  if (directory === undefined) return withChild({ ...table, size: size + 1 }, size, child);
+  if (size === directory.byId.room) return toTable([...listed(table), child]);
+  const byId = withId(directory.byId, child.id, size);
+  return withChild({ ...table, size: size + 1, directory: { ...directory, byId } }, size, child);
+}
+
+export function dropById(table: ChildTable, id: Term): ChildTable {
+  const found = indexed(table);
+  const { size, rows, directory } = found;
+  if (directory === undefined || 2 * directory.gaps > size)
+    return toTable(listed(table).filter((child) => !sameTerm(child.id, id)));
+  const at = placeOf(found, id, undefined);
+  if (at < 0) return found;
+  return {
+    ...found,
+    rows: arraySet(rows, at, undefined),
+    directory: { ...directory, gaps: directory.gaps + 1 },
+  };
+}
+
+/** What is left of a child that is not running any more: nothing of a temporary one, else its specification. */
+export function letGo(table: ChildTable, gone: Child): ChildTable {
+  return gone.restart === "temporary"
+    ? dropById(table, gone.id)
+    : replaceById(table, stopped(gone), gone.pid);
+}
+
+function withChild(table: ChildTable, at: number, child: Child): ChildTable {
+  const { size, directory } = table;
+  const rows = arraySet(table.rows, at, child);
+  const { pid } = child;
+  // The process that replaces a dead one often takes its slot, too.
+  const isKnown = pid === undefined || pid.slot < 0 || hintOf(table, pid) === at;
+  const bySlot = isKnown ? table.bySlot : arraySet(table.bySlot, pid.slot, at);
+  return directory === undefined ? { size, rows, bySlot } : { size, rows, bySlot, directory };
+}
+
+/** Where the child of this process may be, or -1. */
+function hintOf({ bySlot }: ChildTable, pid: Pid): number {
+  return arrayGet(bySlot, pid.slot) ?? -1;
+}
+
+/** The place of the child of this id, or -1. A process it may have makes the search short. */
+function placeOf(table: ChildTable, id: Term, pid: Pid | undefined): number {
+  const hint = pid === undefined ? -1 : hintOf(table, pid);
+  if (isAt(table, hint, id)) return hint;
+  const { size, directory } = table;
+  if (directory !== undefined) return placesOfId(directory.byId, id).find((at) => isAt(table, at, id)) ?? -1;
+  for (let at = 0; at < size; at++) if (isAt(table, at, id)) return at;
+  return -1;
+}
+
+function isAt({ rows }: ChildTable, at: number, id: Term): boolean {
+  const child = arrayGet(rows, at);
+  return child !== undefined && sameTerm(child.id, id);
+}

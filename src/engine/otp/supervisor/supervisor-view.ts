@@ -1,0 +1,73 @@
+/** The supervision tree as observers see it: read from a process, without a message and without a trace. */
+
+import type { Pid, Process, Term } from "../../kernel/index.ts";
+import { serverModuleOf, stateIn } from "../gen-server/server-state.ts";
+import type { AutoShutdown, Child, ChildType, RestartType, Shutdown } from "./child-spec.ts";
+import { listed } from "./child-table.ts";
+import { tableValues } from "./pid-table.ts";
+import { has, type RestartWait } from "./restart-delay-wait.ts";
+import { restartTimesUs } from "./restart-window.ts";
+import type { Strategy } from "./supervisor-flags.ts";
+import { SUPERVISOR_MODULES, type SupervisorState } from "./supervisor-state.ts";
+
+export interface SupervisedChild {
+  readonly id: Term;
+  readonly pid: Pid | "restarting" | undefined;
+  readonly restart: RestartType;
+  readonly shutdown: Shutdown;
+  readonly type: ChildType;
+  readonly significant: boolean;
+  /** When a restart that waits is due. */
+  readonly restartDueUs: number | undefined;
+  /** Restarts since the supervisor started. */
+  readonly restarts: number;
+  readonly lastExit: { readonly reason: Term; readonly atUs: number } | undefined;
+}
+
+export interface SupervisorView {
+  readonly module: string;
+  readonly strategy: Strategy;
+  readonly intensity: number;
+  /** In seconds. */
+  readonly period: number;
+  readonly autoShutdown: AutoShutdown;
+  /** Times of the restarts that counted at the last one, oldest first. */
+  readonly restartsUs: readonly number[];
+  /** In start order. */
+  readonly children: readonly SupervisedChild[];
+}
+
+/** Of any kind, and past its `init`. */
+export function isSupervisor(process: Process): boolean {
+  const module = serverModuleOf(process);
+  return module !== undefined && SUPERVISOR_MODULES.includes(module);
+}
+
+/** What a supervisor of any kind keeps; undefined for other processes and for one that is still in `init`. */
+export function readSupervisor(process: Process): SupervisorView | undefined {
+  if (!isSupervisor(process)) return undefined;
+  const { module, flags, children, dynamic, window, waits } = stateIn(process.state) as SupervisorState;
+  const { strategy, intensity, period, autoShutdown } = flags;
+  const isSimple = strategy === "simple_one_for_one";
+  const all = isSimple || dynamic.size > 0 ? tableValues(dynamic) : listed(children);
+  return {
+    module,
+    strategy,
+    intensity,
+    period,
+    autoShutdown,
+    restartsUs: restartTimesUs(window),
+    children: all.map((one) => viewOf(one, waits)),
+  };
+}
+
+function viewOf(child: Child, waits: readonly RestartWait[] | undefined): SupervisedChild {
+  const { id, restart, shutdown, type, significant, restarts, lastExit } = child;
+  const pid = child.restarting ? "restarting" : child.pid;
+  const restartDueUs = child.restarting ? dueUsOf(child, waits) : undefined;
+  return { id, pid, restart, shutdown, type, significant, restartDueUs, restarts, lastExit };
+}
+
+function dueUsOf({ id, pid }: Child, waits: readonly RestartWait[] | undefined): number | undefined {
+  return waits?.find(({ members }) => has(members, id) || has(members, pid))?.dueUs;
+}

@@ -1,0 +1,50 @@
+/**
+ * What was found by looking at a whole node, kept until the node's roll names a process that could change it.
+ *
+ * Invariant: this is no memory of a checker. With or without it the same is found, so it is not captured; a node that is put to
+ * another moment says so in its roll.
+ */
+
+import type { Node, Pid, Process } from "../../kernel/index.ts";
+
+export interface Finding<T> {
+  readonly value: T;
+  /** True at the slots of the processes that it was read from. */
+  readonly slots: readonly boolean[];
+  /** Whether another one, which has a loop or a name by now, would change it. */
+  readonly isChangedBy: (process: Process) => boolean;
+  /** Whether all else that it was read from is as it was. */
+  readonly holds: () => boolean;
+}
+
+/** `find` for each node, as seldom as may be. */
+export function findings<T>(find: (node: Node) => Finding<T>): (node: Node) => T {
+  const kept: { readonly node: Node; readonly finding: Finding<T>; since: number }[] = [];
+  return (node) => {
+    const { dirtyProcesses, index } = node;
+    let last = kept[index];
+    if (last?.node !== node || isOutdated(last.finding, node, last.since) || !last.finding.holds()) {
+      last = { node, finding: find(node), since: 0 };
+      kept[index] = last;
+    }
+    last.since = dirtyProcesses.count;
+    return last.finding.value;
+  };
+}
+
+export function slotsOf(pids: Iterable<Pid>): readonly boolean[] {
+  const slots: boolean[] = [];
+  for (const { slot } of pids) slots[slot] = true;
+  return slots;
+}
+
+function isOutdated({ slots, isChangedBy }: Finding<unknown>, node: Node, since: number): boolean {
+  for (let note = since; note < node.dirtyProcesses.count; note++) {
+    const slot = node.dirtyProcesses.slotAt(note);
+    if (slot < 0 || slots[slot] === true) return true;
+    const process = node.slots[slot];
+    if (process !== undefined && (process.loop ?? process.name) !== undefined && isChangedBy(process))
+      return true;
+  }
+  return false;
+}

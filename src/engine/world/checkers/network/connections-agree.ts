@@ -1,0 +1,67 @@
+/**
+ * N7: connected is a relation: what one end of a connection believes, the other believes too, at the latest when a crash
+ * would have been noticed. Monitors of remote processes live by it.
+ *
+ * Nodes are looked at now and then, not after every event: nothing here changes faster than connections do.
+ */
+
+import type { Node } from "../../../kernel/index.ts";
+import type { Checker, RunningChecker, WorldView } from "../checker.ts";
+import { Cell } from "../memory/memory.ts";
+import type { ChangeDetector } from "../subscriptions.ts";
+import { watch } from "../watch.ts";
+
+const LOOK_EVERY_US = 100_000;
+/** A node that is back before its crash was noticed is connected on one side only until then. */
+const GRACE_US = 200_000;
+
+export const connectionsAgree: Checker = {
+  id: "connections_agree",
+  title: "Both ends of a connection agree on it",
+  source: "Naming invariant N7",
+  create: (world) => createConnectionChecking(world),
+};
+
+/** When a node was looked at last, and since when one of its connections has been one-sided. */
+interface Look {
+  readonly atUs: number;
+  readonly other: number;
+  readonly sinceUs: number;
+}
+
+const NEVER: Look = { atUs: -LOOK_EVERY_US, other: -1, sinceUs: 0 };
+
+function createConnectionChecking({ nodes }: WorldView): RunningChecker {
+  const looks = nodes.map(() => new Cell(NEVER));
+  const dueUs = ({ index }: Node): number => (looks[index] as Cell<Look>).value.atUs + LOOK_EVERY_US;
+  const detector: ChangeDetector = {
+    after: "dirty",
+    dueUs,
+    lookAt: (node) => (node.nowUs >= dueUs(node) ? 1 : 0),
+  };
+  return watch({
+    memory: looks,
+    subscriptions: [{ detector, changeBits: 1 }],
+    look(node, compared) {
+      const cell = looks[node.index] as Cell<Look>;
+      const { nowUs } = node;
+      const last = cell.value;
+      compared();
+      const other = oneSided(node, nodes);
+      const sinceUs = other === last.other ? last.sinceUs : nowUs;
+      cell.value = { atUs: nowUs, other, sinceUs };
+      if (other < 0 || nowUs - sinceUs <= GRACE_US) return undefined;
+      return `${node.name} takes itself for connected with n${other + 1}, which is down or does not`;
+    },
+  });
+}
+
+/** The first other node that is down or does not return the belief; -1: none. */
+function oneSided(node: Node, nodes: readonly Node[]): number {
+  if (!node.up) return -1;
+  for (const other of node.connected) {
+    const peer = nodes[other];
+    if (peer?.up !== true || !peer.connected.has(node.index)) return other;
+  }
+  return -1;
+}

@@ -1,0 +1,94 @@
+/**
+ * How something in each node changes from event to event, found once for all checkers of a world that want to know.
+ *
+ * Checkers name the gates of the readers they use. After an event the readers look, and then those checkers are told whose gates
+ * are open (`gates.ts`).
+ *
+ * Invariant: what is found depends on the node and on what was seen there last, on nothing else, so that only this has to
+ * be captured. All captures of one moment are the same object.
+ */
+
+import type { Node } from "../../kernel/index.ts";
+import type { WorldView } from "./checker.ts";
+import type { Captured, Memory } from "./memory/memory.ts";
+import type { ChangeDetector, Occasion, Subscription } from "./subscriptions.ts";
+
+/** Looks at a node with what was seen there last: what is seen now, and the change; undefined while nothing is new. */
+export type LookAgain<S, C> = (node: Node, last: S | undefined, world: WorldView) => Seen<S, C> | undefined;
+
+export interface Seen<S, C> {
+  readonly seen: S;
+  readonly change: C | undefined;
+}
+
+/** What checkers have of a reader. It looks only if one of them has named a gate of it. */
+export interface Changes<C> extends Memory, ChangeDetector {
+  /** What the event that has just happened has changed. */
+  readonly change: C | undefined;
+  /** Changes so far. */
+  readonly count: number;
+  /** Open after an event that has changed something. */
+  readonly subscription: Subscription;
+}
+
+/** Gives all checkers of a world the same reader. */
+export function sharedReaders<S, C>(
+  look: LookAgain<S, C>,
+  after: Occasion,
+): (world: WorldView) => Changes<C> {
+  return oneForEachWorld((world) => new Reader(world, look, after));
+}
+
+export function oneForEachWorld<T>(create: (world: WorldView) => T): (world: WorldView) => T {
+  const made = new WeakMap<WorldView, T>();
+  return (world) => {
+    if (!made.has(world)) made.set(world, create(world));
+    return made.get(world) as T;
+  };
+}
+
+interface CapturedReader<S> {
+  readonly seen: readonly (S | undefined)[];
+  readonly count: number;
+}
+
+class Reader<S, C> implements Changes<C> {
+  change: C | undefined = undefined;
+  count = 0;
+  readonly subscription: Subscription = { detector: this, changeBits: 1 };
+  readonly after: Occasion;
+  /** By node. */
+  private seen: (S | undefined)[];
+  private readonly world: WorldView;
+  private readonly look: LookAgain<S, C>;
+  private captured: CapturedReader<S> | undefined = undefined;
+
+  constructor(world: WorldView, look: LookAgain<S, C>, after: Occasion) {
+    this.after = after;
+    this.world = world;
+    this.look = look;
+    this.seen = world.nodes.map(() => undefined);
+  }
+
+  lookAt(node: Node): number {
+    const found = this.look(node, this.seen[node.index], this.world);
+    if (found === undefined) return 0;
+    this.captured = undefined;
+    this.seen[node.index] = found.seen;
+    this.change = found.change;
+    if (found.change === undefined) return 0;
+    this.count++;
+    return 1;
+  }
+
+  capture(): Captured {
+    this.captured ??= { seen: this.seen.slice(), count: this.count };
+    return this.captured;
+  }
+
+  restore(captured: Captured): void {
+    this.captured = captured as CapturedReader<S>;
+    this.seen = this.captured.seen.slice();
+    this.count = this.captured.count;
+  }
+}

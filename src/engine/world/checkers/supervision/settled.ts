@@ -1,0 +1,82 @@
+/**
+ * Checkers that look at the supervision trees of a node whenever processes have come or gone there and the node has
+ * come to rest: nothing arriving, nobody ready, no supervisor in the middle of a turn. The tree is read once for all of them.
+ */
+
+import type { Node, Process } from "../../../kernel/index.ts";
+import { isSupervisor, type SupervisorView } from "../../../otp/index.ts";
+import { readSupervision, readTree, type Supervision, supervisorsOf } from "../../read-tree.ts";
+import { ANOTHER, censusReaders, NOT_YET } from "../census-reader.ts";
+import type { Checker } from "../checker.ts";
+import { type Finding, findings, slotsOf } from "../findings.ts";
+import { watch } from "../watch.ts";
+
+export interface TreeRule {
+  readonly id: string;
+  readonly title: string;
+  readonly source: string;
+  /** What is wrong with a supervisor, in words that go on after its path; or undefined. */
+  readonly problem: (supervisor: SupervisorView, node: Node) => string | undefined;
+}
+
+/** The trees of a node that has come to rest with other processes than before. */
+export const settledTrees = censusReaders<Supervision>({ after: "rest", hasBirths: true }, () => {
+  const readingOf = findings(findTree);
+  const known: (readonly Process[])[] = [];
+  return (node) => {
+    // In the middle of a restart there is no need to look for supervisors.
+    if (known[node.index]?.some((one) => isOccupied(one) && node.find(one.pid) === one)) return NOT_YET;
+    const reading = readingOf(node);
+    known[node.index] = reading.supervisors;
+    for (const supervisor of reading.supervisors) if (isOccupied(supervisor)) return NOT_YET;
+    return node.up ? reading.tree : undefined;
+  };
+});
+
+export function treeChecker({ id, title, source, problem }: TreeRule): Checker {
+  return {
+    id,
+    title,
+    source,
+    create(world) {
+      const trees = settledTrees(world);
+      return watch({
+        memory: [trees],
+        subscriptions: [{ detector: trees, changeBits: ANOTHER }],
+        comparer: trees,
+        look: (node) =>
+          trees.change?.views.some((view) => problem(view, node)) ? firstIn(node, problem) : undefined,
+      });
+    },
+  };
+}
+
+function firstIn(node: Node, problem: TreeRule["problem"]): string | undefined {
+  for (const { path, supervisor } of readTree(node).rows) {
+    const text = supervisor && problem(supervisor, node);
+    if (text !== undefined) return path + text;
+  }
+  return undefined;
+}
+
+/** Most processes that come and go are nobody's children. While a supervisor is occupied, no tree is read. */
+function findTree(
+  node: Node,
+): Finding<{ readonly supervisors: readonly Process[]; readonly tree: Supervision | undefined }> {
+  const supervisors = supervisorsOf(node);
+  const states = supervisors.map(({ state }) => state);
+  const tree = supervisors.some(isOccupied) ? undefined : readSupervision(node, supervisors);
+  return {
+    value: { supervisors, tree },
+    slots: tree?.slots ?? slotsOf(supervisors.map(({ pid }) => pid)),
+    isChangedBy: isSupervisor,
+    holds: () =>
+      tree === undefined
+        ? supervisors.some(isOccupied)
+        : supervisors.every(({ state }, i) => state === states[i]),
+  };
+}
+
+function isOccupied({ busy, suspensions, isHandling }: Process): boolean {
+  return busy || suspensions > 0 || isHandling;
+}

@@ -1,0 +1,27 @@
+/** How a link between two nodes behaves, and what an observer may read of it. */
+
+import type { Distribution } from "../numeric/index.ts";
+import type { Clog, Impairment } from "./link-impairment.ts";
+
+export interface LinkModel {
+  /** Delay in µs. */
+  readonly latencyUs: Distribution;
+  /** Smallest delay: the look-ahead of the world. At least 1. */
+  readonly minUs: number;
+  /** Lost signals per million. */
+  readonly lossPpm: number;
+}
+
+export interface LinkState {
+  readonly model: LinkModel;
+  readonly cut: boolean;
+  readonly lastArrivalUs: number;
+  readonly lost: number;
+  readonly impairment: Impairment | undefined;
+  readonly clog: Clog | undefined;
+}
+
+/** A link that has never carried a signal or been disturbed. */
+export function unusedLink(model: LinkModel): LinkState {
+  return { model, cut: false, lastArrivalUs: 0, lost: 0, impairment: undefined, clog: undefined };
+}

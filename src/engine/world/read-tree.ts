@@ -1,0 +1,118 @@
+/**
+ * The supervision tree of a node, read from its processes: supervisors, their children (also those that are stopped or
+ * being restarted), and the processes nobody supervises.
+ *
+ * Invariant (S13 of the platform): apart from the node's first process, every live process is somebody's child or is
+ * linked to its spawner; the rest are orphans.
+ */
+
+import { formatTerm, type Node, Pid, type Process } from "../kernel/index.ts";
+import {
+  isSupervisor,
+  readSupervisor,
+  type SupervisedChild,
+  type SupervisorView,
+  serverModuleOf,
+} from "../otp/index.ts";
+
+export type TreeKind = "supervisor" | "worker" | "agent";
+
+export interface TreeRow {
+  /** Ids from the root down; stable across restarts. */
+  readonly path: string;
+  readonly parentPath: string | undefined;
+  readonly depth: number;
+  readonly kind: TreeKind;
+  readonly label: string;
+  readonly process: Process | undefined;
+  /** How its supervisor sees it; undefined for the root. */
+  readonly child: SupervisedChild | undefined;
+  /** What it is as a supervisor; undefined for workers. */
+  readonly supervisor: SupervisorView | undefined;
+}
+
+/** Who supervises whom, without order or names. */
+export interface Supervision {
+  /** In slot order. */
+  readonly views: readonly SupervisorView[];
+  /** True at the slots of supervisors and their children. */
+  readonly slots: readonly boolean[];
+  readonly isOrphan: (process: Process | undefined) => process is Process;
+}
+
+export interface Tree extends Supervision {
+  readonly rows: readonly TreeRow[];
+}
+
+/** Room that is taken at once; a node may have a million slots and ten supervised processes. */
+const SLOTS_USUAL = 64;
+
+/** Callback modules whose processes are agents. */
+const AGENT_MODULES: ReadonlySet<string> = new Set(["learner"]);
+
+export function kindOf(process: Process): TreeKind {
+  const module = serverModuleOf(process);
+  if (module !== undefined && AGENT_MODULES.has(module)) return "agent";
+  return isSupervisor(process) ? "supervisor" : "worker";
+}
+
+export function readSupervision(node: Node, supervisors: readonly Process[]): Supervision {
+  const views = supervisors.map((process) => readSupervisor(process) as SupervisorView);
+  const slots = new Array<boolean>(Math.min(node.slots.length, SLOTS_USUAL));
+  for (const { pid } of supervisors) slots[pid.slot] = true;
+  for (const { children } of views)
+    for (const { pid } of children)
+      if (pid instanceof Pid && node.find(pid) !== undefined) slots[pid.slot] = true;
+  const isOrphan = (process: Process | undefined): process is Process =>
+    process !== undefined && slots[process.pid.slot] !== true && !isRootOrHelper(process);
+  return { views, slots, isOrphan };
+}
+
+export function readTree(node: Node): Tree {
+  const supervisors = supervisorsOf(node);
+  const supervision = readSupervision(node, supervisors);
+  const views = new Map(supervision.views.map((view, i) => [supervisors[i], view]));
+  const rows: TreeRow[] = [];
+  const add = (
+    process: Process | undefined,
+    child: SupervisedChild | undefined,
+    parent: TreeRow | undefined,
+  ): void => {
+    const label = child === undefined ? (process?.label ?? "?") : formatTerm(child.id, 40);
+    const supervisor = views.get(process);
+    const kind =
+      process === undefined ? (child?.type === "supervisor" ? "supervisor" : "worker") : kindOf(process);
+    const path = `${parent?.path ?? node.name}/${label}`;
+    const row = {
+      path,
+      parentPath: parent?.path,
+      depth: (parent?.depth ?? 0) + 1,
+      kind,
+      label,
+      process,
+      child,
+      supervisor,
+    };
+    rows.push(row);
+    for (const below of supervisor?.children ?? []) {
+      const pid = below.pid instanceof Pid ? below.pid : undefined;
+      add(pid === undefined ? undefined : node.find(pid), below, row);
+    }
+  };
+  const children = new Set<unknown>();
+
+  for (const view of views.values()) for (const { pid } of view.children) children.add(pid);
+  for (const process of supervisors) if (!children.has(process.pid)) add(process, undefined, undefined);
+  return { ...supervision, rows };
+}
+
+/** In slot order. Over the slots themselves: among a million processes few are supervisors. */
+export function supervisorsOf(node: Node): readonly Process[] {
+  return node.slots.filter((process): process is Process => process !== undefined && isSupervisor(process));
+}
+
+/** The node's first process, one still starting, or one that will die with the process that spawned it. */
+function isRootOrHelper(process: Process): boolean {
+  if (process.parent === undefined || process.loop === undefined) return true;
+  return process.isLinkedTo(process.parent);
+}

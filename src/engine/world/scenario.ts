@@ -1,0 +1,134 @@
+/**
+ * A scenario: a whole experiment as a value. The same entry feeds the menu of the page, the CLI, the golden trace and
+ * the tests.
+ *
+ * Invariants: `code` and `boot` are pure functions of the parameters and resources; a scenario holds no state.
+ */
+
+import type { Mfa, Module, Node } from "../kernel/index.ts";
+import type { Checker } from "./checkers/checker.ts";
+import type { LoadAction, ProposalValue } from "./faults/action.ts";
+import type { InputRecord } from "./input.ts";
+import type { LinkModel } from "./network.ts";
+import type { ScenarioSummary } from "./scenario-summary.ts";
+
+export type ParameterValue = number | string | boolean;
+export type Parameters = Readonly<Record<string, ParameterValue>>;
+
+export interface ParameterSpec {
+  readonly name: string;
+  readonly title: string;
+  readonly initial: ParameterValue;
+  readonly min?: number;
+  readonly max?: number;
+  /** A count: fractions are refused. */
+  readonly isWhole?: boolean;
+  /** The words there are to choose from, where it is one of several. */
+  readonly choices?: readonly string[];
+}
+
+/** A chart of what this scenario is about, drawn before those that every run has. */
+export interface ScenarioChart {
+  readonly id: string;
+  readonly title: string;
+  /** Of the value, or of what is counted per second. */
+  readonly unit: string;
+  /** `count` only grows and is drawn per second; `level` as it stands at each whole second. */
+  readonly kind: "count" | "level";
+  /** The value of each line, by its name; reads the nodes and touches nothing. */
+  readonly read: (nodes: readonly Node[]) => Readonly<Record<string, number>>;
+  /** Those of its lines that are thresholds: drawn dashed, behind the others. */
+  readonly limits?: readonly string[];
+}
+
+/** A variable that actions may name. */
+export interface ScenarioVariable {
+  readonly name: string;
+  /** A valid value for forms to suggest. */
+  readonly example: ProposalValue;
+  /** True where the receiver ignores the name, so that every name means this variable. */
+  readonly takesAnyName?: boolean;
+  /** Why an action on it is refused; absent where the simulated system validates and answers by itself. */
+  readonly check?: (action: LoadAction) => string | undefined;
+}
+
+/** Immutable data files by name, read by whoever hosts the world. */
+export type Resources = Readonly<Record<string, Uint8Array>>;
+
+export interface Scenario extends ScenarioSummary {
+  readonly nodes: number;
+  readonly link: LinkModel;
+  readonly schedulers: number;
+  readonly handlerCostUs: number;
+  /** How long a write to disk takes to become durable, in µs; absent: no time. */
+  readonly syncUs?: number;
+  readonly parameters: readonly ParameterSpec[];
+  /** Cheaper settings for campaigns, where faults matter and fine learning does not. */
+  readonly campaignParameters?: Parameters;
+  readonly resources: readonly string[];
+  readonly charts?: readonly ScenarioChart[];
+  readonly checkers: readonly Checker[];
+  readonly code: (parameters: Parameters, resources: Resources) => readonly Module[];
+  /** What a node starts as its first process. */
+  readonly boot: (node: number, parameters: Parameters) => Mfa;
+  readonly variables?: readonly ScenarioVariable[];
+  /** Registered names that no process has right after boot, but one may have later. */
+  readonly laterProcesses?: readonly string[];
+  /** What the feature's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */
+  readonly sample?: (nodes: readonly Node[]) => unknown;
+  /** Whether clients emit `client.invoked` and `client.returned`, so that a history can be checked for linearizability. */
+  readonly recordsHistory?: boolean;
+  /** Whether members join and leave during a run; campaigns then interrupt such changes on purpose. */
+  readonly changesMembership?: boolean;
+  /** The same scenario on another number of nodes, where it comes in any size. */
+  readonly withNodes?: (nodes: number) => Scenario;
+  /** Inputs that belong to the scenario itself, in order of time; a person's come on top. */
+  readonly script?: readonly InputRecord[];
+  /** The same where the seed decides what happens; `settled` puts it in the place of `script`. */
+  readonly drawScript?: (seed: number) => readonly InputRecord[];
+  /** The action the front page suggests, given who leads; undefined when there is nothing to suggest. */
+  readonly invitation?: "kill_leader" | "crash_worker" | "cut_minority" | "kill_district";
+}
+
+/** The scenario as it is with this seed: its script is drawn. */
+export function settled(scenario: Scenario, seed: number): Scenario {
+  const { drawScript } = scenario;
+  return drawScript === undefined ? scenario : { ...scenario, script: drawScript(seed) };
+}
+
+/** Parameters with defaults filled in, or a sentence that says what is wrong. */
+export function resolveParameters(
+  scenario: Scenario,
+  given: Parameters,
+): { readonly ok: true; readonly value: Parameters } | { readonly ok: false; readonly error: string } {
+  const known = new Map(scenario.parameters.map((spec) => [spec.name, spec]));
+  for (const name of Object.keys(given)) {
+    if (!known.has(name)) {
+      const names = Array.from(known.keys()).join(", ") || "none";
+      return { ok: false, error: `${scenario.id} has no parameter "${name}"; it has: ${names}` };
+    }
+  }
+  const value: Record<string, ParameterValue> = {};
+  for (const spec of scenario.parameters) {
+    const chosen = given[spec.name] ?? spec.initial;
+    const problem = problemWith(spec, chosen);
+    if (problem !== undefined) return { ok: false, error: problem };
+    value[spec.name] = chosen;
+  }
+  return { ok: true, value };
+}
+
+function problemWith(spec: ParameterSpec, value: ParameterValue): string | undefined {
+  if (typeof value !== typeof spec.initial)
+    return `${spec.name} must be a ${typeof spec.initial}; got ${String(value)}`;
+  if (spec.choices?.every((word) => word !== value) === true)
+    return `${spec.name} must be one of ${spec.choices.join(", ")}; got ${String(value)}`;
+  if (typeof value !== "number") return undefined;
+  if (spec.isWhole === true && !Number.isInteger(value))
+    return `${spec.name} must be a whole number; got ${value}`;
+  if (spec.min !== undefined && value < spec.min)
+    return `${spec.name} must be at least ${spec.min}; got ${value}`;
+  if (spec.max !== undefined && value > spec.max)
+    return `${spec.name} must be at most ${spec.max}; got ${value}`;
+  return Number.isFinite(value) ? undefined : `${spec.name} must be a finite number`;
+}

@@ -1,0 +1,40 @@
+/**
+ * What a worker is told to become: a shard, described by plain data that can be posted. Code cannot; so a scenario is
+ * named, and built again where it is needed.
+ */
+
+import type { Result } from "../../base/index.ts";
+import type { InputRecord } from "../input.ts";
+import { type Parameters, type Resources, resolveParameters, type Scenario } from "../scenario.ts";
+import { Member, type MemberOptions } from "./member.ts";
+
+/** A whole world and how many shards it is spread over. */
+export interface WorldOrder {
+  readonly scenario: string;
+  /** Number of nodes, for the scenario that comes in every size. */
+  readonly nodes?: number;
+  readonly seed: number;
+  /** Those that differ from the scenario's own. */
+  readonly parameters: Parameters;
+  readonly resources: Resources;
+  readonly defects: readonly string[];
+  readonly inputs: readonly InputRecord[];
+  readonly shards: number;
+}
+
+export interface ShardOrder extends WorldOrder {
+  readonly shard: number;
+}
+
+/** The member an order describes, of the scenario that it names; the host adds how buffers are carried. */
+export function openMember(
+  found: Scenario,
+  order: ShardOrder,
+  wiring: Pick<MemberOptions, "post" | "onReached" | "holding">,
+): Result<Member> {
+  const scenario = order.nodes === undefined ? found : (found.withNodes?.(order.nodes) ?? found);
+  const parameters = resolveParameters(scenario, order.parameters);
+  if (!parameters.ok) return parameters;
+  const whole = { ...order, parameters: parameters.value, scenario };
+  return { ok: true, value: new Member({ ...whole, ...wiring }) };
+}

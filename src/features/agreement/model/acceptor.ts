@@ -1,0 +1,28 @@
+/**
+ * An acceptor of Paxos for one decision: what it has promised, and what it has accepted last.
+ *
+ * Invariant: it accepts nothing in a ballot below one it has promised. That is all that keeps two values from being chosen.
+ */
+
+import type { Book } from "./ledger.ts";
+
+/** Greater ballots are newer; each belongs to one office. 0: none. */
+export type Ballot = number;
+
+export type Acceptor = {
+  readonly promised: Ballot;
+  readonly accepted: Ballot;
+  readonly value: Book;
+};
+
+export const FRESH_ACCEPTOR: Acceptor = { promised: 0, accepted: 0, value: [] };
+
+/** Undefined when a newer ballot has its promise. */
+export function promise(acceptor: Acceptor, ballot: Ballot): Acceptor | undefined {
+  return ballot > acceptor.promised ? { ...acceptor, promised: ballot } : undefined;
+}
+
+/** Undefined when a newer ballot has its promise. */
+export function accept(acceptor: Acceptor, ballot: Ballot, value: Book): Acceptor | undefined {
+  return ballot >= acceptor.promised ? { promised: ballot, accepted: ballot, value } : undefined;
+}

@@ -1,0 +1,120 @@
+/**
+ * People who want a seat: each asks the offices of all protocols at once, so all protocols have the same people. Who has waited too
+ * long leaves, and is perhaps sold a seat all the same.
+ */
+
+import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import { type Distribution, recordValue, sampleDurationUs } from "../../../engine/numeric/index.ts";
+import { type ChildSpec, cast, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { PROTOCOL_NAMES, type ProtocolName } from "./index.ts";
+import { NO_STUBS, type Stubs, type StubsByProtocol, storedStubs, storeStubs } from "./ticket-stubs.ts";
+
+export type PeopleArgs = { readonly meanGapUs: number; readonly patienceUs: number };
+
+/** What somebody has asked an office, and since when. */
+type Wish = {
+  readonly ref: Ref;
+  readonly person: number;
+  readonly protocol: ProtocolName;
+  readonly sinceUs: number;
+  readonly hasLeft: boolean;
+};
+
+type People = PeopleArgs & {
+  readonly came: number;
+  readonly wishes: readonly Wish[];
+  /** Who has answered nobody since somebody left. */
+  readonly silent: readonly ProtocolName[];
+  readonly stubs: StubsByProtocol;
+};
+
+const PEOPLE = "people";
+
+const people = defineServer<People>(PEOPLE, {
+  init(ctx, args: PeopleArgs) {
+    expectNext(ctx, args);
+    return started({ ...args, came: 0, wishes: [], silent: [], stubs: storedStubs(ctx) });
+  },
+  handleInfo(ctx, message, state) {
+    if (message === "next") return noreply(come(ctx, state));
+    if (isTagged(message, "leave")) return noreply(leave(ctx, state, Number(message[1])));
+    // Where the office has died with the request, there is nothing to do but to wait and to leave.
+    if (isTagged(message, "DOWN")) return noreply(state);
+    if (!Array.isArray(message)) return noreply(state);
+    const [ref, answer] = message as readonly Term[];
+    const wish = state.wishes.find((one) => one.ref === ref);
+    return noreply(wish === undefined ? state : told(ctx, state, wish, answer === "sold"));
+  },
+});
+
+function expectNext(ctx: Context, { meanGapUs }: PeopleArgs): void {
+  const gap: Distribution = { kind: "exponential", mean: meanGapUs };
+  const gapUs = sampleDurationUs(gap, { nextUint32: () => ctx.draw(PEOPLE) });
+  ctx.sendAfter(gapUs, ctx.self, "next");
+}
+
+/** Never given to anybody else, also after a restart. */
+function nameOf({ nodeName, nodeIncarnation, self }: Context, person: number): string {
+  return `${nodeName}.${nodeIncarnation}.${self.serial}.${person}`;
+}
+
+function come(ctx: Context, state: People): People {
+  expectNext(ctx, state);
+  const person = state.came + 1;
+  const asked = PROTOCOL_NAMES.map((protocol): Wish => {
+    const ref = ctx.request({ name: protocol, node: ctx.node }, "$gen_call", ["sell", nameOf(ctx, person)]);
+    return { ref, person, protocol, sinceUs: ctx.now(), hasLeft: false };
+  });
+  ctx.sendAfter(state.patienceUs, ctx.self, ["leave", person]);
+  const next = { ...state, came: person, wishes: [...state.wishes, ...asked] };
+  return noted(ctx, next, PROTOCOL_NAMES, (stubs) => ({ ...stubs, came: stubs.came + 1 }));
+}
+
+function leave(ctx: Context, state: People, person: number): People {
+  const isMeant = (wish: Wish): boolean => wish.person === person;
+  const left = state.wishes.filter(isMeant).map(({ protocol }) => protocol);
+  if (left.length === 0) return state;
+  for (const protocol of left) cast(ctx, protocol, ["withdraw", nameOf(ctx, person)]);
+  const news = left.filter((protocol) => !state.silent.includes(protocol));
+  for (const lane of news) ctx.emit("load.left_unserved", { lane, waitedUs: state.patienceUs });
+  const wishes = state.wishes.map((wish) => (isMeant(wish) ? { ...wish, hasLeft: true } : wish));
+  return noted(ctx, { ...state, wishes, silent: [...state.silent, ...news] }, left, (stubs) => ({
+    ...stubs,
+    left: stubs.left + 1,
+  }));
+}
+
+function told(ctx: Context, state: People, wish: Wish, isSold: boolean): People {
+  const { protocol, sinceUs } = wish;
+  const waitedUs = ctx.now() - sinceUs;
+  const wishes = state.wishes.filter((one) => one !== wish);
+  const silent = state.silent.filter((one) => one !== protocol);
+  if (silent.length < state.silent.length)
+    ctx.emit("load.served_again", { lane: protocol, left: state.stubs[protocol]?.left ?? 0 });
+  return noted(ctx, { ...state, wishes, silent }, [protocol], (stubs) => {
+    if (wish.hasLeft) return { ...stubs, late: stubs.late + Number(isSold) };
+    const waited = recordValue(stubs.waited, waitedUs);
+    return isSold
+      ? { ...stubs, waited, sold: stubs.sold + 1 }
+      : { ...stubs, waited, soldOut: stubs.soldOut + 1 };
+  });
+}
+
+function noted(
+  ctx: Context,
+  state: People,
+  protocols: readonly ProtocolName[],
+  change: (stubs: Stubs) => Stubs,
+): People {
+  const changed = protocols.map((protocol) => [protocol, change(state.stubs[protocol] ?? NO_STUBS)] as const);
+  const stubs = { ...state.stubs, ...Object.fromEntries(changed) };
+  storeStubs(ctx, stubs);
+  return { ...state, stubs };
+}
+
+export const PEOPLE_MODULES: readonly Module[] = [people];
+
+/** The people at one node; to be started after the offices. */
+export function peopleChild(args: PeopleArgs): ChildSpec {
+  return { id: PEOPLE, start: ["gen_server", "start_link", [PEOPLE, args, { name: PEOPLE }]] };
+}

@@ -1,0 +1,8 @@
+/** Door of agreement: one stock sold at several places, by protocols that promise more or less. */
+
+export type { AgreementDefect } from "./protocol.ts";
+export { AGREEMENT_DEFECTS } from "./protocol.ts";
+export type { ProtocolName } from "./protocol-names.ts";
+export { PROTOCOL_NAMES, STRICT_PROTOCOLS } from "./protocol-names.ts";
+export { REPLICA_MODULES, replicaChild } from "./replica.ts";
+export { readReplica } from "./replica-state.ts";

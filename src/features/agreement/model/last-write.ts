@@ -1,0 +1,22 @@
+/**
+ * A number of which the last write wins: the simplest way to make two versions one, and it forgets whatever the other one had.
+ * What was last is told by clocks, and by names where they show the same.
+ */
+
+import { err, ok } from "../../../engine/base/index.ts";
+import type { Mergeable } from "../../../platform/foundation/shared-data/index.ts";
+
+export type Written = { readonly value: number; readonly atUs: number; readonly by: string };
+
+/** Operation: `["add", n, clockUs]`. */
+export const LAST_WRITE: Mergeable<Written> = {
+  initial: { value: 0, atUs: 0, by: "" },
+  apply({ value, atUs }, by, [verb, n, clockUs]) {
+    if (verb !== "add" || typeof n !== "number" || typeof clockUs !== "number")
+      return err("add, a number, and the time by the clock on the wall");
+    // A clock that is behind must not undo what was seen here.
+    return ok({ value: value + n, atUs: Math.max(clockUs, atUs + 1), by });
+  },
+  merge: (a, b) => (b.atUs > a.atUs || (b.atUs === a.atUs && b.by > a.by) ? b : a),
+  valueOf: ({ value }) => value,
+};

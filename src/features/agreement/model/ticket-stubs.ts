@@ -1,0 +1,41 @@
+/**
+ * What became of the people at the box offices of a node, by protocol. It lies on the node's disk, so a crash does not make people
+ * forget that they have bought a seat.
+ */
+
+import { type Context, getDoubleWritten, putDoubleWritten, type Term } from "../../../engine/kernel/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram } from "../../../engine/numeric/index.ts";
+import type { ProtocolName } from "./index.ts";
+
+export type Stubs = {
+  /** Who wanted a seat; got one; was told that none is left; left because nobody answered. */
+  readonly came: number;
+  readonly sold: number;
+  readonly soldOut: number;
+  readonly left: number;
+  /** Seats that were sold to somebody who had left. */
+  readonly late: number;
+  /** How long people waited for an answer, in µs. */
+  readonly waited: Histogram;
+};
+
+export type StubsByProtocol = Readonly<Partial<Record<ProtocolName, Stubs>>>;
+
+export const STUBS = "ticket_stubs";
+
+export const NO_STUBS: Stubs = {
+  came: 0,
+  sold: 0,
+  soldOut: 0,
+  left: 0,
+  late: 0,
+  waited: EMPTY_HISTOGRAM,
+};
+
+export function storedStubs(ctx: Context): StubsByProtocol {
+  return (getDoubleWritten(ctx, STUBS) ?? {}) as StubsByProtocol;
+}
+
+export function storeStubs(ctx: Context, stubs: StubsByProtocol): void {
+  putDoubleWritten(ctx, STUBS, stubs as Term);
+}

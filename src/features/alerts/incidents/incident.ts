@@ -1,0 +1,132 @@
+/**
+ * An incident: somebody is called, time stands still, and a few looks must do to find out why.
+ *
+ * Invariants
+ * - The right answer is read from the run: whichever fault had struck by the time of the call and was not over.
+ * - Everything is a function of the run as it stands, the looks and the answer. What was not looked at is not told.
+ */
+
+import { eventIdText } from "../../../analysis/narration/why.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import type { Term } from "../../../engine/kernel/index.ts";
+import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { Action, InputRecord } from "../../../engine/world/faults/action.ts";
+import { endOf } from "../../../engine/world/faults/action-specs.ts";
+import { describeAction } from "../../../engine/world/faults/describe-action.ts";
+import { SERVER_NODES } from "../model/on-call-shop.ts";
+import { type Finding, firstLostUs, lookInto } from "./look.ts";
+import { bestLook, fitting, type LookId, looksAt, NOTHING, type Suspect, suspectsAmong } from "./suspects.ts";
+
+/** The scenario whose runs hold incidents: one in each. */
+export const INCIDENTS = "on-call";
+/** One more than it ever takes. */
+export const LOOKS_MAX = 4;
+
+const RIGHT = 100;
+const PER_LOOK = 10;
+const PER_SECOND = 1;
+
+/** Value and threshold in ms. */
+export type Call = {
+  readonly atUs: number;
+  /** The event that called. */
+  readonly event: string;
+  readonly value: number;
+  readonly threshold: number;
+};
+
+/** What somebody says it is, and how many seconds after the call. */
+export type Answer = { readonly suspect: Suspect; readonly lostS: number };
+
+export type Verdict = {
+  readonly truth: Suspect;
+  readonly isRight: boolean;
+  /** When the fault behind it struck; of a stall, when that began. */
+  readonly struckUs: number;
+  /** When the first call was given up after that; null where the desk has forgotten. */
+  readonly firstLostUs: number | null;
+  /** Whether the answer fits everything that was looked at, and what else does. */
+  readonly fits: boolean;
+  readonly others: readonly Suspect[];
+  /** Looks that would have left one answer only, each chosen after what the one before had shown. */
+  readonly enough: readonly Finding[];
+  readonly looks: number;
+  readonly lostS: number;
+  /** For a right answer, less what it has cost; none for a wrong one. */
+  readonly points: number;
+};
+
+/** The first alert of the run; undefined before it. */
+export function callOf({ domain }: Run): Call | undefined {
+  const raised = domain.since(0).find(({ name }: DomainEvent) => name === "alerts.raised");
+  if (raised === undefined) return undefined;
+  const { value, threshold } = raised.data as Readonly<Record<string, Term>>;
+  const event = eventIdText(raised.node, raised.seq);
+  return { atUs: raised.atUs, event, value: Number(value), threshold: Number(threshold) };
+}
+
+export function findingsOf(run: Run, looks: readonly LookId[]): readonly Finding[] {
+  const known = looksAt(SERVER_NODES);
+  return looks
+    .filter((look) => known.includes(look))
+    .slice(0, LOOKS_MAX)
+    .map((look) => lookInto(run, look));
+}
+
+export function judge(
+  run: Run,
+  call: Call,
+  findings: readonly Finding[],
+  { suspect, lostS }: Answer,
+): Verdict {
+  const struck = run.world.inputs.filter(({ atUs }) => atUs <= call.atUs);
+  const truth = causeOf(struck);
+  const isRight = suspect === truth;
+  let left = suspectsAmong(SERVER_NODES);
+  for (const { look, sign } of findings) left = fitting(left, look, sign);
+  const looks = findings.length;
+  const struckUs = struck[0]?.atUs ?? call.atUs;
+  return {
+    truth,
+    isRight,
+    struckUs,
+    firstLostUs: firstLostUs(run, struckUs),
+    fits: left.includes(suspect),
+    others: left.filter((other) => other !== suspect),
+    enough: solve(run),
+    looks,
+    lostS,
+    points: isRight ? Math.max(0, RIGHT - looks * PER_LOOK - lostS * PER_SECOND) : 0,
+  };
+}
+
+/** Which of these faults nothing after it has ended. */
+export function causeOf(struck: readonly InputRecord[]): Suspect {
+  let lasting: readonly Action[] = [];
+  for (const { action } of struck) {
+    const others = lasting.filter((fault) => !isEnd(action, fault));
+    lasting = others.length < lasting.length ? others : [...lasting, action];
+  }
+  const [fault] = lasting;
+  if (fault === undefined || !("target" in fault)) return NOTHING;
+  return `${SERVER_NODES.find((server) => fault.target.includes(server))}.${fault.kind}`;
+}
+
+function isEnd(action: Action, fault: Action): boolean {
+  const end = endOf(fault);
+  return end !== undefined && describeAction(end) === describeAction(action);
+}
+
+/** Finds the cause by looks alone, as somebody does who never looks in vain. */
+export function solve(run: Run): readonly Finding[] {
+  const found: Finding[] = [];
+  let suspects = suspectsAmong(SERVER_NODES);
+  while (suspects.length > 1) {
+    const look = bestLook(suspects, looksAt(SERVER_NODES));
+    if (look === undefined) break;
+    const finding = lookInto(run, look);
+    found.push(finding);
+    suspects = fitting(suspects, look, finding.sign);
+  }
+  return found;
+}

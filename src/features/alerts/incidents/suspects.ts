@@ -1,0 +1,72 @@
+/**
+ * What may be wrong, and what each look would then show. Deduction is all there is to it: whatever does not fit what was seen is out.
+ *
+ * Invariant: nothing here knows the run. `look.ts` reads figures and says what they are a sign of, in the words of this file.
+ */
+
+import type { Action } from "../../../engine/world/faults/action.ts";
+
+/** The faults that can be behind an alert, by their names in the catalogue. */
+export const TROUBLES = [
+  "slow_node",
+  "suspend_process",
+  "flood_process",
+  "cut_link",
+  "loss",
+] as const satisfies readonly Action["kind"][];
+export type Trouble = (typeof TROUBLES)[number];
+
+/** Some trouble at some server, such as `n3.cut_link`. */
+export type Suspect = string;
+/** It was only a moment's stall: by the time somebody is called nothing is wrong any more. */
+export const NOTHING: Suspect = "nothing";
+
+/** `calls`, of all servers at once; or one thing of one server, such as `n3.mail`. */
+export type LookId = string;
+export const ALL_CALLS: LookId = "calls";
+export const SIDES = ["mail", "work", "line"] as const;
+export type Side = (typeof SIDES)[number];
+
+export function suspectsAmong(servers: readonly string[]): readonly Suspect[] {
+  return [NOTHING, ...servers.flatMap((server) => TROUBLES.map((trouble) => `${server}.${trouble}`))];
+}
+
+export function looksAt(servers: readonly string[]): readonly LookId[] {
+  return [ALL_CALLS, ...servers.flatMap((server) => SIDES.map((side) => `${server}.${side}`))];
+}
+
+/** What a server without trouble shows. */
+export const WELL: Readonly<Record<Side, string>> = { mail: "empty", work: "well", line: "good" };
+
+const SIGNS: Readonly<Record<Trouble, Partial<Record<Side, string>>>> = {
+  slow_node: { mail: "full", work: "slow" },
+  suspend_process: { mail: "full", work: "none" },
+  flood_process: { mail: "full" },
+  cut_link: { work: "none", line: "dead" },
+  loss: { line: "lossy" },
+};
+
+/** The sign a look would show if this were wrong. Of all calls: the server that leaves some without an answer. */
+export function signIf(suspect: Suspect, look: LookId): string {
+  const [server = "", trouble] = suspect.split(".");
+  if (look === ALL_CALLS) return suspect === NOTHING ? "" : server;
+  const [where, what] = look.split(".") as [string, Side];
+  return (where === server ? SIGNS[trouble as Trouble][what] : undefined) ?? WELL[what];
+}
+
+/** Those that fit a look. */
+export function fitting(suspects: readonly Suspect[], look: LookId, sign: string): readonly Suspect[] {
+  return suspects.filter((suspect) => signIf(suspect, look) === sign);
+}
+
+/** The look after which the fewest are left, whatever it shows; of equal ones the first. */
+export function bestLook(suspects: readonly Suspect[], looks: readonly LookId[]): LookId | undefined {
+  let best: LookId | undefined;
+  let fewest = suspects.length;
+  for (const look of looks) {
+    const groups = suspects.map((suspect) => fitting(suspects, look, signIf(suspect, look)).length);
+    const most = Math.max(...groups);
+    if (most < fewest) [best, fewest] = [look, most];
+  }
+  return best;
+}

@@ -1,0 +1,37 @@
+/** What L14 measures: an hour with twenty hidden illnesses, and what each of four rules made of it. */
+
+import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import { lineOf } from "../../../analysis/lessons/measure.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+
+const HOUR_US = 3_600_000_000;
+/** In ms: from where on the slowest 1 in 100 answers wake the light, the fair and the deep sleeper. */
+export const THRESHOLDS = [85, 400, 1_000] as const;
+const SLEEPERS = ["light", "fair", "deep"] as const;
+
+/** The seconds in which the slowest answers were worse than the middle threshold. */
+function badSeconds({ samples }: Run) {
+  return samples.flatMap(({ charts }) => {
+    const { p99 = 0, "mean of p99s": meanOfP99s = 0 } = charts["slowest"] ?? {};
+    return p99 > THRESHOLDS[1] ? [{ p99, meanOfP99s, mean: charts["mean"]?.["answer"] ?? 0 }] : [];
+  });
+}
+
+export function measureWakeMe(open: OpenRun): Measured {
+  const [lightMs, fairMs, deepMs] = THRESHOLDS;
+  const run = open({ scenario: "wake-me", parameters: { lightMs, fairMs, deepMs, meanMs: fairMs } });
+  run.advance(HOUR_US, Number.POSITIVE_INFINITY);
+  const each = (chart: string): number[] => SLEEPERS.map((id) => lineOf(run, chart, id));
+  const bad = badSeconds(run);
+  const meanOf = (pick: (second: (typeof bad)[number]) => number): number =>
+    bad.reduce((sum, second) => sum + pick(second), 0) / bad.length;
+  return {
+    nothing: each("for_nothing"),
+    found: each("found"),
+    delay: each("delay"),
+    byMean: lineOf(run, "found", "mean"),
+    p99: meanOf(({ p99 }) => p99),
+    mean: meanOf(({ mean }) => mean),
+    apart: meanOf(({ p99, meanOfP99s }) => (100 * meanOfP99s) / p99),
+  };
+}

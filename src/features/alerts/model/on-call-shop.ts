@@ -1,0 +1,147 @@
+/**
+ * The shop of `on-call`: a desk on n1 sends calls to a server on each other node, and a probe beside it asks the node itself whether it
+ * is there. Both are the same asker, and both are answered by the same kind of process; only the work differs.
+ *
+ * Invariant: an asker knows only what came back to it. What is wrong with a server stands in no state of this file.
+ */
+
+import type { Context, Module, Node, Term } from "../../../engine/kernel/index.ts";
+import { isTagged } from "../../../engine/kernel/index.ts";
+import { sampleDurationUs } from "../../../engine/numeric/index.ts";
+import { type ChildSpec, defineServer, noreply, serverStateOf, started } from "../../../engine/otp/index.ts";
+import { ring } from "../../../platform/foundation/alerts/index.ts";
+import { feedEvent, type MetricDefinition } from "../../../platform/foundation/telemetry/index.ts";
+
+/** The nodes that serve, by name and in the order of their indices; n1 has the desk. */
+export const SERVER_NODES = ["n2", "n3", "n4", "n5"] as const;
+export const SERVER = "server";
+export const DESK = "desk";
+export const PROBE = "probe";
+const ECHO = "echo";
+
+const MS_US = 1_000;
+const SECOND_US = 1_000_000;
+/** What was asked longer ago is forgotten. */
+const KEPT_US = 20 * SECOND_US;
+/** How long a server works on a call. */
+const WORK_US = [8 * MS_US, 16 * MS_US] as const;
+export const CALL_TIMEOUT_US = SECOND_US;
+const PROBE_TIMEOUT_US = SECOND_US / 2;
+
+const ANSWERED = "desk.answered";
+
+export const CALL_METRIC: MetricDefinition = {
+  id: "desk.call_ms",
+  title: "Time to an answer",
+  hint: "As the desk sees it. A call without an answer is given up, and counts as long as it was waited for.",
+  kind: "histogram",
+  unit: "ms",
+  event: ANSWERED,
+  value: "tookUs",
+  divideBy: MS_US,
+  labels: ["server"],
+};
+
+/** What became of one question; `tookUs` is null where no answer came in time. */
+export type Asked = { readonly sentUs: number; readonly tookUs: number | null };
+
+type AskerPlan = {
+  readonly name: string;
+  /** The process that is asked on each node. */
+  readonly whom: string;
+  readonly perSecond: number;
+  readonly timeoutUs: number;
+};
+
+type Open = { readonly id: number; readonly node: number; readonly sentUs: number };
+
+type AskerState = AskerPlan & {
+  readonly count: number;
+  readonly open: readonly Open[];
+  /** By node, from n2 on: questions of the last seconds that are settled, oldest first. */
+  readonly settled: readonly (readonly Asked[])[];
+};
+
+const asker = defineServer<AskerState>("on_call_asker", {
+  init(ctx, plan: AskerPlan) {
+    ctx.sendAfter(1, ctx.self, "ask");
+    return started({ ...plan, count: 0, open: [], settled: SERVER_NODES.map(() => []) });
+  },
+  handleCast: (ctx, message: Term, state) => noreply(settle(ctx, state, Number(message), true)),
+  handleInfo(ctx, message, state) {
+    if (message === "ask") return noreply(ask(ctx, state));
+    if (isTagged(message, "give_up")) return noreply(settle(ctx, state, Number(message[1]), false));
+    return noreply(state);
+  },
+});
+
+/** Questions come by chance, to any of the nodes. */
+function ask(ctx: Context, state: AskerState): AskerState {
+  const { name, whom, perSecond, timeoutUs, count: id } = state;
+  const node = ctx.drawBetween("whom", 1, SERVER_NODES.length);
+  ctx.cast({ name: whom, node }, [name, id]);
+  // The name is there for who follows the causes of an alert.
+  ctx.sendAfter(timeoutUs, ctx.self, ["give_up", id, SERVER_NODES[node - 1]]);
+  const gap = { kind: "exponential", mean: SECOND_US / perSecond } as const;
+  ctx.sendAfter(sampleDurationUs(gap, { nextUint32: () => ctx.draw("gap") }), ctx.self, "ask");
+  return { ...state, count: id + 1, open: [...state.open, { id, node, sentUs: ctx.now() }] };
+}
+
+/** An answer that comes after its question was given up changes nothing. */
+function settle(ctx: Context, state: AskerState, id: number, isAnswered: boolean): AskerState {
+  const question = state.open.find((one) => one.id === id);
+  if (question === undefined) return state;
+  const { node, sentUs } = question;
+  const tookUs = ctx.now() - sentUs;
+  if (state.name === DESK) {
+    feedEvent(ctx, ANSWERED, { server: SERVER_NODES[node - 1] as string, tookUs });
+    ring(ctx, CALL_METRIC.id, tookUs / MS_US);
+  }
+  const asked: Asked = { sentUs, tookUs: isAnswered ? tookUs : null };
+  const settled = state.settled.map((list, i) =>
+    i === node - 1 ? [...list.filter((one) => one.sentUs > ctx.now() - KEPT_US), asked] : list,
+  );
+  return { ...state, open: state.open.filter((one) => one !== question), settled };
+}
+
+/** A message nobody has sent takes as long as a call. */
+const answerer = defineServer<boolean>("on_call_answerer", {
+  init: (_ctx, isWorking: boolean) => started(isWorking),
+  handleCast(ctx, message: Term, isWorking) {
+    const [asked, id] = message as readonly [string, number];
+    if (isWorking) ctx.spend(ctx.drawBetween("work", ...WORK_US));
+    ctx.cast({ name: asked, node: 0 }, id);
+    return noreply(isWorking);
+  },
+  handleInfo(ctx, _message, isWorking) {
+    if (isWorking) ctx.spend(ctx.drawBetween("work", ...WORK_US));
+    return noreply(isWorking);
+  },
+});
+
+function child(module: string, name: string, argument: Term): ChildSpec {
+  return { id: name, start: ["gen_server", "start_link", [module, argument, { name, costUs: 0 }]] };
+}
+
+export function deskChildren(callsPerSecond: number): readonly ChildSpec[] {
+  const desk: AskerPlan = { name: DESK, whom: SERVER, perSecond: callsPerSecond, timeoutUs: CALL_TIMEOUT_US };
+  const probe: AskerPlan = { name: PROBE, whom: ECHO, perSecond: 40, timeoutUs: PROBE_TIMEOUT_US };
+  return [child("on_call_asker", DESK, desk), child("on_call_asker", PROBE, probe)];
+}
+
+export const SERVER_CHILDREN: readonly ChildSpec[] = [
+  child("on_call_answerer", SERVER, true),
+  child("on_call_answerer", ECHO, false),
+];
+
+/** What the desk or the probe has noted of a node of `SERVER_NODES`; nothing while it is down. */
+export function readAsked(nodes: readonly Node[], who: string, server: string): readonly Asked[] {
+  const [first] = nodes;
+  const pid = first?.up === true ? first.names.get(who) : undefined;
+  const process = pid === undefined ? undefined : first?.find(pid);
+  const state = process === undefined ? undefined : serverStateOf(process)?.state;
+  const { settled } = (state ?? { settled: [] }) as Pick<AskerState, "settled">;
+  return settled[SERVER_NODES.indexOf(server as never)] ?? [];
+}
+
+export const ON_CALL_MODULES: readonly Module[] = [asker, answerer];

@@ -1,0 +1,34 @@
+/** What happens to whom in `on-call`, and when: drawn from the seed, and put into the world as faults like those a person gives. */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import type { Action, InputRecord } from "../../../engine/world/faults/action.ts";
+import { compilePlan } from "../../../engine/world/faults/plan.ts";
+import { SERVER, SERVER_NODES } from "./on-call-shop.ts";
+
+const SECOND_US = 1_000_000;
+/** Early enough for nobody to get bored, late enough for the rules to know what is normal. */
+const FROM_US = 20 * SECOND_US;
+const WITHIN_US = 20 * SECOND_US;
+const STALL_US = 1_500_000;
+
+/** Each lasts until somebody ends it. */
+const TROUBLES: readonly ((node: string) => Action)[] = [
+  (target) => ({ kind: "slow_node", target, factor: 25 }),
+  (node) => ({ kind: "suspend_process", target: `${node}:${SERVER}` }),
+  (node) => ({ kind: "flood_process", target: `${node}:${SERVER}`, count: 10_000 }),
+  (node) => ({ kind: "cut_link", target: `n1-${node}` }),
+  (node) => ({ kind: "loss", target: `n1-${node}`, percent: 30 }),
+];
+
+/** One fault at one server; in one run of six only a moment's stall, which is over before anybody is called. */
+export function drawTrouble(seed: number): readonly InputRecord[] {
+  const stream = createPrng(seed, "on-call");
+  const atUs = FROM_US + stream.nextBelow(WITHIN_US);
+  const node = SERVER_NODES[stream.nextBelow(SERVER_NODES.length)] ?? "n2";
+  const trouble = TROUBLES[stream.nextBelow(TROUBLES.length + 1)];
+  return compilePlan([
+    trouble === undefined
+      ? { atUs, forUs: STALL_US, action: { kind: "pause_node", target: node } }
+      : { atUs, action: trouble(node) },
+  ]);
+}

@@ -1,0 +1,50 @@
+/** What L13 measures: three shops while the reviews are silent, and when the third one has them back. */
+
+import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import { lineOf } from "../../../analysis/lessons/measure.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { ensure } from "../../../engine/base/index.ts";
+
+const SECOND_US = 1_000_000;
+export const SILENT_FROM_US = 5 * SECOND_US;
+export const SILENT_TO_US = 25 * SECOND_US;
+/** The first ten seconds without an answer. */
+const WATCHED_S = 10;
+
+const SHOPS = ["waits", "tries again", "fails fast"] as const;
+
+export function measureFailFast(open: OpenRun): Measured {
+  const run = open({ scenario: "fail-fast" });
+  const at = (us: number) => {
+    run.advance(us, Number.POSITIVE_INFINITY);
+    return SHOPS.map((shop) => ({
+      sold: lineOf(run, "stock", shop),
+      asked: lineOf(run, "asked", shop),
+      shown: lineOf(run, "reviews", shop),
+    }));
+  };
+  const before = at(SILENT_FROM_US);
+  const soon = at(SILENT_FROM_US + WATCHED_S * SECOND_US);
+  const end = at(SILENT_TO_US);
+  const age = lineOf(run, "age", "fails fast");
+  at(SILENT_TO_US + 10 * SECOND_US);
+  const sold = SHOPS.map((_, i) => ((soon[i]?.sold ?? 0) - (before[i]?.sold ?? 0)) / WATCHED_S);
+  const since = (shop: number, what: "asked" | "shown") =>
+    (end[shop]?.[what] ?? 0) - (soon[shop]?.[what] ?? 0);
+  return {
+    waits: ensure(sold[0], "there is a first shop"),
+    again: ensure(sold[1], "there is a second shop"),
+    fast: ensure(sold[2], "there is a third shop"),
+    help: (sold[1] ?? 0) > (sold[0] ?? 0) ? "more" : "fewer",
+    amplification: since(1, "asked") / since(0, "asked"),
+    shown: (100 * since(2, "shown")) / since(0, "asked"),
+    age,
+    back: closedAfterUs(run) / SECOND_US,
+  };
+}
+
+/** How long after the reviews were back the breaker let everybody ask them again. */
+function closedAfterUs({ domain }: Run): number {
+  const closed = domain.since(0).find(({ name, atUs }) => name === "circuit.closed" && atUs > SILENT_TO_US);
+  return ensure(closed, "the breaker closes once the reviews are back").atUs - SILENT_TO_US;
+}

@@ -1,0 +1,66 @@
+/**
+ * The jobs of a cluster: servers that it does not matter where they run, as long as each runs once. Every node describes
+ * them all to the cluster when it starts; who comes later is told that they are known.
+ */
+
+import { type Context, type Module, receiveWithin } from "../../../engine/kernel/index.ts";
+import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { type ClusterChild, startChild } from "../../../platform/foundation/distributed-supervision/index.ts";
+
+export const JOBS = ["backup", "billing", "mailer", "reports", "search", "thumbnails"] as const;
+
+const WORK_EVERY_US = 200_000;
+const ASK_AGAIN_US = 300_000;
+
+type Job = { readonly id: string; readonly epoch: number; readonly rounds: number };
+
+/** Some work cannot be left at once: this job takes its time to end, so a move of it has to wait. */
+const SLOW_TO_END = "backup";
+const END_WITHIN_US = 300_000;
+
+/** Works in rounds. The epoch is what it would show to a resource, which refuses an older copy's. */
+const job = defineServer<Job>("cluster_job", {
+  init(ctx, { id, epoch }: Pick<Job, "id" | "epoch">) {
+    if (id === SLOW_TO_END) ctx.trapExit(true);
+    ctx.sendAfter(WORK_EVERY_US, ctx.self, "work");
+    return started({ id, epoch, rounds: 0 });
+  },
+  *terminate(_ctx, _reason, { id }) {
+    if (id === SLOW_TO_END) yield* receiveWithin(END_WITHIN_US, () => false);
+  },
+  handleInfo(ctx, message, state) {
+    if (message !== "work") return noreply(state);
+    ctx.sendAfter(WORK_EVERY_US, ctx.self, "work");
+    return noreply({ ...state, rounds: state.rounds + 1 });
+  },
+});
+
+function childOf(id: string): ClusterChild {
+  return { id, start: ["gen_server", "start_link", ["cluster_job", { id, epoch: "$epoch" }, { name: id }]] };
+}
+
+const describer: Module = {
+  name: "job_describer",
+  functions: {
+    start_link: (ctx: Context) => [
+      "ok",
+      ctx.spawn(["job_describer", "describe", []], { link: true, label: "job_describer" }),
+    ],
+    *describe(ctx: Context) {
+      for (const id of JOBS) {
+        for (;;) {
+          const answer = yield* startChild(ctx, childOf(id));
+          if (answer.ok || answer.error === "already_present") break;
+          yield* receiveWithin(ASK_AGAIN_US, () => false);
+        }
+      }
+    },
+  },
+};
+
+/** Ends when all jobs are known. */
+export function jobDescriberChild(): ChildSpec {
+  return { id: "job_describer", start: ["job_describer", "start_link", []], restart: "transient" };
+}
+
+export const CLUSTER_JOB_MODULES: readonly Module[] = [job, describer];

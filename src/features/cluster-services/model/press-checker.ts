@@ -1,0 +1,29 @@
+/** N4, at the resource: the press prints for no token that is smaller than one before, across its restarts. */
+
+import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
+import { serviceChanges, serviceChecker } from "../../../platform/foundation/checkers/index.ts";
+import { PRESS, readPress } from "./press.ts";
+
+export const pressIsFenced: Checker = serviceChecker(
+  {
+    id: "press_fenced",
+    title: "The press prints for no token older than the last.",
+    source: "Naming invariant N4",
+  },
+  serviceChanges(PRESS, readPress),
+  () => {
+    const newest = new Cell(0);
+    return {
+      memory: [newest],
+      inspect({ after }) {
+        if (after === undefined) return undefined;
+        const before = newest.value;
+        newest.value = Math.max(before, after.token);
+        return after.token < before
+          ? `the press has printed for token ${after.token} after ${before}`
+          : undefined;
+      },
+    };
+  },
+);

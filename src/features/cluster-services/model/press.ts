@@ -1,0 +1,155 @@
+/**
+ * A printing press that everybody may use one after the other, and the printers who do.
+ *
+ * The press trusts no lock: it remembers the largest fencing token it has printed for and refuses smaller ones. So a printer
+ * that was paused, and still believes that it holds the lock, spoils nobody's sheet (N4).
+ */
+
+import {
+  type Become,
+  type Blocking,
+  become,
+  type Context,
+  getDoubleWritten,
+  type Module,
+  type Process,
+  putDoubleWritten,
+  receiveWithin,
+  type Term,
+  TIMEOUT,
+} from "../../../engine/kernel/index.ts";
+import {
+  type ChildSpec,
+  defineServer,
+  reply,
+  serverStateOf,
+  started,
+  tryCall,
+} from "../../../engine/otp/index.ts";
+import type { Invoked, Returned } from "../../../engine/world/client-events.ts";
+import { OPEN_FENCE, pass } from "../../../platform/foundation/election/index.ts";
+import {
+  acquireLock,
+  awaitBarrier,
+  type HeldLock,
+  releaseLock,
+} from "../../../platform/foundation/primitives/index.ts";
+import { count } from "../../../platform/foundation/shared-data/index.ts";
+import { recorder } from "../../../platform/foundation/telemetry/index.ts";
+
+export const PRESS = "press";
+/** The node the press stands on. */
+const PRESS_NODE = 0;
+const DISK_KEY = "press/token";
+
+/** Planted defect: the press prints for any token. */
+export const PRESS_TAKES_ANY_TOKEN = "press_takes_any_token";
+
+export const PRESS_EVENTS = {
+  "press.refused": {
+    description: "The press has refused a printer whose token is older than the last one it printed for.",
+    importance: 3,
+    measurements: ["token", "newest"],
+    metadata: ["printer"],
+  },
+} as const;
+
+const record = recorder(PRESS_EVENTS);
+
+export type PressState = { readonly token: number; readonly sheets: number };
+
+const press = defineServer<PressState>(PRESS, {
+  init(ctx) {
+    const token = getDoubleWritten(ctx, DISK_KEY);
+    return started({ token: typeof token === "number" ? token : OPEN_FENCE.token, sheets: 0 });
+  },
+  handleCall(ctx: Context, request: Term, [printer], state) {
+    const token = (request as readonly Term[])[1] as number;
+    const passed = pass(state, token);
+    if (!passed.ok && !ctx.hasDefect(PRESS_TAKES_ANY_TOKEN)) {
+      record(ctx, "press.refused", { token, newest: state.token, printer });
+      return reply(["error", ...passed.error], state);
+    }
+    putDoubleWritten(ctx, DISK_KEY, token);
+    return reply(["ok", state.sheets + 1], { token, sheets: state.sheets + 1 });
+  },
+});
+
+/** What the press has printed for; undefined for any other process. */
+export function readPress(process: Process): PressState | undefined {
+  const server = serverStateOf(process);
+  return server?.module === PRESS ? (server.state as PressState) : undefined;
+}
+
+export type PrinterConfig = { readonly parties: number; readonly thinkUs: number; readonly printUs: number };
+type Printer = { readonly client: string; readonly id: number };
+
+/** How long a printer waits for the others, and for the lock. */
+const TOGETHER_US = 1_500_000;
+const LOCK_WITHIN_US = 3_000_000;
+
+/** One sheet: wait for the others, take the lock, print, count, give it back. */
+function* print(ctx: Context, config: PrinterConfig, { client, id }: Printer): Blocking<Become> {
+  const { parties, thinkUs, printUs } = config;
+  yield* receiveWithin(ctx.drawBetween("think", 1_000, 2 * thinkUs), () => false);
+  yield* awaitBarrier(ctx, "sheet", parties, TOGETHER_US);
+  const operation = { client, key: PRESS };
+  emitCall(ctx, { ...operation, id, op: "acquire", value: null });
+  const lock = yield* acquireLock(ctx, PRESS, { timeoutUs: LOCK_WITHIN_US });
+  emitReturn(ctx, {
+    client,
+    id,
+    outcome: lock.ok ? "ok" : "unknown",
+    result: lock.ok ? lock.value.token : null,
+  });
+  if (lock.ok) yield* printUnder(ctx, lock.value, { client, id: id + 1, printUs });
+  // News that came too late to matter; the press has refused what was to be refused.
+  while ((yield* receiveWithin(0)) !== TIMEOUT);
+  return become("printer", "print", [config, { client, id: id + 2 }]);
+}
+
+function* printUnder(
+  ctx: Context,
+  lock: HeldLock,
+  { client, id, printUs }: Printer & { readonly printUs: number },
+): Blocking<void> {
+  yield* receiveWithin(ctx.drawBetween("print", 1, 2 * printUs), () => false);
+  const printed = yield* tryCall(ctx, { name: PRESS, node: PRESS_NODE }, ["print", lock.token]);
+  if (printed.ok && (printed.value as readonly Term[])[0] === "ok") yield* count(ctx, "sheets");
+  emitCall(ctx, { client, id, op: "release", key: PRESS, value: lock.token });
+  const released = yield* releaseLock(ctx, lock);
+  // Who is not the holder any more has given nothing back.
+  const outcome = released.ok ? "ok" : released.error === "not_holder" ? "failed" : "unknown";
+  emitReturn(ctx, { client, id, outcome, result: released.ok });
+}
+
+function emitCall(ctx: Context, data: Invoked): void {
+  ctx.emit("client.invoked", data);
+}
+
+function emitReturn(ctx: Context, data: Returned): void {
+  ctx.emit("client.returned", data);
+}
+
+const printer: Module = {
+  name: "printer",
+  functions: {
+    start_link: (ctx: Context, config: PrinterConfig) => [
+      "ok",
+      ctx.spawn(["printer", "start", [config]], { link: true, label: "printer" }),
+    ],
+    start: (ctx: Context, config: PrinterConfig) => {
+      const client = `${ctx.nodeName}@${ctx.nodeIncarnation}.${ctx.self.serial}`;
+      return become("printer", "print", [config, { client, id: 1 }]);
+    },
+    print: print as never,
+  },
+};
+
+export function pressChildren(node: number, config: PrinterConfig): readonly ChildSpec[] {
+  const start = ["gen_server", "start_link", [PRESS, null, { name: PRESS }]] as const;
+  const own: ChildSpec = { id: "printer", start: ["printer", "start_link", [config]] };
+  return node === PRESS_NODE ? [{ id: PRESS, start }, own] : [own];
+}
+
+export const PRESS_MODULES: readonly Module[] = [press, printer];

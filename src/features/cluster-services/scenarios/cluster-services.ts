@@ -1,0 +1,106 @@
+/**
+ * cluster-services: who is alive, who leads, and what runs where. Five nodes with a failure detector, membership (SWIM), a
+ * leader election and distributed supervision each; six jobs are described once to the cluster, which keeps one copy of
+ * each running somewhere.
+ *
+ * The script: n3 stops for a moment and is suspected, wrongly; then n4 and n5 are cut off, give up their copies when their
+ * leases end, and get them back after the cut. All the while one link repeats old messages.
+ */
+
+import { summaryIn } from "../../../analysis/catalog.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
+import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { ROOT } from "../../../engine/world/root.ts";
+import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import { readElectionOn, SERVICE_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
+import { CONSENSUS, consensusModule, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
+import {
+  detectorChild,
+  failureDetectorModule,
+  phiPolicy,
+} from "../../../platform/foundation/detectors/index.ts";
+import {
+  DISTRIBUTED_SUPERVISION_MODULES,
+  distributedSupervisionChild,
+  PLACEMENT,
+} from "../../../platform/foundation/distributed-supervision/index.ts";
+import {
+  type ElectionOptions,
+  electionChild,
+  electionModule,
+} from "../../../platform/foundation/election/index.ts";
+import { membershipChild, membershipModule } from "../../../platform/foundation/membership/index.ts";
+import { manifest } from "../manifest.ts";
+import { CLUSTER_JOB_MODULES, JOBS, jobDescriberChild } from "../model/cluster-jobs.ts";
+
+const MEMBERS = [0, 1, 2, 3, 4];
+const HEARTBEAT_US = 100_000;
+
+type Protocol = ElectionOptions["protocol"];
+
+const logServer: ChildSpec = {
+  id: CONSENSUS,
+  start: [
+    "gen_server",
+    "start_link",
+    [CONSENSUS, { machine: PLACEMENT, members: MEMBERS }, { name: CONSENSUS }],
+  ],
+};
+
+const servicesRoot = defineSupervisor("services_root", (_ctx, parameters: Parameters) => {
+  const leaseUs = Number(parameters["leaseMs"]) * 1_000;
+  return [
+    "ok",
+    [
+      { strategy: "one_for_one", intensity: 30, period: 10 },
+      [
+        detectorChild({ peers: MEMBERS, heartbeatUs: HEARTBEAT_US, policy: phiPolicy(HEARTBEAT_US) }),
+        membershipChild({ seeds: MEMBERS }),
+        electionChild({ protocol: parameters["election"] as Protocol, members: MEMBERS }),
+        logServer,
+        distributedSupervisionChild({ leaseUs, graceUs: leaseUs / 5, renewUs: leaseUs / 5 }),
+        jobDescriberChild(),
+      ],
+    ],
+  ];
+});
+
+export const clusterServices: Scenario = {
+  ...summaryIn(manifest, "cluster-services"),
+  nodes: MEMBERS.length,
+  link: { latencyUs: { kind: "shifted_exponential", shift: 2_000, mean: 3_000 }, minUs: 2_000, lossPpm: 0 },
+  schedulers: 2,
+  handlerCostUs: 20,
+  parameters: [
+    { name: "election", title: "Elections", initial: "terms", choices: ["terms", "bully"] },
+    {
+      name: "leaseMs",
+      title: "A node may run jobs for … ms after its last sign",
+      initial: 2_000,
+      min: 500,
+      max: 60_000,
+    },
+  ],
+  laterProcesses: JOBS,
+  resources: [],
+  checkers: [...SERVICE_CHECKERS, ...RAFT_CHECKERS, ...SUPERVISION_CHECKERS],
+  code: () => [
+    ...PLATFORM_MODULES,
+    ROOT,
+    servicesRoot,
+    failureDetectorModule,
+    membershipModule,
+    electionModule,
+    consensusModule,
+    ...DISTRIBUTED_SUPERVISION_MODULES,
+    ...CLUSTER_JOB_MODULES,
+  ],
+  election: readElectionOn,
+  boot: (_node, parameters) => ["root", "start", ["services_root", parameters]],
+  script: scriptOf(`
+    at 1 s: disturb n2-n5, copies 20 %, replay within 300 ms
+    at 4 s: pause n3 for 700 ms
+    at 8 s: cut off n4, n5 for 8 s
+  `),
+};

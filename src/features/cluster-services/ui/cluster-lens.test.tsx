@@ -1,0 +1,62 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { clusterFixture } from "../../../dev/testkit/assigns/cluster.ts";
+import type { LensProps } from "../../../web/lens.ts";
+import { Lens } from "./cluster-lens.tsx";
+
+afterEach(cleanup);
+
+function renderLens(over: Partial<LensProps<"cluster">> = {}) {
+  const props: LensProps<"cluster"> = {
+    assigns: clusterFixture(),
+    selection: null,
+    select: vi.fn(),
+    act: vi.fn(),
+    params: {},
+    setParams: vi.fn(),
+    drawTimeUs: () => 0,
+    playing: false,
+    theme: "light",
+    ...over,
+  };
+  render(<Lens {...props} />);
+  return props;
+}
+
+function cellsOf(row: string): readonly string[] {
+  const header = screen.getByRole("rowheader", { name: row });
+  return within(header.parentElement as HTMLElement)
+    .getAllByRole("cell")
+    .map((cell) => cell.textContent ?? "");
+}
+
+describe("the cluster lens", () => {
+  test("says who thinks what of whom, whom each follows, and what runs where", () => {
+    renderLens();
+    expect(cellsOf("n1 thinks")).toEqual(["itself", "alive", "suspect"]);
+    expect(cellsOf("follows")).toEqual(["itselfterm 4", "n1term 4", "nobodyasks"]);
+    expect(cellsOf("billing")).toEqual(["runs", "", ""]);
+    expect(cellsOf("mailer")).toEqual(["", "is to run", "stopping"]);
+    expect(cellsOf("cashier")).toEqual(["n1", "", "n3"]);
+    expect(screen.getByText("n1 and n2 doubt that n3 lives.")).toBeDefined();
+  });
+
+  test("selects a node by its name", () => {
+    const { select } = renderLens({ selection: "n2" });
+    expect(screen.getByRole("button", { name: "n2" }).getAttribute("aria-pressed")).toBe("true");
+    fireEvent.click(screen.getByRole("button", { name: "n3" }));
+    expect(select).toHaveBeenCalledWith("n3");
+  });
+
+  test("leaves out what a scenario does not have, and leads on when it has nothing of it", () => {
+    const assigns = clusterFixture();
+    renderLens({ assigns: { ...assigns, standing: { ...assigns.standing, jobs: null } } });
+    expect(screen.queryByText("What runs where")).toBeNull();
+    cleanup();
+    renderLens({ assigns: { ...assigns, hasServices: false } });
+    fireEvent.click(screen.getByRole("button", { name: "Open the cluster services" }));
+    expect(location.hash).toBe("#/run/cluster-services?lens=cluster");
+    location.hash = "";
+  });
+});

@@ -1,0 +1,65 @@
+/** What the nodes of a cluster share, each as it has it: names, turns at locks, counters. */
+
+import type { ServicesReading } from "../../../platform/foundation/checkers/index.ts";
+import type { ClusterSection, ClusterShare } from "./cluster-assigns.ts";
+
+export interface Sharer {
+  readonly name: string;
+  readonly services: ServicesReading;
+}
+
+/** The sections there is something to say in. `locks`: those that are known already; nobody may want one just now. */
+export function sectionsOf(sharers: readonly Sharer[], locks: Set<string>): readonly ClusterSection[] {
+  for (const { services } of sharers) for (const { name } of services.claims ?? []) locks.add(name);
+  const sections: readonly ClusterSection[] = [
+    { title: "Who has which name", hint: "as each node has it", rows: rowsOf(sharers, namesOf) },
+    {
+      title: "Whose turn it is",
+      hint: "a larger token is a later turn",
+      rows: rowsOf(sharers, turnsOf, locks),
+    },
+    {
+      title: "What has been counted",
+      hint: "as far as each node has heard",
+      rows: rowsOf(sharers, countsOf),
+    },
+  ];
+  return sections.filter(({ rows }) => rows.length > 0);
+}
+
+type Cells = readonly (readonly [row: string, cell: ClusterShare])[];
+
+/** One row per thing that any node knows of, by its name. */
+function rowsOf(
+  sharers: readonly Sharer[],
+  cellsOf: (services: ServicesReading) => Cells,
+  known: Iterable<string> = [],
+) {
+  const rows = new Map<string, Record<string, ClusterShare>>(Array.from(known, (row) => [row, {}]));
+  for (const { name, services } of sharers) {
+    for (const [row, cell] of cellsOf(services)) {
+      const cells = rows.get(row) ?? {};
+      cells[name] = cell;
+      rows.set(row, cells);
+    }
+  }
+  return Array.from(rows, ([id, cells]) => ({ id, cells })).sort((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+function namesOf({ names }: ServicesReading): Cells {
+  return (names ?? []).map(({ key, node, isOwn }) => [key, { text: `n${node + 1}`, isHere: isOwn }]);
+}
+
+function turnsOf({ claims }: ServicesReading): Cells {
+  return (claims ?? []).map(({ name, phase, token }) => {
+    const isHere = phase === "held";
+    return [
+      name,
+      { text: isHere ? `has it, ${token}` : phase === "ending" ? "gives back" : "waits", isHere },
+    ];
+  });
+}
+
+function countsOf({ counters }: ServicesReading): Cells {
+  return (counters ?? []).map(({ name, value }) => [name, { text: String(value), isHere: false }]);
+}

@@ -1,0 +1,60 @@
+/** How a cluster stands, in three sentences: who is alive, who leads, what runs. */
+
+import type { ClusterAssigns, ClusterJob, ClusterNode, ClusterOpinion } from "./cluster-assigns.ts";
+
+export function standingOf(
+  nodes: readonly ClusterNode[],
+  jobs: readonly ClusterJob[],
+): ClusterAssigns["standing"] {
+  return { alive: aliveText(nodes), leader: leaderText(nodes), jobs: jobsText(nodes, jobs) };
+}
+
+/** Nodes that are doubted by the same others are named together. */
+function aliveText(nodes: readonly ClusterNode[]): string | null {
+  if (nodes.every(({ opinions }) => Object.keys(opinions).length === 0)) return null;
+  const doubted = new Map<string, string[]>();
+  for (const { id, opinions } of nodes) {
+    const doubters = Object.keys(opinions).filter((by) => isDoubt(opinions[by]));
+    if (doubters.length > 0) doubted.set(listed(doubters), [...(doubted.get(listed(doubters)) ?? []), id]);
+  }
+  if (doubted.size === 0) return "Every node takes every other one for alive.";
+  const texts = Array.from(doubted, ([by, whom]) => {
+    return `${by} ${by.includes(" ") ? "doubt" : "doubts"} that ${listed(whom)} ${whom.length === 1 ? "lives" : "live"}`;
+  });
+  const isWrong = nodes.every(({ status }) => status === "up");
+  return `${texts.join("; ")}.${isWrong ? " All nodes are up." : ""}`;
+}
+
+function isDoubt(opinion: ClusterOpinion | undefined): boolean {
+  return opinion?.member === "suspect" || opinion?.member === "dead";
+}
+
+function leaderText(nodes: readonly ClusterNode[]): string | null {
+  const voters = nodes.filter(({ election, status }) => election !== null && status === "up");
+  if (nodes.every(({ election }) => election === null)) return null;
+  const leaders = voters.filter(({ id, election }) => election?.leader === id);
+  const lost = voters.filter(({ election }) => election?.leader === null).map(({ id }) => id);
+  const leading = leaders.map(({ id, election }) => `${id} leads term ${election?.term}`);
+  const first = leading.length === 0 ? "Nobody leads" : leading.join(", and ");
+  const rest = lost.length === 0 ? "" : `; ${listed(lost)} ${lost.length === 1 ? "knows" : "know"} no leader`;
+  return `${first}${rest}.`;
+}
+
+function jobsText(nodes: readonly ClusterNode[], jobs: readonly ClusterJob[]): string | null {
+  if (nodes.every(({ hasLease }) => hasLease === null)) return null;
+  if (jobs.length === 0) return "The cluster has been given no jobs yet.";
+  const running = jobs.filter(({ copies }) => Object.values(copies).includes("running")).length;
+  const without = nodes.filter(({ hasLease, status }) => hasLease === false && status === "up");
+  const names = without.map(({ id }) => id);
+  const idle =
+    names.length === 0
+      ? ""
+      : `; ${listed(names)} may run none: no majority has heard of ${names.length === 1 ? "it" : "them"}`;
+  return `${running} of ${jobs.length} jobs run${idle}.`;
+}
+
+/** "n1, n2 and n3". */
+function listed(names: readonly string[]): string {
+  const last = names.at(-1) ?? "";
+  return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} and ${last}`;
+}

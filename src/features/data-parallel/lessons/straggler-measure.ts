@@ -1,0 +1,35 @@
+/** What L12 measures: three trainings side by side, first with one slow worker, then with slowness by chance. */
+
+import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import { lineOf } from "../../../analysis/lessons/measure.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { ensure } from "../../../engine/base/index.ts";
+
+const SECOND_US = 1_000_000;
+const LEARNING_S = 8;
+const CHANCE_S = 20;
+export const WAYS = ["waits for all", "waits for seven", "waits for nobody"] as const;
+
+/** Mean loss over the seconds so far: how much of the time the model was how bad. */
+export function meanLoss(run: Run, way: string): number {
+  const losses = run.samples.flatMap(({ charts }) => charts["loss"]?.[way] ?? []);
+  return losses.reduce((sum, loss) => sum + loss, 0) / losses.length;
+}
+
+export function measureStraggler(open: OpenRun): Measured {
+  const run = open({ scenario: "straggler" });
+  run.advance(LEARNING_S * SECOND_US, Number.POSITIVE_INFINITY);
+  const [all, seven, nobody] = WAYS.map((way) => lineOf(run, "updates", way) / LEARNING_S);
+  const losses = WAYS.map((way) => meanLoss(run, way));
+  const best = WAYS[losses.indexOf(Math.min(...losses))];
+  const chance = open({ scenario: "straggler", parameters: { slowWorkers: 0, slowPerMille: 50 } });
+  chance.advance(CHANCE_S * SECOND_US, Number.POSITIVE_INFINITY);
+  return {
+    all: ensure(all, "one waits for all"),
+    seven: ensure(seven, "one waits for seven"),
+    nobody: ensure(nobody, "one waits for nobody"),
+    best: ensure(best, "one of them has learnt most").replaceAll(" ", "-"),
+    staleness: lineOf(run, "staleness", "waits for nobody"),
+    step: (CHANCE_S * 1_000) / lineOf(chance, "updates", "waits for all"),
+  };
+}

@@ -1,0 +1,35 @@
+/** What L15 measures: one minute of tests, and how often few of them mislead. */
+
+import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import { lineOf } from "../../../analysis/lessons/measure.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { ensure } from "../../../engine/base/index.ts";
+
+export const MINUTE_US = 60_000_000;
+const TOLD = "is told";
+const SLOWER = "is told, slower service";
+
+/** Per cent of the seconds in which the slower service looks as quick as the other or quicker. */
+export function misledBy(run: Run, chart: "ten" | "two-hundred"): number {
+  const looks = run.samples.flatMap(({ charts }) => {
+    const before = charts[chart]?.[TOLD];
+    const after = charts[chart]?.[SLOWER];
+    return before === undefined || after === undefined ? [] : [after <= before];
+  });
+  return (100 * looks.filter((isMisled) => isMisled).length) / looks.length;
+}
+
+export function measureTrueTests(open: OpenRun): Measured {
+  const run = open({ scenario: "true-tests" });
+  run.advance(MINUTE_US, Number.POSITIVE_INFINITY);
+  const longer = open({ scenario: "true-tests", parameters: { sleepMs: 200 } });
+  longer.advance(MINUTE_US, Number.POSITIVE_INFINITY);
+  return {
+    failed: lineOf(run, "failed", "sleeps"),
+    told: ensure(lineOf(run, "two-hundred", TOLD), "there were enough tests"),
+    longer: lineOf(longer, "two-hundred", "sleeps"),
+    ten: misledBy(run, "ten"),
+    many: misledBy(run, "two-hundred"),
+    left: lineOf(run, "left", "leaves things behind"),
+  };
+}

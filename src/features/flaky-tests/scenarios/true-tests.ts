@@ -1,0 +1,196 @@
+/**
+ * true-tests: one test, over and over. It starts a service, waits until that is ready, and looks whether it is. On n1 the test sleeps and
+ * hopes; on n2 it waits to be told; on n3 too, but the service has become slower; on n4 the test forgets to stop what it has
+ * started. Which of them tells the truth?
+ */
+
+import { summaryIn } from "../../../analysis/catalog.ts";
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  type Node,
+  type Pid,
+  receiveWithin,
+} from "../../../engine/kernel/index.ts";
+import { sampleDurationUs } from "../../../engine/numeric/index.ts";
+import {
+  type ChildSpec,
+  call,
+  defineServer,
+  defineSupervisor,
+  noreply,
+  PLATFORM_MODULES,
+  reply,
+  serverStateOf,
+  started,
+  startLink,
+  stopServer,
+} from "../../../engine/otp/index.ts";
+import { intensityKept, permanentChildrenRun } from "../../../engine/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../engine/world/root.ts";
+import type { Scenario, ScenarioChart } from "../../../engine/world/scenario.ts";
+import { manifest } from "../manifest.ts";
+
+const WAYS = ["sleeps", "is told", "is told, slower service", "leaves things behind"] as const;
+
+const TESTER = "tester";
+const MS_US = 1_000;
+const PAUSE_US = 5 * MS_US;
+const PATIENCE_US = 5_000_000;
+/** Half of all starts are ready by then; a few take several times as long. */
+const READY = { kind: "lognormal", median: 20 * MS_US, sigma: 0.6 } as const;
+const FEW = 10;
+const MANY = 200;
+
+type Plan = {
+  /** Null: the test waits to be told. */
+  readonly sleepUs: number | null;
+  /** How many times as long the service takes. */
+  readonly slowness: number;
+  readonly cleansUp: boolean;
+};
+
+type Tester = {
+  readonly plan: Plan;
+  readonly tests: number;
+  readonly failed: number;
+  readonly left: number;
+  /** How long the newest tests took, in µs. */
+  readonly tookUs: readonly number[];
+};
+
+/** Is there at once and ready later, as services are that have to fetch something first. Tells its starter. */
+const service = defineServer<boolean>("slow_starter", {
+  init(ctx: Context, slowness: number) {
+    const us = sampleDurationUs(READY, { nextUint32: () => ctx.draw("ready") });
+    ctx.sendAfter(Math.round(us * slowness), ctx.self, "fetched");
+    return started(false);
+  },
+  handleInfo(ctx, message, isReady) {
+    if (message !== "fetched") return noreply(isReady);
+    const starter = ctx.parent();
+    if (starter !== undefined) ctx.send(starter, ["ready", ctx.self]);
+    return noreply(true);
+  },
+  handleCall: (_ctx, _request, _from, isReady) => reply(isReady, isReady),
+});
+
+const tester = defineServer<Tester>(TESTER, {
+  init(ctx, plan: Plan) {
+    ctx.sendAfter(PAUSE_US, ctx.self, "test");
+    return started({ plan, tests: 0, failed: 0, left: 0, tookUs: [] });
+  },
+  *handleInfo(ctx, message, state) {
+    // News of a service comes too late for a test that has slept and looked.
+    if (message !== "test") return noreply(state);
+    const { plan, tests, failed, left, tookUs } = state;
+    const sinceUs = ctx.now();
+    const hasPassed = yield* test(ctx, plan);
+    const took = [...tookUs.slice(1 - MANY), ctx.now() - sinceUs];
+    ctx.sendAfter(PAUSE_US, ctx.self, "test");
+    return noreply({
+      plan,
+      tests: tests + 1,
+      failed: failed + (hasPassed ? 0 : 1),
+      left: left + (plan.cleansUp ? 0 : 1),
+      tookUs: took,
+    });
+  },
+});
+
+function* test(ctx: Context, { sleepUs, slowness, cleansUp }: Plan): Blocking<boolean> {
+  const begun = yield* startLink(ctx, "slow_starter", slowness);
+  if (!isTagged(begun, "ok")) return false;
+  const pid = begun[1] as Pid;
+  if (sleepUs === null)
+    yield* receiveWithin(PATIENCE_US, (news) => isTagged(news, "ready") && news[1] === pid);
+  else yield* receiveWithin(sleepUs, () => false);
+  const isReady = yield* call(ctx, pid, "is_ready");
+  if (cleansUp) yield* stopServer(ctx, pid);
+  return isReady === true;
+}
+
+const testsRoot = defineSupervisor("tests_root", (_ctx, plan: Plan) => {
+  const start: ChildSpec["start"] = ["gen_server", "start_link", [TESTER, plan, { name: TESTER }]];
+  return ["ok", [{ strategy: "one_for_one" }, [{ id: TESTER, start }]]];
+});
+
+/** One figure of each way to test, as soon as all have one: so a way has one colour in all charts. */
+function eachWay(pick: (state: Tester) => number | undefined): ScenarioChart["read"] {
+  return (nodes) => {
+    const values = nodes.map((node) => {
+      const state = testerOf(node);
+      return state === undefined || state.tests === 0 ? undefined : pick(state);
+    });
+    if (values.includes(undefined)) return {};
+    return Object.fromEntries(WAYS.map((way, node) => [way, values[node] as number]));
+  };
+}
+
+function testerOf(node: Node): Tester | undefined {
+  const pid = node.names.get(TESTER);
+  const process = pid === undefined ? undefined : node.find(pid);
+  const server = process === undefined ? undefined : serverStateOf(process);
+  return server?.module === TESTER ? (server.state as unknown as Tester) : undefined;
+}
+
+/** Mean time of so many tests in ms; undefined before there were as many. */
+function meanOfLast(count: number): (state: Tester) => number | undefined {
+  return ({ tookUs }) =>
+    tookUs.length < count ? undefined : tookUs.slice(-count).reduce((sum, us) => sum + us, 0) / count / MS_US;
+}
+
+const CHARTS: readonly ScenarioChart[] = [
+  {
+    id: "failed",
+    title: "Tests that failed, though nothing is wrong",
+    unit: "%",
+    kind: "level",
+    read: eachWay(({ tests, failed }) => (100 * failed) / tests),
+  },
+  {
+    id: "ten",
+    title: `Time of a test, mean of ${FEW}`,
+    unit: "ms",
+    kind: "level",
+    read: eachWay(meanOfLast(FEW)),
+  },
+  {
+    id: "two-hundred",
+    title: `Time of a test, mean of ${MANY}`,
+    unit: "ms",
+    kind: "level",
+    read: eachWay(meanOfLast(MANY)),
+  },
+  { id: "left", title: "Processes left behind", unit: "", kind: "level", read: eachWay(({ left }) => left) },
+];
+
+const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, testsRoot, tester, service];
+
+export const trueTests: Scenario = {
+  ...summaryIn(manifest, "true-tests"),
+  nodes: WAYS.length,
+  link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
+  schedulers: 4,
+  handlerCostUs: 20,
+  parameters: [
+    { name: "sleepMs", title: "The test on n1 sleeps … ms", initial: 50, min: 0, max: 2_000 },
+    { name: "slowerPercent", title: "The service on n3 is slower by … %", initial: 20, min: 0, max: 500 },
+  ],
+  resources: [],
+  charts: CHARTS,
+  // Not that every process has a supervisor: a test starts what it tests by itself.
+  checkers: [permanentChildrenRun, intensityKept],
+  code: () => MODULES,
+  boot(node, { sleepMs, slowerPercent }) {
+    const way = WAYS[node];
+    const plan: Plan = {
+      sleepUs: way === "sleeps" ? Number(sleepMs) * MS_US : null,
+      slowness: way === "is told, slower service" ? 1 + Number(slowerPercent) / 100 : 1,
+      cleansUp: way !== "leaves things behind",
+    };
+    return ["root", "start", ["tests_root", plan]];
+  },
+};

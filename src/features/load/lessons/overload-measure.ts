@@ -1,0 +1,30 @@
+/** What L5 measures: four servers after a minute of the same overload. */
+
+import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import { quantileOfHistogram } from "../../../engine/numeric/index.ts";
+import { laneOf } from "./bottleneck-measure.ts";
+
+const MINUTE_US = 60_000_000;
+const SECOND_US = 1_000_000;
+const US_PER_MS = 1_000;
+
+export const SERVERS = ["keep_all", "drop_newest", "drop_oldest", "hold_source"] as const;
+
+export function measureOverload(open: OpenRun): Measured {
+  const run = open({ scenario: "overload" });
+  run.advance(MINUTE_US, Number.POSITIVE_INFINITY);
+  const lanes = SERVERS.map((name) => laneOf(run, name));
+  const [keepAll, dropNewest, , holdSource] = lanes as [
+    (typeof lanes)[number],
+    (typeof lanes)[number],
+    (typeof lanes)[number],
+    (typeof lanes)[number],
+  ];
+  return {
+    losers: lanes.flatMap(({ plan, lost }) => (lost > 0 ? [plan.name] : [])),
+    loss: (100 * dropNewest.lost) / (dropNewest.lost + dropNewest.served),
+    backlog: (keepAll.waiting * keepAll.plan.serviceUs) / SECOND_US,
+    bounded: quantileOfHistogram(dropNewest.waits, 0.99) / US_PER_MS,
+    held: (holdSource.sent * SECOND_US) / MINUTE_US,
+  };
+}

@@ -1,0 +1,16 @@
+/** Where lanes note what happened: a public table, so that observers and both ends of a lane find it. */
+
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import type { Lane } from "./lane.ts";
+
+/** Name of the public table, one row per lane. */
+export const LANES = "load_lanes";
+
+export function readLane(ctx: Context, name: string): Lane | undefined {
+  return ctx.tableExists(LANES) ? (ctx.tableGet(LANES, name) as Lane | undefined) : undefined;
+}
+
+/** Nothing is noted while the owner of the table is away: measuring never breaks the measured. */
+export function writeLane(ctx: Context, lane: Lane): void {
+  if (ctx.tableExists(LANES)) ctx.tablePut(LANES, lane.plan.name, lane as unknown as Term);
+}

@@ -1,0 +1,80 @@
+/**
+ * The ledger: a server that keeps the book of a market. A round is booked with all its payments and allowances, or not at all.
+ *
+ * The book is on disk before the answer leaves, in two copies, so that it outlives the process and the node. With it stands
+ * the receipt of the newest round: an auctioneer that has crashed between booking and telling finds there what to tell.
+ */
+
+import type { Context, Process } from "../../../engine/kernel/index.ts";
+import { getDoubleWritten, putDoubleWritten } from "../../../engine/kernel/index.ts";
+import { type CallResult, defineServer, reply, serverStateOf, started } from "../../../engine/otp/index.ts";
+import { TREASURY, transfersOf } from "./allowance.ts";
+import { type Accounts, type Book, openBook, type Posting, post } from "./book.ts";
+import { BOOKS_AGAIN, LOSES_PAYMENTS } from "./defects.ts";
+import { LEDGER } from "./names.ts";
+
+export type RoundAward = { readonly agent: string; readonly units: number; readonly payment: number };
+
+export type Receipt = { readonly round: number; readonly awards: readonly RoundAward[] };
+
+export type LedgerPlan = {
+  readonly accounts: Accounts;
+  /** Credits every agent gets with each round. */
+  readonly allowance: number;
+};
+
+export type LedgerState = { readonly book: Book; readonly receipt: Receipt | null };
+
+/** `["settle", receipt, untilUs]`: to be booked until then; `["recall"]`: what stands in the book. */
+export type LedgerRequest = readonly ["settle", receipt: Receipt, untilUs: number] | readonly ["recall"];
+
+/** What stands in the book; to `settle` also why a round was not booked. */
+export type Booked = { readonly accounts: Accounts; readonly receipt: Receipt | null };
+export type Settled = Booked | { readonly refused: string };
+
+type Kept = LedgerState & { readonly allowance: number };
+
+export const ledgerModule = defineServer<Kept>(LEDGER, {
+  init(ctx, { accounts, allowance }: LedgerPlan) {
+    const saved = getDoubleWritten(ctx, LEDGER) as LedgerState | undefined;
+    const { book, receipt } = saved ?? { book: openBook(accounts), receipt: null };
+    return started({ book, receipt, allowance });
+  },
+  handleCall(ctx, request: LedgerRequest, _from, state) {
+    if (request[0] === "settle") return settle(ctx, state, request[1], request[2]);
+    return reply(standing(state), state);
+  },
+});
+
+function settle(ctx: Context, state: Kept, receipt: Receipt, untilUs: number): CallResult<Kept> {
+  const { book, allowance } = state;
+  const isAgain = receipt.round === book.postedId;
+  if (isAgain && !ctx.hasDefect(BOOKS_AGAIN)) return reply(standing(state), state);
+  if (ctx.now() > untilUs) return reply({ refused: "too_late" }, state);
+  const posting = postingOf(receipt, book.accounts, allowance);
+  const booked = post(isAgain ? { ...book, postedId: 0 } : book, posting);
+  if (!booked.ok) return reply({ refused: booked.error }, state);
+  const next = ctx.hasDefect(LOSES_PAYMENTS) ? withoutPayments(booked.value, receipt) : booked.value;
+  putDoubleWritten(ctx, LEDGER, { book: next, receipt });
+  return reply({ accounts: next.accounts, receipt }, { book: next, receipt, allowance });
+}
+
+function standing({ book, receipt }: Kept): Booked {
+  return { accounts: book.accounts, receipt };
+}
+
+function postingOf({ round, awards }: Receipt, accounts: Accounts, allowance: number): Posting {
+  const payments = awards.map(({ agent, payment }) => ({ agent, credits: payment }));
+  return { id: round, transfers: transfersOf(accounts, payments, allowance) };
+}
+
+function withoutPayments({ accounts, postedId }: Book, { awards }: Receipt): Book {
+  const lost = awards.reduce((sum, { payment }) => sum + payment, 0);
+  return { postedId, accounts: { ...accounts, [TREASURY]: (accounts[TREASURY] ?? 0) - lost } };
+}
+
+/** What stands in the book, read without asking the server. */
+export function readLedger(process: Process): LedgerState | undefined {
+  const server = serverStateOf(process);
+  return server?.module === LEDGER ? (server.state as unknown as LedgerState) : undefined;
+}

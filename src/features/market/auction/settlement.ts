@@ -1,0 +1,55 @@
+/**
+ * How a round is settled: cleared, booked by the ledger, and told.
+ *
+ * Invariant: what is told is what stands in the book. The ledger may be asked more than once, and books a round once.
+ */
+
+import type { Blocking, Context } from "../../../engine/kernel/index.ts";
+import { tryCall } from "../../../engine/otp/index.ts";
+import type { Accounts } from "./book.ts";
+import { CHARGES_WANTED, OVERSELLS } from "./defects.ts";
+import type { Receipt, Settled } from "./ledger.ts";
+import { LEDGER } from "./names.ts";
+import { type ClosedRound, closeRound, type Lot, type OpenRound } from "./round.ts";
+import { LEDGER_PATIENCE_US, LEDGER_QUESTIONS, VALID_US } from "./timetable.ts";
+
+/** An agent and the node it runs on. */
+export type Seat = { readonly name: string; readonly node: number };
+
+/** Who gets what and pays what, unless the auctioneer has a planted defect. */
+export function clear(ctx: Context, open: OpenRound, lot: Lot, accounts: Accounts): ClosedRound {
+  const { supply, reserve } = lot;
+  const counted = ctx.hasDefect(OVERSELLS) ? supply + 1 : supply;
+  const closed = closeRound(open, { supply: counted, reserve }, accounts);
+  const { price, demands } = closed;
+  const awards =
+    ctx.hasDefect(CHARGES_WANTED) && price !== null
+      ? closed.awards.map(({ units }, i) => ({
+          units,
+          payment: units === 0 ? 0 : price * (demands[i]?.length ?? 0),
+        }))
+      : closed.awards;
+  return { ...closed, supply, awards };
+}
+
+/** What stands in the book after it, or why the round is void. */
+export function* settle(ctx: Context, { round, bidders, awards }: ClosedRound): Blocking<Settled> {
+  const receipt: Receipt = {
+    round,
+    awards: awards.map(({ units, payment }, i) => ({ agent: bidders[i] as string, units, payment })),
+  };
+  const untilUs = ctx.now() + VALID_US;
+  for (let asked = 0; asked < LEDGER_QUESTIONS; asked++) {
+    const answer = yield* tryCall(ctx, LEDGER, ["settle", receipt, untilUs], LEDGER_PATIENCE_US);
+    if (answer.ok) return answer.value as Settled;
+  }
+  return { refused: "no_answer" };
+}
+
+/** Tells everybody who has bid what it has won, and what it has paid for it. */
+export function tell(ctx: Context, seats: readonly Seat[], { round, awards }: Receipt): void {
+  for (const { agent, units, payment } of awards) {
+    const seat = seats.find(({ name }) => name === agent);
+    if (seat !== undefined) ctx.cast(seat, ["result", round, units, payment]);
+  }
+}

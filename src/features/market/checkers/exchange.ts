@@ -1,0 +1,99 @@
+/** M5–M8: an exchange neither makes nor loses anything, carries each letter out once, and serves the best and the first. */
+
+import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
+import { serverRule, serviceChanges, serviceChecker } from "../../../platform/foundation/checkers/index.ts";
+import { totalOf } from "../auction/index.ts";
+import {
+  type Clearing,
+  type EngineState,
+  hasPriority,
+  MATCHING_ENGINE,
+  readEngine,
+} from "../exchange/index.ts";
+
+const engines = serviceChanges(MATCHING_ENGINE, readEngine);
+
+/** Also from one engine to the next: what it holds outlives its process. */
+const conserved = serviceChecker<EngineState>(
+  {
+    id: "exchange_conserved",
+    title: "Credits and units change hands, are never made or lost, and nobody is overdrawn.",
+    source: "Double-entry bookkeeping; delivery versus payment",
+  },
+  engines,
+  () => {
+    const totals = new Cell<string | undefined>(undefined);
+    return {
+      memory: [totals],
+      inspect({ after }) {
+        if (after === undefined) return undefined;
+        const { credits, units } = after.clearing;
+        const now = `${totalOf(credits.accounts)} credits and ${totalOf(units.accounts)} units`;
+        const before = totals.value;
+        totals.value = now;
+        if (before !== undefined && now !== before) return `there were ${before}, now there are ${now}`;
+        const balances = [...Object.entries(credits.accounts), ...Object.entries(units.accounts)];
+        const overdrawn = balances.find(([, balance]) => balance < 0);
+        return overdrawn === undefined ? undefined : `${overdrawn[0]} has ${overdrawn[1]}`;
+      },
+    };
+  },
+);
+
+/** A rule about what one letter has changed. */
+function letterRule(
+  description: Pick<Checker, "id" | "title" | "source">,
+  problemWith: (before: Clearing, after: Clearing) => string | undefined,
+): Checker {
+  return serverRule<EngineState>(description, engines, (before, after) =>
+    before.clearing === after.clearing ? undefined : problemWith(before.clearing, after.clearing),
+  );
+}
+
+const onceOnly = letterRule(
+  {
+    id: "exchange_letter_once",
+    title: "A letter is carried out once, however often it is sent.",
+    source: "Idempotent receiver (Hohpe and Woolf 2003)",
+  },
+  ({ letters: before }, { letters: after, orderId }) =>
+    totalOf(after) > totalOf(before) ? undefined : `order ${orderId} comes from a letter that had its turn`,
+);
+
+const notCrossed = letterRule(
+  {
+    id: "exchange_not_crossed",
+    title: "Who offers what is asked is served: the highest bid stays below the lowest ask.",
+    source: "Continuous double auction",
+  },
+  (_, { book: { bids, asks } }) => {
+    const bid = Math.max(...bids.map(({ price }) => price));
+    const ask = Math.min(...asks.map(({ price }) => price));
+    return bid < ask ? undefined : `somebody offers ${bid} and somebody asks ${ask}, and both wait`;
+  },
+);
+
+const priority = letterRule(
+  {
+    id: "exchange_priority",
+    title: "The best price is served first, and at one price whoever came first.",
+    source: "Price–time priority",
+  },
+  (before, after) => {
+    const waited = [...before.book.bids, ...before.book.asks];
+    const waits = [...after.book.bids, ...after.book.asks];
+    for (const { id, waitingId } of after.tape) {
+      const served =
+        id > before.credits.postedId ? waited.find((order) => order.id === waitingId) : undefined;
+      if (served === undefined) continue;
+      const passed = waits.find(
+        (order) => order.side === served.side && order.id !== served.id && hasPriority(order, served),
+      );
+      if (passed !== undefined) return `trade ${id} served order ${served.id} before order ${passed.id}`;
+    }
+    return undefined;
+  },
+);
+
+export const EXCHANGE_CHECKERS: readonly Checker[] = [conserved, onceOnly, notCrossed, priority];

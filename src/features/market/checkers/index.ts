@@ -1,0 +1,106 @@
+/** M1–M4: a market neither makes nor loses money, and sells what there is, to those who wanted it at that price. */
+
+import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
+import { serverRule, serviceChanges, serviceChecker } from "../../../platform/foundation/checkers/index.ts";
+import {
+  AUCTIONEER,
+  type AuctioneerState,
+  type ClosedRound,
+  isPackageRule,
+  LEDGER,
+  type LedgerState,
+  placesOf,
+  readAuctioneer,
+  readLedger,
+  totalOf,
+  unitsWon,
+  worthOf,
+} from "../auction/index.ts";
+
+const ledgers = serviceChanges(LEDGER, readLedger);
+const auctioneers = serviceChanges(AUCTIONEER, readAuctioneer);
+
+/** Also from one ledger to the next: the book outlives its process. */
+const moneyConserved = serviceChecker<LedgerState>(
+  {
+    id: "market_money_conserved",
+    title: "Credits are moved, never made or lost, and no account is overdrawn.",
+    source: "Double-entry bookkeeping",
+  },
+  ledgers,
+  () => {
+    const total = new Cell<number | undefined>(undefined);
+    return {
+      memory: [total],
+      inspect({ after }) {
+        if (after === undefined) return undefined;
+        const { accounts } = after.book;
+        const [now, before] = [totalOf(accounts), total.value];
+        total.value = now;
+        if (before !== undefined && now !== before)
+          return `there were ${before} credits, now there are ${now}`;
+        const overdrawn = Object.entries(accounts).find(([, balance]) => balance < 0);
+        return overdrawn === undefined ? undefined : `${overdrawn[0]} has ${overdrawn[1]} credits`;
+      },
+    };
+  },
+);
+
+const bookedOnce = serverRule<LedgerState>(
+  {
+    id: "market_booked_once",
+    title: "A round is booked once, however often it is sent.",
+    source: "Idempotent receiver (Hohpe and Woolf 2003)",
+  },
+  ledgers,
+  ({ book: before }, { book: after }) =>
+    after.accounts !== before.accounts && after.postedId <= before.postedId
+      ? `round ${after.postedId} was booked when round ${before.postedId} had been`
+      : undefined,
+);
+
+/** A rule about each round that was booked, looked at once when it is over. */
+function roundRule(
+  description: Pick<Checker, "id" | "title" | "source">,
+  problemWith: (round: ClosedRound) => string | undefined,
+): Checker {
+  return serverRule<AuctioneerState>(description, auctioneers, (before, { closed }) =>
+    closed === before.closed || closed === null || closed.voidReason !== null
+      ? undefined
+      : problemWith(closed),
+  );
+}
+
+const unitsSold = roundRule(
+  {
+    id: "market_units_exist",
+    title: "No more units are sold than there are, and none twice.",
+    source: "Feasible allocation",
+  },
+  (closed) => {
+    const { round, rule, supply, awards } = closed;
+    const sold = unitsWon(closed).reduce((sum, units) => sum + units, 0);
+    if (sold > supply) return `round ${round} sold ${sold} of ${supply} units`;
+    const places = isPackageRule(rule) ? awards.flatMap(({ units }) => placesOf(units)) : [];
+    const twice = places.find((place, i) => places.indexOf(place) !== i);
+    return twice === undefined ? undefined : `round ${round} sold hour ${twice + 1} twice`;
+  },
+);
+
+const nobodyOverpays = roundRule(
+  {
+    id: "market_bids_are_limits",
+    title: "Nobody pays more than it has bid for what it gets.",
+    source: "Individual rationality",
+  },
+  ({ round, bidders, demands, awards }) => {
+    const at = awards.findIndex(({ units, payment }, i) => payment > worthOf(demands[i] ?? [], units));
+    const award = awards[at];
+    if (award === undefined) return undefined;
+    const worth = worthOf(demands[at] ?? [], award.units);
+    return `in round ${round} ${bidders[at]} pays ${award.payment} for what it has bid ${worth}`;
+  },
+);
+
+export const MARKET_CHECKERS: readonly Checker[] = [moneyConserved, bookedOnce, unitsSold, nobodyOverpays];

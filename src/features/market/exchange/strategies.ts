@@ -1,0 +1,68 @@
+/**
+ * How traders find a price. Nobody may ever agree to a loss; beyond that the two differ as much as can be.
+ *
+ * - `zero_intelligence`: any price that is no loss, drawn at random (ZI-C: Gode and Sunder 1993, "Allocative Efficiency of
+ *   Markets with Zero-Intelligence Traders").
+ * - `zip`: hopes for a price, and shifts that hope towards what it hears others bid, ask and trade at (after Cliff and Bruten
+ *   1997, "Zero is Not Enough"; here the hope itself moves, not a margin on the limit).
+ */
+
+import type { Context } from "../../../engine/kernel/index.ts";
+import { VALUE_MAX } from "../auction/index.ts";
+import type { Shout } from "./messages.ts";
+import type { Side } from "./order-book.ts";
+
+export const STRATEGIES = ["zero_intelligence", "zip"] as const;
+
+export type Strategy = (typeof STRATEGIES)[number];
+
+/** The price hoped for when buying, and when selling. */
+export type Hopes = { readonly buy: number; readonly sell: number };
+
+export const FIRST_HOPES: Hopes = { buy: VALUE_MAX / 4, sell: (3 * VALUE_MAX) / 4 };
+
+/** The part of the way to what it has heard that a hope goes at once. */
+const LEARNING_RATE = 0.3;
+const CONCESSION_RATE = 0.15;
+/** It aims so many credits, at most, beyond what it has heard. */
+const BEYOND = 3;
+
+/** To buy or to sell, and the worst price that is no loss. */
+export type Intent = { readonly side: Side; readonly limit: number };
+
+/** In whole credits. */
+export function priceOf(ctx: Context, strategy: Strategy, { side, limit }: Intent, hopes: Hopes): number {
+  if (strategy === "zero_intelligence") {
+    const [low, high] = side === "buy" ? [1, limit] : [limit, VALUE_MAX];
+    return ctx.drawBetween("random price", low, high);
+  }
+  const hoped = Math.max(1, Math.round(hopes[side]));
+  return side === "buy" ? Math.min(limit, hoped) : Math.max(limit, hoped);
+}
+
+/** After a shout: greedier where more could be had, more modest where others get ahead. */
+export function learn(hopes: Hopes, { side, price, isTaken }: Shout, beyond: number): Hopes {
+  const up = (hope: number) => hope + LEARNING_RATE * (price + beyond - hope);
+  const down = (hope: number) => hope + LEARNING_RATE * (price - beyond - hope);
+  const { buy, sell } = hopes;
+  if (isTaken)
+    return {
+      buy: buy >= price ? down(buy) : side === "sell" ? up(buy) : buy,
+      sell: sell <= price ? up(sell) : side === "buy" ? down(sell) : sell,
+    };
+  if (side === "buy") return buy <= price ? { buy: up(buy), sell } : hopes;
+  return sell >= price ? { buy, sell: down(sell) } : hopes;
+}
+
+/** While nobody takes its order, a trader comes a part of the way towards what is offered; to its own limit where nothing is. */
+export function concede(hopes: Hopes, { side, limit }: Intent, offered: number | null): Hopes {
+  const hope = hopes[side];
+  const next = hope + CONCESSION_RATE * ((offered ?? limit) - hope);
+  return side === "buy"
+    ? { buy: Math.max(hope, next), sell: hopes.sell }
+    : { buy: hopes.buy, sell: Math.min(hope, next) };
+}
+
+export function drawBeyond(ctx: Context): number {
+  return ctx.drawBetween("beyond", 0, BEYOND);
+}

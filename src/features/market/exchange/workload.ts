@@ -1,0 +1,45 @@
+/**
+ * What a trader needs its units for. In each period it has other jobs, each worth some credits to it and taking one unit, and
+ * with them the value of what it holds changes: what was scarce to it yesterday may be spare today. Units are kept from
+ * period to period.
+ */
+
+import type { Context } from "../../../engine/kernel/index.ts";
+import { type Demand, drawJobs, worthOf } from "../auction/index.ts";
+import type { Account } from "./messages.ts";
+
+export const PERIOD_US = 15_000_000;
+
+/** How much a job is worth in the periods, in turn, in per cent: busy and quiet ones. */
+const BUSY_PERCENT = [60, 100, 40, 80] as const;
+
+export type Workload = {
+  readonly period: number;
+  /** What they are worth, the best first. */
+  readonly jobs: Demand;
+  /** What the trader had when they came. */
+  readonly units: number;
+  readonly credits: number;
+};
+
+export function periodAt(nowUs: number): number {
+  return Math.floor(nowUs / PERIOD_US);
+}
+
+export function drawWorkload(ctx: Context, name: string, { units, credits }: Account): Workload {
+  const period = periodAt(ctx.now());
+  const percent = BUSY_PERCENT[period % BUSY_PERCENT.length] ?? 100;
+  const jobs = drawJobs(ctx, name).map((value) => Math.max(1, Math.round((value * percent) / 100)));
+  return { period, jobs, units, credits };
+}
+
+/** Credits a trader is better off for having traded: by what its units can run now and could before, and by its account. */
+export function gainOf(workload: Workload, { units, credits }: Pick<Account, "units" | "credits">): number {
+  const { jobs } = workload;
+  return worthOf(jobs, units) - worthOf(jobs, workload.units) + credits - workload.credits;
+}
+
+/** Units it would like to hold if each cost so much. */
+export function demandAt(jobs: Demand, price: number): number {
+  return jobs.filter((value) => value >= price).length;
+}

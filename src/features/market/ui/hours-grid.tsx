@@ -1,0 +1,54 @@
+/** Who got which hours of the night. Filled: its training runs. Only an edge: an hour is missing, and it has paid for nothing. */
+import type { HoursRow } from "../view/market-assigns.ts";
+
+const HOURS = [0, 1, 2, 3, 4, 5, 6, 7];
+
+export interface HoursGridProps {
+  readonly hours: readonly HoursRow[];
+  readonly order: readonly string[];
+}
+
+export function HoursGrid({ hours, order }: HoursGridProps) {
+  return (
+    <figure className="chart market-hours" aria-label="Who got which hours">
+      <figcaption className="chart-head">
+        <h3 className="chart-title">Who got which hours</h3>
+        <span className="chart-hint">
+          Filled: a training that runs. Only an edge: an hour is missing, and the others were paid for
+          nothing.
+        </span>
+      </figcaption>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Hour</th>
+            {HOURS.map((hour) => (
+              <th scope="col" key={hour}>
+                {hour + 1}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {order.map((name, index) => {
+            const { places = [], isWhole = false } = hours.find(({ agent }) => agent === name) ?? {};
+            return (
+              <tr key={name} style={{ color: `var(--series-${index + 1})` }}>
+                <th scope="row">{name}</th>
+                {HOURS.map((hour) => (
+                  <td key={hour}>
+                    {places.includes(hour) ? (
+                      <span data-whole={isWhole}>
+                        <span className="visually-hidden">{isWhole ? "runs" : "for nothing"}</span>
+                      </span>
+                    ) : null}
+                  </td>
+                ))}
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </figure>
+  );
+}

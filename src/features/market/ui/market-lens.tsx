@@ -1,0 +1,138 @@
+/**
+ * Market: what is sold in rounds, by which rule, who got what, and how good that was; or an exchange that never closes. Rules can
+ * be changed, and agents made to lie or to guess, while the run goes on.
+ */
+import { useMemo } from "react";
+import type { MetricSeries } from "../../../host/assigns/views.ts";
+import { ChartGroup } from "../../../web/charts/chart-group.tsx";
+import { useThrottled } from "../../../web/charts/use-throttled.ts";
+import type { LensProps } from "../../../web/lens.ts";
+import { SeriesChart } from "../../../web/pages/telemetry/series-chart.tsx";
+import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import type { MarketAssigns, MarketPath } from "../view/market-assigns.ts";
+import { AgentTable } from "./agent-table.tsx";
+import { DemandCurve } from "./demand-curve.tsx";
+import { ExchangePanels } from "./exchange-panels.tsx";
+import { HoursGrid } from "./hours-grid.tsx";
+import { percentText, roundSentence, ruleWords } from "./market-words.ts";
+import "../../../web/charts/chart.css";
+import "./market.css";
+
+export function Lens({ assigns, selection, select, act }: LensProps<"market">) {
+  const market = useThrottled(assigns);
+  const { rule, round, order } = market;
+  if (market.exchange !== null)
+    return (
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
+      <section className="market-lens" aria-label="Market" tabIndex={0}>
+        <ExchangePanels exchange={market.exchange} selection={selection} select={select} act={act}>
+          <Curves market={market} />
+        </ExchangePanels>
+      </section>
+    );
+  if (rule === null) return <NoMarket />;
+  const agents = order.flatMap((name) => market.agents[name] ?? []);
+  const chosen = agents.find(({ pid }) => pid !== null && pid === selection)?.name ?? null;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
+    <section className="market-lens" aria-label="Market" tabIndex={0}>
+      <header className="market-head">
+        <label>
+          Rule
+          <select
+            value={rule}
+            onChange={(event) =>
+              act({ kind: "set_rule", target: market.target, rule: event.currentTarget.value })
+            }
+          >
+            {market.rules.map((one) => (
+              <option key={one} value={one}>
+                {ruleWords(one).name}
+              </option>
+            ))}
+          </select>
+        </label>
+        <p>{ruleWords(rule).what}</p>
+      </header>
+      <Standing round={round} />
+      <div className="market-round">
+        {round?.hours ? (
+          <HoursGrid hours={round.hours} order={order} />
+        ) : (
+          <DemandCurve round={round} order={order} chosen={chosen} />
+        )}
+        <AgentTable agents={agents} selection={selection} select={select} act={act} />
+      </div>
+      <CalledPrices path={market.path} />
+      <Curves market={market} />
+    </section>
+  );
+}
+
+function Curves({ market: { series, timeS } }: { readonly market: MarketAssigns }) {
+  return (
+    <ChartGroup>
+      <div className="market-charts">
+        {Object.values(series).map((one) => (
+          <SeriesChart key={one.id} series={one} timeS={timeS} />
+        ))}
+      </div>
+    </ChartGroup>
+  );
+}
+
+/** The address of the scenario that has one, with this lens open. */
+const SCENARIO_WITH_MARKET = "#/run/who-gets-the-gpu?lens=market";
+
+function NoMarket() {
+  const open = () => {
+    location.hash = SCENARIO_WITH_MARKET;
+  };
+  return (
+    <section className="market-lens" aria-label="Market">
+      <EmptyState
+        title="Nothing is sold here"
+        reason="There is a market in the scenario Who gets the GPU?, as long as its auctioneer runs."
+        action={{ label: "Open Who gets the GPU?", onPress: open }}
+      />
+    </section>
+  );
+}
+
+function Standing({ round }: Pick<MarketAssigns, "round">) {
+  return (
+    <div className="market-standing">
+      <p>{round === null ? "The first round is not over yet." : roundSentence(round)}</p>
+      <dl>
+        <div>
+          <dt>Value made, of the best possible</dt>
+          <dd>{percentText(round?.efficiency ?? null)}</dd>
+        </div>
+        <div>
+          <dt>Fairness, 100 % is an equal share</dt>
+          <dd>{percentText(round?.jainIndex ?? null)}</dd>
+        </div>
+      </dl>
+    </div>
+  );
+}
+
+/** Only where prices are called: the price from call to call, and how much was wanted at each. */
+function CalledPrices({ path }: { readonly path: MarketPath }) {
+  const series = useMemo(() => calledSeries(path), [path]);
+  if (path.timeS.length === 0) return null;
+  return (
+    <div className="market-charts">
+      {series.map((one) => (
+        <SeriesChart key={one.id} series={one} timeS={path.timeS} />
+      ))}
+    </div>
+  );
+}
+
+function calledSeries({ prices, wanted }: MarketPath): readonly MetricSeries[] {
+  return [
+    { id: "called", title: "Price, as it is called", unit: "credits", lines: { price: prices } },
+    { id: "wanted", title: "Units wanted at that price", unit: "units", lines: { wanted } },
+  ];
+}

@@ -1,0 +1,101 @@
+/**
+ * The order book as a ladder: a row for each price, the highest at the top, what is offered at the right and what is wanted at
+ * the left, each as long as it is large. The gap between them stays in the middle. The price that nobody knows is marked where
+ * it belongs: in the gap when the market has found it.
+ */
+import type { ReactNode } from "react";
+import { formatCount, formatNumber } from "../../../web/widgets/format.ts";
+import type { ExchangeAssigns, PriceLevel } from "../view/market-assigns.ts";
+
+/** Prices shown on each side, the best ones. */
+const LEVELS = 7;
+
+interface Rung extends PriceLevel {
+  readonly side: "bid" | "ask";
+}
+
+export function OrderBook({ exchange }: { readonly exchange: ExchangeAssigns }) {
+  const { competitivePrice } = exchange;
+  const asks = exchange.asks.slice(0, LEVELS).map((level): Rung => ({ ...level, side: "ask" }));
+  const bids = exchange.bids.slice(0, LEVELS).map((level): Rung => ({ ...level, side: "bid" }));
+  const most = Math.max(1, ...[...asks, ...bids].map(({ units }) => units));
+  const marked = markedRung(asks, bids, competitivePrice);
+  const mark =
+    competitivePrice === null ? null : (
+      <span className="market-true">competitive {formatNumber(competitivePrice)}</span>
+    );
+  const row = (rung: Rung) => (
+    <LadderRow key={rung.price} rung={rung} most={most}>
+      {rung === marked ? mark : null}
+    </LadderRow>
+  );
+  const [bid, ask] = [bids[0]?.price, asks[0]?.price];
+  return (
+    <figure className="chart market-book" aria-label="Order book">
+      <figcaption className="chart-head">
+        <h3 className="chart-title">Order book</h3>
+        <span className="chart-hint">
+          Hours wanted at the left, offered at the right; the best prices, in the middle, are served first. At
+          the competitive price as much is wanted as there is: nobody here knows it.
+        </span>
+      </figcaption>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Wanted</th>
+            <th scope="col">Price</th>
+            <th scope="col">Offered</th>
+          </tr>
+        </thead>
+        <tbody>
+          <Blank rows={LEVELS - asks.length} />
+          {[...asks].reverse().map(row)}
+          <tr className="market-spread">
+            <td colSpan={3}>
+              {bid === undefined || ask === undefined
+                ? "one side is empty"
+                : `spread ${formatNumber(ask - bid)}`}
+              {marked === null ? mark : null}
+            </td>
+          </tr>
+          {bids.map(row)}
+          <Blank rows={LEVELS - bids.length} />
+        </tbody>
+      </table>
+    </figure>
+  );
+}
+
+interface LadderRowProps {
+  readonly rung: Rung;
+  readonly most: number;
+  readonly children: ReactNode;
+}
+
+function LadderRow({ rung: { side, price, units }, most, children }: LadderRowProps) {
+  const bar = (
+    <span className={`market-bar market-${side}`} style={{ width: `${(100 * units) / most}%` }}>
+      {formatCount(units)}
+    </span>
+  );
+  return (
+    <tr>
+      <td>{side === "bid" ? bar : children}</td>
+      <th scope="row">{formatNumber(price)}</th>
+      <td>{side === "ask" ? bar : children}</td>
+    </tr>
+  );
+}
+
+/** Keeps the gap in its place while there are fewer prices than there is room for. */
+function Blank({ rows }: { readonly rows: number }) {
+  return <tr style={{ height: `calc(${rows} * var(--rung))` }} />;
+}
+
+/** The offer, or else the bid, next to which the price belongs; null: it is in the gap. */
+function markedRung(asks: readonly Rung[], bids: readonly Rung[], price: number | null): Rung | null {
+  if (price === null) return null;
+  return (
+    asks.findLast((level) => level.price <= price) ?? bids.findLast((level) => level.price >= price) ?? null
+  );
+}

@@ -1,0 +1,40 @@
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, render, screen } from "@testing-library/react";
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { searchFixture } from "../../../dev/testkit/assigns/variables.ts";
+import { Extension } from "./search-extension.tsx";
+
+afterEach(cleanup);
+
+function renderSearches() {
+  const calls = { select: vi.fn(), act: vi.fn(), setParams: vi.fn() };
+  const rest = { selection: null, params: {}, drawTimeUs: () => 0, playing: true, theme: "light" } as const;
+  render(<Extension Base={() => null} assigns={searchFixture()} {...rest} {...calls} />);
+  return calls;
+}
+
+describe("teams that search", () => {
+  test("say how far they are; the table twin has what is left to lose", () => {
+    renderSearches();
+    expect(screen.getByRole("figure", { name: "At random" }).textContent).toContain("loses 69\u00a0%");
+    expect(screen.getByRole("figure", { name: "All together" }).textContent).toContain("loses < 1\u00a0%");
+    expect(screen.getByText("not found yet")).toBeDefined();
+    expect(screen.getByText("found after 4")).toBeDefined();
+    fireEvent.click(screen.getByRole("button", { name: /^Show as table/ }));
+    const rows = screen.getAllByRole("row").map((row) => row.textContent);
+    expect(rows).toEqual([
+      "after trialAt randomAll together",
+      "1100\u00a0%90\u00a0%",
+      "299\u00a0%90\u00a0%",
+      "469\u00a0%< 1\u00a0%",
+    ]);
+  });
+  test("the optimum is shown on request only, and a team leads to its notebook", () => {
+    const { select } = renderSearches();
+    expect(document.querySelectorAll(".search-optimum")).toHaveLength(0);
+    fireEvent.click(screen.getByRole("button", { name: "Reveal the optimum" }));
+    expect(document.querySelectorAll(".search-optimum")).toHaveLength(2);
+    fireEvent.click(screen.getByRole("button", { name: "At random" }));
+    expect(select).toHaveBeenCalledWith("<n1.12>");
+  });
+});

@@ -1,0 +1,42 @@
+/**
+ * Teams that look for the best value of one variable: where each has looked, and how much its best value still loses. The
+ * optimum is known to the simulator alone; it is shown when somebody asks for it.
+ */
+import { useState } from "react";
+import { Button } from "../../../web/widgets/button.tsx";
+import type { SearchRow } from "../view/search-assigns.ts";
+import { SearchPlaces } from "./search-places.tsx";
+import { SearchRegret } from "./search-regret.tsx";
+import "../../../web/charts/chart.css";
+import "./search.css";
+
+interface SearchProps {
+  readonly searches: Readonly<Record<string, SearchRow>>;
+  readonly select: (target: string) => void;
+}
+
+const colourOf = (index: number): string => `var(--series-${index + 1})`;
+
+export function SearchView({ searches, select }: SearchProps) {
+  const [isRevealed, setIsRevealed] = useState(false);
+  const teams = Object.entries(searches);
+  return (
+    <section className="variables-lens" aria-label="Variables">
+      <header className="search-header">
+        <p>
+          Each dot is a short training with one value, the first at the top. The fuller it is, the more was
+          learnt.
+        </p>
+        <Button pressed={isRevealed} onPress={() => setIsRevealed(!isRevealed)}>
+          Reveal the optimum
+        </Button>
+      </header>
+      <div className="search-teams">
+        {teams.map(([team, search], index) => (
+          <SearchPlaces key={team} {...{ team, search, isRevealed, select }} colour={colourOf(index)} />
+        ))}
+      </div>
+      <SearchRegret teams={teams} colourOf={colourOf} />
+    </section>
+  );
+}

@@ -1,0 +1,28 @@
+/** Words and figures of a search: how the teams are called, and when one was close enough. */
+import type { SearchRow } from "../view/search-assigns.ts";
+
+export const TEAM_TITLES: Readonly<Record<string, string>> = {
+  random: "At random",
+  alone: "Each climbs alone",
+  together: "All together",
+};
+
+/** A value that loses no more than this against the optimum is as good as found. */
+export const CLOSE_ENOUGH = 0.05;
+
+/** Trials until the best value was close enough; null while it is not. */
+export function trialsNeeded({ regrets }: SearchRow): number | null {
+  const at = regrets.findIndex((regret) => regret <= CLOSE_ENOUGH);
+  return at < 0 ? null : at + 1;
+}
+
+export function percentText(share: number): string {
+  return `${share > 0 && share < 0.01 ? "< 1" : Math.round(share * 100)}\u00a0%`;
+}
+
+export function standingText(search: SearchRow): string {
+  const { trials, trialsMax, regrets } = search;
+  const best = regrets.at(-1);
+  if (best === undefined) return "Nothing is tried yet.";
+  return `${trials} of ${trialsMax} trials · the best one loses ${percentText(best)}`;
+}

@@ -1,0 +1,24 @@
+/**
+ * green-for-years: the test that a replicated log has always passed. Five servers on an even network, and three of them crash
+ * one after another and come back. A mistake can be planted in the log and the test stays green: the leader always hears
+ * the first yes after everybody who runs has written the entry down.
+ */
+
+import { summaryIn } from "../../../analysis/catalog.ts";
+import { scriptOf } from "../../../engine/world/fault-script.ts";
+import type { Scenario } from "../../../engine/world/scenario.ts";
+import { manifest } from "../manifest.ts";
+import { twoHalves } from "./two-halves.ts";
+
+const { invitation: _ofAnotherStory, campaignParameters: _others, ...cluster } = twoHalves;
+
+export const greenForYears: Scenario = {
+  ...cluster,
+  ...summaryIn(manifest, "green-for-years"),
+  link: { latencyUs: { kind: "constant", value: 2_000 }, minUs: 2_000, lossPpm: 0 },
+  script: scriptOf(`
+    at 2 s: crash n1 for 600 ms
+    at 4 s: crash n2 for 600 ms
+    at 6 s: crash n3 for 600 ms
+  `),
+};

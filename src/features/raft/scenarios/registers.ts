@@ -1,0 +1,152 @@
+/**
+ * registers: five servers of the replicated log, and ten clients that read and write registers through it. What they
+ * saw is recorded as a history and judged: is there one order of all operations that explains it?
+ */
+
+import { summaryIn } from "../../../analysis/catalog.ts";
+import type { Mfa, Term } from "../../../engine/kernel/index.ts";
+import { CORE_MODULES, defineSupervisor } from "../../../engine/otp/index.ts";
+import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../engine/world/root.ts";
+import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import {
+  CONSENSUS,
+  type ConsensusArgs,
+  consensusModule,
+  RAFT_CHECKERS,
+} from "../../../platform/foundation/consensus/index.ts";
+import { manifest } from "../manifest.ts";
+import { REGISTERS, REGISTERS_MACHINE } from "../model/register-machine.ts";
+import { type Rota, stewardChild } from "../model/steward.ts";
+import { type ClientConfig, clientChild, REGISTER_CLIENT_MODULE } from "../model/workload.ts";
+
+const NODES = 5;
+
+type Timing = Omit<ConsensusArgs, "machine" | "members">;
+
+type NodeConfig = {
+  readonly clients: readonly ClientConfig[];
+  readonly timing: Timing;
+  readonly rota?: Rota;
+};
+
+const registersRoot = defineSupervisor("registers_root", (_ctx, { clients, timing, rota }: NodeConfig) => [
+  "ok",
+  [
+    { strategy: "one_for_one", intensity: 12, period: 30 },
+    [
+      {
+        id: CONSENSUS,
+        start: [
+          "gen_server",
+          "start_link",
+          [
+            CONSENSUS,
+            { machine: REGISTERS, members: Array.from({ length: NODES }, (_, i) => i), ...timing },
+            { name: CONSENSUS },
+          ],
+        ],
+      },
+      ...clients.map(clientChild),
+      ...(rota === undefined ? [] : [stewardChild(rota)]),
+    ],
+  ],
+]);
+
+function clientsOf(node: number, parameters: Parameters): readonly ClientConfig[] {
+  const perNode = Number(parameters["clientsPerNode"]);
+  return Array.from({ length: perNode }, (_, i) => ({
+    name: `c${node * perNode + i + 1}`,
+    keys: Number(parameters["keys"]),
+    thinkUs: Number(parameters["thinkMs"]) * 1_000,
+    timeoutUs: Number(parameters["timeoutMs"]) * 1_000,
+    staleReadsPercent: Number(parameters["staleReadsPercent"]),
+    indexReadsPercent: Number(parameters["indexReadsPercent"] ?? 0),
+    leaseReadsPercent: Number(parameters["leaseReadsPercent"] ?? 0),
+  }));
+}
+
+/** `timing`: of the consensus server, where it differs from the defaults. `rota`: a steward runs here and follows it. */
+export function registersBoot(node: number, parameters: Parameters, timing: Timing = {}, rota?: Rota): Mfa {
+  const clients = clientsOf(node, parameters);
+  const snapshotEntries = Number(parameters["snapshotEntries"]);
+  const compaction = {
+    snapshotEntries,
+    keptEntries: Math.floor(snapshotEntries / 2),
+    // A client has one command under way, so there is never more than a few to a node.
+    uncommittedEntriesMax: 128,
+  };
+  return [
+    "root",
+    "start",
+    ["registers_root", { clients, timing: { ...compaction, ...timing }, ...(rota && { rota }) } as Term],
+  ];
+}
+
+export const registersScenario: Scenario = {
+  ...summaryIn(manifest, "registers"),
+  recordsHistory: true,
+  nodes: NODES,
+  link: {
+    latencyUs: { kind: "shifted_exponential", shift: 2_000, mean: 3_000 },
+    minUs: 2_000,
+    lossPpm: 0,
+  },
+  schedulers: 2,
+  handlerCostUs: 20,
+  parameters: [
+    { name: "clientsPerNode", title: "Clients per node", initial: 2, min: 1, max: 10, isWhole: true },
+    { name: "keys", title: "Registers", initial: 3, min: 1, max: 100, isWhole: true },
+    { name: "thinkMs", title: "Pause between two operations in ms", initial: 60, min: 0, max: 60_000 },
+    {
+      name: "timeoutMs",
+      title: "An attempt waits for its answer for … ms",
+      initial: 1_000,
+      min: 10,
+      max: 60_000,
+    },
+    {
+      name: "snapshotEntries",
+      title: "A snapshot every … log entries",
+      initial: 512,
+      min: 1,
+      max: 100_000,
+      isWhole: true,
+    },
+    {
+      name: "staleReadsPercent",
+      title: "Reads that may be stale, of a hundred operations",
+      initial: 0,
+      min: 0,
+      max: 100,
+    },
+    {
+      name: "indexReadsPercent",
+      title: "Reads by read index instead of the log, of a hundred that may not be stale",
+      initial: 40,
+      min: 0,
+      max: 100,
+    },
+    {
+      name: "leaseReadsPercent",
+      title: "Reads by the leader's lease, of the same hundred",
+      initial: 20,
+      min: 0,
+      max: 100,
+    },
+  ],
+  campaignParameters: { snapshotEntries: 100, leaseReadsPercent: 40 },
+  resources: [],
+  checkers: [...RAFT_CHECKERS, ...SUPERVISION_CHECKERS, ...NETWORK_CHECKERS],
+  code: () => [
+    ...CORE_MODULES,
+    ROOT,
+    registersRoot,
+    consensusModule,
+    REGISTERS_MACHINE,
+    REGISTER_CLIENT_MODULE,
+  ],
+  boot: (node, parameters) => registersBoot(node, parameters),
+  invitation: "kill_leader",
+};

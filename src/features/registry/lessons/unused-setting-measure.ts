@@ -1,0 +1,59 @@
+/** What L2 measures: who answers look-ups on two nodes after both have been told that somebody else should. */
+
+import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { ensure } from "../../../engine/base/index.ts";
+import { quantileOfHistogram } from "../../../engine/numeric/index.ts";
+import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
+import type { LookupFigures } from "../model/lookup-figures.ts";
+import { readLookups } from "../readings/lookups.ts";
+
+const SECOND_US = 1_000_000;
+const US_PER_MS = 1_000;
+export const SWITCH_US = 5 * SECOND_US;
+/** About 10,000 look-ups on each node. */
+const WATCHED_US = 25 * SECOND_US;
+const OF = 10_000;
+
+export function measureUnusedSetting(open: OpenRun): Measured {
+  const run = open({ scenario: "unused-setting" });
+  const at = (us: number): readonly [LookupFigures, LookupFigures] => {
+    run.advance(us, Number.POSITIVE_INFINITY);
+    return [lookupsOn(run, "n1"), lookupsOn(run, "n2")];
+  };
+  const before = at(SWITCH_US - 1);
+  const after = at(SWITCH_US + WATCHED_US);
+  const passing = ["n1", "n2"].filter((name) => passesTest(run, name));
+  return {
+    reached: reachedOf(before[0], after[0]),
+    heeded: reachedOf(before[1], after[1]),
+    before: p99Ms(before[0]),
+    after: p99Ms(after[0]),
+    fast: p99Ms(after[1]),
+    passes: passing.length === 2 ? "both" : (passing[0] ?? "neither"),
+    gap: after[1].failed - before[1].failed,
+  };
+}
+
+/** What callers on this node have seen. */
+export function lookupsOn({ world }: Run, name: string): LookupFigures {
+  const node = world.nodes.find((one) => one.name === name);
+  return ensure(node === undefined ? undefined : readLookups(node), `somebody looks up names on ${name}`);
+}
+
+/** The test that everybody would write: the setting is the new one, and every name is there. */
+function passesTest(run: Run, name: string): boolean {
+  const node = run.world.nodes.find((one) => one.name === name);
+  const names = node === undefined ? 0 : (readRegistry(node)?.entries.length ?? 0);
+  return lookupsOn(run, name).setting === "table" && names === 20;
+}
+
+/** Of so many look-ups, those that the tables answered. */
+function reachedOf(before: LookupFigures, after: LookupFigures): number {
+  const all = ({ direct, asked, failed }: LookupFigures): number => direct + asked + failed;
+  return Math.round((OF * (after.direct - before.direct)) / (all(after) - all(before)));
+}
+
+function p99Ms({ took }: LookupFigures): number {
+  return Math.round(quantileOfHistogram(took, 0.99)) / US_PER_MS;
+}

@@ -1,0 +1,123 @@
+/**
+ * unused-setting: two nodes keep their names inside the server of their registry, so that every look-up waits for it. Then both
+ * are told to keep them in tables, which everybody can read. n1 notes the setting, as the platform once did, and that is all;
+ * n2 moves its names. Both nodes answer every question as before. Which of them has become faster?
+ */
+
+import { summaryIn } from "../../../analysis/catalog.ts";
+import { quantileOfHistogram } from "../../../engine/numeric/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../engine/world/root.ts";
+import type { Scenario, ScenarioChart } from "../../../engine/world/scenario.ts";
+import { REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
+import {
+  MAP_BACKEND,
+  REGISTRY_MODULES,
+  registryChild,
+} from "../../../platform/foundation/process-registry/index.ts";
+import { manifest } from "../manifest.ts";
+import type { LookupFigures } from "../model/lookup-figures.ts";
+import { ADMIN, BACKENDS, CALLERS, LOOKUP_MODULES, type LookupPlan, MEMBERS } from "../model/name-lookups.ts";
+import { readLookups } from "../readings/lookups.ts";
+
+/** One figure of each node, by its name; null where there is none yet. */
+function eachNode(pick: (figures: LookupFigures) => number | null): ScenarioChart["read"] {
+  return (nodes) => {
+    const lines: Record<string, number> = {};
+    for (const node of nodes) {
+      const figures = readLookups(node);
+      const value = figures === undefined ? null : pick(figures);
+      if (value !== null) lines[node.name] = value;
+    }
+    return lines;
+  };
+}
+
+const CHARTS: readonly ScenarioChart[] = [
+  {
+    id: "took",
+    title: "Time to look up a name, p99 since the setting was changed",
+    unit: "ms",
+    kind: "level",
+    read: eachNode(({ took }) =>
+      took.count === 0 ? null : Math.round(quantileOfHistogram(took, 0.99)) / 1_000,
+    ),
+  },
+  {
+    id: "direct",
+    title: "Names found in the tables",
+    unit: "per s",
+    kind: "count",
+    read: eachNode(({ direct }) => direct),
+  },
+  {
+    id: "asked",
+    title: "Names found by asking the server",
+    unit: "per s",
+    kind: "count",
+    read: eachNode(({ asked }) => asked),
+  },
+  {
+    id: "failed",
+    title: "Look-ups without an answer",
+    unit: "per s",
+    kind: "count",
+    read: eachNode(({ failed }) => failed),
+  },
+];
+
+const lookupRoot = defineSupervisor("lookup_root", (_ctx, plan: LookupPlan) => {
+  const child = (id: string, args: unknown): ChildSpec => ({
+    id,
+    start: ["gen_server", "start_link", [id, args as never, { name: id }]],
+  });
+  const registry = registryChild({ backend: BACKENDS.before, costUs: plan.costUs });
+  return [
+    "ok",
+    [
+      { strategy: "one_for_one", intensity: 10, period: 60 },
+      [registry, child(ADMIN, plan), child(MEMBERS, null), child(CALLERS, plan)],
+    ],
+  ];
+});
+
+export const unusedSetting: Scenario = {
+  ...summaryIn(manifest, "unused-setting"),
+  nodes: 2,
+  link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
+  schedulers: 16,
+  handlerCostUs: 0,
+  parameters: [
+    {
+      name: "lookupsPerSecond",
+      title: "Names looked up per second, on each node",
+      initial: 400,
+      min: 1,
+      max: 2_000,
+    },
+    {
+      name: "serverMs",
+      title: "Time the registry server needs for a question, in ms",
+      initial: 2,
+      min: 0.1,
+      max: 100,
+    },
+    { name: "switchAtS", title: "The setting is changed after … s", initial: 5, min: 1, max: 3_600 },
+  ],
+  campaignParameters: { lookupsPerSecond: 40, switchAtS: 2 },
+  laterProcesses: ["registry_tables"],
+  resources: [],
+  charts: CHARTS,
+  checkers: [...REGISTRY_CHECKERS, ...SUPERVISION_CHECKERS],
+  code: () => [...PLATFORM_MODULES, ROOT, lookupRoot, ...REGISTRY_MODULES, MAP_BACKEND, ...LOOKUP_MODULES],
+  boot: (node, { lookupsPerSecond, serverMs, switchAtS }) => {
+    const plan: LookupPlan = {
+      isHeeded: node === 1,
+      gapUs: Math.round(1_000_000 / Number(lookupsPerSecond)),
+      costUs: Math.round(Number(serverMs) * 1_000),
+      switchAtUs: Number(switchAtS) * 1_000_000,
+    };
+    return ["root", "start", ["lookup_root", plan]];
+  },
+};

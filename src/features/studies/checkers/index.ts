@@ -1,0 +1,51 @@
+/** H1 and H2: a study counts every trial once, and never loses its best. */
+
+import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
+import { serverRule, serviceChanges, serviceChecker } from "../../../platform/foundation/checkers/index.ts";
+import { bestTrial, readStudy, STUDY, type StudyState } from "../model/index.ts";
+
+const studies = serviceChanges(STUDY, readStudy);
+
+const endOnce = serverRule<StudyState>(
+  {
+    id: "study_trials_end_once",
+    title: "A trial is told once: when it has ended, nothing about it changes.",
+    source: "Optuna: a finished trial cannot be told again",
+  },
+  studies,
+  ({ trials: before }, { trials: after }) => {
+    if (after === before) return undefined;
+    const changed = before.find((trial) => trial.state !== "running" && after[trial.number] !== trial);
+    return changed === undefined
+      ? undefined
+      : `trial ${changed.number + 1} was ${changed.state} and is now ${after[changed.number]?.state ?? "missing"}`;
+  },
+);
+
+/** Also from one server to the next: the log outlives its process. */
+const bestStays = serviceChecker<StudyState>(
+  {
+    id: "study_best_stays",
+    title: "The best result of a study never gets worse.",
+    source: "Durable log",
+  },
+  studies,
+  () => {
+    const best = new Cell<number>(Number.POSITIVE_INFINITY);
+    return {
+      memory: [best],
+      inspect({ before, after }) {
+        if (after === undefined || after.trials === before?.trials) return undefined;
+        const now = bestTrial(after.trials)?.value ?? Number.POSITIVE_INFINITY;
+        const was = best.value;
+        best.value = now;
+        return now <= was ? undefined : `the best error was ${was}, now it is ${now}`;
+      },
+    };
+  },
+);
+
+export { proposesBest } from "./proposal.ts";
+
+export const STUDY_CHECKERS: readonly Checker[] = [endOnce, bestStays];

@@ -1,0 +1,41 @@
+/**
+ * What is tuned when a small network learns to read digits, and what a point of the space means to its trainer.
+ *
+ * A study may tune some of the parameters only. The others are then what learning agents have, so that what is found suits them.
+ */
+
+import { mistake } from "../../../engine/base/index.ts";
+import { LEARNER_PACE } from "../../../platform/mabeam/agents/index.ts";
+import type { ModelShape, StepOptions } from "../../../platform/mabeam/learning/index.ts";
+import { DIGITS_SHAPE } from "../../../platform/mabeam/learning/index.ts";
+import type { Point, Space } from "../../../platform/mabeam/objectives/index.ts";
+
+export const DIGITS_SPACE: Space = [
+  { name: "learning_rate", type: "float", low: 0.001, high: 1, log: true },
+  { name: "momentum", type: "float", low: 0, high: 0.99 },
+  { name: "batch_size", type: "int", low: 8, high: 256, log: true },
+  { name: "hidden_units", type: "int", low: 4, high: 64, log: true },
+];
+
+/** Those parameters that are named; all of them unless some are. */
+export function spaceOf(parameters: readonly string[] | undefined): Space {
+  const known = DIGITS_SPACE.map(({ name }) => name);
+  const unknown = parameters?.find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    mistake(`invalid search space: no parameter "${unknown}"; known: ${known.join(", ")}`);
+  return parameters === undefined
+    ? DIGITS_SPACE
+    : DIGITS_SPACE.filter(({ name }) => parameters.includes(name));
+}
+
+export function shapeAt(point: Point): ModelShape {
+  return { ...DIGITS_SHAPE, hidden: Number(point["hidden_units"] ?? DIGITS_SHAPE.hidden) };
+}
+
+export function optionsAt(point: Point): StepOptions {
+  return {
+    learningRate: Number(point["learning_rate"]),
+    momentum: Number(point["momentum"] ?? LEARNER_PACE.momentum),
+    batchSize: Number(point["batch_size"] ?? LEARNER_PACE.batchSize),
+  };
+}

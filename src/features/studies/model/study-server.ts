@@ -1,0 +1,189 @@
+/**
+ * The study: it knows every trial, says what to try next, stops what does not pay, and remembers.
+ *
+ * The sampler is a function of the log, so the log is all there is to remember. It is on disk before an agent hears of a trial
+ * or of its end; what is under way is taken up again by a server that begins after a crash.
+ *
+ * Invariants
+ * - An agent runs one trial at a time. Whoever asks twice is told the same; a new process of that name begins anew.
+ * - A trial whose agent is gone has failed. What comes of it later does not count.
+ */
+
+import { ensure } from "../../../engine/base/index.ts";
+import { type Context, isTagged, type Pid, type Process, type Ref } from "../../../engine/kernel/index.ts";
+import {
+  type CallResult,
+  defineServer,
+  noreply,
+  reply,
+  serverStateOf,
+  started,
+} from "../../../engine/otp/index.ts";
+import {
+  type Place,
+  type Point,
+  pointAt,
+  SAMPLERS,
+  type TrialState,
+} from "../../../platform/mabeam/objectives/index.ts";
+import { COUNTS_LATE_REPORTS, PROPOSES_NEWEST } from "./defects.ts";
+import { spaceOf } from "./digits-space.ts";
+import { STUDY } from "./names.ts";
+import { type PrunerName, shouldPrune } from "./pruners.ts";
+import {
+  abandonedTrial,
+  begun,
+  bestTrial,
+  reported,
+  runningTrialOf,
+  type StudyTrial,
+  type TrialLog,
+  withTrial,
+} from "./trial-log.ts";
+import { recallTrials, saveTrial } from "./trial-records.ts";
+
+export type StudyPlan = {
+  /** Id of a sampler. */
+  readonly sampler: string;
+  readonly pruner: PrunerName;
+  /** After so many trials the agents rest. */
+  readonly trialsMax: number;
+  /** Names of the parameters that are tuned; all there are unless some are named. */
+  readonly parameters?: readonly string[];
+};
+
+export type StudyState = StudyPlan & {
+  readonly trials: TrialLog;
+  /** Of each trial that runs, the monitor on its agent. */
+  readonly watches: readonly Watch[];
+};
+
+type Watch = { readonly trial: number; readonly ref: Ref };
+
+/** What an agent says: it wants something to try, or this is how its trial goes, for the last time or not. */
+export type StudyRequest = readonly ["ask", agent: string] | Report | typeof RESULT;
+type Report = readonly ["report", trial: number, reports: readonly number[], isLast: boolean];
+type EndState = Exclude<TrialState, "running">;
+
+/** To `ask`: what to try. To `report`: whether to go on. */
+export type Assignment = Settings | "rest";
+export type Advice = "go_on" | "over";
+
+/** A trial and what it is trained with. */
+export type Settings = { readonly trial: number; readonly point: Point };
+
+/** Asked by whoever wants to know what the study has come to: the `Settings` of its best trial, or null before its end. */
+export const RESULT = "result";
+
+/** What it takes the server to work a suggestion out. */
+const SUGGESTION_US = 2_000;
+
+export const studyModule = defineServer<StudyState>(STUDY, {
+  init(ctx, plan: StudyPlan) {
+    const trials = recallTrials(ctx);
+    const running = trials.filter(({ state }) => state === "running");
+    const watches = running.map(({ number, runner }) => ({ trial: number, ref: ctx.monitor(runner) }));
+    return started(changed(plan, trials, watches));
+  },
+  handleCall(ctx, request: StudyRequest, [caller], state) {
+    if (request === RESULT) return reply(resultOf(state, ctx.hasDefect(PROPOSES_NEWEST)), state);
+    if (request[0] === "ask") return ask(ctx, state, request[1], caller);
+    return hear(ctx, state, request);
+  },
+  handleInfo(ctx, message, state) {
+    if (!isTagged(message, "DOWN")) return noreply(state);
+    const gone = state.watches.find(({ ref }) => ref === message[1]);
+    return noreply(gone === undefined ? state : failed(ctx, state, gone.trial));
+  },
+});
+
+function ask(ctx: Context, state: StudyState, agent: string, caller: Pid): CallResult<StudyState> {
+  const running = runningTrialOf(state.trials, agent);
+  if (running?.runner === caller) return reply(assignment(state, running), state);
+  const free = running === undefined ? state : failed(ctx, state, running.number);
+  const { trials, trialsMax } = free;
+  if (trials.length >= trialsMax) return reply("rest", free);
+  const abandoned = abandonedTrial(trials);
+  const by = { agent, runner: caller, beganUs: ctx.now(), retryOf: abandoned?.number ?? null };
+  const trial = begun(trials, abandoned?.place ?? suggest(ctx, free), by);
+  const watches = [...free.watches, { trial: trial.number, ref: ctx.monitor(caller) }];
+  return reply(assignment(free, trial), kept(ctx, free, trial, watches));
+}
+
+function suggest(ctx: Context, { sampler: id, parameters, trials }: StudyState): Place {
+  ctx.spend(SUGGESTION_US);
+  const sampler = ensure(
+    SAMPLERS.find((one) => one.id === id),
+    "a study is planned with a sampler that there is",
+  );
+  return sampler.suggest(spaceOf(parameters), trials, { nextUint32: () => ctx.draw("sampler") });
+}
+
+function assignment({ parameters }: Pick<StudyPlan, "parameters">, { number, place }: StudyTrial): Settings {
+  return { trial: number, point: pointAt(spaceOf(parameters), place) };
+}
+
+/** Null as long as a trial runs or is still to come; the same for ever afterwards. */
+export function resultOf(study: StudyState, takesNewest = false): Settings | null {
+  const { trials, trialsMax } = study;
+  if (trials.length < trialsMax || trials.some(({ state }) => state === "running")) return null;
+  const best = takesNewest ? trials.at(-1) : bestTrial(trials);
+  return best === undefined ? null : assignment(study, best);
+}
+
+function hear(ctx: Context, state: StudyState, [, number, reports, isLast]: Report): CallResult<StudyState> {
+  const trial = state.trials[number];
+  const counts = trial?.state === "running" || ctx.hasDefect(COUNTS_LATE_REPORTS);
+  if (trial === undefined || !counts) return reply("over", state);
+  const next = reported(trial, reports, "running", ctx.now());
+  if (isLast) return reply("over", ended(ctx, state, next, "complete"));
+  if (shouldPrune(state.pruner, state.trials, next)) return reply("over", ended(ctx, state, next, "pruned"));
+  return reply("go_on", changed(state, withTrial(state.trials, next), state.watches));
+}
+
+function failed(ctx: Context, state: StudyState, number: number): StudyState {
+  return ended(ctx, state, state.trials[number] as StudyTrial, "fail");
+}
+
+/** The trial is over: it is written down, its agent is watched no longer, and observers hear of it. */
+function ended(ctx: Context, state: StudyState, trial: StudyTrial, how: EndState): StudyState {
+  const end = reported(trial, trial.reports, how, ctx.now());
+  const watch = state.watches.find((one) => one.trial === trial.number);
+  if (watch !== undefined) ctx.demonitor(watch.ref, { flush: true });
+  tellOfEnd(ctx, state.trials, end);
+  const watches = state.watches.filter((one) => one !== watch);
+  return kept(ctx, state, end, watches);
+}
+
+function tellOfEnd(
+  ctx: Context,
+  before: TrialLog,
+  { number, agent, state, value, reports }: StudyTrial,
+): void {
+  const trial = number + 1;
+  if (state === "fail") ctx.emit("study.trial_failed", { trial, agent });
+  const errorPercent = Math.round((value ?? 1) * 1_000) / 10;
+  if (state === "pruned")
+    ctx.emit("study.trial_pruned", { trial, agent, reports: reports.length, errorPercent });
+  if (state !== "complete") return;
+  const best = bestTrial(before)?.value ?? Number.POSITIVE_INFINITY;
+  const isBetter = value !== null && value < best;
+  ctx.emit(isBetter ? "study.improved" : "study.trial_complete", { trial, agent, errorPercent });
+}
+
+/** The study with this trial on disk and in its log, and with these monitors. */
+function kept(ctx: Context, state: StudyState, trial: StudyTrial, watches: readonly Watch[]): StudyState {
+  saveTrial(ctx, trial);
+  return changed(state, withTrial(state.trials, trial), watches);
+}
+
+function changed(plan: StudyPlan, trials: TrialLog, watches: readonly Watch[]): StudyState {
+  const { sampler, pruner, trialsMax, parameters } = plan;
+  return { sampler, pruner, trialsMax, ...(parameters && { parameters }), trials, watches };
+}
+
+/** The study as it stands, read without asking its server. */
+export function readStudy(process: Process): StudyState | undefined {
+  const server = serverStateOf(process);
+  return server?.module === STUDY ? (server.state as unknown as StudyState) : undefined;
+}

@@ -1,0 +1,96 @@
+/**
+ * The log of a study: every trial there ever was, in the order in which they were begun. Pure functions from log to log.
+ *
+ * Invariants
+ * - A trial's number is its place in the log.
+ * - A trial ends once; afterwards nothing about it changes.
+ * - What its agent did not finish is tried once more, by whoever asks next.
+ */
+
+import type { Pid } from "../../../engine/kernel/index.ts";
+import type { Place, Trial, TrialState } from "../../../platform/mabeam/objectives/index.ts";
+import { byMerit, isTold } from "../../../platform/mabeam/objectives/index.ts";
+
+export type StudyTrial = Trial & {
+  readonly number: number;
+  readonly agent: string;
+  /** Process of the agent that runs it, or has run it. */
+  readonly runner: Pid;
+  /** What has been reported of it: the share of held-out digits read wrongly, step by step. */
+  readonly reports: readonly number[];
+  readonly beganUs: number;
+  readonly endedUs: number | null;
+  /** The failed trial whose place it tries again. */
+  readonly retryOf: number | null;
+};
+
+export type TrialLog = readonly StudyTrial[];
+
+export function withTrial(log: TrialLog, trial: StudyTrial): TrialLog {
+  return trial.number === log.length
+    ? [...log, trial]
+    : log.map((one) => (one.number === trial.number ? trial : one));
+}
+
+export function runningTrialOf(log: TrialLog, agent: string): StudyTrial | undefined {
+  return log.find((trial) => trial.state === "running" && trial.agent === agent);
+}
+
+/** A trial that failed and has not been tried again; a second failure is the fault of its place. */
+export function abandonedTrial(log: TrialLog): StudyTrial | undefined {
+  return log.find(
+    ({ state, retryOf, number }) =>
+      state === "fail" && retryOf === null && !log.some((other) => other.retryOf === number),
+  );
+}
+
+/** The trial with what was reported last, and ended when `state` says so. */
+export function reported(
+  trial: StudyTrial,
+  reports: readonly number[],
+  state: TrialState,
+  nowUs: number,
+): StudyTrial {
+  const hasEnded = state !== "running";
+  const value = state === "complete" || state === "pruned" ? (reports.at(-1) ?? null) : null;
+  return {
+    place: trial.place,
+    state,
+    value,
+    number: trial.number,
+    agent: trial.agent,
+    runner: trial.runner,
+    reports,
+    beganUs: trial.beganUs,
+    endedUs: hasEnded ? nowUs : null,
+    retryOf: trial.retryOf,
+  };
+}
+
+export function begun(
+  log: TrialLog,
+  place: Place,
+  by: Pick<StudyTrial, "agent" | "runner" | "beganUs" | "retryOf">,
+): StudyTrial {
+  return {
+    place,
+    state: "running",
+    value: null,
+    number: log.length,
+    agent: by.agent,
+    runner: by.runner,
+    reports: [],
+    beganUs: by.beganUs,
+    endedUs: null,
+    retryOf: by.retryOf,
+  };
+}
+
+/** The best of the trials that were trained to their end. */
+export function bestTrial(log: TrialLog): StudyTrial | undefined {
+  let best: (StudyTrial & { readonly value: number }) | undefined;
+  for (const trial of log)
+    if (trial.state === "complete" && isTold(trial) && (best === undefined || byMerit(trial, best) < 0))
+      best = trial as StudyTrial & { readonly value: number };
+  return best;
+}

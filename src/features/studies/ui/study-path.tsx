@@ -1,0 +1,74 @@
+/**
+ * What becomes of a study whose owner puts its result to the vote: from the best trial to the proposal, the votes, and what the
+ * agents have gained. Each step leads to where it is told whole.
+ */
+
+import type { VariablesAssigns } from "../../../host/assigns/views.ts";
+import { appliedCount, proposalStages, votesSentence } from "../../../web/pages/variables/proposal-words.ts";
+import { Stage } from "../../../web/pages/variables/stage.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
+import type { StudyRow } from "../view/study-assigns.ts";
+import { accuracyText, errorText, parameterText, rankedTrials, valueText } from "./study-words.ts";
+
+interface StudyPathProps {
+  readonly assigns: VariablesAssigns;
+  readonly study: StudyRow;
+  /** Whether the trials are shown below; else what is agreed. */
+  readonly isSearch: boolean;
+  readonly onSwitch: () => void;
+  readonly onTrial: (number: number) => void;
+  readonly onProposal: (id: string) => void;
+}
+
+const NOTHING = { voted: "pending", applied: "pending" } as const;
+
+export function StudyPath({ assigns, study, isSearch, onSwitch, onTrial, onProposal }: StudyPathProps) {
+  const [best] = rankedTrials(study);
+  const proposal = assigns.proposals.find(({ id }) => id === study.proposal);
+  const stages = proposal === undefined ? NOTHING : proposalStages(proposal.status);
+  const { applied, agents } = proposal === undefined ? { applied: 0, agents: 0 } : appliedCount(proposal);
+  return (
+    <section className="study-path" aria-label="From the best trial to its use">
+      <ol className="proposal-stages">
+        <Stage title="Found" progress={proposal === undefined ? "now" : "done"}>
+          {best === undefined ? (
+            "no trial has ended yet"
+          ) : (
+            <span>
+              <button type="button" className="study-link" onClick={() => onTrial(best.number)}>
+                Trial {best.number}
+              </button>
+              {` reads ${errorText(best.error)} wrongly`}
+            </span>
+          )}
+        </Stage>
+        <Stage title="Proposed" progress={proposal === undefined ? "pending" : "done"}>
+          {proposal === undefined ? (
+            "when all trials have ended"
+          ) : (
+            <span>
+              <button type="button" className="study-link" onClick={() => onProposal(proposal.id)}>
+                Its settings
+              </button>
+              {`: ${proposal.changes.map(({ variable, to }) => `${parameterText(variable)} ${valueText(Number(to))}`).join(", ")}`}
+            </span>
+          )}
+        </Stage>
+        <Stage title="Voted" progress={stages.voted}>
+          {proposal === undefined ? "not reached" : votesSentence(proposal)}
+        </Stage>
+        <Stage title="Used" progress={stages.applied}>
+          {proposal === undefined || stages.applied === "pending" ? (
+            "not reached"
+          ) : (
+            <>
+              <span>{stages.applied === "failed" ? "taken back" : `by ${applied} of ${agents} agents`}</span>
+              <span>{accuracyText(assigns.accuracy, proposal.decidedAtUs ?? 0)}</span>
+            </>
+          )}
+        </Stage>
+      </ol>
+      <Button onPress={onSwitch}>{isSearch ? "Show what is agreed" : "Show the trials"}</Button>
+    </section>
+  );
+}

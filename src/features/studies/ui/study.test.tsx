@@ -1,0 +1,91 @@
+// @vitest-environment happy-dom
+// A study as it is drawn: its standing, the ranking, and one trial picked by press or by keys.
+
+import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { studyFixture, variablesFixture } from "../../../dev/testkit/assigns/variables.ts";
+import { Lens } from "../../../web/pages/variables/variables-lens.tsx";
+import type { StudyRow } from "../view/study-assigns.ts";
+import { Extension } from "./study-extension.tsx";
+
+afterEach(cleanup);
+
+function renderStudy(params: Readonly<Record<string, unknown>> = {}, assigns = studyFixture()) {
+  const calls = { select: vi.fn(), act: vi.fn(), setParams: vi.fn() };
+  render(
+    <Extension
+      Base={Lens}
+      assigns={assigns}
+      selection={null}
+      params={params}
+      drawTimeUs={() => 0}
+      playing={true}
+      theme="light"
+      {...calls}
+    />,
+  );
+  return calls;
+}
+
+test("says how far it is; who was stopped early comes after who was not", () => {
+  renderStudy();
+  const lens = screen.getByRole("region", { name: "Variables" });
+  expect(lens.textContent).toContain("trials5 of 50");
+  expect(lens.textContent).toContain("best reads wrongly3\u00a0%");
+  const rows = within(screen.getByRole("region", { name: "The best trials" })).getAllByRole("rowheader");
+  expect(rows.map((row) => row.textContent)).toEqual(["2", "1", "3"]);
+  expect(screen.getByRole("figure", { name: "What matters most" }).textContent).toContain(
+    "learning rate75\u00a0%",
+  );
+});
+
+test("a trial is picked in the table, among the dots, or by arrow keys from the best on", () => {
+  const { setParams } = renderStudy({ trial: 2 });
+  fireEvent.click(screen.getByRole("button", { name: "1" }));
+  expect(setParams).toHaveBeenLastCalledWith({ trial: 1 });
+  for (const plot of ["Every trial, and the best so far", "How each trial learns"]) {
+    setParams.mockClear();
+    fireEvent.click(
+      within(screen.getByRole("figure", { name: plot })).getByRole("button", { name: "Trial 3" }),
+    );
+    expect(setParams).toHaveBeenLastCalledWith({ trial: 3 });
+  }
+  const lines = screen.getByRole("slider", { name: "Trials, the best first" });
+  expect(lines.getAttribute("aria-valuetext")).toBe("trial 2, 3\u00a0%");
+  fireEvent.keyDown(lines, { key: "ArrowRight" });
+  expect(setParams).toHaveBeenLastCalledWith({ trial: 1 });
+  fireEvent.keyDown(lines, { key: "End" });
+  expect(setParams).toHaveBeenLastCalledWith({ trial: 3 });
+});
+
+test("a picked trial says who ran it, and leads there", () => {
+  const { select } = renderStudy({ trial: 5 });
+  expect(screen.getByText(/It tries trial 4 again/)).toBeDefined();
+  fireEvent.click(screen.getByRole("button", { name: "agent_5" }));
+  expect(select).toHaveBeenCalledWith("<n2.5>");
+});
+
+describe("where its best settings are put to the vote", () => {
+  const base = variablesFixture();
+  const study = studyFixture().study as StudyRow;
+  const way = () => screen.getByRole("region", { name: "From the best trial to its use" });
+
+  test("the way there is seen before there is a proposal", () => {
+    const { setParams } = renderStudy({}, { ...base, study });
+    expect(way().textContent).toContain("Trial 2 reads 3\u00a0% wrongly");
+    expect(way().textContent).toContain("when all trials have ended");
+    fireEvent.click(screen.getByRole("button", { name: "Show what is agreed" }));
+    expect(setParams).toHaveBeenLastCalledWith({ part: "agreed" });
+  });
+
+  test("each step leads to where it is told whole", () => {
+    const proposal = base.proposals.find(({ status }) => status === "active")?.id ?? "";
+    const { select, setParams } = renderStudy({ part: "agreed" }, { ...base, study: { ...study, proposal } });
+    expect(way().textContent).toMatch(/by 3 of 8 agents.*read rightly: .*% before, .*% now/);
+    expect(screen.getByRole("list", { name: "Proposals, newest first" })).toBeDefined();
+    fireEvent.click(screen.getByRole("button", { name: "Its settings" }));
+    expect(select).toHaveBeenCalledWith(proposal);
+    fireEvent.click(screen.getByRole("button", { name: "Trial 2" }));
+    expect(setParams).toHaveBeenLastCalledWith({ part: "trials", trial: 2 });
+  });
+});

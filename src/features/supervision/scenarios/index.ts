@@ -1,0 +1,14 @@
+/** The scenarios of this feature. */
+
+import type { Scenario } from "../../../engine/world/scenario.ts";
+import { letItCrash } from "./let-it-crash.ts";
+import { supervisionBasics } from "./supervision-basics.ts";
+import { supervisionStrategies } from "./supervision-strategies.ts";
+import { whoNoticed } from "./who-noticed.ts";
+
+export const SCENARIOS: readonly Scenario[] = [
+  supervisionBasics,
+  supervisionStrategies,
+  whoNoticed,
+  letItCrash,
+];

@@ -1,0 +1,144 @@
+/** Assigns of the lenses that show the platform: variables and telemetry. Conventions as in `assigns.ts`. */
+
+import type { AlertsAssigns } from "./alerts.ts";
+
+/** Variables: universal variables, their proposals, and how well the agents do. */
+export interface VariablesAssigns {
+  readonly order: readonly string[];
+  /** Whether variables may still come: false in a scenario whose processes keep no replicated log to agree in. */
+  readonly hasConsensus: boolean;
+  readonly variables: Readonly<Record<string, VariableRow>>;
+  /** Newest first, at most 30. */
+  readonly proposals: readonly ProposalRow[];
+  readonly agents: readonly string[];
+  /** One point per sample: held-out accuracy (mean, lowest, highest over the agents), 0..1. */
+  readonly accuracy: readonly {
+    readonly atUs: number;
+    readonly mean: number;
+    readonly low: number;
+    readonly high: number;
+  }[];
+  /** Where the time axis of the charts ends: the present, rounded up so that it moves ten times a second. */
+  readonly endUs: number;
+  /** Versions of all variables, each variable's oldest first. */
+  readonly history: readonly VersionRow[];
+}
+
+export interface VersionRow {
+  readonly atUs: number;
+  readonly variable: string;
+  readonly version: number;
+  readonly value: number | string | boolean;
+  /** Id of the proposal that became it or that it takes back; null for the start value. */
+  readonly proposal: string | null;
+  /** Set when it brings an earlier version back. */
+  readonly rollback: { readonly to: number; readonly reason: "guard" | "operator" } | null;
+  /** Between the first and the last agent that switched; null before any has. */
+  readonly skewUs: number | null;
+}
+
+export interface VariableRow {
+  readonly name: string;
+  readonly type: "float" | "integer" | "categorical" | "boolean";
+  readonly value: number | string | boolean;
+  readonly initialValue: number | string | boolean;
+  readonly bounds: string;
+  readonly min: number | null;
+  readonly max: number | null;
+  readonly choices: readonly string[] | null;
+  readonly version: number;
+  /** Agents that have applied the newest version, of all agents that are up. */
+  readonly applied: number;
+  readonly agents: number;
+  /** True when an operator allows no new proposals. */
+  readonly isFrozen: boolean;
+  /** Version that a rollback would bring back; null when there is nothing to take back. */
+  readonly rollbackTo: number | null;
+}
+
+/** One variable of a proposal. */
+export interface ChangeRow {
+  readonly variable: string;
+  readonly baseVersion: number;
+  readonly from: number | string | boolean;
+  readonly to: number | string | boolean;
+}
+
+/** The window after a guarded change became active. */
+export interface WatchRow {
+  /** Loss above that before the switch from which on a report is a complaint, in nats. */
+  readonly limit: number;
+  /** So many agents that complain take the change back. */
+  readonly complaints: number;
+  /** Reports wanted of each agent. */
+  readonly reports: number;
+  /** Per agent what it has reported so far, in nats: positive is worse. */
+  readonly agents: Readonly<Record<string, readonly number[]>>;
+}
+
+export interface ProposalRow {
+  readonly id: string;
+  /** At least one; all of them take effect together. */
+  readonly changes: readonly ChangeRow[];
+  readonly proposer: string;
+  readonly status:
+    | "open"
+    | "accepted"
+    | "active"
+    | "settled"
+    | "rolled_back"
+    | "rejected"
+    | "expired"
+    | "withdrawn"
+    | "stale";
+  readonly openedAtUs: number;
+  readonly decidedAtUs: number | null;
+  readonly accept: number;
+  readonly reject: number;
+  readonly abstain: number;
+  readonly electorate: number;
+  /** Per agent: what stage this proposal reached with it. */
+  readonly stages: Readonly<Record<string, AgentStage>>;
+  readonly event: string | null;
+  /** Null when no guard looks after it, and before it has become active. */
+  readonly watch: WatchRow | null;
+  /** Between the first and the last agent that switched to it; null before any has. */
+  readonly skewUs: number | null;
+}
+
+export interface AgentStage {
+  /** `absent`: it went down before it voted. `unvoted`: the vote closed before its vote was counted. */
+  readonly stage: "asked" | "accept" | "reject" | "abstain" | "applied" | "absent" | "unvoted";
+  /** Measured change of held-out loss that led to the vote, in loss units; null when it did not measure. */
+  readonly score: number | null;
+}
+
+/** Telemetry: metric cards and series, sampled once per virtual second (bounded window). */
+export interface TelemetryAssigns {
+  readonly cards: readonly MetricCard[];
+  /** Shared time axis of all series, in virtual seconds. */
+  readonly timeS: readonly number[];
+  readonly series: Readonly<Record<string, MetricSeries>>;
+  /** Null where no node has rules that call somebody. */
+  readonly alerts: AlertsAssigns | null;
+}
+
+export interface MetricCard {
+  readonly id: string;
+  readonly title: string;
+  readonly kind: "counter" | "gauge" | "histogram";
+  readonly value: number | null;
+  readonly unit: string;
+  readonly hint: string;
+  readonly quantiles: { readonly p50: number; readonly p90: number; readonly p99: number } | null;
+}
+
+export interface MetricSeries {
+  readonly id: string;
+  readonly title: string;
+  readonly unit: string;
+  /** One list per line (label → values aligned with `timeS`; null where there was no sample). */
+  readonly lines: Readonly<Record<string, readonly (number | null)[]>>;
+  /** Thresholds over time, in the same way. */
+  readonly limits?: MetricSeries["lines"];
+}

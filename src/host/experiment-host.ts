@@ -1,0 +1,99 @@
+/**
+ * A spare worker's end of the experiments: takes one order at a time, computes it, and says how far it is. It holds
+ * nothing between two orders but data files and code made of them, so any worker may get any order, and a dead one loses only its own.
+ */
+
+import type { ExperimentOrder, ExperimentOutcome } from "../analysis/experiments/order.ts";
+import { searchSeed } from "../analysis/experiments/seed-search.ts";
+import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
+import { loadScenario } from "../catalog/load-scenario.ts";
+import type { Resources, Scenario } from "../engine/world/scenario.ts";
+import { defectProblem } from "./variations.ts";
+
+/** To the worker; `id` comes back with everything that is said about this order. */
+export interface ExperimentCall {
+  readonly id: number;
+  readonly order: ExperimentOrder;
+}
+
+export type ExperimentAnswer =
+  | { readonly kind: "progress"; readonly id: number; readonly share: number; readonly events: number }
+  | { readonly kind: "done"; readonly id: number; readonly outcome: ExperimentOutcome }
+  /** There is no such run, or it ran into a programmer error. The worker goes on. */
+  | { readonly kind: "failed"; readonly id: number; readonly error: string };
+
+export interface ExperimentHostOptions {
+  readonly post: (answer: ExperimentAnswer) => void;
+  readonly loadResource: (name: string) => Promise<Uint8Array>;
+  /** Wall clock in milliseconds; only the rate of progress messages reads it. */
+  readonly nowMs: () => number;
+}
+
+type Computed = { readonly ok: true; readonly value: ExperimentOutcome } | Refused;
+type Refused = { readonly ok: false; readonly error: string };
+
+/** The data files a worker has fetched. */
+interface Data {
+  readonly load: (name: string) => Promise<Uint8Array>;
+  readonly resourcesOf: (scenario: Scenario) => Promise<Resources>;
+}
+
+const PROGRESS_EVERY_MS = 100;
+
+/** What to do with a message that reaches the worker. */
+export function serveExperiments(options: ExperimentHostOptions): (call: ExperimentCall) => Promise<void> {
+  const loaded = new Map<string, Promise<Uint8Array>>();
+  const prepared = new Map<string, Resources>();
+  const load = (name: string): Promise<Uint8Array> => {
+    const known = loaded.get(name);
+    if (known !== undefined) return known;
+    const loading = options.loadResource(name);
+    loaded.set(name, loading);
+    return loading;
+  };
+  /** One object for each scenario: by it the simulation knows code that it has made already. */
+  const resourcesOf = async ({ id, resources: names }: Scenario): Promise<Resources> => {
+    const known = prepared.get(id);
+    if (known !== undefined) return known;
+    const files = await Promise.all(names.map(async (name) => [name, await load(name)] as const));
+    const resources: Resources = Object.fromEntries(files);
+    prepared.set(id, resources);
+    return resources;
+  };
+  return async (call) => {
+    const { id } = call;
+    try {
+      const done = await compute(call, options, { load, resourcesOf });
+      if (done.ok) options.post({ kind: "done", id, outcome: done.value });
+      else options.post({ kind: "failed", id, error: done.error });
+    } catch (error) {
+      options.post({ kind: "failed", id, error: error instanceof Error ? error.message : String(error) });
+    }
+  };
+}
+
+async function compute(
+  { id, order }: ExperimentCall,
+  options: ExperimentHostOptions,
+  { load, resourcesOf }: Data,
+): Promise<Computed> {
+  if (order.kind === "lesson") return (await import("./lesson-trial.ts")).measureOrder(order, load);
+  const scenario = await loadScenario(order.scenario);
+  if (!scenario.ok) return scenario;
+  const unknown = defectProblem(order.defects);
+  if (unknown !== undefined) return { ok: false, error: unknown };
+  const resources = await resourcesOf(scenario.value);
+  if (order.kind === "seed") return searchSeed(scenario.value, order, resources);
+  const trial = openTrial(scenario.value, order, resources);
+  return trial.ok ? runTrial(id, trial.value, options) : trial;
+}
+
+function runTrial(id: number, trial: Trial, { post, nowMs }: ExperimentHostOptions): Computed {
+  let saidAtMs = nowMs();
+  while (trial.advance()) {
+    if (nowMs() - saidAtMs < PROGRESS_EVERY_MS) continue;
+    saidAtMs = nowMs();
+    post({ kind: "progress", id, share: trial.share, events: trial.events });
+  }
+  return { ok: true, value: trial.outcome() };
+}

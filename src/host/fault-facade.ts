@@ -1,0 +1,60 @@
+/** The palette of faults and the language of plans, for the page; only to be fetched on demand. */
+
+import { decodeText, err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
+import { FAULTS, findFault, makeFault } from "../engine/world/faults/catalogue.ts";
+import { bridge, chain, deafOrMute, majoritiesRing } from "../engine/world/faults/partition-shapes.ts";
+import { compilePlan } from "../engine/world/faults/plan.ts";
+import { planTooLarge, readPlanLines, writeFault } from "../engine/world/faults/plan-text.ts";
+import { parseNumber, parseTime } from "../engine/world/faults/quantities.ts";
+import type { PlannedInput } from "./check-plan.ts";
+
+export type { FaultFacts, FaultParameter } from "../engine/world/faults/catalogue.ts";
+
+/** Partial partitions by name: the links to cut among these nodes. */
+const SHAPES = {
+  "ring of overlapping majorities": majoritiesRing,
+  "bridge in the first node": (nodes: readonly string[]) => bridge(nodes, nodes[0] ?? ""),
+  "chain of neighbours": chain,
+  "the first node hears nobody": (nodes: readonly string[]) => deafOrMute(nodes, nodes[0] ?? "", "deaf"),
+  "nobody hears the first node": (nodes: readonly string[]) => deafOrMute(nodes, nodes[0] ?? "", "mute"),
+} as const;
+
+/** The inputs of a plan in order of time, each with its line. */
+function readInputs(text: string): Result<readonly PlannedInput[]> {
+  const lines = readPlanLines(text);
+  if (!lines.ok) return lines;
+  const inputs = lines.value.flatMap(({ line, fault }) =>
+    compilePlan([fault]).map((input) => ({ ...input, line })),
+  );
+  return ok(inputs.sort((a, b) => a.atUs - b.atUs));
+}
+
+/** The text of a file. One over the limits is refused here, because a text area that holds it would freeze the page. */
+async function readPlanFile(file: Blob): Promise<Result<string>> {
+  if (file.size > INPUT_LIMITS.bytes) return err(planTooLarge(INPUT_LIMITS));
+  let text: string;
+  try {
+    text = decodeText(new Uint8Array(await file.arrayBuffer()));
+  } catch {
+    return err("the file could not be read; choose it again");
+  }
+  // A short file is shown even when it is wrong, so that it can be corrected in place.
+  const lines =
+    text.split("\n", INPUT_LIMITS.inputs + 1).length > INPUT_LIMITS.inputs ? readPlanLines(text) : undefined;
+  return lines?.ok === false ? lines : ok(text);
+}
+
+export const faultFacade = {
+  faults: FAULTS,
+  shapes: SHAPES as Readonly<Record<string, (nodes: readonly string[]) => readonly string[]>>,
+  find: findFault,
+  make: makeFault,
+  compile: compilePlan,
+  read: readInputs,
+  readFile: readPlanFile,
+  parseTime,
+  parseNumber,
+  sentence: writeFault,
+};
+
+export type FaultFacade = typeof faultFacade;

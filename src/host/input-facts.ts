@@ -1,0 +1,43 @@
+/** What the Break panel needs to know of the open run: which inputs were skipped, and which variables can be proposed. */
+
+import type { Run } from "../analysis/run/run.ts";
+import { describeAction } from "../engine/world/input.ts";
+
+/** The page lists this many past inputs, so it needs no more skipped ones. */
+const SKIPPED_MAX = 100;
+
+export interface SkippedRow {
+  /** Index among the user's inputs. */
+  readonly index: number;
+  readonly atUs: number;
+  readonly text: string;
+  readonly reason: string;
+}
+
+export interface VariableSuggestion {
+  readonly name: string;
+  readonly example: number | string | boolean;
+}
+
+/** Absent from the first picture of a visit, which takes no inputs. */
+export interface InputFacts {
+  /** The newest of the user's inputs that had no effect, oldest first. */
+  readonly skipped?: readonly SkippedRow[];
+  readonly skippedCount?: number;
+  readonly variables?: readonly VariableSuggestion[];
+}
+
+export function inputFacts({ world: { scenario }, skipped }: Run): InputFacts {
+  const scripted = scenario.script?.length ?? 0;
+  const own = skipped.filter(({ number }) => number > scripted);
+  return {
+    skipped: own.slice(-SKIPPED_MAX).map(({ number, atUs, action, reason }) => ({
+      index: number - scripted - 1,
+      atUs,
+      text: describeAction(action),
+      reason,
+    })),
+    skippedCount: own.length,
+    variables: (scenario.variables ?? []).map(({ name, example }) => ({ name, example })),
+  };
+}

@@ -1,0 +1,60 @@
+/** The lessons, for the page: what they ask and say, how a prediction is graded, and spare workers that measure them. */
+
+import type { LessonOutcome } from "../analysis/experiments/order.ts";
+import { grade, misconceptionBehind } from "../analysis/lessons/grade.ts";
+import type { Lesson, Measured } from "../analysis/lessons/lesson.ts";
+import { isOverSeeds, type Stated, scenariosOf, stateFigures } from "../analysis/lessons/measure.ts";
+import { LESSONS } from "../catalog/lessons.ts";
+import { createExperimentPool, type ExperimentPool, poolSizeFor } from "./experiment-pool.ts";
+import type { Reply } from "./protocol.ts";
+import { startExperimentWorker } from "./start-experiment-worker.ts";
+
+/** What is known of a lesson's figures while seeds are measured: from the first on, with the interval so far. */
+export interface LessonMeasurement {
+  readonly done: number;
+  readonly of: number;
+  /** Null until the lesson's own seed has been measured. */
+  readonly figures: Readonly<Record<string, Stated>> | null;
+}
+
+export interface LessonFacade {
+  readonly lessons: readonly Lesson[];
+  readonly grade: typeof grade;
+  readonly misconceptionBehind: typeof misconceptionBehind;
+  /** Measures the lesson's figures, with all its seeds where one of them is a mean. */
+  measure(lesson: Lesson, onProgress: (progress: LessonMeasurement) => void): Promise<Reply>;
+  /** Lets go of the workers. */
+  rest(): void;
+}
+
+export function lessonFacadeOver(pool: ExperimentPool): LessonFacade {
+  return {
+    lessons: LESSONS,
+    grade,
+    misconceptionBehind,
+    async measure(lesson, onProgress) {
+      const isMean = Object.values(lesson.figures).some(isOverSeeds);
+      const seeds = isMean ? lesson.seeds : lesson.seeds.slice(0, 1);
+      const scenarios = scenariosOf(lesson);
+      const measured: (Measured | undefined)[] = seeds.map(() => undefined);
+      const replies = await Promise.all(
+        seeds.map(async (seed, i): Promise<Reply> => {
+          const reply = await pool.run({ kind: "lesson", lesson: lesson.id, scenarios, seed });
+          if (!reply.ok) return reply;
+          measured[i] = (reply.value as LessonOutcome).figures;
+          const known = measured.filter((figures) => figures !== undefined);
+          const figures = measured[0] === undefined ? null : stateFigures(lesson, known);
+          onProgress({ done: known.length, of: seeds.length, figures });
+          return { ok: true, value: null };
+        }),
+      );
+      return replies.find((reply) => !reply.ok) ?? { ok: true, value: null };
+    },
+    rest: () => pool.rest(),
+  };
+}
+
+export function lessonFacadeHere(): LessonFacade {
+  const size = poolSizeFor(navigator.hardwareConcurrency ?? 1);
+  return lessonFacadeOver(createExperimentPool(startExperimentWorker, size));
+}

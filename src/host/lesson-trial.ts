@@ -1,0 +1,32 @@
+/** A spare worker measures a lesson: its data files, its runs, its figures. Fetched with the first lesson. */
+
+import type { LessonOrder, LessonOutcome } from "../analysis/experiments/order.ts";
+import { measureLesson } from "../analysis/lessons/measure.ts";
+import { findMeasure } from "../catalog/lesson-measures.ts";
+import { loadScenario } from "../catalog/load-scenario.ts";
+import type { Scenario } from "../engine/world/scenario.ts";
+import type { Reply } from "./protocol.ts";
+
+export async function measureOrder(
+  { lesson: id, scenarios, seed }: LessonOrder,
+  load: (name: string) => Promise<Uint8Array>,
+): Promise<Reply<LessonOutcome>> {
+  const lesson = findMeasure(id);
+  if (!lesson.ok) return lesson;
+  const resources: Record<string, Uint8Array> = {};
+  const loaded: Scenario[] = [];
+  for (const name of scenarios) {
+    const scenario = await loadScenario(name);
+    if (!scenario.ok) return scenario;
+    loaded.push(scenario.value);
+    for (const file of scenario.value.resources) resources[file] = await load(file);
+  }
+  return {
+    ok: true,
+    value: {
+      kind: "lesson",
+      seed,
+      figures: measureLesson(lesson.value, seed, { scenarios: loaded, resources }),
+    },
+  };
+}

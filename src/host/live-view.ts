@@ -1,0 +1,54 @@
+/**
+ * A live view: the worker's half of a lens. It renders assigns from the run, and only their difference crosses to the
+ * page.
+ *
+ * Contract
+ * - `render` reads the run and touches nothing in it.
+ * - A view may keep caches of its own between renders; it is created anew for each run and whenever the run has been
+ *   put to another moment.
+ * - `params` come from the page: unknown or wrong ones are ignored, never fatal.
+ */
+
+import type { Run } from "../analysis/run/run.ts";
+import type { Timeline } from "../analysis/timeline/timeline.ts";
+import type { AssignsByView, ViewName } from "./assigns/views.ts";
+import type { InputFacts } from "./input-facts.ts";
+
+/** How the run is being driven; the part of what the page shows that is not in the world. */
+export interface Driving extends InputFacts {
+  readonly playing: boolean;
+  readonly speed: number;
+  readonly untilUs: number | null;
+  readonly seekPercent: number | null;
+  readonly eventsPerSecond: number;
+}
+
+export type ViewParams = Readonly<Record<string, unknown>>;
+
+export interface LiveView<V extends ViewName> {
+  readonly name: V;
+  /** `timeline` is that of the run; most views need only the moment shown. */
+  render(run: Run, driving: Driving, params: ViewParams, timeline?: Timeline): AssignsByView[V];
+}
+
+/** Renders assigns that are added to those of a view. Like a view, it may keep caches between renders. */
+export type ViewExtension<V extends ViewName> = (run: Run, params: ViewParams) => Partial<AssignsByView[V]>;
+
+export type ViewLoaders = { readonly [V in ViewName]?: () => Promise<() => LiveView<V>> };
+
+/** What a feature's `view/index.ts` exports. It is part of the first load, so it holds only loaders. */
+export interface FeatureViews {
+  readonly views?: ViewLoaders;
+  /** Applied in runs of the feature's own scenarios. */
+  readonly extensions?: { readonly [V in ViewName]?: () => Promise<() => ViewExtension<V>> };
+}
+
+export function textParam(params: ViewParams, name: string): string {
+  const value = params[name];
+  return typeof value === "string" ? value : "";
+}
+
+export function numberParam(params: ViewParams, name: string, fallback: number): number {
+  const value = params[name];
+  return typeof value === "number" && Number.isFinite(value) ? value : fallback;
+}

@@ -1,0 +1,39 @@
+/**
+ * Where the data files of scenarios are. The bundler turns each address into that of a built asset next to the worker,
+ * so the page works from any folder of a static host.
+ */
+
+const ADDRESSES: Readonly<Record<string, URL>> = {
+  digits: new URL("../platform/mabeam/learning/data/digits.bin", import.meta.url),
+};
+
+const loaded = new Map<string, Promise<Uint8Array>>();
+
+/**
+ * The bytes of a data file, always the same ones, so that what is read from them is read once; rejects with a reason when
+ * there is no such file or it cannot be fetched.
+ */
+export function loadResource(name: string): Promise<Uint8Array> {
+  const known = loaded.get(name);
+  if (known !== undefined) return known;
+  const loading = fetchResource(name);
+  loaded.set(name, loading);
+  loading.catch(() => loaded.delete(name));
+  return loading;
+}
+
+async function fetchResource(name: string): Promise<Uint8Array> {
+  const address = ADDRESSES[name];
+  if (address === undefined) throw new Error(`there is no data file "${name}"`);
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`the server answered ${response.status}`);
+  return new Uint8Array(await response.arrayBuffer());
+}
+
+/** For those who do not know which ones a scenario needs. */
+export async function loadEveryResource(): Promise<Readonly<Record<string, Uint8Array>>> {
+  const names = Object.keys(ADDRESSES);
+  return Object.fromEntries(
+    await Promise.all(names.map(async (name) => [name, await loadResource(name)] as const)),
+  );
+}

@@ -1,0 +1,190 @@
+/**
+ * The worker's end of the bridge: opens runs, drives them, and posts the frames of the mounted views.
+ *
+ * Message sequence: hello → connect(port) → open with views → mount … ; then a frame on the port whenever a mounted view has
+ * changed and the page has acknowledged the frame before.
+ *
+ * Invariants
+ * - At most one frame is under way: a slow page gets fewer frames, never a queue.
+ * - A programmer error inside the run stops that run and is reported with seed, time and last events; the host lives.
+ */
+
+import type { Run } from "../analysis/run/run.ts";
+import { parseAction } from "../engine/world/input.ts";
+import { journalOf, parseInputs } from "../engine/world/journal.ts";
+import type { ViewName } from "./assigns/views.ts";
+import { checkPlan, type PlannedInput } from "./check-plan.ts";
+import { Driver } from "./driver.ts";
+import { createFrames, type Frames } from "./frames.ts";
+import { greet } from "./hello.ts";
+import { inputFacts } from "./input-facts.ts";
+import { lastEventLines } from "./last-events.ts";
+import type { Driving } from "./live-view.ts";
+import { openSpec } from "./open-spec.ts";
+import type {
+  Action,
+  ExportFile,
+  HaltMessage,
+  Hello,
+  InputRecord,
+  Journal,
+  MountRequest,
+  OpenRequest,
+  Reply,
+  Transport,
+  WorkerApi,
+} from "./protocol.ts";
+import { createTicker, type HostOptions, type Ticker } from "./ticker.ts";
+import { loadView } from "./views/index.ts";
+
+const DONE: Reply = { ok: true, value: null };
+const refuse = (error: string): { readonly ok: false; readonly error: string } => ({ ok: false, error });
+
+export class RunHost implements WorkerApi {
+  readonly #options: HostOptions;
+  readonly #frames: Frames = createFrames();
+  readonly #ticker: Ticker;
+  #driver: Driver | undefined;
+  #port: MessagePort | undefined;
+  #halted = false;
+
+  constructor(options: HostOptions) {
+    this.#options = options;
+    this.#ticker = createTicker(options, () => this.#slice());
+  }
+
+  async hello(version: number): Promise<Reply<Hello>> {
+    return greet(version);
+  }
+
+  async connect(port: MessagePort): Promise<Reply> {
+    this.#port = port;
+    port.onmessage = (event: MessageEvent<{ readonly ack: number }>) => {
+      this.#frames.acknowledged(event.data.ack);
+      this.#ticker.wake();
+    };
+    return DONE;
+  }
+
+  async open(request: OpenRequest, views: readonly MountRequest[] = []): Promise<Reply> {
+    const { branches } = request;
+    const inputs = branches?.plans[0]?.inputs ?? request.inputs;
+    // Fetched beside the scenario; a failure is reported when the view is mounted.
+    for (const { view } of views) loadView(view)?.catch(() => undefined);
+    const run = await openSpec({ ...request, inputs }, this.#options.loadResource);
+    if (!run.ok) return run;
+    this.#driver = this.#drive(run.value, request);
+    this.#frames.reset();
+    for (const view of views) void this.mount(view);
+    this.#ticker.wake();
+    return DONE;
+  }
+
+  #drive(run: Run, { playing, seekUs, untilUs, speed, branches }: OpenRequest): Driver {
+    this.#halted = false;
+    const { clock } = this.#options;
+    const { defaultSpeed } = run.world.scenario;
+    run.world.flights.recording = true;
+    return new Driver({ run, clock, speed: speed ?? defaultSpeed, playing, seekUs, untilUs, branches });
+  }
+
+  async transport(command: Transport): Promise<Reply> {
+    return this.#withDriver((driver) => {
+      const problem = driver.command(command);
+      return problem === undefined ? DONE : refuse(problem);
+    });
+  }
+
+  async act(action: Action, forUs?: number): Promise<Reply<InputRecord>> {
+    return this.#withDriver((driver) => {
+      const parsed = parseAction(action);
+      if (!parsed.ok) return parsed;
+      return driver.act(parsed.value, forUs);
+    });
+  }
+
+  async plan(coming: readonly PlannedInput[]): Promise<Reply> {
+    return this.#withDriver((driver) => {
+      const parsed = parseInputs(coming);
+      if (!parsed.ok) return parsed;
+      const problem = checkPlan(driver.run.world, coming);
+      return problem === undefined ? driver.plan(parsed.value) : refuse(problem);
+    });
+  }
+
+  async mount(request: MountRequest): Promise<Reply> {
+    this.#frames.mount(request);
+    this.#ticker.wake();
+    const loading = loadView(request.view);
+    if (loading === undefined) return DONE;
+    await loading;
+    this.#ticker.wake();
+    return DONE;
+  }
+
+  async unmount(view: ViewName): Promise<Reply> {
+    this.#frames.unmount(view);
+    return DONE;
+  }
+
+  async journal(): Promise<Reply<Journal>> {
+    return this.#withDriver((driver) => ({ ok: true, value: journalOf(driver.run.world) }));
+  }
+
+  /** Writing is one piece of work: the run waits meanwhile. Its code is fetched for the first export. */
+  async exportRun(format: string): Promise<Reply<ExportFile>> {
+    const { exportOf } = await import("./run-export.ts");
+    return this.#withDriver((driver) => exportOf(driver.run, format));
+  }
+
+  async ping(): Promise<Reply<number>> {
+    return { ok: true, value: this.#driver?.run.world.nowUs ?? 0 };
+  }
+
+  #withDriver<T>(work: (driver: Driver) => Reply<T>): Reply<T> {
+    const driver = this.#driver;
+    if (driver === undefined) return refuse("no run is open; open one first");
+    if (this.#halted) return refuse("the run has stopped; reopen it");
+    const reply = this.#guarded(() => work(driver)) ?? refuse("the run has stopped; see its report");
+    this.#ticker.wake();
+    return reply;
+  }
+
+  #slice(): boolean {
+    const goesOn = !this.#halted && this.#guarded(() => this.#driver?.tick() === true) === true;
+    this.#guarded(() => this.#post());
+    return goesOn;
+  }
+
+  #post(): void {
+    const driver = this.#driver;
+    if (driver === undefined || this.#port === undefined || this.#halted) return;
+    const { run, timeline } = driver;
+    const driving = (): Driving => ({ ...driver.driving(), ...inputFacts(run) });
+    const frame = this.#frames.take({ run, timeline, driving });
+    if (frame !== undefined) this.#port.postMessage(frame.message, frame.transfer);
+  }
+
+  /** Runs `work`; a programmer error in it halts the run and is reported, and the answer is undefined. */
+  #guarded<T>(work: () => T): T | undefined {
+    try {
+      return work();
+    } catch (error) {
+      this.#halt(error);
+      return undefined;
+    }
+  }
+
+  #halt(error: unknown): void {
+    this.#halted = true;
+    const world = this.#driver?.run.world;
+    const message: HaltMessage = {
+      kind: "halt",
+      message: error instanceof Error ? `${error.name}: ${error.message}` : String(error),
+      seed: world?.seed ?? 0,
+      atUs: world?.nowUs ?? 0,
+      lastEvents: world === undefined ? [] : lastEventLines(world),
+    };
+    this.#port?.postMessage(message);
+  }
+}

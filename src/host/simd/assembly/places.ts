@@ -1,0 +1,80 @@
+/**
+ * Where everything lies: addresses in bytes, in the one memory of the module. Arrays of doubles come first, so that each
+ * begins at a multiple of eight.
+ *
+ * The model has the layout of `src/platform/mabeam/learning/model.ts`.
+ */
+
+/** Bytes of a double and of an integer, as shifts. */
+export const DOUBLE: usize = 3;
+export const INTEGER: usize = 2;
+
+export let inputs: i32 = 0;
+export let units: i32 = 0;
+export let outputs: i32 = 0;
+/** Rows a batch may have. */
+export let capacity: i32 = 0;
+/** Weights and biases together. */
+export let length: i32 = 0;
+
+export let weights: usize = 0;
+export let hiddenBias: usize = 0;
+export let outputWeights: usize = 0;
+export let outputBias: usize = 0;
+export let velocity: usize = 0;
+export let gradient: usize = 0;
+/** Of the row at hand: hidden units before the rectifier; outputs, then probabilities, then errors. */
+export let hidden: usize = 0;
+export let output: usize = 0;
+/** Of each row of the batch: derivative of its loss by each hidden unit. */
+export let delta: usize = 0;
+/** The hidden units that are on, in ascending order: their values and their numbers. */
+export let lit: usize = 0;
+export let active: usize = 0;
+/**
+ * The batch by inputs: for input i, `filled[i]` rows in which it is not zero, from i · capacity on: their numbers in the batch, and
+ * the input's values.
+ */
+export let filled: usize = 0;
+export let rowOf: usize = 0;
+export let value: usize = 0;
+/** The rows of the batch, written by the host. */
+export let batch: usize = 0;
+
+/** Makes room for a network and a batch; the first address behind it, where doubles may begin. What was there is lost. */
+export function reserve(inputCount: i32, unitCount: i32, outputCount: i32, rows: i32): usize {
+  inputs = inputCount;
+  units = unitCount;
+  outputs = outputCount;
+  capacity = rows;
+  length = inputs * units + units + units * outputs + outputs;
+  weights = (__heap_base + 15) & ~15;
+  hiddenBias = weights + doubles(inputs * units);
+  outputWeights = hiddenBias + doubles(units);
+  outputBias = outputWeights + doubles(units * outputs);
+  velocity = weights + pairs(length);
+  gradient = velocity + pairs(length);
+  hidden = gradient + pairs(length);
+  lit = hidden + doubles(units);
+  output = lit + doubles(units);
+  delta = output + pairs(outputs);
+  value = delta + doubles(capacity * units);
+  active = value + doubles(capacity * inputs);
+  filled = active + integers(units);
+  rowOf = filled + integers(inputs);
+  batch = rowOf + integers(capacity * inputs);
+  return (batch + integers(capacity) + 7) & ~7;
+}
+
+export function doubles(count: i32): usize {
+  return (<usize>count) << DOUBLE;
+}
+
+/** Room for so many doubles, to be gone through two at a time. */
+export function pairs(count: i32): usize {
+  return doubles((count + 1) & ~1);
+}
+
+export function integers(count: i32): usize {
+  return (<usize>count) << INTEGER;
+}

@@ -1,0 +1,119 @@
+/**
+ * A workspace whose arithmetic is done two lanes at a time, in WebAssembly: the same bits as the plain one, about three times as fast.
+ *
+ * Everything lies in one memory: the network first, behind it the datasets that were needed so far. When there is no room for
+ * another dataset all are forgotten, and copied again when they are needed.
+ */
+
+import {
+  type Dataset,
+  type ModelShape,
+  sparseRowsOf,
+  WEIGHT_MAX,
+  type Workspace,
+} from "../../platform/mabeam/learning/index.ts";
+
+/** What `assembly/index.ts` exports. Addresses and sizes in bytes. */
+export interface SimdCode {
+  readonly memory: WebAssembly.Memory;
+  readonly weights: WebAssembly.Global;
+  readonly velocity: WebAssembly.Global;
+  /** Weights and biases together. */
+  readonly length: WebAssembly.Global;
+  readonly batch: WebAssembly.Global;
+  readonly predicted: WebAssembly.Global;
+  reserve(inputs: number, hidden: number, outputs: number, capacity: number): number;
+  lossOf(dataset: number, row: number): number;
+  sumGradient(dataset: number, count: number): number;
+  applyGradient(momentum: number, rate: number, decay: number, max: number): number;
+}
+
+const PAGE_BYTES = 65_536;
+/** Beyond this, datasets make room for each other: some thirty times the digits. */
+const MEMORY_BYTES = 32 * 1024 * 1024;
+
+type Field = Int32Array | Uint8Array | Float64Array;
+
+export class SimdWorkspace implements Workspace {
+  readonly shape: ModelShape;
+  readonly capacity: number;
+  weights = new Float64Array();
+  velocity = new Float64Array();
+  #batch = new Uint32Array();
+  readonly #code: SimdCode;
+  readonly #datasetsAt: number;
+  #freeAt: number;
+  /** Addresses of the datasets that are there. */
+  #places = new WeakMap<Dataset, number>();
+
+  constructor(code: SimdCode, shape: ModelShape, capacity: number) {
+    this.#code = code;
+    this.shape = shape;
+    this.capacity = capacity;
+    this.#datasetsAt = code.reserve(shape.inputs, shape.hidden, shape.outputs, capacity);
+    this.#freeAt = this.#datasetsAt;
+    this.#growTo(this.#datasetsAt);
+  }
+
+  get predicted(): number {
+    return this.#code.predicted.value;
+  }
+
+  sumGradient(dataset: Dataset, batch: Uint32Array): number {
+    const place = this.#placeOf(dataset);
+    this.#batch.set(batch);
+    return this.#code.sumGradient(place, batch.length);
+  }
+
+  applyGradient(momentum: number, rate: number, decay: number): boolean {
+    return this.#code.applyGradient(momentum, rate, decay, WEIGHT_MAX) !== 0;
+  }
+
+  lossOf(dataset: Dataset, row: number): number {
+    return this.#code.lossOf(this.#placeOf(dataset), row);
+  }
+
+  #placeOf(dataset: Dataset): number {
+    const known = this.#places.get(dataset);
+    if (known !== undefined) return known;
+    const { start, input, value } = sparseRowsOf(dataset);
+    const fields = [start, input, value, dataset.labels];
+    const bytes = fields.reduce((sum, field) => sum + roomFor(field), 4 * Int32Array.BYTES_PER_ELEMENT);
+    if (this.#freeAt + bytes > MEMORY_BYTES) {
+      this.#places = new WeakMap();
+      this.#freeAt = this.#datasetsAt;
+    }
+    this.#growTo(this.#freeAt + bytes);
+    const place = this.#put(Int32Array.from(fields, (field) => this.#put(field)));
+    this.#places.set(dataset, place);
+    return place;
+  }
+
+  /** Copies a field behind the last one; its address. */
+  #put(field: Field): number {
+    const at = this.#freeAt;
+    const { buffer, byteOffset, byteLength } = field;
+    new Uint8Array(this.#code.memory.buffer, at, byteLength).set(
+      new Uint8Array(buffer, byteOffset, byteLength),
+    );
+    this.#freeAt = at + roomFor(field);
+    return at;
+  }
+
+  /** Makes the memory at least so large. That takes all views of it away, so they are made anew. */
+  #growTo(bytes: number): void {
+    const { memory, weights, velocity, batch } = this.#code;
+    const missing = Math.ceil(bytes / PAGE_BYTES) - memory.buffer.byteLength / PAGE_BYTES;
+    if (missing > 0) memory.grow(missing);
+    else if (this.weights.length > 0) return;
+    const length = this.#code.length.value;
+    this.weights = new Float64Array(memory.buffer, weights.value, length);
+    this.velocity = new Float64Array(memory.buffer, velocity.value, length);
+    this.#batch = new Uint32Array(memory.buffer, batch.value, this.capacity);
+  }
+}
+
+/** Bytes up to where the next field may begin: doubles lie at multiples of their size. */
+function roomFor({ byteLength }: Field): number {
+  return Math.ceil(byteLength / Float64Array.BYTES_PER_ELEMENT) * Float64Array.BYTES_PER_ELEMENT;
+}

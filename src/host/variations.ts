@@ -1,0 +1,26 @@
+/** What a comparison may change in a scenario, and whether a planted defect is known. */
+
+import { loadScenario } from "../catalog/load-scenario.ts";
+import { findSeededBug, SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
+import type { Variations } from "./compare-protocol.ts";
+import type { Reply } from "./protocol.ts";
+
+/** The first planted defect that is not in the catalogue, as a sentence; undefined when all are. */
+export function defectProblem(defects: readonly string[]): string | undefined {
+  for (const id of defects) {
+    const defect = findSeededBug(id);
+    if (!defect.ok) return defect.error;
+  }
+  return undefined;
+}
+
+/** Parameters of the scenario, and the planted defects that one of its checkers finds. */
+export async function variationsOf(id: string): Promise<Reply<Variations>> {
+  const found = await loadScenario(id);
+  if (!found.ok) return found;
+  const { parameters, checkers } = found.value;
+  const watched = new Set(checkers.map((checker) => checker.id));
+  const defects = SEEDED_BUGS.filter(({ checker }) => watched.has(checker));
+  const named = defects.map(({ id, description }) => ({ id, description }));
+  return { ok: true, value: { parameters, defects: named } };
+}

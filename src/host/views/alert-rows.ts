@@ -1,0 +1,84 @@
+/** The alerts of a run as rows: rules with what they read now, what is open, and what was lately. */
+
+import { eventIdText } from "../../analysis/narration/why.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import type { Term } from "../../engine/kernel/index.ts";
+import { type AlertsReading, readAlertServers } from "../../platform/foundation/alerts/index.ts";
+import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../assigns/alerts.ts";
+
+type Rule = AlertsReading["rules"][number];
+
+const US_PER_S = 1_000_000;
+
+/** Null in a run in which no node has rules. */
+export function alertsOf(run: Run): AlertsAssigns | null {
+  const servers = readAlertServers(run.world.nodes);
+  if (servers.length === 0) return null;
+  return {
+    rules: servers.flatMap((server) => server.rules.map((rule) => ruleRow(server, rule))),
+    open: servers.flatMap((server) => openRows(run, server)),
+    lately: servers.flatMap(latelyRows),
+  };
+}
+
+function ruleRow({ target, watches, book }: AlertsReading, rule: Rule): AlertRuleRow {
+  const { id, title, when, threshold, unit, windowUs, forUs } = rule;
+  const values = watches.flatMap((watch) => (watch.rule === id && watch.value !== null ? [watch.value] : []));
+  const silences = book.silences.flatMap((silence) => (silence.rule === id ? [silence.untilUs] : []));
+  const worst = when === "above" ? Math.max(...values) : Math.min(...values);
+  return {
+    rule: id,
+    target,
+    title,
+    when,
+    threshold,
+    unit,
+    windowS: windowUs / US_PER_S,
+    forS: forUs / US_PER_S,
+    value: values.length === 0 ? null : worst,
+    open: book.open.filter((alert) => alert.rule === id).length,
+    silentUntilUs: silences.length === 0 ? null : Math.max(...silences),
+  };
+}
+
+function openRows(run: Run, { target, rules, book }: AlertsReading): readonly AlertRow[] {
+  if (book.open.length === 0) return [];
+  const calls = run.domain.since(0).filter(({ name }) => name === "alerts.raised");
+  return book.open.flatMap((alert) => {
+    const rule = rules.find(({ id }) => id === alert.rule);
+    if (rule === undefined) return [];
+    const { subject, raisedUs, value, threshold } = alert;
+    const call = calls.find(({ atUs, data }) => atUs === raisedUs && isAbout(data, rule.id, subject));
+    return [
+      {
+        id: `${target} ${rule.id} ${subject} ${raisedUs}`,
+        rule: rule.id,
+        target,
+        subject,
+        title: rule.title,
+        when: rule.when,
+        unit: rule.unit,
+        raisedUs,
+        value,
+        threshold,
+        isSilent: book.silences.some((silence) => silence.rule === rule.id && silence.subject === subject),
+        event: call === undefined ? null : eventIdText(call.node, call.seq),
+      },
+    ];
+  });
+}
+
+function isAbout(data: Term, rule: string, subject: string): boolean {
+  const about = data as Readonly<Record<string, Term>>;
+  return about["rule"] === rule && about["subject"] === subject;
+}
+
+function latelyRows({ target, book }: AlertsReading): readonly PastAlertRow[] {
+  return book.lately.map(({ rule, subject, raisedUs, resolvedUs }) => ({
+    id: `${target} ${rule} ${subject} ${raisedUs}`,
+    rule,
+    subject,
+    raisedUs,
+    resolvedUs,
+  }));
+}

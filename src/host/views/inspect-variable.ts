@@ -1,0 +1,116 @@
+/** The inspector's pages of a variable and of a proposal. */
+
+import type { Run } from "../../analysis/run/run.ts";
+import {
+  type Change,
+  changeOf,
+  findProposal,
+  type Proposal,
+  readVariables,
+  variableOf,
+} from "../../platform/mabeam/variables/index.ts";
+import type { InspectorAssigns, InspectorSection } from "../assigns/views.ts";
+import { formatAt, formatUs, round3 } from "../format.ts";
+import { type WhyContext, whyOf } from "./why-rows.ts";
+
+export function inspectVariable(run: Run, target: string): InspectorAssigns | undefined {
+  const state = readVariables(run.world.nodes);
+  const variable = variableOf(state, target);
+  if (variable === undefined) return undefined;
+  const { spec, value, version, token } = variable;
+  const proposals = state.proposals.filter((proposal) => changeOf(proposal, target) !== undefined).reverse();
+  return {
+    target,
+    kind: "variable",
+    title: target,
+    subtitle: `${spec.type} variable, version ${version}`,
+    gone: null,
+    facts: [
+      { name: "Value", value: String(value), target: null },
+      { name: "Start value", value: String(spec.initial), target: null },
+      { name: "Version", value: String(version), target: null },
+      { name: "Fencing token", value: `log entry ${token}`, target: null },
+    ],
+    sections: [
+      {
+        title: "Versions",
+        rows: variable.history.toReversed().map((entry) => ({
+          text: `${entry.version}: ${String(entry.value)}`,
+          detail: `${entry.rollback === null ? "" : `restores version ${entry.rollback.to}, `}log entry ${entry.index}`,
+          target: entry.proposal,
+        })),
+        empty: "Only the start value.",
+      },
+      {
+        title: "Proposals",
+        rows: proposals.map((proposal) => ({
+          text: `${proposal.changes.map(changeText).join(", ")} by ${proposal.proposer}`,
+          detail: proposal.state,
+          target: proposal.id,
+        })),
+        empty: "Nobody has proposed a change yet.",
+      },
+    ],
+    actions: [],
+    why: null,
+  };
+}
+
+export function inspectProposal(context: WhyContext, target: string): InspectorAssigns | undefined {
+  const { run } = context;
+  const proposal = findProposal(readVariables(run.world.nodes), target);
+  if (proposal === undefined) return undefined;
+  const times = run.scoreboard.proposals.get(target);
+  const opened = times === undefined ? "before the kept events" : formatAt(times.openedAtUs);
+  const took =
+    times?.decidedAtUs === undefined ? "not decided" : formatUs(times.decidedAtUs - times.openedAtUs);
+  return {
+    target,
+    kind: "proposal",
+    title: `Proposal ${proposal.number}: ${proposal.changes.map(({ variable, value }) => `${variable} = ${typeof value === "number" ? round3(value) : String(value)}`).join(", ")}`,
+    subtitle: proposal.state,
+    gone: null,
+    facts: [
+      ...proposal.changes.map((change) => ({
+        name: change.variable,
+        value: `${changeText(change)} (on version ${change.baseVersion})`,
+        target: change.variable,
+      })),
+      { name: "Proposer", value: proposal.proposer, target: null },
+      { name: "Rule", value: `${proposal.rule} of ${proposal.electorate.length} agents`, target: null },
+      { name: "Opened", value: opened, target: null },
+      { name: "Decided after", value: took, target: null },
+    ],
+    sections: [votesOf(proposal), transitionsOf(proposal)],
+    actions: [],
+    why: times === undefined ? null : whyOf(context, times.opened),
+  };
+}
+
+function changeText({ baseValue, value }: Change): string {
+  return `${String(baseValue)} → ${String(value)}`;
+}
+
+function votesOf(proposal: Proposal): InspectorSection {
+  return {
+    title: "Votes, in log order",
+    rows: proposal.votes.map((vote) => ({
+      text: `${vote.agent}: ${vote.decision}`,
+      detail: `measured ${round3(vote.score * 1e-6)} nats better, log entry ${vote.index}`,
+      target: null,
+    })),
+    empty: "None yet: the agents are measuring.",
+  };
+}
+
+function transitionsOf(proposal: Proposal): InspectorSection {
+  return {
+    title: "What became of it",
+    rows: proposal.transitions.map(({ state, index }) => ({
+      text: state,
+      detail: `log entry ${index}`,
+      target: null,
+    })),
+    empty: "Nothing yet.",
+  };
+}

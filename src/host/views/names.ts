@@ -1,0 +1,40 @@
+/** How processes and events are called on the page: names for pids, and the level of words a page asks for. */
+
+import { LEVELS, type Level } from "../../analysis/narration/language.ts";
+import { ProcessNames } from "../../analysis/narration/process-names.ts";
+import type { NameOf } from "../../analysis/narration/words.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import { factsOf } from "./process-facts.ts";
+
+/** The level a page asks for; anything else is the operator's. */
+export function levelOf(value: unknown): Level {
+  return LEVELS.find((level) => level === value) ?? "operator";
+}
+
+export interface Names {
+  readonly nameOf: NameOf;
+  /** Name and pid, for a pid given as text. */
+  readonly withName: (pid: string) => string;
+  /** What its supervisor called it when it started it, also of one that has died. */
+  readonly childName: (pid: string) => string | undefined;
+}
+
+const known = new WeakMap<Run, ProcessNames>();
+
+/** As the tree calls them: three supervisors of one module have three names there. The dead keep theirs. */
+export function namesOf(run: Run): Names {
+  const told = known.get(run) ?? new ProcessNames();
+  known.set(run, told);
+  told.read(run.domain);
+  const nameOf: NameOf = (pid) => {
+    const node = run.world.nodes[pid.node];
+    const process = node?.find(pid);
+    if (node !== undefined && process !== undefined) return factsOf(node, process).label;
+    return told.of(pid.toString()) ?? pid.toString();
+  };
+  const withName = (pid: string): string => {
+    const name = told.of(pid);
+    return name === undefined ? pid : `${name} ${pid}`;
+  };
+  return { nameOf, withName, childName: (pid) => told.of(pid) };
+}

@@ -1,0 +1,48 @@
+/**
+ * The lines of the ticker and its History. Each kind of event has its own bound, so routine lines never push out an election
+ * or a decision, however long the run goes and whether it was played or sought.
+ */
+
+import type { Level } from "../../analysis/narration/language.ts";
+import { narrate } from "../../analysis/narration/narrate.ts";
+import { eventIdText } from "../../analysis/narration/why.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { lastOfEachName } from "../../engine/world/domain-log.ts";
+import type { NarrationLine } from "../assigns/views.ts";
+import { namesOf } from "./names.ts";
+
+interface Entry {
+  /** Name of the event. */
+  readonly name: string;
+  readonly line: NarrationLine;
+}
+
+/** A reader that keeps up with one run; the list is the same object while nothing is new. */
+export function createNews(): (run: Run, level: Level) => readonly NarrationLine[] {
+  let read = 0;
+  let told: Level | undefined;
+  let entries: readonly Entry[] = [];
+  let lines: readonly NarrationLine[] = [];
+  return (run, level) => {
+    const unread = run.domain.since(read);
+    const isContinued = level === told && read + unread.length === run.domain.count;
+    const fresh = entriesOf(run, isContinued ? unread : run.domain.withArchive(), level);
+    read = run.domain.count;
+    told = level;
+    if (isContinued && fresh.length === 0) return lines;
+    entries = lastOfEachName(isContinued ? [...entries, ...fresh] : fresh);
+    lines = entries.map(({ line }) => line);
+    return lines;
+  };
+}
+
+function entriesOf(run: Run, events: readonly DomainEvent[], level: Level): Entry[] {
+  const { nameOf } = namesOf(run);
+  return events.flatMap((event) => {
+    const narration = narrate(event, nameOf, level);
+    if (narration === undefined) return [];
+    const id = eventIdText(event.node, event.seq);
+    return [{ name: event.name, line: { id, atUs: event.atUs, ...narration, event: id } }];
+  });
+}

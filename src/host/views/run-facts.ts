@@ -1,0 +1,30 @@
+/** Which run this is and where it stands. */
+
+import type { Run } from "../../analysis/run/run.ts";
+import { readNamedLeader } from "../../platform/foundation/consensus/index.ts";
+import type { RunAssigns } from "../assigns/views.ts";
+import type { Driving } from "../live-view.ts";
+
+/** What the page opens with; its still first frame already says what this is. */
+const OPENING_SCENARIO = "learning-cluster";
+
+type Told = "narration" | "invariants" | "inputs" | "invitation" | "outcome";
+
+export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
+  const { world } = run;
+  const leader = readNamedLeader(world);
+  return {
+    scenario: world.scenario.id,
+    scenarioTitle: world.scenario.title,
+    headline: world.scenario.id === OPENING_SCENARIO ? null : world.scenario.summary,
+    seed: world.seed,
+    defects: world.defects,
+    nowUs: world.nowUs,
+    ...driving,
+    events: world.events,
+    hash: run.hash,
+    hashAtUs: run.hashAtUs,
+    leader: leader === undefined ? null : `n${leader.node + 1}`,
+    term: leader?.term ?? 0,
+  };
+}

@@ -1,0 +1,149 @@
+/** The run as a whole: transport, narration, invariant lights, the invitation, and what the last intervention did. */
+
+import type { Language } from "../../analysis/lessons/lesson.ts";
+import { headlineIn } from "../../analysis/narration/headline.ts";
+import { languageOf } from "../../analysis/narration/language.ts";
+import { outcomeOf } from "../../analysis/narration/outcome.ts";
+import { type Say, sayIn } from "../../analysis/narration/say-outcome.ts";
+import { eventIdText } from "../../analysis/narration/why.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import { findProcess } from "../../engine/world/find-process.ts";
+import { describeAction } from "../../engine/world/input.ts";
+import { readTree } from "../../engine/world/read-tree.ts";
+import { readLeader } from "../../platform/foundation/consensus/index.ts";
+import type { InvariantLight, Invitation, NarrationLine, Outcome, RunAssigns } from "../assigns/views.ts";
+import type { Driving, LiveView } from "../live-view.ts";
+import { levelOf, namesOf } from "./names.ts";
+import { createNews } from "./news.ts";
+import { runFacts } from "./run-facts.ts";
+
+const INPUTS_MAX = 60;
+
+export function createRunView(): LiveView<"run"> {
+  const news = createNews();
+  return {
+    name: "run",
+    render(run, driving, params) {
+      const level = levelOf(params["level"]);
+      return render(run, driving, news(run, level), languageOf(level));
+    },
+  };
+}
+
+function render(
+  run: Run,
+  driving: Driving,
+  narration: readonly NarrationLine[],
+  language: Language,
+): RunAssigns {
+  const facts = runFacts(run, driving);
+  return {
+    ...facts,
+    headline: headlineIn(language, facts.scenario) ?? facts.headline,
+    narration,
+    invariants: lightsOf(run),
+    inputs: inputsOf(run),
+    invitation: invitationOf(run, sayIn(language)),
+    outcome: outcomeNow(run, language),
+  };
+}
+
+function lightsOf(run: Run): Record<string, InvariantLight> {
+  const lights: Record<string, InvariantLight> = {};
+  for (const { id, title, checked, violation } of run.checks.states()) {
+    const found =
+      violation === undefined
+        ? null
+        : {
+            atUs: violation.atUs,
+            text: violation.text,
+            event:
+              violation.event === undefined ? null : eventIdText(violation.event.node, violation.event.seq),
+          };
+    lights[id] = { title, checked, violation: found };
+  }
+  return lights;
+}
+
+/** Those that have taken effect: what is still to come is the timeline's to tell. */
+function inputsOf(run: Run): RunAssigns["inputs"] {
+  return run.notes.slice(-INPUTS_MAX).map(({ number, record: { atUs, action } }) => ({
+    id: `input ${number}`,
+    atUs,
+    text: describeAction(action),
+  }));
+}
+
+/** Suggested once, before the first intervention, and only while its target is there. */
+function invitationOf(run: Run, say: Say): Invitation | null {
+  const { world } = run;
+  if (run.notes.some(({ number }) => number > (world.scenario.script?.length ?? 0))) return null;
+  switch (world.scenario.invitation) {
+    case "kill_leader": {
+      const leader = readLeader(world.nodes);
+      if (leader === undefined) return null;
+      const pid = leader.process.pid.toString();
+      const action = { kind: "kill_process", target: pid, reason: "kill" };
+      return { target: `n${leader.node + 1}`, label: say("invite_kill_leader", {}), action };
+    }
+    case "crash_worker": {
+      const row = readTree(world.nodes[0] as Run["world"]["nodes"][number]).rows.find(({ path }) =>
+        path.endsWith("one_for_all/b"),
+      );
+      const pid = row?.process?.pid.toString();
+      if (pid === undefined || findProcess(world, pid) === undefined) return null;
+      return {
+        target: pid,
+        label: say("invite_crash", { name: "b" }),
+        action: { kind: "kill_process", target: pid, reason: "crash" },
+      };
+    }
+    case "cut_minority": {
+      const leader = readLeader(world.nodes);
+      if (leader === undefined || isCutSomewhere(run)) return null;
+      const name = `n${leader.node + 1}`;
+      const other = `n${((leader.node + 1) % world.nodes.length) + 1}`;
+      return {
+        target: name,
+        label: say("invite_cut_off", { node: name, other }),
+        action: { kind: "partition", target: "network", group: [name, other] },
+      };
+    }
+    case "kill_district":
+      return districtInvitation(run, say);
+    default:
+      return null;
+  }
+}
+
+/** A town is worth wounding once it is built. */
+const TOWN_BUILT_US = 5_200_000;
+
+function districtInvitation({ world }: Run, say: Say): Invitation | null {
+  const names = world.nodes[0]?.names;
+  if (names === undefined || world.nowUs < TOWN_BUILT_US) return null;
+  let count = 0;
+  while (names.has(`district ${count + 1}`)) count++;
+  const name = `district ${Math.ceil(count / 2)}`;
+  const target = names.get(name)?.toString();
+  if (target === undefined) return null;
+  return {
+    target,
+    label: say("invite_kill", { name }),
+    action: { kind: "kill_process", target, reason: "kill" },
+  };
+}
+
+function isCutSomewhere({ world }: Run): boolean {
+  const { nodes, network } = world;
+  return nodes.some((a) => nodes.some((b) => a !== b && network.isCut(a.index, b.index)));
+}
+
+function outcomeNow(run: Run, language: Language): Outcome | null {
+  const note = run.notes.at(-1);
+  if (note === undefined) return null;
+  const { nameOf } = namesOf(run);
+  const outcome = outcomeOf(run.world, note, run.inputEffects, { nameOf, language });
+  const isYours = note.number > (run.world.scenario.script?.length ?? 0);
+  return { id: `input ${note.number}`, atUs: note.record.atUs, ...outcome, isYours };
+}

@@ -1,0 +1,58 @@
+/** The charts of a scenario as curves over time, from what is written down at every whole virtual second. */
+
+import type { Run } from "../../analysis/run/run.ts";
+import type { Sample } from "../../analysis/run/samples.ts";
+import type { MetricSeries } from "../assigns/views.ts";
+
+/** Points of a curve; the samples are thinned evenly beyond that. */
+const POINTS_MAX = 300;
+const US_PER_S = 1_000_000;
+
+export function shownSamples(samples: readonly Sample[]): readonly Sample[] {
+  const stride = Math.max(1, Math.ceil(samples.length / POINTS_MAX));
+  return samples.filter((_, i) => (samples.length - 1 - i) % stride === 0);
+}
+
+/** The axis all curves of these samples share, in virtual seconds. */
+export function timeOf(shown: readonly Sample[]): readonly number[] {
+  return shown.map(({ atUs }) => atUs / US_PER_S);
+}
+
+/** How fast a count grows from sample to sample. */
+export function perSecond(shown: readonly Sample[], pick: (sample: Sample) => number): (number | null)[] {
+  return shown.map((sample, i) => {
+    const before = shown[i - 1];
+    if (before === undefined || sample.atUs === before.atUs) return null;
+    return ((pick(sample) - pick(before)) * US_PER_S) / (sample.atUs - before.atUs);
+  });
+}
+
+/** By id. A chart is there before its first line is known, so that it keeps its place. */
+export function scenarioSeries(
+  { samples, world }: Run,
+  shown: readonly Sample[],
+): Record<string, MetricSeries> {
+  const series: Record<string, MetricSeries> = {};
+  for (const { id, title, unit, kind, limits = [] } of world.scenario.charts ?? []) {
+    const levelOf = (sample: Sample, name: string): number | null => sample.charts[id]?.[name] ?? null;
+    const names = Object.keys(samples.at(-1)?.charts[id] ?? {});
+    const lines = names.map((name) => [
+      name,
+      kind === "count"
+        ? perSecond(shown, (sample) => levelOf(sample, name) ?? 0)
+        : shown.map((sample) => levelOf(sample, name)),
+    ]);
+    const those = (areLimits: boolean) =>
+      Object.fromEntries(
+        lines.filter(([name]) => limits.includes(name as string) === areLimits),
+      ) as MetricSeries["lines"];
+    series[id] = {
+      id,
+      title,
+      unit,
+      lines: those(false),
+      ...(limits.length > 0 ? { limits: those(true) } : {}),
+    };
+  }
+  return series;
+}

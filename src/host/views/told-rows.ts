@@ -1,0 +1,25 @@
+/** Rows of a log in words, at the level the page asks for. Kept with the record, like the rows they are made of. */
+
+import type { Level } from "../../analysis/narration/language.ts";
+import { tellRecord } from "../../analysis/narration/tell-record.ts";
+import type { NameOf } from "../../analysis/narration/words.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import type { TraceRecord } from "../../engine/kernel/index.ts";
+import type { EventRow } from "../assigns/views.ts";
+import { eventRow } from "./event-rows.ts";
+
+const rows: Readonly<Record<Level, WeakMap<TraceRecord, EventRow>>> = {
+  novice: new WeakMap(),
+  operator: new WeakMap(),
+  raw: new WeakMap(),
+  novice_de: new WeakMap(),
+  operator_de: new WeakMap(),
+};
+
+export function toldRow(run: Run, record: TraceRecord, level: Level, nameOf: NameOf): EventRow {
+  const known = rows[level].get(record);
+  if (known !== undefined) return known;
+  const row = { ...eventRow(run.world.nodes, record), text: tellRecord(record, nameOf, level) };
+  rows[level].set(record, row);
+  return row;
+}

@@ -1,0 +1,184 @@
+/** Variables: values and versions, proposals on their way, and how well the agents do with them. */
+
+import { eventIdText } from "../../analysis/narration/why.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import { readServer } from "../../platform/foundation/consensus/index.ts";
+import {
+  agentsUp,
+  findProposal,
+  type Proposal,
+  readVariables,
+  type Variable,
+  type VariablesState,
+  variablesOf,
+} from "../../platform/mabeam/variables/index.ts";
+import type { AgentStage, ProposalRow, VariableRow, VariablesAssigns, WatchRow } from "../assigns/views.ts";
+import type { LiveView } from "../live-view.ts";
+
+const PROPOSALS_MAX = 30;
+const AXIS_STEP_US = 100_000;
+/** Scores and metrics are in millionths of a nat. */
+const SCORE_UNIT = 1e-6;
+
+export function createVariablesView(): LiveView<"variables"> {
+  let hasConsensus = false;
+  return {
+    name: "variables",
+    render(run) {
+      // Before the first events nobody is there yet, which says nothing.
+      const isEarly = run.world.nowUs < AXIS_STEP_US;
+      if (!isEarly) hasConsensus ||= run.world.nodes.some((node) => readServer(node) !== undefined);
+      return render(run, isEarly || hasConsensus);
+    },
+  };
+}
+
+function render(run: Run, hasConsensus: boolean): VariablesAssigns {
+  const state = readVariables(run.world.nodes);
+  const variables = variablesOf(state);
+  const rows: Record<string, VariableRow> = {};
+  for (const variable of variables) rows[variable.spec.name] = rowOf(run, variable, state);
+  return {
+    endUs: Math.ceil(run.world.nowUs / AXIS_STEP_US) * AXIS_STEP_US,
+    hasConsensus,
+    order: variables.map(({ spec }) => spec.name),
+    variables: rows,
+    proposals: state.proposals
+      .slice(-PROPOSALS_MAX)
+      .reverse()
+      .map((proposal) => proposalRow(run, proposal, state)),
+    agents: Object.keys(state.agents).sort(),
+    accuracy: run.samples.flatMap(({ atUs, accuracy }) =>
+      accuracy === undefined ? [] : [{ atUs, ...accuracy }],
+    ),
+    history: variables.flatMap((variable) => historyOf(run, variable)),
+  };
+}
+
+function rowOf(run: Run, variable: Variable, state: VariablesState): VariableRow {
+  const { spec, value, version } = variable;
+  const up = agentsUp(state);
+  // An agent uses a version some milliseconds before its acknowledgement is in the log.
+  const switched = run.scoreboard.switchesTo(spec.name, version)?.agents ?? [];
+  const applied = up.filter(
+    ({ agent, applied: acknowledged, index }) =>
+      version === 1 ||
+      (acknowledged[spec.name] ?? 0) >= version ||
+      (index < variable.token && switched.includes(agent)),
+  );
+  const hasRange = spec.type === "float" || spec.type === "integer";
+  return {
+    name: spec.name,
+    type: spec.type,
+    value,
+    initialValue: spec.initial,
+    bounds: boundsOf(spec),
+    min: hasRange ? spec.min : null,
+    max: hasRange ? spec.max : null,
+    choices: spec.type === "categorical" ? spec.choices : null,
+    version,
+    applied: applied.length,
+    agents: up.length,
+    isFrozen: variable.isFrozen,
+    rollbackTo: rollbackTo(variable, state),
+  };
+}
+
+/** The version before the newest change, as long as that change can be taken back. */
+function rollbackTo({ spec, history }: Variable, state: VariablesState): number | null {
+  const newest = history.at(-1);
+  if (newest === undefined || newest.proposal === null || newest.rollback !== null) return null;
+  const proposal = findProposal(state, newest.proposal);
+  return proposal?.changes.find(({ variable }) => variable === spec.name)?.baseVersion ?? null;
+}
+
+function boundsOf(spec: Variable["spec"]): string {
+  switch (spec.type) {
+    case "float":
+      return `${spec.min} to ${spec.max}${spec.scale === "log" ? ", log scale" : ""}`;
+    case "integer":
+      return `${spec.min} to ${spec.max}`;
+    case "categorical":
+      return spec.choices.join(", ");
+    case "boolean":
+      return "true or false";
+  }
+}
+
+function proposalRow(run: Run, proposal: Proposal, state: VariablesState): ProposalRow {
+  const times = run.scoreboard.proposals.get(proposal.id);
+  const count = (decision: string): number =>
+    proposal.votes.filter((vote) => vote.decision === decision).length;
+  const stages: Record<string, AgentStage> = {};
+  const [change] = proposal.changes;
+  const switched = change && run.scoreboard.switchesTo(change.variable, change.version)?.agents;
+  for (const elector of proposal.electorate)
+    stages[elector.agent] = stageOf(proposal, elector, switched ?? [], state);
+  return {
+    id: proposal.id,
+    changes: proposal.changes.map(({ variable, baseVersion, baseValue, value }) => {
+      return { variable, baseVersion, from: baseValue, to: value };
+    }),
+    proposer: proposal.proposer,
+    status: proposal.state,
+    openedAtUs: times?.openedAtUs ?? 0,
+    decidedAtUs: times?.decidedAtUs ?? null,
+    accept: count("accept"),
+    reject: count("reject"),
+    abstain: count("abstain"),
+    electorate: proposal.electorate.length,
+    stages,
+    event: times === undefined ? null : eventIdText(times.opened.node, times.opened.seq),
+    watch: watchOf(proposal),
+    skewUs: skewOf(run, proposal.changes[0]),
+  };
+}
+
+function watchOf({ guard, health, electorate, changes }: Proposal): WatchRow | null {
+  if (guard === null || changes[0]?.version === 0) return null;
+  const { limit, complaints, reports } = guard;
+  const agents = electorate.map(({ agent }): [string, readonly number[]] => [
+    agent,
+    health.filter((report) => report.agent === agent).map(({ metric }) => metric * SCORE_UNIT),
+  ]);
+  return { limit: limit * SCORE_UNIT, complaints, reports, agents: Object.fromEntries(agents) };
+}
+
+/** How far apart the agents have switched to a version, in µs. */
+function skewOf(
+  run: Run,
+  version: { readonly variable: string; readonly version: number } | undefined,
+): number | null {
+  const switches = version && run.scoreboard.switchesTo(version.variable, version.version);
+  return switches === undefined ? null : switches.lastUs - switches.firstUs;
+}
+
+function stageOf(
+  proposal: Proposal,
+  { agent, incarnation }: Proposal["electorate"][number],
+  switched: readonly string[],
+  state: VariablesState,
+): AgentStage {
+  const vote = proposal.votes.find((candidate) => candidate.agent === agent);
+  // A score is loss saved; shown is the change of the loss.
+  const score = vote === undefined ? null : -vote.score * SCORE_UNIT;
+  if (switched.includes(agent) || proposal.acks.some((ack) => ack.agent === agent))
+    return { stage: "applied", score };
+  if (vote !== undefined) return { stage: vote.decision, score };
+  const closedAt = proposal.transitions[1]?.index ?? Number.POSITIVE_INFINITY;
+  const record = state.agents[agent];
+  const isGone = record !== undefined && (!record.isUp || record.incarnation !== incarnation);
+  if (isGone && record.index < closedAt) return { stage: "absent", score };
+  return { stage: proposal.state === "open" ? "asked" : "unvoted", score };
+}
+
+function historyOf(run: Run, variable: Variable): VariablesAssigns["history"] {
+  const { name } = variable.spec;
+  return variable.history.map(({ version, value, proposal, rollback }) => {
+    const activation = run.scoreboard.activations.find(
+      (entry) => entry.variable === name && entry.version === version,
+    );
+    const skewUs = skewOf(run, { variable: name, version });
+    return { atUs: activation?.atUs ?? 0, variable: name, version, value, proposal, rollback, skewUs };
+  });
+}

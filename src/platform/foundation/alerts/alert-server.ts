@@ -1,0 +1,146 @@
+/**
+ * The gen_server "alerts": looks at the metrics of its node every now and then, and calls somebody when a rule says so. A value
+ * beyond a threshold rings a bell and makes it look at once: then that value is what the call was caused by.
+ *
+ * Whoever is to be called gets `["alert_raised", alert]` and `["alert_resolved", alert]` as plain messages; nobody is waited for.
+ *
+ * Invariants
+ * - The measured never wait for it: it reads the table that they feed.
+ * - Its end calls nobody twice: book and thresholds also lie in the table of the metrics, where its successor finds them.
+ * - A changed threshold changes one rule, and holds from the next look on.
+ */
+
+import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { METRICS_TABLE, recorder, seriesHere } from "../telemetry/index.ts";
+import { ALERTS, type AlertsPlan, type AlertsState } from "./alerts-state.ts";
+import { hangBells } from "./bell.ts";
+import { type Alert, type AlertBook, EMPTY_BOOK, type Judged, judge, silenced } from "./book.ts";
+import { CALLS_AGAIN, DROPS_ALERTS } from "./defects.ts";
+import { ALERT_EVENTS } from "./events.ts";
+import { type AlertRule, checkRules } from "./rule.ts";
+import { beginAt, lookAt } from "./watch.ts";
+
+type Kept = Pick<AlertsState, "rules" | "book">;
+
+/** Its row among the metrics. */
+const KEPT_ROW = "alerts";
+const SECOND_US = 1_000_000;
+
+const record = recorder(ALERT_EVENTS);
+
+export const alertsModule = defineServer<AlertsState>(ALERTS, {
+  init(ctx, { rules, everyUs, pager }: AlertsPlan) {
+    checkRules(rules);
+    const kept = ctx.tableExists(METRICS_TABLE) ? ctx.tableGet(METRICS_TABLE, KEPT_ROW) : undefined;
+    const { rules: known, book } = (kept as Kept | undefined) ?? { rules, book: EMPTY_BOOK };
+    const lastUs = ctx.now();
+    const watches = beginAt(known, { nowUs: lastUs, series: seriesHere(ctx) });
+    ctx.sendAfter(everyUs, ctx.self, "look");
+    hangBells(ctx, known, book.open);
+    return started({ rules: known, everyUs, pager, book, watches, lastUs });
+  },
+  handleCast(ctx, message: Term, state) {
+    return noreply(isTagged(message, "bell") ? looked(ctx, state, false) : state);
+  },
+  handleInfo(ctx, message, state) {
+    if (message === "look") {
+      ctx.sendAfter(state.everyUs, ctx.self, "look");
+      return noreply(looked(ctx, state, true));
+    }
+    if (isTagged(message, "set_threshold")) return noreply(withThreshold(ctx, state, message));
+    if (isTagged(message, "silence_alert")) return noreply(withSilence(ctx, state, message));
+    return noreply(state);
+  },
+});
+
+function looked(ctx: Context, state: AlertsState, isRegular: boolean): AlertsState {
+  const { rules, everyUs, pager, lastUs } = state;
+  const nowUs = ctx.now();
+  const series = seriesHere(ctx);
+  const watches = lookAt(rules, state.watches, { nowUs, lastUs, isRegular, series });
+  const judged = spoilt(ctx, state.book, judge(rules, state.book, watches, nowUs));
+  for (const alert of judged.raised) tellRaised(ctx, state, alert);
+  for (const alert of judged.resolved) {
+    const { rule, subject, raisedUs, resolvedUs } = alert;
+    const title = titleOf(rules, rule);
+    record(ctx, "alerts.resolved", { rule, subject, title, lastedUs: resolvedUs - raisedUs });
+    page(ctx, pager, ["alert_resolved", alert]);
+  }
+  const isNews = judged.raised.length + judged.resolved.length > 0;
+  if (isNews) keep(ctx, { rules, book: judged.book });
+  if (isNews || isRegular) hangBells(ctx, rules, judged.book.open);
+  const { book } = judged;
+  return { rules, everyUs, pager, book, watches: judged.watches, lastUs: isRegular ? nowUs : lastUs };
+}
+
+function tellRaised(ctx: Context, { rules, pager }: AlertsState, alert: Alert): void {
+  const { rule: id, subject, value, threshold, sinceUs, raisedUs } = alert;
+  const rule = rules.find((one) => one.id === id);
+  record(ctx, "alerts.raised", {
+    rule: id,
+    subject,
+    title: rule?.title ?? id,
+    unit: rule?.unit ?? "",
+    when: rule?.when ?? "above",
+    value,
+    threshold,
+    lastedUs: raisedUs - sinceUs,
+  });
+  page(ctx, pager, ["alert_raised", alert]);
+}
+
+/** Whoever is to be called may be down: then the call is only told. */
+function page(ctx: Context, pager: string | null, message: Term): void {
+  const pid = pager === null ? undefined : ctx.whereis(pager);
+  if (pid !== undefined) ctx.send(pid, message);
+}
+
+/** What a planted defect makes of it; without one, nothing. */
+function spoilt(ctx: Context, before: AlertBook, judged: Judged): Judged {
+  const { book } = judged;
+  if (ctx.hasDefect(CALLS_AGAIN)) {
+    const again = before.open.filter((alert) => book.open.includes(alert));
+    const open = [...book.open, ...again];
+    return { ...judged, raised: [...judged.raised, ...again], book: { ...book, open } };
+  }
+  if (ctx.hasDefect(DROPS_ALERTS))
+    return { ...judged, resolved: [], book: { ...book, resolved: before.resolved } };
+  return judged;
+}
+
+function withThreshold(ctx: Context, state: AlertsState, message: readonly Term[]): AlertsState {
+  const { rule: id, threshold } = message[1] as Readonly<Record<string, Term>>;
+  const rule = state.rules.find((one) => one.id === id);
+  if (rule === undefined || typeof threshold !== "number" || !Number.isFinite(threshold)) return state;
+  const rules = state.rules.map((one) => (one === rule ? { ...one, threshold } : one));
+  record(ctx, "alerts.threshold_changed", { rule: rule.id, title: rule.title, unit: rule.unit, threshold });
+  keep(ctx, { rules, book: state.book });
+  hangBells(ctx, rules, state.book.open);
+  return { ...state, rules };
+}
+
+function withSilence(ctx: Context, state: AlertsState, message: readonly Term[]): AlertsState {
+  const { rule: id, subject, seconds } = message[1] as Readonly<Record<string, Term>>;
+  const rule = state.rules.find((one) => one.id === id);
+  if (rule === undefined || typeof subject !== "string" || typeof seconds !== "number") return state;
+  const silentUs = Math.round(seconds * SECOND_US);
+  const silence = { rule: rule.id, subject, untilUs: ctx.now() + silentUs };
+  const book = silenced(state.book, silence);
+  record(ctx, "alerts.silenced", { rule: rule.id, subject, title: rule.title, silentUs });
+  keep(ctx, { rules: state.rules, book });
+  return { ...state, book };
+}
+
+function keep(ctx: Context, kept: Kept): void {
+  if (ctx.tableExists(METRICS_TABLE)) ctx.tablePut(METRICS_TABLE, KEPT_ROW, kept as Term);
+}
+
+function titleOf(rules: readonly AlertRule[], id: string): string {
+  return rules.find((rule) => rule.id === id)?.title ?? id;
+}
+
+/** The alerts of a node, to be put under its root supervisor behind telemetry. */
+export function alertsChild(plan: AlertsPlan): ChildSpec {
+  return { id: ALERTS, start: ["gen_server", "start_link", [ALERTS, plan, { name: ALERTS, costUs: 0 }]] };
+}

@@ -1,0 +1,35 @@
+/**
+ * The bell: whoever measures a value calls `ring`, and when that value lies beyond a threshold the alerts look at once instead of
+ * at their next regular time. A call then has a cause that can be followed: the value that rang.
+ *
+ * Nobody waits for the one who is told, nor minds when it is down. A metric for which nobody rings is seen at the next regular look.
+ */
+
+import type { Context } from "../../../engine/kernel/index.ts";
+import { METRICS_TABLE } from "../telemetry/index.ts";
+import { ALERTS } from "./alerts-state.ts";
+import type { Alert } from "./book.ts";
+import type { AlertRule } from "./rule.ts";
+
+/** Rows of the metrics' table: by metric, the lowest threshold that has not called yet. */
+const BELL_ROW = "bell/";
+
+/** To be called with each value of a histogram, in its unit, after it was recorded. */
+export function ring(ctx: Context, metric: string, value: number): void {
+  if (!ctx.tableExists(METRICS_TABLE)) return;
+  const above = ctx.tableGet(METRICS_TABLE, BELL_ROW + metric);
+  if (typeof above === "number" && value > above) ctx.cast({ name: ALERTS, node: ctx.node }, ["bell", value]);
+}
+
+/** Only a quantile is moved by single values. A rule that has called rings no more until that is over. */
+export function hangBells(ctx: Context, rules: readonly AlertRule[], open: readonly Alert[]): void {
+  if (!ctx.tableExists(METRICS_TABLE)) return;
+  const lowest = new Map<string, number>();
+  for (const { id, metric, measure, when, threshold } of rules) {
+    if (!measure.startsWith("p") || when === "below") continue;
+    const isOpen = open.some((alert) => alert.rule === id);
+    const before = lowest.get(metric) ?? Number.POSITIVE_INFINITY;
+    lowest.set(metric, isOpen ? before : Math.min(before, threshold));
+  }
+  for (const [metric, above] of lowest) ctx.tablePut(METRICS_TABLE, BELL_ROW + metric, above);
+}

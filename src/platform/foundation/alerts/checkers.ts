@@ -1,0 +1,37 @@
+/** A1, A2: nobody is called twice for the same trouble, and no alert gets lost. */
+
+import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import { serverRule, serviceChanges } from "../checkers/index.ts";
+import { ALERTS, type AlertsState, readAlerts } from "./alerts-state.ts";
+import { keyOf } from "./watch.ts";
+
+const servers = serviceChanges(ALERTS, readAlerts);
+
+const calledOnce = serverRule<AlertsState>(
+  {
+    id: "alerts_called_once",
+    title: "There is one open alert of a rule and a subject, however often its trouble is seen.",
+    source: "Deduplication (Prometheus Alertmanager)",
+  },
+  servers,
+  (_before, { book }) => {
+    const keys = book.open.map(keyOf);
+    const again = keys.find((key, i) => keys.indexOf(key) < i);
+    return again === undefined ? undefined : `${again} is open more than once`;
+  },
+);
+
+const accountedFor = serverRule<AlertsState>(
+  {
+    id: "alerts_accounted_for",
+    title: "Every alert that was raised is open, or was resolved once.",
+    source: "Deduplication (Prometheus Alertmanager)",
+  },
+  servers,
+  (_before, { book: { raised, resolved, open } }) =>
+    raised === resolved + open.length
+      ? undefined
+      : `${raised} alerts were raised, ${resolved} resolved, and ${open.length} are open`,
+);
+
+export const ALERT_CHECKERS: readonly Checker[] = [calledOnce, accountedFor];

@@ -1,0 +1,89 @@
+/**
+ * What a metric did within a window: the difference between what it has counted by now and what it had counted then.
+ *
+ * Metrics only ever add up, so nothing has to be kept of the values themselves. Histograms are subtracted bucket by bucket: the
+ * p99 of a window is that of its values, never a mean of older p99s.
+ *
+ * Invariants
+ * - A window that is not full yet says nothing, nor does one without a value: too few values would ring at anything.
+ * - A metric that began again at zero is counted from there.
+ */
+
+import {
+  EMPTY_HISTOGRAM,
+  type Histogram,
+  meanOfHistogram,
+  mergeHistograms,
+  quantileOfHistogram,
+} from "../../../engine/numeric/index.ts";
+import type { Series } from "../telemetry/index.ts";
+import type { AlertRule, Measure } from "./rule.ts";
+
+/** What had been counted by a moment. */
+export type Total = {
+  readonly atUs: number;
+  readonly value: number;
+  readonly count: number;
+  readonly histogram: Histogram | undefined;
+};
+
+export function totalOf({ value, count, histogram }: Series, atUs: number): Total {
+  return { atUs, value, count, histogram };
+}
+
+/** Of a metric that has not been fed yet. */
+export function nothingBy(atUs: number): Total {
+  return { atUs, value: 0, count: 0, histogram: undefined };
+}
+
+/** Several series of a metric as one. */
+export function together(a: Total, b: Total): Total {
+  const isWhole = a.histogram !== undefined && b.histogram !== undefined;
+  return {
+    atUs: a.atUs,
+    value: a.value + b.value,
+    count: a.count + b.count,
+    histogram: isWhole ? mergeHistograms(a.histogram, b.histogram) : undefined,
+  };
+}
+
+/** The totals that are still needed: back to the newest that is at least a window old. */
+export function withinWindow(past: readonly Total[], now: Total, windowUs: number): readonly Total[] {
+  const all = [...past, now];
+  const first = all.findLastIndex(({ atUs }) => atUs <= now.atUs - windowUs);
+  return first <= 0 ? all : all.slice(first);
+}
+
+/** What came since an earlier version of the same histogram. Its extremes stay those of all values, as nothing else is known. */
+function histogramSince(earlier: Histogram, now: Histogram): Histogram {
+  if (now.count === earlier.count) return EMPTY_HISTOGRAM;
+  const octaves = now.octaves.map((octave) => {
+    const before = earlier.octaves.find(({ exponent }) => exponent === octave.exponent);
+    if (before === undefined) return octave;
+    const counts = octave.counts.map((count, i) => count - (before.counts[i] ?? 0));
+    return { exponent: octave.exponent, counts };
+  });
+  const { min, max } = now;
+  return { count: now.count - earlier.count, sum: now.sum - earlier.sum, min, max, octaves };
+}
+
+const QUANTILES: Readonly<Partial<Record<Measure, number>>> = { p50: 0.5, p90: 0.9, p99: 0.99 };
+
+/** The value a rule compares with its threshold; null while there is none. */
+export function readWindow({ measure, windowUs }: AlertRule, past: readonly Total[]): number | null {
+  const [then, now] = [past[0], past.at(-1)];
+  if (then === undefined || now === undefined) return null;
+  if (measure === "last") return now.value;
+  const lastedUs = now.atUs - then.atUs;
+  if (lastedUs < windowUs) return null;
+  const from = now.count < then.count ? nothingBy(then.atUs) : then;
+  if (measure === "rate") {
+    const counted = now.histogram === undefined ? now.value - from.value : now.count - from.count;
+    return (counted * 1_000_000) / lastedUs;
+  }
+  if (now.histogram === undefined) return null;
+  const values = from.histogram === undefined ? now.histogram : histogramSince(from.histogram, now.histogram);
+  if (values.count === 0) return null;
+  const p = QUANTILES[measure];
+  return p === undefined ? meanOfHistogram(values) : quantileOfHistogram(values, p);
+}

@@ -1,0 +1,12 @@
+/** What other modules may use of checkers. */
+
+export type { ServicesReading } from "./read-services.ts";
+export { readElectionOn, readServices } from "./read-services.ts";
+export { REGISTRY_CHECKERS, SHARED_NAME_CHECKERS } from "./registry/index.ts";
+export {
+  LOCK_CHECKERS,
+  PLACEMENT_CHECKERS,
+  SERVICE_CHECKERS,
+  SHARED_DATA_CHECKERS,
+} from "./services/index.ts";
+export { serverRule, serviceChanges, serviceChecker } from "./services/service-checker.ts";

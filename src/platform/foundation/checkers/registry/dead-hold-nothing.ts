@@ -1,0 +1,63 @@
+/**
+ * N2: when a registered process dies, its entry is gone before the clock of its node moves on.
+ *
+ * The news of a death is a message like any other, so the entry may stay while messages sent earlier are handled; it
+ * must be gone when nothing is left to do at that instant. A server that is busy, suspended or down cannot have heard
+ * yet; it is asked again later. Holders on other nodes are reported by the failure detector and are not looked at.
+ */
+
+import type { Node, Process } from "../../../../engine/kernel/index.ts";
+import { censusReaders, NOT_YET } from "../../../../engine/world/checkers/census-reader.ts";
+import type { Checker } from "../../../../engine/world/checkers/checker.ts";
+import { type Finding, findings, slotsOf } from "../../../../engine/world/checkers/findings.ts";
+import { watch } from "../../../../engine/world/checkers/watch.ts";
+import { PROCESS_REGISTRY, readRegistry } from "../../process-registry/index.ts";
+
+const joinDeadHolders = censusReaders({ after: "rest", hasBirths: false }, () => {
+  const deadHolder = findings(findDeadHolder);
+  return (node) => (hasServerHeard(node) ? deadHolder(node) : NOT_YET);
+});
+
+export const deadHoldNothing: Checker = {
+  id: "dead_hold_nothing",
+  title: "A dead process holds no name",
+  source: "Naming invariant N2",
+  create(world) {
+    const dead = joinDeadHolders(world);
+    return watch({
+      memory: [dead],
+      subscriptions: [dead.subscription],
+      comparer: dead,
+      look: () => dead.change,
+    });
+  },
+};
+
+/** Of a node at rest: the registry server is free. */
+function hasServerHeard(node: Node): boolean {
+  if (node.paused) return false;
+  const server = serverOf(node);
+  if (server === undefined || server.loop === undefined || server.frame !== undefined) return false;
+  return !server.busy && server.suspensions === 0 && server.mailboxLength === 0;
+}
+
+function serverOf(node: Node): Process | undefined {
+  const pid = node.names.get(PROCESS_REGISTRY);
+  return pid === undefined ? undefined : node.find(pid);
+}
+
+/** The server counts its registrations: while its state is the same, there is no new entry. */
+function findDeadHolder(node: Node): Finding<string | undefined> {
+  const server = serverOf(node) as Process;
+  const { state } = server;
+  const entries = (readRegistry(node)?.entries ?? []).filter(({ pid }) => pid.node === node.index);
+  const dead = entries.find(({ pid }) => node.find(pid) === undefined);
+  return {
+    value:
+      dead &&
+      `${dead.namespace}/${dead.key} on ${node.name} is still held by ${dead.pid.toString()}, which is dead`,
+    slots: slotsOf([server, ...entries].map(({ pid }) => pid)),
+    isChangedBy: () => false,
+    holds: () => server.state === state,
+  };
+}

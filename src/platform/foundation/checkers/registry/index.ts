@@ -1,0 +1,12 @@
+/** Door of the registry checkers: one name has one living holder, and the dead hold none. */
+
+import type { Checker } from "../../../../engine/world/checkers/checker.ts";
+import { deadHoldNothing } from "./dead-hold-nothing.ts";
+import { oneHolder } from "./one-holder.ts";
+
+export { deadHoldNothing } from "./dead-hold-nothing.ts";
+export { oneHolder } from "./one-holder.ts";
+
+export { SHARED_NAME_CHECKERS } from "./shared-names.ts";
+
+export const REGISTRY_CHECKERS: readonly Checker[] = [oneHolder, deadHoldNothing];

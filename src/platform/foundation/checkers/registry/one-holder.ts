@@ -1,0 +1,87 @@
+/**
+ * N1: at most one living process per (node, namespace, key) of the registry, and one per local name of a node.
+ *
+ * The registry is compared whenever its server has noted a claim, local names when there are more or fewer of them
+ * or a process has died. Two holders show in the list of whom the server watches: both claims are there, whatever the entry
+ * says.
+ */
+
+import { type Node, type Pid, Rows } from "../../../../engine/kernel/index.ts";
+import { censusReaders } from "../../../../engine/world/checkers/census-reader.ts";
+import type { Checker } from "../../../../engine/world/checkers/checker.ts";
+import { type Finding, findings, slotsOf } from "../../../../engine/world/checkers/findings.ts";
+import type { ChangeDetector } from "../../../../engine/world/checkers/subscriptions.ts";
+import { watch } from "../../../../engine/world/checkers/watch.ts";
+import { HOLDERS_TABLE, PROCESS_REGISTRY, readHolders } from "../../process-registry/index.ts";
+
+const joinMisnamed = censusReaders({ after: "dirty", hasBirths: false }, () => findings(findMisnamed));
+
+export const oneHolder: Checker = {
+  id: "one_holder",
+  title: "A name has at most one living holder",
+  source: "Naming invariant N1",
+  create(world) {
+    const names = joinMisnamed(world);
+    const claims = claimDetector();
+    return watch({
+      memory: [names],
+      subscriptions: [names.subscription, { detector: claims, changeBits: 1 }],
+      comparer: names,
+      look: (node) => (claims.change ? secondHolder(node) : undefined) ?? names.change,
+    });
+  },
+};
+
+/** Only a row that is put can make a second holder. A table that was restored is another one, and is looked at anew. */
+function claimDetector(): ChangeDetector {
+  const seen: { readonly table: unknown; readonly puts: number | undefined }[] = [];
+  return {
+    after: { server: PROCESS_REGISTRY },
+    change: undefined,
+    lookAt({ tables, index }) {
+      const table = tables.get(HOLDERS_TABLE);
+      const puts = table?.puts;
+      if (table === seen[index]?.table && puts === seen[index]?.puts) return 0;
+      seen[index] = { table, puts };
+      this.change = true;
+      return 1;
+    },
+  };
+}
+
+function findMisnamed(node: Node): Finding<string | undefined> {
+  const { size } = node.names;
+  return {
+    value: misnamed(node),
+    slots: slotsOf(node.names.values()),
+    isChangedBy: ({ name }) => name !== undefined,
+    holds: () => node.names.size === size,
+  };
+}
+
+function secondHolder(node: Node): string | undefined {
+  const holders = new Rows<Pid>();
+  for (const [pid, places] of readHolders(node)) {
+    if (pid.node === node.index && node.find(pid) === undefined) continue;
+    for (const place of places) {
+      const other = holders.get(place);
+      if (other !== undefined) {
+        return `${place.join("/")} on ${node.name} has two living holders: ${other.toString()} and ${pid.toString()}`;
+      }
+      holders.set(place, pid);
+    }
+  }
+  return undefined;
+}
+
+/** A local name whose process is dead, or goes by another name. */
+function misnamed(node: Node): string | undefined {
+  for (const [name, pid] of node.names) {
+    const process = node.find(pid);
+    if (process === undefined) return `the name ${name} of ${node.name} is that of a dead process`;
+    if (process.name !== name) {
+      return `${pid.toString()} holds the name ${name} of ${node.name} and the name ${process.name ?? "none"}`;
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,49 @@
+/** N5 and N6: registries that share their names over several nodes. */
+
+import type { Checker } from "../../../../engine/world/checkers/checker.ts";
+import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
+import { PROCESS_REGISTRY } from "../../process-registry/index.ts";
+import {
+  nameViolationOf,
+  readSharedNames,
+  replicaViolationOf,
+  type SharedNames,
+} from "../../replicated-registry/index.ts";
+import { serviceChanges, serviceChecker } from "../services/service-checker.ts";
+
+const registries = serviceChanges(PROCESS_REGISTRY, readSharedNames);
+
+const replicasAgree = serviceChecker(
+  {
+    id: "registry_replicas_agree",
+    title: "Registries that have heard the same know the same names.",
+    source: "Naming invariant N5",
+  },
+  registries,
+  () => {
+    const known = new SmallMap<number, SharedNames>();
+    return {
+      memory: [known],
+      inspect({ after }) {
+        if (after === undefined) return undefined;
+        known.set(after.own.node, after);
+        return replicaViolationOf(after, (node) => known.get(node)?.own);
+      },
+    };
+  },
+);
+
+const oneGivesWay = serviceChecker(
+  {
+    id: "registry_one_gives_way",
+    title: "Of two holders of one name all but the first give way when they meet.",
+    source: "Naming invariant N6",
+  },
+  registries,
+  () => ({
+    memory: [],
+    inspect: ({ after }) => (after === undefined ? undefined : nameViolationOf(after)),
+  }),
+);
+
+export const SHARED_NAME_CHECKERS: readonly Checker[] = [replicasAgree, oneGivesWay];

@@ -1,0 +1,57 @@
+/** D1–D4 and M1–M4: failure detectors and membership, as their rooms word the rules. */
+
+import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
+import { detectorViolationOf, FAILURE_DETECTOR, readDetector } from "../../detectors/index.ts";
+import {
+  incarnationViolationOf,
+  MEMBERSHIP,
+  type MembershipView,
+  membershipViolationOf,
+  readMembership,
+} from "../../membership/index.ts";
+import { serverRule, serviceChanges, serviceChecker, viewsOf } from "./service-checker.ts";
+
+const detectors = serviceChanges(FAILURE_DETECTOR, readDetector);
+const membership = serviceChanges(MEMBERSHIP, readMembership);
+
+export const detectorRules = serverRule(
+  {
+    id: "detector_rules",
+    title: "Suspicion only grows in silence and ends with a new sign of life.",
+    source: "Phi accrual failure detector (N10)",
+  },
+  detectors,
+  detectorViolationOf,
+);
+
+export const deadIsFinal = serverRule(
+  {
+    id: "membership_order",
+    title: "Dead is final for an incarnation, and every suspicion has an end.",
+    source: "SWIM §4.2 (N8, N9)",
+  },
+  membership,
+  membershipViolationOf,
+);
+
+export const ownIncarnation = serviceChecker(
+  {
+    id: "membership_incarnation",
+    title: "Only a member itself takes a new incarnation.",
+    source: "SWIM §4.2 (N8)",
+  },
+  membership,
+  ({ nodes }) => {
+    /** Each member with the highest incarnation it has ever taken, whatever its disk remembers. */
+    const owners = new SmallMap<number, MembershipView>();
+    return {
+      memory: [owners],
+      inspect({ after }) {
+        if (after === undefined) return undefined;
+        const { node, incarnation } = after;
+        if (incarnation > (owners.get(node)?.incarnation ?? 0)) owners.set(node, { ...after, members: [] });
+        return incarnationViolationOf([after, ...viewsOf(nodes, ({ index }) => owners.get(index))]);
+      },
+    };
+  },
+);

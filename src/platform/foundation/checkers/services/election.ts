@@ -1,0 +1,86 @@
+/** E1–E4: elections, as their room words the rules. */
+
+import type { Node } from "../../../../engine/kernel/index.ts";
+import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
+import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
+import {
+  ELECTION,
+  ELECTION_KEY,
+  type ElectionView,
+  electionViolationOf,
+  leadershipViolationOf,
+  NO_LEADERS,
+  readElection,
+  rememberLeader,
+} from "../../election/index.ts";
+import { localTimeAt, serviceChanges, serviceChecker, viewsOf } from "./service-checker.ts";
+
+const elections = serviceChanges(ELECTION, readElection);
+
+export const oneLeaderPerTerm = serviceChecker(
+  {
+    id: "election_one_leader_per_term",
+    title: "A term names at most one leader, ever.",
+    source: "Leader election, E1",
+  },
+  elections,
+  () => {
+    const history = new Cell(NO_LEADERS);
+    return {
+      memory: [history],
+      inspect({ after }) {
+        if (after === undefined) return undefined;
+        const next = rememberLeader(history.value, after);
+        if (typeof next === "string") return next;
+        history.value = next;
+        return undefined;
+      },
+    };
+  },
+);
+
+export const termsAndVotes = serviceChecker(
+  {
+    id: "election_terms_and_votes",
+    title: "On a node terms only rise, also across restarts, and a vote is not taken back.",
+    source: "Leader election, E2 and E3",
+  },
+  elections,
+  () => {
+    const last = new SmallMap<number, ElectionView>();
+    return {
+      memory: [last],
+      inspect({ after, node }) {
+        if (after === undefined) return undefined;
+        const before = last.get(after.node);
+        // A crash may take back what is not durable yet; nobody has heard of it.
+        if (!node.disk.pending.some(({ key }) => key === ELECTION_KEY)) last.set(after.node, after);
+        return before === undefined ? undefined : electionViolationOf(before, after);
+      },
+    };
+  },
+);
+
+/** A leader that is paused, or behind with its work, cannot know that its time is over; its fencing token is. */
+export const oneLeaderAtATime = serviceChecker(
+  {
+    id: "election_one_leader",
+    title: "With leases, no two nodes lead at one instant.",
+    source: "Leader election, E4",
+  },
+  elections,
+  ({ nodes }) => {
+    const views = new SmallMap<number, ElectionView | undefined>();
+    const isAtWork = (node: Node, nowUs: number): boolean =>
+      node.up && !node.paused && (views.get(node.index)?.dueUs ?? 0) > localTimeAt(node, nowUs);
+    return {
+      memory: [views],
+      inspect({ after, node }) {
+        views.set(node.index, after);
+        if (after?.isLeader !== true || nodes.some(({ clock }) => clock !== undefined)) return undefined;
+        const working = nodes.filter((other) => isAtWork(other, node.nowUs));
+        return leadershipViolationOf(viewsOf(working, ({ index }) => views.get(index)));
+      },
+    };
+  },
+);

@@ -1,0 +1,21 @@
+/** Door of the service checkers: who is alive, who leads, what runs where, who holds a lock, and what all share. */
+
+import type { Checker } from "../../../../engine/world/checkers/checker.ts";
+import { deadIsFinal, detectorRules, ownIncarnation } from "./alive.ts";
+import { oneLeaderAtATime, oneLeaderPerTerm, termsAndVotes } from "./election.ts";
+import { epochsRise, nothingWithoutLease, oneCopy } from "./placement.ts";
+
+export { LOCK_CHECKERS } from "./locks.ts";
+export { SHARED_DATA_CHECKERS } from "./shared-data.ts";
+
+export const PLACEMENT_CHECKERS: readonly Checker[] = [epochsRise, oneCopy, nothingWithoutLease];
+
+export const SERVICE_CHECKERS: readonly Checker[] = [
+  detectorRules,
+  deadIsFinal,
+  ownIncarnation,
+  oneLeaderPerTerm,
+  termsAndVotes,
+  oneLeaderAtATime,
+  ...PLACEMENT_CHECKERS,
+];

@@ -1,0 +1,75 @@
+/** P1–P3: distributed supervision, as its room words the rules. */
+
+import type { Node } from "../../../../engine/kernel/index.ts";
+import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
+import {
+  copyViolationOf,
+  DISTRIBUTED_SUPERVISOR,
+  leaseViolationOf,
+  placementViolationOf,
+  readSupervision,
+  type SupervisionView,
+} from "../../distributed-supervision/index.ts";
+import { LeftUndone } from "./left-undone.ts";
+import { localTimeAt, serverRule, serviceChanges, serviceChecker, viewsOf } from "./service-checker.ts";
+
+const supervisors = serviceChanges(DISTRIBUTED_SUPERVISOR, readSupervision);
+
+export const epochsRise = serverRule(
+  {
+    id: "placement_epochs",
+    title: "A child of the cluster changes its node only with a larger epoch.",
+    source: "Distributed supervision, P1",
+  },
+  supervisors,
+  placementViolationOf,
+);
+
+/**
+ * A node whose lease has run out unnoticed (it is paused, or its supervisor is behind) is left out: that its copies do no
+ * harm is the work of the epoch, which every resource checks.
+ */
+export const oneCopy = serviceChecker(
+  {
+    id: "placement_one_copy",
+    title: "No child of the cluster runs twice.",
+    source: "Distributed supervision, P2",
+  },
+  supervisors,
+  ({ nodes }) => {
+    const views = new SmallMap<number, SupervisionView | undefined>();
+    const viewOf = (node: Node, nowUs: number): SupervisionView | undefined => {
+      const view = node.up && !node.paused ? views.get(node.index) : undefined;
+      return view !== undefined && view.leaseUntilUs > localTimeAt(node, nowUs) ? view : undefined;
+    };
+    return {
+      memory: [views],
+      inspect({ after, node }) {
+        views.set(node.index, after);
+        if (after === undefined || nodes.some(({ clock }) => clock !== undefined)) return undefined;
+        return copyViolationOf(viewsOf(nodes, (other) => viewOf(other, node.nowUs)));
+      },
+    };
+  },
+);
+
+export const nothingWithoutLease = serviceChecker(
+  {
+    id: "placement_lease",
+    title: "A node that has lost its lease runs no child of the cluster.",
+    source: "Distributed supervision, P3",
+  },
+  supervisors,
+  () => {
+    const undone = new LeftUndone(DISTRIBUTED_SUPERVISOR);
+    return {
+      memory: [undone],
+      inspect({ after, node }) {
+        if (after === undefined) return undefined;
+        const nowUs = node.localUs(0);
+        const isUnnoticed = after.hasLease && nowUs > after.leaseUntilUs;
+        return undone.look(node, isUnnoticed) || !isUnnoticed ? leaseViolationOf(after, nowUs) : undefined;
+      },
+    };
+  },
+);

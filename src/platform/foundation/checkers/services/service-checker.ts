@@ -1,0 +1,102 @@
+/**
+ * What the checkers of services share: they look at a server of each node, by its registered name, whenever its state has
+ * changed, as the room's own view of it.
+ *
+ * A service has a room of its own, which says there what must hold (`…ViolationOf`); the checkers here bring the views.
+ */
+
+import type { Node, Pid, Process } from "../../../../engine/kernel/index.ts";
+import type { Checker, WorldView } from "../../../../engine/world/checkers/checker.ts";
+import type { Memory } from "../../../../engine/world/checkers/memory/memory.ts";
+import {
+  type Changes,
+  type LookAgain,
+  sharedReaders,
+} from "../../../../engine/world/checkers/shared-reader.ts";
+import { watchChanges } from "../../../../engine/world/checkers/watch.ts";
+
+/** A server that has changed, has begun (`before` missing) or has ended (`after` missing). */
+export interface ServiceChange<V> {
+  readonly node: Node;
+  readonly before: V | undefined;
+  readonly after: V | undefined;
+  /** Whether both views are of one process. */
+  readonly isSameServer: boolean;
+}
+
+interface SeenServer<V> {
+  readonly pid: Pid | undefined;
+  /** State of the process around the server: the cheapest test for "nothing has happened". */
+  readonly outer: unknown;
+  readonly view: V | undefined;
+}
+
+export type JoinChanges<V> = (world: WorldView) => Changes<ServiceChange<V>>;
+
+/** The changes of the servers of this name, read once for all checkers of a world. `read` may answer `last`: nothing has changed. */
+export function serviceChanges<V>(
+  name: string,
+  read: (process: Process, last: V | undefined) => V | undefined,
+): JoinChanges<V> {
+  const lookAgain: LookAgain<SeenServer<V>, ServiceChange<V>> = (node, last) => {
+    const { ran } = node;
+    const hasRun = ran?.name === name && node.find(ran.pid) === ran;
+    const pid = hasRun ? ran.pid : node.names.get(name);
+    const isSameServer = pid === last?.pid;
+    if (isSameServer && !hasRun) return undefined;
+    const process = pid === undefined ? undefined : node.find(pid);
+    if (isSameServer && process?.state === last?.outer) return undefined;
+    const view = process === undefined ? undefined : read(process, last?.view);
+    if (isSameServer && view === last?.view) return undefined;
+    const change = { node, before: last?.view, after: view, isSameServer };
+    return { seen: { pid, outer: process?.state, view }, change };
+  };
+  return sharedReaders(lookAgain, { server: name, orDirty: true });
+}
+
+/** An inspection of changes and everything it remembers. */
+export interface ServiceInspection<V> {
+  readonly memory: readonly Memory[];
+  readonly inspect: (change: ServiceChange<V>) => string | undefined;
+}
+
+type Description = Pick<Checker, "id" | "title" | "source">;
+
+/** A checker from its description and a function that makes its inspection with a memory of its own. */
+export function serviceChecker<V>(
+  description: Description,
+  join: JoinChanges<V>,
+  open: (world: WorldView) => ServiceInspection<V>,
+): Checker {
+  return {
+    ...description,
+    create(world) {
+      const changes = join(world);
+      const { memory, inspect } = open(world);
+      return watchChanges(changes, 1, { memory, look: inspect, comparer: changes });
+    },
+  };
+}
+
+/** The rule of a room about one server, from one look to the next; it remembers nothing. */
+export function serverRule<V>(
+  description: Description,
+  join: JoinChanges<V>,
+  violationOf: (before: V, after: V) => string | undefined,
+): Checker {
+  return serviceChecker(description, join, () => ({
+    memory: [],
+    inspect: ({ before, after, isSameServer }) =>
+      isSameServer && before !== undefined && after !== undefined ? violationOf(before, after) : undefined,
+  }));
+}
+
+/** What the clock of a node shows at the instant of an event in another. */
+export function localTimeAt(node: Node, trueUs: number): number {
+  return node.localUs(Math.max(0, trueUs - node.nowUs));
+}
+
+/** The views of those nodes that have one. `flatMap` would take ten times as long. */
+export function viewsOf<V>(nodes: readonly Node[], viewOf: (node: Node) => V | undefined): V[] {
+  return nodes.map(viewOf).filter((view) => view !== undefined);
+}

@@ -1,0 +1,46 @@
+/** K1 and K2: counters and registers that nobody locks, as their room words the rules. */
+
+import type { Checker } from "../../../../engine/world/checkers/checker.ts";
+import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
+import {
+  countViolationOf,
+  growthViolationOf,
+  readSharedData,
+  SHARED_DATA,
+  type SharedDataView,
+} from "../../shared-data/index.ts";
+import { serverRule, serviceChanges, serviceChecker } from "./service-checker.ts";
+
+const servers = serviceChanges(SHARED_DATA, readSharedData);
+
+const nothingForgotten = serverRule(
+  {
+    id: "shared_data_grows",
+    title: "What a node has heard of shared data it does not forget.",
+    source: "State-based CRDTs (N5)",
+  },
+  servers,
+  growthViolationOf,
+);
+
+const countedOnce = serviceChecker(
+  {
+    id: "shared_data_counted_once",
+    title: "Nobody knows more of what an actor has counted than the actor itself.",
+    source: "State-based CRDTs (N5)",
+  },
+  servers,
+  () => {
+    const owners = new SmallMap<string, SharedDataView>();
+    return {
+      memory: [owners],
+      inspect({ after }) {
+        if (after === undefined) return undefined;
+        owners.set(after.actor, after);
+        return countViolationOf(after, (actor) => owners.get(actor));
+      },
+    };
+  },
+);
+
+export const SHARED_DATA_CHECKERS: readonly Checker[] = [nothingForgotten, countedOnce];

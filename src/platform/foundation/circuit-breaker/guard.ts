@@ -1,0 +1,98 @@
+/**
+ * Calls through a circuit breaker, and answers kept for the time in which there are none.
+ *
+ * The state of all breakers and the last good answers are rows of public tables: a caller looks and notes by itself, so that no
+ * process is in the way of every call. When the owner of the tables is away, calls go through unguarded.
+ *
+ * A call fails when its body returns `err`, raises or exits. A refusal is `err("circuit_open")`.
+ */
+
+import { err, type Result } from "../../../engine/base/index.ts";
+import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
+import { type ChildSpec, defineServer, started } from "../../../engine/otp/index.ts";
+import { recorder } from "../telemetry/index.ts";
+import { admit, type Breaker, type BreakerConfig, CLOSED_BREAKER, settle } from "./breaker.ts";
+import { CIRCUIT_EVENTS } from "./events.ts";
+
+const CIRCUITS = "circuit_breakers";
+const ANSWERS = "circuit_answers";
+const record = recorder(CIRCUIT_EVENTS);
+
+export const circuitModule = defineServer<null>(CIRCUITS, {
+  init(ctx) {
+    ctx.tableNew(CIRCUITS, { access: "public" });
+    ctx.tableNew(ANSWERS, { access: "public" });
+    return started(null);
+  },
+});
+
+/** The owner of the tables, to be put under a supervisor. */
+export function circuitChild(): ChildSpec {
+  return { id: CIRCUITS, start: ["gen_server", "start_link", [CIRCUITS, null, { name: CIRCUITS }]] };
+}
+
+/** Runs `body` unless the breaker of this name is open. */
+export function* throughBreaker<T>(
+  ctx: Context,
+  name: string,
+  config: BreakerConfig,
+  body: () => Blocking<Result<T, Term>>,
+): Blocking<Result<T, Term>> {
+  if (!ctx.tableExists(CIRCUITS)) return yield* body();
+  const [isAdmitted, admitted] = admit(readBreaker(ctx, name), config, ctx.now());
+  keep(ctx, name, admitted, config);
+  if (!isAdmitted) return err("circuit_open");
+  let isFailure = true;
+  try {
+    const result = yield* body();
+    isFailure = !result.ok;
+    return result;
+  } finally {
+    const call = { epoch: admitted.epoch, isFailure };
+    if (ctx.tableExists(CIRCUITS))
+      keep(ctx, name, settle(readBreaker(ctx, name), config, call, ctx.now()), config);
+  }
+}
+
+export function readBreaker(ctx: Context, name: string): Breaker {
+  return (ctx.tableGet(CIRCUITS, name) as Breaker | undefined) ?? CLOSED_BREAKER;
+}
+
+function keep(ctx: Context, name: string, breaker: Breaker, { openUs }: BreakerConfig): void {
+  const before = readBreaker(ctx, name);
+  if (breaker === before) return;
+  ctx.tablePut(CIRCUITS, name, breaker);
+  if (breaker.phase === before.phase) return;
+  if (breaker.phase === "open") record(ctx, "circuit.opened", { name, openUs });
+  else record(ctx, breaker.phase === "closed" ? "circuit.closed" : "circuit.half_opened", { name });
+}
+
+/** An answer, and how old it is: 0 for one that has just come. */
+export type Answer = { readonly value: Term; readonly ageUs: number };
+
+/** Reasons that mean "nobody is there": only for them is an old answer better than the error. */
+const UNAVAILABLE: ReadonlySet<Term> = new Set([
+  "circuit_open",
+  "timeout",
+  "noproc",
+  "nodedown",
+  "pool_timeout",
+]);
+
+/** Runs `body` and keeps what it answers under `key`; while nobody is there, answers with what was kept. */
+export function* orLastAnswer(
+  ctx: Context,
+  key: string,
+  body: () => Blocking<Result<Term, Term>>,
+): Blocking<Result<Answer, Term>> {
+  const result = yield* body();
+  const hasTable = ctx.tableExists(ANSWERS);
+  if (result.ok) {
+    if (hasTable) ctx.tablePut(ANSWERS, key, [result.value, ctx.now()]);
+    return { ok: true, value: { value: result.value, ageUs: 0 } };
+  }
+  const reason = Array.isArray(result.error) ? (result.error as readonly Term[])[0] : result.error;
+  const kept = hasTable ? (ctx.tableGet(ANSWERS, key) as readonly [Term, number] | undefined) : undefined;
+  if (kept === undefined || !UNAVAILABLE.has(reason as Term)) return result;
+  return { ok: true, value: { value: kept[0], ageUs: ctx.now() - kept[1] } };
+}

@@ -1,0 +1,137 @@
+/**
+ * Carrying out one step of the protocol inside the consensus server: write, send, apply, tell.
+ *
+ * Order matters and is the core's contract: what was written is durable before a message leaves, and clients and
+ * subscribers hear of an entry only when it is committed.
+ */
+
+import type { Draft } from "../../../engine/base/index.ts";
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { cast } from "../../../engine/otp/index.ts";
+import { record } from "../telemetry/index.ts";
+import { write } from "./durable.ts";
+import type { CommandEntry, LogEntry, Snapshot } from "./entry.ts";
+import { hasDefect, leaderOf } from "./raft-state.ts";
+import { applyEntry, type Outcome, outcomeOf, type Replicated } from "./replicated.ts";
+import { answer, isSameCommand } from "./request.ts";
+import { CONSENSUS, type ConsensusState, draftOfServer, machineOf, type Subscriber } from "./server-state.ts";
+import { NO_SESSIONS } from "./sessions.ts";
+import { type RaftInput, step } from "./step.ts";
+import type { Effects } from "./turn.ts";
+import { passOn, served } from "./waiting-reads.ts";
+
+/** Table of the node with the newest log time that is known there. */
+export const TIME_TABLE = "consensus_time";
+const TIME_STEP_US = 10_000_000;
+
+/** One input of the core, with everything that follows from it; requests are not handed on here. */
+export function advance(ctx: Context, server: ConsensusState, input: RaftInput): ConsensusState {
+  const moment = { nowUs: ctx.now(), random: ctx.draw("raft") };
+  const { state, effects } = step(server.raft, input, moment);
+  write(ctx, effects.writes);
+  for (const { to, message } of effects.messages) cast(ctx, { name: CONSENSUS, node: to }, ["raft", message]);
+  report(ctx, effects);
+  const next = draftOfServer(server);
+  next.raft = state;
+  if (effects.installed !== undefined) install(ctx, next, effects.installed);
+  if (effects.committed.length > 0) applyAll(ctx, next, effects.committed);
+  tellLeadership(ctx, server, next);
+  tellTime(ctx, server.replicated.timeUs, next.replicated.timeUs);
+  return served(ctx, passOn(ctx, next, effects.ready));
+}
+
+/**
+ * Takes a snapshot when enough has been applied since the last one. To be called before a message is handled: so every
+ * entry can be seen in the log at the end of the event in which it was applied.
+ */
+export function compacted(ctx: Context, server: ConsensusState): ConsensusState {
+  const { raft, replicated } = server;
+  const { index } = replicated;
+  const since = raft.durable.snapshot?.index ?? 0;
+  if (index - since < raft.config.snapshotEntries) return server;
+  if (hasDefect(raft.config, "raft_never_compacts")) return server;
+  const isForgetful = hasDefect(raft.config, "raft_snapshot_without_sessions");
+  const data = isForgetful ? { ...replicated, sessions: NO_SESSIONS } : replicated;
+  const input = { kind: "snapshot", index, data } as const;
+  const { state, effects } = step(raft, input, { nowUs: ctx.now(), random: 0 });
+  write(ctx, effects.writes);
+  record(ctx, "raft.snapshot_taken", { index, term: state.durable.term });
+  return { ...server, raft: state };
+}
+
+/** Goes on from a snapshot. Whoever waits for a command that is in it has the answer; subscribers get the whole state. */
+function install(ctx: Context, server: Draft<ConsensusState>, snapshot: Snapshot): void {
+  const isKept = hasDefect(server.raft.config, "raft_snapshot_not_applied");
+  const replicated = isKept ? server.replicated : (snapshot.data as Replicated);
+  const { index, machineState } = replicated;
+  record(ctx, "raft.snapshot_installed", { index, term: snapshot.term });
+  server.replicated = replicated;
+  server.requests = server.requests.filter((request) => {
+    const outcome = outcomeOf(replicated, request);
+    if (outcome !== undefined) answer(ctx, request.client, outcome);
+    return outcome === undefined;
+  });
+  tell(ctx, server.subscribers, ["state", index, machineState]);
+}
+
+function report(ctx: Context, { changes, committed }: Effects): void {
+  for (const { kind, ...measured } of changes) record(ctx, `raft.${kind}`, measured);
+  if (committed.length === 0) return;
+  const last = committed[committed.length - 1] as LogEntry;
+  record(ctx, "raft.committed", { index: last.index, term: last.term, entries: committed.length });
+}
+
+function applyAll(ctx: Context, server: Draft<ConsensusState>, entries: readonly LogEntry[]): void {
+  const machine = machineOf(ctx, server.machine);
+  const isSessionless = hasDefect(server.raft.config, "raft_double_apply_on_retry");
+  for (const entry of entries) {
+    const applied = applyEntry(machine, server.replicated, entry, isSessionless);
+    server.replicated = applied.replicated;
+    record(ctx, "raft.entry_applied", { index: entry.index, term: entry.term });
+    const { outcome } = applied;
+    if (entry.kind === "command" && outcome !== undefined) answerAll(ctx, server, entry, outcome);
+    for (const notice of applied.notices) tell(ctx, server.subscribers, ["notice", entry.index, notice]);
+  }
+}
+
+/** Whoever waits here for this command has its answer. */
+function answerAll(ctx: Context, server: Draft<ConsensusState>, entry: CommandEntry, outcome: Outcome): void {
+  const asking = server.requests.filter((request) => isSameCommand(request, entry));
+  if (asking.length === 0) return;
+  for (const { client } of asking) answer(ctx, client, outcome);
+  server.requests = server.requests.filter((request) => !asking.includes(request));
+}
+
+function tell(ctx: Context, subscribers: readonly Subscriber[], news: readonly Term[]): void {
+  for (const { pid } of subscribers) ctx.send(pid, [CONSENSUS, ...news]);
+}
+
+/** Clients stamp their commands with log time. It may be a little old: then their names expire a little earlier. */
+function tellTime(ctx: Context, beforeUs: number, timeUs: number): void {
+  const isNew = Math.floor(beforeUs / TIME_STEP_US) !== Math.floor(timeUs / TIME_STEP_US);
+  if (isNew) ctx.tablePut(TIME_TABLE, "log", timeUs);
+}
+
+function tellLeadership(ctx: Context, before: ConsensusState, after: ConsensusState): void {
+  const isLeader = after.raft.role.kind === "leader";
+  if (isLeader === (before.raft.role.kind === "leader")) return;
+  tell(ctx, after.subscribers, leadershipOf(after));
+}
+
+function leadershipOf({ raft }: ConsensusState): readonly Term[] {
+  return ["leader", raft.role.kind === "leader", raft.durable.term];
+}
+
+/** What a new subscriber is told first: the state so far, and whether this server leads. */
+export function welcome(ctx: Context, server: ConsensusState, subscriber: Subscriber): void {
+  const { index, machineState } = server.replicated;
+  tell(ctx, [subscriber], ["state", index, machineState]);
+  tell(ctx, [subscriber], leadershipOf(server));
+}
+
+/** True when another server (or none) leads now than before. */
+export function isLeaderNew(before: ConsensusState, after: ConsensusState): boolean {
+  return (
+    leaderOf(before.raft) !== leaderOf(after.raft) || before.raft.durable.term !== after.raft.durable.term
+  );
+}

@@ -1,0 +1,97 @@
+/**
+ * Client calls that wait for their answer, and what is asked by hand. Apart from those that do not wait, which are all that the
+ * services of a node need.
+ */
+
+import { type Blocking, type Context, receiveWithin } from "../../../engine/kernel/index.ts";
+import { cast, tryCall } from "../../../engine/otp/index.ts";
+import {
+  type LocalRead,
+  logTimeUs,
+  type ReadOptions,
+  type ReadResult,
+  type Submit,
+  type SubmitResult,
+} from "./client.ts";
+import type { Configuration } from "./entry.ts";
+import { isAsWanted, type MembershipChange } from "./membership.ts";
+import { CONSENSUS } from "./server-state.ts";
+
+/** How long the answer to a request whose time is up may take from the server next door. */
+const GRACE_US = 10_000;
+
+/** How long to wait for a consensus server that is being restarted before asking for it again. */
+const ABSENT_RETRY_US = 50_000;
+
+/** Gets a command performed exactly once and waits for its answer. */
+export function* submit(ctx: Context, request: Submit): Blocking<SubmitResult> {
+  const { session, sequence, command, timeoutUs, issuedUs = logTimeUs(ctx) } = request;
+  const deadlineUs = ctx.now() + timeoutUs;
+  let hasReached = false;
+  for (;;) {
+    const leftUs = deadlineUs - ctx.now();
+    if (leftUs <= 0) return ["error", hasReached ? "timeout" : "no_server"];
+    const asked = ["submit", session, sequence, command, leftUs, issuedUs];
+    const answer = yield* tryCall(ctx, CONSENSUS, asked, leftUs + GRACE_US);
+    if (answer.ok) return resultOf(answer.value as SubmitResult, hasReached);
+    if (answer.error !== "noproc") hasReached = true;
+    yield* receiveWithin(Math.min(ABSENT_RETRY_US, leftUs), () => false);
+  }
+}
+
+/** After a server that may have handed the command on has crashed, a later "not handed on" proves nothing. */
+function resultOf(result: SubmitResult, hasReached: boolean): SubmitResult {
+  const isTold = result[0] === "ok" || result[1] === "stale_sequence" || result[1] === "session_expired";
+  return hasReached && !isTold ? ["error", "timeout"] : result;
+}
+
+/** The state of the machine as it is now, without an entry in the log. */
+export function* readCurrent(ctx: Context, { by, timeoutUs }: ReadOptions): Blocking<ReadResult> {
+  const deadlineUs = ctx.now() + timeoutUs;
+  for (;;) {
+    const leftUs = deadlineUs - ctx.now();
+    if (leftUs <= 0) return ["error", "no_server"];
+    const answer = yield* tryCall(ctx, CONSENSUS, ["read", by, leftUs], leftUs + GRACE_US);
+    if (answer.ok) return answer.value as unknown as ReadResult;
+    yield* receiveWithin(Math.min(ABSENT_RETRY_US, leftUs), () => false);
+  }
+}
+
+/** The local server's state, without asking the cluster. Exits like a call when there is no local server. */
+export function* readLocal(ctx: Context): Blocking<LocalRead | undefined> {
+  const answer = yield* tryCall(ctx, CONSENSUS, "read");
+  return answer.ok ? (answer.value as unknown as LocalRead) : undefined;
+}
+
+/** How long to wait between two looks at a change of membership. */
+const CHANGE_POLL_US = 50_000;
+
+/**
+ * Makes servers voters, learners (who get the log and have no vote) or removes them, and waits until the local server knows
+ * that this is committed. More than one voter at once goes through joint consensus. `timeout`: it may still happen; to
+ * ask again does no harm.
+ */
+export function* changeMembership(
+  ctx: Context,
+  { changes, timeoutUs }: { readonly changes: readonly MembershipChange[]; readonly timeoutUs: number },
+): Blocking<readonly ["ok", Configuration] | readonly ["error", "timeout"]> {
+  const deadlineUs = ctx.now() + timeoutUs;
+  while (ctx.now() < deadlineUs) {
+    const read = yield* readLocal(ctx);
+    if (read?.isSettled === true && isAsWanted(read.configuration, changes))
+      return ["ok", read.configuration];
+    cast(ctx, CONSENSUS, ["reconfigure", changes]);
+    yield* receiveWithin(CHANGE_POLL_US, () => false);
+  }
+  return ["error", "timeout"];
+}
+
+/** Asks the leader to hand over to the server of another node. It goes on leading if that does not succeed in time. */
+export function transferLeadership(ctx: Context, to: number): void {
+  cast(ctx, CONSENSUS, ["transfer_leadership", to]);
+}
+
+/** Lets the server of this node stand for election now. It wins only if the others hear no leader. */
+export function campaign(ctx: Context): void {
+  cast(ctx, CONSENSUS, ["campaign"]);
+}

@@ -1,0 +1,69 @@
+/**
+ * What can be new about a consensus server after an event. Most events are heartbeats, which change nothing but times.
+ *
+ * Invariant: a checker names the news of everything it reads, so that it would say the same as before after any event that it is
+ * not told of. A server that is seen for the first time is news of every kind.
+ */
+
+import { firstDifference, lastIndexOf } from "../log.ts";
+import type { RaftState } from "../raft-state.ts";
+import type { ConsensusState } from "../server-state.ts";
+
+export const CHANGE = {
+  /** Another role, term or vote. */
+  role: 1,
+  log: 2,
+  /** Entries of the log were replaced, or cut off its end. */
+  rewrite: 4,
+  /** Another index is committed or applied. */
+  commit: 8,
+  /** The first step after one with `commit`. */
+  afterCommit: 16,
+  snapshot: 32,
+  members: 64,
+  /** A leader has other entries, or other appends under way. */
+  streams: 128,
+  /** Reads have come or gone. */
+  reads: 256,
+  /** Term and vote on its disk, or what is durable there. */
+  disk: 512,
+  /** A commit that is more than a follower's catching up: by a leader, or beyond all before it. */
+  decision: 1024,
+  /** Anything, while some node has a clock of its own. */
+  clocks: 2048,
+} as const;
+
+export const ALL_CHANGES = 2 * CHANGE.clocks - 1;
+
+/** As far as two states tell it. */
+export function changesBetween(before: ConsensusState, after: ConsensusState): number {
+  const { raft: was } = before;
+  const { raft: is } = after;
+  let changeBits = was.durable === is.durable ? 0 : changesOfDurable(was, is);
+  if (was.role.kind !== is.role.kind) changeBits |= CHANGE.role;
+  if (was.commitIndex !== is.commitIndex || was.appliedIndex !== is.appliedIndex) changeBits |= CHANGE.commit;
+  if (before.replicated !== after.replicated) changeBits |= CHANGE.commit;
+  if (was.configuration !== is.configuration || was.configurationIndex !== is.configurationIndex)
+    changeBits |= CHANGE.members;
+  if (is.role.kind === "leader" && ((changeBits & CHANGE.log) !== 0 || !hasSameStreams(was, is)))
+    changeBits |= CHANGE.streams;
+  if (before.reads !== after.reads || before.served !== after.served) changeBits |= CHANGE.reads;
+  return changeBits;
+}
+
+function changesOfDurable({ durable: was }: RaftState, { durable: is }: RaftState): number {
+  let changeBits = 0;
+  if (was.term !== is.term || was.votedFor !== is.votedFor) changeBits |= CHANGE.role;
+  if (was.snapshot !== is.snapshot) changeBits |= CHANGE.snapshot;
+  if (was.log === is.log) return changeBits;
+  return (
+    changeBits | CHANGE.log | (firstDifference(was.log, is.log) <= lastIndexOf(was.log) ? CHANGE.rewrite : 0)
+  );
+}
+
+function hasSameStreams({ role: was }: RaftState, { role: is }: RaftState): boolean {
+  if (was.kind !== "leader" || is.kind !== "leader") return true;
+  for (let i = 0; i < is.progress.length; i++)
+    if (is.progress[i]?.inFlight !== was.progress[i]?.inFlight) return false;
+  return true;
+}

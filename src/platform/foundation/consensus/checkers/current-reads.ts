@@ -1,0 +1,95 @@
+/**
+ * R18 and R19: a read that does not go through the log shows everything that was committed anywhere when it was asked for.
+ *
+ * Reads by lease rely on clocks. While one runs further off than the servers allow for, and for an election timeout after
+ * that, a stale one is what has to be expected, and nobody is blamed for it.
+ */
+
+import type { Node } from "../../../../engine/kernel/index.ts";
+import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
+import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
+import type { RaftConfig } from "../raft-config.ts";
+import type { ReadBy } from "../reading.ts";
+import type { ConsensusState } from "../server-state.ts";
+import { CHANGE } from "./change-bits.ts";
+import { raftChecker } from "./raft-checker.ts";
+
+/** A read that waits, and how much was committed when it was asked for. */
+interface Asked {
+  readonly id: number;
+  readonly committed: number;
+}
+
+const NONE: readonly Asked[] = [];
+
+function hasClockBeyondBound(nodes: readonly Node[], { clockDriftMaxPpm }: RaftConfig): boolean {
+  for (const { clock, up } of nodes)
+    if (clock !== undefined && up && Math.abs(clock.driftPpm) > clockDriftMaxPpm) return true;
+  return false;
+}
+
+function currentReads(
+  by: ReadBy,
+  about: { readonly id: string; readonly title: string; readonly source: string },
+) {
+  const open: Parameters<typeof raftChecker>[1] = ({ nodes }) => {
+    const committed = new Cell(0);
+    const asked = new SmallMap<number, readonly Asked[]>();
+    const wildUntilUs = new Cell(0);
+    return {
+      memory: [committed, asked, wildUntilUs],
+      countsItself: true,
+      inspect({ node, changeBits, serverBefore: before, server: after }, compared) {
+        if (after.served !== before?.served) compared();
+        if (
+          by === "lease" &&
+          (changeBits & CHANGE.clocks) !== 0 &&
+          hasClockBeyondBound(nodes, after.raft.config)
+        )
+          wildUntilUs.value = node.nowUs + after.raft.config.electionTimeoutMaxUs;
+        if (before !== undefined && before.reads === after.reads && before.served === after.served) {
+          committed.value = Math.max(committed.value, after.raft.commitIndex);
+          return undefined;
+        }
+        const known = before === undefined ? NONE : (asked.get(node.index) ?? NONE);
+        const floorOf = (id: number): number =>
+          known.find((read) => read.id === id)?.committed ?? committed.value;
+        const stale =
+          before === undefined || after.served === before.served ? undefined : staleRead(after, floorOf);
+        if (after.reads !== before?.reads)
+          asked.set(
+            node.index,
+            after.reads.map(({ id }) => ({ id, committed: floorOf(id) })),
+          );
+        committed.value = Math.max(committed.value, after.raft.commitIndex);
+        if (stale === undefined || (by === "lease" && node.nowUs < wildUntilUs.value)) return undefined;
+        return `${node.name} answered a read after entry ${stale.index}; ${stale.floor} was committed when it was asked`;
+      },
+    };
+  };
+  // Whether clocks can be relied on changes at any moment.
+  return raftChecker(
+    { ...about, changeBits: CHANGE.reads | CHANGE.decision | (by === "lease" ? CHANGE.clocks : 0) },
+    open,
+  );
+
+  function staleRead(
+    { served }: ConsensusState,
+    floorOf: (id: number) => number,
+  ): { readonly index: number; readonly floor: number } | undefined {
+    const read = served.find((one) => one.by === by && one.index < floorOf(one.id));
+    return read === undefined ? undefined : { index: read.index, floor: floorOf(read.id) };
+  }
+}
+
+export const indexReadsAreCurrent = currentReads("read_index", {
+  id: "raft_index_reads_are_current",
+  title: "A read by read index shows everything that was committed when it was asked for.",
+  source: "Raft dissertation §6.4",
+});
+
+export const leaseReadsAreCurrent = currentReads("lease", {
+  id: "raft_lease_reads_are_current",
+  title: "So does a read by lease, as long as the clocks keep to their bound.",
+  source: "Raft dissertation §6.4.1",
+});

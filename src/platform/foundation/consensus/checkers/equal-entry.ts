@@ -1,0 +1,16 @@
+/** Whether two entries say the same. Servers of one world mostly hold the same object; what came from a disk is a copy. */
+
+import { createLanes } from "../../../../engine/base/index.ts";
+import { mixTerm, type Term } from "../../../../engine/kernel/index.ts";
+import type { LogEntry } from "../entry.ts";
+
+export function isEqualEntry(a: LogEntry, b: LogEntry): boolean {
+  return a === b || hasSameDigest(a, b);
+}
+
+export function hasSameDigest(a: Term, b: Term): boolean {
+  const [left, right] = [createLanes(), createLanes()];
+  mixTerm(left, a);
+  mixTerm(right, b);
+  return left[0] === right[0] && left[1] === right[1];
+}

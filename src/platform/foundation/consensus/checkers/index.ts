@@ -1,0 +1,50 @@
+/** Door of the Raft checkers. */
+
+import type { Checker } from "../../../../engine/world/checkers/checker.ts";
+import { boundedMemory } from "./bounded-memory.ts";
+import { commitDurable, currentTermCommit } from "./commit-rules.ts";
+import { indexReadsAreCurrent, leaseReadsAreCurrent } from "./current-reads.ts";
+import { electionSafety } from "./election-safety.ts";
+import { exactlyOnce } from "./exactly-once.ts";
+import { leaderAppendOnly } from "./leader-append-only.ts";
+import { leaderCompleteness } from "./leader-completeness.ts";
+import { raftLiveness } from "./liveness.ts";
+import { logMatching } from "./log-matching.ts";
+import { onePendingConfiguration, removedLeaderStepsDown } from "./membership-rules.ts";
+import { indexOrder, noTruncationBelowCommit } from "./order.ts";
+import { snapshotFidelity } from "./snapshot-fidelity.ts";
+import { stateMachineSafety } from "./state-machine-safety.ts";
+import { oneVote, termMonotonic } from "./term-and-vote.ts";
+import { leaderUndisturbed } from "./undisturbed.ts";
+import { voteFreshness } from "./vote-freshness.ts";
+
+export type { DefectCase } from "./defects.ts";
+export { RAFT_DEFECT_CASES } from "./defects.ts";
+
+/**
+ * All of them, in the order of the invariants R1 … R19, R21, R24 … R26. Only R12 goes before R11: who has lost a committed entry
+ * has a log that ends too early, too.
+ */
+export const RAFT_CHECKERS: readonly Checker[] = [
+  electionSafety,
+  termMonotonic,
+  oneVote,
+  voteFreshness,
+  leaderAppendOnly,
+  logMatching,
+  commitDurable,
+  currentTermCommit,
+  leaderCompleteness,
+  stateMachineSafety,
+  noTruncationBelowCommit,
+  indexOrder,
+  snapshotFidelity,
+  onePendingConfiguration,
+  removedLeaderStepsDown,
+  indexReadsAreCurrent,
+  leaseReadsAreCurrent,
+  exactlyOnce,
+  leaderUndisturbed,
+  boundedMemory,
+  raftLiveness,
+];

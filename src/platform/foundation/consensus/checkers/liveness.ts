@@ -1,0 +1,188 @@
+/**
+ * R26: a healthy majority (`healthy-majority.ts`) has a leader that commits, within `LIVENESS_TIMEOUTS` of its longest
+ * election timeouts. The servers are sampled once a heartbeat, and links only while nothing is being committed.
+ *
+ * The time starts again with every commit, and whenever something other than the protocol may have held the majority up:
+ * a member restarted or lost a message, a server outside it led or began a term, or an operator interfered with elections.
+ */
+
+import type { Node, Process } from "../../../../engine/kernel/index.ts";
+import type { Checker, RunningChecker, WorldView } from "../../../../engine/world/checkers/checker.ts";
+import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
+import type { ChangeDetector } from "../../../../engine/world/checkers/subscriptions.ts";
+import { watch } from "../../../../engine/world/checkers/watch.ts";
+import type { ActionKind } from "../../../../engine/world/faults/action.ts";
+import type { InputRecord } from "../../../../engine/world/input.ts";
+import { lastIndexOf } from "../log.ts";
+import { isVoter } from "../quorum.ts";
+import { leaderOf, nextTickUs, type RaftState } from "../raft-state.ts";
+import { CONSENSUS } from "../server-state.ts";
+import { consensusStateOf } from "../state-of.ts";
+import {
+  type Conditions,
+  findHealthyMajority,
+  isHealthyMajority,
+  isRunning,
+  localNowUs,
+  type RaftServer,
+} from "./healthy-majority.ts";
+
+/** One to notice that the leader is gone, one for the election, and four for split votes. */
+export const LIVENESS_TIMEOUTS = 6;
+
+/** Orders that restart elections, and the ends of faults that may be too short for a sample to see. */
+const INTERFERENCE: ReadonlySet<ActionKind> = new Set([
+  "campaign",
+  "align_timers",
+  "transfer_leadership",
+  "resume_node",
+  "resume_process",
+  "unclog_link",
+]);
+
+/** Where a scenario keeps Raft: the registered name of the process, and the protocol state in it. */
+export interface RaftHost {
+  readonly name: string;
+  readonly raftOf: (process: Process) => RaftState | undefined;
+}
+
+/** A healthy majority that has been waiting for a leader or a commit. */
+interface Stall {
+  readonly sinceUs: number;
+  readonly members: readonly number[];
+  /** See `disturbancesOf`. */
+  readonly disturbances: string;
+}
+
+/** The liveness checker for the Raft servers in `host`. */
+export function livenessOf(host: RaftHost): Checker {
+  return {
+    id: "raft_liveness",
+    title: `A running, connected majority elects a leader and commits within ${LIVENESS_TIMEOUTS} election timeouts.`,
+    source: "Raft paper §5.6, dissertation §4.2.2",
+    create: (world) => watchLiveness(world, host),
+  };
+}
+
+export const raftLiveness: Checker = livenessOf({
+  name: CONSENSUS,
+  raftOf: (process) => consensusStateOf(process)?.raft,
+});
+
+function watchLiveness(world: WorldView, host: RaftHost): RunningChecker {
+  const dueUs = new Cell(0);
+  const committed = new Cell(0);
+  const stall = new Cell<Stall | undefined>(undefined);
+  const detector: ChangeDetector = {
+    after: { server: host.name },
+    lookAt: (node) => (node.nowUs >= dueUs.value ? 1 : 0),
+  };
+  return watch({
+    memory: [dueUs, committed, stall],
+    subscriptions: [{ detector, changeBits: 1 }],
+    blame: (node) => node.currentSeq,
+    look({ nowUs }, compared) {
+      const { network, inputs = [] } = world;
+      const servers = world.nodes.flatMap((node) => serverOn(node, host) ?? []);
+      if (servers.length === 0) return undefined;
+      dueUs.value = nowUs + Math.min(...servers.map(({ raft }) => raft.config.heartbeatUs));
+      if (network === undefined) return undefined;
+      compared();
+      const before = committed.value;
+      committed.value = Math.max(...servers.map(({ raft }) => raft.commitIndex));
+      stall.value = committed.value > before ? undefined : stallOf(servers, stall.value, { network, nowUs });
+      if (stall.value === undefined) return undefined;
+      const { members, sinceUs } = stall.value;
+      const group = servers.filter(({ node }) => members.includes(node.index));
+      const limitUs =
+        LIVENESS_TIMEOUTS * Math.max(...group.map(({ raft }) => raft.config.electionTimeoutMaxUs));
+      if (nowUs - sinceUs <= limitUs) return undefined;
+      stall.value = { ...stall.value, sinceUs: Math.max(sinceUs, lastInterferenceUs(inputs, nowUs)) };
+      return nowUs - stall.value.sinceUs <= limitUs ? undefined : describe(group, limitUs);
+    },
+  });
+}
+
+function serverOn(node: Node, { name, raftOf }: RaftHost): RaftServer | undefined {
+  const pid = node.up ? node.names.get(name) : undefined;
+  const process = pid === undefined ? undefined : node.find(pid);
+  const raft = process === undefined ? undefined : raftOf(process);
+  return process === undefined || raft === undefined ? undefined : { node, process, raft };
+}
+
+/** The stall goes on while its own members stay healthy, whatever happens to the other servers. */
+function stallOf(
+  servers: readonly RaftServer[],
+  last: Stall | undefined,
+  conditions: Conditions,
+): Stall | undefined {
+  const { nowUs } = conditions;
+  const running = servers.filter((server) => isRunning(server, nowUs) && !isTimerLate(server, nowUs));
+  const kept = running.filter(({ node }) => last?.members.includes(node.index));
+  const isKept = kept.length === last?.members.length && isHealthyMajority(kept, conditions);
+  const group = isKept ? kept : findHealthyMajority(running, conditions);
+  if (group === undefined || hasIdleLeader(group) || hearsOtherLeader(group, nowUs)) return undefined;
+  const disturbances = disturbancesOf(group, servers, conditions);
+  if (isKept && disturbances === last.disturbances) return last;
+  return { sinceUs: nowUs, members: group.map(({ node }) => node.index), disturbances };
+}
+
+/** It waits for a scheduler, or its timer was set while its clock ran slow. */
+function isTimerLate(server: RaftServer, nowUs: number): boolean {
+  return localNowUs(server, nowUs) - nextTickUs(server.raft) > server.raft.config.heartbeatUs;
+}
+
+/** The leader has nothing left to commit. */
+function hasIdleLeader(group: readonly RaftServer[]): boolean {
+  const leader = leaderIn(group)?.raft;
+  return leader !== undefined && leader.commitIndex === lastIndexOf(leader.durable.log);
+}
+
+/** A leader none of whose voters in the group has moved on to a later term. */
+function leaderIn(group: readonly RaftServer[]): RaftServer | undefined {
+  const isCurrent = ({ configuration, durable }: RaftState): boolean =>
+    group.every(({ node, raft }) => raft.durable.term <= durable.term || !isVoter(configuration, node.index));
+  return group.find(({ raft }) => raft.role.kind === "leader" && isCurrent(raft));
+}
+
+/** Heartbeats of an unhealthy leader, or late copies from a former one, rightly keep a follower from campaigning. */
+function hearsOtherLeader(group: readonly RaftServer[], nowUs: number): boolean {
+  const own = leaderIn(group)?.node.index;
+  return group.some((server) => {
+    const { raft } = server;
+    const leader = leaderOf(raft);
+    const isRecent = localNowUs(server, nowUs) - raft.leaderSeenUs <= 2 * raft.config.heartbeatUs;
+    return raft.role.kind === "follower" && leader !== null && leader !== own && isRecent;
+  });
+}
+
+/** Changes when a member restarts, a message between members is lost, or another server begins a term. */
+function disturbancesOf(
+  group: readonly RaftServer[],
+  servers: readonly RaftServer[],
+  { network }: Conditions,
+): string {
+  let lost = 0;
+  for (const from of group) for (const to of group) lost += network.peek(from.node.index, to.node.index).lost;
+  const rivals = servers.filter(
+    (server) => !group.includes(server) && server.raft.durable.votedFor === server.node.index,
+  );
+  const rivalTerm = Math.max(0, ...rivals.map(({ raft }) => raft.durable.term));
+  return [lost, rivalTerm, ...group.map(({ process }) => process.pid)].join(" ");
+}
+
+function lastInterferenceUs(inputs: readonly InputRecord[], nowUs: number): number {
+  return inputs.reduce(
+    (lastUs, { atUs, action }) =>
+      atUs <= nowUs && INTERFERENCE.has(action.kind) ? Math.max(lastUs, atUs) : lastUs,
+    0,
+  );
+}
+
+function describe(group: readonly RaftServer[], limitUs: number): string {
+  const leader = leaderIn(group);
+  const names = group.map(({ node }) => node.name).join(", ");
+  const failure =
+    leader === undefined ? "they have no leader" : `their leader ${leader.node.name} has committed nothing`;
+  return `${names} have been a running, connected majority for ${limitUs / 1_000} ms, but ${failure}`;
+}

@@ -1,0 +1,66 @@
+/**
+ * R13: a snapshot is the state that its entries lead to. Whenever a server takes one, the entries since its snapshot
+ * before are applied again to that; what is installed must be what the leader has taken at that index.
+ */
+
+import type { Node, Term } from "../../../../engine/kernel/index.ts";
+import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
+import type { Snapshot } from "../entry.ts";
+import { entryAt } from "../log.ts";
+import type { RaftState } from "../raft-state.ts";
+import { applyEntry, initialReplicated, type Replicated } from "../replicated.ts";
+import { type ConsensusState, machineOf } from "../server-state.ts";
+import { CHANGE } from "./change-bits.ts";
+import { hasSameDigest } from "./equal-entry.ts";
+import { raftChecker } from "./raft-checker.ts";
+import { isUnchanged } from "./unchanged.ts";
+
+/** Those that were right when they were taken, or that a server began with: they may be installed however late, in any branch. */
+const taken = new WeakSet<Snapshot>();
+
+export const snapshotFidelity = raftChecker(
+  {
+    id: "raft_snapshot_fidelity",
+    title: "A snapshot holds exactly what applying its entries from the start gives.",
+    source: "Raft paper §7",
+    changeBits: CHANGE.snapshot,
+  },
+  () => {
+    /** The two newest that were found right. Servers take theirs at the same index, and to compare is quicker than to apply. */
+    const right = new Cell<readonly Snapshot[]>([]);
+    const rightAt = (index: number | undefined): Term => right.value.find((one) => one.index === index)?.data;
+    return {
+      memory: [right],
+      inspect({ node, before, after, server }) {
+        const { snapshot } = after.durable;
+        if (snapshot !== null && before === undefined) taken.add(snapshot);
+        if (snapshot === null || before === undefined) return undefined;
+        const { index, data } = snapshot;
+        const last = before.durable.snapshot;
+        const known = rightAt(index);
+        if (snapshot === last || (known === undefined && taken.has(snapshot))) return undefined;
+        const wanted = known ?? replay(node, server, before, snapshot);
+        const wantedLast = known === undefined ? undefined : rightAt(last?.index);
+        // By its digest a NaN equals itself.
+        if (!isUnchanged(data, wanted, last?.data, wantedLast) && !hasSameDigest(data, wanted))
+          return `${node.name} has a snapshot at ${index} that its entries do not lead to`;
+        taken.add(snapshot);
+        if (index > (right.value[0]?.index ?? 0)) right.value = [snapshot, ...right.value.slice(0, 1)];
+        return undefined;
+      },
+    };
+  },
+);
+
+function replay(node: Node, { machine }: ConsensusState, before: RaftState, { index }: Snapshot): Term {
+  const code = machineOf(node, machine);
+  const { log, snapshot } = before.durable;
+  let replicated = (snapshot?.data as Replicated | undefined) ?? initialReplicated(code);
+  while (replicated.index < index) {
+    const entry = entryAt(log, replicated.index + 1);
+    if (entry === undefined) return undefined;
+    const isSessionless = before.config.defects.includes("raft_double_apply_on_retry");
+    replicated = applyEntry(code, replicated, entry, isSessionless).replicated;
+  }
+  return replicated;
+}

@@ -1,0 +1,76 @@
+/**
+ * R2 and R3: term and vote as they are on disk, restarts included. What was written but is not durable yet may be lost in a
+ * crash; nobody has heard of it, so only what is durable is held against a server later.
+ */
+
+import type { Node } from "../../../../engine/kernel/index.ts";
+import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
+import { META_KEY } from "../durable.ts";
+import { CHANGE } from "./change-bits.ts";
+import { raftChecker } from "./raft-checker.ts";
+
+interface Meta {
+  readonly term: number;
+  readonly votedFor: number | null;
+}
+
+function metaOf({ disk }: Node): Meta | undefined {
+  return disk.get(META_KEY) as unknown as Meta | undefined;
+}
+
+/** What a crash at this moment would leave. */
+function durableMetaOf({ disk }: Node): Meta | undefined {
+  const write = disk.pending.find(({ key }) => key === META_KEY);
+  return (write === undefined ? disk.get(META_KEY) : write.before) as unknown as Meta | undefined;
+}
+
+export const termMonotonic = raftChecker(
+  {
+    id: "raft_term_monotonic",
+    title: "The term on a server's disk never goes back.",
+    source: "Raft paper §5.1, figure 2",
+    changeBits: CHANGE.role | CHANGE.disk,
+  },
+  ({ nodes }) => {
+    const terms = nodes.map(() => new Cell(0));
+    return {
+      memory: terms,
+      inspect({ node, after }) {
+        const last = terms[node.index] as Cell<number>;
+        const known = last.value;
+        const { term } = metaOf(node) ?? { term: 0 };
+        last.value = durableMetaOf(node)?.term ?? 0;
+        if (term < known) return `${node.name} has term ${term} on disk after term ${known}`;
+        return term === after.durable.term
+          ? undefined
+          : `${node.name} acts in a term that is not on its disk`;
+      },
+    };
+  },
+);
+
+export const oneVote = raftChecker(
+  {
+    id: "raft_one_vote",
+    title: "In one term a server votes for one candidate; a restart does not free the vote.",
+    source: "Raft paper §5.2, figure 2",
+    changeBits: CHANGE.role | CHANGE.disk,
+  },
+  ({ nodes }) => {
+    const votes = nodes.map(() => new Cell<Meta | undefined>(undefined));
+    return {
+      memory: votes,
+      inspect({ node }) {
+        const meta = metaOf(node);
+        const last = votes[node.index] as Cell<Meta | undefined>;
+        const known = last.value;
+        if (meta === undefined || meta === known) return undefined;
+        const durable = durableMetaOf(node);
+        if (durable !== undefined && durable.votedFor !== null) last.value = durable;
+        if (meta.votedFor === null || known?.term !== meta.term || known.votedFor === meta.votedFor)
+          return undefined;
+        return `${node.name} voted for n${(known.votedFor as number) + 1} and n${meta.votedFor + 1} in term ${meta.term}`;
+      },
+    };
+  },
+);

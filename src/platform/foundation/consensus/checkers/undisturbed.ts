@@ -1,0 +1,58 @@
+/**
+ * R24: with pre-vote nobody deposes a leader that a majority follows. Whoever has followed within the shortest election timeout
+ * has granted no vote since, so a new term needs another reason: the leader has offered to hand over, or clocks run apart.
+ *
+ * A candidate may have asked its question before this leader was elected, and hear the answers late: a new leader is left
+ * out for as long as a question and its answers can be under way.
+ */
+
+import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
+import { quorumIndex } from "../quorum.ts";
+import type { RaftState } from "../raft-state.ts";
+import { CHANGE } from "./change-bits.ts";
+import { raftChecker } from "./raft-checker.ts";
+
+/** How long answers may take, in longest election timeouts. */
+const LATE_TIMEOUTS = 2;
+
+export const leaderUndisturbed = raftChecker(
+  {
+    id: "raft_leader_undisturbed",
+    title: "No server that comes back deposes a leader that a majority follows.",
+    source: "Raft dissertation §9.6",
+    changeBits: CHANGE.role,
+  },
+  ({ nodes }) => {
+    /** By node: since when it leads, by its own clock. */
+    const leading = new SmallMap<number, number | null>();
+    return {
+      memory: [leading],
+      inspect({ node, before, after }) {
+        const nowUs = node.localUs(0);
+        const sinceUs = leading.get(node.index) ?? null;
+        const isSame = after.role.kind === "leader" && after.durable.term === before?.durable.term;
+        if (after.role.kind !== "leader") leading.set(node.index, null);
+        else if (sinceUs === null || !isSame) leading.set(node.index, nowUs);
+        if (before === undefined || sinceUs === null || after.durable.term === before.durable.term)
+          return undefined;
+        const isNew = nowUs - sinceUs < LATE_TIMEOUTS * before.config.electionTimeoutMaxUs;
+        if (isNew || nodes.some(({ clock }) => clock !== undefined)) return undefined;
+        const quietUs = nowUs - followedUs(before, nowUs);
+        const { electionTimeoutMinUs, leaseUs = electionTimeoutMinUs } = before.config;
+        if (quietUs >= leaseUs) return undefined;
+        return `${node.name}, leader of term ${before.durable.term}, was deposed by term ${after.durable.term}, although a majority had followed it ${quietUs} µs before`;
+      },
+    };
+  },
+);
+
+/** Since when a majority is known to have followed this leader; −Infinity when it had asked others to take over. */
+function followedUs({ role, configuration, config }: RaftState, nowUs: number): number {
+  const isGuarded = config.preVote && config.checkQuorum && config.leaseReads;
+  if (role.kind !== "leader" || role.hasOffered || !isGuarded) return Number.NEGATIVE_INFINITY;
+  return quorumIndex(configuration, (id) => {
+    if (id === config.id) return nowUs;
+    const known = role.progress.find(({ peer }) => peer === id)?.followedUs ?? -1;
+    return known < 0 ? Number.NEGATIVE_INFINITY : known;
+  });
+}

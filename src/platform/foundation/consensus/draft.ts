@@ -1,0 +1,65 @@
+/**
+ * Drafts: copies of states whose fields may be assigned while a step is taken. The values in them stay immutable.
+ *
+ * They are written out field by field. What `{ ...state }` makes has, in V8 up to version 12, a hidden class of its own for every
+ * place in the code where that stands: a state that is copied at each event soon has hundreds, and all that reads one is
+ * slow. The replicated log takes half the time this way.
+ */
+
+import type { Draft } from "../../../engine/base/index.ts";
+import type { Progress, RaftState, Role } from "./raft-state.ts";
+
+type Leader = Extract<Role, { kind: "leader" }>;
+
+export type LeaderDraft = Omit<Draft<Leader>, "progress"> & { progress: Draft<Progress>[] };
+
+export type RaftDraft = Omit<Draft<RaftState>, "role"> & { role: Exclude<Role, Leader> | LeaderDraft };
+
+/** A draft of the whole state; of a leader with all that it knows of its followers. */
+export function draftOf(state: RaftState): RaftDraft {
+  const { role } = state;
+  const draft: RaftDraft = {
+    config: state.config,
+    durable: state.durable,
+    configuration: state.configuration,
+    configurationIndex: state.configurationIndex,
+    role: role.kind === "leader" ? draftOfLeader(role) : role,
+    commitIndex: state.commitIndex,
+    appliedIndex: state.appliedIndex,
+    electionTimeoutUs: state.electionTimeoutUs,
+    electionDeadlineUs: state.electionDeadlineUs,
+    leaderSeenUs: state.leaderSeenUs,
+    boundUntilUs: state.boundUntilUs,
+  };
+  if (state.loss !== undefined) draft.loss = state.loss;
+  return draft;
+}
+
+function draftOfLeader(role: Leader): LeaderDraft {
+  const draft: LeaderDraft = {
+    kind: role.kind,
+    progress: role.progress.map(draftOfProgress),
+    heartbeatDueUs: role.heartbeatDueUs,
+    startIndex: role.startIndex,
+    reads: role.reads,
+    hasOffered: role.hasOffered,
+  };
+  if (role.transfer !== undefined) draft.transfer = role.transfer;
+  return draft;
+}
+
+function draftOfProgress(progress: Progress): Draft<Progress> {
+  return {
+    peer: progress.peer,
+    matchIndex: progress.matchIndex,
+    nextIndex: progress.nextIndex,
+    mode: progress.mode,
+    isPaused: progress.isPaused,
+    inFlight: progress.inFlight,
+    commitSent: progress.commitSent,
+    heardUs: progress.heardUs,
+    followedUs: progress.followedUs,
+    clock: progress.clock,
+    distrustedUntilUs: progress.distrustedUntilUs,
+  };
+}

@@ -1,0 +1,73 @@
+/**
+ * Where a server keeps what must survive a crash: one record per entry, so that an append writes what is new and no more.
+ *
+ * | record | holds |
+ * |---|---|
+ * | `raft/meta`, `raft/meta/copy` | { term, votedFor } |
+ * | `raft/log/<index>` | the entry |
+ * | `raft/snapshot/0`, `/1` | the newest snapshot and the one before |
+ * | `raft/end` | index up to which the log has been durable: what is missing below it was lost |
+ * | `raft/commit` | index known to be committed: a hint, so that a restarted server has its state back at once |
+ *
+ * Records become durable in the order in which they are written, and a crash may damage the last one. So the order here
+ * is such that every prefix of it, with its last record damaged, leaves a state the server may go on from (`recovery.ts`).
+ */
+
+import { type Context, isDamaged, type Term } from "../../../engine/kernel/index.ts";
+import type { Snapshot } from "./entry.ts";
+import type { Writes } from "./turn.ts";
+
+/** Key of the term and the vote. */
+export const META_KEY = "raft/meta";
+export const META_COPY_KEY = "raft/meta/copy";
+export const COMMIT_KEY = "raft/commit";
+export const END_KEY = "raft/end";
+
+/** Key of the entry at `index`. */
+export function entryKey(index: number): string {
+  return `raft/log/${index}`;
+}
+
+const SNAPSHOT_KEYS = ["raft/snapshot/0", "raft/snapshot/1"] as const;
+
+/** What a record holds; undefined when it is not there or damaged. */
+export function intact<T extends Term>(ctx: Context, key: string): T | undefined {
+  const record = ctx.diskGet(key);
+  return isDamaged(record) ? undefined : (record as T | undefined);
+}
+
+/** The newest snapshot that can be read, and its key. */
+export function newestSnapshot(
+  ctx: Context,
+): { readonly key: string; readonly snapshot: Snapshot } | undefined {
+  const [first, second] = SNAPSHOT_KEYS.map((key) => ({ key, snapshot: intact<Snapshot>(ctx, key) }));
+  const isSecondNewer = (second?.snapshot?.index ?? 0) > (first?.snapshot?.index ?? 0);
+  const { key, snapshot } = (isSecondNewer ? second : first) as NonNullable<typeof first>;
+  return snapshot === undefined ? undefined : { key, snapshot };
+}
+
+/** Makes the writes of a step durable. */
+export function write(ctx: Context, writes: Writes): void {
+  const { meta, snapshot, deleted, compacted, entries, endIndex, commitIndex } = writes;
+  if (meta !== undefined) {
+    ctx.diskPut(META_COPY_KEY, meta);
+    ctx.diskPut(META_KEY, meta);
+  }
+  if (snapshot !== undefined) {
+    const [first, second] = SNAPSHOT_KEYS;
+    ctx.diskPut(newestSnapshot(ctx)?.key === first ? second : first, snapshot);
+  }
+  if (deleted !== undefined) {
+    const [from, to] = deleted;
+    const isWhole = endIndex === (entries.at(-1)?.index ?? from - 1);
+    if (isWhole) ctx.diskPut(END_KEY, from - 1);
+    for (let index = to; index >= from; index--) ctx.diskDelete(entryKey(index));
+  }
+  if (compacted !== undefined) {
+    const [from, to] = compacted;
+    for (let index = from; index <= to; index++) ctx.diskDelete(entryKey(index));
+  }
+  for (const entry of entries) ctx.diskPut(entryKey(entry.index), entry);
+  if (endIndex !== undefined) ctx.diskPut(END_KEY, endIndex);
+  if (commitIndex !== undefined) ctx.diskPut(COMMIT_KEY, commitIndex);
+}

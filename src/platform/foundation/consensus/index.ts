@@ -1,0 +1,70 @@
+/** Door of the replicated log: a consensus server per node, its client calls, and what observers may read. */
+
+export {
+  campaign,
+  changeMembership,
+  readCurrent,
+  readLocal,
+  submit,
+  transferLeadership,
+} from "./blocking-client.ts";
+export { RAFT_CHECKERS } from "./checkers/index.ts";
+export { LIVENESS_TIMEOUTS, livenessOf } from "./checkers/liveness.ts";
+export type { CurrentRead, LocalRead, ReadOptions, ReadResult, Submit, SubmitResult } from "./client.ts";
+export { logTimeUs, readCurrentAsync, submitAsync, subscribe } from "./client.ts";
+export { consensusModule } from "./consensus-server.ts";
+export { COMMIT_KEY, entryKey, META_KEY } from "./durable.ts";
+export type {
+  CommandEntry,
+  Configuration,
+  ConfigurationAt,
+  ConfigurationEntry,
+  LogEntry,
+  NoopEntry,
+  Proposal,
+  Snapshot,
+} from "./entry.ts";
+export { RAFT_EVENTS } from "./events.ts";
+export type { RaftLog } from "./log.ts";
+export { EMPTY_LOG, entryAt, firstDifference, lastIndexOf, lastTermOf, termAt, truncateFrom } from "./log.ts";
+export type { ChangeRefusal, MembershipChange, Transition } from "./membership.ts";
+export { refusalOfChange } from "./membership.ts";
+export type {
+  AppendReply,
+  AppendRequest,
+  Envelope,
+  RaftMessage,
+  RaftMessageKind,
+  SnapshotRequest,
+  VoteReply,
+  VoteRequest,
+} from "./message.ts";
+export { configurationAt, isQuorum, isVoter, quorumIndex } from "./quorum.ts";
+export type { RaftConfig, RaftDefect, RaftOptions } from "./raft-config.ts";
+export { RAFT_DEFAULTS, RAFT_DEFECTS } from "./raft-config.ts";
+export type { Durable, Progress, RaftState, Role } from "./raft-state.ts";
+export { configurationBefore, createRaft, leaderOf, nextTickUs } from "./raft-state.ts";
+export type { RaftView } from "./raft-view.ts";
+export { readRaft } from "./raft-view.ts";
+export type { PendingRead, ReadBy, ReadRequest, ReadyRead } from "./reading.ts";
+export type { ServerReading } from "./readings/cluster.ts";
+export {
+  readConfiguration,
+  readLeader,
+  readNamedLeader,
+  readServer,
+  shortestElectionTimeoutUs,
+} from "./readings/cluster.ts";
+export type { OpenEntry } from "./readings/open-entries.ts";
+export { committedOn, readEntryTerm, readOpenEntries } from "./readings/open-entries.ts";
+export { reachedFrom, readQuorum } from "./readings/quorum.ts";
+export type { Replicated } from "./replicated.ts";
+export { applyEntry, initialReplicated } from "./replicated.ts";
+export { CONSENSUS, type ConsensusArgs, type ConsensusState, machineOf } from "./server-state.ts";
+export { SESSION_TTL_US, SESSION_WINDOW } from "./sessions.ts";
+export type { Applied, AppliedEntry, StateMachine } from "./state-machine.ts";
+export { consensusStateOf } from "./state-of.ts";
+export type { RaftInput } from "./step.ts";
+export { step } from "./step.ts";
+export type { Effects, Moment, RoleChange, Step, StepDownReason, Writes } from "./turn.ts";
+export type { ServedRead, WaitingRead } from "./waiting-reads.ts";

@@ -1,0 +1,78 @@
+/**
+ * The lease of a leader (dissertation §6.4.1): whoever has answered it votes for nobody else for the shortest election timeout.
+ * So once a quorum has answered, no other leader can have been elected for that long, counted from when it was asked.
+ *
+ * That holds as long as clocks run at nearly the same rate. A leader cannot see how a clock runs, but every reply tells what
+ * the other one shows, and between two replies both must have advanced by about the same.
+ *
+ * Invariants
+ * - A follower counts for the lease only while nothing speaks against its clock. What speaks against it is certain: however
+ *   long the messages were under way, the clocks differ by more than `clockDriftMaxPpm` allows for.
+ * - Once a leader has offered to hand over there is no lease for the rest of its term: the offer lets others vote earlier.
+ */
+
+import type { Draft } from "../../../engine/base/index.ts";
+import type { AppendReply } from "./message.ts";
+import { leaderRole, progressOf } from "./progress.ts";
+import { quorumIndex } from "./quorum.ts";
+import type { RaftConfig } from "./raft-config.ts";
+import { hasDefect, type Progress } from "./raft-state.ts";
+import type { Turn } from "./turn.ts";
+
+const PPM = 1_000_000;
+
+/** Readings are compared with one that is at most so old, in election timeouts, so that a change of rate shows soon. */
+const BASE_TIMEOUTS = 10;
+
+/** What a follower's clock showed at some moment between two of this leader's clock. All in µs. */
+export type ClockReading = {
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly clockUs: number;
+};
+
+/** Until when nobody else can lead, by this leader's clock; −Infinity: there is no lease. */
+export function leaseEndUs(turn: Turn): number {
+  const role = leaderRole(turn);
+  const { nowUs } = turn.moment;
+  const { config, configuration } = turn.next;
+  const isPossible = config.leaseReads && config.preVote && config.checkQuorum;
+  if (role === undefined || role.hasOffered || !isPossible) return Number.NEGATIVE_INFINITY;
+  const sinceUs = quorumIndex(configuration, (id) => {
+    if (id === config.id) return nowUs;
+    const progress = progressOf(turn, id);
+    if (progress === undefined || progress.followedUs < 0) return Number.NEGATIVE_INFINITY;
+    return progress.distrustedUntilUs > nowUs ? Number.NEGATIVE_INFINITY : progress.followedUs;
+  });
+  return sinceUs + leaseUsOf(config);
+}
+
+/** The shortest election timeout of the fastest clock there may be, on the slowest. */
+function leaseUsOf(config: RaftConfig): number {
+  const { electionTimeoutMinUs, leaseUs = electionTimeoutMinUs, clockDriftMaxPpm } = config;
+  if (hasDefect(config, "raft_lease_never_ends")) return Number.POSITIVE_INFINITY;
+  return Math.floor((leaseUs * (PPM - clockDriftMaxPpm)) / (PPM + clockDriftMaxPpm));
+}
+
+/** Notes what a reply says about the follower's clock. */
+export function watchClock(turn: Turn, progress: Draft<Progress>, { echoUs, clockUs }: AppendReply): void {
+  const { nowUs } = turn.moment;
+  const { config } = turn.next;
+  const reading = { fromUs: echoUs, toUs: nowUs, clockUs };
+  const base = progress.clock;
+  const windowUs = BASE_TIMEOUTS * config.electionTimeoutMinUs;
+  const isWrong = base !== null && !couldAgree(base, reading, config.clockDriftMaxPpm);
+  if (isWrong) progress.distrustedUntilUs = nowUs + windowUs;
+  if (isWrong || base === null || nowUs - base.toUs > windowUs) progress.clock = reading;
+}
+
+/** Whether two clocks within the bound can show this, whenever in its interval each reading was taken. */
+function couldAgree(base: ClockReading, reading: ClockReading, maxPpm: number): boolean {
+  const passedUs = reading.clockUs - base.clockUs;
+  const shortestUs = reading.fromUs - base.toUs;
+  const longestUs = reading.toUs - base.fromUs;
+  return (
+    passedUs * (PPM + maxPpm) >= shortestUs * (PPM - maxPpm) &&
+    passedUs * (PPM - maxPpm) <= longestUs * (PPM + maxPpm)
+  );
+}

@@ -1,0 +1,31 @@
+/** What a leader knows of its followers, inside the draft of its role: found by the number of the server. */
+
+import type { Draft } from "../../../engine/base/index.ts";
+import type { LeaderDraft } from "./draft.ts";
+import type { Progress } from "./raft-state.ts";
+import type { Turn } from "./turn.ts";
+
+export function leaderRole({ next }: Turn): LeaderDraft | undefined {
+  return next.role.kind === "leader" ? next.role : undefined;
+}
+
+export function progressOf(turn: Turn, peer: number): Draft<Progress> | undefined {
+  return leaderRole(turn)?.progress.find((progress) => progress.peer === peer);
+}
+
+/** What a new leader knows of a server whose log may end where its own does. */
+export function unknownProgress(peer: number, nextIndex: number, heardUs: number): Draft<Progress> {
+  return {
+    peer,
+    matchIndex: 0,
+    nextIndex,
+    mode: "probe",
+    isPaused: false,
+    inFlight: [],
+    commitSent: 0,
+    heardUs,
+    followedUs: -1,
+    clock: null,
+    distrustedUntilUs: 0,
+  };
+}

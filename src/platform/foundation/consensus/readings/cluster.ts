@@ -1,0 +1,90 @@
+/** Who leads, and how far each node's replicated log is: read from the consensus processes, light enough per frame. */
+
+import type { Node, Process } from "../../../../engine/kernel/index.ts";
+import type { BareWorld } from "../../../../engine/world/bare-world.ts";
+import type { Configuration } from "../entry.ts";
+import { lastIndexOf } from "../log.ts";
+import { leaderOf } from "../raft-state.ts";
+import { CONSENSUS } from "../server-state.ts";
+import { consensusStateOf } from "../state-of.ts";
+
+export interface ServerReading {
+  readonly node: number;
+  readonly process: Process;
+  readonly role: "leader" | "candidate" | "follower";
+  readonly term: number;
+  readonly leader: number | undefined;
+  readonly commitIndex: number;
+  readonly lastIndex: number;
+  /** Who belongs to the cluster as far as it knows. */
+  readonly configuration: Configuration;
+  /** When it will campaign unless it hears a leader; undefined for a leader. */
+  readonly electionDeadlineUs: number | undefined;
+  /** How long it waits for a word of its leader. */
+  readonly electionTimeoutUs: number;
+  /** The longest it may wait for a leader before it campaigns. */
+  readonly electionTimeoutMaxUs: number;
+}
+
+/** The consensus server of a node; undefined when the node is down or runs none. */
+export function readServer(node: Node): ServerReading | undefined {
+  const pid = node.up ? node.names.get(CONSENSUS) : undefined;
+  const process = pid === undefined ? undefined : node.find(pid);
+  const server = process === undefined ? undefined : consensusStateOf(process);
+  if (process === undefined || server === undefined) return undefined;
+  const { raft } = server;
+  const { role, durable } = raft;
+  const isLeader = role.kind === "leader";
+  return {
+    node: node.index,
+    process,
+    role: isLeader ? "leader" : role.kind === "follower" ? "follower" : "candidate",
+    term: durable.term,
+    leader: leaderOf(raft) ?? undefined,
+    commitIndex: raft.commitIndex,
+    lastIndex: lastIndexOf(durable.log),
+    configuration: raft.configuration,
+    electionDeadlineUs: isLeader ? undefined : raft.electionDeadlineUs,
+    electionTimeoutUs: raft.electionTimeoutUs,
+    electionTimeoutMaxUs: raft.config.electionTimeoutMaxUs,
+  };
+}
+
+/** The leader of the highest term among nodes that are up and not paused; undefined while there is none. */
+export function readLeader(nodes: readonly Node[]): ServerReading | undefined {
+  let best: ServerReading | undefined;
+  for (const node of nodes) {
+    const server = node.paused ? undefined : readServer(node);
+    if (server?.role === "leader" && (best === undefined || server.term > best.term)) best = server;
+  }
+  return best;
+}
+
+/** The leader people speak of: the newest one that the scenario's own election has, else that of the log. */
+export function readNamedLeader({
+  scenario: { election },
+  nodes,
+}: Pick<BareWorld, "scenario" | "nodes">): { readonly node: number; readonly term: number } | undefined {
+  if (election === undefined) return readLeader(nodes);
+  const elected = nodes.flatMap((node) => (node.paused ? undefined : election(node)) ?? []);
+  return elected.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0];
+}
+
+/** How long the first of the followers waits for a word of its leader before it wants to lead; undefined without any. */
+export function shortestElectionTimeoutUs(nodes: readonly Node[]): number | undefined {
+  const timeouts = nodes.flatMap((node) => {
+    const server = node.paused ? undefined : readServer(node);
+    return server?.role === "follower" ? server.electionTimeoutUs : [];
+  });
+  return timeouts.length === 0 ? undefined : Math.min(...timeouts);
+}
+
+/** The configuration as the server knows it that has committed most; undefined where no replicated log runs. */
+export function readConfiguration(nodes: readonly Node[]): Configuration | undefined {
+  let best: { readonly commitIndex: number; readonly configuration: Configuration } | undefined;
+  for (const node of nodes) {
+    const server = readServer(node);
+    if (server !== undefined && server.commitIndex > (best?.commitIndex ?? -1)) best = server;
+  }
+  return best?.configuration;
+}

@@ -1,0 +1,70 @@
+/**
+ * What a server finds on its disk when it starts: all of nothing the first time, and after a crash what the crash has left.
+ *
+ * The log is what lies without a gap around the end of the newest snapshot that can be read. Whatever else there is comes
+ * from a write that a crash has cut short, and is cleared away, so that it can never be taken for part of a later log.
+ * An entry that is missing although it had been durable may be one that this server has answered for: that is a loss.
+ */
+
+import type { Context } from "../../../engine/kernel/index.ts";
+import { COMMIT_KEY, END_KEY, entryKey, intact, META_COPY_KEY, META_KEY, newestSnapshot } from "./durable.ts";
+import type { LogEntry, Snapshot } from "./entry.ts";
+import { appendEntries, EMPTY_LOG, lastIndexOf, type RaftLog, startLog } from "./log.ts";
+import type { Durable } from "./raft-state.ts";
+
+type Meta = { readonly term: number; readonly votedFor: number | null };
+
+export interface Recovered {
+  readonly durable: Durable;
+  readonly commitIndex: number;
+  /** Up to where the log had been durable: more than there is now when a record was damaged afterwards. */
+  readonly lostIndex: number;
+}
+
+/** Reads the disk, and clears away what is no part of the log. */
+export function recover(ctx: Context): Recovered {
+  const snapshot = newestSnapshot(ctx)?.snapshot ?? null;
+  const log = readLog(ctx, snapshot);
+  clearBehind(ctx, lastIndexOf(log));
+  const { term, votedFor } = readMeta(ctx);
+  const commitIndex = intact<number>(ctx, COMMIT_KEY) ?? 0;
+  const lostIndex = intact<number>(ctx, END_KEY) ?? 0;
+  return { durable: { term, votedFor, log, snapshot }, commitIndex, lostIndex };
+}
+
+/** Term and vote are written twice, so that the last write before a crash damages one of them at most. */
+function readMeta(ctx: Context): Meta {
+  const meta = intact<Meta>(ctx, META_KEY);
+  const copy = intact<Meta>(ctx, META_COPY_KEY);
+  if (meta === undefined && copy !== undefined) ctx.diskPut(META_KEY, copy);
+  return meta ?? copy ?? { term: 0, votedFor: null };
+}
+
+function readLog(ctx: Context, snapshot: Snapshot | null): RaftLog {
+  const entryOn = (index: number): LogEntry | undefined => intact<LogEntry>(ctx, entryKey(index));
+  const base = baseOf(snapshot, entryOn);
+  const entries: LogEntry[] = [];
+  for (let index = base.baseIndex + 1; ; index++) {
+    const entry = entryOn(index);
+    if (entry === undefined) return appendEntries(base, entries);
+    entries.push(entry);
+  }
+}
+
+/** Where the log begins: as far before the end of the snapshot as there are entries that lead to it. */
+function baseOf(snapshot: Snapshot | null, entryOn: (index: number) => LogEntry | undefined): RaftLog {
+  if (snapshot === null) return EMPTY_LOG;
+  const { index, term } = snapshot;
+  if (entryOn(index)?.term !== term) return startLog(index, term);
+  let first = index;
+  while (first > 1 && entryOn(first - 1) !== undefined) first--;
+  return first === 1 ? EMPTY_LOG : startLog(first, (entryOn(first) as LogEntry).term);
+}
+
+function clearBehind(ctx: Context, lastIndex: number): void {
+  let last = Math.max(lastIndex, intact<number>(ctx, END_KEY) ?? 0);
+  while (ctx.diskGet(entryKey(last + 1)) !== undefined) last++;
+  for (let index = last; index > lastIndex; index--) {
+    if (ctx.diskGet(entryKey(index)) !== undefined) ctx.diskDelete(entryKey(index));
+  }
+}

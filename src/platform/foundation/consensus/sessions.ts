@@ -1,0 +1,103 @@
+/**
+ * Client sessions: part of the replicated state, so that a command that is retried is performed once (Raft paper §8,
+ * dissertation §6.3).
+ *
+ * A session numbers its commands; the table keeps the answers of its newest ones. A client may have several commands
+ * outstanding and they may reach the log in any order, so a window of numbers is remembered, not just the last one.
+ *
+ * A session that has performed nothing for `SESSION_TTL_US` has expired: its answers are forgotten. So that a late retry is not
+ * taken for something new, every command says since when it has had its name. One that is older than the answers that are kept
+ * may have been performed, and is refused; a younger one that is not known cannot have been.
+ *
+ * Invariants
+ * - Whether a command is performed depends on the log alone, and so does time: it is the largest that any entry bears.
+ * - A number below the window is refused: it may have been performed, and its answer is forgotten.
+ */
+
+import type { Term } from "../../../engine/kernel/index.ts";
+import type { Proposal } from "./entry.ts";
+
+/** Numbers a session may have outstanding at once. */
+export const SESSION_WINDOW = 16;
+
+/** How long the answers of a session are kept after its last command, in µs of log time. */
+export const SESSION_TTL_US = 600_000_000;
+
+/** How often expired sessions are cleared away. */
+const SWEEP_US = SESSION_TTL_US / 8;
+
+/** Buckets of the table: an update copies one bucket and the list of buckets, not every session. */
+const BUCKETS = 64;
+
+export type StoredAnswer = { readonly sequence: number; readonly index: number; readonly answer: Term };
+
+/** Answers by descending sequence, at most SESSION_WINDOW of them. */
+type Session = {
+  readonly id: string;
+  readonly answers: readonly StoredAnswer[];
+  /** Log time of its newest answer. */
+  readonly usedUs: number;
+};
+
+export type Sessions = readonly (readonly Session[])[];
+
+export const NO_SESSIONS: Sessions = Array.from({ length: BUCKETS }, () => []);
+
+/**
+ * What is known of a command at a log time: never seen, performed with this answer, or not to be told any more, because its
+ * session is far past it (`stale`) or has expired since it was named (`expired`).
+ */
+export function lookUp(
+  sessions: Sessions,
+  { session: id, sequence, issuedUs }: Omit<Proposal, "command">,
+  timeUs: number,
+): "new" | "stale" | "expired" | StoredAnswer {
+  const session = find(sessions, id);
+  const answers = session === undefined || hasExpired(session, timeUs) ? [] : session.answers;
+  const stored = answers.find((answer) => answer.sequence === sequence);
+  if (stored !== undefined) return stored;
+  const newest = answers[0]?.sequence;
+  if (newest !== undefined && sequence <= newest - SESSION_WINDOW) return "stale";
+  return timeUs - issuedUs > SESSION_TTL_US ? "expired" : "new";
+}
+
+function hasExpired({ usedUs }: Session, timeUs: number): boolean {
+  return timeUs - usedUs > SESSION_TTL_US;
+}
+
+/** The table with one more answer; those that fall out of the window are forgotten. */
+export function remember(sessions: Sessions, id: string, stored: StoredAnswer, usedUs: number): Sessions {
+  const at = bucketOf(id);
+  const bucket = sessions[at] ?? [];
+  const known = bucket.find((session) => session.id === id);
+  const kept = known === undefined || hasExpired(known, usedUs) ? [] : known.answers;
+  const newer = kept.filter(({ sequence }) => sequence > stored.sequence);
+  const answers = [...newer, stored, ...kept.slice(newer.length)];
+  const floor = (answers[0] as StoredAnswer).sequence - SESSION_WINDOW;
+  const session = { id, answers: answers.filter((answer) => answer.sequence > floor), usedUs };
+  const changed =
+    known === undefined ? [...bucket, session] : bucket.map((other) => (other === known ? session : other));
+  const next = sessions.slice();
+  next[at] = changed;
+  return next;
+}
+
+/** The table without what has expired, as often as log time passes a multiple of `SWEEP_US`. */
+export function swept(sessions: Sessions, beforeUs: number, timeUs: number): Sessions {
+  if (Math.floor(beforeUs / SWEEP_US) === Math.floor(timeUs / SWEEP_US)) return sessions;
+  return sessions.map((bucket) => {
+    const alive = bucket.filter((session) => !hasExpired(session, timeUs));
+    return alive.length === bucket.length ? bucket : alive;
+  });
+}
+
+function find(sessions: Sessions, id: string): Session | undefined {
+  return sessions[bucketOf(id)]?.find((session) => session.id === id);
+}
+
+/** FNV-1a over UTF-16 units. */
+function bucketOf(id: string): number {
+  let hash = 0x811c9dc5;
+  for (let i = 0; i < id.length; i++) hash = Math.imul(hash ^ id.charCodeAt(i), 0x01000193);
+  return (hash >>> 0) % BUCKETS;
+}

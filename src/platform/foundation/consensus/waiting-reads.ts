@@ -1,0 +1,90 @@
+/**
+ * Reads of local clients that wait: first for the leader to say up to where the log has to be applied, then for this server
+ * to have applied it.
+ *
+ * Nothing is written for a read, so it is simply asked for again when no answer comes.
+ */
+
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { cast } from "../../../engine/otp/index.ts";
+import type { ReadBy, ReadyRead } from "./reading.ts";
+import { answer, type Client, sweepDueUs } from "./request.ts";
+import { CONSENSUS, type ConsensusState } from "./server-state.ts";
+
+export type WaitingRead = {
+  /** Never used again on this node. */
+  readonly id: number;
+  readonly client: Client;
+  readonly isLeased: boolean;
+  readonly deadlineUs: number;
+  /** When a leader was last asked; null: never. */
+  readonly handedUs: number | null;
+  /** Up to where the log has to be applied, and who said so; null: not known yet. */
+  readonly granted: { readonly index: number; readonly by: ReadBy } | null;
+};
+
+/** A read as it was answered, for observers. */
+export type ServedRead = {
+  readonly id: number;
+  /** Entry after which the state was as it was told. */
+  readonly index: number;
+  readonly by: ReadBy;
+};
+
+/** The read that a client asks for with `["read", by, timeoutUs, …]`. */
+export function waitingRead(ctx: Context, request: readonly Term[], client: Client): WaitingRead {
+  const [, by, timeoutUs] = request as readonly [Term, ReadBy, number];
+  const deadlineUs = ctx.now() + timeoutUs;
+  return {
+    id: ctx.makeRef().serial,
+    client,
+    isLeased: by === "lease",
+    deadlineUs,
+    handedUs: null,
+    granted: null,
+  };
+}
+
+/**
+ * Earliest time at which one of the reads has to be looked at. A granted one waits for entries: there is nothing to ask the
+ * leader again, and a timer set for that would be due for ever, at one instant.
+ */
+export function readsDueUs(reads: readonly WaitingRead[], retryUs: number): number {
+  const asking = reads.filter(({ granted }) => granted === null);
+  const granted = reads.filter((read) => read.granted !== null);
+  return Math.min(sweepDueUs(asking, retryUs), sweepDueUs(granted, Number.POSITIVE_INFINITY));
+}
+
+/** Tells the servers that asked what the leader here has found out. */
+export function passOn(ctx: Context, server: ConsensusState, ready: readonly ReadyRead[]): ConsensusState {
+  if (ready.length === 0) return server;
+  const own = ready.filter(({ from }) => from === ctx.node);
+  for (const read of ready) {
+    if (read.from !== ctx.node) cast(ctx, { name: CONSENSUS, node: read.from }, ["ready", read]);
+  }
+  return own.length === 0 ? server : granted(server, own);
+}
+
+/** Notes up to where the log has to be applied; what is not waited for any more is passed over. */
+export function granted(server: ConsensusState, ready: readonly ReadyRead[]): ConsensusState {
+  const reads = server.reads.map((read) => {
+    const found = ready.find(({ id }) => id === read.id);
+    return found === undefined ? read : { ...read, granted: { index: found.index, by: found.by } };
+  });
+  return { ...server, reads };
+}
+
+/** Answers the reads that this server has applied enough for. */
+export function served(ctx: Context, server: ConsensusState): ConsensusState {
+  if (server.reads.length === 0) return server;
+  const { index, machineState: state } = server.replicated;
+  const done: ServedRead[] = [];
+  for (const { id, client, granted: said } of server.reads) {
+    if (said === null || said.index > index) continue;
+    answer(ctx, client, ["ok", { index, state, by: said.by }]);
+    done.push({ id, index, by: said.by });
+  }
+  if (done.length === 0) return server;
+  const reads = server.reads.filter(({ id }) => !done.some((read) => read.id === id));
+  return { ...server, reads, served: done };
+}

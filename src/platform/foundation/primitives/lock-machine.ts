@@ -1,0 +1,121 @@
+/**
+ * Locks on the log: who holds which, under which token, and who waits.
+ *
+ * A lock is held for some ticks and taken away unless it is renewed. Ticks are entries of the log, so every server takes it
+ * away at the same place; they are at least `TICK_US` apart, so whoever counts in µs from before the renewal is done first.
+ *
+ * Invariants: the token is the index of the entry that granted the lock, so it grows with every holder; who waits longest is
+ * next; a lock that nobody holds takes no room.
+ *
+ * | command | answer |
+ * |---|---|
+ * | lock, acquire, name, id, ticks, isPatient | `ok` and the token, or `waiting`; `error held` when not patient |
+ * | lock, renew, name, id, ticks | `ok` and the token; `error not_holder` |
+ * | lock, end, name, id | gives the lock up, or the place in the queue: `ok`; `error not_found` |
+ * | lock, tick, n | one more tick if there have been n: `ok`; `error` and how many there have been |
+ */
+
+import { isTagged, type Term } from "../../../engine/kernel/index.ts";
+import type { Applied, AppliedEntry, StateMachine } from "../consensus/index.ts";
+
+export const LOCK = "lock";
+
+type Claimant = { readonly id: string; readonly ticks: number };
+
+export type Lock = {
+  readonly name: string;
+  readonly holder: string;
+  readonly token: number;
+  /** The tick at which it is taken away. */
+  readonly untilTick: number;
+  readonly waiting: readonly Claimant[];
+};
+
+export type LockState = { readonly tick: number; readonly locks: readonly Lock[] };
+
+interface Turn {
+  state: LockState;
+  readonly index: number;
+  readonly notices: Term[];
+}
+
+type Answer = readonly ["ok" | "error", Term];
+
+export const LOCK_MACHINE: StateMachine<LockState> = {
+  name: LOCK,
+  initial: { tick: 0, locks: [] },
+  apply(state, { index, command }: AppliedEntry): Applied<LockState> {
+    const turn: Turn = { state, index, notices: [] };
+    const answer: Answer = isTagged(command, LOCK) ? perform(turn, command) : ["error", "bad_command"];
+    return { state: turn.state, answer, notices: turn.notices };
+  },
+};
+
+function perform(turn: Turn, [, verb, subject, id, ticks, isPatient]: readonly Term[]): Answer {
+  if (verb === "tick") return tick(turn, subject);
+  const lock = turn.state.locks.find(({ name }) => name === subject);
+  if (verb === "acquire") {
+    const claimant = { id: String(id), ticks: Number(ticks) };
+    return acquire(turn, lock, { name: String(subject), claimant, isPatient: isPatient === true });
+  }
+  if (verb === "renew") {
+    if (lock === undefined || lock.holder !== id) return ["error", "not_holder"];
+    put(turn, lock.name, { ...lock, untilTick: turn.state.tick + Number(ticks) + 1 });
+    return ["ok", lock.token];
+  }
+  return verb === "end" ? end(turn, lock, id) : ["error", "bad_command"];
+}
+
+function put(turn: Turn, name: string, lock: Lock | undefined): void {
+  const others = turn.state.locks.filter((other) => other.name !== name);
+  const locks = lock === undefined ? others : [...others, lock].sort((a, b) => (a.name < b.name ? -1 : 1));
+  turn.state = { ...turn.state, locks };
+}
+
+type Wish = { readonly name: string; readonly claimant: Claimant; readonly isPatient: boolean };
+
+function acquire(turn: Turn, lock: Lock | undefined, { name, claimant, isPatient }: Wish): Answer {
+  if (lock === undefined) {
+    grant(turn, name, [claimant]);
+    return ["ok", turn.index];
+  }
+  if (lock.holder === claimant.id) return ["ok", lock.token];
+  if (!isPatient) return ["error", "held"];
+  const isKnown = lock.waiting.some(({ id }) => id === claimant.id);
+  if (!isKnown) put(turn, name, { ...lock, waiting: [...lock.waiting, claimant] });
+  return ["ok", "waiting"];
+}
+
+/** Gives the lock to the first of these; without any it is free. */
+function grant(turn: Turn, name: string, [next, ...waiting]: readonly Claimant[]): void {
+  if (next === undefined) {
+    put(turn, name, undefined);
+    return;
+  }
+  const untilTick = turn.state.tick + next.ticks + 1;
+  put(turn, name, { name, holder: next.id, token: turn.index, untilTick, waiting });
+  turn.notices.push([LOCK, "granted", name, next.id, turn.index]);
+}
+
+function end(turn: Turn, lock: Lock | undefined, id: Term): Answer {
+  if (lock !== undefined && lock.holder === id) {
+    turn.notices.push([LOCK, "freed", lock.name, lock.token, "released"]);
+    grant(turn, lock.name, lock.waiting);
+    return ["ok", lock.token];
+  }
+  if (lock === undefined || !lock.waiting.some((one) => one.id === id)) return ["error", "not_found"];
+  put(turn, lock.name, { ...lock, waiting: lock.waiting.filter((one) => one.id !== id) });
+  return ["ok", 0];
+}
+
+function tick(turn: Turn, expected: Term): Answer {
+  if (expected !== turn.state.tick) return ["error", turn.state.tick];
+  turn.state = { ...turn.state, tick: turn.state.tick + 1 };
+  turn.notices.push([LOCK, "tick", turn.state.tick]);
+  for (const { name, token, untilTick, waiting } of turn.state.locks) {
+    if (untilTick > turn.state.tick) continue;
+    turn.notices.push([LOCK, "freed", name, token, "expired"]);
+    grant(turn, name, waiting);
+  }
+  return ["ok", turn.state.tick];
+}

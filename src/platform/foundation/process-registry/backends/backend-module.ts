@@ -1,0 +1,25 @@
+/** Backends as modules of a node's code, where a registry server finds its own by name: a world carries only those it uses. */
+
+import { mistake } from "../../../../engine/base/index.ts";
+import type { Code, Module, Term } from "../../../../engine/kernel/index.ts";
+import type { RegistryBackend } from "../backend.ts";
+
+export type BackendName = "map" | "table" | "replicated";
+
+const MODULES = {
+  map: "registry_backend_map",
+  table: "registry_backend_table",
+  replicated: "registry_backend_replicated",
+} as const;
+
+export function backendModule<S extends Term>(name: BackendName, backend: RegistryBackend<S>): Module {
+  return { name: MODULES[name], callbacks: backend };
+}
+
+/** The backend of this name, its state being a term to everybody else. */
+export function backendNamed(code: Code, name: BackendName): RegistryBackend<Term> {
+  return (code.get(MODULES[name])?.callbacks ??
+    mistake(
+      `list the module of the registry backend "${name}" in the scenario's code`,
+    )) as RegistryBackend<Term>;
+}

@@ -1,0 +1,58 @@
+/** What the registry server does when its backend spans nodes: beats, news of the other servers, and names that are lost. */
+
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { recorder } from "../telemetry/index.ts";
+import { type LostName, PROCESS_REGISTRY } from "./backend.ts";
+import { backendNamed } from "./backends/backend-module.ts";
+import { REGISTRY_EVENTS } from "./events.ts";
+import { addPlace, dropPlace } from "./holders.ts";
+import type { RegistryState } from "./registry-state.ts";
+
+const record = recorder(REGISTRY_EVENTS);
+
+/** Begins to share names with the servers of these nodes. */
+export function join(ctx: Context, state: RegistryState, nodes: readonly number[]): RegistryState {
+  const { replication } = backendNamed(ctx.code, state.backend);
+  if (replication === undefined || nodes.length === 0) return state;
+  ctx.startTimer(replication.beatUs, ctx.self, "beat");
+  return { ...state, data: replication.join(ctx, state.data, nodes) };
+}
+
+export function beat(ctx: Context, state: RegistryState): RegistryState {
+  const { replication } = backendNamed(ctx.code, state.backend);
+  if (replication === undefined) return state;
+  ctx.startTimer(replication.beatUs, ctx.self, "beat");
+  return { ...state, data: replication.beat(ctx, state.data) };
+}
+
+/** Another server has said something; names given up by it are taken from their holders, who are told. */
+export function hearReplica(ctx: Context, state: RegistryState, message: readonly Term[]): RegistryState {
+  const { replication } = backendNamed(ctx.code, state.backend);
+  if (replication === undefined) return state;
+  const { state: data, lost, regained } = replication.receive(ctx, state.data, message);
+  for (const { pid, namespace, key } of regained) addPlace(ctx, pid, [namespace, key]);
+  const newest = regained.reduce((last, { serial }) => Math.max(last, serial), state.registrations);
+  return lost.reduce((next, name) => giveUp(ctx, next, name), { ...state, data, registrations: newest });
+}
+
+/** The holder hears `["process_registry", "name_lost", namespace, key, winner]`: whom to hand over what it has. */
+function giveUp(ctx: Context, state: RegistryState, { entry, winner }: LostName): RegistryState {
+  const { namespace, key, pid } = entry;
+  dropPlace(ctx, pid, [namespace, key]);
+  ctx.send(pid, [PROCESS_REGISTRY, "name_lost", namespace, key, winner]);
+  record(ctx, "registry.name_lost", { namespace, key, pid, winner });
+  const [data] = backendNamed(ctx.code, state.backend).remove(ctx, state.data, [namespace, key]);
+  return { ...state, data };
+}
+
+/** The node at which a request has to be carried out, when it changes a name that is held there. */
+export function homeOf(ctx: Context, state: RegistryState, request: readonly Term[]): number | undefined {
+  const [verb, namespace, key, holder] = request;
+  const { replication, find } = backendNamed(ctx.code, state.backend);
+  const place = [namespace as string, key as string] as const;
+  const isChange =
+    verb === "unregister" ||
+    verb === "update_metadata" ||
+    (verb === "register" && find(ctx, state.data, place)?.pid === holder);
+  return isChange ? replication?.homeOf(state.data, place) : undefined;
+}

@@ -1,0 +1,41 @@
+/**
+ * Rate limits of a node, one per key. The counts lie in a public table: a caller counts itself in one step, and no process is in
+ * the way of every call. Without the table nothing is limited.
+ */
+
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { type ChildSpec, defineServer, started } from "../../../engine/otp/index.ts";
+import type { Limit, LimiterPolicy } from "./limiter.ts";
+import { LIMITER_POLICIES } from "./policies.ts";
+
+const RATE_LIMITS = "rate_limits";
+
+export const rateLimiterModule = defineServer<null>(RATE_LIMITS, {
+  init(ctx) {
+    ctx.tableNew(RATE_LIMITS, { access: "public" });
+    return started(null);
+  },
+});
+
+export function rateLimiterChild(): ChildSpec {
+  return { id: RATE_LIMITS, start: ["gen_server", "start_link", [RATE_LIMITS, null, { name: RATE_LIMITS }]] };
+}
+
+export type RateCheck =
+  | { readonly isAllowed: true }
+  | { readonly isAllowed: false; readonly retryInUs: number };
+
+/** Counts one call under `key` if the limit allows it. */
+export function checkRate(
+  ctx: Context,
+  key: string,
+  limit: Limit,
+  policy: keyof typeof LIMITER_POLICIES = "tokenBucket",
+): RateCheck {
+  if (!ctx.tableExists(RATE_LIMITS)) return { isAllowed: true };
+  const row = `${policy}/${key}`;
+  const { take } = LIMITER_POLICIES[policy] as LimiterPolicy<never>;
+  const { isAllowed, retryInUs, state } = take(ctx.tableGet(RATE_LIMITS, row) as never, limit, ctx.now());
+  ctx.tablePut(RATE_LIMITS, row, state as Term);
+  return isAllowed ? { isAllowed } : { isAllowed, retryInUs };
+}

@@ -1,0 +1,201 @@
+/**
+ * The backend of a registry that spans nodes: every node knows all names, and writes without asking anybody.
+ *
+ * Changes are told to the peers at once. A beat names the version of the own replica; who has missed something asks for
+ * the whole. A peer that is silent for `AWAY_US` is away: its names are free here. When it is back, names that were given
+ * twice are settled by both sides alike, each giving up the claims of its own that are not the best.
+ *
+ * A server that is restarted asks the others for what its predecessor had; without peers the names end with the server.
+ */
+
+import type { Context, Module, Term } from "../../../engine/kernel/index.ts";
+import { cast } from "../../../engine/otp/index.ts";
+import {
+  backendModule,
+  hasMetadata,
+  type LostName,
+  PROCESS_REGISTRY,
+  type RegistryBackend,
+  type RegistryEntry,
+  type Replication,
+} from "../process-registry/index.ts";
+import {
+  bestClaim,
+  type Change,
+  changed,
+  isAt,
+  isNewerVersion,
+  mergeReplica,
+  type Replica,
+  standingClaims,
+  type Version,
+} from "./replicas.ts";
+
+/** Planted defect: a holder that has lost its name keeps it. */
+export const KEEPS_LOST_NAME = "registry_keeps_lost_name";
+
+/** Planted defect: whoever has missed a change takes the next one all the same. */
+export const MISSES_CHANGE = "registry_misses_change";
+
+/** How often a version is told, and after which silence a peer is away, in µs. */
+export const BEAT_US = 250_000;
+const AWAY_US = 1_000_000;
+
+type Peer = { readonly node: number; readonly heardUs: number; readonly isPresent: boolean };
+
+export type ReplicatedState = {
+  readonly own: Replica;
+  readonly peers: readonly Peer[];
+  /** What is known of the other nodes, away ones among them. */
+  readonly others: readonly Replica[];
+};
+
+type Body =
+  | readonly ["beat" | "ask" | "recall"]
+  | readonly ["change", Change]
+  | readonly ["whole", readonly RegistryEntry[]]
+  /** What the receiver's predecessor had. */
+  | readonly ["yours", readonly RegistryEntry[]];
+
+/** The replicas that count now. */
+function present({ own, others, peers }: ReplicatedState): readonly Replica[] {
+  return [own, ...others.filter(({ node }) => peers.some((peer) => peer.node === node && peer.isPresent))];
+}
+
+function tell(ctx: Context, to: number, { node, version }: Replica, body: Body): void {
+  cast(ctx, { name: PROCESS_REGISTRY, node: to }, ["replica", node, version, body as unknown as Term]);
+}
+
+function write(ctx: Context, state: ReplicatedState, change: Change): ReplicatedState {
+  const own = changed(state.own, change);
+  for (const { node } of state.peers) tell(ctx, node, own, ["change", change]);
+  return { ...state, own };
+}
+
+const replication: Replication<ReplicatedState> = {
+  beatUs: BEAT_US,
+
+  join(ctx, state, nodes) {
+    const peers = nodes
+      .filter((node) => node !== ctx.node)
+      .map((node) => ({ node, heardUs: ctx.now(), isPresent: false }));
+    for (const { node } of peers) tell(ctx, node, state.own, ["recall"]);
+    return { ...state, peers };
+  },
+
+  beat(ctx, state) {
+    const nowUs = ctx.now();
+    for (const { node } of state.peers) tell(ctx, node, state.own, ["beat"]);
+    const peers = state.peers.map((peer) =>
+      peer.isPresent && nowUs - peer.heardUs >= AWAY_US ? { ...peer, isPresent: false } : peer,
+    );
+    return { ...state, peers };
+  },
+
+  receive(ctx, state, message) {
+    const [node, version, body] = message as unknown as readonly [number, Version, Body];
+    const { others } = heard(ctx, state, { node, version, body });
+    const wasPresent = state.peers.some((peer) => peer.node === node && peer.isPresent);
+    // What was known of a peer that was away may be long over: it counts again when it is up to date.
+    const isPresent = wasPresent || isKnown(others, node, version);
+    const peers = state.peers.map((peer) =>
+      peer.node === node ? { node, heardUs: ctx.now(), isPresent } : peer,
+    );
+    const next = { ...state, others, peers };
+    if (body[0] === "yours") return regained(ctx, next, body[1]);
+    const isNews = isPresent && (others !== state.others || !wasPresent);
+    return { state: next, regained: [], lost: isNews && !ctx.hasDefect(KEEPS_LOST_NAME) ? lostIn(next) : [] };
+  },
+
+  homeOf: (state, place) => bestClaim(present(state), place)?.node,
+};
+
+function isKnown(others: readonly Replica[], from: number, version: Version): boolean {
+  const known = others.find(({ node }) => node === from);
+  return known !== undefined && !isNewerVersion(version, known.version);
+}
+
+type Heard = { readonly node: number; readonly version: Version; readonly body: Body };
+
+function heard(ctx: Context, state: ReplicatedState, { node, version, body }: Heard): ReplicatedState {
+  const known = state.others.find((replica) => replica.node === node);
+  if (body[0] === "ask") tell(ctx, node, state.own, ["whole", state.own.entries]);
+  if (body[0] === "recall" && known !== undefined && known.entries.length > 0)
+    tell(ctx, node, state.own, ["yours", known.entries]);
+  if (body[0] === "whole")
+    return { ...state, others: mergeReplica(state.others, { node, version, entries: body[1] }) };
+  if (known !== undefined && !isNewerVersion(version, known.version)) return state;
+  if (body[0] === "change" && known !== undefined) {
+    const next = changed(known, body[1]);
+    if (ctx.hasDefect(MISSES_CHANGE))
+      return { ...state, others: mergeReplica(state.others, { ...next, version }) };
+    if (!isNewerVersion(version, next.version)) return { ...state, others: mergeReplica(state.others, next) };
+  }
+  tell(ctx, node, state.own, ["ask"]);
+  return state;
+}
+
+/** Own entries whose name belongs to somebody else. */
+function lostIn(state: ReplicatedState): readonly LostName[] {
+  const replicas = present(state);
+  return state.own.entries.flatMap((entry) => {
+    const best = bestClaim(replicas, [entry.namespace, entry.key]);
+    return best === undefined || best.node === state.own.node ? [] : [{ entry, winner: best.entry.pid }];
+  });
+}
+
+/** Takes back what the server before this one had, as far as the holders live and nobody has the name by now. */
+function regained(ctx: Context, state: ReplicatedState, entries: readonly RegistryEntry[]) {
+  const back = entries.filter((entry) => {
+    const isAlive = entry.pid.node !== ctx.node || ctx.isAlive(entry.pid);
+    return isAlive && bestClaim(present(state), [entry.namespace, entry.key]) === undefined;
+  });
+  const next = back.reduce((now, entry) => write(ctx, now, { put: entry }), state);
+  return { state: next, regained: back, lost: [] };
+}
+
+export const replicatedBackend: RegistryBackend<ReplicatedState> = {
+  name: "replicated",
+  isDirect: false,
+  replication,
+  init(ctx) {
+    const version: Version = [ctx.nodeIncarnation, ctx.self.serial, 0];
+    return ["ok", { own: { node: ctx.node, version, entries: [] }, peers: [], others: [] }];
+  },
+  isOpen: () => true,
+  // biome-ignore lint/correctness/useYield: a namespace needs no preparation
+  *open(_ctx, state) {
+    return state;
+  },
+
+  find: (_ctx, state, place) => bestClaim(present(state), place)?.entry,
+  list: (_ctx, state, namespace) => standingClaims(present(state), namespace).map(({ entry }) => entry),
+  findByMetadata: (_ctx, state, namespace, [field, value]) =>
+    standingClaims(present(state), namespace)
+      .map(({ entry }) => entry)
+      .filter((entry) => hasMetadata(entry, field, value)),
+  namespaces: (_ctx, state) =>
+    Array.from(new Set(standingClaims(present(state)).map(({ entry }) => entry.namespace))).sort(),
+
+  insert(ctx, state, entry) {
+    const other = bestClaim(present(state), [entry.namespace, entry.key])?.entry;
+    return other === undefined ? [write(ctx, state, { put: entry }), undefined] : [state, other];
+  },
+
+  remove(ctx, state, place) {
+    const found = state.own.entries.find((entry) => isAt(entry, place));
+    return found === undefined ? [state, undefined] : [write(ctx, state, { drop: place }), found];
+  },
+
+  replaceMetadata(ctx, state, place, metadata) {
+    const found = state.own.entries.find((entry) => isAt(entry, place));
+    if (found === undefined) return [state, undefined];
+    return [write(ctx, state, { put: { ...found, metadata } }), found];
+  },
+
+  entriesIn: (_node, state) =>
+    state === undefined ? [] : standingClaims(present(state)).map(({ entry }) => entry),
+};
+
+/** Needed where names are shared between nodes. */
+export const REPLICATED_BACKEND: Module = backendModule("replicated", replicatedBackend);

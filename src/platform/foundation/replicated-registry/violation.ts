@@ -1,0 +1,66 @@
+/**
+ * What must hold of registries that share their names: pure functions for checkers.
+ *
+ * N5  Who has heard the same has the same: two copies of one version of a replica are equal.
+ * N6  A name that was given twice is given up by all but the best claim, as soon as a server knows of both.
+ */
+
+import type { Process } from "../../../engine/kernel/index.ts";
+import { sameTerm, serverStateOf } from "../../../engine/otp/index.ts";
+import { PROCESS_REGISTRY, type RegistryEntry, type RegistryState } from "../process-registry/index.ts";
+import { bestClaim, isNewerVersion, type Replica, standingClaims } from "./replicas.ts";
+import type { ReplicatedState } from "./replicated-backend.ts";
+
+/** What a server knows of the names of all nodes. */
+export interface SharedNames {
+  readonly own: Replica;
+  readonly others: readonly Replica[];
+  /** Those that count now, the own one among them. */
+  readonly present: readonly Replica[];
+}
+
+/** The shared names as a registry server has them; undefined for any other process or backend; `last` when that still holds. */
+export function readSharedNames(process: Process, last?: SharedNames): SharedNames | undefined {
+  const server = serverStateOf(process);
+  const state = server?.module === PROCESS_REGISTRY ? (server.state as RegistryState) : undefined;
+  if (state?.backend !== "replicated") return undefined;
+  const { own, others, peers } = state.data as ReplicatedState;
+  const isPresent = (of: number): boolean => peers.some((peer) => peer.node === of && peer.isPresent);
+  const isSame =
+    last?.own === own &&
+    last.others === others &&
+    others.every((one) => isPresent(one.node) === last.present.includes(one));
+  return isSame ? last : { own, others, present: [own, ...others.filter(({ node }) => isPresent(node))] };
+}
+
+/** The entries that stand, as this server has them. */
+export function standingNames({ present }: SharedNames): readonly RegistryEntry[] {
+  return standingClaims(present).map(({ entry }) => entry);
+}
+
+/** N5, between a server and the owners of the replicas it has copies of. */
+export function replicaViolationOf(
+  { own, others }: SharedNames,
+  ownerOf: (node: number) => Replica | undefined,
+): string | undefined {
+  for (const copy of others) {
+    const owner = ownerOf(copy.node);
+    const isSameVersion =
+      owner !== undefined &&
+      !isNewerVersion(owner.version, copy.version) &&
+      !isNewerVersion(copy.version, owner.version);
+    if (isSameVersion && owner.entries !== copy.entries && !sameTerm(owner.entries, copy.entries))
+      return `n${own.node + 1} has other names of n${copy.node + 1} than that node itself in version ${copy.version.join(".")}`;
+  }
+  return undefined;
+}
+
+/** N6, of one server. */
+export function nameViolationOf({ own, present }: SharedNames): string | undefined {
+  for (const { namespace, key, pid } of own.entries) {
+    const best = bestClaim(present, [namespace, key]);
+    if (best === undefined || best.node === own.node) continue;
+    return `${namespace}/${key} is still held by ${pid.toString()} on n${own.node + 1}, although it belongs to ${best.entry.pid.toString()}`;
+  }
+  return undefined;
+}

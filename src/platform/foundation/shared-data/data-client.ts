@@ -1,0 +1,62 @@
+/** What processes of a node ask of its shared data, and what observers read of it. */
+
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import type { Blocking, Context, Process, Term } from "../../../engine/kernel/index.ts";
+import { serverStateOf, tryCall } from "../../../engine/otp/index.ts";
+import { SHARED_DATA, type SharedDataState } from "./data-server.ts";
+import type { Item, Kind } from "./kinds.ts";
+import type { VectorClock } from "./vector-clock.ts";
+
+/** `unavailable`: the server next door did not answer; the operation may or may not have happened. */
+export type SharedDataError =
+  | "not_found"
+  | readonly ["bad_operation", string]
+  | readonly ["other_kind", Kind]
+  | readonly ["unavailable", Term];
+
+/** Counts, here and now; the value as this node knows it. With `pn_counter`, `by` may be negative. */
+export function count(
+  ctx: Context,
+  name: string,
+  by = 1,
+  kind: "counter" | "pn_counter" = "counter",
+): Blocking<Result<number, SharedDataError>> {
+  return ask(ctx, ["update", name, kind, ["add", by]]);
+}
+
+/** What a register holds: more than one value when writers knew nothing of each other. */
+export type RegisterValue = { readonly values: readonly Term[]; readonly context: VectorClock };
+
+/** Writes in place of what was read with this context, and beside what was not. */
+export function writeShared(
+  ctx: Context,
+  name: string,
+  value: Term,
+  context: VectorClock,
+): Blocking<Result<RegisterValue, SharedDataError>> {
+  return ask(ctx, ["update", name, "register", ["write", value, context as unknown as Term]]);
+}
+
+/** The value of a counter, or a `RegisterValue`, as this node knows it. */
+export function readShared(ctx: Context, name: string): Blocking<Result<Term, SharedDataError>> {
+  return ask(ctx, ["read", name]);
+}
+
+function* ask<T>(ctx: Context, request: readonly Term[]): Blocking<Result<T, SharedDataError>> {
+  const answer = yield* tryCall(ctx, SHARED_DATA, request);
+  if (!answer.ok) return err(["unavailable", answer.error]);
+  const [outcome, value] = answer.value as readonly [string, Term];
+  return outcome === "ok" ? ok(value as T) : err(value as SharedDataError);
+}
+
+/** A data server as data for a screen and for checkers. */
+export interface SharedDataView {
+  readonly actor: string;
+  readonly items: readonly Item[];
+}
+
+/** The view of a data server; undefined for any other process. Does not touch the run. */
+export function readSharedData(process: Process): SharedDataView | undefined {
+  const server = serverStateOf(process);
+  return server?.module === SHARED_DATA ? (server.state as SharedDataState) : undefined;
+}

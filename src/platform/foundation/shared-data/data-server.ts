@@ -1,0 +1,130 @@
+/**
+ * The server of shared data on a node: counters and registers that are read and changed here, at once, also under a cut,
+ * and that come to the same everywhere.
+ *
+ * Every `gossipUs` everything known goes to one other node, which answers with what it knows. Own changes are on disk before
+ * they are told, under the name of the actor that made them: a restart goes on counting where the node was. A node whose
+ * disk is empty is a new actor.
+ *
+ * Invariant: handlers never wait.
+ */
+
+import { type Context, isDamaged, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type CallResult,
+  type ChildSpec,
+  cast,
+  defineServer,
+  type From,
+  type InitResult,
+  type NoreplyResult,
+  noreply,
+  reply,
+  started,
+} from "../../../engine/otp/index.ts";
+import { recorder } from "../telemetry/index.ts";
+import { SHARED_DATA_EVENTS } from "./events.ts";
+import { type Item, isKind, kindNamed, mergeItems } from "./kinds.ts";
+
+/** Name of the module, and the name every data server is registered under on its node. */
+export const SHARED_DATA = "shared_data";
+
+/** Where a node keeps its actor and what it knew when it changed something last. */
+const DISK_KEY = "shared_data/own";
+
+/** Mistakes that can be planted in this room, so that the checkers can be shown to find them. */
+export const SHARED_DATA_DEFECTS = ["counter_merges_by_adding", "counter_forgets_on_restart"] as const;
+
+/** `nodes`: indexes of all that share the data, the own one among them. */
+export type SharedDataConfig = { readonly nodes: readonly number[]; readonly gossipUs: number };
+
+export type SharedDataState = {
+  readonly config: SharedDataConfig;
+  readonly actor: string;
+  /** Ascending by name. */
+  readonly items: readonly Item[];
+};
+
+const record = recorder(SHARED_DATA_EVENTS);
+
+function init(ctx: Context, config: SharedDataConfig): InitResult<SharedDataState> {
+  const stored = ctx.diskGet(DISK_KEY);
+  const isKnown = stored !== undefined && !isDamaged(stored);
+  const fresh = [`${ctx.nodeName}.${ctx.nodeIncarnation}.${ctx.self.serial}`, []];
+  const [actor, items] = (isKnown ? stored : fresh) as readonly [string, readonly Item[]];
+  if (isKnown) record(ctx, "shared_data.recovered", { items: items.length, actor });
+  else ctx.diskPut(DISK_KEY, [actor, []]);
+  ctx.startTimer(config.gossipUs, ctx.self, "gossip");
+  return started({ config, actor, items: ctx.hasDefect("counter_forgets_on_restart") ? [] : items });
+}
+
+function handleCall(
+  ctx: Context,
+  request: Term,
+  _from: From,
+  state: SharedDataState,
+): CallResult<SharedDataState> {
+  const [verb, name, kind, operation] = request as readonly [string, string, Term, readonly Term[]];
+  const known = state.items.find((item) => item.name === name);
+  if (verb === "read")
+    return reply(
+      known === undefined ? ["error", "not_found"] : ["ok", kindNamed(known.kind).valueOf(known.state)],
+      state,
+    );
+  if (!isKind(kind)) return reply(["error", ["bad_operation", "a known kind of data"]], state);
+  if (known !== undefined && known.kind !== kind) return reply(["error", ["other_kind", known.kind]], state);
+  const type = kindNamed(kind);
+  const changed = type.apply(known?.state ?? type.initial, state.actor, operation);
+  if (!changed.ok) return reply(["error", ["bad_operation", changed.error]], state);
+  const items = mergeItems([{ name, kind, state: changed.value }], state.items);
+  ctx.diskPut(DISK_KEY, [state.actor, items as unknown as Term]);
+  return reply(["ok", type.valueOf(changed.value)], { ...state, items });
+}
+
+function handleInfo(ctx: Context, message: Term, state: SharedDataState): NoreplyResult<SharedDataState> {
+  if (!isTagged(message, "timeout")) return noreply(state);
+  const { nodes, gossipUs } = state.config;
+  ctx.startTimer(gossipUs, ctx.self, "gossip");
+  const others = nodes.filter((node) => node !== ctx.node);
+  if (others.length > 0) tell(ctx, others[ctx.draw("gossip") % others.length] as number, state, "ask");
+  return noreply(state);
+}
+
+function tell(ctx: Context, to: number, { items }: SharedDataState, kind: "ask" | "answer"): void {
+  cast(ctx, { name: SHARED_DATA, node: to }, ["heard", ctx.node, kind, items as unknown as Term]);
+}
+
+function handleCast(ctx: Context, request: Term, state: SharedDataState): NoreplyResult<SharedDataState> {
+  if (!isTagged(request, "heard")) return noreply(state);
+  const [, from, kind, heard] = request as unknown as readonly [string, number, string, readonly Item[]];
+  const next = { ...state, items: mergedItems(ctx, state.items, heard) };
+  if (kind === "ask") tell(ctx, from, next, "answer");
+  return noreply(next);
+}
+
+function mergedItems(ctx: Context, items: readonly Item[], heard: readonly Item[]): readonly Item[] {
+  if (!ctx.hasDefect("counter_merges_by_adding")) return mergeItems(items, heard);
+  return mergeItems(items, heard, (kind, a, b) => {
+    if (kind !== "counter") return kindNamed(kind).merge(a, b);
+    const counts = b as readonly (readonly [string, number])[];
+    return counts.reduce((sum, [actor, by]) => {
+      const added = kindNamed(kind).apply(sum, actor, ["add", by]);
+      return added.ok ? added.value : sum;
+    }, a);
+  });
+}
+
+export const sharedDataModule: Module = defineServer<SharedDataState>(SHARED_DATA, {
+  init,
+  handleCall,
+  handleCast,
+  handleInfo,
+});
+
+/** The data server of a node, to be put under its root supervisor. */
+export function sharedDataChild(config: SharedDataConfig): ChildSpec {
+  return {
+    id: SHARED_DATA,
+    start: ["gen_server", "start_link", [SHARED_DATA, config, { name: SHARED_DATA }]],
+  };
+}

@@ -1,0 +1,45 @@
+/**
+ * What must hold of shared data: pure functions for checkers.
+ *
+ * K1  What a server knows only grows: merging in what it knew before changes nothing.
+ * K2  Nobody knows more of what an actor has counted than the actor itself.
+ */
+
+import { sameTerm } from "../../../engine/otp/index.ts";
+import type { SharedDataView } from "./data-client.ts";
+import { type Item, kindNamed } from "./kinds.ts";
+import type { VectorClock } from "./vector-clock.ts";
+import { countOf } from "./vector-clock.ts";
+
+/** K1, between two looks at one server. */
+export function growthViolationOf(before: SharedDataView, after: SharedDataView): string | undefined {
+  for (const item of before.items) {
+    const now = after.items.find(({ name }) => name === item.name);
+    if (now === item) continue;
+    if (now === undefined) return `K1: ${item.name} is forgotten`;
+    if (now.kind === item.kind && !sameTerm(kindNamed(item.kind).merge(now.state, item.state), now.state))
+      return `K1: something of ${item.name} is forgotten`;
+  }
+  return undefined;
+}
+
+/** K2: `ownerOf` gives the newest view of the server that acts under a name. */
+export function countViolationOf(
+  { items }: SharedDataView,
+  ownerOf: (actor: string) => SharedDataView | undefined,
+): string | undefined {
+  for (const item of items) {
+    for (const [actor, count] of countsOf(item)) {
+      const owner = ownerOf(actor);
+      const own = owner?.items.find(({ name }) => name === item.name);
+      const known = own === undefined ? 0 : countOf(countsOf(own), actor);
+      if (owner !== undefined && count > known)
+        return `K2: ${actor} is said to have counted ${count} for ${item.name}; it has counted ${known}`;
+    }
+  }
+  return undefined;
+}
+
+function countsOf({ kind, state }: Item): VectorClock {
+  return kind === "counter" ? (state as unknown as VectorClock) : [];
+}

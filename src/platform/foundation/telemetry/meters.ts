@@ -1,0 +1,47 @@
+/**
+ * Meters: what a scenario counts for its own charts, in a public table of the node, so that measuring costs no message and
+ * never breaks the measured. A meter has lines; nodes that feed the same line add up.
+ */
+
+import type { Context, Node } from "../../../engine/kernel/index.ts";
+import { type ChildSpec, defineServer, started } from "../../../engine/otp/index.ts";
+
+const TABLE = "meters";
+
+export const meterModule = defineServer<null>(TABLE, {
+  init(ctx) {
+    ctx.tableNew(TABLE, { access: "public" });
+    return started(null);
+  },
+});
+
+export function meterChild(): ChildSpec {
+  return { id: TABLE, start: ["gen_server", "start_link", [TABLE, null, { name: TABLE }]] };
+}
+
+/** Adds to a line, and answers what it shows now; 0 while nothing is measured. Also a level may go up and down so. */
+export function addToMeter(ctx: Context, chart: string, line: string, by = 1): number {
+  if (!ctx.tableExists(TABLE)) return 0;
+  const key = `${chart}/${line}`;
+  const value = Number(ctx.tableGet(TABLE, key) ?? 0) + by;
+  ctx.tablePut(TABLE, key, value);
+  return value;
+}
+
+export function setMeter(ctx: Context, chart: string, line: string, value: number): void {
+  if (ctx.tableExists(TABLE)) ctx.tablePut(TABLE, `${chart}/${line}`, value);
+}
+
+/** The lines of a meter over all nodes, for a chart of the scenario. */
+export function meterOf(chart: string): (nodes: readonly Node[]) => Readonly<Record<string, number>> {
+  return (nodes) => {
+    const lines: Record<string, number> = {};
+    for (const node of nodes) {
+      for (const [key, value] of node.tables.get(TABLE)?.rows ?? []) {
+        const [name, line = ""] = String(key).split("/");
+        if (name === chart) lines[line] = (lines[line] ?? 0) + Number(value);
+      }
+    }
+    return lines;
+  };
+}

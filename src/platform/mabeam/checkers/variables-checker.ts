@@ -1,0 +1,71 @@
+/** What the checkers of variables share: a description, a memory of their own, and a look at each change. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { Checker, WorldView } from "../../../engine/world/checkers/checker.ts";
+import type { Memory } from "../../../engine/world/checkers/memory/memory.ts";
+import { turnsOf } from "../../../engine/world/checkers/turns.ts";
+import { watch } from "../../../engine/world/checkers/watch.ts";
+import type { AgentView } from "../agents/index.ts";
+import { joinAgentChanges } from "./agents-at.ts";
+import { joinMachineChanges, type MachineChange } from "./machine-changes.ts";
+
+/** What a checker looks at, each answering what is wrong or undefined, and everything it remembers. */
+export interface Inspection {
+  readonly memory: readonly Memory[];
+  /** The variables of the node's server have changed. */
+  readonly ofChange?: (change: MachineChange, node: Node) => string | undefined;
+  /** The process of an agent has changed. */
+  readonly ofAgent?: (agent: AgentView) => string | undefined;
+  /** The server of this name has run in a node. Calls `compared` when there was something to compare. */
+  readonly ofServer?: {
+    readonly name: string;
+    readonly look: (node: Node, compared: () => void) => string | undefined;
+  };
+}
+
+type Description = Pick<Checker, "id" | "title" | "source">;
+
+/** A checker from its description and a function that makes its inspection with a memory of its own. */
+export function variablesChecker(description: Description, open: (world: WorldView) => Inspection): Checker {
+  return {
+    ...description,
+    create(world) {
+      const changes = joinMachineChanges(world);
+      const { memory, ofChange, ofAgent, ofServer } = open(world);
+      const agents = ofAgent === undefined ? undefined : joinAgentChanges(world);
+      const turns = ofServer === undefined ? undefined : turnsOf(ofServer.name)(world);
+      const readers = [changes, agents, turns].filter((reader) => reader !== undefined);
+      return watch({
+        memory: [...readers, ...memory],
+        subscriptions: readers.map(({ subscription }) => subscription),
+        blame: (node) => node.currentSeq,
+        look(node, compared) {
+          const change = changes.change;
+          if (change !== undefined && ofChange !== undefined) {
+            compared();
+            const text = ofChange(change, node);
+            if (text !== undefined) return text;
+          }
+          const moved = agents?.change;
+          if (moved !== undefined && ofAgent !== undefined) {
+            const text = firstProblem(moved, ofAgent);
+            if (text !== undefined) return text;
+          }
+          return node.up && turns?.change === true ? ofServer?.look(node, compared) : undefined;
+        },
+      });
+    },
+  };
+}
+
+/** The first complaint about one of the items. */
+export function firstProblem<T>(
+  items: readonly T[],
+  problemWith: (item: T) => string | undefined,
+): string | undefined {
+  for (const item of items) {
+    const problem = problemWith(item);
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}

@@ -1,0 +1,181 @@
+/**
+ * What a variables server wants to be in the log and is not: pure functions of its state.
+ *
+ * Duties are levels, not edges: each is derived anew from the difference between the world here and the replicated
+ * state, so whatever was lost on the way (a leader with uncommitted votes, a crash between decision and Activate) is
+ * simply wanted again. All these commands are harmless when repeated.
+ */
+
+import type { Term } from "../../../engine/kernel/index.ts";
+import {
+  type AgentRecord,
+  agentOf,
+  agentsUp,
+  changeOf,
+  guardVerdict,
+  isTerminal,
+  type Proposal,
+  type VariablesCommand,
+  type VariablesState,
+  variableOf,
+} from "../variables/index.ts";
+import { switchTick } from "./alignment.ts";
+import { type CoordinatorState, revised, SILENCE_TICKS } from "./coordinator-state.ts";
+import { type AgentHealth, type LocalAgent, sessionOf } from "./local-agent.ts";
+
+/** A command that is wanted, under a key that names the purpose; `agent` when it goes into an agent's session. */
+export type Duty = {
+  readonly key: string;
+  readonly agent: string | null;
+  readonly command: VariablesCommand;
+};
+
+/** Everything this server wants to bring into the log now. `clockUs`: time of day on the node. */
+export function dutiesOf(state: CoordinatorState, node: number, clockUs = 0): readonly Duty[] {
+  const running = state.view.proposals.filter((proposal) => !isTerminal(proposal.state));
+  const ofAgents = state.locals.flatMap((local) => agentDuties(state, local, running));
+  return [
+    ...ofAgents,
+    ...vanishedHere(state, node),
+    ...(state.isLeader ? leaderDuties(state, running, clockUs) : []),
+  ];
+}
+
+function agentDuties(
+  { view }: CoordinatorState,
+  local: LocalAgent,
+  running: readonly Proposal[],
+): readonly Duty[] {
+  const { agent, incarnation, weight, pid } = local;
+  const known = agentOf(view, agent);
+  if (known !== undefined && known.incarnation > incarnation) return [];
+  const duty = (key: string, command: VariablesCommand): Duty => ({ key: `${key}:${agent}`, agent, command });
+  if (known === undefined || known.incarnation < incarnation || !known.isUp) {
+    const up = { kind: "agent_up", agent, incarnation, weight, node: pid.node } as const;
+    return [duty(`up:${incarnation}`, up)];
+  }
+  const duties: Duty[] = [];
+  for (const proposal of running) {
+    const { id } = proposal;
+    const vote = local.votes.find((cast) => cast.proposal === id);
+    if (vote !== undefined && mayStillVote(proposal, local)) {
+      duties.push(duty(`vote:${id}`, { kind: "vote", ...vote }));
+    }
+    for (const report of missingReports(proposal, local)) {
+      duties.push(duty(`health:${id}:${report.report}`, { kind: "health", ...report }));
+    }
+  }
+  if (isAcknowledged(known, local)) return duties;
+  const versions = unacknowledged(known, local);
+  const names = Object.entries(versions).map(([name, version]) => `${name}=${version}`);
+  duties.push(duty(`ack:${names.join()}`, { kind: "ack", agent, incarnation, versions }));
+  return duties;
+}
+
+/** True when the agent is an elector of an open proposal and the log holds no vote of it. */
+export function mayStillVote(proposal: Proposal, { agent, incarnation }: LocalAgent): boolean {
+  const { state, electorate, votes } = proposal;
+  if (state !== "open" || votes.some((vote) => vote.agent === agent)) return false;
+  return electorate.some((elector) => elector.agent === agent && elector.incarnation === incarnation);
+}
+
+/** Whether the log knows all versions the agent uses: nearly always, so nothing is made to find it out. */
+function isAcknowledged(known: AgentRecord, { applied }: LocalAgent): boolean {
+  return !Object.keys(applied).some((name) => isNews(known, name, applied[name] ?? 0));
+}
+
+function unacknowledged(
+  known: AgentRecord,
+  { applied }: LocalAgent,
+): { readonly [variable: string]: number } {
+  return Object.fromEntries(
+    Object.entries(applied).filter(([name, version]) => isNews(known, name, version)),
+  );
+}
+
+/** Whether the log does not know that the agent uses this version. Everybody begins with version 1. */
+function isNews(known: AgentRecord, variable: string, version: number): boolean {
+  return version > 1 && version > (known.applied[variable] ?? 0);
+}
+
+/** What the agent has reported on a watched version and the log does not hold. */
+function missingReports(proposal: Proposal, local: LocalAgent): readonly AgentHealth[] {
+  if (proposal.state !== "active" || proposal.guard === null || local.health.length === 0) return [];
+  return local.health.filter(({ agent, incarnation, variable, version, report }) => {
+    const isMeant = changeOf(proposal, variable)?.version === version;
+    const isElector = proposal.electorate.some(
+      (elector) => elector.agent === agent && elector.incarnation === incarnation,
+    );
+    return (
+      isMeant && isElector && !proposal.health.some((one) => one.agent === agent && one.report === report)
+    );
+  });
+}
+
+/** Agents the log believes to be up on this node although they are not. */
+function vanishedHere({ view, locals, tick }: CoordinatorState, node: number): readonly Duty[] {
+  if (tick < SILENCE_TICKS) return [];
+  return downDuties(view, (agent) => {
+    return agent.node === node && !locals.some((local) => local.agent === agent.agent);
+  });
+}
+
+function leaderDuties(
+  state: CoordinatorState,
+  running: readonly Proposal[],
+  clockUs: number,
+): readonly Duty[] {
+  const tick = switchTick(state, clockUs);
+  const { view, args, openTicks, silentTicks, term } = state;
+  const duties: Duty[] = args.specs
+    .filter(({ name }) => variableOf(view, name) === undefined)
+    .map((spec) => own(`declare:${spec.name}`, { kind: "declare", spec: spec as Term }));
+  for (const proposal of running) {
+    const { id, state: is, deadlineTicks } = proposal;
+    if (is === "accepted") duties.push(own(`activate:${id}`, { kind: "activate", proposal: id, tick }));
+    if (is === "active" && isCurrent(view, proposal) && guardVerdict(proposal, agentsUp(view)) === "bad") {
+      duties.push(own(`rollback:${id}`, { kind: "rollback", proposal: id, reason: "guard", tick }));
+    }
+    if (is === "open" && (openTicks[id] ?? 0) >= deadlineTicks) {
+      duties.push(own(`expire:${id}`, { kind: "expire", proposal: id, term }));
+    }
+  }
+  return [...duties, ...downDuties(view, ({ node }) => (silentTicks[node] ?? 0) >= SILENCE_TICKS)];
+}
+
+/** True as long as nothing newer has taken the place of what the proposal changed. */
+function isCurrent(view: VariablesState, { changes }: Proposal): boolean {
+  return changes.every(({ variable, version }) => variableOf(view, variable)?.version === version);
+}
+
+function downDuties(
+  view: VariablesState,
+  isGone: (agent: { readonly agent: string; readonly node: number }) => boolean,
+): readonly Duty[] {
+  return agentsUp(view)
+    .filter(isGone)
+    .map(({ agent, incarnation }) => {
+      return own(`down:${agent}:${incarnation}`, { kind: "agent_down", agent, incarnation });
+    });
+}
+
+function own(key: string, command: VariablesCommand): Duty {
+  return { key, agent: null, command };
+}
+
+/** Session and sequence for a duty, and the state in which that sequence is taken. */
+export function named(
+  state: CoordinatorState,
+  agent: string | null,
+): readonly [session: string, sequence: number, state: CoordinatorState] {
+  const local = state.locals.find((candidate) => candidate.agent === agent);
+  if (local === undefined) {
+    const { session, nextSequence } = state;
+    return [session, nextSequence, revised(state, { nextSequence: nextSequence + 1 })];
+  }
+  const { nextSequence } = local;
+  const locals = state.locals.map((one) =>
+    one === local ? { ...one, nextSequence: nextSequence + 1 } : one,
+  );
+  return [sessionOf(local), nextSequence, revised(state, { locals })];
+}

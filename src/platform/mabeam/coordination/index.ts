@@ -1,0 +1,15 @@
+/** Door of the coordination room: the variables server of a node, and what its agents and observers use of it. */
+
+export type { CurrentValue, ProposeResult } from "./client.ts";
+export { current, localView, propose, proposeAsync, rollBack } from "./client.ts";
+export type { CoordinatorState, VariablesArgs } from "./coordinator-state.ts";
+export { TICK_US, VARIABLES } from "./coordinator-state.ts";
+export type { AgentApplied, AgentHealth, AgentJoin, AgentVote, AppliedValue } from "./local-agent.ts";
+export type { ProposeRequest, RequestedChange } from "./propose.ts";
+export type { AgentStage, ElectorView, ProposalView, VariablesView } from "./read-variables.ts";
+export { readVariables } from "./read-variables.ts";
+export type { ReadLevel, ReadResult, ReadValue } from "./reads.ts";
+export { read } from "./reads.ts";
+export type { VariableClientState } from "./variable-client.ts";
+export { VARIABLE_CLIENT, VARIABLE_CLIENT_MODULE, variableClientChild } from "./variable-client.ts";
+export { variablesModule } from "./variables-server.ts";

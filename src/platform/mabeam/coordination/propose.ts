@@ -1,0 +1,62 @@
+/** Bringing a proposal into the log: for an agent in the agent's session, for anybody else in the server's own. */
+
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import type { From } from "../../../engine/otp/index.ts";
+import { type OpenCommand, variableOf } from "../variables/index.ts";
+import { type CoordinatorState, DEADLINE_TICKS } from "./coordinator-state.ts";
+import { named } from "./duties.ts";
+import { begin } from "./submissions.ts";
+
+/** One variable to be changed. */
+export type RequestedChange = {
+  readonly variable: string;
+  readonly value: Term;
+  /** Version the proposer has in mind; the newest known here unless said. */
+  readonly baseVersion?: number;
+};
+
+export type ProposeRequest = {
+  /** All of them become versions together, or none. */
+  readonly changes: readonly RequestedChange[];
+  /** Who proposes: an agent's id, or a text such as "person". */
+  readonly proposer: string;
+  /** Name of an earlier attempt whose outcome was unknown, or which may have been made: it is opened at most once. */
+  readonly retryOf?: { readonly session: string; readonly sequence: number };
+};
+
+export function beginProposal(
+  ctx: Context,
+  state: CoordinatorState,
+  request: ProposeRequest,
+  from: From | null,
+): CoordinatorState {
+  const { changes, proposer, retryOf } = request;
+  const isAgent = state.locals.some(({ agent }) => agent === proposer);
+  const [session, sequence, taken] =
+    retryOf === undefined
+      ? named(state, isAgent ? proposer : null)
+      : ([retryOf.session, retryOf.sequence, state] as const);
+  const id = `${session}:${sequence}`;
+  const command: OpenCommand = {
+    kind: "open",
+    id,
+    changes: changes.map(({ variable, value, baseVersion }) => ({
+      variable,
+      // A variable unknown here may be known elsewhere; the log is who decides.
+      baseVersion: baseVersion ?? variableOf(state.view, variable)?.version ?? 1,
+      value,
+    })),
+    rule: state.args.rule ?? "majority",
+    guard: state.args.guard ?? null,
+    deadlineTicks: state.args.deadlineTicks ?? DEADLINE_TICKS,
+    proposer,
+    session,
+  };
+  return begin(ctx, taken, {
+    key: `open:${id}`,
+    session,
+    sequence,
+    command: command as unknown as Term,
+    from,
+  });
+}

@@ -1,0 +1,121 @@
+/**
+ * Commands on their way into the log. Each is submitted under one (session, sequence) until it is answered, however
+ * often that takes; the sessions of the log see to it that it is performed once.
+ */
+
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { type From, replyTo } from "../../../engine/otp/index.ts";
+import { logTimeUs, submitAsync } from "../../foundation/consensus/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
+import type { OpenCommand } from "../variables/index.ts";
+import {
+  type CoordinatorState,
+  GIVE_UP_TICKS,
+  type Outstanding,
+  RESUBMIT_TICKS,
+  revised,
+  TICK_US,
+} from "./coordinator-state.ts";
+import { type Duty, named } from "./duties.ts";
+import { namesAndValues } from "./narrate.ts";
+
+/** Beginning of the key of an operator's order: `order:KIND:VARIABLE:…`. */
+export const ORDER = "order:";
+
+/** Commands of one session that may be under way at once; the log remembers twice as many. */
+const PER_SESSION_MAX = 8;
+
+/** Submits the duties that are not under way already. */
+export function pursue(ctx: Context, state: CoordinatorState, duties: readonly Duty[]): CoordinatorState {
+  let next = state;
+  for (const { key, agent, command } of duties) {
+    if (next.outstanding.some((outstanding) => outstanding.key === key)) continue;
+    const [session, sequence, taken] = named(next, agent);
+    if (next.outstanding.filter((other) => other.session === session).length >= PER_SESSION_MAX) continue;
+    next = begin(ctx, taken, { key, session, sequence, command: command as unknown as Term, from: null });
+  }
+  return next;
+}
+
+/** Puts a named command on its way. */
+export function begin(
+  ctx: Context,
+  state: CoordinatorState,
+  what: Omit<Outstanding, "sinceTick" | "sentTick" | "sinceUs" | "issuedUs">,
+): CoordinatorState {
+  const { key, session, sequence, command, from } = what;
+  const { tick } = state;
+  // Written out: of a spread here V8 made shapes for which it compiled `answered` again and again.
+  const outstanding = {
+    key,
+    session,
+    sequence,
+    command,
+    from,
+    sinceTick: tick,
+    sinceUs: ctx.now(),
+    issuedUs: logTimeUs(ctx),
+    sentTick: tick,
+  };
+  send(ctx, outstanding);
+  return revised(state, { outstanding: [...state.outstanding, outstanding] });
+}
+
+/** Submits again what was not answered in time, and gives up proposals that could not be brought in. */
+export function resubmit(ctx: Context, state: CoordinatorState): CoordinatorState {
+  const { tick } = state;
+  const isAsked = (one: Outstanding): boolean => isProposal(one) || one.from !== null;
+  const isGivenUp = (one: Outstanding): boolean => isAsked(one) && tick - one.sinceTick >= GIVE_UP_TICKS;
+  const isLate = ({ sentTick }: Outstanding): boolean => tick - sentTick >= RESUBMIT_TICKS;
+  if (!state.outstanding.some((one) => isGivenUp(one) || isLate(one))) return state;
+  const outstanding: Outstanding[] = [];
+  for (const one of state.outstanding) {
+    if (isGivenUp(one)) {
+      tell(ctx, one.from, ["unknown", { session: one.session, sequence: one.sequence }]);
+      continue;
+    }
+    if (isLate(one)) send(ctx, one);
+    outstanding.push(isLate(one) ? { ...one, sentTick: tick } : one);
+  }
+  return revised(state, { outstanding });
+}
+
+/**
+ * Takes the answer of the consensus server. Not performed yet: it stays under way and is submitted again in time.
+ * Duties are not looked at now, because the notices of the same entry are right behind the answer.
+ */
+export function answered(ctx: Context, state: CoordinatorState, key: Term, result: Term): CoordinatorState {
+  const one = state.outstanding.find((outstanding) => outstanding.key === key);
+  if (one === undefined) return state;
+  const [kind, said] = result as readonly Term[];
+  if (kind !== "ok" && said !== "stale_sequence" && said !== "session_expired") return state;
+  const isRefused = Array.isArray(said) && said[0] === "refused";
+  if (isRefused) tellRefusal(ctx, one, said[2]);
+  tell(ctx, one.from, kind === "ok" ? said : ["unknown", { session: one.session, sequence: one.sequence }]);
+  return revised(state, { outstanding: state.outstanding.filter((outstanding) => outstanding !== one) });
+}
+
+/** Refusals of what a person or an agent wanted are told; duties that came too late are not. */
+function tellRefusal(ctx: Context, one: Outstanding, reason: Term): void {
+  if (isProposal(one)) {
+    const { changes, proposer } = one.command as unknown as OpenCommand;
+    record(ctx, "variables.proposal_refused", { ...namesAndValues(changes), proposer, reason });
+  } else if (one.key.startsWith(ORDER)) {
+    const [, order, variable] = one.key.split(":");
+    record(ctx, "variables.order_refused", { variable, order, reason });
+  }
+}
+
+function isProposal({ key }: Outstanding): boolean {
+  return key.startsWith("open:");
+}
+
+function tell(ctx: Context, from: From | null, answer: Term): void {
+  if (from !== null) replyTo(ctx, from, answer);
+}
+
+function send(ctx: Context, { key, session, sequence, command, issuedUs }: Outstanding): void {
+  // The consensus server lets go of it a tick before it would be submitted again.
+  const timeoutUs = (RESUBMIT_TICKS - 1) * TICK_US;
+  submitAsync(ctx, { session, sequence, command, tag: key, timeoutUs, issuedUs });
+}

@@ -1,0 +1,227 @@
+/**
+ * The variables server of a node, registered as "variables": the link between the local agents and the replicated log.
+ *
+ * It follows the log through the local consensus server, tells agents to evaluate and to switch, brings their votes
+ * and acknowledgements into the log, and, where its node leads, does the leader's duties: activate what was accepted,
+ * expire what waited too long, report agents of lost nodes as down.
+ *
+ * Invariants
+ * - Handlers never wait; every message is looked at as it comes.
+ * - The view never goes back: after a consensus server was restarted its replay is ignored up to what is known.
+ */
+
+import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type CallResult,
+  defineServer,
+  type From,
+  type InitResult,
+  type NoreplyResult,
+  noreply,
+  reply,
+  started,
+} from "../../../engine/otp/index.ts";
+import { CONSENSUS, subscribe } from "../../foundation/consensus/index.ts";
+import { foldNotice, type Notice, type VariablesState } from "../variables/index.ts";
+import { awaitSwitch, holdBack, SWITCH } from "./alignment.ts";
+import { isAtRest } from "./at-rest.ts";
+import {
+  type CoordinatorState,
+  initialCoordinator,
+  revised,
+  STATE_ROW,
+  TICK_US,
+  VARIABLES,
+  VARIABLES_TABLE,
+  type VariablesArgs,
+} from "./coordinator-state.ts";
+import { dutiesOf } from "./duties.ts";
+import {
+  type AgentApplied,
+  type AgentHealth,
+  type AgentJoin,
+  type AgentVote,
+  type LocalAgent,
+  newLocalAgent,
+  withLocal,
+} from "./local-agent.ts";
+import { narrate } from "./narrate.ts";
+import { beginOrder, beginRollback } from "./orders.ts";
+import { beginProposal, type ProposeRequest } from "./propose.ts";
+import { beginRead, READ, readAnswered, renewed } from "./reads.ts";
+import { answered, pursue, resubmit } from "./submissions.ts";
+import { forgetDecided, tellAgents } from "./tell-agents.ts";
+import { counted } from "./ticks.ts";
+
+function init(ctx: Context, args: VariablesArgs): InitResult<CoordinatorState> {
+  const state = initialCoordinator(ctx, args);
+  ctx.tableNew(VARIABLES_TABLE);
+  ctx.tablePut(VARIABLES_TABLE, STATE_ROW, state.view);
+  ctx.startTimer(TICK_US, ctx.self, "tick");
+  return started(connected(ctx, state));
+}
+
+function handleCall(
+  ctx: Context,
+  request: Term,
+  from: From,
+  state: CoordinatorState,
+): CallResult<CoordinatorState> {
+  if (isTagged(request, "rollback")) return noreply(beginRollback(ctx, state, String(request[1]), from));
+  if (request === "read") return noreply(beginRead(ctx, state, from));
+  if (!isTagged(request, "propose")) return reply(["error", "unknown_request"], state);
+  return noreply(beginProposal(ctx, state, request[1] as ProposeRequest, from));
+}
+
+function handleCast(ctx: Context, request: Term, state: CoordinatorState): NoreplyResult<CoordinatorState> {
+  const [kind, body] = request as readonly Term[];
+  switch (kind) {
+    case "join":
+      return noreply(act(ctx, joined(ctx, state, body as AgentJoin)));
+    case "vote":
+      return noreply(act(ctx, voted(state, body as AgentVote)));
+    case "applied":
+      return noreply(act(ctx, applied(state, body as AgentApplied)));
+    case "health":
+      return noreply(act(ctx, reported(state, body as AgentHealth)));
+    case "propose":
+      return noreply(beginProposal(ctx, state, body as ProposeRequest, null));
+    default:
+      return noreply(state);
+  }
+}
+
+function handleInfo(ctx: Context, message: Term, state: CoordinatorState): NoreplyResult<CoordinatorState> {
+  if (!Array.isArray(message)) return noreply(state);
+  const [tag, subject, ...rest] = message as readonly Term[];
+  switch (tag) {
+    case CONSENSUS:
+      return noreply(heard(ctx, state, subject, rest));
+    case "timeout":
+      if (rest[0] === SWITCH) return noreply(act(ctx, state));
+      ctx.startTimer(TICK_US, ctx.self, "tick");
+      return noreply(ticked(ctx, state));
+    case "DOWN":
+      return noreply(act(ctx, ended(state, subject)));
+    case "propose": {
+      // A person's proposal: ["propose", variable, value], and maybe a list of [variable, value] to change with it.
+      const [value, others = []] = rest as [Term, (readonly [string, Term])[]?];
+      const changes = [[String(subject), value] as const, ...others].map(([variable, wanted]) => {
+        return { variable, value: wanted };
+      });
+      return noreply(beginProposal(ctx, state, { changes, proposer: "person" }, null));
+    }
+    case "rollback":
+    case "freeze":
+    case "release":
+      return noreply(beginOrder(ctx, state, tag, String(subject)));
+    default:
+      return noreply(state);
+  }
+}
+
+/** Does everything that is due: tells agents, brings commands on their way. */
+function act(ctx: Context, state: CoordinatorState): CoordinatorState {
+  const told = tellAgents(ctx, state);
+  return pursue(ctx, told, dutiesOf(told, ctx.node, ctx.systemTimeUs()));
+}
+
+function connected(ctx: Context, state: CoordinatorState): CoordinatorState {
+  if (state.consensus !== null || ctx.whereis(CONSENSUS) === undefined) return state;
+  subscribe(ctx);
+  return revised(state, { consensus: ctx.monitor(CONSENSUS) });
+}
+
+function ticked(ctx: Context, state: CoordinatorState): CoordinatorState {
+  const next = counted(connected(ctx, state), ctx.node, ctx.connectedNodes());
+  const after = holdBack(ctx, renewed(ctx, forgetDecided(resubmit(ctx, next))));
+  return isAtRest(after, ctx.node) ? after : act(ctx, after);
+}
+
+function heard(ctx: Context, state: CoordinatorState, kind: Term, rest: readonly Term[]): CoordinatorState {
+  switch (kind) {
+    case "notice": {
+      const [index, notice] = rest as [number, Term];
+      return noticed(ctx, state, index, notice as Notice);
+    }
+    case "state": {
+      const [index, view] = rest as [number, Term];
+      if (index < state.viewIndex) return state;
+      return act(ctx, seen(ctx, state, index, view as VariablesState));
+    }
+    case "leader": {
+      const [isLeader, term] = rest as [boolean, number];
+      return act(ctx, revised(state, { isLeader, term, openTicks: {} }));
+    }
+    case "answer": {
+      const [tag, result] = rest;
+      if (isTagged(tag, READ)) return readAnswered(ctx, state, tag[1], result);
+      return answered(ctx, state, tag, result);
+    }
+    default:
+      return state;
+  }
+}
+
+function noticed(ctx: Context, state: CoordinatorState, index: number, notice: Notice): CoordinatorState {
+  if (index < state.viewIndex) return state;
+  if (state.isLeader) narrate(ctx, notice, index);
+  awaitSwitch(ctx, notice);
+  return act(ctx, seen(ctx, state, index, foldNotice(state.view, notice)));
+}
+
+function seen(
+  ctx: Context,
+  state: CoordinatorState,
+  viewIndex: number,
+  view: VariablesState,
+): CoordinatorState {
+  ctx.tablePut(VARIABLES_TABLE, STATE_ROW, view);
+  return revised(state, { view, viewIndex });
+}
+
+function joined(ctx: Context, state: CoordinatorState, join: AgentJoin): CoordinatorState {
+  const before = state.locals.find(({ agent }) => agent === join.agent);
+  if (before !== undefined) ctx.demonitor(before.ref, { flush: true });
+  const local = newLocalAgent(join, ctx.monitor(join.pid));
+  return revised(state, { locals: withLocal(state.locals, local) });
+}
+
+function voted(state: CoordinatorState, vote: AgentVote): CoordinatorState {
+  return changed(state, vote, (local) => {
+    const isKnown = local.votes.some(({ proposal }) => proposal === vote.proposal);
+    return isKnown ? local : { ...local, votes: [...local.votes, vote] };
+  });
+}
+
+function applied(state: CoordinatorState, said: AgentApplied): CoordinatorState {
+  return changed(state, said, (local) => ({ ...local, applied: { ...local.applied, ...said.versions } }));
+}
+
+function reported(state: CoordinatorState, health: AgentHealth): CoordinatorState {
+  return changed(state, health, (local) => ({ ...local, health: [...local.health, health] }));
+}
+
+/** Changes a local agent, if it is still the incarnation that spoke. */
+function changed(
+  state: CoordinatorState,
+  { agent, incarnation }: { readonly agent: string; readonly incarnation: number },
+  change: (local: LocalAgent) => LocalAgent,
+): CoordinatorState {
+  const local = state.locals.find((one) => one.agent === agent && one.incarnation === incarnation);
+  return local === undefined ? state : revised(state, { locals: withLocal(state.locals, change(local)) });
+}
+
+function ended(state: CoordinatorState, ref: Term): CoordinatorState {
+  if (ref === state.consensus) return revised(state, { consensus: null, isLeader: false, openTicks: {} });
+  const locals = state.locals.filter((local) => local.ref !== ref);
+  return revised(state, { locals });
+}
+
+/** The module of the variables server; list it in a scenario's code. */
+export const variablesModule: Module = defineServer<CoordinatorState>(VARIABLES, {
+  init,
+  handleCall,
+  handleCast,
+  handleInfo,
+});

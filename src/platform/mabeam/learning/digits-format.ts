@@ -1,0 +1,101 @@
+/**
+ * Reading `digits.bin`: 1,797 handwritten digits of 8×8 grey values (source and licence: `data/LICENSE.md`).
+ *
+ *   bytes 0–3    "MLDG"
+ *   byte  4      version, 2
+ *   byte  5      number of classes, 10
+ *   bytes 6–7    features per row, 64 (big-endian)
+ *   bytes 8–11   number of rows (big-endian)
+ *   bytes 12–15  checksum of all pixels and labels (big-endian)
+ *   then the rows, packed as `digits-reader.ts` reads them: 17 bytes for a digit of 65 numbers
+ *
+ * The file comes from outside, so everything about it that can be wrong is an answer and not an assertion.
+ */
+
+import type { Result } from "../../../engine/base/index.ts";
+import { assert, createPrng, err, ok } from "../../../engine/base/index.ts";
+import { shuffledIndices } from "../../../engine/numeric/index.ts";
+import type { Dataset } from "./dataset.ts";
+import { takeRows } from "./dataset.ts";
+import { DigitsReader } from "./digits-reader.ts";
+
+/** Why bytes are not a digits file. */
+export type DigitsError =
+  | { readonly kind: "wrong_magic" }
+  | { readonly kind: "wrong_version"; readonly version: number }
+  | { readonly kind: "wrong_shape"; readonly featureCount: number; readonly classCount: number }
+  | { readonly kind: "wrong_number_of_rows"; readonly rows: number }
+  | { readonly kind: "wrong_checksum" };
+
+const MAGIC = 0x4d4c4447;
+const VERSION = 2;
+const FEATURES = 64;
+const CLASSES = 10;
+const PIXEL_MAX = 16;
+const HEADER_BYTES = 16;
+/** More are no file of ours, and would only cost memory before they are found out. */
+const ROWS_MAX = 10_000;
+
+/** Rows used for training by the reference figure; the other 600 are held out. */
+const TRAIN_ROWS = 1197;
+
+/** Every run of a page or a campaign begins with the same bytes. */
+const known = new WeakMap<Uint8Array, Result<Dataset, DigitsError>>();
+
+/** The digits, pixels scaled to 0, 1/16, … 1; or what is wrong with the bytes, which must not change afterwards. */
+export function decodeDigits(bytes: Uint8Array): Result<Dataset, DigitsError> {
+  const decoded = known.get(bytes) ?? decode(bytes);
+  known.set(bytes, decoded);
+  return decoded;
+}
+
+function decode(bytes: Uint8Array): Result<Dataset, DigitsError> {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  if (bytes.length < HEADER_BYTES || view.getUint32(0) !== MAGIC) return err({ kind: "wrong_magic" });
+  const version = view.getUint8(4);
+  if (version !== VERSION) return err({ kind: "wrong_version", version });
+  const classCount = view.getUint8(5);
+  const featureCount = view.getUint16(6);
+  if (classCount !== CLASSES || featureCount !== FEATURES)
+    return err({ kind: "wrong_shape", featureCount, classCount });
+  const rows = view.getUint32(8);
+  if (rows === 0 || rows > ROWS_MAX) return err({ kind: "wrong_number_of_rows", rows });
+  const features = new Float32Array(rows * FEATURES);
+  const labels = new Uint8Array(rows);
+  const reader = new DigitsReader(bytes, HEADER_BYTES);
+  const pixels = new Uint8Array(FEATURES);
+  let checksum = 0;
+  for (let row = 0; row < rows; row++) {
+    const label = reader.next(pixels);
+    labels[row] = label;
+    checksum = withValue(checksum, label);
+    for (let i = 0; i < FEATURES; i++) {
+      const pixel = pixels[i] as number;
+      checksum = withValue(checksum, pixel);
+      features[row * FEATURES + i] = pixel / PIXEL_MAX;
+    }
+  }
+  if (checksum >>> 0 !== view.getUint32(12)) return err({ kind: "wrong_checksum" });
+  return ok({ rows, featureCount, classCount, features, labels });
+}
+
+function withValue(checksum: number, value: number): number {
+  return Math.imul(checksum ^ value, 0x0100_0193) + 1;
+}
+
+/**
+ * `trainRows` rows to train on and the rest to measure on, after one fixed shuffle: the same split for every run and every
+ * seed, so that accuracies can be compared. The file is ordered by writer; held-out rows at its end would be strangers to
+ * the training rows and cost four points of accuracy.
+ */
+export function splitDigits(dataset: Dataset, trainRows = TRAIN_ROWS): { train: Dataset; heldOut: Dataset } {
+  assert(
+    Number.isInteger(trainRows) && trainRows > 0 && trainRows < dataset.rows,
+    "both parts of a split have rows",
+  );
+  const order = shuffledIndices(dataset.rows, createPrng("digits", "split"));
+  return {
+    train: takeRows(dataset, order.subarray(0, trainRows)),
+    heldOut: takeRows(dataset, order.subarray(trainRows)),
+  };
+}

@@ -1,0 +1,91 @@
+/**
+ * The arithmetic of the network, forwards and backwards, as one would write it down: the reference for whoever does the same quicker.
+ * Everything works in place on a `Scratch`.
+ *
+ * Inputs and hidden units that are zero are skipped: half of the pixels are black and about half of the rectifiers are off.
+ *
+ * Invariant: every sum begins with the same term and runs over inputs, hidden units, or rows of the batch in ascending order. Who
+ * keeps to that finds the same bits.
+ */
+
+import { exp, ln } from "../../../engine/numeric/index.ts";
+import type { Scratch } from "./scratch.ts";
+import type { SparseRows } from "./sparse-rows.ts";
+
+/** Computes hidden units and outputs (before softmax) of one row. */
+export function forward(work: Scratch, rows: SparseRows, row: number): void {
+  const { weights, hidden, output, layout } = work;
+  const units = hidden.length;
+  const end = rows.start[row + 1] as number;
+  for (let j = 0; j < units; j++) hidden[j] = weights[layout.hiddenBias + j] as number;
+  for (let n = rows.start[row] as number; n < end; n++)
+    addScaled(hidden, 0, rows.value[n] as number, weights, (rows.input[n] as number) * units, units);
+  const outputs = output.length;
+  for (let k = 0; k < outputs; k++) output[k] = weights[layout.outputBias + k] as number;
+  for (let j = 0; j < units; j++) {
+    const h = hidden[j] as number;
+    if (h <= 0) hidden[j] = 0;
+    else addScaled(output, 0, h, weights, layout.output + j * outputs, outputs);
+  }
+}
+
+/** sums[to + i] += factor · terms[from + i], for i below `count`. */
+// biome-ignore lint/complexity/useMaxParams: the hottest loop of all
+function addScaled(
+  sums: Float64Array,
+  to: number,
+  factor: number,
+  terms: Float64Array,
+  from: number,
+  count: number,
+): void {
+  for (let i = 0; i < count; i++)
+    sums[to + i] = (sums[to + i] as number) + factor * (terms[from + i] as number);
+}
+
+/** Turns outputs into probabilities in place and returns the cross-entropy of the right class (in nats). */
+export function softmaxLoss(output: Float64Array, label: number): number {
+  let max = output[0] as number;
+  for (let k = 1; k < output.length; k++) max = Math.max(max, output[k] as number);
+  const ofLabel = (output[label] as number) - max;
+  let sum = 0;
+  for (let k = 0; k < output.length; k++) {
+    const e = exp((output[k] as number) - max);
+    output[k] = e;
+    sum += e;
+  }
+  for (let k = 0; k < output.length; k++) output[k] = (output[k] as number) / sum;
+  return ln(sum) - ofLabel;
+}
+
+/** Position of the largest output; the first one on a tie. */
+export function predictedClass(output: Float64Array): number {
+  let best = 0;
+  for (let k = 1; k < output.length; k++) if ((output[k] as number) > (output[best] as number)) best = k;
+  return best;
+}
+
+/**
+ * Goes back from the loss of one row, after `forward` and `softmaxLoss` of the same row, and adds its part to the gradients. The
+ * derivative of softmax with cross-entropy is probability − (1 for the right class).
+ */
+export function backward(work: Scratch, rows: SparseRows, row: number, label: number): void {
+  const { weights, hidden, delta, output, gradient, layout } = work;
+  const outputs = output.length;
+  const units = hidden.length;
+  output[label] = (output[label] as number) - 1;
+  addScaled(gradient, layout.outputBias, 1, output, 0, outputs);
+  for (let j = 0; j < units; j++) {
+    const from = layout.output + j * outputs;
+    let back = 0;
+    if (hidden[j] !== 0) {
+      addScaled(gradient, from, hidden[j] as number, output, 0, outputs);
+      for (let k = 0; k < outputs; k++) back += (output[k] as number) * (weights[from + k] as number);
+    }
+    delta[j] = back;
+  }
+  addScaled(gradient, layout.hiddenBias, 1, delta, 0, units);
+  const end = rows.start[row + 1] as number;
+  for (let n = rows.start[row] as number; n < end; n++)
+    addScaled(gradient, (rows.input[n] as number) * units, rows.value[n] as number, delta, 0, units);
+}

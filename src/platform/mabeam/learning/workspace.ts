@@ -1,0 +1,68 @@
+/**
+ * Where a task computes: a model in double precision and the arithmetic on it, borrowed for one call of training, evaluation
+ * or comparison and never part of a state.
+ *
+ * There is one, kept for the next task of the same shape: to create its arrays anew took a tenth of a task's time.
+ * Nothing can leak from one task to the next: `borrowWorkspace` overwrites the model, and everything else is written
+ * before it is read, row by row or step by step. A task runs to its end without being interrupted, so two never share it.
+ *
+ * The interface is the specification, `PlainWorkspace` the reference. A host that has a quicker one may put it in its place at
+ * any time, also in the middle of a run: all give the same bits.
+ */
+
+import { assert } from "../../../engine/base/index.ts";
+import type { Dataset } from "./dataset.ts";
+import type { Model, ModelShape, PackedModel } from "./model.ts";
+import { isSameShape } from "./model.ts";
+import { PlainWorkspace } from "./plain-workspace.ts";
+
+export interface Workspace {
+  readonly shape: ModelShape;
+  /** Rows a batch may have. */
+  readonly capacity: number;
+  /** The model at work; training writes both in place. */
+  readonly weights: Float64Array;
+  readonly velocity: Float64Array;
+  /** Sums the gradients of these rows for the next update; returns their mean loss in nats. */
+  sumGradient(dataset: Dataset, batch: Uint32Array): number;
+  /** v ← momentum · v − rate · ∇ − decay · w, then w ← w + v; says whether every weight is still one of magnitude ≤ WEIGHT_MAX. */
+  applyGradient(momentum: number, rate: number, decay: number): boolean;
+  /** The cross-entropy of one row under the model, in nats. */
+  lossOf(dataset: Dataset, row: number): number;
+  /** The class that the row last measured was taken for; the first one on a tie. */
+  readonly predicted: number;
+}
+
+export type CreateWorkspace = (shape: ModelShape, capacity: number) => Workspace;
+
+const createPlain: CreateWorkspace = (shape, capacity) => new PlainWorkspace(shape, capacity);
+
+let create = createPlain;
+let kept: Workspace | undefined;
+
+/** From the next task on everything is computed in workspaces of this kind; without one, in plain ones. */
+export function computeIn(kind: CreateWorkspace = createPlain): void {
+  create = kind;
+  kept = undefined;
+}
+
+/** The workspace with this model in it, for batches of up to `batchSize` rows. */
+export function borrowWorkspace(model: Model | PackedModel, batchSize = 0): Workspace {
+  const { shape } = model;
+  const isFit = kept !== undefined && isSameShape(kept.shape, shape) && kept.capacity >= batchSize;
+  const work = isFit && kept !== undefined ? kept : create(shape, batchSize);
+  kept = work;
+  loadModel(work, model);
+  return work;
+}
+
+/** Writes this model over the one in the workspace, widened exactly. */
+function loadModel({ weights, velocity }: Workspace, model: Model | PackedModel): void {
+  const { length } = weights;
+  assert(
+    model.weights.length === length && model.velocity.length === length,
+    "a model has its shape's length",
+  );
+  weights.set(model.weights);
+  velocity.set(model.velocity);
+}

@@ -1,0 +1,56 @@
+/** Validation of a search space, so that a mistake in it is reported by name and never becomes a NaN in a trial. */
+
+import { mistake } from "../../../engine/base/index.ts";
+import type { Parameter, Space, Value } from "./parameter.ts";
+
+/** Spaces are immutable and are used for every point, so each is checked once. */
+const valid = new WeakSet<Space>();
+
+/** Throws an error that names the first invalid parameter and its problem. */
+export function checkSpace(space: Space): void {
+  if (valid.has(space)) return;
+  const earlier = new Map<string, Parameter>();
+  for (const parameter of space) {
+    const problem =
+      nameProblem(parameter, earlier) ?? rangeProblem(parameter) ?? conditionProblem(parameter, earlier);
+    if (problem !== undefined) mistake(`invalid search space: parameter "${parameter.name}" ${problem}`);
+    earlier.set(parameter.name, parameter);
+  }
+  valid.add(space);
+}
+
+type Earlier = ReadonlyMap<string, Parameter>;
+
+function nameProblem({ name }: Parameter, earlier: Earlier): string | undefined {
+  if (name === "") return "has no name";
+  return earlier.has(name) ? "is defined twice" : undefined;
+}
+
+function rangeProblem(parameter: Parameter): string | undefined {
+  if (parameter.type === "choice") return parameter.choices.length === 0 ? "has no choices" : undefined;
+  const { type, low, high, log } = parameter;
+  const got = `got ${low} to ${high}`;
+  if (!Number.isFinite(high - low)) return `needs a finite range, ${got}`;
+  if (low > high) return `needs low <= high, ${got}`;
+  if (type === "int" && !(Number.isInteger(low) && Number.isInteger(high)))
+    return `needs integer bounds, ${got}`;
+  return log && low <= 0 ? `needs low > 0 on a log scale, ${got}` : undefined;
+}
+
+function conditionProblem({ when = {} }: Parameter, earlier: Earlier): string | undefined {
+  for (const [name, values] of Object.entries(when)) {
+    const parent = earlier.get(name);
+    if (parent === undefined) return `depends on "${name}", which is not defined before it`;
+    if (values.length === 0) return `depends on "${name}" but lists no value of it`;
+    const impossible = values.find((value) => !canTake(parent, value));
+    if (impossible !== undefined)
+      return `depends on "${name}" being ${JSON.stringify(impossible)}, which it never is`;
+  }
+  return undefined;
+}
+
+function canTake(parameter: Parameter, value: Value): boolean {
+  if (parameter.type === "choice") return parameter.choices.includes(value);
+  if (typeof value !== "number" || value < parameter.low || value > parameter.high) return false;
+  return parameter.type === "float" || Number.isInteger(value);
+}

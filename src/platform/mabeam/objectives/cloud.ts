@@ -1,0 +1,169 @@
+/**
+ * The cloud of `cmaes`: a normal distribution that learns from the places it was drawn from. Constants are those of Hansen's
+ * tutorial ("The CMA evolution strategy", 2016).
+ *
+ * Instead of the matrix's root it keeps the Cholesky factor; its inverse measures steps just as well (Krause, Arbonès and Igel
+ * 2016) and costs a fraction, so the whole past can be gone through at each question.
+ */
+
+import { choleskyFactor, euclideanNorm, exp, ln, solveLowerInPlace } from "../../../engine/numeric/index.ts";
+
+/** Below and above these, as shares of the range, a cloud can neither tell places apart nor be told from chance. */
+const SIZE_MIN = 1e-12;
+const SIZE_MAX = 1;
+
+export interface Cloud {
+  readonly mean: Float64Array;
+  readonly size: number;
+  readonly covariance: Float64Array;
+  /** Lower Cholesky factor of the covariance. */
+  readonly factor: Float64Array;
+  /** Where the middle has gone of late, in units of the cloud: long when its steps agree. */
+  readonly sizePath: Float64Array;
+  readonly shapePath: Float64Array;
+}
+
+/** What a number of dimensions asks for. */
+export interface Pace {
+  /** Places in a generation; the better half counts. */
+  readonly generation: number;
+  readonly weights: readonly number[];
+  readonly mass: number;
+  readonly sizeRate: number;
+  readonly sizeDamping: number;
+  readonly shapeRate: number;
+  readonly pathShare: number;
+  readonly stepsShare: number;
+  /** How long a path is when nothing is learnt from it. */
+  readonly usualLength: number;
+  /** A place farther out than this was not drawn from the cloud, and counts as if it lay here. */
+  readonly farthest: number;
+}
+
+export function paceOf(n: number): Pace {
+  const generation = 4 + Math.floor(3 * ln(n));
+  const raw = Array.from(
+    { length: Math.floor(generation / 2) },
+    (_, i) => ln((generation + 1) / 2) - ln(i + 1),
+  );
+  const total = raw.reduce((sum, weight) => sum + weight, 0);
+  const weights = raw.map((weight) => weight / total);
+  const mass = 1 / weights.reduce((sum, weight) => sum + weight * weight, 0);
+  const sizeRate = (mass + 2) / (n + mass + 5);
+  const pathShare = 2 / ((n + 1.3) * (n + 1.3) + mass);
+  return {
+    generation,
+    weights,
+    mass,
+    sizeRate,
+    sizeDamping: 1 + 2 * Math.max(0, Math.sqrt((mass - 1) / (n + 1)) - 1) + sizeRate,
+    shapeRate: (4 + mass / n) / (n + 4 + (2 * mass) / n),
+    pathShare,
+    stepsShare: Math.min(1 - pathShare, (2 * (mass - 2 + 1 / mass)) / ((n + 2) * (n + 2) + mass)),
+    usualLength: Math.sqrt(n) * (1 - 1 / (4 * n) + 1 / (21 * n * n)),
+    farthest: Math.sqrt(n) + (2 * n) / (n + 2),
+  };
+}
+
+export function firstCloud(n: number, size: number): Cloud {
+  const identity = new Float64Array(n * n);
+  for (let i = 0; i < n; i++) identity[i * n + i] = 1;
+  const still = new Float64Array(n);
+  return {
+    mean: new Float64Array(n).fill(0.5),
+    size,
+    covariance: identity,
+    factor: identity,
+    sizePath: still,
+    shapePath: still,
+  };
+}
+
+/** The cloud after a generation. `places` has the coordinates of its better half, the best first, one place after the other. */
+export function learnFrom(cloud: Cloud, pace: Pace, places: Float64Array): Cloud {
+  const { mean, factor } = cloud;
+  const n = mean.length;
+  const scratch = new Float64Array(n);
+  const steps = stepsTo(places, cloud, pace.farthest, scratch);
+  const step = new Float64Array(n);
+  for (let i = 0; i < pace.weights.length; i++) {
+    const weight = pace.weights[i] as number;
+    for (let d = 0; d < n; d++) step[d] = (step[d] as number) + weight * (steps[i * n + d] as number);
+  }
+
+  scratch.set(step);
+  solveLowerInPlace(factor, scratch);
+  const sizePath = onwards(cloud.sizePath, pace.sizeRate, pace.mass, scratch);
+  const length = euclideanNorm(sizePath);
+  // A cloud that grows fast goes on in one direction; its shape learns nothing from that.
+  const isSteady = length < (1.4 + 2 / (n + 1)) * pace.usualLength;
+  const shapePath = onwards(cloud.shapePath, pace.shapeRate, isSteady ? pace.mass : 0, step);
+  const covariance = covarianceAfter(cloud.covariance, pace, shapePath, steps);
+  const nextFactor = choleskyFactor(covariance, n);
+  const growth = exp((pace.sizeRate / pace.sizeDamping) * (length / pace.usualLength - 1));
+  for (let d = 0; d < n; d++) step[d] = (mean[d] as number) + cloud.size * (step[d] as number);
+  return {
+    mean: step,
+    size: Math.min(SIZE_MAX, Math.max(SIZE_MIN, cloud.size * growth)),
+    covariance: nextFactor === undefined ? cloud.covariance : covariance,
+    factor: nextFactor ?? factor,
+    sizePath,
+    shapePath,
+  };
+}
+
+/**
+ * From the middle to each place, in sizes of the cloud. All in one array: arrays of their own took most of the time of a question
+ * that goes through a thousand trials.
+ */
+function stepsTo(
+  places: Float64Array,
+  { mean, size, factor }: Cloud,
+  farthest: number,
+  scratch: Float64Array,
+): Float64Array {
+  const n = mean.length;
+  const steps = new Float64Array(places.length);
+  for (let from = 0; from < places.length; from += n) {
+    for (let d = 0; d < n; d++) scratch[d] = ((places[from + d] as number) - (mean[d] as number)) / size;
+    for (let d = 0; d < n; d++) steps[from + d] = scratch[d] as number;
+    solveLowerInPlace(factor, scratch);
+    const length = euclideanNorm(scratch);
+    if (length <= farthest) continue;
+    for (let d = 0; d < n; d++) steps[from + d] = ((steps[from + d] as number) * farthest) / length;
+  }
+  return steps;
+}
+
+/** Forgets a little, and stretches along the path and along the steps that paid. Below the diagonal only. */
+function covarianceAfter(
+  before: Float64Array,
+  { pathShare, stepsShare, weights }: Pace,
+  path: Float64Array,
+  steps: Float64Array,
+): Float64Array {
+  const n = path.length;
+  const next = new Float64Array(n * n);
+  const kept = 1 - pathShare - stepsShare;
+  for (let r = 0; r < n; r++) {
+    for (let c = 0; c <= r; c++) {
+      let paid = 0;
+      for (let i = 0, at = 0; i < weights.length; i++, at += n)
+        paid += (weights[i] as number) * (steps[at + r] as number) * (steps[at + c] as number);
+      next[r * n + c] =
+        kept * (before[r * n + c] as number) +
+        pathShare * (path[r] as number) * (path[c] as number) +
+        stepsShare * paid;
+    }
+  }
+  return next;
+}
+
+/** A path that forgets at this rate, and one step more. */
+function onwards(path: Float64Array, rate: number, mass: number, step: Float64Array): Float64Array {
+  const weight = Math.sqrt(rate * (2 - rate) * mass);
+  const next = new Float64Array(path.length);
+  for (let d = 0; d < next.length; d++)
+    next[d] = (1 - rate) * (path[d] as number) + weight * (step[d] as number);
+  return next;
+}

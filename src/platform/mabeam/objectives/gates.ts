@@ -1,0 +1,59 @@
+/**
+ * Is a sampler as good as it should be? Distributions over seeds are compared, never single runs.
+ *
+ * - Gate A, not broken: it beats chance wherever Optuna's sampler of that name does, and that is everywhere but on `cond9`.
+ * - Gate B, as good: its median is no worse than the 75 % point of Optuna's seeds, after 100 and after 300 trials, on all but two of
+ *   eleven objectives; on those two it is within three times the median. Objectives with the optimum in the centre do not count.
+ */
+
+import { median, rankTestP } from "../../../engine/numeric/index.ts";
+import type { OptunaFigures } from "./optuna-figures.ts";
+
+const GATE_TRIALS = [100, 300] as const;
+export const GATE_SEEDS = 20;
+
+/** On these chance is not beaten by anybody's sampler. */
+const CHANCE_IS_ENOUGH = ["cond9"];
+const SIGNIFICANT = 0.01;
+const MISSES_MAX = 2;
+const MISS_FACTOR_MAX = 3;
+
+export function isCentred(objective: string): boolean {
+  return objective.endsWith("_centred");
+}
+
+/** Regrets after 100 trials, over the seeds. */
+export function beatsChance(
+  objective: string,
+  ours: readonly number[],
+  byChance: readonly number[],
+): boolean {
+  if (CHANCE_IS_ENOUGH.includes(objective)) return true;
+  return median(ours) < median(byChance) && rankTestP(ours, byChance) < SIGNIFICANT;
+}
+
+/** After how many trials Optuna's sampler was measured. */
+export function measuredTrials({ regret }: OptunaFigures): readonly (100 | 300)[] {
+  return GATE_TRIALS.filter((trials) =>
+    Object.values(regret).every((reached) => reached[trials] !== undefined),
+  );
+}
+
+/** How a median stands to Optuna's: at least as good, within three times, or worse. */
+export type Standing = "reached" | "near" | "missed";
+
+export function standingOf(
+  { regret }: OptunaFigures,
+  objective: string,
+  trials: 100 | 300,
+  ours: number,
+): Standing {
+  const [middle, upperQuartile] = regret[objective]?.[trials] ?? [0, 0];
+  if (ours <= upperQuartile) return "reached";
+  return ours <= MISS_FACTOR_MAX * middle ? "near" : "missed";
+}
+
+/** Over the objectives that count, the worse of the two standings of each. */
+export function isAsGood(standings: readonly Standing[]): boolean {
+  return !standings.includes("missed") && standings.filter((one) => one === "near").length <= MISSES_MAX;
+}

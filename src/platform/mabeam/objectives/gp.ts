@@ -1,0 +1,209 @@
+/**
+ * `gp`, Bayesian optimisation with a Gaussian process: from few trials it learns the whole landscape, and goes where the most
+ * improvement can be expected. Best where trials are few and dear; each costs more thought than the one before.
+ *
+ * Trials that run count as if they had come out as expected ("kriging believer", Ginsbourger et al. 2010): who asks at the same
+ * time is sent elsewhere. Failed trials count as the worst value seen, so the search leaves a region that fails. The model alone
+ * does not rule out a repeat, because it allows for noise, so the surroundings of both kinds are also excluded outright.
+ */
+
+import { nextOpenUnit, sample, type UniformSource } from "../../../engine/numeric/index.ts";
+import { climb, type Slope } from "./climb.ts";
+import { lnExpectedImprovement } from "./expected-improvement.ts";
+import { expectAt, type Process, processOf } from "./gaussian-process.ts";
+import { type Group, suggestByGroups } from "./groups.ts";
+import { likeliestSettings } from "./process-settings.ts";
+import type { Sampler } from "./sampler.ts";
+import { anywhere } from "./simple-samplers.ts";
+import { cellOf, type Parameter, settledAt } from "./space.ts";
+import {
+  byMerit,
+  isTold,
+  type Place,
+  runningOrFailed,
+  type ToldTrial,
+  type Trial,
+  unresolvedFailures,
+} from "./trial.ts";
+import { tamed } from "./warp.ts";
+
+/** So many trials by chance before there is anything to learn from. */
+const STARTUP_TRIALS = 10;
+/** Thought grows with the third power of what is known: of more trials than these the best are kept. */
+const KNOWN_MAX = 120;
+/** Places looked at before climbing: anywhere, and near the best trials. From the highest of both it goes up. */
+const FAR_LOOKS = 200;
+const NEAR_LOOKS = 100;
+const NEAR_TRIALS = 5;
+const NEAR = 0.05;
+const CLIMBS = 3;
+const ROUNDS = 3;
+/** Up to so many values are gone through one by one. */
+const FEW = 16;
+/** Least distance from a running or failed trial, as a share of the range of a float parameter. */
+const SEPARATION = 0.01;
+const CLIMB = { firstStep: 0.02, steps: 40, range: [0, 1] as const };
+
+export const gp: Sampler = {
+  id: "gp",
+  title: "Gaussian process",
+  suggest(space, trials, source) {
+    if (trials.filter(isTold).length < STARTUP_TRIALS) return anywhere(space.length, source);
+    return suggestByGroups(space, trials, source, (group) => {
+      // A group that is only part of the point may repeat: other groups can still make the point new.
+      const taken = group.axes.length === space.length ? runningOrFailed(trials) : [];
+      return suggestTogether(group, taken, source);
+    });
+  },
+};
+
+function suggestTogether(group: Group, taken: readonly Trial[], source: UniformSource): Place {
+  const { parameters, trials } = group;
+  const told = trials.filter(isTold).sort(byMerit).slice(0, KNOWN_MAX);
+  if (told.length < 2) return [];
+  const process = learn(group, told);
+  const isTaken = nearAnyOf(taken, parameters);
+  const gain: Gain = (place) => {
+    const improvement = lnExpectedImprovement(process.least, expectAt(process, place));
+    return isTaken(place) ? { ...improvement, height: Number.NEGATIVE_INFINITY } : improvement;
+  };
+  const highest = (looks: readonly Float64Array[]) =>
+    looks
+      .map((place) => ({ place, height: gain(place).height }))
+      .filter(({ height }) => height !== Number.NEGATIVE_INFINITY)
+      .sort((a, b) => b.height - a.height)
+      .slice(0, CLIMBS);
+  const starts = [
+    ...highest(farLooks(parameters, source)),
+    ...highest(nearLooks(process, parameters, source)),
+  ];
+  if (starts.length === 0) return [];
+  const tops = starts.map(({ place }) => topNear(place, parameters, gain));
+  const best = tops.reduce((most, one) => (one.height > most.height ? one : most));
+  return Array.from(best.place, (at, d) => coordinateOf(parameters[d] as Parameter, at));
+}
+
+/** Tests for a place with the integers and choices of one of these trials, and every float within `SEPARATION` of it. */
+function nearAnyOf(
+  trials: readonly Trial[],
+  parameters: readonly Parameter[],
+): (place: ArrayLike<number>) => boolean {
+  if (trials.length === 0) return () => false;
+  const rows = trials.map(({ place }) =>
+    parameters.map((parameter, d) => featureOf(parameter, place[d] as number)),
+  );
+  return (place) => {
+    const features = parameters.map((parameter, d) => settled(parameter, place[d] as number));
+    return rows.some((row) =>
+      parameters.every(({ type }, d) => {
+        const distance = Math.abs((row[d] as number) - (features[d] as number));
+        return type === "float" ? distance < SEPARATION : distance === 0;
+      }),
+    );
+  };
+}
+
+type Gain = (place: ArrayLike<number>) => Slope;
+type Top = { readonly place: ArrayLike<number>; readonly height: number };
+
+/** Up by the slope, and from there by every other value of what has few; as long as that leads higher. */
+function topNear(start: ArrayLike<number>, parameters: readonly Parameter[], gain: Gain): Top {
+  let top = climbed(start, parameters, gain);
+  for (let round = 0; round < ROUNDS; round++) {
+    let next = top;
+    for (const [d, parameter] of parameters.entries())
+      for (const feature of fewFeaturesOf(parameter)) {
+        const place = Float64Array.from(next.place, (at, i) => (i === d ? feature : at));
+        const { height } = gain(place);
+        if (height > next.height) next = { place, height };
+      }
+    if (next === top) return top;
+    top = climbed(next.place, parameters, gain);
+  }
+  return top;
+}
+
+function climbed(start: ArrayLike<number>, parameters: readonly Parameter[], gain: Gain): Top {
+  const place = climb(start, gain, CLIMB).map((at, d) => settled(parameters[d] as Parameter, at));
+  return { place, height: gain(place).height };
+}
+
+/** Empty for what has many values: there the slope is enough. */
+function fewFeaturesOf(parameter: Parameter): readonly number[] {
+  const count =
+    parameter.type === "choice"
+      ? parameter.choices.length
+      : parameter.type === "int"
+        ? parameter.high - parameter.low + 1
+        : Number.POSITIVE_INFINITY;
+  if (count > FEW) return [];
+  return Array.from({ length: count }, (_, i) => featureOf(parameter, (i + 0.5) / count));
+}
+
+function learn({ axes, parameters, trials }: Group, told: readonly ToldTrial[]): Process {
+  const running = trials.filter(({ state }) => state === "running").slice(-KNOWN_MAX);
+  const failed = unresolvedFailures(trials).slice(-KNOWN_MAX);
+  const rowsOf = (some: readonly Trial[]): Float64Array =>
+    Float64Array.from(
+      some.flatMap(({ place }) =>
+        axes.map((axis, d) => featureOf(parameters[d] as Parameter, place[axis] as number)),
+      ),
+    );
+  const isChoice = parameters.map(({ type }) => type === "choice");
+  const warped = tamed(told.map(({ value }) => value));
+  const worst = Math.max(...warped);
+  const values = Float64Array.of(...warped, ...failed.map(() => worst));
+  const rows = rowsOf([...told, ...failed]);
+  const settings = likeliestSettings(isChoice, rows, values);
+  const process = processOf(isChoice, settings, rows, values);
+  if (running.length === 0) return process;
+  const added = rowsOf(running);
+  const expected = running.map(
+    (_, i) => expectAt(process, added.subarray(i * axes.length, (i + 1) * axes.length)).mean,
+  );
+  return processOf(
+    isChoice,
+    settings,
+    Float64Array.of(...rows, ...added),
+    Float64Array.of(...values, ...expected),
+  );
+}
+
+/** Choices as the number of their cell, all others as their coordinate. */
+function featureOf(parameter: Parameter, coordinate: number): number {
+  return parameter.type === "choice"
+    ? cellOf(coordinate, parameter.choices.length)
+    : settledAt(parameter, coordinate);
+}
+
+function settled(parameter: Parameter, feature: number): number {
+  return parameter.type === "choice" ? feature : settledAt(parameter, feature);
+}
+
+function coordinateOf(parameter: Parameter, feature: number): number {
+  return parameter.type === "choice" ? (feature + 0.5) / parameter.choices.length : feature;
+}
+
+function farLooks(parameters: readonly Parameter[], source: UniformSource): readonly Float64Array[] {
+  return Array.from({ length: FAR_LOOKS }, () =>
+    Float64Array.from(parameters, (parameter) => featureOf(parameter, nextOpenUnit(source))),
+  );
+}
+
+/** A little beside what has done best; now and then with another choice. */
+function nearLooks(
+  { rows }: Process,
+  parameters: readonly Parameter[],
+  source: UniformSource,
+): readonly Float64Array[] {
+  const size = parameters.length;
+  return Array.from({ length: NEAR_LOOKS }, (_, look) => {
+    const from = (look % Math.min(NEAR_TRIALS, rows.length / size)) * size;
+    return Float64Array.from(parameters, (parameter, d) => {
+      const at = rows[from + d] as number;
+      if (parameter.type === "choice")
+        return nextOpenUnit(source) * size < 1 ? featureOf(parameter, nextOpenUnit(source)) : at;
+      return Math.min(1, Math.max(0, at + sample({ kind: "normal", mean: 0, deviation: NEAR }, source)));
+    });
+  });
+}

@@ -1,0 +1,169 @@
+/**
+ * Where trials lie, as a density: a joint kernel around each of them and a wide one for all that was never tried (Parzen 1962).
+ *
+ * Numbers have normal kernels cut off at the ends of their range. Each axis of each kernel has a width of its own, the distance to
+ * the farther of the two neighbours on that axis: a parameter on which good trials agree is searched finely while another one is
+ * still open. With one width for all, a joint model is hardly better than chance in the end.
+ *
+ * Choices have a share for each value: most for that of the trial, a little for the others.
+ */
+
+import {
+  exp,
+  ln,
+  nextOpenUnit,
+  normalCdf,
+  normalQuantile,
+  type UniformSource,
+} from "../../../engine/numeric/index.ts";
+import { cellOf } from "./space.ts";
+
+/** Kernels of one parameter; `cells` is the number of choices, 0 for a number. */
+interface Axis {
+  readonly cells: number;
+  readonly centre: Float64Array;
+  readonly width: Float64Array;
+}
+
+export interface Parzen {
+  readonly axes: readonly Axis[];
+  /** Share of each kernel in the whole, adding up to 1. The last one is the wide one. */
+  readonly shares: Float64Array;
+  /** ln of each kernel's factor before its exponential. */
+  readonly scale: Float64Array;
+}
+
+/** So many of the newest trials count fully; older ones count less the older they are. */
+const FRESH = 25;
+/** No kernel is narrower than this share of the range, however close its neighbours. */
+const NARROWEST = 0.01;
+
+/** `columns` has the coordinates of the trials, oldest first, for each parameter; `cells` its number of choices or 0. */
+export function parzenOf(columns: readonly Float64Array[], cells: readonly number[]): Parzen {
+  const trials = columns[0]?.length ?? 0;
+  const shares = sharesOf(trials);
+  const scale = shares.map((share) => ln(share));
+  const axes = columns.map((column, i): Axis => {
+    const centre = new Float64Array(trials + 1);
+    centre.set(column);
+    centre[trials] = 0.5;
+    const count = cells[i] as number;
+    if (count > 0) return { cells: count, centre, width: new Float64Array(0) };
+    const width = widthsOf(centre);
+    for (let k = 0; k <= trials; k++)
+      scale[k] =
+        (scale[k] as number) - ln((width[k] as number) * massInside(centre[k] as number, width[k] as number));
+    return { cells: 0, centre, width };
+  });
+  return { axes, shares, scale };
+}
+
+function sharesOf(trials: number): Float64Array {
+  const shares = new Float64Array(trials + 1).fill(1);
+  const old = trials - FRESH;
+  for (let k = 0; k < old; k++) shares[k] = (1 + ((trials - 1) * k) / old) / trials;
+  const total = shares.reduce((sum, share) => sum + share, 0);
+  return shares.map((share) => share / total);
+}
+
+/** The last centre is that of the wide kernel, which is a neighbour like the others. */
+function widthsOf(centre: Float64Array): Float64Array {
+  const order = Uint32Array.from(centre, (_, k) => k).sort(
+    (a, b) => (centre[a] as number) - (centre[b] as number) || a - b,
+  );
+  const width = new Float64Array(centre.length);
+  const last = order.length - 1;
+  const narrowest = Math.max(NARROWEST, 1 / (1 + centre.length));
+  for (const [rank, k] of order.entries()) {
+    const here = centre[k] as number;
+    const left = rank === 0 ? 0 : here - (centre[order[rank - 1] as number] as number);
+    const right = rank === last ? 0 : (centre[order[rank + 1] as number] as number) - here;
+    width[k] = Math.min(1, Math.max(left, right, narrowest));
+  }
+  width[centre.length - 1] = 1;
+  return width;
+}
+
+/** Share of a normal distribution that lies between 0 and 1. */
+function massInside(centre: number, width: number): number {
+  return belowEnd(1 - centre, width) - belowStart(centre, width);
+}
+
+/** So many widths away nothing is left of a normal distribution in double precision; most kernels are that narrow. */
+const NOTHING_BEYOND = 9;
+
+/** Share below 0 of a kernel that lies `away` above it. */
+function belowStart(away: number, width: number): number {
+  return away > NOTHING_BEYOND * width ? 0 : normalCdf(-away / width);
+}
+
+/** Share below 1 of a kernel that lies `away` below it. */
+function belowEnd(away: number, width: number): number {
+  return away > NOTHING_BEYOND * width ? 1 : normalCdf(away / width);
+}
+
+/** ln of a share that no longer changes a sum of ten thousand kernels. */
+const NEGLIGIBLE = -46;
+
+/** ln of the density at a place. */
+export function lnDensityAt({ axes, scale }: Parzen, place: readonly number[]): number {
+  const exponents = scale.slice();
+  const kernels = scale.length;
+  for (const [i, { cells, centre, width }] of axes.entries()) {
+    const here = place[i] as number;
+    if (cells > 0) {
+      const cell = cellOf(here, cells);
+      const other = 1 / kernels / (1 + cells / kernels);
+      const [lnSame, lnOther, lnAny] = [ln(other * (1 + kernels)), ln(other), -ln(cells)];
+      for (let k = 0; k < kernels - 1; k++)
+        exponents[k] =
+          (exponents[k] as number) + (cellOf(centre[k] as number, cells) === cell ? lnSame : lnOther);
+      exponents[kernels - 1] = (exponents[kernels - 1] as number) + lnAny;
+      continue;
+    }
+    for (let k = 0; k < kernels; k++) {
+      const away = (here - (centre[k] as number)) / (width[k] as number);
+      exponents[k] = (exponents[k] as number) - 0.5 * away * away;
+    }
+  }
+  let highest = Number.NEGATIVE_INFINITY;
+  for (let k = 0; k < kernels; k++) highest = Math.max(highest, exponents[k] as number);
+  let sum = 0;
+  for (let k = 0; k < kernels; k++) {
+    const below = (exponents[k] as number) - highest;
+    if (below > NEGLIGIBLE) sum += exp(below);
+  }
+  return highest + ln(sum);
+}
+
+/** A place drawn from the density: a kernel, then a coordinate on each axis. */
+export function drawFrom({ axes, shares }: Parzen, source: UniformSource): readonly number[] {
+  const kernel = drawIndex(shares, nextOpenUnit(source));
+  const kernels = shares.length;
+  return axes.map(({ cells, centre, width }) => {
+    const uniform = nextOpenUnit(source);
+    const here = centre[kernel] as number;
+    if (cells === 0) return drawInside(here, width[kernel] as number, uniform);
+    const strays = cells / kernels / (1 + cells / kernels);
+    const isOwn = kernel < kernels - 1 && uniform >= strays;
+    if (isOwn) return here;
+    const rest = kernel < kernels - 1 ? uniform / strays : uniform;
+    return (cellOf(rest, cells) + 0.5) / cells;
+  });
+}
+
+function drawIndex(shares: Float64Array, uniform: number): number {
+  let left = uniform;
+  for (let k = 0; k < shares.length - 1; k++) {
+    left -= shares[k] as number;
+    if (left < 0) return k;
+  }
+  return shares.length - 1;
+}
+
+function drawInside(centre: number, width: number, uniform: number): number {
+  const from = belowStart(centre, width);
+  const to = belowEnd(1 - centre, width);
+  const drawn = centre + width * normalQuantile(from + uniform * (to - from));
+  return Math.min(1, Math.max(0, drawn));
+}

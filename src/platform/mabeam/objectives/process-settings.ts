@@ -1,0 +1,106 @@
+/**
+ * What makes some values likeliest under a Gaussian process: the length of each axis, and the share of noise (Rasmussen and
+ * Williams, "Gaussian Processes for Machine Learning", 2006, section 5.4). What they usually are counts, too: a few trials say little.
+ *
+ * How far the values swing is not looked for: given the rest, the likeliest swing has a formula.
+ */
+
+import { ensure } from "../../../engine/base/index.ts";
+import {
+  choleskyFactor,
+  dot,
+  exp,
+  inverseOf,
+  ln,
+  solveLowerInPlace,
+  solveUpperInPlace,
+} from "../../../engine/numeric/index.ts";
+import { climb, type Slope } from "./climb.ts";
+import { type Axes, fallOf, likeness, squaresBetween } from "./matern.ts";
+
+/** Logarithms of a length and of the share of noise: what is usual, and how far it strays. */
+const LENGTH = { usual: -1, strays: 0.5 };
+const NOISE = { usual: -10, strays: 3 };
+/** Their limits. With less noise than e⁻¹⁴ the equations could not be solved in double precision. */
+const RANGE = [-14, 4] as const;
+const CLIMB = { firstStep: 0.3, steps: 30, range: RANGE };
+
+/** Where all values are alike there is no swing; it must not be 0. */
+const SWING_MIN = 1e-12;
+
+export interface Settings {
+  /** 1 / length² of each axis. */
+  readonly scales: Float64Array;
+  /** Variance of the noise by that of the function. */
+  readonly noise: number;
+}
+
+/** The settings that explain these values best; their middle should be near 0. Places lie row by row. */
+export function likeliestSettings(axes: Axes, rows: Float64Array, values: Float64Array): Settings {
+  const squares = squaresBetween(axes, rows, values.length);
+  const usual = [...axes.map(() => LENGTH.usual), NOISE.usual];
+  return settingsOf(climb(usual, (logs) => likelihoodAt(logs, squares, values), CLIMB));
+}
+
+function settingsOf(logs: Float64Array): Settings {
+  const lengths = logs.subarray(0, -1);
+  return { scales: lengths.map((log) => exp(-2 * log)), noise: exp(logs[lengths.length] as number) };
+}
+
+/** The lower half of the likeness between all places, noise on the diagonal; and its Cholesky factor. */
+export function factorOf({ scales, noise }: Settings, squares: Float64Array, count: number) {
+  const distances = new Float64Array((count * (count - 1)) / 2);
+  const matrix = new Float64Array(count * count);
+  let next = 0;
+  for (let i = 0; i < count; i++) {
+    matrix[i * count + i] = 1 + noise;
+    for (let j = 0; j < i; j++) {
+      let square = 0;
+      for (let d = 0; d < scales.length; d++)
+        square += (squares[next * scales.length + d] as number) * (scales[d] as number);
+      distances[next++] = square;
+      matrix[i * count + j] = likeness(square);
+    }
+  }
+  const factor = ensure(choleskyFactor(matrix, count), "noise keeps places apart");
+  return { factor, distances };
+}
+
+/** Logarithm of the likelihood, but for a constant, and its slope by each logarithm. */
+export function likelihoodAt(logs: Float64Array, squares: Float64Array, values: Float64Array): Slope {
+  const count = values.length;
+  const settings = settingsOf(logs);
+  const { scales, noise } = settings;
+  const { factor, distances } = factorOf(settings, squares, count);
+  const weights = values.slice();
+  solveLowerInPlace(factor, weights);
+  const swing = Math.max(SWING_MIN, dot(weights, weights) / count);
+  solveUpperInPlace(factor, weights);
+  const inverse = inverseOf(factor, count);
+  let height = -0.5 * count * ln(swing);
+  const slope = new Float64Array(logs.length);
+  let next = 0;
+  for (let i = 0; i < count; i++) {
+    height -= ln(factor[i * count + i] as number);
+    for (let j = 0; j <= i; j++) {
+      const pull =
+        ((weights[i] as number) * (weights[j] as number)) / swing - (inverse[i * count + j] as number);
+      if (j === i) {
+        slope[scales.length] = (slope[scales.length] as number) + 0.5 * noise * pull;
+        continue;
+      }
+      const fall = pull * fallOf(distances[next] as number);
+      for (let d = 0; d < scales.length; d++)
+        slope[d] =
+          (slope[d] as number) + fall * (squares[next * scales.length + d] as number) * (scales[d] as number);
+      next++;
+    }
+  }
+  for (let i = 0; i < logs.length; i++) {
+    const { usual, strays } = i < scales.length ? LENGTH : NOISE;
+    const off = ((logs[i] as number) - usual) / strays;
+    height -= 0.5 * off * off;
+    slope[i] = (slope[i] as number) - off / strays;
+  }
+  return { height, slope };
+}

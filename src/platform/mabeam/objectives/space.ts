@@ -1,0 +1,66 @@
+/**
+ * What may be tuned: parameters with their ranges, and points in them. Samplers work on the unit cube; `pointAt` turns a place
+ * in it into values, on a logarithmic scale where a parameter has one.
+ *
+ * Invariants
+ * - Every place in the cube is an allowed point, and every allowed value can be reached.
+ * - A parameter that does not apply (`when`) is left out of the point; its coordinate changes nothing.
+ */
+
+import { exp, ln } from "../../../engine/numeric/index.ts";
+import { checkSpace } from "./check-space.ts";
+import type { NumberParameter, Parameter, Point, Space, Value } from "./parameter.ts";
+import type { Place } from "./trial.ts";
+
+export type { Parameter, Point, Space, Value } from "./parameter.ts";
+
+/** `place` has a coordinate from 0 to 1 for each parameter. Throws if the space is invalid. */
+export function pointAt(space: Space, place: Place): Point {
+  checkSpace(space);
+  const point: Record<string, Value> = {};
+  for (const [i, parameter] of space.entries())
+    if (appliesAt(parameter, point)) point[parameter.name] = valueAt(parameter, place[i] ?? 0);
+  return point;
+}
+
+/** True when the parameters it depends on, which `point` has already, let it exist. */
+export function appliesAt({ when }: Parameter, point: Point): boolean {
+  if (when === undefined) return true;
+  return Object.entries(when).every(([name, allowed]) => {
+    const value = point[name];
+    return value !== undefined && allowed.includes(value);
+  });
+}
+
+/** Which of `count` cells of equal size a coordinate from 0 to 1 lies in. */
+export function cellOf(coordinate: number, count: number): number {
+  return Math.min(count - 1, Math.floor(coordinate * count));
+}
+
+function valueAt(parameter: Parameter, coordinate: number): Value {
+  const share = Math.min(Math.max(coordinate, 0), 1);
+  if (parameter.type === "choice") {
+    const { choices } = parameter;
+    return choices[cellOf(share, choices.length)] as Value;
+  }
+  const [low, high] = endsOf(parameter);
+  const value = parameter.log ? exp(ln(low) + share * (ln(high) - ln(low))) : low + share * (high - low);
+  const exact = parameter.type === "int" ? Math.round(value) : value;
+  return Math.min(Math.max(exact, parameter.low), parameter.high);
+}
+
+/** Whole numbers get cells of equal size, half of one beyond each end. */
+function endsOf({ type, low, high }: NumberParameter): readonly [low: number, high: number] {
+  return type === "int" ? [low - 0.5, high + 0.5] : [low, high];
+}
+
+/**
+ * The coordinate that stands for all with the same value: a whole number has one place. Who compares distances needs that, or
+ * trials of one number look as if they differed.
+ */
+export function settledAt(parameter: Parameter, coordinate: number): number {
+  if (parameter.type !== "int") return coordinate;
+  const value = valueAt(parameter, coordinate) as number;
+  const [low, high] = endsOf(parameter);
+  return parameter.log ? (ln(value) - ln(low)) / (ln(high) - ln(low)) : (value - low) / (high - low);
+}

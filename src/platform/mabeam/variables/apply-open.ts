@@ -1,0 +1,132 @@
+/** Applying `declare`, `freeze` and `open`: a variable becomes known, a proposal is opened with its electorate frozen. */
+
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import type { DeclareCommand, FreezeCommand, OpenCommand, WantedChange } from "./command.ts";
+import { done, type Outcome, type Place, type RefusalCode, refuse, unchanged } from "./outcome.ts";
+import { type Change, changeOf, isUndecidedOrPending, type Proposal } from "./proposal.ts";
+import {
+  agentsUp,
+  findProposal,
+  type Variable,
+  type VariablesState,
+  variableOf,
+  withProposal,
+  withVariable,
+} from "./replicated-state.ts";
+import { checkValue, parseSpec, writeNumber } from "./variable-spec.ts";
+
+export function applyDeclare(state: VariablesState, { spec: given }: DeclareCommand, place: Place): Outcome {
+  const spec = parseSpec(given);
+  if (!spec.ok) return refuse(state, "invalid_value", spec.error);
+  const { name, initial } = spec.value;
+  // The first declaration stands: changing a live variable's type is a new variable.
+  if (variableOf(state, name) !== undefined) return unchanged(state);
+  const { index } = place;
+  const variable: Variable = {
+    spec: spec.value,
+    value: initial,
+    version: 1,
+    token: index,
+    isFrozen: false,
+    history: [{ version: 1, value: initial, index, proposal: null, rollback: null, tick: 0 }],
+  };
+  return done(withVariable(state, variable), [{ event: "declared", variable }]);
+}
+
+/** New proposals on a frozen variable are refused. What is under way goes on, and so do rollbacks. */
+export function applyFreeze(state: VariablesState, command: FreezeCommand): Outcome {
+  const { isFrozen } = command;
+  const known = variableOf(state, command.variable);
+  if (known === undefined) return refuse(state, ...unknownVariable(state, command.variable));
+  if (known.isFrozen === isFrozen) return unchanged(state);
+  const variable = { ...known, isFrozen };
+  return done(withVariable(state, variable), [{ event: "frozen", variable }]);
+}
+
+export function applyOpen(state: VariablesState, command: OpenCommand, place: Place): Outcome {
+  const known = findProposal(state, command.id);
+  if (known !== undefined) return unchanged(state, ["ok", known.id]);
+  const changes: Change[] = [];
+  for (const wanted of command.changes) {
+    const change = changeFor(state, wanted, place);
+    if (!change.ok) return refuse(state, ...change.error);
+    changes.push(change.value);
+  }
+  const electorate = agentsUp(state).map(({ agent, incarnation, weight, node }) => ({
+    agent,
+    incarnation,
+    weight,
+    node,
+  }));
+  if (electorate.length === 0) {
+    const names = changes.map(({ variable }) => variable).join(" and ");
+    return refuse(state, "no_electorate", `nobody could vote on ${names}: no agent is up`);
+  }
+  const { id, rule, guard, deadlineTicks, proposer, session } = command;
+  const proposal: Proposal = {
+    id,
+    number: state.opened + 1,
+    changes,
+    rule,
+    guard,
+    deadlineTicks,
+    proposer,
+    session,
+    electorate,
+    votes: [],
+    acks: [],
+    health: [],
+    state: "open",
+    transitions: [{ state: "open", index: place.index }],
+  };
+  const opened = { ...withProposal(state, proposal), opened: proposal.number };
+  const isDoubleWritten = place.defect === "request_opens_two";
+  const next = isDoubleWritten ? { ...opened, proposals: [...opened.proposals, proposal] } : opened;
+  return done(next, [{ event: "opened", proposal }], ["ok", proposal.id]);
+}
+
+type Refusal = readonly [code: RefusalCode, message: string];
+
+/** The change of one variable, or why it cannot be proposed now. */
+function changeFor(state: VariablesState, wanted: WantedChange, place: Place): Result<Change, Refusal> {
+  const variable = variableOf(state, wanted.variable);
+  if (variable === undefined) return err(unknownVariable(state, wanted.variable));
+  const value = checkValue(variable.spec, wanted.value);
+  if (!value.ok) return err(["invalid_value", value.error]);
+  const refusal = place.defect === "stale_base_accepted" ? undefined : timing(state, variable, wanted);
+  if (refusal !== undefined) return err(refusal);
+  const { baseVersion } = wanted;
+  return ok({
+    variable: variable.spec.name,
+    baseVersion,
+    baseValue: variable.value,
+    value: value.value,
+    version: 0,
+  });
+}
+
+function unknownVariable(state: VariablesState, asked: string): Refusal {
+  const names = Object.keys(state.variables).sort().join(", ") || "none";
+  return ["unknown_variable", `there is no variable "${asked.slice(0, 40)}"; there are: ${names}`];
+}
+
+/** Why now is not the time for this change. */
+function timing(
+  state: VariablesState,
+  variable: Variable,
+  { baseVersion, value }: WantedChange,
+): Refusal | undefined {
+  const { name } = variable.spec;
+  if (variable.isFrozen) return ["frozen", `${name} is frozen: an operator allows no new proposals on it`];
+  if (baseVersion !== variable.version) {
+    const message = `${name} is at version ${variable.version}; the proposal was made for version ${baseVersion}`;
+    return ["stale_version", message];
+  }
+  const open = state.proposals.find(
+    (proposal) => isUndecidedOrPending(proposal.state) && changeOf(proposal, name) !== undefined,
+  );
+  if (open !== undefined) return ["proposal_open", `proposal ${open.number} on ${name} is still open`];
+  if (value !== variable.value) return undefined;
+  const written = typeof value === "number" ? writeNumber(value) : String(value);
+  return ["invalid_value", `${name} is ${written} already`];
+}

@@ -1,0 +1,100 @@
+/** Commands of the replicated state machine, as they stand in the log. `parse-command.ts` reads them from any term. */
+
+import type { Term } from "../../../engine/kernel/index.ts";
+import type { Guard } from "./guard.ts";
+import type { Decision, RuleName } from "./voting-rule.ts";
+
+/** Makes a variable known; version 1 is its initial value. Declaring it again the same way changes nothing. */
+export type DeclareCommand = { readonly kind: "declare"; readonly spec: Term };
+
+/** One variable of a proposal: the version the proposer had in mind, and the value it shall get. */
+export type WantedChange = {
+  readonly variable: string;
+  readonly baseVersion: number;
+  readonly value: Term;
+};
+export type OpenCommand = {
+  readonly kind: "open";
+  /** (session, sequence) as one text. */
+  readonly id: string;
+  readonly changes: readonly WantedChange[];
+  readonly rule: RuleName;
+  readonly guard: Guard | null;
+  readonly deadlineTicks: number;
+  readonly proposer: string;
+  readonly session: string;
+};
+export type VoteCommand = {
+  readonly kind: "vote";
+  readonly proposal: string;
+  readonly agent: string;
+  readonly incarnation: number;
+  readonly decision: Decision;
+  readonly score: number;
+  readonly reason: string;
+};
+/** Proposed by the leader of `term` when the deadline has passed. */
+export type ExpireCommand = { readonly kind: "expire"; readonly proposal: string; readonly term: number };
+export type WithdrawCommand = {
+  readonly kind: "withdraw";
+  readonly proposal: string;
+  readonly session: string;
+};
+/** Makes an accepted proposal the next version of its variables; agents switch at `tick`, or at once when it is 0. */
+export type ActivateCommand = { readonly kind: "activate"; readonly proposal: string; readonly tick: number };
+/** The agent uses these versions now. */
+export type AckCommand = {
+  readonly kind: "ack";
+  readonly agent: string;
+  readonly incarnation: number;
+  readonly versions: { readonly [variable: string]: number };
+};
+/** How an agent does with a version whose proposal has a guard; the fields are those of a `HealthReport`. */
+export type HealthCommand = {
+  readonly kind: "health";
+  readonly agent: string;
+  readonly incarnation: number;
+  readonly variable: string;
+  readonly version: number;
+  readonly report: number;
+  readonly metric: number;
+};
+/** Takes back what a proposal has changed: the earlier values become the next versions. */
+export type RollbackCommand = {
+  readonly kind: "rollback";
+  readonly proposal: string;
+  readonly reason: "guard" | "operator";
+  readonly tick: number;
+};
+/** An operator allows no new proposals on a variable, or allows them again. */
+export type FreezeCommand = {
+  readonly kind: "freeze";
+  readonly variable: string;
+  readonly isFrozen: boolean;
+};
+export type AgentUpCommand = {
+  readonly kind: "agent_up";
+  readonly agent: string;
+  readonly incarnation: number;
+  readonly weight: number;
+  readonly node: number;
+};
+export type AgentDownCommand = {
+  readonly kind: "agent_down";
+  readonly agent: string;
+  readonly incarnation: number;
+};
+
+export type VariablesCommand =
+  | DeclareCommand
+  | OpenCommand
+  | VoteCommand
+  | ExpireCommand
+  | WithdrawCommand
+  | ActivateCommand
+  | AckCommand
+  | HealthCommand
+  | RollbackCommand
+  | FreezeCommand
+  | AgentUpCommand
+  | AgentDownCommand;

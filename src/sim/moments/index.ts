@@ -1,2 +1,0 @@
-/** Door of the named moments. */
-export { MOMENTS, type NamedMoment } from "./moments.ts";

@@ -1,0 +1,14 @@
+/** What a person can do with spare workers, tied to the client and the stores of the page; fetched when it is first asked for. */
+
+import type { Client } from "../../host/client.ts";
+import { loadExperiments } from "../../host/load-experiments.ts";
+import { createExperimentActions } from "../state/experiment-actions.ts";
+import { type ExperimentActions, experimentStore } from "../state/experiment-store.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
+
+export function startExperiments(client: Client): ExperimentActions {
+  const store = experimentStore;
+  const verbs = createExperimentActions({ store, client, runStore, uiStore, load: loadExperiments });
+  store.setState({ verbs });
+  return verbs;
+}

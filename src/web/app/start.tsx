@@ -1,0 +1,111 @@
+/**
+ * Composition root: worker, client, stores, session, React, and the handle for the console and the browser tests.
+ *
+ * Invariant: this is the only place that knows all floors of the page at once; nothing imports it.
+ */
+import { startTransition } from "react";
+import { createRoot } from "react-dom/client";
+import { ensure } from "../../engine/base/index.ts";
+import { type Client, createClient } from "../../host/client.ts";
+import { startSimWorker } from "../../host/start-worker.ts";
+import { LENS_IDS } from "../pages/index.ts";
+import { prefetchLens } from "../pages/use-lens.tsx";
+import { Shell } from "../shell/shell.tsx";
+import { createDrawClock } from "../state/draw-clock.ts";
+import { whenDrawn } from "../state/drawing.ts";
+import { experimentStore } from "../state/experiment-store.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
+import { applyFrame, type RunStore } from "../state/run-store.ts";
+import { createSession, type Session } from "../state/session.ts";
+import type { UiStore } from "../state/ui-store.ts";
+import { type AddressBar, createAddressBar } from "./address-bar.ts";
+import { afterPaintAndPause } from "./after-paint.ts";
+import { findFonts } from "./find-fonts.ts";
+import { markFirstLiveEvent } from "./first-live-event.ts";
+import { nextTask } from "./next-task.ts";
+import { PageBoundary } from "./page-boundary.tsx";
+import { removePlaceholderWhenLive } from "./placeholder.ts";
+import { followPreferences } from "./preferences.ts";
+
+/** For the console and the browser tests: `window.mabeam`. */
+interface PageHandle {
+  readonly client: Client;
+  readonly session: Session;
+  readonly runStore: RunStore;
+  readonly uiStore: UiStore;
+}
+
+declare global {
+  interface Window {
+    mabeam?: PageHandle;
+  }
+}
+
+/** Keeping every file of the page for the next visit takes a slow phone a second, which the first look needs itself. */
+const OFFLINE_AFTER_MS = 10_000;
+
+/** Puts the page together step by step: on a slow phone each step takes as long as a person may be left waiting. */
+export async function startPage(element: HTMLElement | null): Promise<void> {
+  const root = ensure(element, "index.html must hold an element with the id root");
+  await nextTask();
+  const bar = createAddressBar(window);
+  const { client, session } = createRun(bar);
+  window.mabeam = { client, session, runStore, uiStore };
+  followPreferences(uiStore);
+  markFirstLiveEvent(runStore, () => {
+    if (import.meta.env.PROD) setTimeout(startOffline, OFFLINE_AFTER_MS);
+  });
+  removePlaceholderWhenLive(runStore);
+  await nextTask();
+  void session.begin();
+  await nextTask();
+  // Fetched while the worker starts: the lens of the link, or the stage.
+  prefetchLens(LENS_IDS.find((id) => location.hash.includes(`lens=${id}`)) ?? "stage");
+  bar.onChange((isOwn) => void (isOwn ? session.navigate() : session.openAddressBar()));
+  document.addEventListener("visibilitychange", () => session.setHidden(document.hidden));
+  await nextTask();
+  await findFonts();
+  await nextTask();
+  const page = createRoot(root);
+  await nextTask();
+  // In slices, so that whoever presses something meanwhile is heard.
+  startTransition(() =>
+    page.render(
+      <PageBoundary>
+        <Shell session={session} />
+      </PageBoundary>,
+    ),
+  );
+}
+
+async function startOffline(): Promise<void> {
+  const { keepOffline } = await import("./offline.ts");
+  await keepOffline(uiStore);
+}
+
+function createRun(bar: AddressBar): { readonly client: Client; readonly session: Session } {
+  const clock = createDrawClock(() => performance.now());
+  const client = createClient({
+    startWorker: startSimWorker,
+    afterPaint: (callback) => afterPaintAndPause(() => whenDrawn(callback)),
+    onFrame(frame) {
+      applyFrame(runStore, frame);
+      const { run } = runStore.getState().assigns;
+      if (run !== undefined) clock.observe(run);
+    },
+    onHalt: (halt) => runStore.setState({ connection: { kind: "halted", halt } }),
+    onStatus: (connection) => runStore.setState({ connection }),
+  });
+  const session = createSession({
+    client,
+    runStore,
+    uiStore,
+    drawTimeUs: clock.drawTimeUs,
+    readHash: bar.read,
+    writeHash: bar.write,
+  });
+  experimentStore.setState({
+    fetchActions: async () => (await import("./experiments.ts")).startExperiments(client),
+  });
+  return { client, session };
+}

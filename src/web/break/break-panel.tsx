@@ -1,0 +1,71 @@
+/**
+ * The fault palette, beside the run: every fault there is, now, as a plan, or painted on what one selects. Not modal:
+ * the run stays in sight and in reach.
+ *
+ * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it.
+ */
+import { useEffect, useId, useState } from "react";
+import type { FaultFacade } from "../../host/fault-facade.ts";
+import { loadFaults } from "../../host/load-faults.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { IconButton } from "../widgets/button.tsx";
+import { Icon } from "../widgets/icon.tsx";
+import { usePanelFocus } from "../widgets/panel-focus.ts";
+import { TabList } from "../widgets/tab-list.tsx";
+import { PaletteTab } from "./palette-tab.tsx";
+import { PlanTab } from "./plan-tab.tsx";
+import "./break.css";
+
+type Tab = "palette" | "plan";
+const TABS: readonly (readonly [Tab, string])[] = [
+  ["palette", "Faults"],
+  ["plan", "Plan"],
+];
+
+const close = () => uiStore.setState({ breakOpen: false });
+
+export function BreakPanel() {
+  const [tab, setTab] = useState<Tab>("palette");
+  const facade = useFacade();
+  const isFaultWanted = useUi((state) => state.wantedFault !== null);
+  useEffect(() => {
+    if (isFaultWanted) setTab("palette");
+  }, [isFaultWanted]);
+  const panel = usePanelFocus(close);
+  const id = useId();
+  return (
+    <aside className="break" ref={panel} tabIndex={-1} aria-labelledby={`${id}-title`}>
+      <header className="break-header">
+        <h2 id={`${id}-title`}>Break</h2>
+        <p className="break-hint">
+          Every fault is an input of the run: in its link, its journal, and undone by Ctrl/⌘ Z.
+        </p>
+        <IconButton label="Close Break" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
+      </header>
+      <TabList id={id} label="Break" tabs={TABS} tab={tab} onChoose={setTab} />
+      <div className="break-body" role="tabpanel" id={`${id}-panel`} aria-labelledby={`${id}-${tab}`}>
+        {facade === null ? (
+          <p className="break-hint">Fetching the palette…</p>
+        ) : tab === "palette" ? (
+          <PaletteTab facade={facade} />
+        ) : (
+          <PlanTab facade={facade} />
+        )}
+      </div>
+    </aside>
+  );
+}
+
+function useFacade(): FaultFacade | null {
+  const [facade, setFacade] = useState<FaultFacade | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    void loadFaults().then((loaded) => {
+      if (isWanted) setFacade(loaded);
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, []);
+  return facade;
+}

@@ -1,0 +1,165 @@
+/**
+ * Choose a fault, and fill in what it needs where it stands; see the sentence it makes, and let it happen: now, at a time,
+ * or on every thing one selects next (paint).
+ */
+import { useEffect, useRef, useState } from "react";
+import type { FaultFacade, FaultFacts } from "../../host/fault-facade.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { runStore, uiStore, useAssigns, useRun, useUi } from "../state/hooks.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import { type Draft, draftOf, EXAMPLE, type Fault, fits, meaningOf } from "./draft.ts";
+import { FaultFields } from "./fault-fields.tsx";
+
+type Family = FaultFacts["family"];
+const FAMILIES: readonly (readonly [Family, string])[] = [
+  ["network", "Network"],
+  ["node", "Node"],
+  ["process", "Process"],
+  ["storage", "Storage"],
+  ["load", "Load"],
+];
+
+export function PaletteTab({ facade }: { readonly facade: FaultFacade }) {
+  const [family, setFamily] = useState<Family>("network");
+  const [draft, setDraft] = useState<Draft | null>(null);
+  const wanted = useUi((state) => state.wantedFault);
+  useEffect(() => {
+    const fault = facade.faults.find(({ id }) => id === wanted);
+    if (fault === undefined) return;
+    setFamily(fault.family);
+    setDraft(firstDraft(fault));
+    uiStore.setState({ wantedFault: null });
+  }, [facade, wanted]);
+  const show = (value: Family) => {
+    setFamily(value);
+    setDraft(null);
+  };
+  return (
+    <>
+      <fieldset className="break-families">
+        <legend className="visually-hidden">Kind of fault</legend>
+        {FAMILIES.map(([value, title]) => (
+          <Button key={value} pressed={value === family} onPress={() => show(value)}>
+            {title}
+          </Button>
+        ))}
+      </fieldset>
+      <ul className="break-list" aria-label="Faults">
+        {facade.faults
+          .filter((fault) => fault.family === family)
+          .map((fault) => (
+            <li key={fault.id}>
+              <button
+                type="button"
+                className="break-fault"
+                aria-expanded={fault.id === draft?.fault.id}
+                onClick={() => setDraft(fault.id === draft?.fault.id ? null : firstDraft(fault))}
+              >
+                <span className="break-fault-title">{fault.title}</span>
+                <span className="break-hint">{fault.what}</span>
+              </button>
+              {fault.id === draft?.fault.id ? (
+                <FaultForm facade={facade} draft={draft} onChange={setDraft} />
+              ) : null}
+            </li>
+          ))}
+      </ul>
+    </>
+  );
+}
+
+function firstDraft(fault: FaultFacts): Draft {
+  return draftOf(fault, uiStore.getState().selection, runStore.getState().assigns.run?.variables);
+}
+
+const CLASS_OF = { said: "break-sentence", missing: "break-missing", wrong: "break-problem" } as const;
+
+interface FaultFormProps {
+  readonly facade: FaultFacade;
+  readonly draft: Draft;
+  readonly onChange: (draft: Draft) => void;
+}
+
+function FaultForm({ facade, draft, onChange }: FaultFormProps) {
+  const nowUs = useRun((run) => run.nowUs) ?? 0;
+  const happen = useHappen(facade);
+  const [isPainting, setIsPainting] = useState(false);
+  const selection = useUi((state) => state.selection);
+  const meaning = meaningOf(facade, draft, nowUs);
+  const { fault } = draft;
+  const form = useRef<HTMLElement>(null);
+  useEffect(() => {
+    form.current?.scrollIntoView?.({ block: "nearest" });
+  }, []);
+  const canPaint = fault.target === "node" || fault.target === "link" || fault.target === "process";
+  usePainting(isPainting && canPaint, facade, draft, happen);
+  return (
+    <section className="break-form" ref={form} aria-label={fault.title}>
+      <FaultFields facade={facade} draft={draft} onChange={onChange} />
+      {fits(fault, selection) && selection !== draft.target ? (
+        <Button onPress={() => onChange({ ...draft, target: selection ?? "" })}>
+          Take the selection: {selection}
+        </Button>
+      ) : null}
+      <p className={CLASS_OF[meaning.ok ? "said" : meaning.isUnfinished ? "missing" : "wrong"]} role="status">
+        {meaning.ok ? meaning.sentence : meaning.error}
+      </p>
+      <div className="break-verbs">
+        <Button
+          variant="primary"
+          disabled={!meaning.ok}
+          onPress={() => {
+            if (meaning.ok) void happen(meaning.value);
+          }}
+        >
+          {meaning.ok && meaning.value.atUs !== null ? "Add to the plan" : "Let it happen now"}
+        </Button>
+        {canPaint ? (
+          <Button
+            pressed={isPainting}
+            hint={`Every ${fault.target} you select gets it: ${EXAMPLE[fault.target]}`}
+            onPress={() => setIsPainting(!isPainting)}
+          >
+            {isPainting ? `Painting: select a ${fault.target}` : "Paint"}
+          </Button>
+        ) : null}
+      </div>
+    </section>
+  );
+}
+
+/** Carries a fault out: at once, or as part of what is planned. */
+function useHappen(facade: FaultFacade): (fault: Fault) => Promise<void> {
+  const session = useSession();
+  const inputs = useAssigns("timeline", (timeline) => timeline.inputs);
+  return async ({ action, atUs, forUs }) => {
+    if (atUs === null) {
+      await session.act(action, forUs ?? undefined);
+      return;
+    }
+    const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
+    const coming = (inputs ?? []).filter((input) => input.atUs > nowUs);
+    const planned = facade.compile([{ atUs, action, ...(forUs !== null && { forUs }) }]);
+    const all = [...coming, ...planned].sort((a, b) => a.atUs - b.atUs);
+    if (await session.plan(all)) addNotice(uiStore, "info", "It is in the plan.");
+  };
+}
+
+/** While painting, every newly selected thing of the right kind gets the fault. */
+function usePainting(
+  isOn: boolean,
+  facade: FaultFacade,
+  draft: Draft,
+  happen: (fault: Fault) => Promise<void>,
+): void {
+  useEffect(() => {
+    if (!isOn) return;
+    return uiStore.subscribe(({ selection }, before) => {
+      if (selection === before.selection || !fits(draft.fault, selection)) return;
+      const meaning = meaningOf(facade, { ...draft, target: selection ?? "", at: "" }, 0);
+      if (meaning.ok) void happen(meaning.value);
+      else addNotice(uiStore, "problem", meaning.error);
+    });
+  }, [isOn, facade, draft, happen]);
+}

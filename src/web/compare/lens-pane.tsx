@@ -1,0 +1,47 @@
+/**
+ * One lens over assigns that are given to it, whichever lens and whichever run: half of a comparison side by side.
+ *
+ * Invariant: both halves share selection and parameters of the lens, so that they always show the same part.
+ */
+import { useCallback } from "react";
+import type { AssignsByView } from "../../host/assigns/views.ts";
+import type { Action } from "../../host/protocol.ts";
+import type { LensId } from "../pages/index.ts";
+import { useLens } from "../pages/use-lens.tsx";
+import { useSession } from "../shell/session-context.tsx";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import { type Params, select, setParams, themeOf } from "../state/ui-store.ts";
+
+const NO_PARAMS: Params = {};
+
+export interface LensPaneProps {
+  readonly lens: LensId;
+  readonly assigns: AssignsByView[LensId] | null;
+  readonly act: (action: Action) => void;
+}
+
+export function LensPane({ lens, assigns, act }: LensPaneProps) {
+  const session = useSession();
+  const selection = useUi((state) => state.selection);
+  const params = useUi((state) => state.params[lens]) ?? NO_PARAMS;
+  const theme = useUi(themeOf);
+  const playing = useRun((run) => run.playing) ?? false;
+  const Lens = useLens(lens);
+  const onSelect = useCallback((target: string | null) => select(uiStore, target), []);
+  const onParams = useCallback((next: Params) => setParams(uiStore, lens, next), [lens]);
+  if (assigns === null) return <p className="compare-hint">B is on its way to this moment.</p>;
+  if (Lens === undefined) return null;
+  return (
+    <Lens
+      assigns={assigns}
+      selection={selection}
+      select={onSelect}
+      act={act}
+      params={params}
+      setParams={onParams}
+      drawTimeUs={session.drawTimeUs}
+      playing={playing}
+      theme={theme}
+    />
+  );
+}

@@ -1,0 +1,105 @@
+/**
+ * The open lens twice, for A and for B, at the same moment; on a phone one of them at a time, as two tabs. Transport, lens
+ * rail, selection and parameters of the lens move both.
+ *
+ * Invariant: B is only looked at; whoever wants to act on it opens it as the run.
+ */
+import { useCallback, useEffect, useId, useState } from "react";
+import type { Action } from "../../host/protocol.ts";
+import type { LensId } from "../pages/index.ts";
+import { LENSES } from "../pages/index.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { compareStore, useCompare } from "../state/compare-store.ts";
+import { followViewport } from "../state/compare-viewport.ts";
+import { runStore, uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { formatTime } from "../widgets/format.ts";
+import { TabList } from "../widgets/tab-list.tsx";
+import { PHONE, useMedia } from "../widgets/use-media.ts";
+import { LensPane } from "./lens-pane.tsx";
+import type { ComparisonActions } from "./use-comparison.ts";
+import "./side-by-side.css";
+
+type Side = "a" | "b";
+const SIDES: readonly Side[] = ["a", "b"];
+const TABS = SIDES.map((side) => [side, `Run ${side.toUpperCase()}`] as const);
+const nameOf = (side: Side): string => (side === "a" ? "A, the run on the screen" : "B");
+
+export function SideBySide({ comparison }: { readonly comparison: ComparisonActions }) {
+  const isPhone = useMedia(PHONE);
+  const [shown, setShown] = useState<Side>("a");
+  const id = useId();
+  useEffect(
+    () => followViewport({ store: compareStore, runStore, uiStore, look: comparison.look }),
+    [comparison],
+  );
+  if (!isPhone)
+    return (
+      <div className="compare-sides">
+        {SIDES.map((side) => (
+          <section key={side} className="compare-side" aria-label={`Run ${nameOf(side)}`}>
+            <SideLens side={side} />
+          </section>
+        ))}
+      </div>
+    );
+  return (
+    <div className="compare-sides">
+      <TabList id={id} label="Run" tabs={TABS} tab={shown} onChoose={setShown} />
+      <section className="compare-side" role="tabpanel" id={`${id}-panel`} aria-labelledby={`${id}-${shown}`}>
+        <SideLens side={shown} />
+      </section>
+    </div>
+  );
+}
+
+function SideLens({ side }: { readonly side: Side }) {
+  const lens = useUi((state) => state.lens);
+  return side === "a" ? <LensOfA lens={lens} /> : <LensOfB lens={lens} />;
+}
+
+function LensOfA({ lens }: { readonly lens: LensId }) {
+  const session = useSession();
+  const assigns = useRunState((state) => state.assigns[lens]) ?? null;
+  const nowUs = useRun((run) => run.nowUs);
+  const act = useCallback((action: Action) => void session.act(action), [session]);
+  return (
+    <>
+      <SideTitle side="a" lens={lens} atUs={nowUs} />
+      <div className="compare-lens">
+        <LensPane lens={lens} assigns={assigns} act={act} />
+      </div>
+    </>
+  );
+}
+
+function LensOfB({ lens }: { readonly lens: LensId }) {
+  const sight = useCompare((state) => state.sight);
+  const current = sight?.lens === lens ? sight : null;
+  return (
+    <>
+      <SideTitle side="b" lens={lens} atUs={current?.atUs ?? null} />
+      <div className="compare-lens">
+        <LensPane lens={lens} assigns={current?.assigns ?? null} act={refuse} />
+      </div>
+    </>
+  );
+}
+
+const refuse = (): void =>
+  addNotice(uiStore, "info", "B is only looked at here. Open B as the run to intervene in it.");
+
+interface SideTitleProps {
+  readonly side: Side;
+  readonly lens: LensId;
+  readonly atUs: number | null;
+}
+
+function SideTitle({ side, lens, atUs }: SideTitleProps) {
+  return (
+    <h3 className="compare-side-title">
+      <span data-side={side}>{side.toUpperCase()}</span> {LENSES[lens].title}{" "}
+      <span className="number">{atUs === null ? "" : formatTime(atUs)}</span>
+    </h3>
+  );
+}

@@ -1,0 +1,58 @@
+/** One word of the glossary and what it means; below it all the others, in the language of the sentence it stood in. */
+import { useEffect, useRef } from "react";
+import type { Language } from "../../analysis/lessons/lesson.ts";
+import { uiStore } from "../state/hooks.ts";
+import type { Explained } from "../state/ui-store.ts";
+import { IconButton } from "../widgets/button.tsx";
+import { Icon } from "../widgets/icon.tsx";
+import { useGlossary } from "./use-glossary.ts";
+import "./glossary-dialog.css";
+
+const WORDS: Readonly<
+  Record<Language, { readonly title: string; readonly close: string; readonly all: string }>
+> = {
+  en: { title: "Glossary", close: "Close the glossary", all: "All words" },
+  de: { title: "Glossar", close: "Glossar schließen", all: "Alle Wörter" },
+};
+
+const close = () => uiStore.setState({ explained: null });
+
+export function GlossaryDialog({ explained: { term, language } }: { readonly explained: Explained }) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const terms = useGlossary()?.terms ?? [];
+  const words = WORDS[language];
+  const wording = terms.find(({ id }) => id === term)?.[language];
+  const sorted = terms.toSorted((a, b) => a[language].name.localeCompare(b[language].name, language));
+  useEffect(() => {
+    const element = dialog.current;
+    const opener = document.activeElement;
+    element?.showModal();
+    return () => {
+      element?.close();
+      if (opener instanceof HTMLElement) opener.focus();
+    };
+  }, []);
+  return (
+    <dialog ref={dialog} className="glossary" lang={language} aria-label={words.title} onClose={close}>
+      <IconButton label={words.close} shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
+      <div aria-live="polite">
+        <h2>{wording?.name}</h2>
+        <p>{wording?.meaning}</p>
+      </div>
+      <h3>{words.all}</h3>
+      <ul className="glossary-all">
+        {sorted.map(({ id, [language]: { name } }) => (
+          <li key={id}>
+            <button
+              type="button"
+              aria-pressed={id === term}
+              onClick={() => uiStore.setState({ explained: { term: id, language } })}
+            >
+              {name}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </dialog>
+  );
+}

@@ -1,0 +1,23 @@
+/** A sentence in which every word of the glossary is a button that explains it. */
+import { Fragment } from "react";
+import type { Language } from "../../analysis/lessons/lesson.ts";
+import { uiStore } from "../state/hooks.ts";
+import { useGlossary } from "./use-glossary.ts";
+import "./terms.css";
+
+export function Terms({ text, language }: { readonly text: string; readonly language: Language }) {
+  const finder = useGlossary()?.finders[language];
+  if (finder === undefined) return text;
+  let at = 0;
+  return finder.find(text).map(({ text: piece, term }) => {
+    const key = at;
+    at += piece.length;
+    if (term === undefined) return <Fragment key={key}>{piece}</Fragment>;
+    const explain = () => uiStore.setState({ explained: { term, language } });
+    return (
+      <button key={key} type="button" className="term" aria-haspopup="dialog" onClick={explain}>
+        {piece}
+      </button>
+    );
+  });
+}

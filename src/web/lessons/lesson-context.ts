@@ -1,0 +1,40 @@
+/** What every part of an open lesson needs: the lesson, the language and its words, and how to go elsewhere in it. */
+import { createContext, use } from "react";
+import type { Gate, Language, Lesson, Text } from "../../analysis/lessons/lesson.ts";
+import type { LessonPlace } from "../state/lesson-place.ts";
+import { unbroken } from "../widgets/format.ts";
+import { type Quantity, quantityIn } from "./quantity.ts";
+import type { Words } from "./words.ts";
+
+export interface LessonContextValue {
+  readonly lesson: Lesson;
+  readonly language: Language;
+  readonly words: Words;
+  readonly place: LessonPlace;
+  readonly go: (change: Partial<LessonPlace>) => void;
+}
+
+export const LessonContext = createContext<LessonContextValue | null>(null);
+
+export function useLesson(): LessonContextValue {
+  const value = use(LessonContext);
+  if (value === null) throw new Error("useLesson must be used inside an open lesson");
+  return value;
+}
+
+/** A text of the lesson in the chosen language. */
+export function useText(): (text: Text) => string {
+  const { language } = useLesson();
+  return (text) => unbroken(text[language]);
+}
+
+/** How quantities are written in the chosen language. */
+export function useQuantity(): Quantity {
+  return quantityIn(useLesson().language);
+}
+
+/** The prediction of a gate, as text, and how to change it. */
+export function useGuess(gate: Gate): readonly [string | undefined, (text: string) => void] {
+  const { place, go } = useLesson();
+  return [place.guesses[gate.figure], (text) => go({ guesses: { ...place.guesses, [gate.figure]: text } })];
+}

@@ -1,0 +1,151 @@
+/** The catalogue: what there is to learn, how long each lesson takes, what one has done, and paths through them. */
+import { useRef } from "react";
+import { useStore } from "zustand";
+import type { Language, Lesson } from "../../analysis/lessons/lesson.ts";
+import { decodeText } from "../../engine/base/index.ts";
+import type { LessonFacade } from "../../host/lesson-facade.ts";
+import { saveFile } from "../shell/save-file.ts";
+import { uiStore, useAssigns } from "../state/hooks.ts";
+import type { LessonPlace } from "../state/lesson-place.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import { PATHS } from "./paths.ts";
+import { emptyProgress, mergeProgress, parseProgress, progressStore } from "./progress.ts";
+import { WORDS } from "./words.ts";
+
+interface ListProps {
+  readonly facade: LessonFacade;
+  readonly language: Language;
+}
+
+const open = (lesson: LessonPlace): void => uiStore.setState({ lesson });
+
+export function LessonList({ facade: { lessons }, language }: ListProps) {
+  const words = WORDS[language];
+  const left = useStore(progressStore, (state) => state.open);
+  const leftLesson = lessons.find(({ id }) => id === left?.id);
+  const last = useAssigns("timeline", ({ inputs }) => inputs.at(-1)?.action.kind);
+  const fitting = lessons.filter(({ after }) => last != null && after.includes(last));
+  const rest = lessons.filter((lesson) => !fitting.includes(lesson));
+  return (
+    <>
+      <p>{words.intro}</p>
+      {left === null || leftLesson === undefined ? null : (
+        <Button variant="primary" onPress={() => open(left)}>
+          {`${words.goOn}: ${leftLesson.title[language]}`}
+        </Button>
+      )}
+      <PathMap lessons={lessons} language={language} />
+      {fitting.length === 0 ? null : <h3>{words.fits}</h3>}
+      <Cards lessons={fitting} language={language} />
+      {rest.length === 0 ? null : <h3>{words.all}</h3>}
+      <Cards lessons={rest} language={language} />
+      <ProgressActions language={language} />
+    </>
+  );
+}
+
+interface CardsProps {
+  readonly lessons: readonly Lesson[];
+  readonly language: Language;
+}
+
+function Cards({ lessons, language }: CardsProps) {
+  const words = WORDS[language];
+  const taken = useStore(progressStore, (state) => state.taken);
+  return (
+    <ul className="lesson-cards">
+      {lessons.map(({ id, number, minutes, title, question }) => {
+        const score = taken[id];
+        return (
+          <li key={id}>
+            <button type="button" onClick={() => open({ id, step: null, guesses: {} })}>
+              <span className="lesson-card-number">{number}</span>
+              <span className="lesson-card-title">{title[language]}</span>
+              <span className="lesson-card-facts">
+                {`${minutes} ${words.minutes}`}
+                {score === undefined ? "" : ` · ✓ ${score.right}/${score.of}`}
+              </span>
+              <span className="lesson-hint">{question[language]}</span>
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** Ways through the lessons, each a line of stations; what is still to come is left out. */
+function PathMap({ lessons, language }: CardsProps) {
+  const taken = useStore(progressStore, (state) => state.taken);
+  return (
+    <section className="lesson-part">
+      <h3>{WORDS[language].paths}</h3>
+      <dl className="lesson-paths">
+        {PATHS.filter(({ numbers }) => lessons.some(({ number }) => numbers.includes(number))).map(
+          ({ title, numbers }) => (
+            <div key={title.en}>
+              <dt>{title[language]}</dt>
+              <dd>
+                {numbers.flatMap((number) => {
+                  const lesson = lessons.find((one) => one.number === number);
+                  if (lesson === undefined) return [];
+                  return (
+                    <button
+                      key={number}
+                      type="button"
+                      data-taken={lesson.id in taken}
+                      title={lesson.title[language]}
+                      aria-label={`${WORDS[language].lesson} ${number}: ${lesson.title[language]}`}
+                      onClick={() => open({ id: lesson.id, step: null, guesses: {} })}
+                    >
+                      {number}
+                    </button>
+                  );
+                })}
+              </dd>
+            </div>
+          ),
+        )}
+      </dl>
+    </section>
+  );
+}
+
+function ProgressActions({ language }: { readonly language: Language }) {
+  const words = WORDS[language];
+  const picker = useRef<HTMLInputElement>(null);
+  const save = (): void => {
+    const text = JSON.stringify(progressStore.getState(), null, 2);
+    saveFile("mabeam-lessons.json", new Blob([text], { type: "application/json" }));
+  };
+  const load = async (file: File | undefined): Promise<void> => {
+    if (file === undefined) return;
+    const loaded = parseProgress(decodeText(new Uint8Array(await file.arrayBuffer())));
+    // Otherwise choosing the same file again would do nothing.
+    if (picker.current !== null) picker.current.value = "";
+    if (loaded === null) return addNotice(uiStore, "problem", words.notProgress);
+    progressStore.setState(mergeProgress(progressStore.getState(), loaded));
+    addNotice(uiStore, "info", words.merged);
+  };
+  return (
+    <section className="lesson-part">
+      <p className="lesson-hint">{words.progress}</p>
+      <div className="lesson-verbs">
+        <Button onPress={save}>{words.save}</Button>
+        <Button onPress={() => picker.current?.click()}>{words.load}</Button>
+        <Button onPress={() => progressStore.setState({ ...emptyProgress(), language })}>
+          {words.forget}
+        </Button>
+      </div>
+      <input
+        ref={picker}
+        type="file"
+        accept="application/json"
+        hidden
+        aria-label={words.load}
+        onChange={(event) => void load(event.currentTarget.files?.[0])}
+      />
+    </section>
+  );
+}

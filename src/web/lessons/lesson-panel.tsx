@@ -1,0 +1,100 @@
+/**
+ * The lessons, beside the run: the catalogue, or an open lesson. Not modal: the run stays in sight and in reach.
+ *
+ * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. Where
+ * one is in a lesson stands in the address and, until the lesson is finished, in this browser.
+ */
+import { type ReactNode, useCallback, useMemo } from "react";
+import { useStore } from "zustand";
+import type { Language } from "../../analysis/lessons/lesson.ts";
+import type { LessonFacade } from "../../host/lesson-facade.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { CATALOGUE, type LessonPlace } from "../state/lesson-place.ts";
+import { Button, IconButton } from "../widgets/button.tsx";
+import { Icon } from "../widgets/icon.tsx";
+import { usePanelFocus } from "../widgets/panel-focus.ts";
+import { LessonContext } from "./lesson-context.ts";
+import { LessonList } from "./lesson-list.tsx";
+import { LessonPlayer } from "./lesson-player.tsx";
+import { progressStore } from "./progress.ts";
+import { type FacadeState, useFacade } from "./use-measured.ts";
+import { LANGUAGE_NAMES, WORDS } from "./words.ts";
+import "./lessons.css";
+import "./verdict.css";
+
+const close = () => uiStore.setState({ lesson: null });
+
+export function LessonPanel() {
+  const language = useStore(progressStore, (state) => state.language);
+  const place = useUi((state) => state.lesson) ?? CATALOGUE;
+  const facade = useFacade();
+  const panel = usePanelFocus(close);
+  const words = WORDS[language];
+  return (
+    <aside className="lesson" ref={panel} tabIndex={-1} lang={language} aria-label={words.lessons}>
+      <header className="lesson-header">
+        {place.id === null ? (
+          <h2>{words.lessons}</h2>
+        ) : (
+          <Button onPress={() => uiStore.setState({ lesson: CATALOGUE })}>{words.all}</Button>
+        )}
+        <LanguageSwitch language={language} label={words.language} />
+        <IconButton label={words.close} shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
+      </header>
+      <div className="lesson-body">
+        <Content facade={facade} place={place} language={language} />
+      </div>
+    </aside>
+  );
+}
+
+interface ContentProps {
+  readonly facade: FacadeState;
+  readonly place: LessonPlace;
+  readonly language: Language;
+}
+
+function Content({ facade, place, language }: ContentProps): ReactNode {
+  const words = WORDS[language];
+  if (facade === "fetching" || facade === "failed") return <p role="status">{words[facade]}</p>;
+  if (place.id === null) return <LessonList facade={facade} language={language} />;
+  return <OpenLesson facade={facade} place={place} language={language} />;
+}
+
+function OpenLesson({ facade, place, language }: ContentProps & { readonly facade: LessonFacade }) {
+  const words = WORDS[language];
+  const lesson = facade.lessons.find(({ id }) => id === place.id);
+  const go = useCallback((change: Partial<LessonPlace>) => {
+    const open = { ...(uiStore.getState().lesson ?? CATALOGUE), ...change };
+    uiStore.setState({ lesson: open });
+    progressStore.setState({ open });
+  }, []);
+  const context = useMemo(
+    () => (lesson === undefined ? null : { lesson, language, words, place, go }),
+    [lesson, language, words, place, go],
+  );
+  if (context === null) return <p role="status">{words.unknown}</p>;
+  return (
+    <LessonContext value={context}>
+      <p className="lesson-title">{`${words.lesson} ${context.lesson.number} · ${context.lesson.title[language]}`}</p>
+      <LessonPlayer key={context.lesson.id} facade={facade} />
+    </LessonContext>
+  );
+}
+
+function LanguageSwitch({ language, label }: { readonly language: Language; readonly label: string }) {
+  return (
+    <select
+      className="lesson-language"
+      aria-label={label}
+      value={language}
+      onChange={(event) => progressStore.setState({ language: event.currentTarget.value as Language })}
+    >
+      {Object.entries(LANGUAGE_NAMES).map(([id, name]) => (
+        <option key={id} value={id}>
+          {name}
+        </option>
+      ))}
+    </select>
+  );
+}

@@ -1,0 +1,132 @@
+/**
+ * An open lesson: ask and predict, run, then compare and explain. Everything else of the page stays in reach meanwhile;
+ * whoever wanders off finds the way back here.
+ */
+import { useEffect, useRef } from "react";
+import type { LessonFacade } from "../../host/lesson-facade.ts";
+import { Terms } from "../glossary/terms.tsx";
+import { useSession } from "../shell/session-context.tsx";
+import { useRun } from "../state/hooks.ts";
+import { Button } from "../widgets/button.tsx";
+import { GateField } from "./gate-field.tsx";
+import { readGuesses } from "./guess.ts";
+import { useLesson, useText } from "./lesson-context.ts";
+import { LessonExplanation } from "./lesson-explanation.tsx";
+import { openLessonRun, runToPredict, useIsAway, WayBack } from "./lesson-run.tsx";
+import { LessonSeedSearches } from "./lesson-seed-searches.tsx";
+import { NodeValues } from "./node-values.tsx";
+import { type Measurement, useMeasured } from "./use-measured.ts";
+
+const STEPS = ["predict", "run", "explain"] as const;
+
+export function LessonPlayer({ facade }: { readonly facade: LessonFacade }) {
+  const { lesson, words, place, go } = useLesson();
+  const text = useText();
+  const session = useSession();
+  const heading = useRef<HTMLHeadingElement>(null);
+  const measurement = useMeasured(facade, lesson, place.step === "run" || place.step === "explain");
+  const { step } = place;
+  // A lesson that has just been opened already shows its questions: whoever is at one of them stays there.
+  const shown = step ?? "predict";
+  useEffect(() => {
+    if (step !== null) return undefined;
+    let isWaiting = true;
+    // The address then holds the run as well as the lesson. Who has gone on meanwhile is not called back.
+    void openLessonRun(session, runToPredict(lesson), false).then((isOpen) => {
+      if (isOpen && isWaiting) go({ step: "predict" });
+    });
+    return () => {
+      isWaiting = false;
+    };
+  }, [step, session, lesson, go]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each step begins at the question.
+  useEffect(() => heading.current?.focus(), [shown]);
+  return (
+    <>
+      <ol className="lesson-steps" data-step={shown}>
+        {STEPS.map((name, i) => (
+          <li key={name} aria-current={name === shown ? "step" : undefined}>
+            {`${i + 1} ${words[name]}`}
+          </li>
+        ))}
+      </ol>
+      <h3 ref={heading} tabIndex={-1} className="lesson-question">
+        {text(lesson.question)}
+      </h3>
+      {shown === "predict" ? <Predict /> : null}
+      {step === "run" ? <Running measurement={measurement} /> : null}
+      {step === "explain" ? <NodeValues figures={measurement.figures} /> : null}
+      {step === "explain" ? <LessonExplanation facade={facade} measurement={measurement} /> : null}
+    </>
+  );
+}
+
+function Predict() {
+  const { lesson, words, language, place, go } = useLesson();
+  const text = useText();
+  const session = useSession();
+  const isAnswered = Object.keys(readGuesses(lesson, place.guesses)).length === lesson.gates.length;
+  const begin = (): void => {
+    go({ step: "run" });
+    void openLessonRun(session, lesson.run, true);
+  };
+  return (
+    <>
+      <p>
+        <Terms text={text(lesson.setting)} language={language} />
+      </p>
+      {lesson.gates.map((gate) => (
+        <GateField key={gate.figure} gate={gate} />
+      ))}
+      <div className="lesson-verbs">
+        <Button
+          variant="primary"
+          disabled={!isAnswered}
+          hint={isAnswered ? "" : words.answerAll}
+          onPress={begin}
+        >
+          {words.runIt}
+        </Button>
+        {isAnswered ? null : <Button onPress={begin}>{words.watch}</Button>}
+      </div>
+      {isAnswered ? null : <p className="lesson-hint">{words.answerAll}</p>}
+    </>
+  );
+}
+
+/** The run plays in the picture; beside it stands what happens, and how far the measurement is. */
+function Running({ measurement: { done, of, error, figures } }: { readonly measurement: Measurement }) {
+  const { lesson, words, language, go } = useLesson();
+  const text = useText();
+  const session = useSession();
+  const nowUs = useRun((run) => run.nowUs) ?? 0;
+  const isOver = useRun((run) => run.seekPercent === null && run.nowUs >= lesson.run.untilUs) ?? false;
+  const isAway = useIsAway();
+  // Whoever has to hunt says when it is enough, and keeps the run that was found.
+  const isHunter = lesson.hunts !== undefined;
+  useEffect(() => {
+    if (isOver && !isAway && !isHunter) go({ step: "explain" });
+  }, [isOver, isAway, isHunter, go]);
+  const caption = lesson.captions.findLast(({ atUs }) => atUs <= nowUs);
+  const finish = async (): Promise<void> => {
+    if (isAway && !isHunter) await openLessonRun(session, lesson.run, false);
+    if (!isHunter) await session.transport({ kind: "seek", us: lesson.run.untilUs });
+    go({ step: "explain" });
+  };
+  return (
+    <>
+      <p className="lesson-caption" aria-live="polite">
+        <Terms text={text(caption?.text ?? lesson.setting)} language={language} />
+      </p>
+      <NodeValues figures={figures} />
+      <LessonSeedSearches />
+      <p className="lesson-hint">
+        {error ?? (figures === null ? `${words.measuring}: ${done} / ${of} ${words.seeds}` : "")}
+      </p>
+      <div className="lesson-verbs">
+        <Button onPress={() => void finish()}>{words.seeResult}</Button>
+      </div>
+      <WayBack />
+    </>
+  );
+}

@@ -1,0 +1,77 @@
+/**
+ * Where the learner has to find the run: hunts that open with the right settings, and, once a run rests where its invariant
+ * broke, the way to its causes and the link to it.
+ */
+
+import type { LessonRun, LessonSeedSearch } from "../../analysis/lessons/lesson.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { experimentStore } from "../state/experiment-store.ts";
+import { uiStore, useRun } from "../state/hooks.ts";
+import { select, setLens } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import { useLesson, useText } from "./lesson-context.ts";
+import { copyLessonLink, useIsAway } from "./lesson-run.tsx";
+
+export function LessonSeedSearches() {
+  const { lesson, words } = useLesson();
+  const text = useText();
+  if (lesson.hunts === undefined) return null;
+  return (
+    <section className="lesson-part">
+      <h4>{words.yourTurn}</h4>
+      <ol className="lesson-variations">
+        {lesson.hunts.map(({ text: what, hunt }) => (
+          <li key={what.en}>
+            <span>{text(what)}</span>
+            <Button onPress={() => void proposeSeedSearch(lesson.run, hunt)}>{words.openSeedSearch}</Button>
+          </li>
+        ))}
+      </ol>
+      <p className="lesson-hint">{words.afterSeedSearch}</p>
+      <FoundRun />
+    </section>
+  );
+}
+
+/** The run that a hunt has found, once it is open. */
+function FoundRun() {
+  const { words } = useLesson();
+  const session = useSession();
+  const isAway = useIsAway();
+  const isPlaying = useRun((run) => run.playing) ?? false;
+  const broken = useRun((run) => Object.values(run.invariants).find(({ violation }) => violation)?.violation);
+  if (!isAway) return null;
+  if (broken == null) {
+    if (isPlaying) return null;
+    return <Button onPress={() => void session.transport({ kind: "play" })}>{words.playOn}</Button>;
+  }
+  const showCauses = (): void => {
+    select(uiStore, broken.event);
+    setLens(uiStore, "events");
+  };
+  return (
+    <div className="lesson-misconception">
+      <p role="status">
+        <strong>{words.broken}</strong> <span lang="en">{broken.text}.</span>
+      </p>
+      <div className="lesson-verbs">
+        <Button variant="primary" onPress={showCauses}>
+          {words.causes}
+        </Button>
+        <Button onPress={() => void copyLessonLink(session, words.copied, words.notCopied)}>
+          {words.share}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+/** Opens the panel of experiments over the lesson, ready to hunt through the seeds of its run. */
+async function proposeSeedSearch(
+  { scenario, seed: first }: LessonRun,
+  hunt: LessonSeedSearch,
+): Promise<void> {
+  const { verbs, fetchActions } = experimentStore.getState();
+  const ready = verbs ?? (await fetchActions?.());
+  await ready?.proposeSeedSearch({ scenario, first, ...hunt });
+}

@@ -1,0 +1,26 @@
+/** Measured quantities as the texts of a lesson write theirs: "1.5 s" in English, "1,5 s" in German, where 1.500 are many. */
+import type { Language } from "../../analysis/lessons/lesson.ts";
+import { formatNumber } from "../widgets/format.ts";
+
+export interface Quantity {
+  readonly write: (value: number | null, unit?: string) => string;
+  readonly unitOf: (unit: string) => string;
+}
+
+const GERMAN_UNITS: Readonly<Record<string, string>> = {
+  "per s": "pro s",
+  "per h": "pro h",
+  credits: "Credits",
+  points: "Prozentpunkte",
+};
+
+const ENGLISH: Quantity = { write: formatNumber, unitOf: (unit) => unit };
+
+const GERMAN: Quantity = {
+  write: (value, unit = "") => formatNumber(value, GERMAN.unitOf(unit)).replace(/(\d)\.(?=\d)/, "$1,"),
+  unitOf: (unit) => GERMAN_UNITS[unit] ?? unit,
+};
+
+export function quantityIn(language: Language): Quantity {
+  return language === "de" ? GERMAN : ENGLISH;
+}

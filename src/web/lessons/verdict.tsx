@@ -1,0 +1,101 @@
+/** The prediction beside the measurement: your line against the measured line, and the error in the figure's unit. */
+import type { Figure, Gate } from "../../analysis/lessons/lesson.ts";
+import type { Stated } from "../../analysis/lessons/measure.ts";
+import { Icon } from "../widgets/icon.tsx";
+import { CurveVerdict } from "./curve-verdict.tsx";
+import { readGuess } from "./guess.ts";
+import { useLesson, useQuantity, useText } from "./lesson-context.ts";
+import { NumberVerdict } from "./number-verdict.tsx";
+import type { GradeOf } from "./use-measured.ts";
+
+export interface VerdictProps {
+  readonly gate: Gate;
+  readonly figure: Figure;
+  readonly stated: Stated;
+  readonly gradeOf: GradeOf;
+}
+
+export function Verdict({ gate, figure, stated, gradeOf }: VerdictProps) {
+  const { place, words } = useLesson();
+  const text = useText();
+  const guess = readGuess(gate, place.guesses[gate.figure]);
+  const grade = guess === undefined ? null : gradeOf(gate, guess, stated.value);
+  const state = grade === null ? "none" : grade.isRight ? "right" : "wrong";
+  return (
+    <section className="lesson-verdict" data-state={state} aria-label={text(gate.question)}>
+      <h4>{text(gate.question)}</h4>
+      <p className="lesson-verdict-grade">
+        {state === "none" ? null : <Icon name={state === "right" ? "check" : "alert"} size={18} />}
+        <strong>{{ none: words.noGuess, right: words.right, wrong: words.wrong }[state]}</strong>
+        {grade === null ? null : <ErrorText gate={gate} unit={figure.unit} error={grade.error} />}
+      </p>
+      {gate.kind === "number" ? (
+        <NumberVerdict gate={gate} figure={figure} stated={stated} guess={guess as number | undefined} />
+      ) : null}
+      {gate.kind === "curve" ? (
+        <CurveVerdict
+          gate={gate}
+          figure={figure}
+          stated={stated}
+          guess={guess as readonly number[] | undefined}
+        />
+      ) : null}
+      {gate.kind === "choice" || gate.kind === "pick" ? (
+        <OptionsVerdict gate={gate} guess={guess} measured={stated.value} />
+      ) : null}
+    </section>
+  );
+}
+
+function ErrorText({
+  gate,
+  unit,
+  error,
+}: {
+  readonly gate: Gate;
+  readonly unit: string;
+  readonly error: number;
+}) {
+  const { words } = useLesson();
+  const { write } = useQuantity();
+  if (error === 0 || gate.kind === "choice") return null;
+  // Between 50 % and 93 % lie 43 points, which are 86 %.
+  const size = write(Math.abs(error), unit === "%" ? "points" : unit);
+  if (gate.kind === "number") return <span>{`${size} ${error > 0 ? words.tooMuch : words.tooLittle}`}</span>;
+  if (gate.kind === "curve") return <span>{`${words.offBy} ${size} ${words.onAverage}`}</span>;
+  return <span>{`${error} ${words.wrongPicks}`}</span>;
+}
+
+interface OptionsVerdictProps {
+  readonly gate: Extract<Gate, { readonly kind: "choice" | "pick" }>;
+  readonly guess: Stated["value"] | undefined;
+  readonly measured: Stated["value"];
+}
+
+/** Two columns of marks: what was guessed, and what was measured. */
+function OptionsVerdict({ gate, guess, measured }: OptionsVerdictProps) {
+  const { words } = useLesson();
+  const text = useText();
+  const isIn = (value: Stated["value"] | undefined, id: string): boolean =>
+    Array.isArray(value) ? (value as readonly unknown[]).includes(id) : value === id;
+  return (
+    <table className="lesson-verdict-options">
+      <thead>
+        <tr>
+          <td />
+          <th scope="col">{words.you}</th>
+          <th scope="col">{words.measured}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {gate.options.map(({ id, text: name }) => (
+          <tr key={id} data-wrong={guess !== undefined && isIn(guess, id) !== isIn(measured, id)}>
+            <th scope="row">{text(name)}</th>
+            <td>{isIn(guess, id) ? "✓" : "–"}</td>
+            <td>{isIn(measured, id) ? "✓" : "–"}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

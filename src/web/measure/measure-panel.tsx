@@ -1,0 +1,85 @@
+/**
+ * The panel of experiments, beside the run: many seeds, the seed hunt, and how many workers a world needs. Not modal: the run stays in sight and in
+ * reach, because every result is opened in it.
+ *
+ * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. Other
+ * panels would lie under it, so they take turns.
+ */
+import { type ReactNode, useEffect, useId } from "react";
+import { useStore } from "zustand";
+import { compareStore } from "../state/compare-store.ts";
+import { type ExperimentTab, experimentStore } from "../state/experiment-store.ts";
+import { uiStore } from "../state/hooks.ts";
+import { IconButton } from "../widgets/button.tsx";
+import { Icon } from "../widgets/icon.tsx";
+import { usePanelFocus } from "../widgets/panel-focus.ts";
+import { TabList } from "../widgets/tab-list.tsx";
+import { SeedSearchTab } from "./seed-search-tab.tsx";
+import { SeedsTab } from "./seeds-tab.tsx";
+import { WorkersTab } from "./workers-tab.tsx";
+import "./measure.css";
+
+const TABS: readonly (readonly [ExperimentTab, string])[] = [
+  ["seeds", "× N seeds"],
+  ["hunt", "Seed hunt"],
+  ["workers", "Workers"],
+];
+const BODIES: Readonly<Record<ExperimentTab, () => ReactNode>> = {
+  seeds: SeedsTab,
+  hunt: SeedSearchTab,
+  workers: WorkersTab,
+};
+
+const chooseTab = (tab: ExperimentTab) => experimentStore.setState({ tab });
+const close = () => experimentStore.getState().verbs?.closePanel();
+
+export function MeasurePanel() {
+  const tab = useStore(experimentStore, (state) => state.tab);
+  const problem = useStore(experimentStore, (state) => state.problem);
+  const arrival = useStore(experimentStore, (state) => state.arrival);
+  const workers = useStore(experimentStore, (state) => state.facade?.pool.size ?? null);
+  const panel = usePanelFocus(close);
+  useEffect(takeTurns, []);
+  const id = useId();
+  const Body = BODIES[tab];
+  return (
+    <aside className="measure" ref={panel} tabIndex={-1} aria-labelledby={`${id}-title`}>
+      <header className="measure-header">
+        <h2 id={`${id}-title`}>Measure</h2>
+        <p className="measure-hint">
+          {workers === null
+            ? "Fetching the spare workers…"
+            : `Computed in ${workers === 1 ? "1 spare worker" : `${workers} spare workers`}; the run here is not touched.`}
+        </p>
+        <IconButton label="Close Measure" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
+      </header>
+      <TabList id={id} label="Experiments" tabs={TABS} tab={tab} onChoose={chooseTab} />
+      <div className="measure-body" role="tabpanel" id={`${id}-panel`} aria-labelledby={`${id}-${tab}`}>
+        {problem === null ? null : (
+          <p className="measure-problem" role="alert">
+            {problem}
+          </p>
+        )}
+        <p className="measure-arrival" role="status" data-same={arrival?.isSame}>
+          {arrival?.text}
+        </p>
+        <Body />
+      </div>
+    </aside>
+  );
+}
+
+/** Takes the place of Break and Teach, and gives way to whatever is opened next. A lesson stays: it may have sent for a hunt. */
+function takeTurns(): () => void {
+  uiStore.setState({ breakOpen: false, teachOpen: false });
+  const leaveUi = uiStore.subscribe(({ breakOpen, teachOpen, lesson }, before) => {
+    if (breakOpen || teachOpen || (lesson !== null && before.lesson === null)) close();
+  });
+  const leaveCompare = compareStore.subscribe((state, before) => {
+    if (state.isOpen && !before.isOpen) close();
+  });
+  return () => {
+    leaveUi();
+    leaveCompare();
+  };
+}

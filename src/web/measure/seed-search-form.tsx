@@ -1,0 +1,101 @@
+/** What to hunt for: the invariant, a planted defect to see a hunt succeed, how often faults strike, and through which seeds. */
+import { type FormEvent, useId, useState } from "react";
+import { useStore } from "zustand";
+import { experimentStore } from "../state/experiment-store.ts";
+import { useRun } from "../state/hooks.ts";
+import { parseSeed } from "../state/url-state.ts";
+import { formatCount } from "../widgets/format.ts";
+import { ANY, CheckerSelect, DefectSelect, FaultRateSelect, NONE } from "./seed-search-selects.tsx";
+
+const COUNTS = [100, 1_000, 10_000] as const;
+
+export function SeedSearchForm() {
+  const id = useId();
+  const facade = useStore(experimentStore, (state) => state.facade);
+  const isRunning = useStore(experimentStore, (state) => state.hunt?.status === "running");
+  const { settings, change } = useSettings();
+  const { checker, defect: defectId, strikes, first, count } = settings;
+  const [problem, setProblem] = useState<string | null>(null);
+  const defect = facade?.defects.find((known) => known.id === defectId);
+  const scenario = useScenario(defectId, defect?.scenario);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    const seed = parseSeed(first);
+    if (typeof seed === "string") return setProblem(seed);
+    setProblem(null);
+    if (scenario === null) return;
+    const what = { checker: checker === ANY ? null : checker, defect: defect?.id ?? null, strikes };
+    void experimentStore.getState().verbs?.hunt({ scenario, first: seed, count, ...what });
+  };
+  const plant = (chosen: string) => {
+    const finds = facade?.defects.find((known) => known.id === chosen)?.checker;
+    change({ defect: chosen, checker: finds ?? ANY });
+  };
+  return (
+    <form className="measure-form" onSubmit={submit}>
+      <p className="measure-what">
+        Each seed: 8 s in which faults may strike, then 4 s in which everything must become well again. Every
+        invariant is checked after every event. Scenario: {scenario ?? "none open yet"}.
+      </p>
+      <CheckerSelect value={checker} onChange={(chosen) => change({ checker: chosen })} />
+      <DefectSelect value={defectId} onChange={plant} defects={facade?.defects ?? []} />
+      {defect === undefined ? null : <p className="measure-what">{defect.description}</p>}
+      <FaultRateSelect value={strikes} onChange={(chosen) => change({ strikes: chosen })} />
+      <label htmlFor={`${id}-first`}>Seeds from</label>
+      <input
+        id={`${id}-first`}
+        className="data"
+        inputMode="numeric"
+        autoComplete="off"
+        size={8}
+        value={first}
+        aria-invalid={problem !== null}
+        onChange={(event) => change({ first: event.currentTarget.value })}
+      />
+      <label htmlFor={`${id}-count`}>At most</label>
+      <select
+        id={`${id}-count`}
+        value={count}
+        onChange={(event) => change({ count: Number(event.currentTarget.value) })}
+      >
+        {COUNTS.map((choice) => (
+          <option key={choice} value={choice}>
+            {formatCount(choice)} seeds
+          </option>
+        ))}
+      </select>
+      <button type="submit" className="button button-primary" disabled={facade === null || isRunning}>
+        Hunt
+      </button>
+      {problem === null ? null : (
+        <p className="measure-problem" role="alert">
+          {problem}
+        </p>
+      )}
+    </form>
+  );
+}
+
+/** As somebody has asked for them; the panel is opened anew for every such hunt. */
+function useSettings() {
+  const [settings, setSettings] = useState(() => {
+    const { checker, defect, strikes = "many", first = 1, count } = experimentStore.getState().wanted ?? {};
+    return {
+      checker: checker ?? ANY,
+      defect: defect ?? NONE,
+      strikes,
+      first: String(first),
+      count: count ?? COUNTS[0],
+    };
+  });
+  const change = (part: Partial<typeof settings>): void => setSettings({ ...settings, ...part });
+  return { settings, change };
+}
+
+/** That of the hunt asked for, until another defect is chosen; a defect's own; the open one. */
+function useScenario(defect: string, ofDefect: string | undefined): string | null {
+  const wanted = useStore(experimentStore, (state) => state.wanted);
+  const open = useRun((run) => run.scenario);
+  const isWanted = wanted !== undefined && (wanted.defect ?? NONE) === defect;
+  return isWanted ? wanted.scenario : (ofDefect ?? open);
+}

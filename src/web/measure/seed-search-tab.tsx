@@ -1,0 +1,33 @@
+/** Seed hunt: looks for a seed whose random faults break an invariant, and makes what it finds small. */
+import { useStore } from "zustand";
+import { experimentStore, type SeedSearchRun } from "../state/experiment-store.ts";
+import { formatCount, formatNumber } from "../widgets/format.ts";
+import { FoundRun } from "./found-run.tsx";
+import { ProgressRow } from "./progress-row.tsx";
+import { SeedSearchForm } from "./seed-search-form.tsx";
+
+export function SeedSearchTab() {
+  const hunt = useStore(experimentStore, (state) => state.hunt);
+  return (
+    <>
+      <SeedSearchForm />
+      {hunt === null ? null : <SeedSearchOutcome hunt={hunt} />}
+    </>
+  );
+}
+
+function SeedSearchOutcome({ hunt }: { readonly hunt: SeedSearchRun }) {
+  const { status, request, progress } = hunt;
+  const { seeds, events, others, found } = progress;
+  const verdict = found === null ? "none broken" : `seed ${found.seed} broken`;
+  const elsewhere = others === 0 ? "" : `, another invariant broke in ${formatCount(others)}`;
+  const ending = status === "stopped" ? ", stopped" : "";
+  const text = `${formatCount(seeds)} ${seeds === 1 ? "seed" : "seeds"}, ${formatNumber(events, "events")}, ${verdict}${elsewhere}${ending}`;
+  const share = found === null ? seeds / request.count : 1;
+  return (
+    <>
+      <ProgressRow label="Seed hunt" share={share} text={text} isRunning={status === "running"} />
+      {found === null ? null : <FoundRun found={found} defect={request.defect} />}
+    </>
+  );
+}

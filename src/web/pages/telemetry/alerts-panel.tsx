@@ -1,0 +1,133 @@
+/**
+ * Alerts: who is called now and why, the rules with what they read, and what is over. A threshold is changed in its row; a call
+ * can be silenced for five minutes. Both are interventions like any other: they are in the journal, the link and undo.
+ */
+
+import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../../../host/assigns/alerts.ts";
+import type { Action } from "../../../host/protocol.ts";
+import { Button } from "../../widgets/button.tsx";
+import { formatDuration, formatNumber, formatTime } from "../../widgets/format.ts";
+import { Icon } from "../../widgets/icon.tsx";
+import { IncidentLink } from "../../widgets/incident-link.tsx";
+import { ThresholdField } from "./threshold-field.tsx";
+import "./alerts.css";
+
+const SILENCE_S = 300;
+
+export interface AlertsPanelProps {
+  readonly alerts: AlertsAssigns;
+  readonly select: (target: string | null) => void;
+  readonly act: (action: Action) => void;
+}
+
+export function AlertsPanel({ alerts: { rules, open, lately }, select, act }: AlertsPanelProps) {
+  return (
+    <section className="alerts" aria-label="Alerts">
+      <div className="alerts-now">
+        <h3>Open now</h3>
+        {open.length === 0 ? <p className="alerts-none">Nobody is called.</p> : null}
+        <ul>
+          {open.map((alert) => (
+            <OpenAlert key={alert.id} alert={alert} select={select} act={act} />
+          ))}
+        </ul>
+        {lately.length === 0 ? null : <Lately alerts={lately} />}
+        <p className="alerts-incident">
+          <IncidentLink>Take a call yourself</IncidentLink>
+          <span className="alert-why">Something is wrong, and you have a few looks to find out what.</span>
+        </p>
+      </div>
+      <Rules rules={rules} act={act} />
+    </section>
+  );
+}
+
+interface OpenAlertProps extends Omit<AlertsPanelProps, "alerts"> {
+  readonly alert: AlertRow;
+}
+
+function OpenAlert({ alert, select, act }: OpenAlertProps) {
+  const { rule, target, subject, title, when, unit, raisedUs, value, threshold, isSilent, event } = alert;
+  const about = subject === "all" ? rule : `${rule}, ${subject}`;
+  const silence: Action = { kind: "silence_alert", target, rule, subject, seconds: SILENCE_S };
+  return (
+    <li className="alert-open">
+      <Icon name="alert" size={16} />
+      <p>
+        <strong>{about}</strong> since {formatTime(raisedUs)}
+        <span className="alert-why">
+          {title}: {amountText(value, unit)}, {when} {amountText(threshold, unit)}
+        </span>
+      </p>
+      <span className="alert-acts">
+        {event === null ? null : (
+          <Button onPress={() => select(event)} hint="Show the call and what led to it">
+            Why?<span className="visually-hidden"> {about}</span>
+          </Button>
+        )}
+        <Button onPress={() => act(silence)} disabled={isSilent} hint="No new call for this for five minutes">
+          {isSilent ? "Silenced" : "Silence"}
+          <span className="visually-hidden">: {about}</span>
+        </Button>
+      </span>
+    </li>
+  );
+}
+
+function Lately({ alerts }: { readonly alerts: readonly PastAlertRow[] }) {
+  return (
+    <details className="alerts-lately">
+      <summary>Over lately</summary>
+      <ul>
+        {alerts.map(({ id, rule, subject, raisedUs, resolvedUs }) => (
+          <li key={id}>
+            {subject === "all" ? rule : `${rule}, ${subject}`}: {formatTime(raisedUs)}, for{" "}
+            {formatDuration(resolvedUs - raisedUs)}
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+function Rules({ rules, act }: Pick<AlertsPanelProps, "act"> & { readonly rules: readonly AlertRuleRow[] }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
+    <section className="alert-rules" aria-label="Rules" tabIndex={0}>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Rule</th>
+            <th scope="col">Now</th>
+            <th scope="col">Calls</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rules.map((rule) => (
+            <tr key={`${rule.target} ${rule.rule}`} data-open={rule.open > 0}>
+              <th scope="row">
+                {rule.rule}
+                <span className="alert-why">{watchText(rule)}</span>
+              </th>
+              <td className="alert-value">{amountText(rule.value, rule.unit)}</td>
+              <td>
+                <ThresholdField key={rule.threshold} rule={rule} act={act} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+function watchText({ title, windowS, forS, silentUntilUs }: AlertRuleRow): string {
+  const lasting = forS === 0 ? "" : `, if it lasts ${forS} s`;
+  const until = silentUntilUs === null ? "" : `, silent until ${formatTime(silentUntilUs)}`;
+  return `${title} in ${windowS} s${lasting}${until}`;
+}
+
+/** A time in the unit that suits it; anything else as it is measured. */
+function amountText(value: number | null, unit: string): string {
+  return unit === "ms" && value !== null ? formatDuration(value * 1_000) : formatNumber(value, unit);
+}

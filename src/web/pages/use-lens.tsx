@@ -1,0 +1,76 @@
+/**
+ * The code of a page, fetched when it is first wanted, with what the open scenario's feature adds to it.
+ *
+ * Why not `lazy` and `Suspense`: once they have shown a fallback, they hold back the result for up to 300 ms, which
+ * is most of the time that opening a page takes.
+ */
+import { type ComponentType, useLayoutEffect, useState } from "react";
+import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
+import { featureOf } from "../../catalog/summaries.ts";
+import type { ExtensionProps, LensProps, PageLoaders } from "../lens.ts";
+import { useRun } from "../state/hooks.ts";
+import type { LensId } from "./index.ts";
+
+export type AnyLens = ComponentType<LensProps<LensId>>;
+
+const GENERIC_PAGES: PageLoaders = {
+  stage: () => import("./stage/stage-lens.tsx"),
+  supervision: () => import("./supervision/supervision-lens.tsx"),
+  processes: () => import("./processes/processes-lens.tsx"),
+  variables: () => import("./variables/variables-lens.tsx"),
+  telemetry: () => import("./telemetry/telemetry-lens.tsx"),
+  events: () => import("./events/events-lens.tsx"),
+  density: () => import("./density/density-lens.tsx"),
+  spacetime: () => import("./spacetime/spacetime-lens.tsx"),
+};
+
+const LOADERS: PageLoaders = Object.assign(
+  {},
+  GENERIC_PAGES,
+  ...Object.values(FEATURE_PAGES).map(({ pages }) => pages),
+);
+
+const fetched = new Map<string, AnyLens>();
+
+/** The feature that extends this page in this scenario, or the empty string. */
+function extenderOf(id: LensId, scenario: string): string {
+  const feature = featureOf(scenario) ?? "";
+  return FEATURE_PAGES[feature]?.extensions?.[id] === undefined ? "" : feature;
+}
+
+async function fetchLens(id: LensId, extender: string): Promise<void> {
+  const [page, extension] = await Promise.all([
+    LOADERS[id]?.(),
+    FEATURE_PAGES[extender]?.extensions?.[id]?.(),
+  ]);
+  const key = `${id} ${extender}`;
+  if (fetched.has(key)) return;
+  const Base = page?.Lens as AnyLens;
+  const Extension = extension?.Extension as ComponentType<ExtensionProps<LensId>> | undefined;
+  fetched.set(key, Extension === undefined ? Base : (props) => <Extension {...props} Base={Base} />);
+}
+
+/** Fetches a page before it is opened; a failure is left to the opening itself, which can report it. */
+export function prefetchLens(id: LensId): void {
+  fetchLens(id, "").catch(() => undefined);
+}
+
+/** Undefined while it is loading. Throws when it cannot be loaded; the error boundary around it offers a retry. */
+export function useLens(id: LensId): AnyLens | undefined {
+  const extender = extenderOf(id, useRun((run) => run.scenario) ?? "");
+  const key = `${id} ${extender}`;
+  const [state, setState] = useState<{ readonly key: string; readonly error?: unknown } | null>(null);
+  useLayoutEffect(() => {
+    if (fetched.has(key)) return undefined;
+    let isWanted = true;
+    fetchLens(id, extender).then(
+      () => isWanted && setState({ key }),
+      (error: unknown) => isWanted && setState({ key, error }),
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [id, extender, key]);
+  if (state?.key === key && "error" in state) throw state.error;
+  return fetched.get(key);
+}

@@ -1,0 +1,118 @@
+/**
+ * One proposal as a row of stages: proposed, voted, committed, applied. Each stage says in words how far it is; what
+ * never happened stays visible as not reached.
+ */
+import { Fragment, type ReactNode } from "react";
+import type { ProposalRow } from "../../../host/assigns/views.ts";
+import { formatDuration, formatTime } from "../../widgets/format.ts";
+import { AgentStages } from "./agent-stages.tsx";
+import { HealthWindow } from "./health-window.tsx";
+import {
+  appliedCount,
+  proposalStages,
+  type StageProgress,
+  scoreText,
+  skewSentence,
+  stageWords,
+  statusSentence,
+  votesSentence,
+} from "./proposal-words.ts";
+import { Stage } from "./stage.tsx";
+import { valueText } from "./variable-values.ts";
+import { VoteBar } from "./vote-bar.tsx";
+
+export interface ProposalItemProps {
+  readonly proposal: ProposalRow;
+  readonly selected: boolean;
+  readonly onSelect: () => void;
+}
+
+export function ProposalItem({ proposal, selected, onSelect }: ProposalItemProps) {
+  const stages = proposalStages(proposal.status);
+  const { applied, agents } = appliedCount(proposal);
+  return (
+    <li className={`proposal proposal-${proposal.status}`}>
+      <div className="proposal-head">
+        <button type="button" className="proposal-title" aria-pressed={selected} onClick={onSelect}>
+          {proposal.changes.map((change, at) => (
+            <Fragment key={change.variable}>
+              {at === 0 ? "" : ", "}
+              {change.variable} <span className="data">{valueText(change.from)}</span>
+              <span aria-hidden="true"> → </span>
+              <span className="visually-hidden"> to </span>
+              <span className="data">{valueText(change.to)}</span>
+            </Fragment>
+          ))}
+        </button>
+        <span className="proposal-status">{statusSentence(proposal)}</span>
+      </div>
+      <ol className="proposal-stages">
+        <Stage title="Proposed" progress="done">
+          <span className="number">{formatTime(proposal.openedAtUs)}</span>
+          <span>{`by ${proposal.proposer}`}</span>
+          <span>{`on ${proposal.changes.map((change) => `v${change.baseVersion}`).join(", ")}`}</span>
+        </Stage>
+        <Stage title="Voted" progress={stages.voted}>
+          <VoteBar proposal={proposal} />
+          <span>{votesSentence(proposal)}</span>
+        </Stage>
+        <Stage title="Committed" progress={stages.committed}>
+          {committedText(proposal, stages.committed)}
+        </Stage>
+        <Stage title="Applied" progress={stages.applied}>
+          {stages.applied === "pending" ? (
+            "not reached"
+          ) : (
+            <>
+              <span>{`by ${applied} of ${agents} agents`}</span>
+              {proposal.skewUs === null ? null : <span>{skewSentence(proposal.skewUs)}</span>}
+            </>
+          )}
+        </Stage>
+      </ol>
+      <AgentStages proposal={proposal} />
+      <AgentDetails proposal={proposal} />
+      {/* Last, because it comes late and must not move what is being read. */}
+      {proposal.watch === null ? null : <HealthWindow watch={proposal.watch} />}
+    </li>
+  );
+}
+
+function committedText(proposal: ProposalRow, progress: StageProgress): ReactNode {
+  if (proposal.decidedAtUs === null || progress === "pending") return "not reached";
+  return (
+    <>
+      <span className="number">{formatTime(proposal.decidedAtUs)}</span>
+      <span>{`${formatDuration(proposal.decidedAtUs - proposal.openedAtUs)} after the proposal`}</span>
+    </>
+  );
+}
+
+/** The same as the hexagons, as a table: every agent, its stage and its measurement. */
+function AgentDetails({ proposal }: { readonly proposal: ProposalRow }) {
+  const agents = Object.entries(proposal.stages);
+  if (agents.length === 0) return null;
+  return (
+    <details className="agent-details">
+      <summary>Votes and measurements</summary>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Agent</th>
+            <th scope="col">Stage</th>
+            <th scope="col">Measured</th>
+          </tr>
+        </thead>
+        <tbody>
+          {agents.map(([agent, { stage, score }]) => (
+            <tr key={agent}>
+              <th scope="row">{agent}</th>
+              <td>{stageWords(stage)}</td>
+              <td className="number">{scoreText(score)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </details>
+  );
+}

@@ -1,0 +1,115 @@
+/**
+ * The form that proposes a new value for one variable, and others to change with it, in place below its row. It says what
+ * is allowed before and what is wrong after; nothing leaves it that the bounds forbid.
+ */
+import { type FormEvent, type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
+import type { VariableRow } from "../../../host/assigns/views.ts";
+import { Button } from "../../widgets/button.tsx";
+import { choicesOf, parseOthers, parseProposal, type VariableValue, valueText } from "./variable-values.ts";
+
+const NOBODY: readonly VariableRow[] = [];
+
+export interface ProposeFormProps {
+  readonly variable: VariableRow;
+  /** Variables that may be changed in the same proposal. */
+  readonly others?: readonly VariableRow[];
+  /** `also`: the others that change with it, as settings of the action. */
+  readonly onPropose: (value: VariableValue, also: readonly string[]) => void;
+  readonly onClose: () => void;
+}
+
+export function ProposeForm({ variable, others = NOBODY, onPropose, onClose }: ProposeFormProps) {
+  const id = useId();
+  const field = useRef<HTMLInputElement & HTMLSelectElement>(null);
+  const choices = choicesOf(variable);
+  const [text, setText] = useState(() => choices?.find((choice) => choice !== String(variable.value)) ?? "");
+  const [tried, setTried] = useState(false);
+  const [more, setMore] = useState<Readonly<Record<string, string>>>({});
+  const parsed = parseProposal(variable, text);
+  const together = parseOthers(others, more);
+  const problem = !parsed.ok ? parsed.message : together.ok ? null : together.message;
+  const error = tried ? problem : null;
+  useEffect(() => field.current?.focus(), []);
+  const submit = (event?: FormEvent) => {
+    event?.preventDefault();
+    setTried(true);
+    if (parsed.ok && together.ok) onPropose(parsed.value, together.also);
+    else if (!parsed.ok) field.current?.focus();
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    event.stopPropagation();
+    if (event.key === "Escape") onClose();
+  };
+  const shared = {
+    ref: field,
+    id,
+    value: text,
+    "aria-invalid": error !== null,
+    "aria-describedby": `${id}-hint ${id}-error`,
+    onKeyDown,
+    onChange: (event: { readonly currentTarget: { readonly value: string } }) =>
+      setText(event.currentTarget.value),
+  };
+  return (
+    <form
+      className="propose-form"
+      onSubmit={submit}
+      noValidate={true}
+      aria-label={`Propose a value for ${variable.name}`}
+    >
+      <label htmlFor={id}>New value</label>
+      {choices === null ? (
+        <input {...shared} className="data" type="text" inputMode="decimal" autoComplete="off" />
+      ) : (
+        <select {...shared}>
+          {choices.map((choice) => (
+            <option key={choice}>{choice}</option>
+          ))}
+        </select>
+      )}
+      {others.length === 0 ? null : (
+        <OtherVariables others={others} texts={more} onChange={setMore} onKeyDown={onKeyDown} />
+      )}
+      <Button variant="primary" onPress={submit}>
+        Propose
+      </Button>
+      <Button onPress={onClose}>Cancel</Button>
+      <p className="propose-hint" id={`${id}-hint`}>
+        {`Allowed: ${variable.bounds}. Now ${valueText(variable.value)}. The agents vote on it.`}
+      </p>
+      <p className="propose-error" id={`${id}-error`} role="alert">
+        {error}
+      </p>
+    </form>
+  );
+}
+
+interface OthersProps {
+  readonly others: readonly VariableRow[];
+  readonly texts: Readonly<Record<string, string>>;
+  readonly onChange: (texts: Readonly<Record<string, string>>) => void;
+  readonly onKeyDown: (event: KeyboardEvent) => void;
+}
+
+/** A field for each variable that may change with the first; an empty one leaves it as it is. */
+function OtherVariables({ others, texts, onChange, onKeyDown }: OthersProps) {
+  return (
+    <fieldset className="propose-others">
+      <legend>Together with</legend>
+      {others.map(({ name, value }) => (
+        <label key={name}>
+          {name}
+          <input
+            className="data"
+            type="text"
+            autoComplete="off"
+            placeholder={`${valueText(value)}, unchanged`}
+            value={texts[name] ?? ""}
+            onKeyDown={onKeyDown}
+            onChange={(event) => onChange({ ...texts, [name]: event.currentTarget.value })}
+          />
+        </label>
+      ))}
+    </fieldset>
+  );
+}

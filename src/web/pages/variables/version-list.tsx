@@ -1,0 +1,89 @@
+/**
+ * The versions of one variable, newest first: when each came, who wanted it, and what brought an earlier value back.
+ * Beside it an operator's two orders: take the newest change back, and allow no new proposals.
+ */
+import { useId } from "react";
+import type { VariableRow, VariablesAssigns, VersionRow } from "../../../host/assigns/views.ts";
+import type { LensProps } from "../../lens.ts";
+import { Button } from "../../widgets/button.tsx";
+import { formatTime } from "../../widgets/format.ts";
+import { useGlide } from "../../widgets/use-glide.ts";
+import { skewSentence } from "./proposal-words.ts";
+import { valueText } from "./variable-values.ts";
+import "./rollout.css";
+
+/** As many as fit beside the charts; the inspector has them all. */
+const SHOWN = 6;
+
+export interface VersionListProps extends Pick<LensProps<"variables">, "select" | "act"> {
+  readonly assigns: VariablesAssigns;
+  readonly variable: VariableRow;
+}
+
+export function VersionList({ assigns, variable, select, act }: VersionListProps) {
+  const id = useId();
+  const list = useGlide<HTMLOListElement>();
+  const { name, isFrozen, rollbackTo } = variable;
+  const versions = assigns.history.filter((version) => version.variable === name).reverse();
+  return (
+    <section className="versions" aria-labelledby={id}>
+      <header className="versions-head">
+        <h3 id={id}>{`Versions of ${name}`}</h3>
+        {rollbackTo === null ? null : (
+          <Button
+            onPress={() => act({ kind: "rollback", target: name })}
+          >{`Roll back to v${rollbackTo}`}</Button>
+        )}
+        <Button onPress={() => act({ kind: isFrozen ? "release" : "freeze", target: name })}>
+          {isFrozen ? "Release" : "Freeze"}
+          <span className="visually-hidden">{` ${name}`}</span>
+        </Button>
+      </header>
+      {isFrozen ? (
+        <p className="versions-frozen">Frozen: new proposals are refused until it is released.</p>
+      ) : null}
+      <ol className="version-list" ref={list}>
+        {versions.slice(0, SHOWN).map((version) => (
+          <li key={version.version} data-rollback={version.rollback?.reason}>
+            <span className="version-name">{`v${version.version}`}</span>
+            <span className="version-value data">{valueText(version.value)}</span>
+            <span className="number">{formatTime(version.atUs)}</span>
+            <span className="version-why">
+              <Why version={version} assigns={assigns} select={select} />
+            </span>
+          </li>
+        ))}
+      </ol>
+      {versions.length > SHOWN ? (
+        <p className="versions-older">{`${versions.length - SHOWN} older ones are in the inspector`}</p>
+      ) : null}
+    </section>
+  );
+}
+
+interface WhyProps extends Pick<VersionListProps, "assigns" | "select"> {
+  readonly version: VersionRow;
+}
+
+function Why({ version, assigns, select }: WhyProps) {
+  const { proposal: id, rollback, skewUs } = version;
+  const proposal = assigns.proposals.find((one) => one.id === id);
+  const text = whyText(version, proposal?.proposer);
+  const skew = skewUs === null || id === null ? "" : `; ${skewSentence(skewUs)}`;
+  if (id === null || proposal === undefined) return `${text}${skew}`;
+  return (
+    <>
+      <button type="button" className="version-link" onClick={() => select(id)}>
+        {text}
+      </button>
+      {rollback === null ? skew : ""}
+    </>
+  );
+}
+
+function whyText({ rollback, proposal, version }: VersionRow, proposer: string | undefined): string {
+  if (proposal === null) return "start value";
+  if (rollback === null) return proposer === undefined ? "agreed" : `agreed, proposed by ${proposer}`;
+  const who = rollback.reason === "guard" ? "the guard" : "an operator";
+  return `${who} took v${version - 1} back: value of v${rollback.to}`;
+}

@@ -1,0 +1,61 @@
+/** Commands whose names are fetched with the first opening of the palette: faults, lessons and words. */
+import { useEffect, useMemo, useState } from "react";
+import type { FaultFacade } from "../../host/fault-facade.ts";
+import type { LessonFacade } from "../../host/lesson-facade.ts";
+import { loadFaults } from "../../host/load-faults.ts";
+import { loadLessons } from "../../host/load-lessons.ts";
+import { useGlossary } from "../glossary/use-glossary.ts";
+import { type Command, wordCommands } from "./command.ts";
+
+export function useFetchedCommands(): readonly Command[] {
+  const faults = useFetched(loadFaults);
+  const lessons = useFetched(loadLessons);
+  const glossary = useGlossary();
+  return useMemo(
+    () => [
+      ...(faults?.faults ?? []).map(faultCommand),
+      ...(lessons?.lessons ?? []).map(lessonCommand),
+      ...wordCommands(glossary?.terms ?? []),
+    ],
+    [faults, lessons, glossary],
+  );
+}
+
+/** Opens Break at the fault, where it is told what to strike. */
+function faultCommand({ id, title }: FaultFacade["faults"][number]): Command {
+  return {
+    id: `fault ${id}`,
+    group: "Break",
+    text: title,
+    run: ({ uiStore }) =>
+      uiStore.setState({ breakOpen: true, lesson: null, teachOpen: false, wantedFault: id }),
+  };
+}
+
+function lessonCommand({ id, title }: LessonFacade["lessons"][number]): Command {
+  return {
+    id: `lesson ${id}`,
+    group: "Lesson",
+    text: title.en,
+    run: ({ uiStore }) =>
+      uiStore.setState({ lesson: { id, step: null, guesses: {} }, breakOpen: false, teachOpen: false }),
+  };
+}
+
+/** Null until it is there; without a network the palette does without. `load` must be the same function each time. */
+function useFetched<T>(load: () => Promise<T>): T | null {
+  const [fetched, setFetched] = useState<T | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    load().then(
+      (value) => {
+        if (isWanted) setFetched(value);
+      },
+      () => undefined,
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [load]);
+  return fetched;
+}

@@ -1,0 +1,26 @@
+/** What the open lens shows, as an image for paper: always on white. Null where no picture can be taken. */
+
+import type { RunAssigns } from "../../host/assigns/views.ts";
+import { takePicture } from "../shell/lens-picture.ts";
+import { pictureAddress, pictureFile } from "../state/picture-file.ts";
+
+export interface PrintedPicture {
+  readonly address: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+export async function runPicture(run: RunAssigns): Promise<PrintedPicture | null> {
+  const part = document.querySelector<HTMLElement>(".lens-room");
+  if (part === null || part.querySelector(":scope > .lens-waiting") !== null) return null;
+  const picture = takePicture(part, "light", run.scenarioTitle);
+  const { width, height } = picture;
+  const image = new Image(width, height);
+  image.src = pictureAddress(pictureFile(picture));
+  try {
+    await image.decode();
+    return { address: image.src, width, height };
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,113 @@
+/** The sheet: what ran, what it looked like, what was done in it, what came of it, and the way back. */
+import type { ReactNode } from "react";
+import type { RunAssigns } from "../../host/assigns/views.ts";
+import { FRONT_SENTENCE } from "../shell/headline.tsx";
+import type { Address } from "../state/url-state.ts";
+import { writeSeconds } from "../state/virtual-time.ts";
+import { QrCode } from "../teach/qr-code.tsx";
+import type { KeyFigure } from "./key-figures.ts";
+import type { PrintedPicture } from "./run-picture.ts";
+import "./print.css";
+
+/** More lines than this do not fit on one page. */
+const LINES_MAX = 8;
+
+interface Props {
+  readonly run: RunAssigns;
+  readonly address: Address;
+  readonly figures: readonly KeyFigure[];
+  readonly picture: PrintedPicture | null;
+  readonly link: string;
+}
+
+export function SummarySheet({ run, address, figures, picture, link }: Props) {
+  const lights = Object.values(run.invariants);
+  const broken = lights.flatMap(({ violation }) => violation?.text ?? []);
+  const told = run.narration.filter(({ importance }) => importance >= 2).slice(-LINES_MAX);
+  return (
+    <article className="print-sheet" lang="en">
+      <header>
+        <p>MABEAM Live · a simulated cluster</p>
+        <h1>{run.scenarioTitle}</h1>
+        <p>{run.headline ?? FRONT_SENTENCE}</p>
+      </header>
+      {picture === null ? null : <img src={picture.address} alt="What the open lens shows" />}
+      <div className="print-columns">
+        <div>
+          <Facts run={run} address={address} />
+          <h2>What was done in it</h2>
+          <Lines
+            otherwise="Nothing: the run took its own course."
+            lines={run.inputs.filter(({ atUs }) => atUs <= run.nowUs)}
+          />
+          <h2>What came of it</h2>
+          {run.outcome === null || run.outcome.pending ? null : <p>{run.outcome.text}</p>}
+          <Lines otherwise="Nothing to tell yet." lines={told} />
+        </div>
+        <div>
+          <h2>Key figures</h2>
+          <dl className="print-figures">
+            {figures.map(({ name, value }) => (
+              <Fact key={name} name={name}>
+                {value}
+              </Fact>
+            ))}
+            <Fact name="invariants that held">{`${lights.length - broken.length} of ${lights.length}`}</Fact>
+          </dl>
+          {broken.slice(0, 2).map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+        </div>
+      </div>
+      <footer>
+        <QrCode text={link} label="The link to this moment" />
+        <div>
+          <h2>Open this very moment</h2>
+          <p className="print-link">{link}</p>
+        </div>
+      </footer>
+    </article>
+  );
+}
+
+function Facts({ run, address }: Pick<Props, "run" | "address">) {
+  const parameters = Object.entries(address.parameters ?? {}).map(([name, value]) => `${name} = ${value}`);
+  return (
+    <dl className="print-facts">
+      <Fact name="Seed">{run.seed}</Fact>
+      <Fact name="Moment">{`t ${writeSeconds(run.nowUs)} s`}</Fact>
+      <Fact name="State">{`hash ${run.hash} at t ${writeSeconds(run.hashAtUs)} s`}</Fact>
+      <Fact name="Parameters">{parameters.join(", ") || "all as the scenario has them"}</Fact>
+      {run.defects.length === 0 ? null : <Fact name="Planted defects">{run.defects.join(", ")}</Fact>}
+    </dl>
+  );
+}
+
+function Fact({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
+    </div>
+  );
+}
+
+interface LinesProps {
+  readonly lines: readonly { readonly id: string; readonly atUs: number; readonly text: string }[];
+  readonly otherwise: string;
+}
+
+function Lines({ lines, otherwise }: LinesProps) {
+  if (lines.length === 0) return <p>{otherwise}</p>;
+  const more = lines.length - LINES_MAX;
+  return (
+    <ul>
+      {lines.slice(0, LINES_MAX).map(({ id, atUs, text }) => (
+        <li key={id}>
+          <span className="number">{`${(atUs / 1e6).toFixed(3)} s`}</span> {text}
+        </li>
+      ))}
+      {more > 0 ? <li>{`and ${more} more, all in the link`}</li> : null}
+    </ul>
+  );
+}

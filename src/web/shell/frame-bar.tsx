@@ -1,0 +1,94 @@
+/**
+ * What stands below the lens instead of the transport: in a page of somebody else play, time and a way to the whole
+ * page; before a class a ring around the pointer, so that the last row sees what is pointed at, and the keys of a
+ * presenter's remote.
+ */
+import { lazy, Suspense, useEffect, useRef } from "react";
+import { NOTHING_CARRIED } from "../state/carried.ts";
+import { type Display, WHOLE_PAGE } from "../state/display.ts";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { Button, IconButton } from "../widgets/button.tsx";
+import { Icon } from "../widgets/icon.tsx";
+import { useSession } from "./session-context.tsx";
+import { PlayControls, VirtualTime } from "./transport-bar.tsx";
+
+const TalkBar = lazy(async () => ({ default: (await import("../teach/talk-bar.tsx")).TalkBar }));
+const SlideStory = lazy(async () => ({ default: (await import("./slide-story.tsx")).SlideStory }));
+
+export function FrameBar({ frame }: { readonly frame: Exclude<Display["frame"], "page"> }) {
+  return frame === "embed" ? <EmbedBar /> : <Presenter />;
+}
+
+function EmbedBar() {
+  const session = useSession();
+  const title = useRun((run) => run.scenarioTitle) ?? "";
+  const display = useUi((state) => state.display);
+  const openFull = () => {
+    uiStore.setState({ display: WHOLE_PAGE });
+    const hash = session.linkHash();
+    uiStore.setState({ display });
+    window.open(`${location.pathname}${location.search}${hash}`, "_blank", "noopener");
+  };
+  return (
+    <section className="embed-bar" aria-label="Transport">
+      <PlayControls />
+      <VirtualTime />
+      <h1 className="embed-title">{title}</h1>
+      <Button onPress={openFull} hint="The whole page, at this very moment, in a tab of its own">
+        Open full
+      </Button>
+    </section>
+  );
+}
+
+/** A talk that came with a link is not lost: the way back to it stays until it is dismissed. */
+function leave(): void {
+  const { display, carried } = uiStore.getState();
+  uiStore.setState({ display: WHOLE_PAGE, carried: NOTHING_CARRIED });
+  if (carried.deck === undefined) return;
+  const press = () => uiStore.setState({ display, carried });
+  addNotice(uiStore, "info", "You have left the talk.", { label: "Back to the talk", press });
+}
+
+/** A remote sends page up and page down: the important moment before, and the next. */
+function Presenter() {
+  const session = useSession();
+  const ring = useRef<HTMLDivElement>(null);
+  const deck = useUi((state) => state.carried.deck);
+  const title = useRun((run) => run.scenarioTitle) ?? "";
+  useEffect(() => {
+    const follow = ({ clientX, clientY }: PointerEvent) => {
+      if (ring.current === null) return;
+      ring.current.style.visibility = "visible";
+      ring.current.style.transform = `translate(${clientX}px, ${clientY}px)`;
+    };
+    const turn = (event: KeyboardEvent) => {
+      const direction = event.key === "PageDown" ? 1 : event.key === "PageUp" ? -1 : undefined;
+      if (direction === undefined) return;
+      event.preventDefault();
+      void session.transport({ kind: "seek_mark", direction, importance: 2 });
+    };
+    window.addEventListener("pointermove", follow);
+    window.addEventListener("keydown", turn);
+    return () => {
+      window.removeEventListener("pointermove", follow);
+      window.removeEventListener("keydown", turn);
+    };
+  }, [session]);
+  return (
+    <>
+      <div ref={ring} className="pointer-ring" aria-hidden="true" />
+      <header className="present-leave">
+        {deck === undefined ? <h1 className="visually-hidden">{title}</h1> : null}
+        <IconButton label="Leave: show the whole page" icon={<Icon name="close" />} onPress={leave} />
+      </header>
+      {deck === undefined ? null : (
+        <Suspense fallback={null}>
+          <TalkBar deck={deck} />
+          <SlideStory deck={deck} />
+        </Suspense>
+      )}
+    </>
+  );
+}

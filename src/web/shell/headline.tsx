@@ -1,0 +1,94 @@
+/**
+ * One place above the lens, always of the same height: first what this scenario is and what to try, after the first
+ * intervention what came of it, in one sentence with the measured time. What does not fit opens over the lens.
+ */
+import { lazy, type RefObject, Suspense, useLayoutEffect, useRef, useState } from "react";
+import { languageOf } from "../../analysis/narration/language.ts";
+import type { Outcome } from "../../host/assigns/views.ts";
+import { useRun, useUi } from "../state/hooks.ts";
+import { formatTime, unbroken } from "../widgets/format.ts";
+import { Icon } from "../widgets/icon.tsx";
+import "./headline.css";
+
+/** As in the still first frame of index.html, so that nothing changes under the reader when the run takes over. */
+export const FRONT_SENTENCE = "A fault-tolerant cluster of learning agents is running in this tab. Break it.";
+
+/** What fits on one line of a usual window. */
+const LINE_CHARS = 80;
+
+const Offers = lazy(async () => ({ default: (await import("./offers.tsx")).Offers }));
+
+export function Headline() {
+  const outcome = useRun((run) => run.outcome);
+  const headline = useRun((run) => run.headline) ?? FRONT_SENTENCE;
+  const language = languageOf(useUi((state) => state.level));
+  const text = outcome?.text ?? headline;
+  const [opened, setOpened] = useState("");
+  const isWhole = opened === text;
+  const section = useRef<HTMLElement>(null);
+  const isClipped = useIsClipped(section, text);
+  return (
+    <section
+      ref={section}
+      className="headline"
+      data-whole={isWhole}
+      aria-label="What this is, and what your last intervention did"
+      lang={language}
+    >
+      {outcome === null ? (
+        <p className="headline-sentence" data-long={headline.length > LINE_CHARS}>
+          {headline}
+        </p>
+      ) : (
+        <>
+          <OutcomeSentence outcome={outcome} />
+          {outcome.pending ? null : (
+            <Suspense fallback={null}>
+              <Offers outcome={outcome} />
+            </Suspense>
+          )}
+        </>
+      )}
+      {isClipped || isWhole ? (
+        <button
+          type="button"
+          className="headline-more icon-button"
+          aria-label="The whole sentence"
+          aria-expanded={isWhole}
+          onClick={() => setOpened(isWhole ? "" : text)}
+        >
+          <Icon name={isWhole ? "chevronUp" : "chevronDown"} />
+        </button>
+      ) : null}
+    </section>
+  );
+}
+
+/** Whether the sentence has more lines than the headline shows. */
+function useIsClipped(section: RefObject<HTMLElement | null>, text: string): boolean {
+  const [isClipped, setIsClipped] = useState(false);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new text is measured again, maybe in a new element.
+  useLayoutEffect(() => {
+    const sentence = section.current?.querySelector(".headline-sentence, .headline-outcome > span");
+    if (!sentence) return;
+    // Glyphs may overhang a tight line by a pixel or two; a hidden line is far more.
+    const observer = new ResizeObserver(() =>
+      setIsClipped(sentence.scrollHeight > sentence.clientHeight + 4),
+    );
+    observer.observe(sentence);
+    return () => observer.disconnect();
+  }, [section, text]);
+  return isClipped;
+}
+
+function OutcomeSentence({ outcome }: { readonly outcome: Outcome }) {
+  return (
+    <p className="headline-outcome" data-pending={outcome.pending} role="status">
+      <Icon name={outcome.pending ? "clock" : "check"} size={18} />
+      <span>
+        <span className="headline-time data">{formatTime(outcome.eventAtUs ?? outcome.atUs)}</span>{" "}
+        {unbroken(outcome.text)}
+      </span>
+    </p>
+  );
+}

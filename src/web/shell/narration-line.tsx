@@ -1,0 +1,122 @@
+/**
+ * The run tells its story: the latest sentence that matters, and the list of all before it.
+ *
+ * Invariant: the sentence is a polite live region while the run goes at a speed at which one can listen; above that
+ * it is silent, and the list remains to be read.
+ */
+import { lazy, Suspense } from "react";
+import type { Language } from "../../analysis/lessons/lesson.ts";
+import { languageOf } from "../../analysis/narration/language.ts";
+import type { NarrationLine as Line } from "../../host/assigns/views.ts";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import { setLens } from "../state/ui-store.ts";
+import { formatTime, unbroken } from "../widgets/format.ts";
+import { Icon } from "../widgets/icon.tsx";
+import { LevelSwitch } from "../widgets/level-switch.tsx";
+import { PHONE, useMedia } from "../widgets/use-media.ts";
+import { PastNote } from "./past-note.tsx";
+import "./narration-line.css";
+
+/** A run without a story is not one in which nothing happens: its figures tell it. */
+const NO_STORY = "No news so far. Starts, failures and decisions are told here.";
+
+const IMPORTANCE_MIN = 2;
+/** Virtual seconds per second up to which sentences come slowly enough to be spoken. */
+const SPOKEN_SPEED_MAX = 2;
+
+export function NarrationLine() {
+  const lines = useRun((run) => run.narration) ?? [];
+  const isSpoken = useRun((run) => run.speed <= SPOKEN_SPEED_MAX || !run.playing) ?? true;
+  const isOpen = useUi((state) => state.narrationOpen);
+  const isPhone = useMedia(PHONE);
+  const level = useUi((state) => state.level);
+  const latest = latestSentence(lines);
+  return (
+    <section className="narration" aria-label="Narration">
+      {isOpen ? <NarrationHistory lines={lines} /> : null}
+      <p className="narration-sentence" aria-live={isSpoken ? "polite" : "off"}>
+        {latest === undefined ? (
+          <span className="narration-none">{NO_STORY}</span>
+        ) : (
+          <>
+            <span className="narration-time data">{formatTime(latest.atUs)}</span>{" "}
+            <span lang={languageOf(level)}>
+              <Told text={latest.text} language={languageOf(level)} />
+            </span>
+          </>
+        )}
+      </p>
+      {isPhone ? null : <PastNote />}
+      {isPhone ? null : <LevelSwitch />}
+      <button
+        type="button"
+        className="narration-toggle"
+        aria-expanded={isOpen}
+        onClick={() => uiStore.setState({ narrationOpen: !isOpen })}
+      >
+        <span className="narration-toggle-text">History</span>
+        <Icon name={isOpen ? "chevronDown" : "chevronUp"} size={14} />
+      </button>
+    </section>
+  );
+}
+
+const Terms = lazy(async () => ({ default: (await import("../glossary/terms.tsx")).Terms }));
+
+/** A sentence, whose words can be asked about once the glossary is there. */
+function Told({ text, language }: { readonly text: string; readonly language: Language }) {
+  const whole = unbroken(text);
+  return (
+    <Suspense fallback={whole}>
+      <Terms text={whole} language={language} />
+    </Suspense>
+  );
+}
+
+/** The newest line of importance 2 or more; undefined when there is none. */
+export function latestSentence(lines: readonly Line[]): Line | undefined {
+  return lines.findLast((line) => line.importance >= IMPORTANCE_MIN);
+}
+
+function NarrationHistory({ lines }: { readonly lines: readonly Line[] }) {
+  const isPhone = useMedia(PHONE);
+  const language = languageOf(useUi((state) => state.level));
+  return (
+    <ol className="narration-history" aria-label="Narration so far, newest first">
+      {isPhone ? (
+        <li>
+          <LevelSwitch />
+        </li>
+      ) : null}
+      {lines.toReversed().map((line) => (
+        <li key={line.id} data-importance={line.importance}>
+          <span className="narration-time data">{formatTime(line.atUs)}</span>
+          <span lang={language}>
+            <Told text={line.text} language={language} />
+          </span>
+          {line.event === null ? null : <EventLink event={line.event} />}
+        </li>
+      ))}
+      {lines.length === 0 ? <li>{NO_STORY}</li> : null}
+    </ol>
+  );
+}
+
+/** Selects the event behind a sentence and shows it in the events lens. */
+export function EventLink({
+  event,
+  text = "show event",
+}: {
+  readonly event: string;
+  readonly text?: string;
+}) {
+  const show = () => {
+    uiStore.setState({ selection: event, narrationOpen: false });
+    setLens(uiStore, "events");
+  };
+  return (
+    <button type="button" className="event-link" aria-label={`${text} ${event}`} onClick={show}>
+      {text}
+    </button>
+  );
+}

@@ -1,0 +1,75 @@
+/**
+ * What one can do with what has just happened, in place: once more in slow motion, as a diagram, as if it had not been, or with a
+ * lesson about it. In the language in which it was told.
+ *
+ * Invariant: each offer changes one thing only: the speed, the lens, or the intervention.
+ */
+import type { Language } from "../../analysis/lessons/lesson.ts";
+import { languageOf } from "../../analysis/narration/language.ts";
+import type { Outcome } from "../../host/assigns/views.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
+import { toggleLessons } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import { useSession } from "./session-context.tsx";
+import "./offers.css";
+
+const SLOW_MOTION = 0.1;
+
+/** Label and hint of each offer. */
+const en = {
+  title: "What next?",
+  slow: ["Slow motion", "The same moment again, ten times slower"],
+  diagram: ["As a diagram", "Who could know of it, and when (8)"],
+  undo: ["Undo", "As if you had not done it (Ctrl/⌘ Z)"],
+  lessons: ["Understand it", "Lessons about what has just happened (L)"],
+} as const;
+
+type Words = { readonly [K in keyof typeof en]: K extends "title" ? string : readonly [string, string] };
+
+const WORDS: Readonly<Record<Language, Words>> = {
+  en,
+  de: {
+    title: "Was jetzt?",
+    slow: ["Zeitlupe", "Derselbe Augenblick noch einmal, zehnmal langsamer"],
+    diagram: ["Als Diagramm", "Wer davon wissen konnte, und wann (8)"],
+    undo: ["Rückgängig", "Als hättest du es nicht getan (Strg/⌘ Z)"],
+    lessons: ["Versteh es", "Lektionen zu dem, was gerade geschehen ist (L)"],
+  },
+};
+
+/** Virtual time before the intervention that is seen again: enough to see it coming. */
+const RUN_UP_US = 20_000;
+
+export function Offers({ outcome }: { readonly outcome: Outcome }) {
+  const session = useSession();
+  const lens = useUi((state) => state.lens);
+  const isInLesson = useUi((state) => state.lesson !== null);
+  const language = languageOf(useUi((state) => state.level));
+  // What happens in a lesson is part of it; it says itself what to do next.
+  if (isInLesson) return null;
+  const words = WORDS[language];
+  const offer = ([label, hint]: readonly [string, string], press: () => void) => (
+    <Button onPress={press} hint={hint}>
+      {label}
+    </Button>
+  );
+  return (
+    <section className="offers" aria-label={words.title} lang={language}>
+      {offer(words.slow, () => void playSlowly(session, outcome.atUs))}
+      {lens === "spacetime" ? null : (
+        <span className="offer-elsewhere">
+          {offer(words.diagram, () => uiStore.setState({ lens: "spacetime" }))}
+        </span>
+      )}
+      {outcome.isYours ? offer(words.undo, () => void session.transport({ kind: "undo" })) : null}
+      <span className="offer-elsewhere">{offer(words.lessons, () => toggleLessons(uiStore))}</span>
+    </section>
+  );
+}
+
+async function playSlowly(session: Session, atUs: number): Promise<void> {
+  await session.transport({ kind: "seek", us: Math.max(0, atUs - RUN_UP_US) });
+  await session.transport({ kind: "speed", speed: SLOW_MOTION });
+  await session.transport({ kind: "play" });
+}

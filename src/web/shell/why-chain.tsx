@@ -1,0 +1,32 @@
+/** Why, in the inspector: the causes of the last thing that happened to the selection, down to what began it. */
+import { languageOf } from "../../analysis/narration/language.ts";
+import type { WhyAssigns } from "../../host/assigns/views.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { select, setParams } from "../state/ui-store.ts";
+import { WhyList } from "../widgets/why-list.tsx";
+import { sayWhy } from "../widgets/why-words.ts";
+import { useSession } from "./session-context.tsx";
+
+export function WhyChain({ rows: why }: { readonly rows: WhyAssigns | null }) {
+  const session = useSession();
+  const selection = useUi((state) => state.selection);
+  const params = useUi((state) => state.params.inspector);
+  if (why === null) return null;
+  const unfold = Array.isArray(params?.["unfold"]) ? params["unfold"] : [];
+  const title = sayWhy(languageOf(why.level), "why");
+  return (
+    <section className="inspector-section" aria-label={title} lang={languageOf(why.level)}>
+      <h3>{title}</h3>
+      <WhyList
+        why={why}
+        selected={selection}
+        onGo={(event) => {
+          select(uiStore, event);
+          void session.transport({ kind: "seek_event", event });
+        }}
+        onSeek={(us) => void session.transport({ kind: "seek", us })}
+        onUnfold={(fold) => setParams(uiStore, "inspector", { ...params, unfold: [...unfold, fold] })}
+      />
+    </section>
+  );
+}

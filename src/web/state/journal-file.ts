@@ -1,0 +1,49 @@
+/** Opens a journal file in the page, with the decoder, limits and parser of the command line. */
+
+import { decodeBytes, INPUT_LIMITS, tooManyBytes } from "../../engine/base/index.ts";
+import * as format from "../../host/journal-format.ts";
+import type { RunSettings } from "../../host/protocol.ts";
+import type { Parsed, TimedAction } from "./input-codec.ts";
+import { addNotice, type UiStore } from "./ui-store.ts";
+
+export interface JournalRun extends RunSettings {
+  readonly scenario: string;
+  readonly seed: number;
+  readonly inputs: readonly TimedAction[];
+  /** Where the run was when it was written down, and its hash there. */
+  readonly untilUs: number;
+  readonly hash: string;
+}
+
+/** The run inside a journal file, or a sentence about what is wrong with the file. */
+export function parseJournal(text: string): Parsed<JournalRun> {
+  const journal = format.parseJournal(text);
+  if (!journal.ok) return { ok: false, error: refusal(journal.error) };
+  const { scenario, seed, inputs, untilUs, hash, parameters, defects } = journal.value;
+  const settings: RunSettings = {
+    ...(Object.keys(parameters).length === 0 ? {} : { parameters }),
+    ...(defects === undefined ? {} : { defects }),
+  };
+  return { ok: true, value: { scenario, seed, inputs, untilUs, hash, ...settings } };
+}
+
+/** Hands the file's text to `importJournal`, and says so when another engine version made it. */
+export async function openJournalFile(
+  file: Blob,
+  importJournal: (text: string) => Promise<void>,
+  uiStore: UiStore,
+): Promise<void> {
+  if (file.size > INPUT_LIMITS.bytes)
+    return addNotice(uiStore, "problem", refusal(tooManyBytes(INPUT_LIMITS.bytes)));
+  const bytes = await file.arrayBuffer().catch(() => undefined);
+  if (bytes === undefined) return addNotice(uiStore, "problem", refusal("it could not be read"));
+  const text = decodeBytes(new Uint8Array(bytes));
+  await importJournal(text);
+  const journal = format.parseJournal(text);
+  const note = journal.ok ? format.otherEngineNote(journal.value) : undefined;
+  if (note !== undefined) addNotice(uiStore, "info", `Note: ${note}.`);
+}
+
+function refusal(reason: string): string {
+  return `The file was not opened: ${reason}.`;
+}

@@ -1,0 +1,39 @@
+/** Named moments as what they are: links into a run, which can be opened, copied and sent like any other. */
+
+import { loadMoments } from "../../host/load-moments.ts";
+import { LENS_IDS } from "../pages/index.ts";
+import { incidentHash } from "./incident-place.ts";
+import { type Address, writeAddress } from "./url-state.ts";
+
+export interface MomentLink {
+  readonly id: string;
+  readonly title: string;
+  readonly story: string;
+  /** Fragment of the page's address. */
+  readonly hash: string;
+}
+
+const INCIDENT = {
+  id: "incident",
+  title: "You are on call",
+  story:
+    "Something is wrong with one of four servers. When you are called, time stands still: find out what it is with a few looks.",
+};
+
+export async function loadMomentLinks(engineVersion: string | null): Promise<readonly MomentLink[]> {
+  const moments = await loadMoments();
+  const links = moments.map(({ id, title, story, scenario, seed, atUs, lens, selection = null }) => {
+    const address: Address = {
+      scenario,
+      seed,
+      lens: LENS_IDS.find((known) => known === lens) ?? "stage",
+      selection,
+      atUs,
+      untilUs: null,
+      speed: null,
+      inputs: [],
+    };
+    return { id, title, story, hash: writeAddress(address, engineVersion ?? undefined) };
+  });
+  return [...links, { ...INCIDENT, hash: incidentHash(engineVersion) }];
+}

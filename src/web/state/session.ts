@@ -1,0 +1,300 @@
+/**
+ * What a person can do with the run, as verbs: open, act, play, share, import, reopen. Ties the client to the stores
+ * and keeps the worker's views in step with what is on the screen.
+ *
+ * Invariants
+ * - Exactly the views on the screen are mounted: run, timeline, the open lens, and the inspector (also while its
+ *   panel is closed, because the keys K, P, X and C press its actions).
+ * - Every refusal of the worker becomes a notice in plain words; nothing fails silently.
+ * - The address bar is written when lens, selection, pause, step or intervention change, never per frame.
+ */
+
+import type { InspectorAction } from "../../host/assigns/views.ts";
+import type { Client } from "../../host/client.ts";
+import type {
+  Action,
+  ExportFile,
+  InputRecord,
+  MountRequest,
+  OpenRequest,
+  Reply,
+  Transport,
+} from "../../host/protocol.ts";
+import { LENS_IDS, type LensId } from "../pages/index.ts";
+import { NOTHING_CARRIED } from "./carried.ts";
+import { compareHash } from "./compare-hash.ts";
+import { WHOLE_PAGE } from "./display.ts";
+import { dropAllViews, dropView, type RunStore } from "./run-store.ts";
+import {
+  currentAddress,
+  FIRST_SCENARIO,
+  followAddress,
+  isSameRun,
+  linkToNow,
+  readAddress,
+} from "./session-address.ts";
+import { withLocks } from "./session-locks.ts";
+import { addNotice, type UiState, type UiStore } from "./ui-store.ts";
+import type { Address, ParsedAddress } from "./url-state.ts";
+
+export interface SessionOptions {
+  readonly client: Client;
+  readonly runStore: RunStore;
+  readonly uiStore: UiStore;
+  readonly drawTimeUs: () => number;
+  /** The fragment of the page's address, and how to write it; a navigation makes an entry in the browser's history. */
+  readonly readHash: () => string;
+  readonly writeHash: (hash: string, isNavigation: boolean) => void;
+}
+
+export interface Session {
+  /** Starts the worker and opens the run of the address bar. */
+  begin(): Promise<void>;
+  /** Opens what the address bar describes; also called when a person edits it or pastes a link. */
+  openAddressBar(): Promise<void>;
+  /** The browser went to another entry of its history: of the same run only lens and selection change. */
+  navigate(): Promise<void>;
+  /** Opens a run with all that a link can say of it, at its moment, and there plays on or rests; the page stands as before. */
+  openLink(address: Omit<Address, "display" | "lesson" | "carried">, isPlaying: boolean): Promise<boolean>;
+  /** Opens another scenario or seed from its start. */
+  openRun(run: { readonly scenario?: string; readonly seed?: number }): Promise<void>;
+  /** `forUs`: what lasts ends by itself after so long. False when it was refused (a notice says why). */
+  act(action: Action, forUs?: number): Promise<boolean>;
+  /** Makes these the interventions that are to come. */
+  plan(coming: readonly InputRecord[]): Promise<boolean>;
+  /** Presses a button of the inspector; its action was made by the worker and is only handed back. */
+  actFromInspector(entry: InspectorAction): Promise<boolean>;
+  transport(command: Transport): Promise<void>;
+  /** On to a moment where the page itself has something to say, playing or at once: no lock of the link forbids it. */
+  goOn(us: number, isAtOnce: boolean): Promise<void>;
+  /** Fragment that leads another person to this very moment. */
+  linkHash(): string;
+  /** The run as a file of a format of the catalogue; null when the worker refused (a notice says why). */
+  exportRun(format: string): Promise<ExportFile | null>;
+  importJournal(text: string): Promise<void>;
+  /** Replaces the worker and replays to just before `untilUs`, or to the last known time. */
+  reopen(untilUs?: number): Promise<void>;
+  /** The page was hidden or shown again: a hidden run waits. */
+  setHidden(hidden: boolean): void;
+  drawTimeUs(): number;
+  end(): void;
+}
+
+export function createSession(options: SessionOptions): Session {
+  const { client, runStore, uiStore } = options;
+  const report = (reply: Reply<unknown>): boolean => {
+    if (!reply.ok) addNotice(uiStore, "problem", reply.error);
+    return reply.ok;
+  };
+  const tellProblems = (problems: readonly string[]): void => {
+    for (const problem of problems) addNotice(uiStore, "problem", problem);
+  };
+  const open = (address: Address): Promise<boolean> => openAddress(options, address, report);
+  const stopViews = followViews(options);
+  const stopAddress = followAddress(options);
+
+  const openRunOfBar = async (): Promise<void> => {
+    const { address, problems } = readBar(options);
+    tellProblems(problems);
+    const isLensGiven = /[?&]lens=/.test(options.readHash());
+    const lens = isLensGiven ? address.lens : naturalLens(runStore, address.scenario);
+    await open({ ...address, lens });
+  };
+
+  const session: Session = {
+    begin: () => begin(options, { open, openRunOfBar, tellProblems }),
+    async openAddressBar() {
+      uiStore.setState(standing(readBar(options).address));
+      await openRunOfBar();
+    },
+    async navigate() {
+      const { address } = readBar(options);
+      if (!isSameRun(address, currentAddress(options))) return session.openAddressBar();
+      uiStore.setState({ lens: address.lens, selection: address.selection });
+    },
+    openLink: (address, isPlaying) => openAddress(options, address, report, isPlaying),
+    async openRun(run) {
+      const now = currentAddress(options);
+      const fresh = addressOfFreshRun(now, run);
+      await open({ ...fresh, lens: lensAfter(runStore, now, fresh) });
+    },
+    act: async (action, forUs) => report(await client.act(action, forUs)),
+    plan: async (coming) => report(await client.plan(coming)),
+    actFromInspector: (entry) => session.act(entry.action as unknown as Action),
+    async transport(command) {
+      report(await client.transport(command));
+    },
+    async goOn(us, isAtOnce) {
+      report(await client.transport({ kind: isAtOnce ? "seek" : "run_until", us }));
+    },
+    linkHash: () => linkToNow(options),
+    async exportRun(format) {
+      const reply = await client.exportRun(format);
+      return report(reply) && reply.ok ? reply.value : null;
+    },
+    importJournal: (text) => importJournal(options, text, open),
+    async reopen(untilUs) {
+      dropAllViews(runStore);
+      runStore.setState({ connection: { kind: "connecting" } });
+      const reply = await client.reopen(untilUs);
+      if (!reply.ok) await session.begin();
+    },
+    setHidden: waitWhileHidden(options),
+    drawTimeUs: options.drawTimeUs,
+    end() {
+      stopViews();
+      stopAddress();
+      client.close();
+    },
+  };
+  return withLocks(session, uiStore);
+}
+
+/** What the address bar says, now that the worker has told which scenarios there are. */
+function readBar(options: SessionOptions): ParsedAddress {
+  const { scenarios } = options.runStore.getState();
+  return readAddress(
+    options,
+    scenarios.map(({ id }) => id),
+  );
+}
+
+interface Beginning {
+  readonly open: (address: Address) => Promise<boolean>;
+  readonly openRunOfBar: () => Promise<void>;
+  readonly tellProblems: (problems: readonly string[]) => void;
+}
+
+async function begin(
+  options: SessionOptions,
+  { open, openRunOfBar, tellProblems }: Beginning,
+): Promise<void> {
+  const { client, runStore, uiStore } = options;
+  // What the link says of the page itself holds from the first frame on: nothing is drawn only to be replaced.
+  const { address, problems } = readAddress(options, [FIRST_SCENARIO]);
+  uiStore.setState({ lens: address.lens, ...standing(address) });
+  const starting = client.start();
+  // The run that most visits begin with is known without asking what others there are.
+  const opening = problems.length === 0 ? open(address) : undefined;
+  const hello = await starting;
+  if (!hello.ok) return;
+  const { scenarios, engineVersion } = hello.value;
+  runStore.setState({ scenarios, engineVersion });
+  if (opening === undefined) return openRunOfBar();
+  tellProblems(readAddress(options, [FIRST_SCENARIO]).problems);
+  await opening;
+}
+
+/** Opens the run of a journal at its end, and says when that is not what was recorded. */
+async function importJournal(
+  options: SessionOptions,
+  text: string,
+  open: (address: Address) => Promise<boolean>,
+): Promise<void> {
+  const { runStore, uiStore } = options;
+  const { parseJournal } = await import("./journal-file.ts");
+  const parsed = parseJournal(text);
+  if (!parsed.ok) return addNotice(uiStore, "problem", parsed.error);
+  const { untilUs, hash, ...run } = parsed.value;
+  const { parameters: _replaced, defects: _planted, ...now } = currentAddress(options);
+  const address = { ...now, ...run, selection: null, atUs: untilUs, untilUs: null };
+  if (await open(address)) compareHash(runStore, uiStore, { untilUs, hash });
+}
+
+/** Another scenario or seed from its start. Parameters and defects stay with their scenario, and so does the selection. */
+function addressOfFreshRun(
+  { parameters, defects, ...now }: Address,
+  run: { readonly scenario?: string; readonly seed?: number },
+): Address {
+  const isSame = run.scenario === undefined || run.scenario === now.scenario;
+  const kept = isSame ? { ...(parameters && { parameters }), ...(defects && { defects }) } : {};
+  const selection = isSame ? now.selection : null;
+  return { ...now, ...kept, ...run, selection, atUs: null, untilUs: null, speed: null, inputs: [] };
+}
+
+/**
+ * What of the page belongs to no run. It holds from the moment on in which somebody asks for it: a run takes a while to open, and
+ * whoever answers the question of a lesson meanwhile has answered it.
+ */
+function standing(address: Address): Pick<UiState, "display" | "lesson" | "carried"> {
+  const { display = WHOLE_PAGE, lesson = null, carried = NOTHING_CARRIED } = address;
+  return { display, lesson, carried };
+}
+
+/** The lens in which a scenario is seen best. */
+function naturalLens(runStore: RunStore, scenario: string): LensId {
+  const { opensWith } = runStore.getState().scenarios.find(({ id }) => id === scenario) ?? {};
+  return LENS_IDS.find((id) => id === opensWith) ?? "stage";
+}
+
+/** Another scenario opens in its natural lens, unless one has chosen a lens against that of the scenario before. */
+function lensAfter(runStore: RunStore, now: Address, fresh: Address): LensId {
+  if (fresh.scenario === now.scenario) return now.lens;
+  return now.lens === naturalLens(runStore, now.scenario) ? naturalLens(runStore, fresh.scenario) : now.lens;
+}
+
+/** Pauses a playing run while the page is hidden, and only such a run plays on afterwards. */
+function waitWhileHidden({ client, runStore, uiStore }: SessionOptions): (hidden: boolean) => void {
+  let isWaiting = false;
+  return (hidden) => {
+    if (hidden && runStore.getState().assigns.run?.playing === true) {
+      isWaiting = true;
+      void client.transport({ kind: "pause" });
+    } else if (!hidden && isWaiting) {
+      isWaiting = false;
+      void client.transport({ kind: "play" });
+      addNotice(uiStore, "info", "The run waited while this tab was hidden.");
+    }
+  };
+}
+
+async function openAddress(
+  { client, runStore, uiStore }: SessionOptions,
+  address: Address,
+  report: (reply: Reply<unknown>) => boolean,
+  playing = address.atUs === null,
+): Promise<boolean> {
+  const { scenarios } = runStore.getState();
+  const speed = address.speed ?? scenarios.find((entry) => entry.id === address.scenario)?.defaultSpeed;
+  const request: OpenRequest = {
+    scenario: address.scenario,
+    seed: address.seed,
+    inputs: address.inputs,
+    ...(address.parameters && { parameters: address.parameters }),
+    ...(address.defects && { defects: address.defects }),
+    seekUs: address.atUs ?? 0,
+    playing,
+    ...(speed === undefined ? {} : { speed }),
+    ...(address.untilUs === null ? {} : { untilUs: address.untilUs }),
+  };
+  const { lens, selection } = address;
+  const { params, level } = uiStore.getState();
+  const views: readonly MountRequest[] = [
+    { view: "run", params: { level } },
+    { view: lens, params: params[lens] ?? {} },
+    { view: "timeline", params: {} },
+    { view: "inspector", params: { target: selection, level } },
+  ];
+  if (!report(await client.open(request, views))) return false;
+  uiStore.setState({ lens, selection });
+  return true;
+}
+
+/** Keeps the mounted views equal to what the ui store shows. Returns how to stop. */
+function followViews({ client, runStore, uiStore }: SessionOptions): () => void {
+  const isLive = (): boolean => runStore.getState().assigns.run !== undefined;
+  return uiStore.subscribe((state: UiState, before: UiState) => {
+    if (!isLive()) return;
+    const { lens, selection, level } = state;
+    if (lens !== before.lens) {
+      dropView(runStore, before.lens);
+      void client.unmount(before.lens);
+    }
+    if (lens !== before.lens || state.params[lens] !== before.params[lens])
+      void client.mount({ view: lens, params: state.params[lens] ?? {} });
+    if (level !== before.level) void client.mount({ view: "run", params: { level } });
+    const own = state.params.inspector;
+    if (selection !== before.selection || level !== before.level || own !== before.params.inspector)
+      void client.mount({ view: "inspector", params: { ...own, target: selection, level } });
+  });
+}

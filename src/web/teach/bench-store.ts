@@ -1,0 +1,91 @@
+/**
+ * The bench of a teacher: questions as they are being written, what students may not touch, and what they have sent back.
+ * Kept in this browser and nowhere else.
+ *
+ * Invariants
+ * - Rubbish in the storage, or none at all, is an empty bench; nothing here throws.
+ * - Questions that went out with a link are remembered as they were, so that editing them later loses no answers.
+ */
+import { createStore, type StoreApi } from "zustand/vanilla";
+import type { Lock, Part } from "../state/display.ts";
+import { readKept, writeKept } from "../state/kept-text.ts";
+import type { Slide } from "../state/teach/deck.ts";
+
+export type BenchTab = "questions" | "link" | "answers" | "talk";
+
+/** A question in the words of its form; draft.ts makes a question of it. */
+export interface DraftQuestion {
+  readonly kind: "one" | "some" | "number";
+  readonly atUs: number;
+  readonly text: string;
+  /** One option to a line, a star before the right ones. */
+  readonly options: string;
+  readonly min: string;
+  readonly max: string;
+  readonly step: string;
+  readonly unit: string;
+  /** Empty where no right answer is given. */
+  readonly right: string;
+  readonly tolerance: string;
+}
+
+export interface Bench {
+  readonly tab: BenchTab;
+  readonly title: string;
+  /** Shown above every question. */
+  readonly intro: string;
+  readonly questions: readonly DraftQuestion[];
+  readonly lock: readonly Lock[];
+  readonly hide: readonly Part[];
+  /** What the students have sent, as it was pasted. */
+  readonly pasted: string;
+  /** Questions that went out, as they stand in their links, the newest last. */
+  readonly sent: readonly string[];
+  /** Moments to present, in their order. */
+  readonly talk: readonly Slide[];
+}
+
+export const EMPTY_BENCH: Bench = {
+  tab: "questions",
+  title: "",
+  intro: "",
+  questions: [],
+  lock: ["faults", "seed", "scenario"],
+  hide: [],
+  pasted: "",
+  sent: [],
+  talk: [],
+};
+
+const STORAGE_KEY = "mabeam.teach";
+const SENT_MAX = 30;
+
+export const benchStore: StoreApi<Bench> = createStore<Bench>(() => parseBench(readKept(STORAGE_KEY)));
+
+benchStore.subscribe((bench) => writeKept(STORAGE_KEY, JSON.stringify(bench)));
+
+export function remember(ask: string): void {
+  const { sent } = benchStore.getState();
+  if (sent.at(-1) !== ask)
+    benchStore.setState({ sent: [...sent.filter((other) => other !== ask), ask].slice(-SENT_MAX) });
+}
+
+export function changeQuestion(place: number, change: Partial<DraftQuestion>): void {
+  const { questions } = benchStore.getState();
+  benchStore.setState({ questions: questions.map((one, i) => (i === place ? { ...one, ...change } : one)) });
+}
+
+/** What of a stored bench has the form it should have; the rest as in an empty one. */
+export function parseBench(text: string | null): Bench {
+  try {
+    const stored = JSON.parse(text ?? "{}") as Partial<Record<keyof Bench, unknown>>;
+    const fits = ([key, initial]: [string, unknown]): boolean => {
+      const value = stored[key as keyof Bench];
+      return Array.isArray(initial) ? Array.isArray(value) : typeof value === typeof initial;
+    };
+    const kept = Object.entries(EMPTY_BENCH).filter(fits);
+    return { ...EMPTY_BENCH, ...Object.fromEntries(kept.map(([key]) => [key, stored[key as keyof Bench]])) };
+  } catch {
+    return EMPTY_BENCH;
+  }
+}

@@ -1,0 +1,103 @@
+/** The end of the questions: the code to give back, in groups that can be read aloud, and what one has answered. */
+import { useEffect, useRef } from "react";
+import type { Gate } from "../../analysis/lessons/lesson.ts";
+import { uiStore } from "../state/hooks.ts";
+import { isRightAnswer } from "../state/teach/class-list.ts";
+import { type Answer, writeCode } from "../state/teach/result-code.ts";
+import type { Question, Sheet } from "../state/teach/sheet.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import type { ClassWords } from "./class-words.ts";
+import { changeWork, NO_WORK, type Work } from "./class-work.ts";
+import { answerOf } from "./question-lesson.ts";
+
+interface Props {
+  readonly id: string;
+  readonly sheet: Sheet;
+  readonly gates: readonly Gate[];
+  readonly work: Work;
+  readonly words: ClassWords;
+}
+
+export function ClassCode({ id, sheet, gates, work, words }: Props) {
+  const answers = gates.map((gate) => answerOf(gate, work.guesses[gate.figure]) ?? null);
+  const code = writeCode(sheet, answers);
+  const name = work.name.trim();
+  const line = name === "" ? code : `${name}: ${code}`;
+  const heading = useRef<HTMLParagraphElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(line);
+      addNotice(uiStore, "info", words.copied);
+    } catch {
+      addNotice(uiStore, "problem", words.notCopied);
+    }
+  };
+  return (
+    <>
+      <p ref={heading} tabIndex={-1} className="lesson-question">
+        {words.done}
+      </p>
+      <output className="class-code data">{line}</output>
+      <div className="lesson-verbs">
+        <Button variant="primary" onPress={() => void copy()}>
+          {words.copy}
+        </Button>
+        <Button onPress={() => changeWork(id, { ...NO_WORK, name: work.name })}>{words.again}</Button>
+      </div>
+      <label className="class-name">
+        {words.name}
+        <input
+          type="text"
+          maxLength={24}
+          autoComplete="off"
+          value={work.name}
+          onChange={(event) => changeWork(id, { name: event.currentTarget.value.replace(/[:\n]/g, "") })}
+        />
+      </label>
+      <p className="lesson-hint">{words.aloud}</p>
+      <section className="lesson-part class-review">
+        <h3>{words.yours}</h3>
+        <dl>
+          {sheet.questions.map((question, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: questions have no other name than their place.
+            <Given key={i} question={question} answer={answers[i] ?? null} words={words} />
+          ))}
+        </dl>
+      </section>
+      <p className="lesson-hint">{words.stored}</p>
+    </>
+  );
+}
+
+interface GivenProps {
+  readonly question: Question;
+  readonly answer: Answer;
+  readonly words: ClassWords;
+}
+
+function Given({ question, answer, words }: GivenProps) {
+  const isRight = isRightAnswer(question, answer);
+  return (
+    <div>
+      <dt>{question.text}</dt>
+      <dd>
+        {answerText(question, answer) ?? words.none}
+        {isRight === null ? null : (
+          <span className="class-verdict" data-right={isRight}>
+            {isRight ? ` ✓ ${words.right}` : ` ✗ ${words.wrong}`}
+          </span>
+        )}
+      </dd>
+    </div>
+  );
+}
+
+/** An answer as a person says it; null where there is none. */
+export function answerText(question: Question, answer: Answer): string | null {
+  if (answer === null) return null;
+  if (question.kind === "number") return `${answer} ${question.unit}`.trim();
+  const places = typeof answer === "number" ? [answer] : answer;
+  return places.length === 0 ? "–" : places.map((place) => question.options[place]).join(", ");
+}

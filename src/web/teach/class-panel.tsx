@@ -1,0 +1,81 @@
+/**
+ * The questions of a teacher, beside the run they are placed on: the run plays up to a question and rests until it is
+ * answered. At the end stands a code to give back.
+ *
+ * Invariant: a damaged link says which question is damaged and shows the others; it never makes a code nobody can read.
+ */
+import { useMemo } from "react";
+import { useStore } from "zustand";
+import { progressStore } from "../lessons/progress.ts";
+import { NOTHING_CARRIED } from "../state/carried.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { readSheet, type Sheet, wholeSheet } from "../state/teach/sheet.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { IconButton } from "../widgets/button.tsx";
+import { Icon } from "../widgets/icon.tsx";
+import { ClassQuestions } from "./class-questions.tsx";
+import { CLASS_WORDS, type ClassWords } from "./class-words.ts";
+import "../lessons/lessons.css";
+import "../lessons/verdict.css";
+import "./class.css";
+
+export function ClassPanel() {
+  const language = useStore(progressStore, (state) => state.language);
+  const ask = useUi((state) => state.carried.ask) ?? "";
+  const read = useMemo(() => readSheet(ask), [ask]);
+  const whole = useMemo(() => (read.ok ? wholeSheet(read.value) : read), [read]);
+  const words = CLASS_WORDS[language];
+  const title = (read.ok && read.value.title) || words.class;
+  return (
+    <aside className="lesson class" lang={language} aria-label={words.class}>
+      <header className="lesson-header">
+        <h2>{title}</h2>
+        <IconButton label={words.hide} icon={<Icon name="close" />} onPress={() => putAside(words)} />
+      </header>
+      <div className="lesson-body">
+        {whole.ok ? (
+          <ClassQuestions key={ask} sheet={whole.value} language={language} />
+        ) : (
+          <>
+            <p role="alert">{whole.error}</p>
+            <p>{words.askAgain}</p>
+            <Remains questions={read.ok ? read.value.questions : []} title={words.readable} />
+          </>
+        )}
+      </div>
+    </aside>
+  );
+}
+
+/** The inspector has their place meanwhile; the way back stays until it is dismissed. */
+function putAside({ hidden, show }: ClassWords): void {
+  const { carried } = uiStore.getState();
+  uiStore.setState({ carried: NOTHING_CARRIED });
+  addNotice(uiStore, "info", hidden, { label: show, press: () => uiStore.setState({ carried }) });
+}
+
+interface RemainsProps {
+  readonly questions: readonly (Sheet["questions"][number] | null)[];
+  readonly title: string;
+}
+
+function Remains({ questions, title }: RemainsProps) {
+  if (questions.every((question) => question === null)) return null;
+  return (
+    <section>
+      <p className="lesson-hint">{title}</p>
+      <ol className="class-remains">
+        {questions.flatMap((question, i) =>
+          question === null
+            ? []
+            : [
+                // biome-ignore lint/suspicious/noArrayIndexKey: questions have no other name than their place.
+                <li key={i} value={i + 1}>
+                  {question.text}
+                </li>,
+              ],
+        )}
+      </ol>
+    </section>
+  );
+}

@@ -1,0 +1,43 @@
+/**
+ * What a student has answered, by sheet, kept in this browser so that a closed tab loses nothing.
+ *
+ * Invariant: rubbish in the storage, or none at all, is an empty work; nothing here throws.
+ */
+import { createStore, type StoreApi } from "zustand/vanilla";
+import { readKept, writeKept } from "../state/kept-text.ts";
+
+export interface Work {
+  readonly name: string;
+  /** What the fields hold, by figure. */
+  readonly guesses: Readonly<Record<string, string>>;
+  /** Questions that are answered or passed over. */
+  readonly done: number;
+}
+
+type Works = Readonly<Record<string, Work>>;
+
+export const NO_WORK: Work = { name: "", guesses: {}, done: 0 };
+
+const STORAGE_KEY = "mabeam.class";
+/** The oldest go first. */
+const KEPT = 20;
+
+export const workStore: StoreApi<Works> = createStore<Works>(() => parseWorks(readKept(STORAGE_KEY)));
+
+export function changeWork(sheet: string, change: Partial<Work>): void {
+  const { [sheet]: work = NO_WORK, ...others } = workStore.getState();
+  const kept = [...Object.entries(others), [sheet, { ...work, ...change }] as const].slice(-KEPT);
+  workStore.setState(Object.fromEntries(kept), true);
+  writeKept(STORAGE_KEY, JSON.stringify(workStore.getState()));
+}
+
+function parseWorks(text: string | null): Works {
+  try {
+    const works = Object.entries(JSON.parse(text ?? "{}") as Record<string, Partial<Work> | null>);
+    const isWork = ([, work]: (typeof works)[number]): boolean =>
+      typeof work?.name === "string" && typeof work.guesses === "object" && Number.isInteger(work.done);
+    return Object.fromEntries(works.filter(isWork)) as Works;
+  } catch {
+    return {};
+  }
+}

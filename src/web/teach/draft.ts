@@ -1,0 +1,128 @@
+/** From the form of a question to the question, or to the sentence that says what it lacks; and back. */
+
+import type { Lesson } from "../../analysis/lessons/lesson.ts";
+import type { Stated } from "../../analysis/lessons/measure.ts";
+import { isRange, OPTIONS_MAX, type Question, type Sheet } from "../state/teach/sheet.ts";
+import type { Bench, DraftQuestion } from "./bench-store.ts";
+
+export const NEW_QUESTION: Omit<DraftQuestion, "atUs"> = {
+  kind: "one",
+  text: "",
+  options: "",
+  min: "0",
+  max: "100",
+  step: "1",
+  unit: "",
+  right: "",
+  tolerance: "0",
+};
+
+type Made<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
+
+/** The sheet in the order of the moments, or what is missing in the first question that lacks something. */
+export function sheetOf({
+  title,
+  intro = "",
+  questions,
+}: Pick<Bench, "title" | "questions"> & Partial<Pick<Bench, "intro">>): Made<Sheet> {
+  const made: Question[] = [];
+  for (const [i, draft] of questions.entries()) {
+    const question = questionOf(draft);
+    if (!question.ok) return { ok: false, error: `Question ${i + 1}: ${question.error}` };
+    made.push(question.value);
+  }
+  if (made.length === 0) return { ok: false, error: "Place a question on the run first." };
+  const given = intro.trim() === "" ? {} : { intro: intro.trim() };
+  return {
+    ok: true,
+    value: { title: title.trim(), ...given, questions: made.sort((a, b) => a.atUs - b.atUs) },
+  };
+}
+
+export function questionOf(draft: DraftQuestion): Made<Question> {
+  const { kind, atUs } = draft;
+  const text = draft.text.trim();
+  if (text === "") return { ok: false, error: "write what you ask." };
+  if (kind === "number") return numberOf(draft, text);
+  const lines = draft.options.split("\n").flatMap((line) => line.trim() || []);
+  const options = lines.map((line) => line.replace(/^\*\s*/, "").trim()).filter(Boolean);
+  if (options.length < 2) return { ok: false, error: "write at least two answers, each on its own line." };
+  if (options.length > OPTIONS_MAX) return { ok: false, error: `at most ${OPTIONS_MAX} answers fit.` };
+  const right = lines.flatMap((line, i) => (line.startsWith("*") ? i : []));
+  return { ok: true, value: { kind, atUs, text, options, right } };
+}
+
+function numberOf(draft: DraftQuestion, text: string): Made<Question> {
+  const [min, max, step] = [draft.min, draft.max, draft.step].map(toNumber);
+  if (min === undefined || max === undefined || step === undefined || !isRange({ min, max, step }))
+    return { ok: false, error: "write a range that goes up, in at most 10,000 steps." };
+  const value = toNumber(draft.right);
+  const tolerance = toNumber(draft.tolerance) ?? 0;
+  if (draft.right.trim() !== "" && value === undefined)
+    return { ok: false, error: `“${draft.right}” is not a number.` };
+  const right = value === undefined ? null : { value, tolerance };
+  const { atUs, unit } = draft;
+  return { ok: true, value: { kind: "number", atUs, text, min, max, step, unit: unit.trim(), right } };
+}
+
+/** With a point or a comma; undefined where it is no number. */
+function toNumber(text: string): number | undefined {
+  const value = text.trim() === "" ? Number.NaN : Number(text.trim().replace(",", "."));
+  return Number.isFinite(value) ? value : undefined;
+}
+
+/** A question as it can be edited again. */
+export function draftOf(question: Question): DraftQuestion {
+  const { kind, atUs, text } = question;
+  if (kind !== "number") {
+    const options = question.options.map((option, i) => `${question.right.includes(i) ? "* " : ""}${option}`);
+    return { ...NEW_QUESTION, kind, atUs, text, options: options.join("\n") };
+  }
+  const [min, max, step] = [question.min, question.max, question.step].map(String) as [
+    string,
+    string,
+    string,
+  ];
+  const { unit, right } = question;
+  const solution = right === null ? {} : { right: String(right.value), tolerance: String(right.tolerance) };
+  return { ...NEW_QUESTION, kind, atUs, text, min, max, step, unit, ...solution };
+}
+
+export interface Homework extends Pick<Bench, "title" | "intro" | "questions"> {
+  /** Questions that ask for a drawn curve, which a result code cannot hold. */
+  readonly leftOut: readonly string[];
+}
+
+/** A lesson as questions of one's own. The right answers are the measured `figures`. */
+export function homeworkOf(
+  lesson: Lesson,
+  figures: Readonly<Record<string, Stated>>,
+  language: "en" | "de",
+): Homework {
+  const questions = lesson.gates.flatMap((gate): DraftQuestion[] => {
+    if (gate.kind === "curve") return [];
+    const head = {
+      ...NEW_QUESTION,
+      atUs: lesson.predict?.fromUs ?? lesson.run.fromUs,
+      text: gate.question[language],
+    };
+    const measured = figures[gate.figure]?.value ?? [];
+    if (gate.kind !== "number") {
+      const right = [measured].flat();
+      const options = gate.options.map(
+        ({ id, text }) => `${right.includes(id) ? "* " : ""}${text[language]}`,
+      );
+      return [{ ...head, kind: gate.kind === "pick" ? "some" : "one", options: options.join("\n") }];
+    }
+    const [min, max, step] = [gate.min, gate.max, gate.step].map(String) as [string, string, string];
+    const right = typeof measured === "number" ? String(Number(measured.toPrecision(3))) : "";
+    const unit = lesson.figures[gate.figure]?.unit ?? "";
+    return [{ ...head, kind: "number", min, max, step, unit, right, tolerance: String(gate.tolerance) }];
+  });
+  return {
+    title: lesson.title[language],
+    intro: `${lesson.question[language]} ${lesson.setting[language]}`,
+    questions,
+    leftOut: lesson.gates.flatMap((gate) => (gate.kind === "curve" ? gate.question[language] : [])),
+  };
+}

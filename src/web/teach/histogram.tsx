@@ -1,0 +1,74 @@
+/** How a class has answered one question: a bar for each answer, and the same as a table. */
+import { useId, useState } from "react";
+import { barsOf, isRightAnswer } from "../state/teach/class-list.ts";
+import type { Answer } from "../state/teach/result-code.ts";
+import type { Question } from "../state/teach/sheet.ts";
+import { Button } from "../widgets/button.tsx";
+
+interface Props {
+  readonly place: number;
+  readonly question: Question;
+  readonly answers: readonly Answer[];
+}
+
+export function Histogram({ place, question, answers }: Props) {
+  const [isTable, setIsTable] = useState(false);
+  const id = useId();
+  const bars = barsOf(question, answers);
+  const most = Math.max(1, ...bars.map(({ count }) => count));
+  const given = answers.filter((answer) => answer !== null).length;
+  const verdicts = answers.map((answer) => isRightAnswer(question, answer));
+  const right = verdicts.includes(true) || verdicts.includes(false) ? verdicts.filter(Boolean).length : null;
+  const unit = question.kind === "number" && question.unit !== "" ? ` ${question.unit}` : "";
+  const percent = (count: number): string => `${given === 0 ? 0 : Math.round((100 * count) / given)} %`;
+  return (
+    <section className="histogram" aria-labelledby={id}>
+      <div className="bench-row">
+        <h3 id={id}>{`${place + 1} ${question.text}`}</h3>
+        <Button pressed={isTable} onPress={() => setIsTable(!isTable)}>
+          Table
+        </Button>
+      </div>
+      <p className="lesson-hint">
+        {`${given} of ${answers.length} answered`}
+        {right === null ? "" : `, ${right} right`}
+      </p>
+      {isTable ? (
+        <table className="bench-table">
+          <thead>
+            <tr>
+              <th scope="col">Answer</th>
+              <th scope="col">Students</th>
+              <th scope="col">Share</th>
+            </tr>
+          </thead>
+          <tbody>
+            {bars.map(({ label, count, isRight }) => (
+              <tr key={label}>
+                <th scope="row">{`${label}${unit}${isRight === true ? " ✓" : ""}`}</th>
+                <td className="number">{count}</td>
+                <td className="number">{percent(count)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      ) : (
+        <div
+          role="img"
+          className="histogram-bars"
+          aria-label={bars.map(({ label, count }) => `${label}${unit}: ${count}`).join(", ")}
+        >
+          {bars.map(({ label, count, isRight }) => (
+            <div key={label} className="histogram-bar" data-right={isRight}>
+              <span className="histogram-label">{`${isRight === true ? "✓ " : ""}${label}${unit}`}</span>
+              <span className="histogram-track">
+                <span className="histogram-fill" style={{ width: `${(100 * count) / most}%` }} />
+              </span>
+              <span className="number">{count}</span>
+            </div>
+          ))}
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,157 @@
+/** Questions on moments of the run that is open: written here, or taken over from a lesson. */
+import { useState } from "react";
+import { useStore } from "zustand";
+import type { LessonMeasurement } from "../../host/lesson-facade.ts";
+import { openLessonRun, runToPredict } from "../lessons/lesson-run.tsx";
+import { progressStore } from "../lessons/progress.ts";
+import { useFacade } from "../lessons/use-measured.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { runStore, uiStore, useRun } from "../state/hooks.ts";
+import { linkIn } from "../state/link-repair.ts";
+import { addressOfHash } from "../state/run-spec.ts";
+import { QUESTIONS_MAX, readSheet, wholeSheet } from "../state/teach/sheet.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import { formatTime } from "../widgets/format.ts";
+import { benchStore } from "./bench-store.ts";
+import { draftOf, homeworkOf, NEW_QUESTION } from "./draft.ts";
+import { QuestionForm } from "./question-form.tsx";
+
+export function QuestionsTab() {
+  const title = useStore(benchStore, (state) => state.title);
+  const intro = useStore(benchStore, (state) => state.intro);
+  const questions = useStore(benchStore, (state) => state.questions);
+  const nowUs = useRun((run) => run.nowUs) ?? 0;
+  const isFull = questions.length >= QUESTIONS_MAX;
+  const add = (): void => {
+    benchStore.setState({ questions: [...questions, { ...NEW_QUESTION, atUs: nowUs }] });
+  };
+  return (
+    <>
+      <p className="lesson-hint">
+        Go to a moment of the run and ask. For the class the run stops there until they have answered.
+      </p>
+      <label className="bench-field">
+        Title
+        <input
+          type="text"
+          value={title}
+          maxLength={80}
+          onChange={(event) => benchStore.setState({ title: event.currentTarget.value })}
+        />
+      </label>
+      <label className="bench-field">
+        Introduction, shown above every question
+        <textarea
+          rows={intro === "" ? 1 : 5}
+          value={intro}
+          maxLength={1_000}
+          onChange={(event) => benchStore.setState({ intro: event.currentTarget.value })}
+        />
+      </label>
+      <ol className="bench-questions">
+        {questions.map((question, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: questions have no other name than their place.
+          <QuestionForm key={i} place={i} draft={question} nowUs={nowUs} />
+        ))}
+      </ol>
+      <div className="lesson-verbs">
+        <Button variant="primary" disabled={isFull} onPress={add}>
+          {`Ask at ${formatTime(nowUs)}`}
+        </Button>
+        {questions.length === 0 ? null : (
+          <Button onPress={() => benchStore.setState({ tab: "link" })}>Get the link</Button>
+        )}
+      </div>
+      <FromLesson />
+      <FromLink />
+    </>
+  );
+}
+
+/** Opens the run of a lesson and takes its questions over. */
+function FromLesson() {
+  const session = useSession();
+  const facade = useFacade();
+  const language = useStore(progressStore, (state) => state.language);
+  const [status, setStatus] = useState("");
+  const [isMeasuring, setIsMeasuring] = useState(false);
+  if (typeof facade === "string") return null;
+  const take = async (id: string): Promise<void> => {
+    const lesson = facade.lessons.find((one) => one.id === id);
+    if (lesson === undefined || !(await openLessonRun(session, runToPredict(lesson), false))) return;
+    let figures: LessonMeasurement["figures"] = null;
+    setIsMeasuring(true);
+    setStatus("Measuring the right answers…");
+    const reply = await facade.measure(lesson, (progress) => {
+      figures = progress.figures;
+      setStatus(`Measuring the right answers: ${progress.done} of ${progress.of} seeds…`);
+    });
+    facade.rest();
+    setIsMeasuring(false);
+    if (!reply.ok) return setStatus(`The questions were not copied: ${reply.error}`);
+    const { leftOut, ...homework } = homeworkOf(lesson, figures ?? {}, language);
+    // Headline and narration describe the run in words, which would answer the questions.
+    const hide = [...new Set([...benchStore.getState().hide, "headline", "narration"] as const)];
+    benchStore.setState({ ...homework, hide });
+    const note = `Left out, because students cannot draw a curve here: “${leftOut.join("”, “")}”`;
+    setStatus(leftOut.length === 0 ? "" : note);
+    if (leftOut.length > 0) addNotice(uiStore, "info", note);
+  };
+  return (
+    <>
+      <label className="bench-field lesson-part">
+        Start from a lesson: its run and its questions
+        <select value="" onChange={(event) => void (isMeasuring || take(event.currentTarget.value))}>
+          <option value="">Choose…</option>
+          {facade.lessons.map(({ id, number, title }) => (
+            <option key={id} value={id}>
+              {`${number} ${title[language]}`}
+            </option>
+          ))}
+        </select>
+      </label>
+      {status === "" ? null : (
+        <p role="status" className="lesson-hint">
+          {status}
+        </p>
+      )}
+    </>
+  );
+}
+
+const NO_QUESTIONS = { ok: false, error: "This link holds no questions; it may have been cut off." } as const;
+
+/** On another machine, or after a while: a link for the class holds all that the bench needs. */
+function FromLink() {
+  const session = useSession();
+  const [text, setText] = useState("");
+  const open = async (): Promise<void> => {
+    const hash = linkIn(text) ?? "";
+    const address = addressOfHash(hash, runStore);
+    const ask = address?.carried?.ask;
+    const read = ask === undefined ? NO_QUESTIONS : readSheet(ask);
+    const sheet = read.ok ? wholeSheet(read.value) : read;
+    if (address === null || !sheet.ok) {
+      addNotice(uiStore, "problem", sheet.ok ? "No run is open yet." : sheet.error);
+      return;
+    }
+    const { display, lesson: _lesson, carried: _carried, ...run } = address;
+    if (!(await session.openLink({ ...run, atUs: run.atUs ?? 0 }, false))) return;
+    const { title, intro = "", questions } = sheet.value;
+    const { lock = [], hide = [] } = display ?? {};
+    benchStore.setState({ title, intro, questions: questions.map(draftOf), lock, hide });
+    setText("");
+  };
+  return (
+    <div className="bench-row">
+      <label className="bench-field">
+        Or from a link you gave to a class
+        <input type="text" value={text} onChange={(event) => setText(event.currentTarget.value)} />
+      </label>
+      <Button disabled={linkIn(text) === undefined} onPress={() => void open()}>
+        Take over
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,41 @@
+/**
+ * Going through a talk: each moment is opened as the link it is, and the page stays as it stands before a class.
+ *
+ * Invariant: which moment is on stands in the address, so reloading or sharing comes back to it.
+ */
+
+import { WHOLE_PAGE } from "../state/display.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
+import { withEndCheck } from "../state/link-fields.ts";
+import { addressOfHash, changedHash } from "../state/run-spec.ts";
+import type { RunStore } from "../state/run-store.ts";
+import type { Session } from "../state/session.ts";
+import { type Slide, writeDeck } from "../state/teach/deck.ts";
+
+const PRESENTING = { ...WHOLE_PAGE, frame: "present" } as const;
+
+/** The link to a talk: its first moment, with all of them behind it. Null while no run is open. */
+export function talkHash(talk: readonly Slide[], store: RunStore): string | null {
+  const carried = { deck: writeDeck(talk), slide: "1" };
+  const link = changedHash(talk[0]?.hash ?? "", { display: PRESENTING, carried }, store);
+  return link === null ? null : withEndCheck(link);
+}
+
+export async function beginTalk(session: Session, talk: readonly Slide[]): Promise<void> {
+  uiStore.setState({ display: PRESENTING, carried: { deck: writeDeck(talk) }, teachOpen: false });
+  await showSlide(session, talk, 0);
+}
+
+/** Opens a moment of the talk, at rest; one that was damaged on its way is passed over by the caller. */
+export async function showSlide(
+  session: Session,
+  talk: readonly (Slide | null)[],
+  place: number,
+): Promise<void> {
+  const address = addressOfHash(talk[place]?.hash ?? "", runStore);
+  if (address === null) return;
+  const { display: _display, lesson: _lesson, carried: _carried, ...run } = address;
+  const { deck = "" } = uiStore.getState().carried;
+  uiStore.setState({ carried: { deck, slide: String(place + 1) } });
+  await session.openLink({ ...run, atUs: run.atUs ?? 0 }, false);
+}

@@ -1,0 +1,68 @@
+// The lists that tools/catalog.mjs generates. A feature is in a list when it has the file that the list names.
+
+/**
+ * @typedef {object} CatalogList
+ * @property {string} output file in src/catalog/generated/
+ * @property {string} name of the constant that the output exports
+ * @property {string} file in a feature's folder
+ * @property {string} exported the name that this file exports
+ * @property {string} type of that export, where `T` stands for `item`
+ * @property {readonly [name: string, from: string]} item a type, and its file below src/
+ * @property {boolean} [isLazy] loaders by feature id, instead of an array of values
+ * @property {boolean} [isKeyed] values by feature id, instead of an array
+ */
+
+/** @type {readonly CatalogList[]} */
+export const catalogLists = [
+  {
+    output: "manifests.ts",
+    name: "MANIFESTS",
+    file: "manifest.ts",
+    exported: "manifest",
+    type: "T",
+    item: ["FeatureManifest", "analysis/catalog.ts"],
+  },
+  {
+    output: "scenarios.ts",
+    name: "SCENARIO_LISTS",
+    file: "scenarios/index.ts",
+    exported: "SCENARIOS",
+    type: "readonly T[]",
+    item: ["Scenario", "engine/world/scenario.ts"],
+  },
+  {
+    output: "scenario-loaders.ts",
+    name: "SCENARIO_LOADERS",
+    file: "scenarios/index.ts",
+    exported: "SCENARIOS",
+    type: "readonly T[]",
+    item: ["Scenario", "engine/world/scenario.ts"],
+    isLazy: true,
+  },
+  {
+    output: "seeded-bugs.ts",
+    name: "SEEDED_BUG_LISTS",
+    file: "seeded-bugs.ts",
+    exported: "SEEDED_BUGS",
+    type: "readonly T[]",
+    item: ["SeededBug", "analysis/seeded-bug.ts"],
+  },
+  {
+    output: "views.ts",
+    name: "FEATURE_VIEWS",
+    file: "view/index.ts",
+    exported: "VIEWS",
+    type: "T",
+    item: ["FeatureViews", "host/live-view.ts"],
+    isKeyed: true,
+  },
+  {
+    output: "pages.ts",
+    name: "FEATURE_PAGES",
+    file: "ui/index.ts",
+    exported: "PAGES",
+    type: "T",
+    item: ["FeaturePages", "web/lens.ts"],
+    isKeyed: true,
+  },
+];
