@@ -1,4 +1,4 @@
-// The size of the built page against its budgets: the first load, and each feature's lazy code.
+// The size of the built page against its budgets: the first load, the shared libraries, and each feature's lazy code.
 //
 // First load = the entry chunks of dist/.vite/manifest.json, all they import statically, the workers that this
 // code starts (Vite leaves workers out of its manifest, so they are found by their file name inside the code), and
@@ -11,6 +11,9 @@ import { root } from "./project.mjs";
 
 /** JavaScript of the first load, gzipped. 1 kB = 1000 bytes. */
 export const firstLoadBytesMax = 250_000;
+
+/** The shared lazy libraries, which are the chunks named `vendor-*`, together and gzipped. */
+export const vendorBytesMax = 200_000;
 
 /** The lazy code of one feature, in page and workers together, gzipped. */
 export const featureBytesMax = 100_000;
@@ -115,6 +118,11 @@ export function budgets(weights, features = readdirSync(join(root, "src/features
     Number.POSITIVE_INFINITY;
   return [
     { title: "First load", bytes: sum(({ first }) => first), bytesMax: firstLoadBytesMax },
+    {
+      title: "Shared libraries",
+      bytes: sum(({ file }) => file.startsWith("assets/vendor-")),
+      bytesMax: vendorBytesMax,
+    },
     ...features.map((id) => ({
       title: `Feature ${id}`,
       bytes: sum(({ feature }) => feature === id),

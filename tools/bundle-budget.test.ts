@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { budgetReport, featureBytesMax, firstLoadBytesMax, firstLoadFiles } from "./bundle-budget.mjs";
+import {
+  budgetReport,
+  featureBytesMax,
+  firstLoadBytesMax,
+  firstLoadFiles,
+  vendorBytesMax,
+} from "./bundle-budget.mjs";
 
 const manifest = {
   "index.html": { file: "assets/index.js", isEntry: true, imports: ["_shared.js"] },
@@ -44,16 +50,29 @@ describe("firstLoadFiles", () => {
 
 describe("budgetReport", () => {
   const weight = (gzipBytes: number, first: boolean) => ({ file: "assets/a.js", bytes: 1, gzipBytes, first });
+  const vendor = (gzipBytes: number) => ({ ...weight(gzipBytes, false), file: "assets/vendor-charts-x.js" });
+
+  it("limits the shared libraries together, and fails when there is none", () => {
+    const within = (...sizes: number[]) =>
+      budgetReport([weight(1, true), ...sizes.map(vendor)], []).withinBudget;
+    expect([within(vendorBytesMax - 1, 1), within(vendorBytesMax, 1), within()]).toEqual([
+      true,
+      false,
+      false,
+    ]);
+  });
 
   it("passes at the limit and fails one byte over it", () => {
-    expect(budgetReport([weight(firstLoadBytesMax, true)], []).withinBudget).toBe(true);
-    expect(budgetReport([weight(firstLoadBytesMax + 1, true)], []).withinBudget).toBe(false);
+    expect(budgetReport([weight(firstLoadBytesMax, true), vendor(1)], []).withinBudget).toBe(true);
+    expect(budgetReport([weight(firstLoadBytesMax + 1, true), vendor(1)], []).withinBudget).toBe(false);
   });
 
   it("limits each feature by itself, and fails one that matches no file", () => {
     const within = (...more: readonly object[]) =>
-      budgetReport([weight(1000, true), ...more.map((one) => ({ ...weight(0, false), ...one }))], ["a", "b"])
-        .withinBudget;
+      budgetReport(
+        [weight(1000, true), vendor(1), ...more.map((one) => ({ ...weight(0, false), ...one }))],
+        ["a", "b"],
+      ).withinBudget;
     const of = (feature: string, gzipBytes: number) => ({ feature, gzipBytes });
     expect(within(of("a", featureBytesMax), of("b", featureBytesMax))).toBe(true);
     expect(within(of("a", featureBytesMax), of("a", 1), of("b", 1))).toBe(false);
@@ -61,6 +80,6 @@ describe("budgetReport", () => {
   });
 
   it("does not call a page light when its entry was not found", () => {
-    expect(budgetReport([weight(1000, false)], []).withinBudget).toBe(false);
+    expect(budgetReport([weight(1000, false), vendor(1)], []).withinBudget).toBe(false);
   });
 });

@@ -22,7 +22,10 @@ export const pageChunks = [
   { name: "page", tags: ["$initial"] },
   { name: "glyph-shapes", test: /\/glyph-shapes\.ts$/ },
   { name: "widgets", test: /\/src\/web\/(widgets\/(?!why-)|charts\/use-)/ },
-  { name: "charts", test: /\/src\/web\/(charts\/|pages\/telemetry\/series-chart)/ },
+  { name: "charts", test: /\/src\/web\/charts\/(?!plots\/)/ },
+  // Small packages that several libraries use. Inside one library's chunk they would make the others load it.
+  { name: "vendor-shared", test: /\/node_modules\/(clsx|use-sync-external-store)\// },
+  { name: "vendor-charts", test: /\/node_modules\/recharts\// },
   // Added as soon as the shell is drawn.
   { name: "strip", test: /\/src\/web\/shell\/(strip-|offers|trouble-)/ },
   { name: "why", test: /\/src\/web\/(widgets\/why-|shell\/(inspector-|why-))/ },

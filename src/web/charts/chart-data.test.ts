@@ -1,13 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { labelledMarks } from "./chart-overlay.tsx";
 import { type ChartData, LINEAR_FROM_ZERO } from "./chart-types.ts";
 import { holdingIndex, moveIndex, nearestIndex } from "./cursor.ts";
 import { foldLines, OTHERS_ID } from "./fold-lines.ts";
-import { hasDirectLabels, plotFrame, pxToX, spreadPositions, xToPx, yToPx } from "./plot-frame.ts";
+import { thinData } from "./plots/thin.ts";
 import { readoutAt, readoutSentence } from "./readout.ts";
 import { seriesStyle } from "./series-style.ts";
-import { thinData } from "./thin.ts";
 
 const NBSP = "\u00a0";
 
@@ -40,9 +38,9 @@ describe("foldLines", () => {
   });
   test("draws the folded line neutral and the others by their order", () => {
     expect(seriesStyle([{ id: OTHERS_ID }], 0).colour).toBe("var(--text-hint)");
-    expect(seriesStyle([{ id: "a" }, { id: "b" }], 1)).toEqual({ colour: "var(--series-2)", dash: "none" });
+    expect(seriesStyle([{ id: "a" }, { id: "b" }], 1)).toEqual({ colour: "var(--series-2)", dash: "9 2" });
   });
-  test("tells more than three lines apart by dashes as well", () => {
+  test("tells lines apart by dashes as well", () => {
     const lines = ["a", "b", "c", "d"].map((id) => ({ id }));
     expect(new Set(lines.map((_, n) => seriesStyle(lines, n).dash)).size).toBe(4);
   });
@@ -73,61 +71,6 @@ describe("the cursor", () => {
     expect(moveIndex(2, "Home", 4)).toBe(0);
     expect(moveIndex(null, "End", 0)).toBeNull();
   });
-});
-
-describe("plotFrame", () => {
-  const frame = plotFrame(chartData(), 500, 160);
-  test("places the first and the last sample at the edges of the plot", () => {
-    expect(xToPx(frame, 0)).toBe(frame.left);
-    expect(xToPx(frame, 3)).toBe(frame.width - frame.right);
-    expect(yToPx(frame, frame.y.low)).toBe(frame.height - frame.bottom);
-    expect(yToPx(frame, frame.y.high)).toBe(frame.top);
-  });
-  test("turns pixels back into the time they came from", () => {
-    fc.assert(
-      fc.property(fc.double({ min: 0, max: 3, noNaN: true }), (timeS) => {
-        expect(pxToX(frame, xToPx(frame, timeS))).toBeCloseTo(timeS, 9);
-      }),
-    );
-    expect(pxToX(frame, -50)).toBe(0);
-    expect(pxToX(frame, 5_000)).toBe(3);
-  });
-  test("places a decade in the middle of two on a logarithmic axis", () => {
-    const data = chartData({
-      lines: [{ id: "a", label: "a", values: [0.01, 1] }],
-      scale: { kind: "log", zeroBased: true, categories: null },
-    });
-    const log = plotFrame(data, 500, 160);
-    expect(yToPx(log, 0.1)).toBeCloseTo((yToPx(log, 0.01) + yToPx(log, 1)) / 2, 9);
-  });
-  test("names two or three lines at their ends where there is room", () => {
-    const two = chartData({ lines: ["a", "b"].map((id) => ({ id, label: id, values: [1] })) });
-    expect(hasDirectLabels(two, 500)).toBe(true);
-    expect(hasDirectLabels(two, 200)).toBe(false);
-    expect(hasDirectLabels(chartData(), 500)).toBe(false);
-  });
-  test("can span more time than its samples", () => {
-    expect(plotFrame(chartData({ spanS: [0, 30] }), 500, 160).x).toMatchObject({ low: 0, high: 30 });
-  });
-});
-
-test("labels are moved apart, keep their order and stay inside", () => {
-  fc.assert(
-    fc.property(fc.array(fc.double({ min: 0, max: 100, noNaN: true }), { maxLength: 3 }), (positions) => {
-      const placed = spreadPositions(positions, 14, { low: 0, high: 100 });
-      const sorted = placed.map((_, n) => n).sort((a, b) => (placed[a] ?? 0) - (placed[b] ?? 0));
-      for (let n = 1; n < sorted.length; n++) {
-        const gap = (placed[sorted[n] ?? 0] ?? 0) - (placed[sorted[n - 1] ?? 0] ?? 0);
-        expect(gap).toBeGreaterThanOrEqual(14 - 1e-9);
-      }
-      for (const y of placed) expect(y >= -1e-9 && y <= 100 + 1e-9).toBe(true);
-    }),
-  );
-});
-
-test("of crowded marks the newest keeps its label", () => {
-  const marks = [1, 1.01, 2.5].map((atS, n) => ({ id: `m${n}`, atS, label: `v${n}` }));
-  expect([...labelledMarks(marks, plotFrame(chartData(), 500, 160))].sort()).toEqual(["m1", "m2"]);
 });
 
 describe("thinData", () => {

@@ -71,5 +71,63 @@ export interface Ghost {
 
 /** More lines than this cannot be told apart: the rest is folded into one. */
 export const LINES_MAX = 6;
-/** Up to this many lines carry their name at their end. */
-export const DIRECT_LABELS_MAX = 3;
+
+export interface BarDatum {
+  readonly label: string;
+  readonly value: number | null;
+}
+
+/** Lines, areas and dots on two numeric axes. */
+export interface XyData {
+  readonly x: XyAxis;
+  readonly y: XyAxis;
+  /** Drawn in this order. */
+  readonly series: readonly XySeries[];
+  readonly dots?: readonly XyDot[];
+  /** Reference lines across the plot. */
+  readonly rules?: readonly XyRule[];
+}
+
+export interface XyAxis {
+  readonly domain: readonly [number, number];
+  readonly title?: string;
+  readonly log?: boolean;
+  readonly reversed?: boolean;
+  /** Round numbers by default. */
+  readonly ticks?: readonly number[];
+  readonly format?: (value: number) => string;
+}
+
+export interface XySeries {
+  readonly id: string;
+  /** A series with a label is listed in the tooltip. */
+  readonly label?: string;
+  /** An area cannot be combined with dots. */
+  readonly kind: "line" | "step" | "area";
+  /** A null `y` is a gap. */
+  readonly points: readonly { readonly x: number; readonly y: number | null }[];
+  readonly colour: string;
+  readonly dash?: string;
+  readonly widthPx?: number;
+  readonly opacity?: number;
+}
+
+export interface XyDot {
+  readonly id: number;
+  readonly x: number;
+  readonly y: number;
+  /** Its tooltip. */
+  readonly label: string;
+  readonly colour: string;
+  readonly radiusPx: number;
+  /** 0 is hollow, 1 is solid. */
+  readonly fillOpacity: number;
+  readonly isSelected?: boolean;
+}
+
+export interface XyRule {
+  readonly axis: "x" | "y";
+  readonly at: number;
+  readonly label: string;
+  readonly dashed: boolean;
+}

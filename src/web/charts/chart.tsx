@@ -1,17 +1,17 @@
 /**
- * Every chart of the page: a titled figure with a readout, a picture that can be read with the keyboard, and its
+ * A chart over virtual time: a titled figure with a readout, a picture that can be read with the keyboard, and its
  * table twin one button away. Lenses describe charts as data; none of them draws one.
  *
  * Invariants
- * - At most ten updates a second, whatever the speed of the run; no animation, no smoothing.
+ * - At most four updates a second, whatever the speed of the run; no animation, no smoothing.
  * - At most six lines; the rest is folded into one with its spread.
  * - The axis starts at zero, or the chart says that it does not.
  * - It is as high before its first sample as after it.
  */
-import { useMemo, useState } from "react";
-import { Button } from "../widgets/button.tsx";
+import { useMemo } from "react";
 import { EmptyState } from "../widgets/empty-state.tsx";
 import { formatNumber } from "../widgets/format.ts";
+import { ChartFigure } from "./chart-figure.tsx";
 import { useChartCursor } from "./chart-group.tsx";
 import { ChartPicture } from "./chart-picture.tsx";
 import { ChartReadout } from "./chart-readout.tsx";
@@ -21,7 +21,6 @@ import { foldLines } from "./fold-lines.ts";
 import { withGhost } from "./ghost.ts";
 import type { ValueFormat } from "./readout.ts";
 import { useThrottled } from "./use-throttled.ts";
-import "./chart.css";
 
 export interface ChartProps {
   readonly title: string;
@@ -43,37 +42,30 @@ const plainNumber: ValueFormat = (value) => formatNumber(value);
 
 export function Chart(props: ChartProps) {
   const { title, unit, hint, height = HEIGHT, empty } = props;
-  const throttled = useThrottled(props.data);
   const ghost = props.ghost ?? null;
-  const data = useMemo(() => withGhost(foldData(throttled), ghost), [throttled, ghost]);
+  const latest = useThrottled(useMemo(() => ({ data: props.data, ghost }), [props.data, ghost]));
+  const data = useMemo(() => withGhost(foldData(latest.data), latest.ghost), [latest]);
   const cursor = useChartCursor();
-  const [asTable, setAsTable] = useState(false);
   const format = props.format ?? plainNumber;
-  const drawable = hasValues(data);
   const picture = { title, unit, data, height, format };
-  return (
-    <figure className="chart" aria-label={title}>
-      <figcaption className="chart-head">
-        <h3 className="chart-title">{title}</h3>
-        {drawable ? (
-          <span className="chart-twin">
-            <Button onPress={() => setAsTable(!asTable)}>
-              {asTable ? "Show as chart" : "Show as table"}
-              <span className="visually-hidden">: {title}</span>
-            </Button>
-          </span>
-        ) : null}
-        <span className="chart-hint">{chartHint(hint, data)}</span>
-      </figcaption>
-      {drawable ? <ChartReadout data={data} cursor={cursor} format={format} unit={unit} /> : null}
-      {drawable && asTable ? <ChartTable {...picture} /> : null}
-      {drawable && !asTable ? <ChartPicture {...picture} cursor={cursor} /> : null}
-      {drawable ? null : (
+  if (!hasValues(data)) {
+    return (
+      <ChartFigure title={title} hint={chartHint(hint, data)}>
         <div className="chart-empty" style={{ minHeight: height }}>
           <EmptyState title={empty.title} reason={empty.reason} />
         </div>
-      )}
-    </figure>
+      </ChartFigure>
+    );
+  }
+  return (
+    <ChartFigure
+      title={title}
+      hint={chartHint(hint, data)}
+      legend={<ChartReadout data={data} cursor={cursor} format={format} unit={unit} />}
+      table={<ChartTable {...picture} />}
+    >
+      <ChartPicture {...picture} cursor={cursor} />
+    </ChartFigure>
   );
 }
 

@@ -9,12 +9,14 @@ export interface ChartCursor {
   readonly atS: number | null;
   /** The chart being read with the keyboard; only that one speaks. */
   readonly speaking: string | null;
+  /** Joins the recharts tooltips of the charts that share this cursor. */
+  readonly syncId: string;
 }
 
 export type ChartCursorStore = StoreApi<ChartCursor>;
 
-export function createChartCursor(): ChartCursorStore {
-  return createStore<ChartCursor>(() => ({ atS: null, speaking: null }));
+export function createChartCursor(syncId: string): ChartCursorStore {
+  return createStore<ChartCursor>(() => ({ atS: null, speaking: null, syncId }));
 }
 
 /** Index of the sample nearest to `atS`; null without samples or when the time lies outside of them. */

@@ -1,10 +1,10 @@
 /**
- * A value that changes at most so often: charts show the newest data five times a second, not sixty. The last value
+ * A value that changes at most so often: charts show the newest data four times a second, not sixty. The last value
  * is never lost: it is shown when the interval is over.
  */
 import { useEffect, useRef, useState } from "react";
 
-export const CHART_INTERVAL_MS = 200;
+export const CHART_INTERVAL_MS = 250;
 
 /** When `urgent` changes, the new value is shown at once: what the person did must not wait. */
 export function useThrottled<T>(value: T, intervalMs: number = CHART_INTERVAL_MS, urgent: unknown = null): T {

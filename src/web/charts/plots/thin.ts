@@ -2,7 +2,7 @@
  * Fewer points for drawing, same picture: of every bucket of samples the one with the lowest and the one with the
  * highest value stay, so no peak is lost. The cursor and the table still use every sample.
  */
-import type { ChartBand, ChartData, ChartLine } from "./chart-types.ts";
+import type { ChartBand, ChartData, ChartLine } from "../chart-types.ts";
 
 /** More points than this cannot be told apart on a chart of this size. */
 export const POINTS_MAX = 400;

@@ -1,0 +1,44 @@
+/** The card around every chart: title, hint, legend, and the button that swaps the plot for its table. */
+import { type ReactNode, useState } from "react";
+import { Button } from "../widgets/button.tsx";
+import "./chart.css";
+
+interface ChartFigureProps {
+  readonly title: string;
+  readonly hint?: string | undefined;
+  readonly className?: string;
+  /** Shown above both the plot and the table. */
+  readonly legend?: ReactNode;
+  /** The same data as a table. Without one there is no button. */
+  readonly table?: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function ChartFigure({
+  title,
+  hint,
+  className,
+  legend,
+  table = null,
+  children,
+}: ChartFigureProps): ReactNode {
+  const [asTable, setAsTable] = useState(false);
+  return (
+    <figure className={className === undefined ? "chart" : `chart ${className}`} aria-label={title}>
+      <figcaption className="chart-head">
+        <h3 className="chart-title">{title}</h3>
+        {table === null ? null : (
+          <span className="chart-twin">
+            <Button onPress={() => setAsTable(!asTable)}>
+              {asTable ? "Show as chart" : "Show as table"}
+              <span className="visually-hidden">: {title}</span>
+            </Button>
+          </span>
+        )}
+        <span className="chart-hint">{hint}</span>
+      </figcaption>
+      {legend}
+      {asTable && table !== null ? table : children}
+    </figure>
+  );
+}

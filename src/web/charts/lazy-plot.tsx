@@ -1,0 +1,50 @@
+/**
+ * The box that a plot is drawn in. The plots, and recharts with them, are fetched only after the first live event; until
+ * then the box is empty and has its final size, so nothing moves when they arrive.
+ */
+import { type ReactNode, useEffect, useState } from "react";
+import { useRun } from "../state/hooks.ts";
+import type * as Plots from "./plots/index.ts";
+import { useWidth } from "./use-width.ts";
+import "./chart.css";
+
+interface LazyPlotProps {
+  readonly height: number;
+  readonly children: (plots: typeof Plots, width: number) => ReactNode;
+}
+
+export function LazyPlot({ height, children }: LazyPlotProps): ReactNode {
+  const { ref, width } = useWidth<HTMLDivElement>();
+  const plots = usePlots();
+  return (
+    <div className="chart-plot" ref={ref} style={{ height }}>
+      {plots === "failed" ? (
+        <p>The chart could not be loaded. Check the connection and reload the page.</p>
+      ) : null}
+      {typeof plots === "object" && width > 0 ? <div aria-hidden="true">{children(plots, width)}</div> : null}
+    </div>
+  );
+}
+
+/** Each plot mounts in a task of its own, so that a page with a dozen of them stays responsive. */
+let lastTurn: Promise<void> = Promise.resolve();
+
+function usePlots(): typeof Plots | "loading" | "failed" {
+  const [plots, setPlots] = useState<typeof Plots | "loading" | "failed">("loading");
+  // A run that is paused before its first event has no first live event to wait for.
+  const isStarting = useRun((run) => run.events === 0 && run.playing) === true;
+  useEffect(() => {
+    if (isStarting) return undefined;
+    let isMounted = true;
+    lastTurn = lastTurn.then(async () => {
+      if (!isMounted) return;
+      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      const loaded = await import("./plots/index.ts").catch(() => "failed" as const);
+      if (isMounted) setPlots(loaded);
+    });
+    return () => {
+      isMounted = false;
+    };
+  }, [isStarting]);
+  return plots;
+}

@@ -1,0 +1,33 @@
+/** One bar per category. */
+import { memo, type ReactNode } from "react";
+import { Bar, BarChart, CartesianGrid, Tooltip, XAxis, YAxis } from "recharts";
+import { formatNumber } from "../../widgets/format.ts";
+import type { BarDatum } from "../chart-types.ts";
+import { CHART, GRID, LABEL, TOOLTIP, X_AXIS, Y_AXIS } from "./style.ts";
+import { tickText } from "./ticks.ts";
+
+interface BarPlotProps {
+  readonly bars: readonly BarDatum[];
+  readonly unit: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+export const BarPlot = memo(function BarPlot({ bars, unit, width, height }: BarPlotProps): ReactNode {
+  return (
+    <BarChart {...CHART} {...{ width, height }} data={bars}>
+      <CartesianGrid {...GRID} />
+      <XAxis {...X_AXIS} dataKey="label" />
+      <YAxis {...Y_AXIS} niceTicks="snap125" tickFormatter={tickText} />
+      <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
+        {unit}
+      </text>
+      <Tooltip
+        {...TOOLTIP}
+        cursor={{ fill: "var(--surface-sunken)" }}
+        formatter={(value) => [formatNumber(Number(value), unit), null]}
+      />
+      <Bar dataKey="value" fill="var(--series-1)" maxBarSize={48} isAnimationActive={false} />
+    </BarChart>
+  );
+});

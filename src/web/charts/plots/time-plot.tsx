@@ -1,0 +1,195 @@
+/**
+ * Lines, bands and marks over virtual time. Recharts tracks the pointer and mirrors it in the charts of the same
+ * `syncId`; the values are shown by the readout above the plot, where they cover no data.
+ */
+import { type ComponentProps, memo, type ReactNode, useEffect, useMemo } from "react";
+import {
+  Area,
+  CartesianGrid,
+  ComposedChart,
+  Line,
+  ReferenceLine,
+  Tooltip,
+  useActiveTooltipLabel,
+  XAxis,
+  YAxis,
+  type YAxisProps,
+} from "recharts";
+import { useStore } from "zustand";
+import type { ChartData } from "../chart-types.ts";
+import { type ChartCursorStore, nearestIndex } from "../cursor.ts";
+import { OTHERS_ID } from "../fold-lines.ts";
+import { GHOST_STYLE, seriesStyle } from "../series-style.ts";
+import { CHART, GRID, LABEL, LINE, X_AXIS, Y_AXIS } from "./style.ts";
+import { thinData } from "./thin.ts";
+import { CHAR_WIDTH_PX, decadeTicks, labelledMarks, tickText, timeTicks } from "./ticks.ts";
+
+interface TimePlotProps {
+  readonly data: ChartData;
+  readonly unit: string;
+  readonly width: number;
+  readonly height: number;
+  readonly cursor: ChartCursorStore;
+  /** The pointer is over this plot, and not over another one of its group. */
+  readonly isPointed: boolean;
+}
+
+/** `values` holds the lines, then the ghosts. */
+interface Row {
+  readonly timeS: number;
+  readonly values: readonly (number | null)[];
+  readonly bands: readonly (readonly [number, number] | null)[];
+}
+
+const TICK_DISTANCE_PX = 90;
+const CURSOR = { stroke: "var(--accent)" };
+const ACTIVE_DOT = { r: 3.5, stroke: "var(--surface)", strokeWidth: 1 };
+const noContent = () => null;
+const secondsTick = (timeS: number): string => `${timeS}\u00a0s`;
+
+/** Charts of one group may have different samples. */
+const syncByTime: NonNullable<ComponentProps<typeof ComposedChart>["syncMethod"]> = (
+  ticks,
+  { activeLabel },
+) =>
+  nearestIndex(
+    ticks.map(({ value }) => Number(value)),
+    Number(activeLabel),
+  ) ?? -1;
+
+export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode {
+  const { data, unit, width, height, cursor, isPointed } = props;
+  const rows = useMemo(() => rowsOf(thinData(data)), [data]);
+  const [fromS, lastS] = data.spanS ?? [data.timeS[0] ?? 0, data.timeS.at(-1) ?? 0];
+  const toS = lastS > fromS ? lastS : fromS + 1;
+  const chars = Math.max(data.axisCharsMin, ...(data.scale.categories ?? []).map((name) => name.length));
+  const axisWidth = Math.min(120, Math.max(Y_AXIS.width, chars * CHAR_WIDTH_PX + 16));
+  const plotWidth = width - axisWidth - CHART.margin.right;
+  const marks = data.marks.filter(({ atS }) => atS >= fromS && atS <= toS);
+  const labelled = labelledMarks(marks, plotWidth / (toS - fromS));
+  return (
+    <ComposedChart
+      {...CHART}
+      {...{ width, height }}
+      data={rows}
+      syncId={cursor.getState().syncId}
+      syncMethod={syncByTime}
+    >
+      <CartesianGrid {...GRID} />
+      <XAxis
+        {...X_AXIS}
+        dataKey="timeS"
+        type="number"
+        domain={[fromS, toS]}
+        ticks={timeTicks(fromS, toS, Math.max(2, Math.floor(plotWidth / TICK_DISTANCE_PX)))}
+        interval={0}
+        tickFormatter={secondsTick}
+      />
+      <YAxis {...Y_AXIS} {...valueAxis(data, rows)} width={axisWidth} tickCount={height < 120 ? 3 : 5} />
+      <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
+        {unit}
+      </text>
+      <Series data={data} rows={rows} />
+      {marks.map(({ id, atS, label }) => (
+        <ReferenceLine
+          key={id}
+          x={atS}
+          stroke="var(--text-hint)"
+          strokeDasharray="2 3"
+          label={labelled.has(id) && { ...LABEL, value: label, position: "top" }}
+        />
+      ))}
+      <Tooltip content={noContent} cursor={CURSOR} isAnimationActive={false} />
+      <Cursor cursor={cursor} isPointed={isPointed} />
+    </ComposedChart>
+  );
+});
+
+function Series({ data, rows }: { readonly data: ChartData; readonly rows: readonly Row[] }): ReactNode {
+  const type = data.stepped ? "stepAfter" : "linear";
+  return (
+    <>
+      {data.bands.map(({ id }, index) => (
+        <Area
+          key={id}
+          {...LINE}
+          type={type}
+          dataKey={`bands[${index}]`}
+          stroke="none"
+          fill={id === OTHERS_ID ? "var(--text-hint)" : "var(--series-1)"}
+          fillOpacity={0.15}
+          activeDot={false}
+        />
+      ))}
+      {[...data.lines, ...(data.ghosts ?? [])].map(({ id }, index) => {
+        const isGhost = index >= data.lines.length;
+        const { colour, dash } = isGhost ? GHOST_STYLE : seriesStyle(data.lines, index);
+        return (
+          <Line
+            key={id}
+            {...LINE}
+            type={type}
+            dataKey={`values[${index}]`}
+            stroke={colour}
+            strokeDasharray={dash}
+            activeDot={isGhost ? false : ACTIVE_DOT}
+            // A line through one sample is invisible.
+            dot={!isGhost && isLoneSample(rows, index) && { r: 2, fill: colour, strokeDasharray: "none" }}
+            zIndex={isGhost ? 350 : 400}
+          />
+        );
+      })}
+    </>
+  );
+}
+
+/** Reports the sample under the pointer to the readouts, and draws the cursor that the keyboard moves. */
+function Cursor({ cursor, isPointed }: Pick<TimePlotProps, "cursor" | "isPointed">): ReactNode {
+  const pointedS = useActiveTooltipLabel();
+  const keyboardS = useStore(cursor, ({ atS, speaking }) => (speaking === null ? null : atS));
+  useEffect(() => {
+    if (isPointed && pointedS !== undefined) cursor.setState({ atS: Number(pointedS), speaking: null });
+  }, [cursor, isPointed, pointedS]);
+  return keyboardS === null ? null : <ReferenceLine {...CURSOR} x={keyboardS} />;
+}
+
+function rowsOf({ timeS, lines, ghosts = [], bands }: ChartData): Row[] {
+  const finite = (value: number | null | undefined) => (Number.isFinite(value) ? (value as number) : null);
+  return timeS.map((atS, index) => ({
+    timeS: atS,
+    values: [...lines, ...ghosts].map(({ values }) => finite(values[index])),
+    bands: bands.map((band) => {
+      const [low, high] = [finite(band.low[index]), finite(band.high[index])];
+      return low === null || high === null ? null : [low, high];
+    }),
+  }));
+}
+
+function isLoneSample(rows: readonly Row[], index: number): boolean {
+  return rows.filter(({ values }) => values[index] !== null).length === 1;
+}
+
+function valueAxis({ scale }: ChartData, rows: readonly Row[]): YAxisProps {
+  const { categories } = scale;
+  if (categories !== null) {
+    const ticks = categories.map((_, index) => index);
+    return {
+      domain: [-0.5, categories.length - 0.5],
+      ticks,
+      tickFormatter: (index) => categories[index] ?? "",
+    };
+  }
+  const values = rows
+    .flatMap((row) => [...row.values, ...row.bands.flat()])
+    .filter((value) => value !== null);
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  if (scale.kind === "log" && low > 0) {
+    const ticks = decadeTicks(low, high);
+    return { scale: "log", domain: [ticks[0] ?? low, ticks.at(-1) ?? high], ticks, tickFormatter: tickText };
+  }
+  return {
+    domain: scale.zeroBased ? [low < 0 ? "auto" : 0, high < 0 ? 0 : "auto"] : ["auto", "auto"],
+    niceTicks: "snap125",
+    tickFormatter: tickText,
+  };
+}

@@ -1,0 +1,125 @@
+/** Lines, areas and dots on two numeric axes. With dots the tooltip names the dot; without, it lists the labelled series. */
+import { memo, type ReactNode } from "react";
+import {
+  Area,
+  CartesianGrid,
+  ComposedChart,
+  Line,
+  ReferenceLine,
+  Scatter,
+  ScatterChart,
+  type ScatterShapeProps,
+  Tooltip,
+  type TooltipContentProps,
+  XAxis,
+  YAxis,
+} from "recharts";
+import type { XyAxis, XyData, XyDot, XySeries } from "../chart-types.ts";
+import { CHART, GRID, LABEL, LINE, TOOLTIP, X_AXIS, Y_AXIS } from "./style.ts";
+import { tickText } from "./ticks.ts";
+
+interface XyPlotProps {
+  readonly data: XyData;
+  readonly width: number;
+  readonly height: number;
+  readonly onPick: ((id: number) => void) | undefined;
+}
+
+export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPlotProps): ReactNode {
+  const { x, y, series, dots, rules = [] } = data;
+  const Root = dots === undefined ? ComposedChart : ScatterChart;
+  return (
+    <Root {...CHART} {...{ width, height }}>
+      <CartesianGrid {...GRID} />
+      <XAxis
+        {...X_AXIS}
+        {...axisProps(x)}
+        dataKey="x"
+        allowDuplicatedCategory={false}
+        {...(x.title === undefined
+          ? {}
+          : { height: 38, label: { ...LABEL, value: x.title, position: "insideBottom", offset: 2 } })}
+      />
+      <YAxis {...Y_AXIS} {...axisProps(y)} dataKey="y" />
+      <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
+        {y.title}
+      </text>
+      {series.map((one) => (
+        <Series key={one.id} series={one} />
+      ))}
+      {rules.map(({ axis, at, label, dashed }) => (
+        <ReferenceLine
+          key={axis + label}
+          {...{ [axis]: at }}
+          stroke="var(--text)"
+          strokeDasharray={dashed ? "4 3" : "none"}
+          label={{ ...LABEL, value: label, position: axis === "x" ? "top" : "insideBottomRight" }}
+        />
+      ))}
+      {dots === undefined ? null : (
+        <>
+          <Scatter
+            data={dots}
+            shape={Dot}
+            isAnimationActive={false}
+            cursor={onPick === undefined ? "default" : "pointer"}
+            onClick={({ payload }) => onPick?.((payload as XyDot).id)}
+          />
+          <Tooltip isAnimationActive={false} cursor={false} content={DotLabel} />
+        </>
+      )}
+      {series.some(({ label }) => label !== undefined) ? (
+        <Tooltip
+          {...TOOLTIP}
+          cursor={{ stroke: "var(--accent)" }}
+          formatter={(value) => (y.format ?? tickText)(Number(value))}
+          labelFormatter={(value) => `${x.title ?? ""} ${(x.format ?? tickText)(Number(value))}`}
+        />
+      ) : null}
+    </Root>
+  );
+});
+
+function axisProps({ domain, log, reversed = false, ticks, format = tickText }: XyAxis) {
+  return {
+    type: "number",
+    domain,
+    scale: log === true ? "log" : "linear",
+    reversed,
+    tickFormatter: (value: number) => format(value),
+    ...(ticks === undefined ? { allowDecimals: false, niceTicks: "snap125" as const } : { ticks }),
+  } as const;
+}
+
+function Series({ series }: { readonly series: XySeries }): ReactNode {
+  const { kind, points, label, colour, dash = "none", widthPx = LINE.strokeWidth, opacity = 1 } = series;
+  const common = { ...LINE, data: points, dataKey: "y" as const, name: label ?? "", activeDot: false };
+  if (kind === "area") return <Area {...common} stroke="none" fill={colour} fillOpacity={opacity} />;
+  return (
+    <Line
+      {...common}
+      type={kind === "step" ? "stepAfter" : "linear"}
+      stroke={colour}
+      strokeWidth={widthPx}
+      strokeOpacity={opacity}
+      strokeDasharray={dash}
+    />
+  );
+}
+
+function Dot({ cx, cy, payload }: ScatterShapeProps): ReactNode {
+  const { id, colour, radiusPx, fillOpacity, isSelected } = payload as XyDot;
+  return (
+    <>
+      <circle data-dot={id} {...{ cx, cy, fillOpacity }} r={radiusPx} fill={colour} stroke={colour} />
+      {isSelected === true ? (
+        <circle {...{ cx, cy }} r={radiusPx + 3} fill="none" stroke="var(--text)" strokeWidth={2} />
+      ) : null}
+    </>
+  );
+}
+
+function DotLabel({ payload }: TooltipContentProps): ReactNode {
+  const dot = payload[0]?.payload as XyDot | undefined;
+  return dot === undefined ? null : <p className="chart-tooltip">{dot.label}</p>;
+}
