@@ -72,6 +72,14 @@ describe("options", { timeout: 60_000 }, () => {
     },
   );
 
+  it.each([
+    "learning-cluster --set taskEveryMs=100.3337",
+    "registers --set thinkMs=1.005,timeoutMs=100.3337",
+    "let-it-crash --set failsAfterMs=1.005",
+  ])("rounds times to whole microseconds: %s", async (command) => {
+    expect(await cli(`run ${command} --until 1s`)).toMatchObject({ code: 0, stderr: "" });
+  });
+
   it("accumulates --set in both spellings", async () => {
     const joined = await json(`${SHORT} --set heartbeatMs=37.5,writeEveryMs=50`);
     expect(await json(`${SHORT} --set=heartbeatMs=37.5 --set writeEveryMs=50`)).toEqual(joined);
@@ -103,6 +111,29 @@ describe("plans", { timeout: 60_000 }, () => {
     expect([code, stdout]).toEqual([0, expect.stringContaining("1 input was not applied: at 5 s")]);
   });
 
+  it.each([SHORT, "export consensus-five --format journal", "history registers"])(
+    "%s refuses a node that cannot exist",
+    async (command) => {
+      save("plan.txt", "# comment\nat 0.5 s: crash n9\n");
+      expect(await cli(`${command} --faults plan.txt`)).toMatchObject({
+        code: 2,
+        stderr: expect.stringMatching(/line 2.*n9/),
+      });
+    },
+  );
+
+  it("reports an action whose target was absent as skipped", async () => {
+    save("plan.txt", "at 0.2 s: crash n1\nat 0.5 s: kill n1:consensus\n");
+    expect((await cli(`${SHORT} --faults plan.txt`)).stdout).toContain("skipped at 0.5 s");
+    expect((await json(`${SHORT} --faults plan.txt`)).skipped).toMatchObject([{ atUs: 500_000 }]);
+  });
+
+  it("applies the input limit unless it is lifted", async () => {
+    save("long.txt", "at 5 s: crash n1\n".repeat(10_001));
+    expect(await cli(`${SHORT} --faults long.txt`)).toEqual(refusal("limit of 10,000 inputs"));
+    expect((await json(`${SHORT} --faults long.txt --no-limits`)).inputs).toBe(10_001);
+  });
+
   it("applies the size limit unless it is lifted", async () => {
     save("big.txt", `# ${"x".repeat(5_000_000)}\n`);
     expect(await cli(`${SHORT} --faults big.txt`)).toEqual(refusal("the limit is 5 MB"));
@@ -119,6 +150,18 @@ describe("journals", { timeout: 60_000 }, () => {
   it.each(["utf8", "utf16le"] as const)("replays %s with a byte order mark", async (encoding) => {
     save("j.json", Buffer.from(`\uFEFF${await journal({ comment: "a\u2028b" })}\r\n`, encoding));
     expect((await json("run --input j.json")).hashMatchesJournal).toBe(true);
+  });
+
+  it("opens a journal with an impossible action and says that it was skipped", async () => {
+    const action = { kind: "crash_node", target: "n9" };
+    save("j.json", await journal({ hash: "", inputs: [{ atUs: 5, action }] }));
+    expect(await cli("run --input j.json")).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/skipped.*n9/),
+    });
+    expect((await json("run --input j.json")).skipped).toEqual([
+      { atUs: 5, action, reason: expect.stringContaining("n9") },
+    ]);
   });
 
   it("fails on a wrong hash of this engine, and names another engine instead", async () => {

@@ -53,7 +53,7 @@ function writeExport(options: ParsedOptions): Result<ExportFile> {
   if (!plan.ok) return plan;
   const run = openPlan(plan.value, { checks: true });
   runPlan(run, plan.value);
-  for (const text of notesOf(plan.value)) note(text);
+  for (const text of notesOf(plan.value, run.skipped)) note(text);
   return exportRun(run, id);
 }
 

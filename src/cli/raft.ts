@@ -32,11 +32,16 @@ export const raftCommand: Subcommand = {
     const parsed = parseOptions(args, { values: [], flags: [] });
     if (!parsed.ok) return fail(`${parsed.error}. The input is read from standard input: raft < FILE`);
     const script = new ScriptRun();
+    let number = 0;
     let failures = 0;
     for await (const line of readLines(process.stdin)) {
+      number++;
       const answer = script.answer(line);
       if (answer === undefined) continue;
-      if (answer.result === "bad_line") failures++;
+      if (answer.result === "bad_line") {
+        failures++;
+        process.stderr.write(`raft: line ${number}: not a JSON object with a "cmd"\n`);
+      }
       if (!process.stdout.write(`${JSON.stringify(answer)}\n`)) await once(process.stdout, "drain");
     }
     return failures === 0 ? 0 : 1;

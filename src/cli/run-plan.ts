@@ -16,9 +16,11 @@ import {
 } from "../engine/base/index.ts";
 import { compilePlan } from "../engine/world/faults/plan.ts";
 import { readPlan } from "../engine/world/faults/plan-text.ts";
-import { describeAction, type InputRecord } from "../engine/world/input.ts";
+import { whyImpossible } from "../engine/world/impossible-action.ts";
+import { type Action, describeAction, type InputRecord } from "../engine/world/input.ts";
 import { type Journal, otherEngineNote, parseJournal, parseSeed } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { World } from "../engine/world/world.ts";
 import { readBytes } from "./files.ts";
 import { startProgress } from "./progress.ts";
 import { readResources } from "./resources.ts";
@@ -51,6 +53,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
 
 /** Virtual time between two progress updates. */
 const SLICE_US = 100_000;
+const SKIPPED_SHOWN = 20;
 
 /** Reads SCENARIO and the options of `PLAN_USAGE`; every refusal names the option or file that is wrong. */
 export function planOf(
@@ -76,7 +79,7 @@ export function planOf(
   const defects = checkDefects(values.get("defect")?.split(",") ?? recorded?.defects ?? []);
   if (!defects.ok) return defects;
   const setup = { scenario: scenario.value, seed: seed.value, parameters: parameters.value };
-  const faults = readFaults(values.get("faults"), limits);
+  const faults = readFaults(values.get("faults"), limits, targetCheck(setup));
   if (!faults.ok) return faults;
   const same =
     recorded !== undefined &&
@@ -112,9 +115,44 @@ export function runPlan(run: Run, { untilUs, events }: RunPlan): void {
   progress.clear();
 }
 
+type TargetCheck = (action: Action) => string | undefined;
+
+/** Why an action's target can never exist. The world that answers is built on first use, since a large one is costly. */
+function targetCheck({
+  scenario,
+  seed,
+  parameters,
+}: Pick<RunPlan, "scenario" | "seed" | "parameters">): TargetCheck {
+  let world: World | undefined;
+  return (action) => {
+    world ??= new World({ scenario, seed, parameters, resources: readResources(scenario), isLean: true });
+    return whyImpossible(world, action);
+  };
+}
+
+export interface Skipped extends InputRecord {
+  readonly reason: string;
+}
+
+/** The skipped inputs that are known without watching the run: those whose target can never exist. */
+export function impossibleInputs(plan: RunPlan): readonly Skipped[] {
+  const check = targetCheck(plan);
+  return plan.inputs.flatMap(({ atUs, action }) => {
+    const reason = atUs <= plan.untilUs ? check(action) : undefined;
+    return reason === undefined ? [] : [{ atUs, action, reason }];
+  });
+}
+
 /** The ways in which a finished run differs from what its files asked for. */
-export function notesOf({ engineNote, inputs, untilUs }: RunPlan): readonly string[] {
+export function notesOf(
+  { engineNote, inputs, untilUs }: RunPlan,
+  skipped: readonly Skipped[],
+): readonly string[] {
   const notes = engineNote === undefined ? [] : [engineNote];
+  for (const input of skipped.slice(0, SKIPPED_SHOWN))
+    notes.push(`skipped ${inputText(input)}: ${input.reason}`);
+  if (skipped.length > SKIPPED_SHOWN)
+    notes.push(`${skipped.length - SKIPPED_SHOWN} more were skipped; run --json lists all`);
   const late = inputs.filter(({ atUs }) => atUs > untilUs);
   if (late[0] !== undefined) {
     const which =
@@ -129,11 +167,15 @@ function inputText({ atUs, action }: InputRecord): string {
 }
 
 /** The inputs of a plan that was written as sentences. */
-function readFaults(file: string | undefined, limits: InputLimits): Result<readonly InputRecord[]> {
+function readFaults(
+  file: string | undefined,
+  limits: InputLimits,
+  check: TargetCheck,
+): Result<readonly InputRecord[]> {
   if (file === undefined) return ok([]);
   const bytes = readBytes(file, limits.bytes);
   if (!bytes.ok) return err(`${file}: ${bytes.error}`);
-  const plan = readPlan(decodeText(bytes.value));
+  const plan = readPlan(decodeText(bytes.value), { limits, check });
   return plan.ok ? ok(compilePlan(plan.value)) : err(`${file}, ${plan.error}`);
 }
 

@@ -3,7 +3,15 @@
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { withElapsedTime } from "./progress.ts";
 import { readResources } from "./resources.ts";
-import { notesOf, openPlan, PLAN_USAGE, planOf as planOfRun, type RunPlan, runPlan } from "./run-plan.ts";
+import {
+  impossibleInputs,
+  notesOf,
+  openPlan,
+  PLAN_USAGE,
+  planOf as planOfRun,
+  type RunPlan,
+  runPlan,
+} from "./run-plan.ts";
 import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
 import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 
@@ -73,13 +81,14 @@ function execute(plan: Plan, flags: ReadonlySet<string>): number {
     virtualUs: run.world.nowUs,
     events: run.world.events,
     inputs: plan.inputs.length,
+    skipped: run.skipped.map(({ atUs, action, reason }) => ({ atUs, action, reason })),
     invariants: run.checks
       .states()
       .map(({ id, checked, violation: found }) => ({ id, checked, violation: found?.text ?? null })),
     hash,
     ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }),
   };
-  print(flags.has("json") ? report : asText(report, wallMs), notesOf(plan));
+  print(flags.has("json") ? report : asText(report, wallMs), notesOf(plan, run.skipped));
   return violation === undefined && !isHashWrong(plan, hashMatches) ? 0 : 1;
 }
 
@@ -120,6 +129,7 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
     virtualUs: untilUs,
     events,
     inputs: inputs.length,
+    skipped: impossibleInputs(plan),
     invariants: [],
     workers: choice.shards,
     ...(choice.why === undefined ? {} : { choice: choice.why }),
@@ -127,7 +137,9 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
     hash,
     ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }),
   };
-  const notes = notesOf(plan);
+  const notes = [...notesOf(plan, report.skipped)];
+  if (inputs.length > 0)
+    notes.push("with --workers, an action whose target was absent at its time is not reported as skipped");
   if (flags.has("json")) print(report, notes);
   else {
     const mode = `  ${choice.shards} worker${choice.shards === 1 ? "" : "s"}, ${rounds} windows, no invariants checked${choice.why === undefined ? "" : `\n  ${choice.why}`}`;

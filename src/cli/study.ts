@@ -46,7 +46,7 @@ export const studyCommand: Subcommand = {
     if (!found.ok) return fail(found.error);
     if (!resolveParameters(found.value, NO_TRIALS).ok)
       return fail(`${found.value.id} has no agents that tune a learning rate; try learning-cluster`);
-    const until = durationOption(values, "until", "60s");
+    const until = durationOption(values, "until", "60s", 1);
     if (!until.ok) return fail(until.error);
     const counts = wholeNumbers(values, { seeds: { initial: 20, min: 1, max: SEED_MAX } });
     if (!counts.ok) return fail(counts.error);

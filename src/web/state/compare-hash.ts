@@ -25,7 +25,7 @@ export function compareHash(
       addNotice(
         uiStore,
         "problem",
-        `Journal ${where}, but the state differs: hash ${run.hash} instead of ${wanted.hash}. It was probably made by another version of the engine.`,
+        `Journal ${where}, but the state differs: hash ${run.hash} instead of ${wanted.hash}.`,
       );
   });
 }

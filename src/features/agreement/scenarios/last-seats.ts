@@ -22,7 +22,7 @@ const SECOND_US = 1_000_000;
 const hallRoot = defineSupervisor("hall_root", (_ctx, parameters: Parameters) => {
   const stock = Number(parameters["seats"]);
   const meanGapUs = (MEMBERS.length * SECOND_US) / Number(parameters["peoplePerSecond"]);
-  const patienceUs = Number(parameters["patienceMs"]) * 1_000;
+  const patienceUs = Math.round(Number(parameters["patienceMs"]) * 1_000);
   const offices = PROTOCOL_NAMES.map((protocol) => replicaChild(protocol, { members: MEMBERS, stock }));
   const flags = { strategy: "one_for_one", intensity: 30, period: 10 } as const;
   return ["ok", [flags, [...offices, peopleChild({ meanGapUs, patienceUs })]]];

@@ -40,7 +40,7 @@ const SERVER = "server";
 
 function rulesOf(parameters: Parameters): readonly AlertRule[] {
   const number = (name: string): number => Number(parameters[name]);
-  const windowUs = number("windowS") * SECOND_US;
+  const windowUs = Math.round(number("windowS") * SECOND_US);
   const answers = {
     metric: ANSWER_METRIC.id,
     unit: "ms",
@@ -86,9 +86,9 @@ function rulesOf(parameters: Parameters): readonly AlertRule[] {
 const root = defineSupervisor("wake_me_root", (_ctx, parameters: Parameters) => {
   const number = (name: string): number => Number(parameters[name]);
   const drill = {
-    everyUs: number("illEveryS") * SECOND_US,
-    lastsUs: number("illForS") * SECOND_US,
-    traceUs: number("windowS") * SECOND_US,
+    everyUs: Math.round(number("illEveryS") * SECOND_US),
+    lastsUs: Math.round(number("illForS") * SECOND_US),
+    traceUs: Math.round(number("windowS") * SECOND_US),
   };
   return [
     "ok",
@@ -96,7 +96,11 @@ const root = defineSupervisor("wake_me_root", (_ctx, parameters: Parameters) => 
       { strategy: "one_for_one", intensity: 10, period: 60 },
       [
         telemetryChild({ catalogue: { ...ALERT_EVENTS, ...DRILL_EVENTS }, metrics: [ANSWER_METRIC] }),
-        alertsChild({ rules: rulesOf(parameters), everyUs: number("lookEveryS") * SECOND_US, pager: DRILL }),
+        alertsChild({
+          rules: rulesOf(parameters),
+          everyUs: Math.round(number("lookEveryS") * SECOND_US),
+          pager: DRILL,
+        }),
         drillChild(drill),
         ...shopChildren(number("callsPerSecond")),
       ],

@@ -38,15 +38,15 @@ const shopRoot = defineSupervisor("shop_root", (_ctx, plan: ShopPlan) => [
 
 function planOf(node: number, parameters: Parameters): ShopPlan {
   const number = (name: string): number => Number(parameters[name]);
-  const fromUs = number("sickFromS") * SECOND_US;
+  const fromUs = Math.round(number("sickFromS") * SECOND_US);
   return {
     kind: SHOPS[node] ?? "waits",
     pagesPerSecond: number("pagesPerSecond"),
     connections: number("connections"),
-    timeoutUs: number("timeoutMs") * MS_US,
+    timeoutUs: Math.round(number("timeoutMs") * MS_US),
     retries: number("retries"),
     stock: { answerUs: 10 * MS_US, sickUs: null },
-    reviews: { answerUs: 10 * MS_US, sickUs: [fromUs, fromUs + number("sickForS") * SECOND_US] },
+    reviews: { answerUs: 10 * MS_US, sickUs: [fromUs, fromUs + Math.round(number("sickForS") * SECOND_US)] },
   };
 }
 

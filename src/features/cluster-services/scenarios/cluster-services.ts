@@ -49,7 +49,7 @@ const logServer: ChildSpec = {
 };
 
 const servicesRoot = defineSupervisor("services_root", (_ctx, parameters: Parameters) => {
-  const leaseUs = Number(parameters["leaseMs"]) * 1_000;
+  const leaseUs = Math.round(Number(parameters["leaseMs"]) * 1_000);
   return [
     "ok",
     [

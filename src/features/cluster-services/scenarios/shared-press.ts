@@ -55,8 +55,8 @@ const logServer: ChildSpec = {
 const pressRoot = defineSupervisor("press_root", (ctx, parameters: Parameters) => {
   const printers = {
     parties: NODES.length,
-    thinkUs: Number(parameters["thinkMs"]) * 1_000,
-    printUs: Number(parameters["printMs"]) * 1_000,
+    thinkUs: Math.round(Number(parameters["thinkMs"]) * 1_000),
+    printUs: Math.round(Number(parameters["printMs"]) * 1_000),
   };
   return [
     "ok",

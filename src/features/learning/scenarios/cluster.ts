@@ -123,7 +123,7 @@ function agentSpec(index: number, parameters: Parameters): AgentSpec {
       heldOut: "digits_held_out",
       shape: DIGITS_SHAPE,
       modelName: "digits",
-      taskEveryUs: Number(parameters["taskEveryMs"]) * 1_000,
+      taskEveryUs: Math.round(Number(parameters["taskEveryMs"]) * 1_000),
       trialEveryTasks: Number(parameters["trialEveryTasks"]),
     },
     capabilities: ["model_training", "hyperparameter_optimization"],

@@ -84,7 +84,7 @@ type Special = { readonly timing?: Partial<ConsensusArgs> };
 
 const consensusRoot = defineSupervisor("consensus_root", (_ctx, parameters: Parameters & Special) => {
   const { heartbeatMs, writeEveryMs: everyMs } = parameters as Readonly<Record<string, number>>;
-  const beatUs = Number(heartbeatMs) * 1_000;
+  const beatUs = Math.round(Number(heartbeatMs) * 1_000);
   const server = {
     machine: MACHINE,
     members: Array.from({ length: NODES }, (_, i) => i),

@@ -59,8 +59,8 @@ function clientsOf(node: number, parameters: Parameters): readonly ClientConfig[
   return Array.from({ length: perNode }, (_, i) => ({
     name: `c${node * perNode + i + 1}`,
     keys: Number(parameters["keys"]),
-    thinkUs: Number(parameters["thinkMs"]) * 1_000,
-    timeoutUs: Number(parameters["timeoutMs"]) * 1_000,
+    thinkUs: Math.round(Number(parameters["thinkMs"]) * 1_000),
+    timeoutUs: Math.round(Number(parameters["timeoutMs"]) * 1_000),
     staleReadsPercent: Number(parameters["staleReadsPercent"]),
     indexReadsPercent: Number(parameters["indexReadsPercent"] ?? 0),
     leaseReadsPercent: Number(parameters["leaseReadsPercent"] ?? 0),

@@ -116,7 +116,7 @@ export const unusedSetting: Scenario = {
       isHeeded: node === 1,
       gapUs: Math.round(1_000_000 / Number(lookupsPerSecond)),
       costUs: Math.round(Number(serverMs) * 1_000),
-      switchAtUs: Number(switchAtS) * 1_000_000,
+      switchAtUs: Math.round(Number(switchAtS) * 1_000_000),
     };
     return ["root", "start", ["lookup_root", plan]];
   },

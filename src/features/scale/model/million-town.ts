@@ -244,5 +244,5 @@ export function townModules(plan: TownPlan): readonly Module[] {
 /** The plan that the parameters ask for. */
 export function planOf(parameters: Readonly<Record<string, number | string | boolean>>): TownPlan {
   const { processes, churnPerMille, rumourEveryS } = parameters;
-  return planTown(Number(processes), Number(churnPerMille), Number(rumourEveryS) * 1_000_000);
+  return planTown(Number(processes), Number(churnPerMille), Math.round(Number(rumourEveryS) * 1_000_000));
 }

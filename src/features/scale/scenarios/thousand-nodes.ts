@@ -108,7 +108,7 @@ export function thousandNodes(nodes = 1_000): Scenario {
     nodes,
     processes: Number(parameters["processes"]),
     farPercent: Number(parameters["farPercent"]),
-    wakeUs: Number(parameters["wakeEveryMs"]) * 1_000,
+    wakeUs: Math.round(Number(parameters["wakeEveryMs"]) * 1_000),
   });
   return {
     id: "thousand-nodes",

@@ -108,7 +108,7 @@ export const letItCrash: Scenario = {
   boot: (_node, { intensity, failsAfterMs }) => [
     "root",
     "start",
-    ["office", [Number(intensity), Number(failsAfterMs) * 1_000]],
+    ["office", [Number(intensity), Math.round(Number(failsAfterMs) * 1_000)]],
   ],
   invitation: "crash_worker",
 };

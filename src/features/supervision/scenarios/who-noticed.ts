@@ -153,6 +153,10 @@ export const whoNoticed: Scenario = {
   code: () => MODULES,
   boot(node, { meanLifeS, adopted }) {
     const care = adopted === true ? "supervised" : (CARE[node] ?? "supervised");
-    return ["root", "start", ["noticed_root", { care, meanLifeUs: Number(meanLifeS) * 1_000_000 }]];
+    return [
+      "root",
+      "start",
+      ["noticed_root", { care, meanLifeUs: Math.round(Number(meanLifeS) * 1_000_000) }],
+    ];
   },
 };
