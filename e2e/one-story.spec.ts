@@ -42,7 +42,7 @@ test("a damaged journal is refused in words, and the run goes on", async ({ page
   const chooser = page.waitForEvent("filechooser");
   await page.getByRole("button", { name: /open a journal file/i }).click();
   await (await chooser).setFiles(path);
-  await expect(page.getByText(/This is not a journal: it has no list of inputs/).first()).toBeVisible();
+  await expect(page.getByText(/The file was not opened: journal.seed/).first()).toBeVisible();
   await waitForRun(page, (run) => run.playing);
 });
 

@@ -40,7 +40,7 @@ export const raftCommand: Subcommand = {
       if (answer === undefined) continue;
       if (answer.result === "bad_line") {
         failures++;
-        process.stderr.write(`raft: line ${number}: not a JSON object with a "cmd"\n`);
+        process.stderr.write(`raft: line ${number}: ${answer.error}\n`);
       }
       if (!process.stdout.write(`${JSON.stringify(answer)}\n`)) await once(process.stdout, "drain");
     }

@@ -51,7 +51,7 @@ type Client = {
 
 function init(ctx: Context, { everyMs }: { readonly everyMs: number }) {
   const session = `${ctx.nodeName}/${ctx.nodeIncarnation}/${ctx.self.serial}`;
-  const client = { session, sequence: 0, everyUs: everyMs * 1_000 };
+  const client = { session, sequence: 0, everyUs: Math.round(everyMs * 1_000) };
   wait(ctx, client);
   return started(client);
 }
