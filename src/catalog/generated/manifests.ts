@@ -11,6 +11,7 @@ import { manifest as of_load } from "../../features/load/manifest.ts";
 import { manifest as of_logical_clocks } from "../../features/logical-clocks/manifest.ts";
 import { manifest as of_market } from "../../features/market/manifest.ts";
 import { manifest as of_parallel_search } from "../../features/parallel-search/manifest.ts";
+import { manifest as of_platform } from "../../features/platform/manifest.ts";
 import { manifest as of_raft } from "../../features/raft/manifest.ts";
 import { manifest as of_registry } from "../../features/registry/manifest.ts";
 import { manifest as of_scale } from "../../features/scale/manifest.ts";
@@ -29,6 +30,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_logical_clocks,
   of_market,
   of_parallel_search,
+  of_platform,
   of_raft,
   of_registry,
   of_scale,

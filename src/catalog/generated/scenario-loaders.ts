@@ -13,6 +13,7 @@ export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Sc
   "logical-clocks": async () => (await import("../../features/logical-clocks/scenarios/index.ts")).SCENARIOS,
   "market": async () => (await import("../../features/market/scenarios/index.ts")).SCENARIOS,
   "parallel-search": async () => (await import("../../features/parallel-search/scenarios/index.ts")).SCENARIOS,
+  "platform": async () => (await import("../../features/platform/scenarios/index.ts")).SCENARIOS,
   "raft": async () => (await import("../../features/raft/scenarios/index.ts")).SCENARIOS,
   "registry": async () => (await import("../../features/registry/scenarios/index.ts")).SCENARIOS,
   "scale": async () => (await import("../../features/scale/scenarios/index.ts")).SCENARIOS,

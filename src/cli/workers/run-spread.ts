@@ -1,7 +1,7 @@
 /** `run … --workers K`: a run on several threads, and the choice of how many when nobody says. */
 
 import { availableParallelism } from "node:os";
-import type { Scenario } from "../../engine/world/scenario.ts";
+import { nodeCountOf, type Scenario } from "../../engine/world/scenario.ts";
 import { breakEvenEvents, chooseShards } from "../../engine/world/shards/mode.ts";
 import type { WorldOrder } from "../../engine/world/shards/order.ts";
 import { lookAheadUs } from "../../engine/world/shards/placement.ts";
@@ -46,7 +46,7 @@ export async function chooseByPrefix(
   order: Omit<WorldOrder, "shards">,
   untilUs: number,
 ): Promise<Choice> {
-  const most = Math.min(availableParallelism(), scenario.nodes);
+  const most = Math.min(availableParallelism(), nodeCountOf(scenario, order.parameters));
   if (most === 1) return { shards: 1, why: "one node or one core: one worker" };
   const prefix = measurePrefix(order, Math.min(untilUs, PREFIX_WINDOWS * lookAheadUs(scenario.link)));
   const figures = { ...prefix, exchangeUs: await measureExchangeUs(2, THREADS) };

@@ -59,7 +59,7 @@ export class BareWorld {
 
   constructor(options: WorldOptions) {
     const { seed, parameters } = options;
-    const scenario = settled(options.scenario, seed);
+    const scenario = settled(options.scenario, seed, parameters);
     this.scenario = scenario;
     this.seed = seed;
     this.parameters = parameters;

@@ -82,6 +82,8 @@ export interface Scenario extends ScenarioSummary {
   readonly changesMembership?: boolean;
   /** The same scenario on another number of nodes, where it comes in any size. */
   readonly withNodes?: (nodes: number) => Scenario;
+  /** The parameter that sets the number of nodes; `nodes` is then only its default. */
+  readonly nodesParameter?: string;
   /** Inputs that belong to the scenario itself, in order of time; a person's come on top. */
   readonly script?: readonly InputRecord[];
   /** The same where the seed decides what happens; `settled` puts it in the place of `script`. */
@@ -90,10 +92,16 @@ export interface Scenario extends ScenarioSummary {
   readonly invitation?: "kill_leader" | "crash_worker" | "cut_minority" | "kill_district";
 }
 
-/** The scenario as it is with this seed: its script is drawn. */
-export function settled(scenario: Scenario, seed: number): Scenario {
+/** The scenario as it is with this seed and these parameters: its script is drawn and its size is set. */
+export function settled(scenario: Scenario, seed: number, parameters: Parameters): Scenario {
   const { drawScript } = scenario;
-  return drawScript === undefined ? scenario : { ...scenario, script: drawScript(seed) };
+  const nodes = nodeCountOf(scenario, parameters);
+  const sized = nodes === scenario.nodes ? scenario : { ...scenario, nodes };
+  return drawScript === undefined ? sized : { ...sized, script: drawScript(seed) };
+}
+
+export function nodeCountOf({ nodes, nodesParameter }: Scenario, parameters: Parameters): number {
+  return nodesParameter === undefined ? nodes : Number(parameters[nodesParameter] ?? nodes);
 }
 
 /** Parameters with defaults filled in, or a sentence that says what is wrong. */

@@ -11,6 +11,7 @@
  */
 
 import { assert, type Lanes } from "../../base/index.ts";
+import { nodeCountOf } from "../scenario.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import { type Holding, holdStrongly, Identities } from "./identities.ts";
 import type { Down, Letter } from "./outbox.ts";
@@ -65,7 +66,7 @@ export class Member {
     this.#options = options;
     this.#shard = new Shard(options);
     this.#identities = new Identities(this.#shard.nodes, options.holding ?? holdStrongly);
-    this.#owner = shardsOfNodes(shards, scenario.nodes);
+    this.#owner = shardsOfNodes(shards, nodeCountOf(scenario, options.parameters));
     const others = Array.from({ length: shards }, (_, index) => index !== shard);
     this.#writers = others.map((isOther) => (isOther ? new ByteWriter() : undefined));
     this.#heard = others.map(() => []);

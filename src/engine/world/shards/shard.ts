@@ -70,7 +70,7 @@ export class Shard {
 
   constructor(options: ShardOptions) {
     const { seed, parameters, resources, shard, shards } = options;
-    const scenario = settled(options.scenario, seed);
+    const scenario = settled(options.scenario, seed, parameters);
     this.scenario = scenario;
     this.#options = options;
     this.range = rangeOf(shard, shards, scenario.nodes);

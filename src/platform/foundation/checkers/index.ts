@@ -4,6 +4,7 @@ export type { ServicesReading } from "./read-services.ts";
 export { readElectionOn, readServices } from "./read-services.ts";
 export { REGISTRY_CHECKERS, SHARED_NAME_CHECKERS } from "./registry/index.ts";
 export {
+  FENCED_PLACEMENT_CHECKERS,
   LOCK_CHECKERS,
   PLACEMENT_CHECKERS,
   SERVICE_CHECKERS,

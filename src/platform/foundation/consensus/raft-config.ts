@@ -40,6 +40,8 @@ export type RaftConfig = {
   readonly id: number;
   /** Servers that vote at the start of the cluster, as long as the log holds no configuration. */
   readonly members: readonly number[];
+  /** Servers that get the log from the start and do not vote. */
+  readonly learners?: readonly number[];
   readonly heartbeatUs: number;
   /** A server that hears no leader campaigns after a time between these two (§5.2). */
   readonly electionTimeoutMinUs: number;
@@ -107,6 +109,8 @@ export function refusalOf(config: RaftConfig): string | undefined {
   if (members.length === 0) return "members: at least one server";
   if (!members.every((member) => isCount(member, 0))) return "members: whole numbers from 0";
   if (new Set(members).size !== members.length) return "members: each server once";
+  if (config.learners?.some((learner) => !isCount(learner, 0) || members.includes(learner)) === true)
+    return "learners: whole numbers from 0 that are not members";
   if (!isCount(heartbeatUs, 1)) return "heartbeatUs: a whole number of µs, at least 1";
   if (!isCount(electionTimeoutMinUs, 1)) return "electionTimeoutMinUs: a whole number of µs";
   if (electionTimeoutMinUs <= heartbeatUs) return "electionTimeoutMinUs: longer than a heartbeat";

@@ -126,7 +126,7 @@ export function createRaft(options: RaftOptions): RaftState {
 }
 
 function initialConfiguration(config: RaftConfig): Configuration {
-  return { voters: config.members, outgoing: [], learners: [] };
+  return { voters: config.members, outgoing: [], learners: config.learners ?? [] };
 }
 
 /** The configuration in force before the first entry of the log. */

@@ -10,6 +10,7 @@ export const EPOCH_PLACEHOLDER = "$epoch";
  * `id` is unique in the cluster. `start` is run on the node the child is placed on, with "$epoch" anywhere in its
  * arguments replaced. More than `intensity` crashes in `period` seconds move the child to another node.
  * `temporary` children are not started again, also not after the loss of their node.
+ * With a `home` the child runs on that node whenever it is up; otherwise rendezvous hashing decides.
  */
 export type ClusterChild = {
   readonly id: string;
@@ -19,6 +20,7 @@ export type ClusterChild = {
   readonly type?: ChildType;
   readonly intensity?: number;
   readonly period?: number;
+  readonly home?: number;
 };
 
 const RESTARTS: readonly Term[] = [undefined, "permanent", "transient", "temporary"];
@@ -26,7 +28,7 @@ const RESTARTS: readonly Term[] = [undefined, "permanent", "transient", "tempora
 /** Why a term is no specification; undefined when it is one. */
 export function childRefusal(spec: Term): string | undefined {
   if (typeof spec !== "object" || spec === null || Array.isArray(spec)) return "a record";
-  const { id, start, restart, intensity, period } = spec as Partial<ClusterChild>;
+  const { id, start, restart, intensity, period, home } = spec as Partial<ClusterChild>;
   if (typeof id !== "string" || id === "") return "id: a text";
   if (!Array.isArray(start) || start.length !== 3 || !Array.isArray(start[2]))
     return "start: module, function, arguments";
@@ -35,6 +37,7 @@ export function childRefusal(spec: Term): string | undefined {
   if (!RESTARTS.includes(restart)) return "restart: permanent, transient or temporary";
   if (intensity !== undefined && !isCount(intensity, 0)) return "intensity: a whole number from 0";
   if (period !== undefined && !isCount(period, 1)) return "period: whole seconds from 1";
+  if (home !== undefined && !isCount(home, 0)) return "home: the index of a node";
   return undefined;
 }
 

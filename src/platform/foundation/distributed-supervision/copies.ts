@@ -3,7 +3,7 @@
  *
  * Invariants
  * - There is one copy per child, and it stays in the list until its end is known: the next epoch waits for it.
- * - Without a lease nothing is started and what runs is killed, at the very instant.
+ * - Without a lease nothing is started and what runs is killed, at the very instant (but see `outlivesLease`).
  */
 
 import type { Context, Pid, Ref, Term } from "../../../engine/kernel/index.ts";
@@ -12,7 +12,7 @@ import { recorder } from "../telemetry/index.ts";
 import { COPY_KEEPER } from "./copy-keeper.ts";
 import { PLACEMENT_EVENTS } from "./events.ts";
 import type { Placement } from "./placement.ts";
-import { type Copy, isWanted, type SupervisionState, wantedOf } from "./supervision-state.ts";
+import { type Copy, isWanted, mayRunCopies, type SupervisionState, wantedOf } from "./supervision-state.ts";
 
 const record = recorder(PLACEMENT_EVENTS);
 
@@ -21,11 +21,12 @@ const PERIOD_S = 5;
 
 /** Starts what is wanted and stops what is not. */
 export function reconcile(ctx: Context, state: SupervisionState): SupervisionState {
+  const wanted = wantedOf(state);
   const kept = state.copies.flatMap((copy) => {
-    if (isWanted(state, copy)) return [copy];
+    if (wanted.some(({ id, epoch }) => id === copy.id && epoch === copy.epoch)) return [copy];
     return copy.phase === "finished" || copy.phase === "failed" ? [] : [stopped(ctx, state, copy)];
   });
-  const missing = wantedOf(state).filter(({ id }) => !kept.some((copy) => copy.id === id));
+  const missing = wanted.filter(({ id }) => !kept.some((copy) => copy.id === id));
   return { ...state, copies: [...kept, ...missing.map((child) => ordered(ctx, child))] };
 }
 
@@ -37,7 +38,8 @@ function ordered(ctx: Context, { id, epoch, spec }: Placement): Copy {
 /** Asks a copy to end: gently while there is time, that is while the node holds its lease. */
 function stopped(ctx: Context, state: SupervisionState, copy: Copy): Copy {
   if (copy.pid === null) return copy;
-  if (!state.hasLease) {
+  if (state.granted === null && state.defects.includes("placement_keeps_fenced_copies")) return copy;
+  if (!mayRunCopies(state)) {
     if (!state.defects.includes("placement_ignores_lease")) ctx.exit(copy.pid, "kill");
     else return copy;
   } else if (copy.phase === "running") cast(ctx, COPY_KEEPER, ["stop", copy.pid]);

@@ -26,6 +26,7 @@ import { PLACEMENT_EVENTS } from "./events.ts";
 import { askForLease, endedOf, leaseAnswered, reportEnded, reportSilent, withoutLease } from "./lease.ts";
 import {
   childOf,
+  INITIAL_SESSION,
   NO_PLACEMENTS,
   type NodeRecord,
   type Placement,
@@ -51,15 +52,16 @@ function init(ctx: Context, options: Partial<SupervisionConfig>): InitResult<Sup
   const config = { ...SUPERVISION_DEFAULTS, ...options };
   const refusal = supervisionRefusal(config);
   if (refusal !== undefined) return stopInit(["bad_config", refusal]);
+  const isBootstrap = ctx.now() < (config.bootstrapUs ?? 0);
   const state: SupervisionState = {
     config,
     defects: PLACEMENT_DEFECTS.filter((defect) => ctx.hasDefect(defect)),
     node: ctx.node,
     session: `${PLACEMENT} ${ctx.self.toString()} ${ctx.nodeIncarnation}`,
     sequence: 0,
-    granted: null,
-    leaseUntilUs: 0,
-    hasLease: false,
+    granted: isBootstrap ? INITIAL_SESSION : null,
+    leaseUntilUs: isBootstrap ? config.leaseUs : 0,
+    hasLease: isBootstrap,
     placements: NO_PLACEMENTS,
     isLogLeader: false,
     watched: [],

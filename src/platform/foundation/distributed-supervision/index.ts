@@ -5,7 +5,7 @@ export { childRefusal, EPOCH_PLACEHOLDER } from "./cluster-child.ts";
 export { PLACED_CHILDREN } from "./copy-keeper.ts";
 export { PLACEMENT_EVENTS } from "./events.ts";
 export type { NodeRecord, Placement, PlacementState, PlacementStatus } from "./placement.ts";
-export { MOVES_MAX, NO_PLACEMENTS } from "./placement.ts";
+export { childOf, initialPlacements, MOVES_MAX, NO_PLACEMENTS } from "./placement.ts";
 export { PLACEMENT, PLACEMENT_MACHINE } from "./placement-machine.ts";
 export { preferredNode } from "./rendezvous.ts";
 export type { ChildPlace, PlacementError, SupervisionView } from "./supervision-client.ts";
@@ -24,4 +24,9 @@ export {
   PLACEMENT_SUPERVISOR,
   placementMachineModule,
 } from "./supervision-tree.ts";
-export { copyViolationOf, leaseViolationOf, placementViolationOf } from "./supervision-violation.ts";
+export {
+  copyViolationOf,
+  fencingViolationOf,
+  leaseViolationOf,
+  placementViolationOf,
+} from "./supervision-violation.ts";

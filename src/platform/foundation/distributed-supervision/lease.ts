@@ -10,7 +10,7 @@ import { submitAsync } from "../consensus/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { PLACEMENT_EVENTS } from "./events.ts";
 import { PLACEMENT } from "./placement-machine.ts";
-import { ownOf, type SupervisionState, watchedOf } from "./supervision-state.ts";
+import { mayRunCopies, ownOf, type SupervisionState, watchedOf } from "./supervision-state.ts";
 
 const record = recorder(PLACEMENT_EVENTS);
 
@@ -49,7 +49,7 @@ export function leaseAnswered(
   const granted = kind === "node_up" ? (value as number) : state.granted;
   const leaseUntilUs = Math.max(state.leaseUntilUs, sentUs + state.config.leaseUs);
   const hasLease = leaseUntilUs > ctx.now();
-  if (hasLease && !state.hasLease) record(ctx, "placement.lease_gained", { session: granted ?? 0 });
+  if (hasLease && !mayRunCopies(state)) record(ctx, "placement.lease_gained", { session: granted ?? 0 });
   return { ...state, granted, leaseUntilUs, hasLease };
 }
 
@@ -61,9 +61,12 @@ export function withoutLease(
 ): SupervisionState {
   const session = state.granted ?? 0;
   const copies = state.copies.filter(({ pid }) => pid !== null).length;
-  if (state.hasLease) record(ctx, "placement.lease_lost", { session, copies, cause });
   const granted = cause === "fenced" ? null : state.granted;
-  return { ...state, granted, hasLease: false, leaseUntilUs: cause === "fenced" ? 0 : state.leaseUntilUs };
+  const leaseUntilUs = cause === "fenced" ? 0 : state.leaseUntilUs;
+  const next = { ...state, granted, hasLease: false, leaseUntilUs };
+  if (mayRunCopies(state) && !mayRunCopies(next))
+    record(ctx, "placement.lease_lost", { session, copies, cause });
+  return next;
 }
 
 /** The leader of the log reports nodes that have renewed nothing for too long. */

@@ -9,6 +9,7 @@
  * |---|---|
  * | start_child, spec | describes a child and places it |
  * | stop_child, id | lets its node stop it; then it is gone |
+ * | move_child, id, node | makes the node the child's home and moves the child there |
  * | node_up, node, token | begins a session; places what has no place, and calls children that prefer the node |
  * | renew, node, session | counts a renewal of the lease; `fenced` when the session is over |
  * | node_down, node, session, renewals | ends the session, if nothing was renewed since; places its children anew |
@@ -24,14 +25,15 @@ import {
   childOf,
   MOVES_MAX,
   NO_PLACEMENTS,
+  nodeFor,
   nodeOf,
   type Placement,
   type PlacementState,
   placed,
+  unplaced,
   withChild,
   withNode,
 } from "./placement.ts";
-import { preferredNode } from "./rendezvous.ts";
 
 /** Tag of commands and notices, and name of the module. */
 export const PLACEMENT = "placement";
@@ -65,6 +67,8 @@ function perform(turn: Turn, [, verb, subject, second, third]: readonly Term[]):
       return startChild(turn, subject);
     case "stop_child":
       return stopChild(turn, subject as string);
+    case "move_child":
+      return moveChild(turn, subject as string, second as number);
     case "node_up":
       return nodeUp(turn, subject as number, String(second));
     case "renew":
@@ -90,16 +94,7 @@ function startChild(turn: Turn, spec: Term): Answer {
   if (refusal !== undefined) return refused(["bad_spec", refusal]);
   const { id } = spec as ClusterChild;
   if (childOf(turn.state, id) !== undefined) return refused("already_present");
-  const child = {
-    id,
-    spec: spec as ClusterChild,
-    status: "unplaced",
-    node: null,
-    session: 0,
-    epoch: 0,
-    moves: 0,
-  } as const;
-  put(turn, id, placed(turn.state, child, turn.index));
+  put(turn, id, placed(turn.state, unplaced(spec as ClusterChild), turn.index));
   return ["ok", id];
 }
 
@@ -107,6 +102,15 @@ function stopChild(turn: Turn, id: string): Answer {
   const child = childOf(turn.state, id);
   if (child === undefined) return refused("not_found");
   put(turn, id, child.node === null ? null : { ...child, status: "stopping" });
+  return ["ok", id];
+}
+
+function moveChild(turn: Turn, id: string, home: number): Answer {
+  const child = childOf(turn.state, id);
+  if (child?.status !== "placed") return refused("not_found");
+  if (nodeOf(turn.state, home)?.isUp !== true) return refused("node_down");
+  const status = child.node === home ? "placed" : "moving";
+  put(turn, id, { ...child, spec: { ...child.spec, home }, status });
   return ["ok", id];
 }
 
@@ -120,7 +124,7 @@ function nodeUp(turn: Turn, node: number, token: string): Answer {
   const up = turn.state.nodes.filter(({ isUp }) => isUp).map((one) => one.node);
   for (const child of turn.state.children) {
     if (child.status === "unplaced") put(turn, child.id, placed(turn.state, child, turn.index));
-    else if (child.status === "placed" && child.node !== node && preferredNode(child.id, up) === node)
+    else if (child.status === "placed" && child.node !== node && nodeFor(child, up) === node)
       put(turn, child.id, { ...child, status: "moving" });
   }
   return ["ok", turn.index];

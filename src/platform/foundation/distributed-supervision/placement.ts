@@ -48,6 +48,9 @@ export type PlacementState = {
 
 export const NO_PLACEMENTS: PlacementState = { children: [], nodes: [] };
 
+/** The session that `initialPlacements` gives to every node. Later ones are log indexes. */
+export const INITIAL_SESSION = 0;
+
 /** How often a child is moved because it fails before it is given up. */
 export const MOVES_MAX = 3;
 
@@ -71,11 +74,29 @@ export function withNode(state: PlacementState, record: NodeRecord): PlacementSt
   return { ...state, nodes: [...others, record].sort((a, b) => a.node - b.node) };
 }
 
+/** The node a child prefers among those given: its home, or else by rendezvous hashing. */
+export function nodeFor({ id, spec: { home } }: Placement, nodes: readonly number[]): number {
+  return home !== undefined && nodes.includes(home) ? home : preferredNode(id, nodes);
+}
+
+/** The state of a new cluster: every node is up in session 0, and every child is placed in epoch 0. */
+export function initialPlacements(specs: readonly ClusterChild[], nodeCount: number): PlacementState {
+  const nodes = Array.from({ length: nodeCount }, (_, node) => {
+    return { node, token: "", session: INITIAL_SESSION, renewals: 0, isUp: true };
+  });
+  const empty: PlacementState = { children: [], nodes };
+  return specs.reduce((state, spec) => withChild(state, spec.id, placed(state, unplaced(spec), 0)), empty);
+}
+
+export function unplaced(spec: ClusterChild): Placement {
+  return { id: spec.id, spec, status: "unplaced", node: null, session: 0, epoch: 0, moves: 0 };
+}
+
 /** The child on the node it prefers among those that are up, if possible not on `avoided`; unplaced when none is. */
 export function placed(state: PlacementState, child: Placement, epoch: number, avoided = -1): Placement {
   const up = state.nodes.filter(({ isUp }) => isUp).map(({ node }) => node);
   if (up.length === 0) return { ...child, status: "unplaced", node: null };
   const others = up.filter((node) => node !== avoided);
-  const node = preferredNode(child.id, others.length > 0 ? others : up);
+  const node = nodeFor(child, others.length > 0 ? others : up);
   return { ...child, status: "placed", node, session: nodeOf(state, node)?.session ?? 0, epoch };
 }

@@ -13,6 +13,7 @@ export const PLACEMENT_DEFECTS = [
   "placement_takes_over_early",
   "placement_releases_running",
   "placement_keeps_epoch",
+  "placement_keeps_fenced_copies",
 ] as const;
 
 export type PlacementDefect = (typeof PLACEMENT_DEFECTS)[number];
@@ -27,6 +28,16 @@ export type SupervisionConfig = {
   readonly renewUs: number;
   /** Where in the state of the replicated machine the placements are, when that machine carries others as well. */
   readonly statePath: readonly string[];
+  /**
+   * Availability over uniqueness: a node whose lease has expired keeps its copies until it learns that the cluster has
+   * ended its session. A child may then run twice during a partition, so whatever it writes to must check the epoch.
+   */
+  readonly outlivesLease?: boolean;
+  /**
+   * For a log that starts from `initialPlacements`: a server that starts within this time of the cluster's start holds
+   * the initial session, and runs its copies without waiting for a leader. Shorter than the first election.
+   */
+  readonly bootstrapUs?: number;
 };
 
 export const SUPERVISION_DEFAULTS: SupervisionConfig = {
@@ -104,9 +115,14 @@ export function isWanted(
   return wantedOf(state).some((child) => child.id === id && child.epoch === epoch);
 }
 
-/** The placements this node is to carry out now: none without a lease. */
+/** Whether this node may run copies now. */
+export function mayRunCopies({ hasLease, granted, config }: SupervisionState): boolean {
+  return hasLease || (config.outlivesLease === true && granted !== null);
+}
+
+/** The placements this node is to carry out now. */
 export function wantedOf(state: SupervisionState): PlacementState["children"] {
-  if (!state.hasLease) return [];
+  if (!mayRunCopies(state)) return [];
   return ownOf(state).filter(({ status }) => status === "placed");
 }
 

@@ -5,6 +5,7 @@
  * P2  What runs: of no child there are two copies at one instant. Nodes that are down are to be left out; of paused ones
  *     the copies do not run, and are killed when the node goes on: leave them out too.
  * P3  A node without a lease runs nothing.
+ * P4  A node runs no copy that it knows to be placed elsewhere. With `outlivesLease` this takes the place of P3.
  */
 
 import type { SupervisionView } from "./supervision-client.ts";
@@ -25,14 +26,14 @@ export function placementViolationOf(before: SupervisionView, after: Supervision
 
 /** P2, over the views of all running nodes at one instant. */
 export function copyViolationOf(views: readonly SupervisionView[]): string | undefined {
-  const seen: { readonly id: string; readonly node: number; readonly epoch: number }[] = [];
+  const seen = new Map<string, { readonly node: number; readonly epoch: number }>();
   for (const { node, copies } of views) {
     for (const { id, epoch, pid } of copies) {
       if (pid === null) continue;
-      const other = seen.find((copy) => copy.id === id);
+      const other = seen.get(id);
       if (other !== undefined)
         return `P2: ${id} runs on n${other.node + 1} in epoch ${other.epoch} and on n${node + 1} in epoch ${epoch}`;
-      seen.push({ id, node, epoch });
+      seen.set(id, { node, epoch });
     }
   }
   return undefined;
@@ -45,4 +46,16 @@ export function leaseViolationOf(view: SupervisionView, nowUs: number): string |
   return isOver && running !== undefined
     ? `P3: ${running.id} runs on n${view.node + 1}, which has no lease`
     : undefined;
+}
+
+/** P4, of one node. */
+export function fencingViolationOf({ node, session, children, copies }: SupervisionView): string | undefined {
+  const fenced = copies.find(({ id, epoch, phase }) => {
+    if (phase !== "running") return false;
+    const child = children.find((one) => one.id === id);
+    return child?.node !== node || child.session !== session || child.epoch !== epoch;
+  });
+  return (
+    fenced && `P4: ${fenced.id} still runs on n${node + 1}, which knows that epoch ${fenced.epoch} is over`
+  );
 }

@@ -7,7 +7,7 @@
  *
  * Invariants
  * - An agent has at most one entry, and at most one live process in it.
- * - Incarnations of an agent are 1, 2, 3 … and survive the node: they are on its disk.
+ * - Incarnations of an agent only grow, and survive the node: they are on its disk.
  */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
@@ -52,6 +52,9 @@ export type AgentEntry = {
   readonly lastReason: Term;
 };
 
+/** An agent that was placed anew outranks every earlier copy of itself, however often that was restarted meanwhile. */
+const INCARNATIONS_PER_EPOCH = 10_000;
+
 type DirectoryState = {
   /** Monitors on live agents. */
   readonly watched: readonly { readonly ref: Ref; readonly agent: string }[];
@@ -89,6 +92,7 @@ function handleCall(
 }
 
 function handleCast(ctx: Context, request: Term, state: DirectoryState): NoreplyResult<DirectoryState> {
+  if (isTagged(request, "move")) move(ctx, request[1] as string, request[2] as AgentEvent);
   if (isTagged(request, "running")) {
     const [, agent, pid] = request;
     const entry = lookUpAgent(ctx, agent as string);
@@ -114,7 +118,7 @@ function enter(ctx: Context, spec: AgentSpec, pid: Pid): number {
   const key = incarnationKey(spec.id);
   const before = lookUpAgent(ctx, spec.id);
   const last = ctx.hasDefect(FORGETS_INCARNATION) ? before?.incarnation : getDoubleWritten(ctx, key);
-  const incarnation = Number(last ?? 0) + 1;
+  const incarnation = Math.max(Number(last ?? 0), (spec.epoch ?? 0) * INCARNATIONS_PER_EPOCH) + 1;
   putDoubleWritten(ctx, key, incarnation);
   const restarts = (before?.restarts ?? 0) + (before?.status === "failed" ? 1 : 0);
   const lastReason = before?.lastReason ?? null;

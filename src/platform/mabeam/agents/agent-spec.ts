@@ -17,6 +17,8 @@ export type AgentSpec = {
   readonly weight: number;
   /** Honoured by the supervisor: a temporary agent stays down after a crash. */
   readonly restart: RestartType;
+  /** Epoch of its placement, for an agent under distributed supervision. */
+  readonly epoch?: number;
 };
 
 /** How long an agent may take to save its state when it is stopped. */

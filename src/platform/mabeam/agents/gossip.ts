@@ -15,7 +15,7 @@ import type { LearnerState } from "./learner-state.ts";
 import { isEnrolled } from "./presence.ts";
 
 /** Asks a random agent that is up and in contact, if there is one. */
-export function askPeer(ctx: Context, state: LearnerState): LearnerState {
+export function askPeer<S extends LearnerState>(ctx: Context, state: S): S {
   const { id } = state.spec;
   const connected = ctx.connectedNodes();
   const peers = agentsUp(localView(ctx)).filter(({ agent, node }) => {
@@ -36,7 +36,7 @@ export function answerPeer(ctx: Context, state: LearnerState, asker: Pid, round:
 }
 
 /** A peer's weights have come. Late, unasked or unfit ones are left alone. */
-export function takeModel(state: LearnerState, [peer, round, weights]: readonly Term[]): LearnerState {
+export function takeModel<S extends LearnerState>(state: S, [peer, round, weights]: readonly Term[]): S {
   const { gossip, learnt, training } = state;
   if (gossip === null || gossip.peer !== peer || gossip.round !== round || training !== null) return state;
   const isFit = weights instanceof Float32Array && areWeightsOf(learnt.model.shape, weights);

@@ -14,6 +14,7 @@ import {
 import type { AgentSpec } from "./agent-spec.ts";
 import type { SavedAgent } from "./agent-states.ts";
 import { getDataset } from "./dataset-resource.ts";
+import type { LearnerConfig } from "./learner-config.ts";
 import type { Plain } from "./plain.ts";
 
 /** Experiments with the learning rate. */
@@ -68,7 +69,7 @@ export function newLearnt(ctx: Context, spec: AgentSpec, incarnation: number): S
   return {
     agent: id,
     incarnation,
-    model: packModel(initModel(config.shape, createPrng("initial model", config.modelName))),
+    model: initialModelOf(config),
     cursor: startBatches(rows, createPrng("first pass", id, ctx.draw(`agent:${id}`))),
     steps: 0,
     tasks: 0,
@@ -76,6 +77,13 @@ export function newLearnt(ctx: Context, spec: AgentSpec, incarnation: number): S
     lastAccuracy: null,
     applied: {},
   };
+}
+
+export function initialModelOf({
+  shape,
+  modelName,
+}: Pick<LearnerConfig, "shape" | "modelName">): PackedModel {
+  return packModel(initModel(shape, createPrng("initial model", modelName)));
 }
 
 /** Variables that set how an agent trains, and the training option each one is. */
@@ -93,6 +101,7 @@ export function optionsOf(state: LearnerState): StepOptions | undefined {
   const { momentum, batchSize } = state.spec.config;
   return {
     learningRate,
+    weightDecay: numberOr(applied["weight_decay"], 0),
     momentum: numberOr(applied["momentum"], momentum),
     batchSize: numberOr(applied["batch_size"], batchSize),
   };

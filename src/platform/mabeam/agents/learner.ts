@@ -9,6 +9,7 @@
  * - It is in the process registry of its node from before it is ready until it ends.
  */
 
+import { err, ok, type Result } from "../../../engine/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -32,7 +33,7 @@ import { type AgentJoin, type AppliedValue, VARIABLES } from "../coordination/in
 import { KEEPS_OLD_VERSION, type Proposal } from "../variables/index.ts";
 import { AGENT_DIRECTORY } from "./agent-directory.ts";
 import type { AgentSpec } from "./agent-spec.ts";
-import { AGENT_STATES, type Restored, saveAgent } from "./agent-states.ts";
+import { AGENT_STATES, type Restored, type SavedAgent, saveAgent } from "./agent-states.ts";
 import { endTurn } from "./experiment-turn.ts";
 import { answerPeer, takeModel } from "./gossip.ts";
 import { reportHealth, watchOver } from "./health.ts";
@@ -46,18 +47,38 @@ import { evaluateProposal } from "./voting.ts";
 export const LEARNER = "learner";
 
 function* init(ctx: Context, spec: AgentSpec): Blocking<InitResult<LearnerState>> {
-  ctx.trapExit(true);
-  const { id: agent, weight, config } = spec;
-  const incarnation = (yield* call(ctx, AGENT_DIRECTORY, ["enter", spec, ctx.self])) as number;
-  const enrolled = yield* enrol(ctx, spec, incarnation);
-  if (!enrolled.ok && enrolled.error[0] === "already_registered") return stopInit(enrolled.error as Term);
-  const restored = (yield* call(ctx, AGENT_STATES, ["load", agent])) as Restored | undefined;
+  const entered = yield* enter(ctx, spec);
+  if (!entered.ok) return stopInit(entered.error);
+  const { incarnation, restored } = entered.value;
   const learnt =
     restored === undefined ? newLearnt(ctx, spec, incarnation) : { ...restored.saved, incarnation };
   if (restored !== undefined) {
     const { tasks, steps } = learnt;
-    record(ctx, "agent.restored", { agent, tasks, steps, incarnation, from: restored.from });
+    record(ctx, "agent.restored", { agent: spec.id, tasks, steps, incarnation, from: restored.from });
   }
+  return started(joinCluster(ctx, spec, learnt));
+}
+
+interface Entered {
+  readonly incarnation: number;
+  /** What this node's store has of the agent. */
+  readonly restored: Restored | undefined;
+}
+
+/** First half of a learner's start: enters the directory and the registry, and loads the saved state. */
+export function* enter(ctx: Context, spec: AgentSpec): Blocking<Result<Entered, Term>> {
+  ctx.trapExit(true);
+  const incarnation = (yield* call(ctx, AGENT_DIRECTORY, ["enter", spec, ctx.self])) as number;
+  const enrolled = yield* enrol(ctx, spec, incarnation);
+  if (!enrolled.ok && enrolled.error[0] === "already_registered") return err(enrolled.error as Term);
+  const restored = (yield* call(ctx, AGENT_STATES, ["load", spec.id])) as Restored | undefined;
+  return ok({ incarnation, restored });
+}
+
+/** Second half: joins the variables server and starts the task timer. */
+export function joinCluster(ctx: Context, spec: AgentSpec, learnt: SavedAgent): LearnerState {
+  const { id: agent, weight, config } = spec;
+  const { incarnation } = learnt;
   const applied = Object.fromEntries(
     Object.values(learnt.applied).map(({ variable, version }) => [variable, version]),
   );
@@ -79,7 +100,7 @@ function* init(ctx: Context, spec: AgentSpec): Blocking<InitResult<LearnerState>
     recentLoss: null,
     watch: null,
   };
-  return started(postponed(ctx, state, state.trials));
+  return postponed(ctx, state, state.trials);
 }
 
 function handleInfo(ctx: Context, message: Term, state: LearnerState): NoreplyResult<LearnerState> {
@@ -105,7 +126,7 @@ function handleInfo(ctx: Context, message: Term, state: LearnerState): NoreplyRe
     const [, kind, body] = message;
     if (kind === "evaluate") return noreply(evaluateProposal(ctx, state, body as Proposal));
     if (kind === "hold") return noreply({ ...state, isHeld: body === true });
-    return noreply(apply(ctx, state, body as unknown as readonly AppliedValue[]));
+    return noreply(applyVersions(ctx, state, body as unknown as readonly AppliedValue[]));
   }
   if (isTagged(message, "gossip")) {
     const [, kind, ...body] = message;
@@ -129,7 +150,11 @@ function heardOfTurn(ctx: Context, state: LearnerState, [, kind, holder]: readon
 /**
  * Switches to versions, all at once, and says so. Versions that are not newer are only acknowledged again.
  */
-function apply(ctx: Context, state: LearnerState, values: readonly AppliedValue[]): LearnerState {
+export function applyVersions<S extends LearnerState>(
+  ctx: Context,
+  state: S,
+  values: readonly AppliedValue[],
+): S {
   const { spec, incarnation, learnt } = state;
   const { id: agent } = spec;
   const isKept = (version: number): boolean => version > 1 && ctx.hasDefect(KEEPS_OLD_VERSION);

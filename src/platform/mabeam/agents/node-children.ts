@@ -42,6 +42,8 @@ export type AgentNodeConfig = {
   readonly consensus: LogOptions | null;
   readonly variables: VariablesArgs;
   readonly agents: readonly AgentSpec[];
+  /** Takes the place of the `agents` supervisor, for agents that are not tied to this node. */
+  readonly supervisor?: ChildSpec;
   /** Restarts the agents of this node may need within `period` seconds. Default 6 in 10 s. */
   readonly intensity?: number;
   readonly period?: number;
@@ -68,7 +70,7 @@ const agentLayer = defineSupervisor(
         server(AGENT_DIRECTORY, null),
         server(AGENT_STATES, null),
         server(VARIABLES, config.variables as Term),
-        {
+        config.supervisor ?? {
           id: AGENTS,
           start: ["supervisor", "start_link", [AGENTS, config, { name: AGENTS }]],
           type: "supervisor",

@@ -31,7 +31,7 @@ export function beginTask(ctx: Context, state: LearnerState): LearnerState {
 }
 
 /** The time of the task is over: its outcome counts. */
-export function endTask(ctx: Context, state: LearnerState): LearnerState {
+export function endTask<S extends LearnerState>(ctx: Context, state: S): S {
   const { training, spec, incarnation } = state;
   if (training === null) return state;
   const { config, id: agent } = spec;

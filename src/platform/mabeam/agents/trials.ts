@@ -78,7 +78,7 @@ export function candidateFor({ spec }: Variable, value: number, factor: number):
 }
 
 /** People read 0.018, not 0.018000000000000002. Powers of ten by repeated products: the same bits in every engine. */
-function roundTo2Digits(value: number): number {
+export function roundTo2Digits(value: number): number {
   let scale = 1;
   while (value * scale < 10) scale *= 10;
   return Math.round(value * scale) / scale;
@@ -99,7 +99,7 @@ function failed(ctx: Context, state: LearnerState): LearnerState {
 }
 
 /** Sets when the next experiment may be: at random around the pace, so that agents take turns. */
-export function postponed(ctx: Context, state: LearnerState, trials: Trials): LearnerState {
+export function postponed<S extends LearnerState>(ctx: Context, state: S, trials: Trials): S {
   const { id, config } = state.spec;
   const patience = Math.min(PATIENCE_MAX, 1 + Math.floor(trials.failures / FACTORS.length));
   const pause = ctx.drawBetween(`agent:${id}`, 1, 2 * config.trialEveryTasks) * patience;

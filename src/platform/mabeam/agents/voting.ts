@@ -21,8 +21,18 @@ import { type LearnerState, optionsOf, optionsWith, VOTES_KEPT } from "./learner
 /** Evaluates the proposal and votes; asked again, it repeats its vote. */
 export function evaluateProposal(ctx: Context, state: LearnerState, proposal: Proposal): LearnerState {
   if (state.isSuspended) return state;
+  return castVote(ctx, state, proposal, () => judgementOf(measureProposal(ctx, state, proposal)));
+}
+
+/** Sends the agent's vote. `judge` is called only the first time: a vote never changes. */
+export function castVote<S extends LearnerState>(
+  ctx: Context,
+  state: S,
+  proposal: Proposal,
+  judge: () => Judgement,
+): S {
   const known = state.votes.find((vote) => vote.proposal === proposal.id);
-  const vote = known ?? { ...idOf(state), proposal: proposal.id, ...judged(ctx, state, proposal) };
+  const vote = known ?? { ...idOf(state), proposal: proposal.id, ...judge() };
   cast(ctx, VARIABLES, ["vote", vote]);
   return known === undefined ? { ...state, votes: [...state.votes, vote].slice(-VOTES_KEPT) } : state;
 }
@@ -54,21 +64,23 @@ export function compare(
 
 type Judgement = Pick<AgentVote, "decision" | "score" | "reason">;
 
-function judged(ctx: Context, state: LearnerState, proposal: Proposal): Judgement {
+/** Compares the proposed values with the current ones, or says why that cannot be done. */
+export function measureProposal(ctx: Context, state: LearnerState, proposal: Proposal): Comparison | string {
   const options = optionsOf(state);
-  if (options === undefined) return abstention("no learning rate yet");
+  if (options === undefined) return "no learning rate yet";
   let current: StepOptions | undefined = options;
   let proposed: StepOptions | undefined = options;
   for (const { variable, baseValue, value } of proposal.changes) {
     current = current && optionsWith(current, variable, baseValue as Term);
     proposed = proposed && optionsWith(proposed, variable, value as Term);
   }
-  if (current === undefined || proposed === undefined) return abstention("not measurable by training");
-  return judgementOf(compare(ctx, state, current, proposed));
+  if (current === undefined || proposed === undefined) return "not measurable by training";
+  return compare(ctx, state, current, proposed);
 }
 
 /** What a measurement means as a vote. */
-export function judgementOf(comparison: Comparison): Judgement {
+export function judgementOf(comparison: Comparison | string): Judgement {
+  if (typeof comparison === "string") return abstention(comparison);
   if (comparison.kind === "abstained") return abstention("both values diverge");
   const { score } = comparison;
   switch (verdictOf(comparison)) {

@@ -22,9 +22,11 @@ export const tokensNeverGoBack = variablesChecker(
           if (rows === undefined) return undefined;
           for (const row of rows.values()) {
             const saved = row as unknown as SavedAgent;
-            const before = accepted.get(saved.agent);
+            // Each node's store is a resource of its own, and an agent may move between them.
+            const key = `${node.name}:${saved.agent}`;
+            const before = accepted.get(key);
             if (before === saved) continue;
-            accepted.set(saved.agent, saved);
+            accepted.set(key, saved);
             compared();
             const problem = before === undefined ? undefined : setback(before, saved);
             if (problem !== undefined) return problem;

@@ -87,16 +87,19 @@ export const agentsFollow = variablesChecker(
     const skippable = new SmallMap<string, true>();
     return {
       memory: [last, skippable],
-      ofChange: ({ after, proposals, variables }) => {
+      ofChange: ({ before, after, proposals, variables }) => {
         for (const { spec } of variables) if (spec.skippable === true) skippable.set(spec.name, true);
-        return firstProblem(proposals, ({ changes, acks }) =>
-          firstProblem(acks, ({ agent, incarnation }) =>
-            firstProblem(changes, ({ variable, version }) => {
-              const used = usedVersion(world.nodes, agent, incarnation, variable);
-              if (used === undefined || used >= version || variableOf(after, variable) === undefined)
-                return undefined;
-              return `${agent} has acknowledged version ${version} of ${variable} but uses version ${used}`;
-            }),
+        return firstProblem(proposals, ({ id, changes, acks }) =>
+          // Versions never go back, so an acknowledgement that was true stays true.
+          firstProblem(
+            acks.slice((before && findProposal(before, id))?.acks.length ?? 0),
+            ({ agent, incarnation }) =>
+              firstProblem(changes, ({ variable, version }) => {
+                const used = usedVersion(world.nodes, agent, incarnation, variable);
+                if (used === undefined || used >= version || variableOf(after, variable) === undefined)
+                  return undefined;
+                return `${agent} has acknowledged version ${version} of ${variable} but uses version ${used}`;
+              }),
           ),
         );
       },

@@ -1,6 +1,6 @@
 /** V2 and V3: whose votes count, and that a decision is what the rule says of them. */
 
-import { tallyOf, VOTING_RULES, verdictOfTally } from "../variables/index.ts";
+import { needsVote, tallyOf, VOTING_RULES, variableOf, verdictOfTally } from "../variables/index.ts";
 import { firstProblem, variablesChecker } from "./variables-checker.ts";
 
 const SOURCE = "Agreement on variables, invariant";
@@ -17,11 +17,11 @@ export const votesCountOnce = variablesChecker(
     ofChange: ({ proposals }, node) =>
       firstProblem(proposals, ({ number, votes, electorate }) => {
         const voters = new Set<string>();
+        const electors = new Map(electorate.map(({ agent, incarnation }) => [agent, incarnation]));
         return firstProblem(votes, ({ agent, incarnation }) => {
           if (voters.has(agent)) return `${node.name} counts two votes of ${agent} on proposal ${number}`;
           voters.add(agent);
-          const isElector = electorate.some((one) => one.agent === agent && one.incarnation === incarnation);
-          return isElector
+          return electors.get(agent) === incarnation
             ? undefined
             : `${node.name} counts a vote of ${agent}, no elector of proposal ${number}`;
         });
@@ -38,8 +38,10 @@ export const decisionFollowsRule = variablesChecker(
   },
   () => ({
     memory: [],
-    ofChange: ({ proposals }, node) =>
-      firstProblem(proposals, ({ number, rule, electorate, votes, transitions }) => {
+    ofChange: ({ after, proposals }, node) =>
+      firstProblem(proposals, ({ number, changes, rule, electorate, votes, transitions }) => {
+        if (!changes.some(({ variable }) => needsVote(variableOf(after, variable)?.spec ?? {})))
+          return undefined;
         const decided = transitions.find(({ state }) => state === "accepted" || state === "rejected");
         if (decided === undefined) return undefined;
         const counted = votes.filter(({ index }) => index <= decided.index);

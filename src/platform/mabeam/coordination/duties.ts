@@ -50,6 +50,10 @@ function agentDuties(
   const known = agentOf(view, agent);
   if (known !== undefined && known.incarnation > incarnation) return [];
   const duty = (key: string, command: VariablesCommand): Duty => ({ key: `${key}:${agent}`, agent, command });
+  if (local.isAway === true) {
+    if (known?.isUp !== true) return [];
+    return [duty(`away:${incarnation}`, { kind: "agent_down", agent, incarnation: known.incarnation })];
+  }
   if (known === undefined || known.incarnation < incarnation || !known.isUp) {
     const up = { kind: "agent_up", agent, incarnation, weight, node: pid.node } as const;
     return [duty(`up:${incarnation}`, up)];

@@ -4,7 +4,14 @@ export type { CurrentValue, ProposeResult } from "./client.ts";
 export { current, localView, propose, proposeAsync, rollBack } from "./client.ts";
 export type { CoordinatorState, VariablesArgs } from "./coordinator-state.ts";
 export { TICK_US, VARIABLES } from "./coordinator-state.ts";
-export type { AgentApplied, AgentHealth, AgentJoin, AgentVote, AppliedValue } from "./local-agent.ts";
+export type {
+  AgentApplied,
+  AgentAway,
+  AgentHealth,
+  AgentJoin,
+  AgentVote,
+  AppliedValue,
+} from "./local-agent.ts";
 export type { ProposeRequest, RequestedChange } from "./propose.ts";
 export type { AgentStage, ElectorView, ProposalView, VariablesView } from "./read-variables.ts";
 export { readVariables } from "./read-variables.ts";

@@ -7,6 +7,7 @@
  *   ["applied", AgentApplied]           ["variables", "hold", boolean]
  *   ["health", AgentHealth]
  *   ["propose", ProposeRequest]
+ *   ["away", AgentAway]
  */
 
 import type { Pid, Ref } from "../../../engine/kernel/index.ts";
@@ -47,11 +48,15 @@ export type AgentApplied = {
   readonly versions: { readonly [variable: string]: number };
 };
 
+/** A suspended agent leaves the electorate, so that proposals do not wait for it; it rejoins when it is resumed. */
+export type AgentAway = { readonly agent: string; readonly incarnation: number; readonly isAway: boolean };
+
 /** How an agent does with a watched version; the fields are those of a health command. */
 export type AgentHealth = Omit<HealthCommand, "kind">;
 
 export type LocalAgent = Omit<AgentJoin, "applied"> & {
   readonly ref: Ref;
+  readonly isAway?: boolean;
   /** It was told to stop until its versions are known to be the newest. */
   readonly isHeld: boolean;
   /** Versions the agent says it uses. */

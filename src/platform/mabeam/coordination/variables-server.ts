@@ -38,6 +38,7 @@ import {
 import { dutiesOf } from "./duties.ts";
 import {
   type AgentApplied,
+  type AgentAway,
   type AgentHealth,
   type AgentJoin,
   type AgentVote,
@@ -84,6 +85,8 @@ function handleCast(ctx: Context, request: Term, state: CoordinatorState): Norep
       return noreply(act(ctx, applied(state, body as AgentApplied)));
     case "health":
       return noreply(act(ctx, reported(state, body as AgentHealth)));
+    case "away":
+      return noreply(act(ctx, away(state, body as AgentAway)));
     case "propose":
       return noreply(beginProposal(ctx, state, body as ProposeRequest, null));
     default:
@@ -142,7 +145,8 @@ function heard(ctx: Context, state: CoordinatorState, kind: Term, rest: readonly
   switch (kind) {
     case "notice": {
       const [index, notice] = rest as [number, Term];
-      return noticed(ctx, state, index, notice as Notice);
+      // Other state machines on the same log send their notices as tagged tuples.
+      return Array.isArray(notice) ? state : noticed(ctx, state, index, notice as Notice);
     }
     case "state": {
       const [index, view] = rest as [number, Term];
@@ -200,6 +204,10 @@ function applied(state: CoordinatorState, said: AgentApplied): CoordinatorState 
 
 function reported(state: CoordinatorState, health: AgentHealth): CoordinatorState {
   return changed(state, health, (local) => ({ ...local, health: [...local.health, health] }));
+}
+
+function away(state: CoordinatorState, said: AgentAway): CoordinatorState {
+  return changed(state, said, (local) => ({ ...local, isAway: said.isAway }));
 }
 
 /** Changes a local agent, if it is still the incarnation that spoke. */

@@ -87,7 +87,8 @@ describe("a comparison", () => {
     const forth = compareValues(situation(1, 0, 0.01, 0.03), createPrng("swap"));
     const back = compareValues(situation(1, 0, 0.03, 0.01), createPrng("swap"));
     if (forth.kind !== "scored") throw new Error("expected a score");
-    expect(back).toEqual({ ...forth, score: -forth.score });
+    const baseLoss = expect.closeTo((forth.baseLoss as number) - forth.score, -1);
+    expect(back).toEqual({ ...forth, score: -forth.score, baseLoss });
   });
 
   test("a value that diverges loses by the largest score; when both do, the agent abstains", () => {

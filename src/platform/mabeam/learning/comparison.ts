@@ -56,10 +56,17 @@ export interface ComparisonOptions {
 
 /**
  * The outcome. `margin` is the half-width of the 95 % confidence interval of the score, from the paired differences.
+ * `baseLoss` is the mean loss with the current value, in millionths of a nat; absent when a copy has diverged.
  * A copy that diverges loses by SCORE_MAX with margin 0; if both diverge there is nothing to compare.
  */
 export type Comparison =
-  | { readonly kind: "scored"; readonly score: number; readonly margin: number; readonly flops: number }
+  | {
+      readonly kind: "scored";
+      readonly score: number;
+      readonly margin: number;
+      readonly baseLoss?: number;
+      readonly flops: number;
+    }
   | { readonly kind: "abstained"; readonly reason: "both_diverged"; readonly flops: number };
 
 /** Tries both settings; see the header. Draws from the stream for the held-out sample and, at the end of a pass, for rows. */
@@ -79,7 +86,8 @@ export function compareValues(options: ComparisonOptions, source: UniformSource)
   for (let i = 0; i < sampled.length; i++)
     saved = addToMoments(saved, (before.losses[i] as number) - (after.losses[i] as number));
   const { estimate, high } = meanIntervalOfMoments(saved);
-  return { kind: "scored", score: toScore(estimate), margin: toScore(high - estimate), flops };
+  const baseLoss = toScore(before.losses.reduce((sum, loss) => sum + loss, 0) / sampled.length);
+  return { kind: "scored", score: toScore(estimate), margin: toScore(high - estimate), baseLoss, flops };
 }
 
 /** What a comparison says: the proposal is better, worse, or not distinguishable from the current value. */

@@ -14,8 +14,8 @@ export interface Evaluation {
   readonly loss: number;
 }
 
-/** Runs every row of the dataset through the model. */
-export function evaluate(model: Model | PackedModel, dataset: Dataset): Evaluation {
+/** Runs every row of the dataset through the model. The predicted classes are written to `predictions`, if given. */
+export function evaluate(model: Model | PackedModel, dataset: Dataset, predictions?: Uint8Array): Evaluation {
   checkFit(model, dataset);
   assert(dataset.rows >= 1, "an evaluation needs at least one row");
   const work = borrowWorkspace(model);
@@ -24,6 +24,7 @@ export function evaluate(model: Model | PackedModel, dataset: Dataset): Evaluati
   for (let row = 0; row < dataset.rows; row++) {
     lossSum += work.lossOf(dataset, row);
     if (work.predicted === dataset.labels[row]) correct++;
+    if (predictions !== undefined) predictions[row] = work.predicted;
   }
   return { rows: dataset.rows, correct, accuracy: correct / dataset.rows, loss: lossSum / dataset.rows };
 }

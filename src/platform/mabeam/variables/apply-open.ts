@@ -1,10 +1,13 @@
 /** Applying `declare`, `freeze` and `open`: a variable becomes known, a proposal is opened with its electorate frozen. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { applyActivate } from "./apply-activation.ts";
 import type { DeclareCommand, FreezeCommand, OpenCommand, WantedChange } from "./command.ts";
+import { needsVote, resolveConflict } from "./conflict-rules.ts";
 import { done, type Outcome, type Place, type RefusalCode, refuse, unchanged } from "./outcome.ts";
-import { type Change, changeOf, isUndecidedOrPending, type Proposal } from "./proposal.ts";
+import { type Change, changeOf, isUndecidedOrPending, moved, type Proposal } from "./proposal.ts";
 import {
+  agentOf,
   agentsUp,
   findProposal,
   type Variable,
@@ -48,17 +51,18 @@ export function applyOpen(state: VariablesState, command: OpenCommand, place: Pl
   if (known !== undefined) return unchanged(state, ["ok", known.id]);
   const changes: Change[] = [];
   for (const wanted of command.changes) {
-    const change = changeFor(state, wanted, place);
+    const change = changeFor(state, command, wanted, place);
     if (!change.ok) return refuse(state, ...change.error);
     changes.push(change.value);
   }
-  const electorate = agentsUp(state).map(({ agent, incarnation, weight, node }) => ({
+  const isVoted = changes.every(({ variable }) => needsVote(variableOf(state, variable)?.spec ?? {}));
+  const electorate = (isVoted ? agentsUp(state) : []).map(({ agent, incarnation, weight, node }) => ({
     agent,
     incarnation,
     weight,
     node,
   }));
-  if (electorate.length === 0) {
+  if (isVoted && electorate.length === 0) {
     const names = changes.map(({ variable }) => variable).join(" and ");
     return refuse(state, "no_electorate", `nobody could vote on ${names}: no agent is up`);
   }
@@ -79,18 +83,35 @@ export function applyOpen(state: VariablesState, command: OpenCommand, place: Pl
     state: "open",
     transitions: [{ state: "open", index: place.index }],
   };
+  if (!isVoted) return written(state, proposal, place);
   const opened = { ...withProposal(state, proposal), opened: proposal.number };
   const isDoubleWritten = place.defect === "request_opens_two";
   const next = isDoubleWritten ? { ...opened, proposals: [...opened.proposals, proposal] } : opened;
   return done(next, [{ event: "opened", proposal }], ["ok", proposal.id]);
 }
 
+/** A change that needs no vote becomes a version in the entry that opens it. */
+function written(state: VariablesState, open: Proposal, place: Place): Outcome {
+  const proposal = moved(open, "accepted", place.index);
+  const opened = { ...withProposal(state, proposal), opened: proposal.number };
+  const outcome = applyActivate(opened, { kind: "activate", proposal: proposal.id, tick: 0 }, place);
+  return { ...outcome, notices: [{ event: "opened", proposal }, ...outcome.notices] };
+}
+
 type Refusal = readonly [code: RefusalCode, message: string];
 
 /** The change of one variable, or why it cannot be proposed now. */
-function changeFor(state: VariablesState, wanted: WantedChange, place: Place): Result<Change, Refusal> {
-  const variable = variableOf(state, wanted.variable);
-  if (variable === undefined) return err(unknownVariable(state, wanted.variable));
+function changeFor(
+  state: VariablesState,
+  command: OpenCommand,
+  asked: WantedChange,
+  place: Place,
+): Result<Change, Refusal> {
+  const variable = variableOf(state, asked.variable);
+  if (variable === undefined) return err(unknownVariable(state, asked.variable));
+  const forbidden = permission(state, variable, command);
+  if (forbidden !== undefined) return err(forbidden);
+  const wanted = rebased(variable, asked);
   const value = checkValue(variable.spec, wanted.value);
   if (!value.ok) return err(["invalid_value", value.error]);
   const refusal = place.defect === "stale_base_accepted" ? undefined : timing(state, variable, wanted);
@@ -103,6 +124,21 @@ function changeFor(state: VariablesState, wanted: WantedChange, place: Place): R
     value: value.value,
     version: 0,
   });
+}
+
+/** Why this proposer may not change the variable in this way. */
+function permission(state: VariablesState, { spec }: Variable, command: OpenCommand): Refusal | undefined {
+  const role = agentOf(state, command.proposer) === undefined ? "user" : "agent";
+  if (spec.writers?.includes(role) === false)
+    return ["not_permitted", `${role}s may not change ${spec.name}`];
+  if (needsVote(spec) || command.changes.length === 1) return undefined;
+  return ["not_permitted", `${spec.name} changes without a vote, so it cannot change together with others`];
+}
+
+/** Where there is no vote, the conflict rule turns a change against an outdated version into one against the current. */
+function rebased({ spec, value, version }: Variable, wanted: WantedChange): WantedChange {
+  if (needsVote(spec) || wanted.baseVersion === version) return wanted;
+  return { ...wanted, baseVersion: version, value: resolveConflict(spec.conflictRule, value, wanted.value) };
 }
 
 function unknownVariable(state: VariablesState, asked: string): Refusal {

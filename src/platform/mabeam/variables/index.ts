@@ -16,6 +16,7 @@ export type {
   WantedChange,
   WithdrawCommand,
 } from "./command.ts";
+export { needsVote } from "./conflict-rules.ts";
 export type { MachineDefect } from "./defects.ts";
 export {
   FORGETS_INCARNATION,

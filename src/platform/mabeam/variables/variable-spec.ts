@@ -7,6 +7,7 @@
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
+import { type ConflictRule, isConflictRule } from "./conflict-rules.ts";
 
 /** A value of a universal variable. */
 export type VariableValue = number | string | boolean;
@@ -17,7 +18,14 @@ type Named = {
   readonly initial: VariableValue;
   /** Whether an agent that was away may jump to the newest version without the ones between. Default false. */
   readonly skippable?: boolean;
+  /** Who may change it. Default: everybody. */
+  readonly writers?: readonly Role[];
+  /** How concurrent changes are resolved; see `conflict-rules.ts`. Default `consensus`. */
+  readonly conflictRule?: ConflictRule;
 };
+
+/** An agent is a proposer that the log knows as one; every other proposer is a user. */
+export type Role = "agent" | "user";
 
 export type FloatSpec = Named & {
   readonly type: "float";
@@ -86,8 +94,11 @@ export function isRecord(term: Term): term is { readonly [key: string]: Term } {
 }
 
 function problemWithSpec(name: string, spec: { readonly [key: string]: Term }): string | undefined {
-  const { type, min, max, scale, choices, skippable } = spec;
+  const { type, min, max, scale, choices, skippable, writers, conflictRule } = spec;
   if (skippable !== undefined && typeof skippable !== "boolean") return `${name}: skippable is true or false`;
+  if (writers !== undefined && !areRoles(writers)) return `${name}: writers is a list of agent and user`;
+  if (conflictRule !== undefined && !isConflictRule(conflictRule))
+    return `${name}: conflictRule is consensus, last_write_wins, or custom with the name of a merge function`;
   switch (type) {
     case "float":
       if (!isFiniteNumber(min) || !isFiniteNumber(max) || min >= max)
@@ -106,6 +117,10 @@ function problemWithSpec(name: string, spec: { readonly [key: string]: Term }): 
     default:
       return `${name}: type is float, integer, categorical or boolean`;
   }
+}
+
+function areRoles(roles: Term): boolean {
+  return Array.isArray(roles) && roles.every((role) => role === "agent" || role === "user");
 }
 
 function areChoices(choices: Term): boolean {

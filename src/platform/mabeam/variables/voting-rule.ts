@@ -72,8 +72,10 @@ export function tallyOf(
   votes: readonly { readonly agent: string; readonly decision: Decision }[],
 ): Tally {
   const counts: Record<keyof Tally, Share> = { accept: NONE, reject: NONE, abstain: NONE, pending: NONE };
+  const decisions = new Map<string, Decision>();
+  for (const { agent, decision } of votes) if (!decisions.has(agent)) decisions.set(agent, decision);
   for (const { agent, weight } of electorate) {
-    const key = votes.find((vote) => vote.agent === agent)?.decision ?? "pending";
+    const key = decisions.get(agent) ?? "pending";
     counts[key] = { agents: counts[key].agents + 1, weight: counts[key].weight + weight };
   }
   return counts;

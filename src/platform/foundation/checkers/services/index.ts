@@ -3,12 +3,15 @@
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { deadIsFinal, detectorRules, ownIncarnation } from "./alive.ts";
 import { oneLeaderAtATime, oneLeaderPerTerm, termsAndVotes } from "./election.ts";
-import { epochsRise, nothingWithoutLease, oneCopy } from "./placement.ts";
+import { epochsRise, noFencedCopy, nothingWithoutLease, oneCopy } from "./placement.ts";
 
 export { LOCK_CHECKERS } from "./locks.ts";
 export { SHARED_DATA_CHECKERS } from "./shared-data.ts";
 
 export const PLACEMENT_CHECKERS: readonly Checker[] = [epochsRise, oneCopy, nothingWithoutLease];
+
+/** For distributed supervision with `outlivesLease`. */
+export const FENCED_PLACEMENT_CHECKERS: readonly Checker[] = [epochsRise, oneCopy, noFencedCopy];
 
 export const SERVICE_CHECKERS: readonly Checker[] = [
   detectorRules,

@@ -1,10 +1,11 @@
-/** P1–P3: distributed supervision, as its room words the rules. */
+/** Checkers for the invariants P1–P4 of distributed supervision. */
 
 import type { Node } from "../../../../engine/kernel/index.ts";
 import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
 import {
   copyViolationOf,
   DISTRIBUTED_SUPERVISOR,
+  fencingViolationOf,
   leaseViolationOf,
   placementViolationOf,
   readSupervision,
@@ -72,4 +73,14 @@ export const nothingWithoutLease = serviceChecker(
       },
     };
   },
+);
+
+export const noFencedCopy = serviceChecker(
+  {
+    id: "placement_fenced",
+    title: "After a partition heals, a node stops the copies that were restarted elsewhere.",
+    source: "Distributed supervision, P4",
+  },
+  supervisors,
+  () => ({ memory: [], inspect: ({ after }) => after && fencingViolationOf(after) }),
 );

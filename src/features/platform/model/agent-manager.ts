@@ -1,0 +1,198 @@
+/**
+ * The agent manager of a node. It submits users' lifecycle requests to the Raft log, keeps the roster in a table for the
+ * local agents, and on the leader's node writes what happens to the variables into the event store.
+ *
+ * Invariant: handlers never wait. A request keeps its sequence number when it is resubmitted, so it takes effect once.
+ */
+
+import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import {
+  CONSENSUS,
+  SESSION_WINDOW,
+  submitAsync,
+  subscribe,
+} from "../../../platform/foundation/consensus/index.ts";
+import {
+  createEventBuffer,
+  type EventBuffer,
+  syncEvents,
+} from "../../../platform/foundation/event-store/index.ts";
+import { record } from "../../../platform/foundation/telemetry/index.ts";
+import { localView } from "../../../platform/mabeam/coordination/index.ts";
+import { type Notice, variablesOf } from "../../../platform/mabeam/variables/index.ts";
+import { EVENT_BUFFER_CAPACITY, type Publication, publish } from "./publish.ts";
+import type { Member, TeamState } from "./roster.ts";
+import { type LifecycleRequest, ROSTER } from "./team-machine.ts";
+import { needsSnapshot, publicationsOf, snapshotOf } from "./variable-events.ts";
+
+/** Name of the module, of the registered process and of its table. */
+export const AGENT_MANAGER = "agent_manager";
+
+/** Tag of a user's request, `[LIFECYCLE, LifecycleRequest]`. */
+export const LIFECYCLE = "lifecycle";
+
+/** Tells a local agent to look at its row of the table. */
+export const ROSTER_CHANGED = "roster_changed";
+
+const TICK_US = 1_000_000;
+const GIVE_UP_US = 10_000_000;
+const TIMINGS_KEPT = 200;
+
+type Pending = { readonly sequence: number; readonly request: LifecycleRequest; readonly sinceUs: number };
+
+/** When this node saw a proposal being opened and decided. */
+export type Timing = {
+  readonly proposal: string;
+  readonly openedUs: number;
+  readonly decidedUs: number | null;
+};
+
+export type ManagerState = {
+  readonly consensus: Ref | null;
+  readonly isLeader: boolean;
+  /** Log index of the newest roster seen: a restarted consensus server may replay older ones. */
+  readonly rosterIndex: number;
+  /** False from a change of leadership, when events may have been missed, until a snapshot is written. */
+  readonly hasSnapshot: boolean;
+  readonly sequence: number;
+  /** Oldest first. Only as many are submitted at once as a Raft session remembers. */
+  readonly pending: readonly Pending[];
+  readonly timings: readonly Timing[];
+  readonly events: EventBuffer;
+};
+
+/** What the user wants of an agent; undefined while this node does not know. */
+export function desiredStatus(ctx: Context, agent: string): Member["desired"] | undefined {
+  if (!ctx.tableExists(AGENT_MANAGER)) return undefined;
+  return ctx.tableGet(AGENT_MANAGER, agent) as Member["desired"] | undefined;
+}
+
+function init(ctx: Context) {
+  ctx.tableNew(AGENT_MANAGER);
+  const state: ManagerState = {
+    consensus: null,
+    isLeader: false,
+    rosterIndex: 0,
+    hasSnapshot: false,
+    sequence: 0,
+    pending: [],
+    timings: [],
+    events: createEventBuffer(EVENT_BUFFER_CAPACITY),
+  };
+  return started(tick(ctx, state));
+}
+
+function handle(ctx: Context, message: Term, state: ManagerState): ManagerState {
+  if (isTagged(message, CONSENSUS)) return onConsensus(ctx, state, message);
+  if (isTagged(message, "timeout")) return tick(ctx, state);
+  if (isTagged(message, "DOWN")) return { ...state, consensus: null, isLeader: false };
+  if (!isTagged(message, LIFECYCLE)) return state;
+  const sequence = state.sequence + 1;
+  const one: Pending = { sequence, request: message[1] as LifecycleRequest, sinceUs: ctx.now() };
+  const pending = [...state.pending, one];
+  submit(ctx, pending, one);
+  return { ...state, sequence, pending };
+}
+
+function tick(ctx: Context, state: ManagerState): ManagerState {
+  ctx.startTimer(TICK_US, ctx.self, "tick");
+  let next: ManagerState = { ...state, events: syncEvents(ctx, state.events) };
+  if (next.consensus === null) {
+    subscribe(ctx);
+    next = { ...next, consensus: ctx.monitor(CONSENSUS) };
+  }
+  for (const one of state.pending) {
+    if (ctx.now() - one.sinceUs < GIVE_UP_US) submit(ctx, next.pending, one);
+    else next = conclude(ctx, next, one, ["refused", "no answer from the Raft log; the outcome is unknown"]);
+  }
+  if (!next.isLeader) return next;
+  const view = localView(ctx);
+  if (variablesOf(view).length === 0 || (next.hasSnapshot && !needsSnapshot(ctx))) return next;
+  return published(ctx, { ...next, hasSnapshot: true }, [snapshotOf(view)]);
+}
+
+function submit(ctx: Context, pending: readonly Pending[], { sequence, request }: Pending): void {
+  if (sequence >= (pending[0]?.sequence ?? sequence) + SESSION_WINDOW) return;
+  const session = `${AGENT_MANAGER}${ctx.self.toString()}`;
+  submitAsync(ctx, { session, sequence, command: [ROSTER, request], tag: sequence, timeoutUs: TICK_US });
+}
+
+function onConsensus(
+  ctx: Context,
+  state: ManagerState,
+  [, kind, first, second]: readonly Term[],
+): ManagerState {
+  switch (kind) {
+    case "state":
+      return withRoster(ctx, state, first as number, (second as TeamState).roster);
+    case "leader":
+      return { ...state, isLeader: first === true, hasSnapshot: false };
+    case "notice":
+      if (isTagged(second, ROSTER)) return withRoster(ctx, state, first as number, second[1] as Member[]);
+      return Array.isArray(second) ? state : onVariables(ctx, state, second as Notice);
+    case "answer": {
+      const one = state.pending.find(({ sequence }) => sequence === first);
+      if (one === undefined || !isTagged(second, "ok")) return state;
+      return conclude(ctx, state, one, second[1] as readonly Term[]);
+    }
+    default:
+      return state;
+  }
+}
+
+function withRoster(
+  ctx: Context,
+  state: ManagerState,
+  index: number,
+  roster: readonly Member[],
+): ManagerState {
+  if (index < state.rosterIndex) return state;
+  for (const { agent, desired } of roster) {
+    if (desiredStatus(ctx, agent) === desired) continue;
+    ctx.tablePut(AGENT_MANAGER, agent, desired);
+    if (ctx.whereis(agent) !== undefined) ctx.send(agent, ROSTER_CHANGED);
+  }
+  return { ...state, rosterIndex: index };
+}
+
+function onVariables(ctx: Context, state: ManagerState, notice: Notice): ManagerState {
+  const timings = timed(state.timings, notice, ctx.now());
+  const next = timings === state.timings ? state : { ...state, timings };
+  return state.isLeader ? published(ctx, next, publicationsOf(notice)) : next;
+}
+
+function timed(timings: readonly Timing[], { event, proposal }: Notice, nowUs: number): readonly Timing[] {
+  if (proposal === undefined) return timings;
+  if (event === "opened")
+    return [...timings, { proposal: proposal.id, openedUs: nowUs, decidedUs: null }].slice(-TIMINGS_KEPT);
+  if (event !== "decided" && event !== "closed") return timings;
+  return timings.map((one) =>
+    one.proposal === proposal.id ? { ...one, decidedUs: one.decidedUs ?? nowUs } : one,
+  );
+}
+
+/** Reports what became of a request. */
+function conclude(
+  ctx: Context,
+  state: ManagerState,
+  one: Pending,
+  [outcome, said]: readonly Term[],
+): ManagerState {
+  const { request } = one;
+  const type = outcome === "ok" ? "roster.changed" : "roster.request_refused";
+  const data = outcome === "ok" ? { verb: request.verb, agent: said } : { verb: request.verb, reason: said };
+  record(ctx, type, data);
+  const pending = state.pending.filter((other) => other !== one);
+  return published(ctx, { ...state, pending }, [{ type, source: AGENT_MANAGER, data }]);
+}
+
+function published(ctx: Context, state: ManagerState, publications: readonly Publication[]): ManagerState {
+  const events = publications.reduce((buffer, one) => publish(ctx, buffer, one), state.events);
+  return events === state.events ? state : { ...state, events };
+}
+
+export const agentManagerModule: Module = defineServer<ManagerState>(AGENT_MANAGER, {
+  init,
+  handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state)),
+});

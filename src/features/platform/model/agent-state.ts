@@ -1,0 +1,66 @@
+/** The state of a platform agent: a learner's, plus the control model and what it needs of the Foundation services. */
+
+import type { EventBuffer } from "../../../platform/foundation/event-store/index.ts";
+import type { AgentSpec, LearnerState, Plain, SavedAgent } from "../../../platform/mabeam/agents/index.ts";
+import type { BatchCursor, PackedModel } from "../../../platform/mabeam/learning/index.ts";
+import type { Hyperparameters } from "./hyperparameters.ts";
+
+export type PlatformAgentSpec = AgentSpec & {
+  readonly index: number;
+  /** Number of agents at the start. Larger teams search and validate less often per agent. */
+  readonly teamSize: number;
+  /** The training budget of one task, whatever the batch size. */
+  readonly examplesPerTask: number;
+  readonly initial: Hyperparameters;
+};
+
+/** A model, and where it stands in its training data. */
+export type Track = {
+  readonly model: Plain<PackedModel>;
+  readonly cursor: Plain<BatchCursor>;
+  /** Examples trained on so far. */
+  readonly examples: number;
+};
+
+/** What is saved and replicated. */
+export type Checkpoint = SavedAgent & {
+  readonly examples: number;
+  /** The twin of the agent's model that keeps the initial hyperparameters. */
+  readonly control: Track;
+  readonly controlAccuracy: number | null;
+  readonly validationLoss: number | null;
+  /** How often the agent has been started from a checkpoint: after a crash, a stop or a move. */
+  readonly restarts: number;
+};
+
+/** What an agent measured for its vote: mean validation loss in nats after training with each value. */
+export type Evaluation = {
+  readonly proposal: string;
+  readonly currentLoss: number;
+  readonly proposedLoss: number;
+  /** Half-width of the 95% confidence interval of the difference. */
+  readonly margin: number;
+};
+
+export type AgentState = LearnerState & {
+  readonly spec: PlatformAgentSpec;
+  readonly learnt: Checkpoint;
+  /** The checkpoint this process started from; null when it started from the initial model. */
+  readonly origin: { readonly incarnation: number; readonly tasks: number } | null;
+  /** The rest of the running task's outcome, beside `training`. */
+  readonly pending: { readonly examples: number; readonly control: Track } | null;
+  readonly validateAtTask: number;
+  /** The class predicted for each validation row at the last validation. */
+  readonly predictions: Uint8Array | null;
+  /** Newest last. */
+  readonly evaluations: readonly Evaluation[];
+  readonly events: EventBuffer;
+};
+
+/** The team size for which the pace of trials and validations is given. */
+const REFERENCE_TEAM_SIZE = 10;
+
+/** By how much an agent stretches its pauses, so that the team as a whole keeps the same pace. */
+export function paceFactor(teamSize: number): number {
+  return Math.ceil(teamSize / REFERENCE_TEAM_SIZE);
+}

@@ -1,0 +1,216 @@
+/**
+ * The platform's agent: the learner of `platform/mabeam/agents`, extended by a control model, a search over three
+ * hyperparameters, replicated checkpoints and the Foundation services.
+ *
+ * It has the learner's module name and a superset of its state, so every checker and view of learners applies to it.
+ * Like the learner, it waits for nothing once it has started.
+ */
+
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  type Pid,
+  type Term,
+} from "../../../engine/kernel/index.ts";
+import {
+  cast,
+  defineServer,
+  type InitResult,
+  noreply,
+  started,
+  stopInit,
+} from "../../../engine/otp/index.ts";
+import { createEventBuffer, syncEvents } from "../../../platform/foundation/event-store/index.ts";
+import { record } from "../../../platform/foundation/telemetry/index.ts";
+import {
+  AGENT_DIRECTORY,
+  applyVersions,
+  askForTurn,
+  castVote,
+  endTurn,
+  enter,
+  joinCluster,
+  judgementOf,
+  LEARNER,
+  measureProposal,
+  newLearnt,
+  postponed,
+  saveAgent,
+  stayEnrolled,
+  VOTES_KEPT,
+} from "../../../platform/mabeam/agents/index.ts";
+import {
+  type AgentAway,
+  type AppliedValue,
+  localView,
+  VARIABLES,
+} from "../../../platform/mabeam/coordination/index.ts";
+import { type Proposal, variableOf } from "../../../platform/mabeam/variables/index.ts";
+import { desiredStatus, ROSTER_CHANGED } from "./agent-manager.ts";
+import type { AgentState, Checkpoint, Evaluation, PlatformAgentSpec } from "./agent-state.ts";
+import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
+import { newestCheckpoint, replicate } from "./replicas.ts";
+import { type Candidate, proposeCandidate, runTrial, SEARCH_STEPS } from "./search.ts";
+import { finishTask, mergeModels, sendModels, startTask, validate } from "./training.ts";
+
+const MILLIONTHS = 1_000_000;
+
+function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<AgentState>> {
+  const entered = yield* enter(ctx, spec);
+  if (!entered.ok) return stopInit(entered.error);
+  const { incarnation, restored } = entered.value;
+  const local = restored?.saved as Checkpoint | undefined;
+  // In its first placement an agent has never run on another node.
+  const found = spec.epoch === 0 && incarnation === 1 ? local : yield* newestCheckpoint(ctx, spec.id, local);
+  const learnt: Checkpoint =
+    found === undefined
+      ? firstCheckpoint(ctx, spec, incarnation)
+      : { ...found, incarnation, restarts: found.restarts + 1 };
+  const { tasks, steps, restarts } = learnt;
+  const from = found === undefined ? null : found.model === local?.model ? restored?.from : "replica";
+  if (from !== null) record(ctx, "agent.restored", { agent: spec.id, tasks, steps, incarnation, from });
+  const learner = joinCluster(ctx, spec, learnt);
+  const state: AgentState = {
+    ...learner,
+    spec,
+    learnt,
+    trials: { ...learner.trials, factor: spec.index % SEARCH_STEPS.length },
+    origin: found === undefined ? null : { incarnation: found.incarnation, tasks: found.tasks },
+    pending: null,
+    validateAtTask: tasks,
+    predictions: null,
+    evaluations: [],
+    events: createEventBuffer(EVENT_BUFFER_CAPACITY),
+  };
+  ctx.send(ctx.self, "validate");
+  const announced = publishAsAgent(ctx, state, "agent.started", {
+    node: ctx.nodeName,
+    from,
+    tasks,
+    restarts,
+  });
+  return started(followRoster(ctx, announced));
+}
+
+function firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: number): Checkpoint {
+  const learnt = newLearnt(ctx, spec, incarnation);
+  const control = { model: learnt.model, cursor: learnt.cursor, examples: 0 };
+  return { ...learnt, examples: 0, control, controlAccuracy: null, validationLoss: null, restarts: 0 };
+}
+
+function handle(ctx: Context, message: Term, state: AgentState): AgentState {
+  switch (message) {
+    case "task_done":
+      return finishTask(ctx, state);
+    case "validate":
+      return validate(ctx, state);
+    case "trial":
+      return requestTrial(ctx, state);
+    case ROSTER_CHANGED:
+      return followRoster(ctx, state);
+    default:
+  }
+  if (isTagged(message, "timeout")) return tick(ctx, state);
+  if (isTagged(message, "trial")) return onTurn(ctx, state, message);
+  if (isTagged(message, "propose"))
+    proposeCandidate(ctx, state, message[1] as Candidate, message[2] as number);
+  if (isTagged(message, VARIABLES)) {
+    if (message[1] === "evaluate") return vote(ctx, state, message[2] as Proposal);
+    if (message[1] === "apply") return apply(ctx, state, message[2] as readonly AppliedValue[]);
+  }
+  if (isTagged(message, "gossip")) {
+    const [, kind, ...body] = message;
+    if (kind === "model") return mergeModels(state, body);
+    sendModels(ctx, state, body[0] as Pid, body[1]);
+  }
+  return state;
+}
+
+function tick(ctx: Context, state: AgentState): AgentState {
+  ctx.startTimer(state.spec.config.taskEveryUs, ctx.self, "task");
+  stayEnrolled(ctx, state);
+  return startTask(ctx, followRoster(ctx, { ...state, events: syncEvents(ctx, state.events) }));
+}
+
+/** Suspension is part of the replicated roster, so it outlasts a restart or a move of the agent. */
+function followRoster(ctx: Context, state: AgentState): AgentState {
+  const { id: agent } = state.spec;
+  const desired = desiredStatus(ctx, agent);
+  if (desired !== (state.isSuspended ? "running" : "suspended")) return state;
+  const isSuspended = desired === "suspended";
+  const away: AgentAway = { agent, incarnation: state.incarnation, isAway: isSuspended };
+  cast(ctx, VARIABLES, ["away", away]);
+  cast(ctx, AGENT_DIRECTORY, ["move", agent, isSuspended ? "suspend" : "resume"]);
+  return publishAsAgent(
+    ctx,
+    { ...state, isSuspended },
+    isSuspended ? "agent.suspended" : "agent.resumed",
+    {},
+  );
+}
+
+/** One agent of a node runs a trial at a time. The turn is a name in the process registry. */
+function requestTrial(ctx: Context, state: AgentState): AgentState {
+  if (!askForTurn(ctx, state.spec.id, "hyperparameters")) return runTrial(ctx, state);
+  return postponed(ctx, state, state.trials);
+}
+
+function onTurn(ctx: Context, state: AgentState, [, kind, holder]: readonly Term[]): AgentState {
+  if (kind === "over") endTurn(ctx, holder);
+  if (kind !== "granted") return state;
+  ctx.send(ctx.self, ["trial", "over", holder]);
+  return runTrial(ctx, state);
+}
+
+function vote(ctx: Context, state: AgentState, proposal: Proposal): AgentState {
+  if (state.isSuspended) return state;
+  const { id, number, changes } = proposal;
+  const isRepeat = state.votes.some((cast) => cast.proposal === id);
+  const comparison = isRepeat ? "already voted" : measureProposal(ctx, state, proposal);
+  const judgement = judgementOf(comparison);
+  const voted = castVote(ctx, state, proposal, () => judgement);
+  if (isRepeat) return voted;
+  const measured = evaluationOf(id, comparison);
+  const next = { ...voted, evaluations: [...state.evaluations, ...measured].slice(-VOTES_KEPT) };
+  const wanted = changes.map(({ variable, value }) => ({ variable, value }));
+  const data = { proposal: id, number, changes: wanted, ...judgement, ...measured[0] };
+  return publishAsAgent(ctx, next, "agent.voted", data);
+}
+
+/** Empty when there are no two losses to compare, as after a divergence. */
+function evaluationOf(proposal: string, comparison: ReturnType<typeof measureProposal>): Evaluation[] {
+  if (typeof comparison === "string" || comparison.kind !== "scored") return [];
+  const { baseLoss, score, margin } = comparison;
+  if (baseLoss === undefined) return [];
+  const [currentLoss, proposedLoss] = [baseLoss / MILLIONTHS, (baseLoss - score) / MILLIONTHS];
+  return [{ proposal, currentLoss, proposedLoss, margin: margin / MILLIONTHS }];
+}
+
+function apply(ctx: Context, state: AgentState, values: readonly AppliedValue[]): AgentState {
+  let next = applyVersions(ctx, state, values);
+  for (const { variable, version, value } of values) {
+    if (version === 1 || next.learnt.applied[variable] === state.learnt.applied[variable]) continue;
+    const made = variableOf(localView(ctx), variable)?.history.find((one) => one.version === version);
+    next = publishAsAgent(ctx, next, "agent.applied", {
+      variable,
+      version,
+      value,
+      proposal: made?.proposal ?? null,
+    });
+  }
+  return next;
+}
+
+function terminate(ctx: Context, _reason: Term, state: AgentState): void {
+  saveAgent(ctx, state.learnt, true);
+  replicate(ctx, state.learnt);
+  publishAsAgent(ctx, state, "agent.stopped", { node: ctx.nodeName, tasks: state.learnt.tasks });
+}
+
+export const agentModule: Module = defineServer<AgentState>(LEARNER, {
+  init,
+  handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state)),
+  terminate,
+});

@@ -1,0 +1,85 @@
+/**
+ * Replicas of agents' checkpoints, so that an agent whose node is lost goes on elsewhere from nearly where it was.
+ *
+ * Replication is asynchronous: an agent sends its checkpoint to its own node and to the next two that it can reach, and
+ * does not wait. A starting agent asks every node that it can reach.
+ *
+ * Invariant: a replica is only replaced by a newer one, so a stale copy of an agent cannot overwrite its successor's.
+ */
+
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  type Term,
+} from "../../../engine/kernel/index.ts";
+import { cast, defineServer, multiCall, noreply, reply, started } from "../../../engine/otp/index.ts";
+import type { Checkpoint } from "./agent-state.ts";
+
+/** Name of the module, of the registered process and of its table. */
+export const AGENT_REPLICAS = "agent_replicas";
+
+/** Seeded bug: a starting agent looks only at what its own node has saved. */
+export const IGNORES_REPLICAS = "agent_ignores_replicas";
+
+const BACKUP_NODES = 2;
+const FETCH_TIMEOUT_US = 200_000;
+
+export function replicate(ctx: Context, checkpoint: Checkpoint): void {
+  const peers = ctx.connectedNodes();
+  const ring = [...peers.filter((node) => node > ctx.node), ...peers.filter((node) => node < ctx.node)];
+  for (const node of [ctx.node, ...ring.slice(0, BACKUP_NODES)])
+    cast(ctx, { name: AGENT_REPLICAS, node }, ["put", checkpoint]);
+}
+
+/** The newest checkpoint among the local one and all replicas that can be reached. */
+export function* newestCheckpoint(
+  ctx: Context,
+  agent: string,
+  local: Checkpoint | undefined,
+): Blocking<Checkpoint | undefined> {
+  if (ctx.hasDefect(IGNORES_REPLICAS)) return local;
+  const servers = { name: AGENT_REPLICAS, nodes: ctx.connectedNodes() };
+  const [replies] = yield* multiCall(ctx, servers, ["get", agent], FETCH_TIMEOUT_US);
+  const found = [local, replicaHere(ctx, agent), ...replies.map(([, one]) => one as Checkpoint | undefined)];
+  const checkpoints = found.filter((one) => one !== undefined);
+  if (checkpoints.length === 0) return undefined;
+  const newest = checkpoints.reduce((best, one) => (isNewer(one, best) ? one : best));
+  // The local store refuses a state whose fencing tokens are older than those it has seen.
+  const { applied } = checkpoints.reduce((best, one) => (newestToken(one) > newestToken(best) ? one : best));
+  return { ...newest, applied };
+}
+
+type Age = Pick<Checkpoint, "incarnation" | "tasks">;
+
+export function isNewer(a: Age, b: Age): boolean {
+  return a.incarnation === b.incarnation ? a.tasks > b.tasks : a.incarnation > b.incarnation;
+}
+
+function newestToken({ applied }: Checkpoint): number {
+  return Math.max(0, ...Object.values(applied).map(({ token }) => token));
+}
+
+function replicaHere(ctx: Context, agent: string): Checkpoint | undefined {
+  if (!ctx.tableExists(AGENT_REPLICAS)) return undefined;
+  return ctx.tableGet(AGENT_REPLICAS, agent) as Checkpoint | undefined;
+}
+
+export const replicasModule: Module = defineServer<null>(AGENT_REPLICAS, {
+  init(ctx: Context) {
+    ctx.tableNew(AGENT_REPLICAS);
+    return started(null);
+  },
+  handleCall(ctx: Context, request: Term) {
+    return reply(isTagged(request, "get") ? replicaHere(ctx, String(request[1])) : undefined, null);
+  },
+  handleCast(ctx: Context, request: Term) {
+    if (!isTagged(request, "put")) return noreply(null);
+    const checkpoint = request[1] as Checkpoint;
+    const known = replicaHere(ctx, checkpoint.agent);
+    if (known === undefined || !isNewer(known, checkpoint))
+      ctx.tablePut(AGENT_REPLICAS, checkpoint.agent, checkpoint);
+    return noreply(null);
+  },
+});

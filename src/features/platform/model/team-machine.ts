@@ -1,0 +1,147 @@
+/**
+ * The replicated state machine of the platform: variables, placement and roster on one Raft log.
+ *
+ * A lifecycle command changes the roster and the placement in the same entry, so the two never disagree.
+ */
+
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
+import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import {
+  type ClusterChild,
+  initialPlacements,
+  PLACEMENT,
+  PLACEMENT_MACHINE,
+} from "../../../platform/foundation/distributed-supervision/index.ts";
+import { nextStatus } from "../../../platform/mabeam/agents/index.ts";
+import {
+  createVariablesMachine,
+  MACHINE_DEFECTS,
+  NO_VARIABLES,
+} from "../../../platform/mabeam/variables/index.ts";
+import { agentName, MEMBERS_MAX, type Member, memberOf, statusOf, type TeamState } from "./roster.ts";
+
+/** Tag of lifecycle commands, `[ROSTER, LifecycleRequest]`, and of their notices, `[ROSTER, roster]`. */
+export const ROSTER = "roster";
+
+/** `add` without a node takes the one with the fewest agents. */
+export type LifecycleRequest =
+  | { readonly verb: "add"; readonly node: number | null }
+  | { readonly verb: "migrate"; readonly agent: string; readonly node: number }
+  | { readonly verb: "start" | "stop" | "suspend" | "resume" | "retire"; readonly agent: string };
+
+export interface TeamLayout {
+  readonly nodes: number;
+  readonly agentsPerNode: number;
+  readonly childFor: (member: Member) => ClusterChild;
+}
+
+/** The machine and its variants with a seeded bug, under the names of the variables machines that they extend. */
+export function createTeamMachines(layout: TeamLayout): readonly Module[] {
+  const initial = initialTeam(layout);
+  return [undefined, ...MACHINE_DEFECTS].map((defect) => {
+    const variables = createVariablesMachine(defect);
+    const machine: StateMachine<TeamState> = {
+      name: variables.name,
+      initial,
+      apply(state, entry) {
+        if (isTagged(entry.command, PLACEMENT)) return applyPlacement(state, entry);
+        if (isTagged(entry.command, ROSTER)) return applyLifecycle(layout, state, entry);
+        // The variables machine copies the fields that it does not know.
+        return variables.apply(state, entry) as Applied<TeamState>;
+      },
+    };
+    return { name: machine.name, callbacks: machine };
+  });
+}
+
+function initialTeam({ nodes, agentsPerNode, childFor }: TeamLayout): TeamState {
+  const roster = Array.from({ length: nodes * agentsPerNode }, (_, index): Member => {
+    return { agent: agentName(index), index, home: Math.floor(index / agentsPerNode), desired: "running" };
+  });
+  return { ...NO_VARIABLES, roster, placement: initialPlacements(roster.map(childFor), nodes) };
+}
+
+function applyPlacement(state: TeamState, entry: AppliedEntry): Applied<TeamState> {
+  const applied = PLACEMENT_MACHINE.apply(state.placement, entry);
+  return { ...applied, state: { ...state, placement: applied.state } };
+}
+
+/** Answers `["ok", agent]` or `["refused", sentence]`. */
+function applyLifecycle(layout: TeamLayout, state: TeamState, entry: AppliedEntry): Applied<TeamState> {
+  const request = (entry.command as readonly Term[])[1] as LifecycleRequest;
+  const planned =
+    request.verb === "add" ? planAdd(layout, state, request.node) : plan(layout, state, request);
+  if (!planned.ok) return { state, answer: ["refused", planned.error], notices: [] };
+  const { member, commands } = planned.value;
+  const roster = state.roster.toSpliced(member.index, 1, member);
+  const notices: Term[] = [[ROSTER, roster]];
+  let next: TeamState = { ...state, roster };
+  for (const command of commands) {
+    const applied = applyPlacement(next, { ...entry, command: [PLACEMENT, ...command] });
+    next = applied.state;
+    notices.push(...applied.notices);
+  }
+  return { state: next, answer: ["ok", member.agent], notices };
+}
+
+/** The member as it is to be, and the placement commands that make it so. */
+interface Plan {
+  readonly member: Member;
+  readonly commands: readonly (readonly Term[])[];
+}
+
+function planAdd({ childFor }: TeamLayout, state: TeamState, node: number | null): Result<Plan> {
+  const index = state.roster.length;
+  if (index >= MEMBERS_MAX) return err(`the roster is full: it holds at most ${MEMBERS_MAX} agents`);
+  const home = node ?? leastLoadedNode(state);
+  if (!isUp(state, home)) return err(`n${home + 1} is not up`);
+  const member: Member = { agent: agentName(index), index, home, desired: "running" };
+  return ok({ member, commands: [["start_child", childFor(member)]] });
+}
+
+function plan(
+  { childFor }: TeamLayout,
+  state: TeamState,
+  request: Exclude<LifecycleRequest, { verb: "add" }>,
+): Result<Plan> {
+  const { agent, verb } = request;
+  const member = memberOf(state.roster, agent);
+  if (member === undefined) return err(`there is no agent ${agent}`);
+  const status = statusOf(state, member);
+  if (status === "retired" || !nextStatus(status, verb).ok)
+    return err(`cannot ${verb} ${agent}: it is ${status}`);
+  const remove = ["stop_child", agent];
+  switch (request.verb) {
+    case "start":
+      // A child that was given up is still described, and has to be removed first.
+      return ok({
+        member: { ...member, desired: "running" },
+        commands: [remove, ["start_child", childFor(member)]],
+      });
+    case "stop":
+      return ok({ member: { ...member, desired: "stopped" }, commands: [remove] });
+    case "retire":
+      return ok({ member: { ...member, desired: "retired" }, commands: [remove] });
+    case "suspend":
+      return ok({ member: { ...member, desired: "suspended" }, commands: [] });
+    case "resume":
+      return ok({ member: { ...member, desired: "running" }, commands: [] });
+    case "migrate":
+      if (!isUp(state, request.node)) return err(`cannot migrate ${agent}: n${request.node + 1} is not up`);
+      return ok({
+        member: { ...member, home: request.node },
+        commands: [["move_child", agent, request.node]],
+      });
+  }
+}
+
+function isUp({ placement }: TeamState, node: number): boolean {
+  return placement.nodes.some((record) => record.node === node && record.isUp);
+}
+
+function leastLoadedNode({ placement }: TeamState): number {
+  const loadOf = (node: number): number => placement.children.filter((child) => child.node === node).length;
+  const up = placement.nodes.filter((record) => record.isUp).map(({ node }) => node);
+  return up.reduce((best, node) => (loadOf(node) < loadOf(best) ? node : best), up[0] ?? 0);
+}

@@ -1,0 +1,105 @@
+/**
+ * Training, model sharing and validation of a platform agent, always for two models at once: its own and the control.
+ *
+ * Invariant: the control gets the same shard, the same number of examples, the same peer and the same faults. It differs
+ * only in keeping the initial hyperparameters, so while no variable changes the two models are equal bit for bit.
+ */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";
+import { record } from "../../../platform/foundation/telemetry/index.ts";
+import { endTask, getDataset, optionsOf, takeModel } from "../../../platform/mabeam/agents/index.ts";
+import {
+  averageWeights,
+  evaluate,
+  flopsOfForward,
+  type StepOptions,
+  trainSteps,
+  virtualDurationUs,
+} from "../../../platform/mabeam/learning/index.ts";
+import { type AgentState, paceFactor, type Track } from "./agent-state.ts";
+import { publishAsAgent } from "./publish.ts";
+import { replicate } from "./replicas.ts";
+
+const REPLICATE_EVERY_TASKS = 2;
+const VALIDATE_EVERY_TASKS = { min: 2, max: 10 } as const;
+
+/** Computes a task. Its outcome counts when its virtual time has passed; see `finishTask`. */
+export function startTask(ctx: Context, state: AgentState): AgentState {
+  const options = optionsOf(state);
+  if (state.isSuspended || state.training !== null || options === undefined) return state;
+  const { spec, learnt } = state;
+  const dataset = getDataset(ctx, spec.config.dataset);
+  const seed = ctx.draw(`agent:${spec.id}`);
+  const budget = (learnt.tasks + 1) * spec.examplesPerTask;
+  const train = ({ model, cursor, examples }: Track, settings: StepOptions) => {
+    // What does not fill a batch is carried over to the next task.
+    const steps = Math.floor((budget - examples) / settings.batchSize);
+    const outcome =
+      steps === 0
+        ? { model, cursor, diverged: false as const, lossMean: learnt.lastLoss ?? 0, flops: 0 }
+        : trainSteps(model, dataset, { ...settings, steps, cursor }, createPrng("task", seed));
+    return { outcome, steps, examples: examples + steps * settings.batchSize };
+  };
+  const own = train(learnt, options);
+  const twin = train(learnt.control, spec.initial);
+  ctx.spend(virtualDurationUs(own.outcome.flops + twin.outcome.flops, spec.config.flopsPerSecond));
+  ctx.send(ctx.self, "task_done");
+  const control = { model: twin.outcome.model, cursor: twin.outcome.cursor, examples: twin.examples };
+  return {
+    ...state,
+    spec: { ...spec, config: { ...spec.config, stepsPerTask: own.steps } },
+    training: own.outcome,
+    pending: { examples: own.examples, control },
+    gossip: null,
+  };
+}
+
+export function finishTask(ctx: Context, state: AgentState): AgentState {
+  if (state.pending === null) return state;
+  const next: AgentState = endTask(ctx, {
+    ...state,
+    learnt: { ...state.learnt, ...state.pending },
+    pending: null,
+  });
+  const { tasks } = next.learnt;
+  if (tasks % REPLICATE_EVERY_TASKS === 0) replicate(ctx, next.learnt);
+  if (tasks >= next.validateAtTask) ctx.send(ctx.self, "validate");
+  return next;
+}
+
+export function sendModels(ctx: Context, { learnt }: AgentState, asker: Pid, round: Term): void {
+  const { agent, model, control } = learnt;
+  ctx.send(asker, ["gossip", "model", agent, round, model.weights, control.model.weights]);
+}
+
+/** Averages both models with the peer's, or neither. */
+export function mergeModels(state: AgentState, answer: readonly Term[]): AgentState {
+  const next = takeModel(state, answer);
+  if (next.learnt === state.learnt) return next;
+  const { control } = next.learnt;
+  const model = averageWeights(control.model, answer[3] as Float32Array);
+  return { ...next, learnt: { ...next.learnt, control: { ...control, model } } };
+}
+
+/** Measures both models on the validation rows: often at first, when they change fastest. */
+export function validate(ctx: Context, state: AgentState): AgentState {
+  const { spec, learnt } = state;
+  const { tasks } = learnt;
+  const heldOut = getDataset(ctx, spec.config.heldOut);
+  const predictions = new Uint8Array(heldOut.rows);
+  const { accuracy, loss, rows } = evaluate(learnt.model, heldOut, predictions);
+  const controlAccuracy = evaluate(learnt.control.model, heldOut).accuracy;
+  ctx.spend(virtualDurationUs(2 * flopsOfForward(learnt.model.shape, rows), spec.config.flopsPerSecond));
+  record(ctx, "agent.evaluated", { agent: spec.id, accuracy, loss, tasks, rows });
+  const { min, max } = VALIDATE_EVERY_TASKS;
+  const pause =
+    Math.min(max, Math.max(min, Math.floor(tasks / 3))) * Math.ceil(paceFactor(spec.teamSize) / 5);
+  const next: AgentState = {
+    ...state,
+    learnt: { ...learnt, lastAccuracy: accuracy, validationLoss: loss, controlAccuracy },
+    predictions,
+    validateAtTask: tasks + pause,
+  };
+  return publishAsAgent(ctx, next, "agent.evaluated", { accuracy, loss, controlAccuracy, tasks });
+}

@@ -1,0 +1,148 @@
+/** The code and the supervision tree of the platform's nodes. The feature's README has the diagram. */
+
+import type { Mfa, Module, Term } from "../../../engine/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
+import { ROOT } from "../../../engine/world/root.ts";
+import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
+import { FOUNDATION_MODULES, foundationChildren } from "../../../platform/foundation/children.ts";
+import {
+  type ClusterChild,
+  DISTRIBUTED_SUPERVISION_MODULES,
+  distributedSupervisionChild,
+  EPOCH_PLACEHOLDER,
+  type SupervisionConfig,
+} from "../../../platform/foundation/distributed-supervision/index.ts";
+import { PLATFORM_METRICS } from "../../../platform/foundation/telemetry/index.ts";
+import {
+  AGENT_EVENTS,
+  AGENT_MODULES,
+  agentNodeChildren,
+  childSpecOf,
+  createDatasetModule,
+  createShardModules,
+  LEARNER,
+} from "../../../platform/mabeam/agents/index.ts";
+import { TICK_US } from "../../../platform/mabeam/coordination/index.ts";
+import { DIGITS_SHAPE, digitsOf } from "../../../platform/mabeam/learning/index.ts";
+import { VARIABLE_EVENTS } from "../../../platform/mabeam/variables/index.ts";
+import { agentModule } from "../model/agent.ts";
+import { AGENT_MANAGER, agentManagerModule } from "../model/agent-manager.ts";
+import { type PlatformAgentSpec, paceFactor } from "../model/agent-state.ts";
+import { PLATFORM_EVENTS } from "../model/events.ts";
+import { variableSpecs } from "../model/hyperparameters.ts";
+import { AGENT_REPLICAS, replicasModule } from "../model/replicas.ts";
+import type { Member } from "../model/roster.ts";
+import { createTeamMachines } from "../model/team-machine.ts";
+import { type PlatformParameters, typed } from "./parameters.ts";
+
+export const VALIDATION_SET = "digits_held_out";
+export const MODEL_NAME = "digits";
+
+/** Further nodes get the log as Raft learners, so that a commit costs no more round trips in a large cluster. */
+const VOTERS_MAX = 5;
+/** In a larger team agents share shards: a vote on a handful of rows would measure only noise. */
+const SHARDS_MAX = 10;
+const EXAMPLES_PER_TASK = 96;
+/** Shared by a node's agents, so that a crowded node is no busier than the default one. */
+const NODE_FLOPS_PER_SECOND = 25_000_000;
+
+const SUPERVISION: Partial<SupervisionConfig> = {
+  statePath: ["placement"],
+  renewUs: 1_000_000,
+  outlivesLease: true,
+  bootstrapUs: 100_000,
+};
+
+const platformRoot = defineSupervisor("platform_root", (_ctx, parameters: Parameters) => [
+  "ok",
+  [{ strategy: "one_for_one", intensity: 12, period: 30 }, rootChildren(typed(parameters))],
+]);
+
+function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
+  const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
+  const catalogue = { ...VARIABLE_EVENTS, ...AGENT_EVENTS, ...PLATFORM_EVENTS };
+  const [consensus, agentLayer] = agentNodeChildren({
+    consensus: { members: nodes.slice(0, VOTERS_MAX), learners: nodes.slice(VOTERS_MAX) },
+    variables: {
+      specs: variableSpecs(parameters),
+      deadlineTicks: Math.ceil((parameters.deadlineMs * 1_000) / TICK_US),
+    },
+    agents: [],
+    supervisor: distributedSupervisionChild(SUPERVISION),
+  }) as readonly [ChildSpec, ChildSpec];
+  return [
+    ...foundationChildren({ catalogue, metrics: PLATFORM_METRICS }),
+    consensus,
+    server(AGENT_REPLICAS),
+    server(AGENT_MANAGER),
+    agentLayer,
+  ];
+}
+
+function server(name: string): ChildSpec {
+  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
+}
+
+function agentChild(parameters: PlatformParameters, { agent, index, home }: Member): ClusterChild {
+  const { nodes, agentsPerNode, learningRate, momentum, batchSize } = parameters;
+  const teamSize = nodes * agentsPerNode;
+  const spec: Omit<PlatformAgentSpec, "epoch"> = {
+    id: agent,
+    module: LEARNER,
+    capabilities: ["model_training", "hyperparameter_optimization"],
+    weight: 1,
+    restart: "permanent",
+    index,
+    teamSize,
+    examplesPerTask: EXAMPLES_PER_TASK,
+    initial: { learningRate, momentum, batchSize },
+    config: {
+      dataset: `digits/${index % shardCount(parameters)}`,
+      heldOut: VALIDATION_SET,
+      shape: DIGITS_SHAPE,
+      modelName: MODEL_NAME,
+      momentum,
+      batchSize,
+      // The agent derives the steps of each task from its budget, and schedules its validations itself.
+      stepsPerTask: 0,
+      evaluateEveryTasks: Number.MAX_SAFE_INTEGER,
+      taskEveryUs: parameters.taskEveryMs * 1_000,
+      trialEveryTasks: parameters.trialEveryTasks * paceFactor(teamSize),
+      flopsPerSecond: NODE_FLOPS_PER_SECOND * Math.max(2, agentsPerNode),
+    },
+  };
+  // The distributed supervisor replaces the placeholder with the epoch of each copy.
+  const { start, shutdown = 0 } = childSpecOf({ ...spec, epoch: EPOCH_PLACEHOLDER as unknown as number });
+  return { id: agent, start, shutdown, home, intensity: 6, period: 10 };
+}
+
+function shardCount({ nodes, agentsPerNode }: PlatformParameters): number {
+  return Math.min(SHARDS_MAX, nodes * agentsPerNode);
+}
+
+export function clusterCode(given: Parameters, resources: Resources): readonly Module[] {
+  const parameters = typed(given);
+  const { train, heldOut } = digitsOf(resources);
+  const { nodes, agentsPerNode } = parameters;
+  const extended = [
+    agentModule,
+    ...createTeamMachines({ nodes, agentsPerNode, childFor: (member) => agentChild(parameters, member) }),
+  ];
+  return [
+    ...PLATFORM_MODULES,
+    ROOT,
+    platformRoot,
+    ...FOUNDATION_MODULES,
+    ...DISTRIBUTED_SUPERVISION_MODULES,
+    ...AGENT_MODULES.filter(({ name }) => !extended.some((module) => module.name === name)),
+    ...extended,
+    replicasModule,
+    agentManagerModule,
+    ...createShardModules("digits", train, shardCount(parameters)),
+    createDatasetModule(VALIDATION_SET, heldOut),
+  ];
+}
+
+export function clusterBoot(_node: number, parameters: Parameters): Mfa {
+  return ["root", "start", [platformRoot.name, parameters as Term]];
+}

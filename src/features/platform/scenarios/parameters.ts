@@ -1,0 +1,49 @@
+/** The parameters of the `platform` scenario, and their values as typed data. */
+
+import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import {
+  BATCH_SIZE_RANGE,
+  type Hyperparameters,
+  LEARNING_RATE_RANGE,
+  MOMENTUM_RANGE,
+} from "../model/hyperparameters.ts";
+
+export const DEFAULT_NODES = 5;
+
+export const PARAMETERS: readonly ParameterSpec[] = [
+  { name: "nodes", title: "Nodes", initial: DEFAULT_NODES, min: 1, max: 20, isWhole: true },
+  { name: "agentsPerNode", title: "Agents per node", initial: 2, min: 1, max: 10, isWhole: true },
+  { name: "learningRate", title: "Initial learning rate", initial: 0.01, ...LEARNING_RATE_RANGE },
+  { name: "momentum", title: "Initial momentum", initial: 0.5, ...MOMENTUM_RANGE },
+  { name: "batchSize", title: "Initial batch size", initial: 32, ...BATCH_SIZE_RANGE, isWhole: true },
+  { name: "taskEveryMs", title: "Task interval (ms)", initial: 500, min: 100, max: 60_000, isWhole: true },
+  {
+    name: "trialEveryTasks",
+    title: "Tasks between trials (0: no search)",
+    initial: 8,
+    min: 0,
+    max: 1_000,
+    isWhole: true,
+  },
+  {
+    name: "deadlineMs",
+    title: "Voting deadline (ms)",
+    initial: 10_000,
+    min: 200,
+    max: 60_000,
+    isWhole: true,
+  },
+];
+
+export interface PlatformParameters extends Hyperparameters {
+  readonly nodes: number;
+  readonly agentsPerNode: number;
+  readonly taskEveryMs: number;
+  readonly trialEveryTasks: number;
+  readonly deadlineMs: number;
+}
+
+/** `resolveParameters` has checked them against `PARAMETERS`. */
+export function typed(parameters: Parameters): PlatformParameters {
+  return parameters as unknown as PlatformParameters;
+}

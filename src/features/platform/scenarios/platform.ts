@@ -1,0 +1,39 @@
+/** platform: the Foundation services, Raft, distributed supervision and the learning agents, running as one system. */
+
+import { summaryIn } from "../../../analysis/catalog.ts";
+import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
+import type { Scenario } from "../../../engine/world/scenario.ts";
+import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
+import { RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
+import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
+import { manifest } from "../manifest.ts";
+import { resumesFromReplica } from "../model/checkers.ts";
+import { takePlatformSample } from "../readings/sample.ts";
+import { clusterBoot, clusterCode } from "./cluster.ts";
+import { DEFAULT_NODES, PARAMETERS } from "./parameters.ts";
+
+export const platform: Scenario = {
+  ...summaryIn(manifest, "platform"),
+  nodes: DEFAULT_NODES,
+  nodesParameter: "nodes",
+  link: { latencyUs: { kind: "shifted_exponential", shift: 8_000, mean: 5_000 }, minUs: 8_000, lossPpm: 0 },
+  schedulers: 4,
+  handlerCostUs: 15,
+  parameters: PARAMETERS,
+  campaignParameters: { taskEveryMs: 1_000, agentsPerNode: 1, trialEveryTasks: 2, deadlineMs: 1_000 },
+  resources: ["digits"],
+  code: clusterCode,
+  boot: clusterBoot,
+  sample: takePlatformSample,
+  invitation: "kill_leader",
+  checkers: [
+    ...RAFT_CHECKERS,
+    ...VARIABLE_CHECKERS,
+    ...FENCED_PLACEMENT_CHECKERS,
+    resumesFromReplica,
+    ...REGISTRY_CHECKERS,
+    ...SUPERVISION_CHECKERS,
+    ...NETWORK_CHECKERS,
+  ],
+};
