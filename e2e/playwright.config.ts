@@ -25,7 +25,8 @@ export default defineConfig({
     baseURL: baseUrl,
     headless: true,
     screenshot: "only-on-failure",
-    trace: "retain-on-failure",
+    // Recording a trace slows every test down; pass `--trace on` to look into one.
+    trace: "off",
     // What is kept for a visit without network has its own tests (offline.spec.ts).
     serviceWorkers: "block",
     launchOptions: { executablePath, args: launchArguments() },

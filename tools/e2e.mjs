@@ -1,18 +1,11 @@
 // `npm run e2e -- …`: the browser tests against the built page. Builds when dist/ is stale, finds a browser, serves
 // dist/ on a free port and hands both to Playwright; further arguments are Playwright's own.
-import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { findBrowser } from "./browser.mjs";
 import { build, dist, isBuilt } from "./build.mjs";
-import { filesUnder } from "./fingerprint.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { installed, root, run } from "./project.mjs";
+import { installed, run } from "./project.mjs";
 import { serve } from "./static-server.mjs";
-
-/** The browser tests there are. */
-export function specFiles() {
-  return filesUnder(join(root, "e2e")).filter((file) => /\.spec\.tsx?$/.test(file));
-}
 
 /**
  * Runs Playwright against a page that is already built.

@@ -24,8 +24,6 @@ import { replaySeed, runSeed, type SeedOptions } from "./seed-run.ts";
 import { shrink } from "./shrink.ts";
 
 const SECOND = 1_000_000;
-/** `npm test` runs many more, side by side: see tools/test.mjs. */
-const SLICE = 1;
 
 /** One seed with the phases the catalogue's seeds hold for, or with shorter ones. */
 function seedOf(scenario: string, seed: number, more: Partial<SeedOptions> = {}): SeedOptions {
@@ -33,21 +31,12 @@ function seedOf(scenario: string, seed: number, more: Partial<SeedOptions> = {})
   return { ...optionsFor(scenario, seed), defects: [], ...phases, ...more };
 }
 
-describe("sound code", { timeout: 600_000 }, () => {
-  it.each(SCENARIOS.map(({ id }) => id))("%s survives a slice of the campaign", (id) => {
-    for (let seed = 1; seed <= SLICE; seed++) {
-      const { violation } = runSeed(seedOf(id, seed, { faultsUs: 3 * SECOND, healthyUs: 3 * SECOND }));
-      expect({ seed, violation }).toEqual({ seed, violation: undefined });
-    }
-  });
-});
-
 describe("the catalogue of planted defects", () => {
-  it("lists every defect of the rooms, once", () => {
+  it("lists every defect that a module declares, once", () => {
     const ids = SEEDED_BUGS.map(({ id }) => id);
     const ofServices = [...DETECTOR_DEFECTS, ...SWIM_DEFECTS, ...ELECTION_DEFECTS, ...PLACEMENT_DEFECTS];
     const ofShared = [...SHARED_DATA_DEFECTS, LOCK_IGNORES_LEASE];
-    const ofRooms = [
+    const declared = [
       ...RAFT_DEFECTS,
       ...VARIABLE_DEFECTS,
       TWO_HOLDERS,
@@ -63,10 +52,8 @@ describe("the catalogue of planted defects", () => {
       DEAD_HOLDERS,
     ];
     expect(new Set(ids).size).toBe(ids.length);
-    const named = SEEDED_BUGS.filter(
-      ({ component }) => component !== "supervisor" && component !== "network",
-    );
-    expect(named.map(({ id }) => id).sort()).toEqual([...ofRooms].sort());
+    // That each listed bug exists in the code is shown by finding it: seeded-bugs.long.test.ts.
+    expect(ids).toEqual(expect.arrayContaining(declared));
   });
 
   it("names checkers and scenarios that exist", () => {
@@ -86,10 +73,10 @@ describe("the catalogue of planted defects", () => {
     expect(named.length).toBeGreaterThan(60);
   });
 
-  it("refuses a name it does not know, and says which it knows", () => {
+  it("refuses a name it does not know, and suggests the nearest", () => {
     const found = findSeededBug("raft_small_quorums");
     expect(found.ok ? "" : found.error).toMatch(
-      /no planted defect "raft_small_quorums"; known: raft_small_quorum,/,
+      /no planted defect "raft_small_quorums"; did you mean "raft_small_quorum"/,
     );
   });
 });

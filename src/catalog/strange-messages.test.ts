@@ -2,15 +2,15 @@
 // simulator itself goes on.
 
 import { expect, it } from "vitest";
-import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
+import { openRun } from "../dev/testkit/sim/open-run.ts";
+import { SCENARIO_IDS } from "../dev/testkit/sim/under-test.ts";
+import { giveInput } from "../engine/world/give-input.ts";
 
 const SECOND = 1_000_000;
 /** Of worlds with very many processes these are enough. */
 const PROCESSES_MAX = 200;
 
-it.each(SCENARIOS.map(({ id }) => id))("%s takes strange messages", (id) => {
+it.each(SCENARIO_IDS)("%s takes strange messages", (id) => {
   const run = openRun(id, 1, { isLean: true, checks: false });
   run.advance(1.5 * SECOND, Number.POSITIVE_INFINITY);
   const pids = run.world.nodes.flatMap((node) =>

@@ -1,0 +1,84 @@
+// The stages of the three test commands: `npm test`, `npm run test:long` and `npm test -- FEATURE`.
+//
+// A test belongs to the long suite when its file is named `*.long.test.*`, or, in a browser spec, when it has the tag
+// `@long`. Every test is in exactly one of the two suites.
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { build, checkBudget, isBuilt } from "./build.mjs";
+import { runSpecs } from "./e2e.mjs";
+import { installed, root, run } from "./project.mjs";
+import { pathWithPromtool } from "./promtool.mjs";
+import { countPlaywright, countStage, countVitest, readReport } from "./test-report.mjs";
+
+/** @typedef {import("./test-report.mjs").Count} Count */
+/** @typedef {readonly [name: string, run: (reportFile: string) => Promise<Count>]} Stage */
+
+/** Always the same seeds, so that the verdict depends on the code and not on the day. */
+const campaignSeeds = 40;
+
+/** Runs that are compared between JavaScript engines. */
+const engineRuns = 12;
+
+/** The catalog-wide tests that can be limited to one feature. */
+const perScenarioTests = ["golden", "random-faults", "strange-messages"].map(
+  (name) => `src/catalog/${name}.test.ts`,
+);
+
+const withoutLong = ["--exclude", "**/*.long.test.*"];
+
+/** Biome ignores NO_COLOR. */
+const colours = process.stdout.isTTY ? "--colors=force" : "--colors=off";
+
+/** @type {readonly Stage[]} */
+export const shortStages = [
+  ["lint", async () => countStage(await run(installed("biome", ["ci", colours, "."])))],
+  ["types", async () => countStage(await run(installed("tsc", ["-b"])))],
+  ["unit, property, golden, conformance", (file) => vitest(file, withoutLong)],
+  ["build and bundle budget", async () => countStage((await build()) || checkBudget())],
+  ["browser", (file) => browser(file, ["--grep-invert", "@long"])],
+];
+
+/** @type {readonly Stage[]} */
+export const longStages = [
+  [
+    "sweeps and outside programs",
+    async (file) => vitest(file, [".long.test."], { PATH: pathWithPromtool() }),
+  ],
+  ["campaign", () => cli("campaign", "--seeds", String(campaignSeeds))],
+  ["browser", (file) => browser(file, ["--grep", "@long"])],
+  ["engines", () => cli("engines", "--engine", "chromium,all", "--runs", String(engineRuns))],
+];
+
+/**
+ * A feature's own tests, and the catalog-wide ones for its scenarios. Throws for a name that is no feature.
+ *
+ * @param {string} feature
+ * @returns {readonly Stage[]}
+ */
+export function featureStages(feature) {
+  const features = join(root, "src/features");
+  if (!existsSync(join(features, feature, "manifest.ts")))
+    throw new Error(`There is no feature "${feature}". Choose one of: ${readdirSync(features).join(", ")}`);
+  const files = [`src/features/${feature}/`, ...perScenarioTests];
+  return [[feature, (file) => vitest(file, [...files, ...withoutLong], { MABEAM_FEATURE: feature })]];
+}
+
+/** @type {(file: string, args: readonly string[], env?: Record<string, string>) => Promise<Count>} */
+async function vitest(file, args, env = {}) {
+  const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
+  const code = await run(installed("vitest", ["run", ...reporters, ...args]), { env });
+  return countVitest(readReport(file), code);
+}
+
+/** @type {(file: string, args: readonly string[]) => Promise<Count>} */
+async function browser(file, args) {
+  if (!isBuilt() && (await build()) !== 0)
+    throw new Error("The page was not built, so the browser tests could not run.");
+  const code = await runSpecs(["--reporter=list,json", ...args], { PLAYWRIGHT_JSON_OUTPUT_FILE: file });
+  return countPlaywright(readReport(file), code);
+}
+
+/** @type {(...args: string[]) => Promise<Count>} */
+async function cli(...args) {
+  return countStage(await run([process.execPath, [join(root, "tools/cli.mjs"), ...args]]));
+}
