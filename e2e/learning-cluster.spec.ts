@@ -24,7 +24,7 @@ test("every lens opens by its digit, live, and a selection stays while lenses ch
     ["4", "Variables"],
     ["5", "Telemetry"],
     ["6", "Events"],
-    ["1", "Stage"],
+    ["1", "Topology"],
   ] as const) {
     await page.keyboard.press(digit);
     await expect(page.getByRole("button", { name: title, exact: true })).toHaveAttribute(

@@ -16,15 +16,15 @@ export interface Place {
 
 /** In the order of their keys. */
 const LENSES = [
-  ["1", "Stage"],
+  ["1", "Topology"],
   ["2", "Supervision"],
   ["3", "Processes"],
   ["4", "Variables"],
   ["5", "Telemetry"],
   ["6", "Events"],
-  ["7", "Density"],
+  ["7", "Process map"],
   ["8", "Space-time"],
-  ["9", "Consensus"],
+  ["9", "Raft log"],
   ["0", "Queues"],
   ["a", "Market"],
   ["w", "Cluster"],

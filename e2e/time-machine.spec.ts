@@ -97,7 +97,7 @@ test("the browser's Back undoes the change of lens and leaves the moment alone",
   await page.keyboard.press("Shift+ArrowRight");
   await settled(page, ({ nowUs }) => nowUs === 2_100_000);
   await page.goBack();
-  await expect(page.getByRole("heading", { name: "Stage lens" })).toBeAttached();
+  await expect(page.getByRole("heading", { name: "Topology lens" })).toBeAttached();
   expect((await settled(page)).nowUs).toBe(2_100_000);
 });
 

@@ -8,9 +8,15 @@ export interface ScenarioEntry extends ScenarioSummary {
   readonly group: ScenarioGroup;
   /** Menus are sorted by it, across all features. The lowest is the default scenario. */
   readonly position: number;
+  /** Ids of pages that apply to it, besides the generic ones, those of its own feature and `opensWith`. */
+  readonly pages?: readonly string[];
 }
 
-/** A page as the navigation lists it. */
+/** The groups of the navigation, in order. */
+export const PAGE_GROUPS = ["Overview", "Agents", "Runtime", "Consensus", "Observe"] as const;
+export type PageGroup = (typeof PAGE_GROUPS)[number];
+
+/** A page as the navigation lists it. A feature's page applies to all scenarios of that feature. */
 export interface PageEntry {
   /** Also the name of its view, and the value of `lens` in a link. */
   readonly id: string;
@@ -21,7 +27,8 @@ export interface PageEntry {
   readonly key?: string;
   /** SVG path of a 20 × 20 outline. */
   readonly icon: string;
-  /** The navigation is sorted by it. */
+  readonly group: PageGroup;
+  /** Its group is sorted by it. */
   readonly position: number;
 }
 

@@ -15,6 +15,7 @@ export const manifest = {
       position: 300,
       defaultSpeed: 0.5,
       opensWith: "cluster",
+      pages: ["consensus"],
     },
     {
       id: "bully-election",
@@ -25,6 +26,7 @@ export const manifest = {
       position: 310,
       defaultSpeed: 0.5,
       opensWith: "cluster",
+      pages: ["consensus"],
     },
     {
       id: "shared-press",
@@ -35,6 +37,7 @@ export const manifest = {
       position: 350,
       defaultSpeed: 0.5,
       opensWith: "cluster",
+      pages: ["consensus"],
     },
   ],
   pages: [
@@ -44,6 +47,7 @@ export const manifest = {
       hint: "Who is alive, who leads, and what runs where",
       key: "w",
       icon: "M10 8.2a1.8 1.8 0 1 0 0 3.6 1.8 1.8 0 0 0 0-3.6zM4.5 3.5v3M15.5 3.5v3M4.5 13.5v3M15.5 13.5v3M5 6.5l3.5 2.4M15 6.5l-3.5 2.4M5 13.5l3.5-2.4M15 13.5l-3.5-2.4",
+      group: "Consensus",
       position: 120,
     },
   ],

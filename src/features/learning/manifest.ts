@@ -14,6 +14,7 @@ export const manifest = {
         "Five nodes, ten agents that learn to read digits and agree on a better learning rate. Kill the leader or cut the network.",
       position: 10,
       defaultSpeed: 0.5,
+      pages: ["variables", "consensus"],
     },
     {
       id: "partition-3-2",
@@ -22,6 +23,7 @@ export const manifest = {
       summary: "At 6 s the network is cut: n1, n2 here, n3, n4, n5 there. At 14 s it heals. Who may decide?",
       position: 200,
       defaultSpeed: 0.5,
+      pages: ["variables", "consensus"],
     },
     {
       id: "variable-rollback",
@@ -32,6 +34,7 @@ export const manifest = {
       position: 210,
       defaultSpeed: 0.5,
       opensWith: "variables",
+      pages: ["consensus"],
     },
   ],
 } as const satisfies FeatureManifest;

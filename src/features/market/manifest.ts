@@ -44,6 +44,7 @@ export const manifest = {
       hint: "Who bids what, who gets it, and how much is wasted",
       key: "a",
       icon: "M3 3v14h14M3 5h4v4h4v3h6",
+      group: "Agents",
       position: 110,
     },
   ],

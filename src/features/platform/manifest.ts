@@ -14,6 +14,7 @@ export const manifest = {
         "Supervised agents on a simulated Elixir/OTP cluster train a digit classifier and vote on its hyperparameters through Raft.",
       position: 15,
       defaultSpeed: 1,
+      pages: ["variables", "consensus", "cluster"],
     },
   ],
 } as const satisfies FeatureManifest;

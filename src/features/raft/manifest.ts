@@ -102,10 +102,11 @@ export const manifest = {
   pages: [
     {
       id: "consensus",
-      title: "Consensus",
+      title: "Raft log",
       hint: "Logs, terms and votes",
       key: "9",
       icon: "M3 5h9M3 10h13M3 15h11M15 4v13",
+      group: "Consensus",
       position: 90,
     },
   ],

@@ -25,6 +25,7 @@ export const manifest = {
       position: 190,
       defaultSpeed: 0.5,
       opensWith: "variables",
+      pages: ["consensus"],
     },
   ],
 } as const satisfies FeatureManifest;

@@ -24,8 +24,8 @@ describe("preferences", () => {
     "[]",
     '{"themeChoice":"pink","inspectorWidth":99999,"keyboardEnabled":"no","level":"guru"}',
   ])("%s in storage gives the defaults", (text) => {
-    const { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen, railExpanded } = INITIAL_UI;
-    const defaults = { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen, railExpanded };
+    const { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen } = INITIAL_UI;
+    const defaults = { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen };
     expect(readPreferences(text)).toEqual(defaults);
   });
 

@@ -13,7 +13,7 @@ const DARK = "(prefers-color-scheme: dark)";
 
 type Preferences = Pick<
   UiState,
-  "themeChoice" | "level" | "keyboardEnabled" | "inspectorWidth" | "inspectorOpen" | "railExpanded"
+  "themeChoice" | "level" | "keyboardEnabled" | "inspectorWidth" | "inspectorOpen"
 >;
 
 export function followPreferences(uiStore: UiStore): void {
@@ -39,7 +39,7 @@ export function readPreferences(text: string | null): Preferences {
     typeof inspectorWidth === "number" &&
     inspectorWidth >= INSPECTOR_WIDTH.min &&
     inspectorWidth <= INSPECTOR_WIDTH.max;
-  const flag = (name: "keyboardEnabled" | "inspectorOpen" | "railExpanded"): boolean => {
+  const flag = (name: "keyboardEnabled" | "inspectorOpen"): boolean => {
     const value = stored[name];
     return typeof value === "boolean" ? value : INITIAL_UI[name];
   };
@@ -49,7 +49,6 @@ export function readPreferences(text: string | null): Preferences {
     inspectorWidth: isWidth ? inspectorWidth : INITIAL_UI.inspectorWidth,
     keyboardEnabled: flag("keyboardEnabled"),
     inspectorOpen: flag("inspectorOpen"),
-    railExpanded: flag("railExpanded"),
   };
 }
 
@@ -63,8 +62,8 @@ function parse(text: string | null): Readonly<Record<string, unknown>> {
 }
 
 function pick(state: UiState): Preferences {
-  const { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen, railExpanded } = state;
-  return { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen, railExpanded };
+  const { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen } = state;
+  return { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen };
 }
 
 function isChanged(state: UiState, before: UiState): boolean {

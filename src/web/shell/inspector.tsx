@@ -1,9 +1,8 @@
-/** One fixed place that always explains the selection: what it is, how it is, what can be done, and why it came so. */
+/** The panel that describes the selection: its state, its actions and its causes. Closed while nothing is selected. */
 import { lazy, Suspense } from "react";
-import { uiStore, useAssigns, useRun, useUi } from "../state/hooks.ts";
+import { uiStore, useAssigns, useUi } from "../state/hooks.ts";
 import { select } from "../state/ui-store.ts";
 import { IconButton } from "../widgets/button.tsx";
-import { EmptyState } from "../widgets/empty-state.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { NARROW, PHONE, useMedia } from "../widgets/use-media.ts";
 import { InspectorResizer } from "./inspector-resizer.tsx";
@@ -25,7 +24,7 @@ export function Inspector() {
     ({ breakOpen, lesson, teachOpen, carried }) =>
       breakOpen || lesson !== null || teachOpen || carried.ask !== undefined,
   );
-  if (!isOpen || isTaken || (isNarrow && selection === null)) return null;
+  if (!isOpen || isTaken || selection === null) return null;
   return (
     <aside className="inspector" aria-label="Inspector" style={isPhone ? undefined : { width }}>
       {isPhone ? null : <InspectorResizer />}
@@ -42,9 +41,8 @@ export function Inspector() {
   );
 }
 
-function InspectorBody({ selection }: { readonly selection: string | null }) {
+function InspectorBody({ selection }: { readonly selection: string }) {
   const inspector = useAssigns("inspector", (assigns) => assigns);
-  if (selection === null) return <NothingSelected />;
   // The worker answers a selection one frame later; until then the old content would be a lie.
   if (inspector === null || inspector.target !== selection)
     return <div className="inspector-body" aria-busy="true" />;
@@ -52,17 +50,5 @@ function InspectorBody({ selection }: { readonly selection: string | null }) {
     <Suspense fallback={<div className="inspector-body" aria-busy="true" />}>
       <InspectorContent inspector={inspector} />
     </Suspense>
-  );
-}
-
-function NothingSelected() {
-  const leader = useRun((run) => run.leader);
-  const selectLeader = { label: "Select the leader", onPress: () => select(uiStore, leader) };
-  return (
-    <EmptyState
-      title="Nothing is selected"
-      reason="Select a node, a process, a link, a variable or an event: its state, what can be done to it and why it came so appear here."
-      {...(leader === null ? {} : { action: selectLeader })}
-    />
   );
 }

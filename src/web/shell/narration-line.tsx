@@ -9,7 +9,7 @@ import type { Language } from "../../analysis/lessons/lesson.ts";
 import { languageOf } from "../../analysis/narration/language.ts";
 import type { NarrationLine as Line } from "../../host/assigns/views.ts";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
-import { setLens } from "../state/ui-store.ts";
+import { select, setLens } from "../state/ui-store.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { LevelSwitch } from "../widgets/level-switch.tsx";
@@ -111,7 +111,8 @@ export function EventLink({
   readonly text?: string;
 }) {
   const show = () => {
-    uiStore.setState({ selection: event, narrationOpen: false });
+    uiStore.setState({ narrationOpen: false });
+    select(uiStore, event);
     setLens(uiStore, "events");
   };
   return (

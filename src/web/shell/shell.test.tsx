@@ -9,7 +9,7 @@ import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
-import { INITIAL_UI } from "../state/ui-store.ts";
+import { INITIAL_UI, select } from "../state/ui-store.ts";
 import { FRONT_SENTENCE } from "./headline.tsx";
 import { Shell } from "./shell.tsx";
 
@@ -183,10 +183,15 @@ describe("run", () => {
 });
 
 describe("inspector", () => {
-  test("says what to do when nothing is selected", () => {
+  test("is closed until something is selected, and a selection opens it again after it was closed", () => {
     show();
-    fireEvent.click(screen.getByRole("button", { name: "Select the leader" }));
-    expect(uiStore.getState().selection).toBe("n1");
+    const inspector = () => screen.queryByRole("complementary", { name: "Inspector" });
+    expect(inspector()).toBeNull();
+    act(() => select(uiStore, "n1"));
+    fireEvent.click(screen.getByRole("button", { name: "Close the inspector" }));
+    expect(inspector()).toBeNull();
+    act(() => select(uiStore, "n1"));
+    expect(inspector()).not.toBeNull();
   });
 
   test("shows facts, actions with their keys, and the chain of causes", async () => {
@@ -210,6 +215,7 @@ describe("inspector", () => {
 
   test("its width follows the arrow keys", () => {
     show();
+    act(() => select(uiStore, "n1"));
     const edge = screen.getByRole("separator", { name: "Width of the inspector" });
     fireEvent.keyDown(edge, { key: "ArrowLeft" });
     expect(edge.getAttribute("aria-valuenow")).toBe("360");

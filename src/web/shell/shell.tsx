@@ -15,8 +15,8 @@ import { Headline } from "./headline.tsx";
 import { HelpSheet } from "./help-sheet.tsx";
 import { Inspector } from "./inspector.tsx";
 import { LensArea } from "./lens-area.tsx";
-import { LensRail } from "./lens-rail.tsx";
 import { NarrationLine } from "./narration-line.tsx";
+import { Navigation } from "./navigation.tsx";
 import { Notices } from "./notices.tsx";
 import { PaletteSheet } from "./palette-sheet.tsx";
 import { SessionProvider } from "./session-context.tsx";
@@ -49,7 +49,7 @@ function Frame() {
         Skip to the lens
       </button>
       <TopBar />
-      <LensRail />
+      <Navigation />
       <Headline />
       <LensArea />
       <CompareRoom />

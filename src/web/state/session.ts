@@ -20,7 +20,7 @@ import type {
   Reply,
   Transport,
 } from "../../host/protocol.ts";
-import { LENS_IDS, type LensId } from "../pages/index.ts";
+import { firstPageOf, type LensId, pagesOf } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
@@ -97,7 +97,7 @@ export function createSession(options: SessionOptions): Session {
     const { address, problems } = readBar(options);
     tellProblems(problems);
     const isLensGiven = /[?&]lens=/.test(options.readHash());
-    const lens = isLensGiven ? address.lens : naturalLens(runStore, address.scenario);
+    const lens = isLensGiven ? address.lens : firstPageOf(address.scenario);
     await open({ ...address, lens });
   };
 
@@ -116,7 +116,7 @@ export function createSession(options: SessionOptions): Session {
     async openRun(run) {
       const now = currentAddress(options);
       const fresh = addressOfFreshRun(now, run);
-      await open({ ...fresh, lens: lensAfter(runStore, now, fresh) });
+      await open({ ...fresh, lens: lensAfter(now, fresh) });
     },
     act: async (action, forUs) => report(await client.act(action, forUs)),
     plan: async (coming) => report(await client.plan(coming)),
@@ -221,16 +221,11 @@ function standing(address: Address): Pick<UiState, "display" | "lesson" | "carri
   return { display, lesson, carried };
 }
 
-/** The lens in which a scenario is seen best. */
-function naturalLens(runStore: RunStore, scenario: string): LensId {
-  const { opensWith } = runStore.getState().scenarios.find(({ id }) => id === scenario) ?? {};
-  return LENS_IDS.find((id) => id === opensWith) ?? "stage";
-}
-
-/** Another scenario opens in its natural lens, unless one has chosen a lens against that of the scenario before. */
-function lensAfter(runStore: RunStore, now: Address, fresh: Address): LensId {
+/** Another scenario opens on its first page, unless the user has chosen a page that applies to it too. */
+function lensAfter(now: Address, fresh: Address): LensId {
   if (fresh.scenario === now.scenario) return now.lens;
-  return now.lens === naturalLens(runStore, now.scenario) ? naturalLens(runStore, fresh.scenario) : now.lens;
+  const isKept = now.lens !== firstPageOf(now.scenario) && pagesOf(fresh.scenario).includes(now.lens);
+  return isKept ? now.lens : firstPageOf(fresh.scenario);
 }
 
 /** Pauses a playing run while the page is hidden, and only such a run plays on afterwards. */

@@ -43,9 +43,9 @@ export interface UiState {
   readonly lens: LensId;
   readonly selection: string | null;
   readonly params: Readonly<Partial<Record<ViewName, Params>>>;
+  /** False hides the inspector until the next selection. Without a selection it is closed either way. */
   readonly inspectorOpen: boolean;
   readonly inspectorWidth: number;
-  readonly railExpanded: boolean;
   readonly narrationOpen: boolean;
   readonly helpOpen: boolean;
   readonly paletteOpen: boolean;
@@ -82,7 +82,6 @@ export const INITIAL_UI: UiState = {
   params: {},
   inspectorOpen: true,
   inspectorWidth: INSPECTOR_WIDTH.initial,
-  railExpanded: false,
   narrationOpen: false,
   helpOpen: false,
   paletteOpen: false,
@@ -114,9 +113,9 @@ export function themeOf(state: UiState): "light" | "dark" {
   return themeChoice === "system" ? systemTheme : themeChoice;
 }
 
-/** Selects a thing; selecting opens the inspector's content but never opens a closed inspector by itself. */
+/** Selects an entity, which opens the inspector on it. */
 export function select(store: UiStore, target: string | null): void {
-  store.setState({ selection: target });
+  store.setState(target === null ? { selection: null } : { selection: target, inspectorOpen: true });
 }
 
 export function setLens(store: UiStore, lens: LensId): void {

@@ -2,7 +2,7 @@
 import { useSyncExternalStore } from "react";
 
 export const PHONE = "(max-width: 640px)";
-/** Too narrow for an inspector that only says that nothing is selected. */
+/** Too narrow for the page and a side panel together. */
 export const NARROW = "(max-width: 960px)";
 
 interface MediaSource {

@@ -6,6 +6,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import type { LiveView } from "../../../host/live-view.ts";
+import { manifest } from "../manifest.ts";
 import { expectedLane, type LaneReading, readLanes } from "../readings/lanes.ts";
 import type { QueueLane, QueueSeries, QueuesAssigns } from "./queues-assigns.ts";
 
@@ -22,7 +23,8 @@ export function createQueuesView(): LiveView<"queues"> {
     name: "queues",
     render(run) {
       const last = run.samples.at(-1);
-      if (last !== seen) {
+      // `Sample.custom` holds lanes only in this feature's scenarios.
+      if (last !== seen && manifest.scenarios.some(({ id }) => id === run.world.scenario.id)) {
         seen = last;
         curves = curvesOf(run.samples);
       }

@@ -1,0 +1,33 @@
+/** Every page can be opened in every scenario, and the navigation lists exactly those that have something to show. */
+
+import { expect, test } from "vitest";
+import { SUMMARIES } from "../../catalog/summaries.ts";
+import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import type { AssignsByView } from "../../host/assigns/views.ts";
+import { createView, loadView, loadViewExtensions } from "../../host/views/index.ts";
+import { firstPageOf, LENS_IDS, type LensId, pagesOf } from "./index.ts";
+
+const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
+
+/** For the pages that some scenarios leave empty. */
+const HAS_CONTENT: { readonly [V in LensId]?: (assigns: AssignsByView[V]) => boolean } = {
+  variables: ({ order }) => order.length > 0,
+  consensus: ({ hasConsensus }) => hasConsensus,
+  queues: ({ order }) => order.length > 0,
+  cluster: ({ hasServices }) => hasServices,
+};
+
+test.each(SUMMARIES)("$id", async ({ id, pages = [], opensWith = "stage" }) => {
+  expect(LENS_IDS).toEqual(expect.arrayContaining([...pages, opensWith]));
+  await Promise.all([loadViewExtensions(id), ...LENS_IDS.map(loadView)]);
+  const run = openRun(id, 42);
+  run.advance(2_000_000, 1_000_000);
+  for (const page of LENS_IDS) {
+    const assigns = createView(page)?.render(run, DRIVING, {});
+    expect(assigns, page).toBeDefined();
+    const hasContent = HAS_CONTENT[page]?.(assigns as never);
+    // A feature may fill its first page through an extension.
+    if (hasContent !== undefined && page !== firstPageOf(id))
+      expect(pagesOf(id).includes(page), page).toBe(hasContent);
+  }
+});
