@@ -8,7 +8,10 @@ import { ALERT_EVENTS } from "../platform/foundation/alerts/index.ts";
 import { COORDINATION_EVENTS, FOUNDATION_EVENTS } from "../platform/foundation/catalogue.ts";
 import { FOUNDATION_MODULES, foundationChildren } from "../platform/foundation/children.ts";
 import { CIRCUIT_EVENTS } from "../platform/foundation/circuit-breaker/index.ts";
+import { CONFIG_EVENTS } from "../platform/foundation/config/index.ts";
+import { HEALTH_EVENTS } from "../platform/foundation/health/index.ts";
 import { readRegistry, register } from "../platform/foundation/process-registry/index.ts";
+import { SERVICE_EVENTS } from "../platform/foundation/service/index.ts";
 import {
   type Catalogue,
   composeCatalogue,
@@ -57,7 +60,15 @@ describe("the catalogue", () => {
     const names = declared
       .filter(([path]) => /engine|foundation/.test(path))
       .flatMap(([, exports]) => Object.values(exports).flatMap((part) => Object.keys(part)));
-    const catalogues = [FOUNDATION_EVENTS, COORDINATION_EVENTS, CIRCUIT_EVENTS, ALERT_EVENTS];
+    const catalogues = [
+      FOUNDATION_EVENTS,
+      COORDINATION_EVENTS,
+      CIRCUIT_EVENTS,
+      ALERT_EVENTS,
+      SERVICE_EVENTS,
+      CONFIG_EVENTS,
+      HEALTH_EVENTS,
+    ];
     expect(catalogues.flatMap((catalogue) => Object.keys(catalogue)).sort()).toEqual(names.sort());
   });
 

@@ -6,60 +6,62 @@
  *
  * Invariants
  * - The measured never wait for it: it reads the table that they feed.
- * - Its end calls nobody twice: book and thresholds also lie in the table of the metrics, where its successor finds them.
+ * - Its end calls nobody twice: book and thresholds are also kept by its source, where its successor finds them.
  * - A changed threshold changes one rule, and holds from the next look on.
  */
 
-import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { METRICS_TABLE, recorder, seriesHere } from "../telemetry/index.ts";
+import { recorder } from "../telemetry/index.ts";
 import { ALERTS, type AlertsPlan, type AlertsState } from "./alerts-state.ts";
 import { hangBells } from "./bell.ts";
 import { type Alert, type AlertBook, EMPTY_BOOK, type Judged, judge, silenced } from "./book.ts";
 import { CALLS_AGAIN, DROPS_ALERTS } from "./defects.ts";
 import { ALERT_EVENTS } from "./events.ts";
 import { type AlertRule, checkRules } from "./rule.ts";
+import { type AlertsSource, metricsSource } from "./source.ts";
 import { beginAt, lookAt } from "./watch.ts";
 
-type Kept = Pick<AlertsState, "rules" | "book">;
-
-/** Its row among the metrics. */
-const KEPT_ROW = "alerts";
 const SECOND_US = 1_000_000;
 
 const record = recorder(ALERT_EVENTS);
 
-export const alertsModule = defineServer<AlertsState>(ALERTS, {
-  init(ctx, { rules, everyUs, pager }: AlertsPlan) {
-    checkRules(rules);
-    const kept = ctx.tableExists(METRICS_TABLE) ? ctx.tableGet(METRICS_TABLE, KEPT_ROW) : undefined;
-    const { rules: known, book } = (kept as Kept | undefined) ?? { rules, book: EMPTY_BOOK };
-    const lastUs = ctx.now();
-    const watches = beginAt(known, { nowUs: lastUs, series: seriesHere(ctx) });
-    ctx.sendAfter(everyUs, ctx.self, "look");
-    hangBells(ctx, known, book.open);
-    return started({ rules: known, everyUs, pager, book, watches, lastUs });
-  },
-  handleCast(ctx, message: Term, state) {
-    return noreply(isTagged(message, "bell") ? looked(ctx, state, false) : state);
-  },
-  handleInfo(ctx, message, state) {
-    if (message === "look") {
-      ctx.sendAfter(state.everyUs, ctx.self, "look");
-      return noreply(looked(ctx, state, true));
-    }
-    if (isTagged(message, "set_threshold")) return noreply(withThreshold(ctx, state, message));
-    if (isTagged(message, "silence_alert")) return noreply(withSilence(ctx, state, message));
-    return noreply(state);
-  },
-});
+/** The alert server over the values of this source. */
+export function createAlertsModule(source: AlertsSource): Module {
+  return defineServer<AlertsState>(ALERTS, {
+    init(ctx, { rules, everyUs, pager }: AlertsPlan) {
+      checkRules(rules);
+      const { rules: known, book } = source.load(ctx) ?? { rules, book: EMPTY_BOOK };
+      const lastUs = ctx.now();
+      const watches = beginAt(known, { nowUs: lastUs, series: source.series(ctx, book.open) });
+      ctx.sendAfter(everyUs, ctx.self, "look");
+      hangBells(ctx, known, book.open);
+      return started({ rules: known, everyUs, pager, book, watches, lastUs });
+    },
+    handleCast(ctx, message: Term, state) {
+      return noreply(isTagged(message, "bell") ? looked(ctx, source, state, false) : state);
+    },
+    handleInfo(ctx, message, state) {
+      if (message === "look") {
+        ctx.sendAfter(state.everyUs, ctx.self, "look");
+        return noreply(looked(ctx, source, state, true));
+      }
+      if (isTagged(message, "set_threshold")) return noreply(withThreshold(ctx, source, state, message));
+      if (isTagged(message, "silence_alert")) return noreply(withSilence(ctx, source, state, message));
+      return noreply(state);
+    },
+  });
+}
 
-function looked(ctx: Context, state: AlertsState, isRegular: boolean): AlertsState {
+/** The alert server over the metrics of its node. */
+export const alertsModule: Module = createAlertsModule(metricsSource);
+
+function looked(ctx: Context, source: AlertsSource, state: AlertsState, isRegular: boolean): AlertsState {
   const { rules, everyUs, pager, lastUs } = state;
   const nowUs = ctx.now();
-  const series = seriesHere(ctx);
+  const series = source.series(ctx, state.book.open);
   const watches = lookAt(rules, state.watches, { nowUs, lastUs, isRegular, series });
-  const judged = spoilt(ctx, state.book, judge(rules, state.book, watches, nowUs));
+  const judged = spoilt(ctx, state.book, judge(rules, state.book, watches, nowUs, source.historyMax));
   for (const alert of judged.raised) tellRaised(ctx, state, alert);
   for (const alert of judged.resolved) {
     const { rule, subject, raisedUs, resolvedUs } = alert;
@@ -68,7 +70,8 @@ function looked(ctx: Context, state: AlertsState, isRegular: boolean): AlertsSta
     page(ctx, pager, ["alert_resolved", alert]);
   }
   const isNews = judged.raised.length + judged.resolved.length > 0;
-  if (isNews) keep(ctx, { rules, book: judged.book });
+  if (isNews) source.keep(ctx, { rules, book: judged.book });
+  else if (judged.book.open.length > 0) source.whileFiring?.(ctx, { rules, book: judged.book });
   if (isNews || isRegular) hangBells(ctx, rules, judged.book.open);
   const { book } = judged;
   return { rules, everyUs, pager, book, watches: judged.watches, lastUs: isRegular ? nowUs : lastUs };
@@ -109,18 +112,28 @@ function spoilt(ctx: Context, before: AlertBook, judged: Judged): Judged {
   return judged;
 }
 
-function withThreshold(ctx: Context, state: AlertsState, message: readonly Term[]): AlertsState {
+function withThreshold(
+  ctx: Context,
+  source: AlertsSource,
+  state: AlertsState,
+  message: readonly Term[],
+): AlertsState {
   const { rule: id, threshold } = message[1] as Readonly<Record<string, Term>>;
   const rule = state.rules.find((one) => one.id === id);
   if (rule === undefined || typeof threshold !== "number" || !Number.isFinite(threshold)) return state;
   const rules = state.rules.map((one) => (one === rule ? { ...one, threshold } : one));
   record(ctx, "alerts.threshold_changed", { rule: rule.id, title: rule.title, unit: rule.unit, threshold });
-  keep(ctx, { rules, book: state.book });
+  source.keep(ctx, { rules, book: state.book });
   hangBells(ctx, rules, state.book.open);
   return { ...state, rules };
 }
 
-function withSilence(ctx: Context, state: AlertsState, message: readonly Term[]): AlertsState {
+function withSilence(
+  ctx: Context,
+  source: AlertsSource,
+  state: AlertsState,
+  message: readonly Term[],
+): AlertsState {
   const { rule: id, subject, seconds } = message[1] as Readonly<Record<string, Term>>;
   const rule = state.rules.find((one) => one.id === id);
   if (rule === undefined || typeof subject !== "string" || typeof seconds !== "number") return state;
@@ -128,12 +141,8 @@ function withSilence(ctx: Context, state: AlertsState, message: readonly Term[])
   const silence = { rule: rule.id, subject, untilUs: ctx.now() + silentUs };
   const book = silenced(state.book, silence);
   record(ctx, "alerts.silenced", { rule: rule.id, subject, title: rule.title, silentUs });
-  keep(ctx, { rules: state.rules, book });
+  source.keep(ctx, { rules: state.rules, book });
   return { ...state, book };
-}
-
-function keep(ctx: Context, kept: Kept): void {
-  if (ctx.tableExists(METRICS_TABLE)) ctx.tablePut(METRICS_TABLE, KEPT_ROW, kept as Term);
 }
 
 function titleOf(rules: readonly AlertRule[], id: string): string {

@@ -30,7 +30,7 @@ export type Silence = { readonly rule: string; readonly subject: string; readonl
 export type AlertBook = {
   /** Oldest first. */
   readonly open: readonly Alert[];
-  /** Newest first, at most `LATELY_MAX`. */
+  /** Newest first, at most `LATELY_MAX` unless the source says otherwise. */
   readonly lately: readonly ResolvedAlert[];
   readonly silences: readonly Silence[];
   readonly raised: number;
@@ -49,11 +49,13 @@ export type Judged = {
 };
 
 /** What becomes of the book when the watches stand like this. */
+// biome-ignore lint/complexity/useMaxParams: the last one is an optional limit
 export function judge(
   rules: readonly AlertRule[],
   book: AlertBook,
   looked: readonly Watch[],
   nowUs: number,
+  historyMax = LATELY_MAX,
 ): Judged {
   const ruleOf = new Map(rules.map((rule) => [rule.id, rule]));
   const openKeys = new Set(book.open.map(keyOf));
@@ -76,7 +78,7 @@ export function judge(
   });
   const next: AlertBook = {
     open: [...book.open.filter((alert) => !isOver(alert)), ...raised],
-    lately: [...resolved.toReversed(), ...book.lately].slice(0, LATELY_MAX),
+    lately: [...resolved.toReversed(), ...book.lately].slice(0, historyMax),
     silences,
     raised: book.raised + raised.length,
     resolved: book.resolved + resolved.length,

@@ -1,6 +1,6 @@
 /** Door of alerts: rules over the metrics of a node, and the process that calls somebody. */
 
-export { alertsChild, alertsModule } from "./alert-server.ts";
+export { alertsChild, alertsModule, createAlertsModule } from "./alert-server.ts";
 export type { AlertsPlan, AlertsState } from "./alerts-state.ts";
 export { ALERTS, readAlerts } from "./alerts-state.ts";
 export { ring } from "./bell.ts";
@@ -11,5 +11,6 @@ export { ALERT_EVENTS } from "./events.ts";
 export type { AlertsReading } from "./read-alerts.ts";
 export { readAlertServers, thresholdsOf, valuesOf } from "./read-alerts.ts";
 export type { AlertRule, Measure } from "./rule.ts";
+export type { AlertsSource, KeptAlerts } from "./source.ts";
 export type { Watch } from "./watch.ts";
 export { keyOf } from "./watch.ts";

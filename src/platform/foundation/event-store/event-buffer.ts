@@ -4,10 +4,11 @@
  * Kept in the state of the source, as plain data. While the store is there every event goes on at once by cast, so the
  * source never waits; when it is back, what was kept goes first, in order.
  *
- * Delivery is at most once: events under way to a store that dies are lost, as its contents are.
+ * Delivery is at most once: events under way to a store that dies are lost.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";
+import { countOnNode, isUnresponsive } from "../service/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import type { StoreEvent } from "./event.ts";
 import { EVENT_STORE } from "./event-store.ts";
@@ -28,6 +29,12 @@ export type EventBuffer = {
 
 const record = recorder(EVENT_STORE_EVENTS);
 
+/** Events sent to an unresponsive store would pile up in its mailbox without a bound. */
+function isStoreAvailable(ctx: Context): boolean {
+  const pid = ctx.whereis(EVENT_STORE);
+  return pid !== undefined && !isUnresponsive(ctx, EVENT_STORE, pid);
+}
+
 /** An empty buffer of 1 event or more. */
 export function createEventBuffer(capacity: number, policy: OverflowPolicy = "drop_oldest"): EventBuffer {
   return { capacity, policy, waiting: [], dropped: 0 };
@@ -35,11 +42,13 @@ export function createEventBuffer(capacity: number, policy: OverflowPolicy = "dr
 
 /** Gives an event to the store, after all that still wait; or keeps it. The buffer after it. */
 export function offerEvent(ctx: Context, buffer: EventBuffer, event: StoreEvent): EventBuffer {
-  if (ctx.whereis(EVENT_STORE) !== undefined) {
+  countOnNode(ctx, "events.emitted");
+  if (isStoreAvailable(ctx)) {
     storeEvents(ctx, [...buffer.waiting, event]);
     return buffer.waiting.length === 0 ? buffer : { ...buffer, waiting: [] };
   }
   if (buffer.waiting.length < buffer.capacity) return { ...buffer, waiting: [...buffer.waiting, event] };
+  countOnNode(ctx, "events.dropped");
   const dropped = buffer.dropped + 1;
   record(ctx, "event_store.buffer_overflowed", { dropped, source: event.source, policy: buffer.policy });
   if (buffer.policy === "drop_newest") return { ...buffer, dropped };
@@ -48,7 +57,7 @@ export function offerEvent(ctx: Context, buffer: EventBuffer, event: StoreEvent)
 
 /** Gives what waits to the store if it is there. To be called now and then by a source that has nothing new to say. */
 export function syncEvents(ctx: Context, buffer: EventBuffer): EventBuffer {
-  if (buffer.waiting.length === 0 || ctx.whereis(EVENT_STORE) === undefined) return buffer;
+  if (buffer.waiting.length === 0 || !isStoreAvailable(ctx)) return buffer;
   storeEvents(ctx, buffer.waiting);
   return { ...buffer, waiting: [] };
 }

@@ -59,15 +59,16 @@ export const eventStoreModule = defineServer<EventStoreState>(EVENT_STORE, {
     return reply(answer, next);
   },
 
-  /** Events that come by cast are judged one by one: a bad one among them costs only itself. */
-  handleCast(ctx: Context, request: Term, state): NoreplyResult<EventStoreState> {
-    const [verb, events] = request as readonly Term[];
-    if (verb !== "store") return noreply(state);
-    return noreply(
-      (events as readonly StoreEvent[]).reduce((next, event) => append(ctx, next, [event])[0], state),
-    );
-  },
+  handleCast: (ctx: Context, request: Term, state): NoreplyResult<EventStoreState> =>
+    noreply(storeEach(ctx, state, request)),
 });
+
+/** Events that come by cast are checked one by one, so a bad one does not take the others with it. */
+export function storeEach(ctx: Context, state: EventStoreState, request: Term): EventStoreState {
+  const [verb, events] = request as readonly Term[];
+  if (verb !== "store") return state;
+  return (events as readonly StoreEvent[]).reduce((next, event) => append(ctx, next, [event])[0], state);
+}
 
 /** All of them, or none and the reason; answers with the sequence of the last one. */
 function append(
@@ -91,7 +92,7 @@ function append(
   return [evict(ctx, { ...state, newest }), ok(newest)];
 }
 
-function evict(ctx: Context, state: EventStoreState): EventStoreState {
+export function evict(ctx: Context, state: EventStoreState): EventStoreState {
   const oldest = Math.max(state.oldest, state.newest - state.hotLimit + 1);
   for (let sequence = state.oldest; sequence < oldest; sequence++) {
     const { id } = ctx.tableGet(EVENT_STORE, sequence) as StoreEvent;

@@ -29,12 +29,15 @@ export interface EventFacts {
   readonly data: Term;
   /** The event that led to this one: it is the parent, and its correlation goes on. */
   readonly after?: StoreEvent;
+  /** A correlation id that several sources share, e.g. that of a proposal. */
+  readonly correlation?: string;
 }
 
 /** A new event, now, with an id no other event of this run has. */
-export function createEvent(ctx: Context, { type, source, data, after }: EventFacts): StoreEvent {
+export function createEvent(ctx: Context, facts: EventFacts): StoreEvent {
+  const { type, source, data, after } = facts;
   const id = ctx.makeRef().toString();
-  const correlation = after?.correlation ?? id;
+  const correlation = facts.correlation ?? after?.correlation ?? id;
   return { id, type, source, correlation, parent: after?.id ?? null, atUs: ctx.now(), data };
 }
 

@@ -17,3 +17,11 @@ export {
   readEvents,
   storeEvents,
 } from "./store-client.ts";
+export {
+  createEventTable,
+  EVENT_RETENTION,
+  eventStoreService,
+  FORGETS_SEQUENCE,
+  STORED_EVENT_METRICS,
+  storeIsContiguous,
+} from "./store-service.ts";

@@ -20,6 +20,7 @@ export {
   lookup,
   lookupNow,
   register,
+  registerAsync,
   unregister,
   updateMetadata,
 } from "./registry-client.ts";

@@ -6,8 +6,15 @@
  */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import { type Blocking, type Context, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
-import { tryCall } from "../../../engine/otp/index.ts";
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Pid,
+  type Ref,
+  type Term,
+} from "../../../engine/kernel/index.ts";
+import { sendRequest, tryCall } from "../../../engine/otp/index.ts";
 import { NAMESPACES_TABLE } from "./backends/registry-tables.ts";
 import { NO_STATE, tableBackend } from "./backends/table-backend.ts";
 import { isHeld, type Metadata, type MetadataValue, type RegistryEntry } from "./entry.ts";
@@ -32,6 +39,14 @@ export function* register(
   { namespace, key, pid = ctx.self, metadata = {} }: Registration,
 ): Blocking<Result<Registered, RegisterError | Unavailable>> {
   return yield* ask(ctx, ["register", namespace, key, pid, metadata]);
+}
+
+/** As `register`, without waiting: pass the reference to `checkResponse`. Not for the replicated backend. */
+export function registerAsync(
+  ctx: Context,
+  { namespace, key, pid = ctx.self, metadata = {} }: Registration,
+): Ref {
+  return sendRequest(ctx, PROCESS_REGISTRY, ["register", namespace, key, pid, metadata]);
 }
 
 /** Frees the name; the process that had it, or `not_found`. */

@@ -1,0 +1,76 @@
+/** The code of the Foundation, and the health checks that make the platform's existing servers services. */
+
+import type { Module, Term } from "../../../engine/kernel/index.ts";
+import { createAlertsModule } from "../../../platform/foundation/alerts/index.ts";
+import { configServerModule } from "../../../platform/foundation/config/index.ts";
+import { CONSENSUS, type ConsensusState, leaderOf } from "../../../platform/foundation/consensus/index.ts";
+import { eventStoreService } from "../../../platform/foundation/event-store/index.ts";
+import { createHealthMonitor, healthAlertsSource } from "../../../platform/foundation/health/index.ts";
+import { PROCESS_REGISTRY, REGISTRY_MODULES } from "../../../platform/foundation/process-registry/index.ts";
+import { asService, HEALTHY, type ServiceHooks } from "../../../platform/foundation/service/index.ts";
+import { serviceRegistryModule } from "../../../platform/foundation/service-registry/index.ts";
+import { telemetryModule } from "../../../platform/foundation/telemetry/index.ts";
+import { AGENT_DIRECTORY, AGENT_STATES, listAgents } from "../../../platform/mabeam/agents/index.ts";
+import { type CoordinatorState, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
+import { isUndecidedOrPending } from "../../../platform/mabeam/variables/index.ts";
+import { foundationSupervisor } from "./supervisor.ts";
+
+const consensusHooks: ServiceHooks<ConsensusState> = {
+  health: (_ctx, { raft }) =>
+    leaderOf(raft) === null
+      ? {
+          status: "degraded",
+          reason: "no leader",
+          conditions: [{ rule: "no_leader", subject: "cluster", value: 1 }],
+        }
+      : HEALTHY,
+};
+
+const variablesHooks: ServiceHooks<CoordinatorState> = {
+  health(ctx, { view, outstanding }) {
+    const subjects = view.proposals
+      .filter(({ state }) => isUndecidedOrPending(state))
+      .map(({ number }) => `proposal ${number}`);
+    // Without a leader a proposal does not even reach the log.
+    if (outstanding.some(({ key }) => key.startsWith("open:")))
+      subjects.push(`new proposal on ${ctx.nodeName}`);
+    return {
+      ...HEALTHY,
+      conditions: subjects.map((subject) => ({ rule: "proposal_stalled", subject, value: 1 })),
+    };
+  },
+};
+
+const HOOKS = new Map<string, object>([
+  [PROCESS_REGISTRY, {}],
+  [CONSENSUS, consensusHooks],
+  [VARIABLES, variablesHooks],
+  [AGENT_DIRECTORY, {}],
+  [AGENT_STATES, {}],
+]);
+
+/** The same code, in which consensus, the servers of the agent layer and those in `others` follow the service behaviour. */
+export function withServiceBehaviour(
+  modules: readonly Module[],
+  others: readonly string[] = [],
+): readonly Module[] {
+  return Array.from(new Set(modules), (module) => {
+    const hooks = HOOKS.get(module.name) ?? (others.includes(module.name) ? {} : undefined);
+    const isWrapped = "serviceHooks" in (module.callbacks ?? {});
+    return hooks === undefined || isWrapped ? module : asService(module, hooks as ServiceHooks<Term>);
+  });
+}
+
+/** Takes the place of `FOUNDATION_MODULES`. */
+export const PLATFORM_FOUNDATION_MODULES: readonly Module[] = [
+  foundationSupervisor,
+  asService(telemetryModule),
+  ...withServiceBehaviour(REGISTRY_MODULES),
+  serviceRegistryModule,
+  eventStoreService,
+  configServerModule,
+  createHealthMonitor((ctx) =>
+    listAgents(ctx).map(({ spec, pid, restarts }) => ({ name: spec.id, pid, restarts })),
+  ),
+  asService(createAlertsModule(healthAlertsSource)),
+];

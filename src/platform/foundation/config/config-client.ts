@@ -1,0 +1,190 @@
+/**
+ * A client of the config server that keeps working while the server is down. Its state is plain data that the owner
+ * keeps in its own state, and no function waits.
+ *
+ * Invariants
+ * - A cached value is never returned after its time to live.
+ * - Writes reach the server in order, one at a time. Each is accepted, replaced by a later write to the same path, or
+ *   ends in the dead letters.
+ */
+
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { type Context, isTagged, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import { checkResponse, sendRequest } from "../../../engine/otp/index.ts";
+import { type PlatformError, platformError, retryDelayUs } from "../errors/index.ts";
+import { CONFIG_SERVER, countOnNode, type Settings, type SettingValue } from "../service/index.ts";
+import { awaitService, lookupService } from "../service-registry/index.ts";
+import { recorder } from "../telemetry/index.ts";
+import { SETTINGS_ROW } from "./config-server.ts";
+import { CONFIG_EVENTS } from "./events.ts";
+
+/** The setting that says how long clients may use their cache. Without it in the schema, nothing is cached. */
+export const CACHE_TTL = "config.cache_ttl_ms";
+
+const QUEUE_MAX = 32;
+const DEAD_LETTERS_KEPT = 8;
+const RETRY = "config_retry";
+
+type Write = { readonly path: string; readonly value: SettingValue; readonly wasQueued: boolean };
+
+export type DeadLetter = {
+  readonly path: string;
+  readonly value: SettingValue;
+  readonly error: PlatformError;
+};
+
+export type ConfigClient = {
+  /** Where the last read was answered from. */
+  readonly mode: "live" | "cache" | "expired";
+  readonly cache: { readonly settings: Settings; readonly readUs: number; readonly expiresUs: number } | null;
+  /** Oldest first. The first one is in flight while there is a `request`. */
+  readonly queue: readonly Write[];
+  readonly request: Ref | null;
+  readonly retryTimer: Ref | null;
+  /** Failures in a row. */
+  readonly attempts: number;
+  /** The newest writes that can never succeed. */
+  readonly deadLetters: readonly DeadLetter[];
+  readonly cacheHits: number;
+  readonly queued: number;
+  readonly drained: number;
+};
+
+const record = recorder(CONFIG_EVENTS);
+
+export function createConfigClient(): ConfigClient {
+  const idle = { queue: [], request: null, retryTimer: null, attempts: 0, deadLetters: [] };
+  return { mode: "live", cache: null, ...idle, cacheHits: 0, queued: 0, drained: 0 };
+}
+
+/** All settings: from the server, else from the cache, else the error `config_unavailable`. */
+export function readSettings(
+  ctx: Context,
+  client: ConfigClient,
+): readonly [ConfigClient, Result<Settings, PlatformError>] {
+  const nowUs = ctx.now();
+  if (lookupService(ctx, CONFIG_SERVER).ok) {
+    const settings = ctx.tableGet(CONFIG_SERVER, SETTINGS_ROW) as Settings;
+    const cache = { settings, readUs: nowUs, expiresUs: nowUs + Number(settings[CACHE_TTL] ?? 0) * 1_000 };
+    return [inMode(ctx, { ...client, cache }, "live"), ok(settings)];
+  }
+  const { cache } = client;
+  if (cache !== null && nowUs < cache.expiresUs)
+    return [inMode(ctx, counted(ctx, client, "cacheHits"), "cache"), ok(cache.settings)];
+  const error = platformError("config_unavailable", "The config server is down and the cache has expired");
+  return [inMode(ctx, client, "expired"), err(error)];
+}
+
+/** One setting, or `fallback` while neither the server nor the cache has it. */
+export function readSetting<V extends SettingValue>(
+  ctx: Context,
+  client: ConfigClient,
+  path: string,
+  fallback: V,
+): readonly [ConfigClient, V] {
+  const [next, settings] = readSettings(ctx, client);
+  return [next, (settings.ok ? (settings.value[path] as V | undefined) : undefined) ?? fallback];
+}
+
+/** Sends a change to the server, or queues it. The owner must pass its messages to `handleConfigMessage`. */
+export function writeSetting(
+  ctx: Context,
+  client: ConfigClient,
+  path: string,
+  value: SettingValue,
+): ConfigClient {
+  const inFlight = client.request === null ? 0 : 1;
+  const kept = client.queue.filter((write, i) => i < inFlight || write.path !== path);
+  if (kept.length >= QUEUE_MAX) {
+    const error = platformError("queue_full", `${QUEUE_MAX} changes are waiting already`);
+    return withDeadLetter(client, { path, value, error });
+  }
+  const next = { ...client, queue: [...kept, { path, value, wasQueued: false }] };
+  const isWaiting = client.retryTimer !== null || (inFlight > 0 && !lookupService(ctx, CONFIG_SERVER).ok);
+  return isWaiting ? markQueued(ctx, next) : drain(ctx, next);
+}
+
+/** The client after a message that is meant for it, which includes `["set_config", path, value]`; undefined for any other. */
+export function handleConfigMessage(
+  ctx: Context,
+  client: ConfigClient,
+  message: Term,
+): ConfigClient | undefined {
+  if (isTagged(message, "set_config"))
+    return writeSetting(ctx, client, String(message[1]), message[2] as SettingValue);
+  if (isTagged(message, "service_up") && message[1] === CONFIG_SERVER) return drain(ctx, client);
+  if (isTagged(message, "timeout") && message[2] === RETRY)
+    return message[1] === client.retryTimer ? drain(ctx, client) : client;
+  const [write, ...rest] = client.queue;
+  if (client.request === null || write === undefined) return undefined;
+  const response = checkResponse(ctx, message, client.request);
+  if (response === "no_reply") return undefined;
+  const result: Result<null, PlatformError> =
+    response[0] === "reply"
+      ? (response[1] as Result<null, PlatformError>)
+      : err(platformError("service_crashed", "The config server ended before it answered"));
+  const answered = { ...client, request: null };
+  if (!result.ok && result.error.retry !== "none") return retryLater(ctx, answered, result.error);
+  const next = { ...answered, queue: rest, attempts: 0 };
+  const { path, value } = write;
+  return drain(
+    ctx,
+    result.ok ? accepted(ctx, next, write) : withDeadLetter(next, { path, value, error: result.error }),
+  );
+}
+
+function accepted(ctx: Context, client: ConfigClient, { path, value, wasQueued }: Write): ConfigClient {
+  const { cache } = client;
+  const next = { ...client, cache: cache && { ...cache, settings: { ...cache.settings, [path]: value } } };
+  if (!wasQueued) return next;
+  record(ctx, "config.write_drained", { path, value });
+  return counted(ctx, next, "drained");
+}
+
+function drain(ctx: Context, client: ConfigClient): ConfigClient {
+  const [write] = client.queue;
+  if (write === undefined || client.request !== null) return client;
+  if (client.retryTimer !== null) ctx.cancelTimer(client.retryTimer);
+  const server = lookupService(ctx, CONFIG_SERVER);
+  if (server.ok) {
+    const request = sendRequest(ctx, server.value, ["update", write.path, write.value]);
+    return { ...client, request, retryTimer: null };
+  }
+  // The registry's notice is the fast path; the timer covers a registry that is down too.
+  awaitService(ctx, CONFIG_SERVER);
+  return retryLater(ctx, client, server.error);
+}
+
+function retryLater(ctx: Context, client: ConfigClient, error: PlatformError): ConfigClient {
+  const retryTimer = ctx.startTimer(retryDelayUs(ctx, error, client.attempts) ?? 0, ctx.self, RETRY);
+  return markQueued(ctx, { ...client, retryTimer, attempts: client.attempts + 1 });
+}
+
+function markQueued(ctx: Context, client: ConfigClient): ConfigClient {
+  let next = client;
+  for (const { path, value, wasQueued } of client.queue) {
+    if (wasQueued) continue;
+    record(ctx, "config.write_queued", { path, value });
+    next = counted(ctx, next, "queued");
+  }
+  return { ...next, queue: client.queue.map((write) => ({ ...write, wasQueued: true })) };
+}
+
+function withDeadLetter(client: ConfigClient, letter: DeadLetter): ConfigClient {
+  return { ...client, deadLetters: [...client.deadLetters, letter].slice(-DEAD_LETTERS_KEPT) };
+}
+
+function inMode(ctx: Context, client: ConfigClient, mode: ConfigClient["mode"]): ConfigClient {
+  if (client.mode === mode) return client;
+  record(ctx, "config.mode_changed", { mode });
+  return { ...client, mode };
+}
+
+function counted(
+  ctx: Context,
+  client: ConfigClient,
+  counter: "cacheHits" | "queued" | "drained",
+): ConfigClient {
+  countOnNode(ctx, `config.${counter}`);
+  return { ...client, [counter]: client[counter] + 1 };
+}

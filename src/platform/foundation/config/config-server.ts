@@ -1,0 +1,151 @@
+/**
+ * The gen_server "config_server": validates changes of settings, keeps them on disk, and spreads them to the other nodes.
+ *
+ * Invariants
+ * - A change is on disk before it is acknowledged.
+ * - Every published value is valid.
+ * - A write is broadcast once; lost copies are repaired by anti-entropy with one peer at a time.
+ */
+
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import {
+  type Context,
+  getDoubleWritten,
+  isTagged,
+  type Process,
+  type Term,
+} from "../../../engine/kernel/index.ts";
+import { cast, defineServer, noreply, reply, serverStateOf, started } from "../../../engine/otp/index.ts";
+import { type PlatformError, platformError } from "../errors/index.ts";
+import {
+  createEvent,
+  createEventBuffer,
+  type EventBuffer,
+  offerEvent,
+  syncEvents,
+} from "../event-store/index.ts";
+import {
+  asService,
+  CONFIG_SERVER,
+  HEALTHY,
+  type Settings,
+  type SettingValue,
+  tellService,
+  tryPersist,
+} from "../service/index.ts";
+import { recorder } from "../telemetry/index.ts";
+import { CONFIG_EVENTS } from "./events.ts";
+import { merge, type Overrides, settingsOf } from "./overrides.ts";
+import { type ConfigSchema, checkUpdate } from "./schema.ts";
+
+/** Seeded bugs. */
+export const CONFIG_NOT_PERSISTED = "config_not_persisted";
+export const CONFIG_NOT_VALIDATED = "config_not_validated";
+
+/** The row of the server's table from which clients read all settings. */
+export const SETTINGS_ROW = "settings";
+
+const DISK_KEY = "config_overrides";
+const ANTI_ENTROPY_US = 2_000_000;
+const EVENTS_BUFFERED = 32;
+
+type ConfigArgs = {
+  readonly schema: ConfigSchema;
+  /** Services that are told of every change. */
+  readonly listeners: readonly string[];
+};
+
+export type ConfigState = ConfigArgs & {
+  readonly overrides: Overrides;
+  readonly settings: Settings;
+  /** False while the disk refuses changes that came from other nodes. */
+  readonly isPersisted: boolean;
+  readonly events: EventBuffer;
+  readonly round: number;
+};
+
+const record = recorder(CONFIG_EVENTS);
+
+const server = defineServer<ConfigState>(CONFIG_SERVER, {
+  init(ctx, args: ConfigArgs) {
+    const stored = ctx.hasDefect(CONFIG_NOT_PERSISTED) ? undefined : getDoubleWritten(ctx, DISK_KEY);
+    ctx.tableNew(CONFIG_SERVER);
+    ctx.sendAfter(ANTI_ENTROPY_US, ctx.self, ["anti_entropy", 0]);
+    const events = createEventBuffer(EVENTS_BUFFERED);
+    const empty = { ...args, overrides: {}, settings: {}, isPersisted: true, events, round: 0 };
+    return started(publish(ctx, empty, (stored as Overrides | undefined) ?? {}));
+  },
+
+  handleCall(ctx, request: Term, _from, state) {
+    if (!isTagged(request, "update")) return reply(err("unknown_request"), state);
+    const [next, result] = update(ctx, state, request[1], request[2]);
+    return reply(result, next);
+  },
+
+  handleCast(ctx, request: Term, state) {
+    if (isTagged(request, "notify")) tellService(ctx, String(request[1]), ["config_changed", state.settings]);
+    if (!isTagged(request, "merge")) return noreply(state);
+    const merged = merge(state.overrides, request[1] as Overrides);
+    if (merged === state.overrides) return noreply(state);
+    return noreply(publish(ctx, { ...state, isPersisted: tryPersist(ctx, DISK_KEY, merged) }, merged));
+  },
+
+  handleInfo(ctx, message, state) {
+    if (isTagged(message, "set_config")) return noreply(update(ctx, state, message[1], message[2])[0]);
+    if (!isTagged(message, "anti_entropy") || message[1] !== state.round) return noreply(state);
+    const { overrides, round } = state;
+    ctx.sendAfter(ANTI_ENTROPY_US, ctx.self, ["anti_entropy", round + 1]);
+    const peers = Object.keys(overrides).length === 0 ? [] : ctx.connectedNodes();
+    const peer = peers[(ctx.node + round) % peers.length];
+    if (peer !== undefined) cast(ctx, { name: CONFIG_SERVER, node: peer }, ["merge", overrides]);
+    const isPersisted = state.isPersisted || tryPersist(ctx, DISK_KEY, overrides);
+    return noreply({ ...state, isPersisted, round: round + 1 });
+  },
+});
+
+/** Start argument: `{ schema, listeners }`. An operator's change is the message `["set_config", path, value]`. */
+export const configServerModule = asService<ConfigState>(server, {
+  health: (_ctx, { isPersisted }) =>
+    isPersisted ? HEALTHY : { status: "degraded", reason: "cannot write to disk" },
+  dependencyReady: (ctx, _dependency, state) => ({ ...state, events: syncEvents(ctx, state.events) }),
+});
+
+export function configStateOf(process: Process): ConfigState | undefined {
+  const found = serverStateOf(process);
+  return found?.module === CONFIG_SERVER ? (found.state as ConfigState) : undefined;
+}
+
+function update(
+  ctx: Context,
+  state: ConfigState,
+  path: Term,
+  value: Term,
+): readonly [ConfigState, Result<null, PlatformError>] {
+  const refuse = (error: PlatformError) => {
+    record(ctx, "config.rejected", { path, code: error.code, reason: error.message });
+    return [state, err(error)] as const;
+  };
+  const problem = checkUpdate(state.schema, state.settings, path, value);
+  if (problem !== undefined && !(problem.type === "range_error" && ctx.hasDefect(CONFIG_NOT_VALIDATED)))
+    return refuse(problem);
+  const key = String(path);
+  const stampUs = Math.max(ctx.systemTimeUs(), (state.overrides[key]?.stampUs ?? 0) + 1);
+  const overrides = { ...state.overrides, [key]: { value: value as SettingValue, stampUs, node: ctx.node } };
+  if (!tryPersist(ctx, DISK_KEY, overrides))
+    return refuse(
+      platformError("storage_failed", `The disk of ${ctx.nodeName} refuses the change of ${key}`),
+    );
+  const data = { path, value, previous: state.settings[key] };
+  record(ctx, "config.updated", data);
+  for (const node of ctx.connectedNodes()) cast(ctx, { name: CONFIG_SERVER, node }, ["merge", overrides]);
+  const event = createEvent(ctx, { type: "config.updated", source: CONFIG_SERVER, data });
+  const events = offerEvent(ctx, state.events, event);
+  return [publish(ctx, { ...state, events, isPersisted: true }, overrides), ok(null)];
+}
+
+function publish(ctx: Context, state: ConfigState, overrides: Overrides): ConfigState {
+  const settings = settingsOf(state.schema, overrides);
+  ctx.tablePut(CONFIG_SERVER, SETTINGS_ROW, settings);
+  for (const name of state.listeners) tellService(ctx, name, ["config_changed", settings]);
+  return { ...state, overrides, settings };
+}

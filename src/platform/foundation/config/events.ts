@@ -1,0 +1,37 @@
+/** Domain events of the config server and its clients. */
+
+import type { Catalogue } from "../telemetry/index.ts";
+
+export const CONFIG_EVENTS = {
+  "config.updated": {
+    description: "A config server has accepted a new value for a setting.",
+    importance: 3,
+    measurements: [],
+    metadata: ["path", "value", "previous"],
+  },
+  "config.rejected": {
+    description: "A config server has refused a change.",
+    importance: 3,
+    measurements: ["code"],
+    metadata: ["path", "reason"],
+  },
+  "config.mode_changed": {
+    description:
+      "A client now reads its settings from the server (live), from its cache, or not at all (expired).",
+    importance: 2,
+    measurements: [],
+    metadata: ["mode"],
+  },
+  "config.write_queued": {
+    description: "A client keeps a change until the config server is available.",
+    importance: 2,
+    measurements: [],
+    metadata: ["path", "value"],
+  },
+  "config.write_drained": {
+    description: "The config server has accepted a change that was queued.",
+    importance: 2,
+    measurements: [],
+    metadata: ["path", "value"],
+  },
+} as const satisfies Catalogue;

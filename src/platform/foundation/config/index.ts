@@ -1,0 +1,22 @@
+/** Runtime settings: the config server of each node, and a client that keeps working while it is down. */
+
+export { configIsValid, configSurvivesRestart } from "./checkers.ts";
+export type { ConfigClient, DeadLetter } from "./config-client.ts";
+export {
+  CACHE_TTL,
+  createConfigClient,
+  handleConfigMessage,
+  readSetting,
+  readSettings,
+  writeSetting,
+} from "./config-client.ts";
+export type { ConfigState } from "./config-server.ts";
+export {
+  CONFIG_NOT_PERSISTED,
+  CONFIG_NOT_VALIDATED,
+  configServerModule,
+  configStateOf,
+} from "./config-server.ts";
+export { CONFIG_EVENTS } from "./events.ts";
+export type { ConfigSchema, SettingSpec } from "./schema.ts";
+export { checkUpdate, defaultsOf } from "./schema.ts";

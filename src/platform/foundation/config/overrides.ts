@@ -1,0 +1,36 @@
+/**
+ * Changed settings as a map of last-writer-wins registers. Merging is commutative and idempotent, so all nodes that
+ * have seen the same writes have the same settings, whatever the order.
+ */
+
+import type { Settings, SettingValue } from "../service/index.ts";
+import { brokenConstraints, type ConfigSchema, defaultsOf } from "./schema.ts";
+
+export type Override = {
+  readonly value: SettingValue;
+  /** The writer's clock, but always above the stamp it replaced. The node breaks ties. */
+  readonly stampUs: number;
+  readonly node: number;
+};
+
+export type Overrides = { readonly [path: string]: Override };
+
+export function isNewer(one: Override, other: Override | undefined): boolean {
+  if (other === undefined) return true;
+  return one.stampUs === other.stampUs ? one.node > other.node : one.stampUs > other.stampUs;
+}
+
+/** `own` itself if `theirs` has nothing newer. */
+export function merge(own: Overrides, theirs: Overrides): Overrides {
+  const newer = Object.entries(theirs).filter(([path, override]) => isNewer(override, own[path]));
+  return newer.length === 0 ? own : { ...own, ...Object.fromEntries(newer) };
+}
+
+/** Two concurrent writes can break a constraint that each one kept; the lower setting is then capped at the upper. */
+export function settingsOf(schema: ConfigSchema, overrides: Overrides): Settings {
+  const settings: Record<string, SettingValue> = { ...defaultsOf(schema) };
+  for (const [path, { value }] of Object.entries(overrides)) settings[path] = value;
+  for (const { path, atMost = path } of brokenConstraints(schema, settings))
+    settings[path] = Number(settings[atMost]);
+  return settings;
+}

@@ -1,0 +1,77 @@
+/**
+ * Feeds the alert server from the health monitor instead of telemetry, so that alerts work while telemetry is down, and
+ * keeps its history on disk, so that it survives a crash of the node.
+ */
+
+import { type Context, getDoubleWritten, isDamaged, type Node } from "../../../engine/kernel/index.ts";
+import {
+  type Alert,
+  type AlertBook,
+  type AlertsSource,
+  type KeptAlerts,
+  readAlertServers,
+} from "../alerts/index.ts";
+import { type Condition, tryPersist } from "../service/index.ts";
+import { CONDITIONS_ROW, HEALTH_MONITOR, type PublishedConditions } from "./health-state.ts";
+
+const DISK_KEY = "alerts";
+const HISTORY_MAX = 100;
+
+type Saved = KeptAlerts & { readonly savedUs: number; readonly incarnation: number };
+
+function save(ctx: Context, kept: KeptAlerts): void {
+  const saved: Saved = { ...kept, savedUs: ctx.now(), incarnation: ctx.nodeIncarnation };
+  tryPersist(ctx, DISK_KEY, saved);
+}
+
+export const healthAlertsSource: AlertsSource = {
+  historyMax: HISTORY_MAX,
+  series: (ctx, open) =>
+    currentConditions(ctx, open).map(({ rule, subject, value }) => ({
+      metric: rule,
+      labels: { subject },
+      value,
+      count: 1,
+      histogram: undefined,
+      updatedUs: ctx.now(),
+    })),
+  load(ctx) {
+    const saved = getDoubleWritten(ctx, DISK_KEY) as Saved | undefined;
+    if (saved === undefined || saved.incarnation === ctx.nodeIncarnation) return saved;
+    return { rules: saved.rules, book: closedByCrash(saved) };
+  },
+  keep: save,
+  // If the node crashes, the last save tells until when its alerts were firing.
+  whileFiring: save,
+};
+
+function currentConditions(ctx: Context, open: readonly Alert[]): readonly Condition[] {
+  const published = ctx.tableExists(HEALTH_MONITOR)
+    ? (ctx.tableGet(HEALTH_MONITOR, CONDITIONS_ROW) as PublishedConditions | undefined)
+    : undefined;
+  if (published === undefined) return open;
+  const isStale = ctx.now() > published.expiresUs;
+  if (published.isComplete && !isStale) return published.conditions;
+  const fresh = isStale
+    ? [{ rule: "service_unhealthy", subject: ctx.nodeName, value: 1 }]
+    : published.conditions;
+  const isKnown = (alert: Alert): boolean =>
+    fresh.some(({ rule, subject }) => rule === alert.rule && subject === alert.subject);
+  return [...fresh, ...open.filter((alert) => !isKnown(alert))];
+}
+
+function closedByCrash({ book, savedUs }: Saved): AlertBook {
+  const closed = book.open.map((alert) => ({ ...alert, resolvedUs: savedUs }));
+  const lately = [...closed, ...book.lately].slice(0, HISTORY_MAX);
+  return { ...book, open: [], lately, resolved: book.resolved + closed.length };
+}
+
+/** The alerts of a node: from its server, or from its disk while that is down. */
+export function readAlertBook(node: Node): AlertBook | undefined {
+  const [server] = readAlertServers([node]);
+  if (server !== undefined) return server.book;
+  const saved = node.disk.get(DISK_KEY);
+  if (saved === undefined || isDamaged(saved)) return undefined;
+  const isRunning = node.up && (saved as Saved).incarnation === node.incarnation;
+  return isRunning ? (saved as Saved).book : closedByCrash(saved as Saved);
+}

@@ -1,0 +1,23 @@
+/** The invariant of the health monitor. */
+
+import { serverRule, serviceChanges } from "../checkers/index.ts";
+import { HEALTH_MONITOR, type HealthState, healthStateOf } from "./health-state.ts";
+
+export const silenceIsUnhealthy = serverRule<HealthState>(
+  {
+    id: "health_notices_silence",
+    title: "A service whose health check has timed out is reported as unhealthy.",
+    source: "Liveness probes",
+  },
+  serviceChanges(HEALTH_MONITOR, healthStateOf),
+  (before, { report, probes, timeoutUs }) => {
+    if (report === null || report === before.report) return undefined;
+    const missed = report.services.find(({ name, status }) => {
+      const askedUs = probes.find((probe) => probe.name === name)?.askedUs ?? report.atUs;
+      return status !== "unhealthy" && report.atUs - askedUs >= timeoutUs;
+    });
+    return (
+      missed && `${missed.name} on n${report.node + 1} does not answer and is reported as ${missed.status}`
+    );
+  },
+);

@@ -1,0 +1,186 @@
+/**
+ * The gen_server "health_monitor": probes the services and agents of its node, restarts those that stay silent, and
+ * reports to the two connected nodes with the lowest index. Those two roll up the cluster, and so also watch each other.
+ */
+
+import { type Context, isTagged, type Module, Pid, type Term } from "../../../engine/kernel/index.ts";
+import { cast, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import type { ConfigSchema } from "../config/index.ts";
+import {
+  asService,
+  HEALTHY,
+  type HealthCheck,
+  markUnresponsive,
+  SERVICE_REGISTRY,
+  type Settings,
+} from "../service/index.ts";
+import { recorder } from "../telemetry/index.ts";
+import { assessNode, conditionsOf, RESTART_WINDOW_US } from "./assess.ts";
+import { HEALTH_EVENTS } from "./events.ts";
+import {
+  CONDITIONS_ROW,
+  HEALTH_MONITOR,
+  type HealthArgs,
+  type HealthState,
+  type PublishedConditions,
+} from "./health-state.ts";
+import { isOverdue, probe, type WatchedAgent } from "./probes.ts";
+import { type NodeHealth, rollUp } from "./roll-up.ts";
+
+const INTERVAL = "health.interval_ms";
+const TIMEOUT = "health.timeout_ms";
+const RESTART_AFTER = "health.restart_after_ms";
+
+export const HEALTH_SETTINGS: ConfigSchema = [
+  {
+    path: INTERVAL,
+    title: "Time between health checks",
+    type: "integer",
+    initial: 1_000,
+    min: 250,
+    max: 10_000,
+  },
+  {
+    path: TIMEOUT,
+    title: "Unhealthy after no answer for",
+    type: "integer",
+    initial: 1_000,
+    min: 250,
+    max: 30_000,
+    atMost: RESTART_AFTER,
+  },
+  {
+    path: RESTART_AFTER,
+    title: "Restart after no answer for",
+    type: "integer",
+    initial: 20_000,
+    min: 2_000,
+    max: 600_000,
+  },
+];
+
+/** Time for the answers between sending the probes and assessing them. */
+const COLLECT_US = 50_000;
+const AGGREGATORS = 2;
+
+const record = recorder(HEALTH_EVENTS);
+
+/** Start argument: `{ services, nodes }`. `agentsOf` lists the agents of the node without waiting. */
+export function createHealthMonitor(agentsOf: (ctx: Context) => readonly WatchedAgent[]): Module {
+  const server = defineServer<HealthState>(HEALTH_MONITOR, {
+    init(ctx, args: HealthArgs) {
+      ctx.tableNew(HEALTH_MONITOR);
+      const state: HealthState = {
+        ...args,
+        ...timesOf(Object.fromEntries(HEALTH_SETTINGS.map(({ path, initial }) => [path, initial]))),
+        startedUs: ctx.now(),
+        timer: ctx.startTimer(COLLECT_US, ctx.self, "probe"),
+        watchdog: null,
+        probes: [],
+        agentRestartsUs: [],
+        report: null,
+        aggregation: null,
+        cluster: null,
+      };
+      return started(withWatchdog(ctx, state));
+    },
+    handleCast: (ctx, request: Term, state) =>
+      noreply(isTagged(request, "report") ? aggregate(ctx, state, request[1] as NodeHealth) : state),
+    handleInfo(ctx, message, state) {
+      if (isTagged(message, "timeout") && message[1] === state.timer)
+        return noreply(message[2] === "probe" ? sendProbes(ctx, state, agentsOf(ctx)) : publish(ctx, state));
+      if (!Array.isArray(message) || !(message[0] instanceof Pid)) return noreply(state);
+      const [pid, answer] = message;
+      const check = Array.isArray(answer) ? HEALTHY : (answer as HealthCheck);
+      const probes = state.probes.map((one) => (one.pid === pid ? { ...one, askedUs: null, check } : one));
+      return noreply({ ...state, probes });
+    },
+  });
+  return asService<HealthState>(server, {
+    configChanged: (_ctx, settings, state) => ({ ...state, ...timesOf(settings) }),
+  });
+}
+
+function timesOf(settings: Settings): Pick<HealthState, "intervalUs" | "timeoutUs" | "restartAfterUs"> {
+  const us = (path: string): number => Number(settings[path]) * 1_000;
+  return { intervalUs: us(INTERVAL), timeoutUs: us(TIMEOUT), restartAfterUs: us(RESTART_AFTER) };
+}
+
+function withWatchdog(ctx: Context, state: HealthState): HealthState {
+  if (state.watchdog !== null) ctx.cancelTimer(state.watchdog);
+  const watchdog = ctx.sendAfter(state.intervalUs + state.restartAfterUs, SERVICE_REGISTRY, [
+    "kill",
+    ctx.self,
+  ]);
+  return { ...state, watchdog };
+}
+
+function sendProbes(ctx: Context, state: HealthState, agents: readonly WatchedAgent[]): HealthState {
+  const nowUs = ctx.now();
+  const last = new Map(state.probes.map((one) => [one.name, one]));
+  const services = state.services.map(({ name }) =>
+    probe(ctx, "service", { name, pid: ctx.whereis(name) ?? null, restarts: 0 }, last.get(name)),
+  );
+  // A service that does not follow the behaviour does not announce its own start.
+  if (services.some(({ name, pid }) => pid !== last.get(name)?.pid)) cast(ctx, SERVICE_REGISTRY, "changed");
+  const agentRestartsUs = state.agentRestartsUs.filter((atUs) => atUs > nowUs - RESTART_WINDOW_US);
+  for (const { name, restarts } of agents) {
+    for (let seen = last.get(name)?.restarts ?? restarts; seen < restarts; seen++)
+      agentRestartsUs.push(nowUs);
+  }
+  const probes = [...services, ...agents.map((agent) => probe(ctx, "agent", agent, last.get(agent.name)))];
+  return { ...state, probes, agentRestartsUs, timer: ctx.startTimer(COLLECT_US, ctx.self, "publish") };
+}
+
+function publish(ctx: Context, before: HealthState): HealthState {
+  const report = assessNode(ctx, before);
+  for (const [i, { name: service, status, reason }] of report.services.entries()) {
+    const previous = before.report?.services[i]?.status ?? status;
+    if (status !== previous) record(ctx, "health.changed", { service, status, reason });
+  }
+  actOnSilence(ctx, before);
+  const state = sendReport(ctx, { ...before, report }, report);
+  const nowUs = ctx.now();
+  const published: PublishedConditions = {
+    conditions: conditionsOf(ctx, state, report),
+    isComplete: nowUs - state.startedUs >= Math.max(report.ttlUs, state.timeoutUs + state.intervalUs),
+    expiresUs: nowUs + report.ttlUs,
+  };
+  ctx.tablePut(HEALTH_MONITOR, CONDITIONS_ROW, published);
+  const timer = ctx.startTimer(state.intervalUs - COLLECT_US, ctx.self, "probe");
+  return withWatchdog(ctx, { ...state, timer });
+}
+
+/** Takes silent services out of discovery, and kills whatever has been silent for too long. */
+function actOnSilence(ctx: Context, { probes, timeoutUs, restartAfterUs }: HealthState): void {
+  for (const one of probes) {
+    const { kind, name, pid, askedUs } = one;
+    if (kind === "service" && markUnresponsive(ctx, name, isOverdue(ctx, one, timeoutUs) ? pid : null))
+      cast(ctx, SERVICE_REGISTRY, "changed");
+    if (pid === null || askedUs === null || !isOverdue(ctx, one, restartAfterUs)) continue;
+    record(ctx, "health.restart_forced", { name, silentUs: ctx.now() - askedUs });
+    ctx.exit(pid, "kill");
+  }
+}
+
+function sendReport(ctx: Context, state: HealthState, report: NodeHealth): HealthState {
+  const aggregators = [ctx.node, ...ctx.connectedNodes()].sort((a, b) => a - b).slice(0, AGGREGATORS);
+  for (const node of aggregators) {
+    if (node !== ctx.node) cast(ctx, { name: HEALTH_MONITOR, node }, ["report", report]);
+  }
+  if (aggregators.includes(ctx.node)) return aggregate(ctx, state, report);
+  return { ...state, aggregation: null, cluster: null };
+}
+
+function aggregate(ctx: Context, state: HealthState, report: NodeHealth): HealthState {
+  const receivedUs = ctx.now();
+  const { sinceUs, reports } = state.aggregation ?? {
+    sinceUs: receivedUs,
+    reports: Array.from({ length: state.nodes }, () => null),
+  };
+  const aggregation = {
+    sinceUs,
+    reports: reports.map((one, i) => (i === report.node ? { report, receivedUs } : one)),
+  };
+  return { ...state, aggregation, cluster: rollUp(aggregation, receivedUs, report.ttlUs) };
+}

@@ -1,0 +1,12 @@
+/** Health checks, their roll-up per service, node and cluster, and the conditions that alerts fire on. */
+
+export { healthAlertsSource, readAlertBook } from "./alerts-source.ts";
+export { silenceIsUnhealthy } from "./checker.ts";
+export { HEALTH_EVENTS } from "./events.ts";
+export { createHealthMonitor, HEALTH_SETTINGS } from "./health-monitor.ts";
+export type { HealthState } from "./health-state.ts";
+export { HEALTH_MONITOR, healthStateOf } from "./health-state.ts";
+export type { WatchedAgent } from "./probes.ts";
+export { IGNORES_TIMEOUT } from "./probes.ts";
+export type { ClusterHealth, NodeHealth, ServiceHealth } from "./roll-up.ts";
+export { statusOfScore } from "./roll-up.ts";
