@@ -1,6 +1,6 @@
 /**
- * Programmer errors. An assertion that fails means our own code is wrong, so the run must stop and say where:
- * it is never caught inside the simulation and never becomes an exit signal.
+ * Assertions for programmer errors. A failed assertion stops the run and reports where: it is never caught inside the
+ * simulation and never becomes an exit signal.
  */
 
 export class AssertionError extends Error {

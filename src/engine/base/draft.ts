@@ -1,2 +1,2 @@
-/** A state under construction: its fields may be assigned, the values in them stay immutable. */
+/** A state under construction: its fields are assignable, but their values stay immutable. */
 export type Draft<T> = { -readonly [K in keyof T]: T[K] };

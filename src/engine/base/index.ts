@@ -1,4 +1,4 @@
-/** Door of the ground floor: the words we wish the language had. */
+/** Entry point of `base`: general-purpose utilities with no dependencies. */
 
 export { AssertionError, assert, ensure, mistake, unreachable } from "./assert.ts";
 export { decodeBytes, decodeText, normaliseText, utf16Of } from "./decode-text.ts";

@@ -1,9 +1,8 @@
 /**
- * The smallest of the integers 0 … n−1 by a numeric priority that may change: which node of the world has the earliest
- * event? Ties go to the smaller index, so the answer never depends on history.
+ * An indexed priority queue over 0 … n−1 with updatable priorities, used to find the node with the earliest event. Ties go
+ * to the smaller index, so the result never depends on the order of updates.
  *
- * A tournament (Knuth, TAOCP 5.2.3, tree selection): a change plays the matches on one path again, without a branch that a
- * processor could guess wrongly.
+ * Implemented as a tournament tree (Knuth, TAOCP 5.2.3): an update replays one leaf-to-root path, branch-free.
  */
 
 export class KeyHeap {

@@ -1,12 +1,11 @@
 /**
- * Canonical hash in two 32-bit lanes, with integer operations that every engine computes alike.
- *
- * It serves the running hash of a node (one `mix` per word of every event) and the digest of state. It is not
- * cryptographic: it must tell apart runs that differ by accident, not by malice.
+ * Canonical 64-bit hash, held as two 32-bit words ("lanes") and computed with integer operations that are identical in every
+ * JavaScript engine. Used for a node's running hash (one `mix` per word of each event) and for state digests. Not
+ * cryptographic: it detects accidental divergence only.
  *
  * Invariants
- * - Lanes live in an Int32Array: V8 with pointer compression would box 32-bit numbers kept in object fields.
- * - Numbers are hashed by their IEEE bits with -0 as 0 and every NaN as one NaN.
+ * - Lanes live in an Int32Array: with pointer compression, V8 would box 32-bit numbers stored in object fields.
+ * - Numbers are hashed by their IEEE bits, with -0 normalised to 0 and all NaNs to one NaN.
  */
 
 export type Lanes = Int32Array;

@@ -1,9 +1,8 @@
 /**
- * Pseudo-random numbers: sfc32 (Doty-Humphrey's small fast chaotic generator, 128 bits of state, from PractRand).
+ * Seeded pseudo-random generator: sfc32 (Doty-Humphrey, from PractRand). It uses only 32-bit integer operations, so every
+ * JavaScript engine draws the same numbers, and its 128-bit state is four words that a checkpoint can copy.
  *
- * Only 32-bit integer operations, so that every engine draws the same numbers; the state is four words that can be
- * copied into a checkpoint. There is no ambient generator: a stream is seeded from a tuple of names, so adding a
- * draw in one stream can never shift another.
+ * There is no global generator. Each stream is seeded from a tuple of names, so an extra draw in one never shifts another.
  */
 
 import { createLanes, mix, mixString } from "./lanes.ts";

@@ -1,4 +1,4 @@
-/** Operating errors as values: what may go wrong in a correct program is part of the return type. */
+/** `Result`: expected failures as return values rather than exceptions. */
 
 export type Result<T, E = string> =
   | { readonly ok: true; readonly value: T }

@@ -1,12 +1,11 @@
 /**
- * Specimens: objects that are kept only so that their shape is.
+ * Hidden-class retention: keeps one sample object of a class alive so that V8 keeps the code optimised for it.
  *
- * V8 compiles code for the hidden classes it has seen, holds them weakly, and throws the code away when the last object of one
- * is collected. Objects that live for a moment (a call, a wait, a crash) are often all gone at a full collection, and half of the
- * kernel would be compiled again after it.
+ * V8 holds hidden classes weakly and deoptimises dependent code when the last instance is collected. Short-lived objects (a
+ * call, a wait, a crash) are often all dead at a full GC, after which half of the kernel would be recompiled.
  *
- * Invariant: nobody reads a specimen, so its fields may hold what their types forbid. The engine learns from them too: a field
- * that is undefined in a specimen is never known to be a number.
+ * Invariant: samples are never read, so their fields may violate their types. They do affect V8's field representations: a
+ * field that is undefined in a sample is never specialised as a number.
  */
 
 const retained: object[] = [];

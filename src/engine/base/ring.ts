@@ -1,7 +1,7 @@
 /**
- * A queue in one array, which doubles when it is full.
+ * A FIFO queue in a ring buffer that doubles when full.
  *
- * Invariants: first in, first out; a taken slot is cleared so that nothing is kept alive by the queue.
+ * Invariant: a dequeued slot is cleared, so the queue keeps nothing alive.
  */
 
 export class Ring<T> {

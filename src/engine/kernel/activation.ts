@@ -1,8 +1,8 @@
 /**
- * When a process runs: a message comes, its turn in the ready queue, a timeout, the end of the time it has spent.
+ * Process activation: on a message, on its turn in the ready queue, on a timeout, or when its simulated work finishes.
  *
- * A free process handles a message in the event in which it comes. One that is busy, suspended, or blocked on something
- * else keeps it, and takes its turn through the node's `ready` queue.
+ * An idle process handles a message in the event that delivers it. A process that is busy, suspended or blocked on something
+ * else keeps the message in its mailbox and is scheduled later through the node's `ready` queue.
  */
 
 import { ensure } from "../base/index.ts";

@@ -5,7 +5,7 @@ import { exit, Raise } from "./raise.ts";
 
 type Part = (given?: unknown) => unknown;
 
-/** What `sequel` stands for. */
+/** The generator that `andThen` is equivalent to. */
 function* reference(first: Part, follow: Part, rescue?: Part): Blocking<unknown> {
   let [next, given]: [Part, unknown] = [follow, undefined];
   try {

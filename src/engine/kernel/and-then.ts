@@ -1,8 +1,8 @@
 /**
- * What follows code that may wait, without a generator around it.
+ * `andThen`: attaches a continuation to code that may block, without wrapping it in a generator.
  *
- * A generator that only hands on with `yield*` and then looks at the result is made, left and entered again at every wait: some
- * 600 instructions, and a restart has three of them in a row. Behaviours use this instead; their users need not.
+ * A generator that only delegates with `yield*` and inspects the result is created, suspended and resumed around each wait.
+ * That costs about 600 instructions, and a restart nests three. Behaviours use this instead; user code need not.
  */
 
 import { retainShape } from "../base/index.ts";

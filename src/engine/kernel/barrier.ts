@@ -1,10 +1,10 @@
 /**
- * The output barrier: what a node sends to others after a write that is not durable yet leaves when it is. So nobody
- * hears of a vote, an answer or an entry that a crash could take back.
+ * The output barrier: signals sent to other nodes after a disk write are held until that write is durable, so no peer sees a
+ * vote, reply or log entry that a crash could undo.
  *
  * Invariants
- * - The order of what a node sends to others is kept.
- * - Signals within the node are not held: a crash takes their receivers as well.
+ * - Outgoing signals keep their order.
+ * - Local signals are not held, because a crash kills their receivers too.
  */
 
 import type { Node } from "./node.ts";

@@ -1,9 +1,8 @@
 /**
- * The clock of a node that is not exact: it runs faster or slower than true time, and the time of day it shows is off.
- * A node without one (the usual case) has true time. Code sees only its node's clock; the order of events, the trace
- * and the hash know only true time.
+ * Clock drift and offset of a node. A node without this (the usual case) runs on true virtual time. Process code sees only
+ * its node's clock; event order, the trace and the hash use only true time.
  *
- * Invariant: local time never goes back, and a timer of d µs fires when at least d local µs have passed.
+ * Invariant: local time is monotonic, and a timer of d µs fires after at least d local µs.
  */
 
 const PPM = 1_000_000;

@@ -1,13 +1,12 @@
 /**
- * Code as a node sees it: functions found by name. A process never owns a closure; it holds the *name* of what it
- * runs plus plain data, so it can be captured, restored, forked and moved.
+ * A node's code: modules of functions looked up by name. A process holds no closure, only the name of what it runs plus
+ * plain data, so it can be snapshotted, restored, forked and moved. There are two kinds of process:
  *
- * Two forms of running:
- * - a *function process* runs a named generator (`spawn(module, function, args)`) that yields `Request`s when it has
- *   to wait. It is rebuilt after a restore by running it again from its recorded answers, so it must end, or hand
- *   over by returning `become(...)`, now and then: the answers are kept since the last hand-over.
- * - a *loop process* is `{loop name, state}` and handles one message per turn. A plain handler returns the next state
- *   (the fast path); one that must wait is a generator and returns the next state in the end.
+ * - A *function process* runs a named generator (`spawn(module, function, args)`) that yields a `Request` to block. After a
+ *   restore it is rebuilt by replaying its recorded syscall results. These accumulate, so it must exit or tail-call (return
+ *   `become(...)`) from time to time.
+ * - A *loop process* is `{loop name, state}` and handles one message per turn. A plain handler returns the next state (the
+ *   fast path); a handler that blocks is a generator that finally returns it.
  */
 
 import { assert, retainShape } from "../base/index.ts";
@@ -112,7 +111,7 @@ export function enterLoop(loop: string | Loop, state: Term): EnterLoop {
 /**
  * Blocking code written as an object instead of a generator: without a stack frame of its own that is kept, left and
  * entered at every wait. `next` answers with a request, and when it is given the answer, with the next one or the result.
- * Such objects are short-lived: each class of them keeps a specimen.
+ * Such objects are short-lived: each subclass must call `retainShape`.
  */
 export abstract class Steps<T> {
   abstract next(answer?: unknown): IteratorResult<Request, T>;
@@ -194,7 +193,7 @@ export function work(us: number): Blocking<void> {
 }
 
 /**
- * To be yielded: the wait for the answer to a request just made with `ctx.request`, or the news that its receiver is gone.
+ * To be yielded: the wait for the answer to a request just made with `ctx.request`, or the DOWN of its receiver.
  * The answer is `[ref, value]`, a DOWN, or `TIMEOUT`.
  */
 export function untilAnswered(ref: Ref, timeoutUs: number): Receive {
@@ -202,7 +201,7 @@ export function untilAnswered(ref: Ref, timeoutUs: number): Receive {
 }
 
 /**
- * To be yielded: the wait for news of something that began in this very turn, a process just spawned for example. Nothing
+ * To be yielded: the wait for a message about something that began in this turn, a process just spawned for example. Nothing
  * that waits already can match, so the mailbox is not searched.
  */
 export function untilNews(match: (message: Term) => boolean, timeoutUs: number | undefined): Receive {

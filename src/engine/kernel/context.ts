@@ -1,11 +1,11 @@
 /**
- * What code running inside a process may do: the system calls of a simulated node.
+ * `Context`: the system calls available to code running inside a process.
  *
- * Calls that answer something are recorded while a generator runs, and answered from the record when it is rebuilt;
- * calls that only act are skipped then. Code must therefore take *everything* it learns about the world through its
- * context or the messages it receives.
+ * While a generator runs, the results of its calls are recorded. When it is replayed, calls with a result return the
+ * recorded one and calls that only have an effect are skipped. Code must therefore get *all* its input from the context or
+ * from messages.
  *
- * Times are virtual microseconds. Names and semantics are Erlang's unless a sentence says otherwise.
+ * Times are virtual microseconds. Names and semantics are Erlang's unless stated otherwise.
  */
 
 import type { Code, Mfa } from "./code.ts";
@@ -41,12 +41,12 @@ export interface Context {
   now(): number;
   /** The time of day the node shows, in µs: `now` plus whatever its clock is off. Only for stamps and leases. */
   systemTimeUs(): number;
-  /** True when this planted defect is switched on for the run (teaching, and tests of the checkers). */
+  /** True when this seeded bug is enabled for the run (teaching, and tests of the checkers). */
   hasDefect(name: string): boolean;
 
   /** Sends a message. Raises `badarg` for a local name nobody has; to a dead process it vanishes. */
   send(to: Address, message: Term): void;
-  /** Sends the message `["$gen_cast", request]`, in the least room while it is under way. */
+  /** Sends the message `["$gen_cast", request]`, stored compactly while in flight. */
   cast(to: Pid | RemoteName, request: Term): void;
   /**
    * Sends `[tag, [self, ref], request]` and monitors the receiver with `ref`, in one signal: the first half of a call.

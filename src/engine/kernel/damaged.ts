@@ -1,7 +1,7 @@
 /**
- * What a damaged record of a disk reads as: its checksum does not fit, so nothing is known about what it held.
+ * The value read from a corrupt disk record (a checksum mismatch), whose content is unknown.
  *
- * A plain term, so that it travels and is captured like any other; told by its tag, not by identity.
+ * It is a plain term, so it can be sent and snapshotted like any other. Test for it by tag, not by identity.
  */
 
 import type { Term } from "./term.ts";

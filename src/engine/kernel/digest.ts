@@ -1,12 +1,12 @@
 /**
- * Digest of a term: equal terms have equal digests in every engine, on every worker.
+ * Term digests: equal terms have equal digests in every JavaScript engine and on every worker.
  *
- * Terms are immutable, so the digest of a large object is remembered with it; a state that shares most of its
- * parts with the one before costs only its changed parts.
+ * Terms are immutable, so the digests of large objects are memoised; a state that shares structure with its predecessor
+ * costs only its changed parts.
  *
  * Invariants
- * - Records are digested in the order of their sorted keys: how a record was built does not matter.
- * - A function inside a term is a programmer error: a process is data.
+ * - Records are digested in sorted key order, so insertion order does not matter.
+ * - A function inside a term is a programmer error: process state must be data.
  */
 
 import { createLanes, type Lanes, mistake, mix, mixNumber, mixString } from "../base/index.ts";

@@ -36,7 +36,7 @@ function isNoted(effect: string): boolean {
   ).includes(child.slot);
 }
 
-describe("the roll", () => {
+describe("the dirty-process buffer", () => {
   it.each(["dies", "enters a loop", "loses its name", "unlinks", "is unlinked", "outlives its parent"])(
     "names a process that %s",
     (effect) => expect(isNoted(effect)).toBe(true),

@@ -1,9 +1,8 @@
 /**
- * The roll of a node, for observers: the slots of the processes whose standing has changed lately. A process is noted when it is
- * born, enters a loop, gains or loses a name, loses the link to its parent, and dies. So who has looked at all processes once needs to look only
- * at these the next time.
+ * A ring buffer of the slots of recently changed processes, so that checkers and other observers can work incrementally. A
+ * process is marked dirty when it spawns, enters a loop, gains or loses a name, loses the link to its parent, or exits.
  *
- * Invariant: no part of a node's state. It is neither hashed nor captured, and whoever has missed some of it is told so.
+ * Invariant: not part of the node's state, so neither hashed nor snapshotted. A reader can detect that it missed entries.
  */
 
 const KEPT = 16;

@@ -1,8 +1,8 @@
 /**
- * System calls that write to the disk of a node.
+ * System calls that write to a node's disk.
  *
- * A refused write raises its reason, as code that expects `ok` from Erlang's `file` module would crash. In a frame that
- * is noted by the number of the write, because a write that went well leaves no answer there.
+ * A failed write raises its reason, like Erlang code that matches `ok` from the `file` module. Successful writes record no
+ * syscall result, so a frame records a failure by the index of the write.
  */
 
 import { writeToDisk } from "./barrier.ts";

@@ -1,15 +1,15 @@
 /**
- * The disk of a node: keys with durable values. It survives a crash of the node.
+ * A node's disk: a key-value store that survives a node crash.
  *
- * A write is seen at once by whoever reads on the node, and is durable `syncUs` later, in the order of the writes; until
- * then it is *pending*: a crash may lose it, and no signal that was sent after it leaves the node (the output barrier,
- * see `barrier.ts`). With a `syncUs` of 0, the default, a write is durable before the call returns.
+ * A write is visible on the node at once and becomes durable `syncUs` later. Until then it is *pending*: a crash may lose
+ * it, and signals sent after it stay on the node (see `barrier.ts`). With the default `syncUs` of 0, a write is durable
+ * before the call returns.
  *
- * Copy-on-write like tables. What was before a pending write is kept with it, so that it can be taken back.
+ * Copy-on-write, like tables. Each pending write keeps the previous value so that it can be rolled back.
  *
  * Invariants
  * - Writes become durable in the order in which they were made.
- * - With no pending write, what is read is what a crash leaves.
+ * - With no pending write, reads return exactly what would survive a crash.
  */
 
 import { DAMAGED } from "./damaged.ts";

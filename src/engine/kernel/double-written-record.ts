@@ -1,6 +1,6 @@
 /**
- * A record that no crash can take away: written twice, one copy after the other, because a crash damages at most the record that
- * was being written last. For what a process must never forget, like the term it has voted in.
+ * A crash-safe disk record, written as two consecutive copies because a crash corrupts at most the last record being
+ * written. For values that must never be lost, such as the term in which a Raft member voted.
  */
 
 import type { Context } from "./context.ts";

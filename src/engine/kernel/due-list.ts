@@ -1,6 +1,6 @@
 /**
- * The entries of a timing wheel whose time has come, in canonical order: sorted once when the time comes, and what is
- * inserted for that very time meanwhile is put into its place.
+ * The timing-wheel entries that are due now, in canonical order. The list is sorted once when its time is reached; entries
+ * added later for the same time are inserted in order.
  */
 
 import { DOUBLES, type EntryPool, ORDER, SEQ, WORDS } from "./entry-pool.ts";
@@ -10,7 +10,7 @@ const FEW = 16;
 
 export class DueList {
   private readonly pool: EntryPool<unknown>;
-  /** Longer than the list: it keeps its room from one time to the next. */
+  /** May be longer than the list: its capacity is reused. */
   private readonly rows: number[] = [];
   /** Rows before it are done. */
   private at = 0;

@@ -1,4 +1,4 @@
-/** The functions a node has spawned processes with and the loops they enter, looked up once each. */
+/** A per-node cache of function and loop lookups by name. */
 
 import { assert, mistake } from "../base/index.ts";
 import type { Code, Entry, Loop, Module } from "./code.ts";

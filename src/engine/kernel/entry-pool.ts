@@ -1,8 +1,8 @@
 /**
- * The entries of a timing wheel, doubly linked into lists. A handle is a row; free rows form a list of their own. The numbers
- * of a row lie together, in half a line of the processor's cache: with a million rows, each line is one to wait for.
+ * The pool of timing-wheel entries, held in doubly linked lists. A handle is a row index; unused rows form a free list. A
+ * row's numeric fields are contiguous and fill half a cache line, because cache misses dominate with a million rows.
  *
- * Invariants: a row is free, or taken and not filled yet, or has an item and is in the list that its `SLOT` names.
+ * Invariant: a row is free, or allocated but not yet filled, or holds an item and is in the list named by its `SLOT`.
  */
 
 import type { TimedEntry } from "./timed-queue.ts";

@@ -1,8 +1,8 @@
 /**
- * The signals of exit/2 that wait in a node's blocks of arrivals, by receiver and sender: what `is_process_alive` has to know. They are
- * read when somebody asks, each place once, so neither sending nor asking costs more among many.
+ * An index, by receiver and sender, of the exit/2 signals still in a node's arrival queue, for `is_process_alive`. It is
+ * built lazily and scans each queue position once, so sends and queries do not slow down as the queue grows.
  *
- * Invariant: a cache, and no part of the node's state. It knows all exits from the first place that still waits up to `readTo`.
+ * Invariant: a cache, not part of the node's state. It covers all exits from the head of the queue up to `readTo`.
  */
 
 import { Rows } from "./rows.ts";

@@ -1,9 +1,9 @@
 /**
- * Callbacks that fail on purpose: the next n inits, handler calls or terminates of a behaviour's module raise
- * `injected_fault` instead of being called.
+ * Fault injection into callbacks: the next n `init`, handler or `terminate` calls of a behaviour module raise
+ * `injected_fault` instead of running.
  *
- * The node runs a patched copy of that one module from then on, as if its code had been loaded anew, so modules nobody
- * aims at cost nothing. What was raised inside a frame is noted in the frame, because rebuilding it must raise it again.
+ * The node switches to a patched copy of that one module, as in a code reload, so other modules pay nothing. A failure
+ * injected inside a frame is recorded there, because a replay must raise it again.
  */
 
 import type { Code, Module } from "./code.ts";

@@ -1,6 +1,6 @@
 /**
- * What is done to a process, a disk or a clock from outside to see what the rest makes of it. Each is an event whose
- * cause is an entry of the journal, like those of `power.ts`.
+ * Faults injected into a process, disk or clock from outside the simulation. As in `node-control.ts`, each is an event whose
+ * cause is a journal entry.
  */
 
 import { armSync, finishSync } from "./barrier.ts";

@@ -1,10 +1,9 @@
 /**
- * Frames: how a process that waits inside its code is data.
+ * Frames: a process blocked inside a handler, represented as data.
  *
- * A generator cannot be copied, so it is never the holder of anything: running the same code again on the same input
- * and feeding it the recorded answers leads to the same point, because code learns about the world only through its
- * context and its answers. While a frame is rebuilt, calls that act are skipped and calls that answer are answered
- * from the record.
+ * A generator cannot be copied, so it is only a cache. Code gets all its input from its context and from the results of its
+ * waits, so rerunning it on the same message with the recorded results reaches the same point. During this replay, calls
+ * that only have an effect are skipped and the others return their recorded results.
  */
 
 import { assert, ensure } from "../base/index.ts";

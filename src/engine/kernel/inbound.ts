@@ -1,12 +1,12 @@
 /**
- * The signals of other nodes that are under way to this one, in canonical order: (time, source node, per-source sequence).
+ * Signals in flight from other nodes to this one, in canonical order: (time, source node, per-source sequence).
  *
- * A link keeps order, so a slow signal holds up those behind it, and they all arrive at once. Such a train has one place in
- * a binary heap: its other signals hang on the first one, and come and go without a comparison.
+ * Network links are FIFO, so a slow signal delays those behind it and they all arrive together. Such a batch takes one
+ * binary heap entry: the other signals are chained to the first and are added and removed without comparisons.
  *
  * Invariants
- * - What one source sends for one time is added in the order of its sequences.
- * - A train's signals have one time and one source, and no other signal belongs between them.
+ * - Signals from one source for one time are added in sequence order.
+ * - The signals of a batch share time and source, and no other signal sorts between them.
  */
 
 import { retainShape } from "../base/index.ts";
@@ -41,7 +41,7 @@ export class Inbound {
   size = 0;
   /** When the next one arrives, if there is one. Never Infinity, for which engines would give it a box. */
   nextUs = 0;
-  /** The first wagon of each train. */
+  /** The first signal of each batch. */
   private batches: InboundSignal[] = [];
   /** The newest signal, while it is under way. */
   private newest: InboundSignal | undefined = undefined;
@@ -91,7 +91,7 @@ export class Inbound {
     this.nextUs = (batches[0] as InboundSignal).timeUs;
   }
 
-  /** The first train has arrived with this wagon. */
+  /** This signal was the last of the earliest batch. */
   private dropBatch(end: InboundSignal): void {
     const { batches } = this;
     if (end === this.newest) this.newest = undefined;
@@ -102,7 +102,7 @@ export class Inbound {
   }
 }
 
-/** Moves a train up the heap from the hole `from` to its place. */
+/** Sifts a batch up the heap from the hole at `from`. */
 function rise(heap: InboundSignal[], from: number, batch: InboundSignal): void {
   let at = from;
   for (; at > 0 && isBefore(batch, heap[(at - 1) >> 1] as InboundSignal); at = (at - 1) >> 1)

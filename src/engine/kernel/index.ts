@@ -1,4 +1,4 @@
-/** Door of the kernel: one simulated BEAM node, and what code running on it may use. */
+/** Entry point of `kernel`: one simulated BEAM node, and the API for code that runs on it. */
 
 export { andThen } from "./and-then.ts";
 export type {

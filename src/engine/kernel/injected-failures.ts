@@ -1,7 +1,4 @@
-/**
- * What went wrong on purpose while a frame ran: noted, so that it goes wrong again at the same place when the frame is
- * rebuilt. Few frames have any.
- */
+/** The failures injected while a frame ran, recorded so that a replay fails at the same points. Most frames have none. */
 
 import type { Term } from "./term.ts";
 

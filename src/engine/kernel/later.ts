@@ -1,4 +1,4 @@
-/** What a node has to do at a later time: the items of its timed queue. */
+/** The items of a node's timed queue: actions scheduled for a later time. */
 
 import type { Pid } from "./term.ts";
 

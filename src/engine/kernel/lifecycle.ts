@@ -1,8 +1,8 @@
 /**
- * Birth and death of a process.
+ * Process spawn and exit.
  *
- * Death order (observed on OTP 25): the process leaves the table and its name is free, then its links get exit
- * signals, then its monitors get DOWN in the order in which they were set. Tables it owned go with it.
+ * Exit order, as observed on OTP 25: the process leaves the process table and its name is released, then linked processes
+ * get exit signals, then monitors get DOWN in the order in which they were set. Tables that it owned are deleted.
  */
 
 import type { Mfa } from "./code.ts";

@@ -1,6 +1,6 @@
 /**
- * Limits of a process: nothing is unbounded by accident. Checked when a message arrives and when a handler returns;
- * every hit is an event in the trace, so an overload is seen and never silent.
+ * Per-process resource limits, checked when a message arrives and when a handler returns. Every violation is a trace event,
+ * so overload is never silent.
  */
 
 export interface Limits {

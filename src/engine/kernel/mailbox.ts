@@ -1,12 +1,12 @@
 /**
- * The messages a process has kept, in order of arrival. A selective receive walks over bodies alone, so they lie side by
- * side; what else is known of a message lies in a second array.
+ * A process's mailbox, in arrival order. Selective receive scans only message bodies, so they are stored contiguously, with
+ * their metadata in a second array.
  *
- * A server that waits for requests behind a thousand other messages asks for the same tag again and again. So the mailbox
- * remembers how far the last such search came, as the BEAM remembers it for references: only what is new is looked at.
+ * A server behind a long backlog repeatedly receives on the same tag. The mailbox therefore remembers where the last such
+ * scan stopped and examines only newer messages, like the BEAM's receive optimisation for references.
  *
  * Invariants
- * - First in, first out, but for messages taken from the middle; a taken place is cleared.
+ * - FIFO, except for messages removed by selective receive; a vacated slot is cleared.
  * - None of the `passed` oldest messages is a tuple that begins with `passedTag`.
  */
 
@@ -128,7 +128,7 @@ export class Mailbox {
     mailbox.details[place * DETAILS] = undefined;
   }
 
-  /** Twice the room, with the oldest message in front. */
+  /** Doubles the capacity and moves the oldest message to the front. */
   private static grow(mailbox: Mailbox): void {
     const size = mailbox.bodies.length;
     mailbox.bodies = doubled(mailbox.bodies, mailbox.head);

@@ -1,6 +1,6 @@
 /**
- * What happens to a node from outside: crash, loss of a peer, a kill or suspension by a person. Each is an event whose
- * cause is an entry of the journal (or another event), so that every why-chain ends somewhere.
+ * External control of a node: crash, loss of a peer, and killing or suspending a process. Each is an event caused by a
+ * journal entry or by another event, so every causal chain has a root.
  */
 
 import { bury, release, terminate } from "./lifecycle.ts";

@@ -1,4 +1,4 @@
-/** What a node is made of. */
+/** Constructor options of a node. */
 
 import type { Code } from "./code.ts";
 import type { Transmit } from "./signal.ts";

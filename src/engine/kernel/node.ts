@@ -1,17 +1,16 @@
 /**
- * One simulated BEAM node: its processes, its queue of arrivals, what it has to do later, and its clock.
+ * One simulated BEAM node: its processes, arrival queue, timed queue and clock.
  *
- * Two levels of waiting. Signals sent within the node go into `arrivals`, one first-in-first-out queue without a
- * delay; a message whose receiver is free is handled straight from there. A receiver that is busy, suspended or
- * blocked keeps the message in its own mailbox, and takes its turn through `ready` when a scheduler is free. Things
- * with a later time are in `inbound`, when they come from other nodes, or in `later`; both in canonical order.
+ * Local signals enter `arrivals`, a single FIFO queue with no delay; a message to an idle process is handled directly from
+ * there. A busy, suspended or blocked receiver keeps the message in its mailbox and runs through `ready` when a scheduler is
+ * free. Future events are in `inbound` (signals from other nodes) or `later`, both in canonical order.
  *
- * One `step` is one event. At one instant a node handles what is due in the order: arrivals and ready processes that
- * are there, then the next due entry (network before timers before finished work), and so on.
+ * One `step` is one event. Within an instant, a node handles queued arrivals and ready processes, then the next due entry
+ * (network before timers before finished work), and repeats.
  *
  * Invariants
- * - A node shares no state with another node: it acts on others only through `transmit`.
- * - Nothing depends on host time, host randomness, or on how many events the caller asks for at once.
+ * - Nodes share no state: a node affects others only through `transmit`.
+ * - Nothing depends on host time, host randomness, or how many events the caller runs at once.
  */
 
 import { assert, mistake, Ring } from "../base/index.ts";

@@ -1,6 +1,6 @@
 /**
- * The links of a process: pids in order of insertion. Most processes have one link, to their supervisor, which is then
- * simply its pid; a set is made for the others. Functions instead of a class: a million processes have no object for it.
+ * The links of a process: a set of pids in insertion order. Most processes have one link, to their supervisor, stored as the
+ * bare pid; only larger sets allocate. Plain functions instead of a class avoid a wrapper object per process.
  */
 
 import { Rows } from "./rows.ts";

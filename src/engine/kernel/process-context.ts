@@ -1,8 +1,8 @@
 /**
- * The context of the running process: system calls carried out by its node.
+ * The `Context` implementation: system calls of the running process, executed by its node.
  *
- * While a frame is being recorded, what a call answers is appended to the frame; while one is rebuilt, answers come
- * from the frame and calls that only act do nothing (see `answers.ts`).
+ * While a frame is recorded, each call's result is appended to it. During a replay, results come from the frame and calls
+ * that only have an effect do nothing (see `syscall-results.ts`).
  */
 
 import type { Prng } from "../base/index.ts";

@@ -1,12 +1,12 @@
 /**
- * A process as data: what it runs (by name), its state, its mailbox, its links, monitors and owned things, and, when
- * it is blocked inside a handler, what it was handling plus the answers it has received so far.
+ * A process as data: the name of its code, its state, mailbox, links, monitors and owned resources, and, when it is blocked
+ * in a handler, the message being handled and the syscall results so far.
  *
- * There may be a million of them: what most processes never have lies in `ProcessParts`, made when first needed.
+ * A node may have a million processes, so rarely used fields live in the lazily allocated `ProcessParts`.
  *
  * Invariants
- * - `frame.generator` is a cache: everything needed to rebuild it is in `mfa`, `input` and `answers`.
- * - A dead process is not in its node's table; `alive` is false, and nothing refers to it but old pids.
+ * - `frame.generator` is a cache: `mfa`, `input` and `answers` suffice to rebuild it.
+ * - A dead process is not in its node's table; `alive` is false, and only stale pids refer to it.
  */
 
 import { retainShape } from "../base/index.ts";

@@ -1,9 +1,9 @@
 /**
- * A simulated crash. Handlers raise it, the process boundary catches it and turns it into an exit signal; nothing
- * else in the product is allowed to swallow it. Any other exception is a programmer error and stops the run.
+ * `Raise`: a simulated Erlang exception. The process boundary catches it and turns it into an exit signal; no other part of
+ * the product may swallow it. Any other JavaScript exception is a programmer error and stops the run.
  *
- * The three classes are Erlang's: `exit(R)` ends with R, `error(R)` ends with {R, Stack}, an uncaught `throw(R)`
- * ends with {{nocatch, R}, Stack} (Erlang reference manual, "Errors and Error Handling").
+ * The three classes are Erlang's: `exit(R)` exits with R, `error(R)` with {R, Stack}, and an uncaught `throw(R)` with
+ * {{nocatch, R}, Stack} (Erlang reference manual, "Errors and Error Handling").
  */
 
 import { formatTerm, type Term } from "./term.ts";

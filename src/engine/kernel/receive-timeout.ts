@@ -1,9 +1,8 @@
 /**
- * Receive timeouts: `receive ... after`. A process that calls others waits with a timeout at every call and is nearly
- * always answered in time, so each process has at most one entry in the node's queue: it stays there when the wait ends,
- * and when it is due and finds a later deadline, it moves on to that.
+ * Receive timeouts (`receive ... after`). Every call sets one and almost none fires, so they are cancelled lazily: a process
+ * has at most one entry in the timed queue, which stays when the wait ends and is rescheduled if it finds a later deadline.
  *
- * Invariant: the timeout happens at the place in the node's order that it had when the wait began.
+ * Invariant: a timeout fires at the position in the node's event order that it was given when the wait began.
  */
 
 import { assert } from "../base/index.ts";

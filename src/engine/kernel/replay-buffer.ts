@@ -1,9 +1,9 @@
 /**
- * What the running handler has been told while nobody knows yet whether it is going to wait. Nearly none does, and the next one
- * writes over it. When one does, its frame begins with this, and so is rebuilt from the handler's first line: a callback that
- * replies and then stops with a `terminate` that waits does not reply again after a restore.
+ * The syscall results of the running handler, buffered until it is known whether the handler blocks. Few do, and the next
+ * handler overwrites the buffer. If one blocks, its frame starts with these results and can be replayed from the first line:
+ * a callback that replies and then stops with a blocking `terminate` does not reply again after a restore.
  *
- * Invariant: means nothing between two turns, and so is no part of a snapshot.
+ * Invariant: the buffer is meaningless between turns, so it is not part of a snapshot.
  */
 
 import { mistake } from "../base/index.ts";

@@ -1,11 +1,11 @@
 /**
- * Values by key, in order of insertion: a hash table whose chains run through one array of rows (Close's deterministic hash
- * table). Unlike a `Map` it knows tuples as keys, and a copy of it is two copies of memory.
+ * An insertion-ordered hash map whose chains run through one array of rows (Close's deterministic hash table). Unlike `Map`,
+ * it accepts tuples as keys, and cloning it is two memory copies.
  *
  * Invariants
- * - The order of rows depends on what was put and deleted, never on hashes or on how much room there is.
- * - A deleted row has no hash and is in no chain. Its place is given back when the rows move.
- * - No row is added while somebody goes through them.
+ * - Row order depends only on insertions and deletions, never on hashes or capacity.
+ * - A deleted row has no hash and is in no chain. Its space is reclaimed on the next rehash.
+ * - No row is added during iteration.
  */
 
 import { chainOf, hashOfKey, isOwnHash, isSameKey, type TableKey } from "./table-key.ts";
@@ -22,7 +22,7 @@ export type ReadonlyRows<V> = Omit<Rows<V>, "set" | "setNew" | "delete">;
 export class Rows<V> {
   size = 0;
   private cells: unknown[] = new Array(ROWS_MIN * CELLS);
-  /** The first row of each chain; there are as many chains as rows have room. */
+  /** The first row of each chain; the number of chains equals the row capacity. */
   private chains: (number | undefined)[] = new Array(ROWS_MIN);
   /** Where the next row goes. */
   private end = 0;
@@ -131,7 +131,7 @@ export class Rows<V> {
     this.end = row + CELLS;
   }
 
-  /** Moves the rows that are left to where as many again have room. */
+  /** Rehashes the live rows into storage with capacity for as many again. */
   private move(): void {
     const { cells } = this;
     let room = ROWS_MIN;

@@ -1,11 +1,11 @@
 /**
- * The queue of arrivals: every signal sent within a node, first in, first out, as a list of blocks.
+ * The arrival queue: all signals sent within a node, FIFO, as a list of blocks.
  *
- * Most of the time a single signal is under way, and lies in `front`. What a burst adds are young blocks that are written once,
- * read once and dropped: nothing that is queued is copied, and no old object has to remember very many young messages. An
- * entry there is five values, without an object of its own.
+ * Usually one signal is in flight, held in `front`. A burst goes into new blocks that are written once, read once and
+ * dropped, so nothing is copied and the GC tracks few old-to-young references. An entry is five values, with no object of
+ * its own.
  *
- * Invariants: order is order of `push`; a signal in `front` is older than all in the blocks.
+ * Invariants: signals leave in `push` order; a signal in `front` is older than all those in blocks.
  */
 
 import { Ring } from "../base/index.ts";

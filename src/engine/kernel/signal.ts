@@ -1,6 +1,6 @@
 /**
- * Signals: everything that travels between processes. Ordered between each pair of processes (Erlang reference
- * manual, "Signals"), because all of them, messages included, go through the one queue of arrivals of a node.
+ * Signal types. Signals are ordered between each pair of processes (Erlang reference manual, "Signals"), because all of
+ * them, messages included, pass through the node's single arrival queue.
  */
 
 import type { Address, Pid, Term } from "./term.ts";

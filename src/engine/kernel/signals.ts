@@ -1,8 +1,8 @@
 /**
- * What a signal does when it reaches its receiver (Erlang reference manual, "Processes": signals, links, monitors).
+ * Signal delivery (Erlang reference manual, "Processes": signals, links, monitors).
  *
- * Every signal but a message is acted on by the node in the name of the receiver; a message goes to the receiver's
- * code or its mailbox. The notices a link or monitor produces are ordinary messages to a process that asked for them.
+ * A message goes to the receiver's handler or mailbox; the node handles every other signal on the receiver's behalf. The
+ * EXIT and DOWN notifications of links and monitors are ordinary messages to a process that asked for them.
  */
 
 import { deliverNotice } from "./activation.ts";

@@ -1,8 +1,8 @@
 /**
- * How much memory a snapshot holds that another one does not: an estimate by counting, because JavaScript tells
- * nobody the size of an object. Terms are compared by identity, so what two snapshots share counts once.
+ * Estimates the memory that a snapshot holds beyond another, by counting, since JavaScript does not expose object sizes.
+ * Terms are compared by identity, so shared structure counts once.
  *
- * The constants are those of V8 on 64 bits with compressed pointers off; within a factor of two elsewhere.
+ * The constants are for 64-bit V8 without pointer compression, and within a factor of two elsewhere.
  */
 
 import type { Process } from "./process.ts";

@@ -1,9 +1,9 @@
 /**
- * Capturing and restoring a node. A snapshot shares every immutable part with the running node (terms, messages, code
- * by name, table rows by copy-on-write), so it costs a shallow copy of each process.
+ * Node snapshot and restore. A snapshot shares everything immutable with the running node (terms, messages, code by name,
+ * copy-on-write table rows), so it costs a shallow copy of each process.
  *
- * Invariant: restore(snapshot(node)) followed by the same events gives the same hash as going straight on. Blocked
- * handlers come back as data and are rebuilt when they are next needed.
+ * Invariant: restore(snapshot(node)) followed by the same events gives the same hash as an uninterrupted run. Blocked
+ * handlers are restored as data and replayed when next needed.
  */
 
 import type { HeldSignal } from "./barrier.ts";

@@ -1,6 +1,6 @@
 /**
- * The digest of everything a node is: processes, mailboxes, blocked handlers, tables, disk, what is due later, random
- * streams. Together with the running hash of its events it says whether two runs are the same.
+ * The digest of a node's whole state: processes, mailboxes, blocked handlers, tables, disk, scheduled events and random
+ * streams. Together with the running hash of events, it decides whether two runs are identical.
  */
 
 import { createLanes, type Lanes, mix, mixNumber, mixString } from "../base/index.ts";

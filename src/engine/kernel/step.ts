@@ -1,6 +1,6 @@
 /**
- * One step of a node: the choice of the next event. Arrivals first, then ready processes while a scheduler is free,
- * then whatever is due next.
+ * One step of a node: picks the next event. Arrivals come first, then ready processes while a scheduler is free, then the
+ * next due entry.
  */
 
 import { unreachable } from "../base/index.ts";

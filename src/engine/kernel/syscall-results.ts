@@ -1,8 +1,8 @@
 /**
- * The answers of system calls, as a frame keeps them: appended while its code runs, read back while it is rebuilt
- * (`frame.ts`). Until a handler has a frame they go to the prelude.
+ * Recorded syscall results: appended to a frame while its code runs, and read back during a replay (`frame.ts`). Until a
+ * handler has a frame, they go to the replay buffer.
  *
- * Invariant: a system call that answers leaves exactly one answer, by `answer` or by `refuse`.
+ * Invariant: a system call with a result records exactly one, through `answer` or `refuse`.
  */
 
 import type { Node } from "./node.ts";

@@ -1,10 +1,10 @@
 /**
- * Keys of tables: when two are the same, and their hash. Tuples are compared by what is in them.
+ * Equality and hashing of table keys. Tuples are compared structurally.
  *
- * What comes last in a key is added to its hash as it is. So keys that count up (`17`, `["user", 17]`, `"job-17"`, pids)
- * have neighbouring hashes, and rows that were made together are found in the same lines of the processor's cache.
+ * The last component of a key is added to the hash unmixed, so sequential keys (`17`, `["user", 17]`, `"job-17"`, pids) get
+ * adjacent hashes and rows created together share cache lines.
  *
- * Invariant: same keys have one hash. It decides where a row is found and nothing that a process could notice.
+ * Invariant: equal keys have equal hashes. The hash affects only lookup, never anything that a process can observe.
  */
 
 import type { Pid, Ref } from "./term.ts";

@@ -1,14 +1,13 @@
 /**
- * Tables: ETS of a node. A table is owned by a process and dies with it; the kernel holds the rows.
+ * ETS tables. A table is owned by a process and deleted when it exits; the kernel holds the rows, in insertion order.
  *
- * Copy-on-write: a snapshot shares the rows and the next write copies them once, so checkpoints cost nothing for
- * tables that do not change. Row order is insertion order, which is deterministic.
+ * Copy-on-write: a snapshot shares the rows and the next write copies them once, so unchanged tables cost a checkpoint
+ * nothing.
  *
- * A row may hold a list that grows (`append`): what a duplicate_bag is for. It grows in place for as long as nobody has seen
- * it; who reads a list keeps it as it was, and the next value begins a copy.
+ * A row may hold a growing list (`append`), in place of a duplicate_bag. The list grows in place until it is read; the next
+ * append then copies it, so the reader's list never changes.
  *
- * Differences from ETS: sets only; keys are strings, numbers, Pids, Refs and tuples of them; terms are shared, not
- * copied.
+ * Differences from ETS: sets only; keys are strings, numbers, Pids, Refs and tuples of them; terms are shared, not copied.
  */
 
 import { assert } from "../base/index.ts";

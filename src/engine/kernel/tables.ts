@@ -1,8 +1,8 @@
 /**
- * The tables of a node, by name. A process works with two or three of them in turn, and a search among all names would cost
- * more than that for a row: so the last three are remembered.
+ * A node's tables by name. A process typically alternates between two or three tables, and the name lookup would cost more
+ * than the row lookup, so the last three are cached.
  *
- * Invariant: a table that is remembered is one of the node's.
+ * Invariant: a cached table still belongs to the node.
  */
 
 import type { Table } from "./table.ts";

@@ -1,6 +1,6 @@
 /**
- * How much memory a term holds: an estimate by counting, because JavaScript tells nobody the size of an object. The constants are
- * those of V8 on 64 bits with compressed pointers off; within a factor of two elsewhere.
+ * Estimates the memory that a term holds, by counting, since JavaScript does not expose object sizes. The constants are for
+ * 64-bit V8 without pointer compression, and within a factor of two elsewhere.
  */
 
 import type { Term } from "./term.ts";

@@ -1,13 +1,13 @@
 /**
- * Terms: the values that messages, exit reasons and process state are made of.
+ * Terms: the values of messages, exit reasons and process state.
  *
- * A term is plain immutable data. Atoms are strings, tuples are arrays (`["EXIT", pid, "normal"]`), maps are plain
- * records, big numeric fields are typed arrays. Messages are shared, not copied, so nobody may write into a term
- * after handing it on; a node's state can therefore be captured by keeping references.
+ * A term is plain immutable data. Atoms are strings, tuples are arrays (`["EXIT", pid, "normal"]`), maps are plain records,
+ * and bulk numeric data are typed arrays. Messages are shared, not copied, so a term must not be mutated once passed on; a
+ * snapshot can therefore just keep references.
  *
  * Invariants
- * - One `Pid` (and one `Ref`) object exists per identity within an isolate, so `===` compares identities. Whatever
- *   decodes pids from bytes must intern them through the node that owns them.
+ * - Within an isolate there is one `Pid` (or `Ref`) object per identity, so `===` compares identities. Code that decodes
+ *   pids from bytes must intern them through the node that owns them.
  * - A pid's serial is never reused within a run; its slot may be.
  */
 

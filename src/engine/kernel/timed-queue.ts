@@ -1,14 +1,13 @@
 /**
- * What a node has to do later, in canonical order: (time, class, source node, per-source sequence).
+ * The interface of a node's timed queue, in canonical order: (time, class, source node, per-source sequence).
  *
- * The key can be computed without knowing which worker did what, so the order of two entries never depends on when
- * they were inserted. This is the contract; `timing-wheel.ts` is what nodes use, the tests have a plain reference,
- * and one suite holds both.
+ * The key does not depend on which worker produced an entry, so order never depends on insertion time. Nodes use
+ * `timing-wheel.ts`; one test suite covers both it and a simple reference implementation.
  *
  * Invariants
- * - Keys are unique: a source never uses a sequence twice.
+ * - Keys are unique: a source never reuses a sequence number.
  * - Times are whole µs and never earlier than the last `pop`.
- * - Looking (`peekTime`, `entries`) never moves time; entries are only removed by `pop` and `cancel`.
+ * - `peekTime` and `entries` never advance time; only `pop` and `cancel` remove entries.
  */
 
 /** Arrivals have their place in this order, and a queue of their own (`inbound.ts`). */

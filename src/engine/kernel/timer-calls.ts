@@ -1,8 +1,8 @@
 /**
- * System calls about timers (erlang:send_after, start_timer, cancel_timer, read_timer). A timer to a pid is gone when
- * that process is; a timer to a name looks the name up when it fires; timers outlive the process that set them.
+ * Timer system calls (erlang:send_after, start_timer, cancel_timer, read_timer). A timer to a pid is cancelled when that
+ * process exits; a timer to a name resolves the name when it fires; timers outlive the process that set them.
  *
- * A timer's reference says where in the node's timed queue it is; it is found without a table of references.
+ * A timer's reference holds its handle in the timed queue, so no lookup table is needed.
  */
 
 import { assert } from "../base/index.ts";

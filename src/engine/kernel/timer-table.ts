@@ -1,8 +1,8 @@
 /**
- * The timers of a node: what each will send to whom. A row belongs to the entry of the timed queue with the same handle,
- * so that a timer needs no object of its own; there may be a million of them under way.
+ * The destination and message of each of a node's timers. Rows are indexed by timed-queue handle, so a timer needs no object
+ * of its own; a million may be pending.
  *
- * Invariant: a row is the timer of a reference when both have the same serial. One that is gone has serial 0, and keeps no message alive.
+ * Invariant: a row belongs to a reference if their serials match. A released row has serial 0 and retains no message.
  */
 
 import type { Pid, Term } from "./term.ts";

@@ -1,13 +1,13 @@
 /**
- * The timed queue of a node: a hierarchical timing wheel (Varghese and Lauck, 1987), seven levels of 256 slots over whole
- * microseconds. Inserting, cancelling and popping cost the same however much is pending.
+ * A node's timed queue: a hierarchical timing wheel (Varghese and Lauck, 1987) with seven levels of 256 slots over whole
+ * microseconds. Insert, cancel and pop take constant time.
  *
- * The cursor is the time of the last pop. It moves only in `pop`, so that looking ahead never loses a later insertion.
+ * The cursor is the time of the last pop. Only `pop` moves it, so peeking never skips a later insertion.
  *
- * The newest entry waits outside the wheel until another one comes. Often none does before it is cancelled (a timeout) or due (the
- * end of a handler's work), and then it is never put in.
+ * The newest entry is held outside the wheel until another is inserted. It is often cancelled (a timeout) or due (the end of
+ * a handler's work) before then, and never enters the wheel.
  *
- * When a time comes, its entries go into the list of those that are due, in canonical order.
+ * When a time is reached, its entries move to the due list in canonical order.
  */
 
 import { assert } from "../base/index.ts";

@@ -1,17 +1,17 @@
 /**
- * The trace of one node: a fixed-size binary record for every event, with the event that caused it.
+ * A node's trace: one fixed-size binary record per event, including the event that caused it.
  *
- * An event is named by (node, sequence); sequences start at 1 and have no gaps. The ring keeps the newest
- * `capacity` records, and re-running from the seed brings back the rest. Every event enters the running hash as it is
- * recorded, also when nobody wants to read records: observing a run cannot change it.
+ * An event is identified by (node, sequence); sequences start at 1 and have no gaps. A ring buffer keeps the newest
+ * `capacity` records, and rerunning from the seed recovers the rest. Every event enters the running hash whether or not
+ * anything reads the records, so observing a run cannot change it.
  *
- * Record layout, 24 bytes: f64 time in µs | head | actor serial | peer serial | cause sequence. The head has, from its low
- * end, 5 bits for the kind, 13 for the peer's node and 13 for the cause's. A record's own sequence follows from its place.
+ * Record layout, 24 bytes: f64 time in µs | head | actor serial | peer serial | cause sequence. From its low bits, the head
+ * has 5 bits of kind, 13 of peer node and 13 of cause node. A record's own sequence follows from its position.
  *
  * Invariants
- * - A cause is an earlier event of this or another node, or an input of the journal (cause node = INPUT_NODE).
- * - Payloads are references to immutable terms, kept as long as their record.
- * - The place of each of the newest `capacity` events holds its record, or has a head of 0.
+ * - A cause is an earlier event of any node, or a journal input (cause node = INPUT_NODE).
+ * - Payloads are references to immutable terms, retained as long as their record.
+ * - The position of each of the newest `capacity` events holds its record, or has a head of 0.
  */
 
 import { assert } from "../base/index.ts";

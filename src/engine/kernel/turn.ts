@@ -1,12 +1,12 @@
 /**
- * One turn of a process: its code runs on one message, one timeout or one piece of finished work, until it waits or ends.
+ * One turn of a process: its code runs on one message, timeout or finished piece of work until it blocks or exits.
  *
- * When a turn has spent virtual time, the process occupies a scheduler until that time has passed, and what it sent
- * meanwhile leaves then.
+ * If the turn consumed virtual time, the process occupies a scheduler for that long, and the signals it sent leave at the
+ * end.
  *
  * Invariants
  * - Only `Raise` is caught here; any other exception is a programmer error and stops the run.
- * - A turn changes the state of one process; all effects on others are signals.
+ * - A turn changes the state of one process; it affects others only through signals.
  */
 
 import {

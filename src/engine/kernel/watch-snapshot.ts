@@ -1,4 +1,4 @@
-/** The watches of a node as plain data, and back: who holds which, and in which order each process is watched. */
+/** Snapshot and restore of a node's monitors and aliases: their owners, and the order of the monitors on each process. */
 
 import type { Node } from "./node.ts";
 import type { AliasMode } from "./process.ts";

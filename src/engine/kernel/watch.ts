@@ -1,15 +1,15 @@
 /**
- * Monitors and aliases of a node. A reference made by `monitor`, `spawn_monitor` or `alias` names a watch: who holds it,
- * whom it monitors (nobody, for a bare alias), and how messages may be sent to it (as an alias, or not).
+ * Monitors and aliases. A reference from `monitor`, `spawn_monitor` or `alias` names a *watch*: its owner, the monitored
+ * process (none for a bare alias), and its alias mode.
  *
- * A call makes and drops one watch, so a watch is found by the place its reference names, and hangs in two lists: that of
- * its owner, and, once the monitor signal has arrived, that of the process it watches. No hash table is touched. In each
- * list the head's `previous` is the end, or undefined when the head is alone.
+ * Every call creates and drops a watch, so no hash table is used: the reference holds the watch's slot. A watch is in its
+ * owner's linked list and, once the monitor signal has arrived, in its target's. In each list the head's `previous` is the
+ * tail, or undefined when the head is alone.
  *
  * Invariants
  * - `watches[ref.slot]` is the watch of `ref`, or belongs to another reference.
- * - A watch in a place that has neither target nor alias is over. Its object stays for the next one there, so nobody keeps it.
- * - A watch held by a process of another node is in `foreign` and in the list of the process it watches, nowhere else.
+ * - A watch with neither target nor alias has ended. Its object is reused for that slot, so nothing may retain it.
+ * - A watch owned by a remote process is only in `foreign` and in its target's list.
  */
 
 import type { Node } from "./node.ts";
@@ -168,7 +168,7 @@ export function unwatch(entry: Watch): void {
   leaveList(entry);
 }
 
-/** Forgets its place in a list that is mended, or given up as a whole. */
+/** Clears its list pointers; the caller relinks or discards the list. */
 export function leaveList(entry: Watch): void {
   entry.watched = undefined;
   entry.nextWatcher = undefined;

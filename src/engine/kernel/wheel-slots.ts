@@ -1,10 +1,10 @@
 /**
- * The slots of a timing wheel: lists of rows, and which of them are not empty. A level-k slot holds the entries that agree with
- * the cursor in all bytes above byte k and differ in byte k.
+ * The slots of a timing wheel: lists of rows, and which lists are occupied. A level-k slot holds the entries whose time
+ * equals the cursor in all bytes above byte k and differs in byte k.
  *
  * Invariants
- * - All entries of a lower level are earlier than all of a higher one; in a level, slots are in order of time.
- * - `MIN_US` of an occupied slot is the time of its earliest entry, or NaN when that has to be looked up.
+ * - All entries of a lower level are earlier than all those of a higher one; within a level, slots are in time order.
+ * - `MIN_US` of an occupied slot is the time of its earliest entry, or NaN when it must be recomputed.
  */
 
 import { EntryPool, NEXT, NONE, PREVIOUS, SLOT, WORDS } from "./entry-pool.ts";

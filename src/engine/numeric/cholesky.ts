@@ -1,6 +1,6 @@
 /**
- * The lower triangular factor of a symmetric positive definite matrix (Cholesky), and what it is for: solving, and giving
- * independent numbers a covariance. Matrices are square, row by row in a flat array; above the diagonal nothing is read.
+ * Cholesky factorisation of a symmetric positive definite matrix, for solving linear systems and for correlated sampling.
+ * Matrices are square, flat and row-major; entries above the diagonal are never read.
  */
 
 /** The L with L·Lᵀ = matrix; undefined where the matrix is not positive definite in double precision. */

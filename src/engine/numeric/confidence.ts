@@ -1,8 +1,9 @@
 /**
- * 95 % confidence intervals, so that no comparison on screen or in a lesson is a bare pair of means.
+ * 95% confidence intervals, so that screens and lessons never compare bare means.
  *
- * A mean uses Student's t, because ten seeds are the usual sample; a share (accuracy, success rate) uses Wilson's score
- * interval, which stays inside [0, 1] and is honest at 0 and 1. For a paired comparison, take the interval of the differences.
+ * Means use Student's t, because the usual sample is ten seeds. Proportions (accuracy, success rate) use the Wilson score
+ * interval, which stays within [0, 1] and is valid at 0 and 1. For a paired comparison, take the interval of the
+ * differences.
  */
 
 import { assert } from "../base/index.ts";

@@ -1,12 +1,12 @@
 /**
- * Dense vectors in flat arrays: what small networks need, no more.
+ * Dense vector operations on flat arrays, as needed by small neural networks.
  *
- * Why arithmetic works on Float64Arrays: + − × ÷ and √ on doubles are the same bits in every engine, and rounding each store
- * to single precision made the same training 28 % slower. What lies at rest may be a Float32Array: it is widened exactly
- * when it is read and rounded to nearest when it is stored, which every engine does alike.
+ * Arithmetic uses Float64Arrays: + − × ÷ and √ on doubles are bit-identical in every JavaScript engine, and rounding each
+ * store to single precision made training 28% slower. Storage may be a Float32Array, since widening on read is exact and
+ * rounding to nearest on write is the same everywhere.
  *
- * Sums run from the first element to the last: floating addition is not associative, so the order is part of the result.
- * A function whose name ends in `InPlace` writes into its first argument; the others return a new array.
+ * Sums run from first element to last: floating-point addition is not associative, so the order is part of the result.
+ * Functions named `…InPlace` write into their first argument; the others return a new array.
  */
 
 import { assert } from "../base/index.ts";

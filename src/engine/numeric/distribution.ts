@@ -1,10 +1,11 @@
 /**
- * Probability distributions as plain data, sampled by inversion: one uniform number in (0, 1) through the quantile function.
+ * Probability distributions as plain data, sampled by inverse transform: the quantile function of a uniform number in (0,
+ * 1).
  *
- * Why inversion throughout: a sample always costs the same two words of its stream, and the sample is monotone in the
- * uniform number, so two runs that differ in one parameter stay paired (common random numbers).
+ * Every sample therefore consumes two words of its stream and is monotone in the uniform number, so two runs that differ in
+ * one parameter stay paired (common random numbers).
  *
- * Latencies are usually `shifted_exponential` (a fixed distance plus queueing) or `lognormal` (a long tail).
+ * Latencies are usually `shifted_exponential` (propagation delay plus queueing) or `lognormal` (a long tail).
  */
 
 import type { Result } from "../base/index.ts";
@@ -28,7 +29,7 @@ export type Distribution =
   | { readonly kind: "normal"; readonly mean: number; readonly deviation: number }
   | { readonly kind: "lognormal"; readonly median: number; readonly sigma: number };
 
-/** The distribution itself, or the reason why its parameters make none. For the doors through which configurations enter. */
+/** Validates the parameters of a distribution that comes from outside, such as a configuration. */
 export function checkDistribution(distribution: Distribution): Result<Distribution> {
   const problem = problemOf(distribution);
   return problem === undefined ? ok(distribution) : err(`${distribution.kind}: ${problem}`);

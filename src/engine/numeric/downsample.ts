@@ -1,9 +1,9 @@
 /**
- * Choosing the points of a long series that a chart of limited width has to show.
+ * Downsampling of long series for charts.
  *
- * Both functions return ascending positions into the series, not values, so that one choice serves every field of a row.
- * `selectMinMax` never hides a spike and is right for latencies and queues; `selectLttb` keeps the visual shape with fewer
- * points and is right for smooth curves such as losses.
+ * Both functions return ascending indices rather than values, so one selection serves every field of a row. `selectMinMax`
+ * never hides a spike and suits latencies and queue lengths; `selectLttb` (largest triangle three buckets) preserves the
+ * visual shape with fewer points and suits smooth curves such as losses.
  */
 
 import { assert } from "../base/index.ts";

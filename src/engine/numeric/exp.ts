@@ -1,15 +1,13 @@
 /**
- * The exponential function from + − × ÷ alone, so that every engine computes the same bits; `Math.exp` differs
+ * The exponential function from + − × ÷ alone, so that it is bit-identical in every JavaScript engine; `Math.exp` differs
  * between engines and between versions of one engine.
  *
- * Why not a library: the portable implementation on npm (stdlib's `exp` and `ln`) works here, but brings 146 of
- * 270 installed packages, 13 s of a fresh installation and 100 kB of source into the worker, for the same accuracy
- * and speed as these few lines.
+ * The portable library alternative (stdlib's `exp` and `ln`) has the same accuracy and speed, but adds 146 packages, 13 s to
+ * a fresh install and 100 kB of source to the worker.
  *
- * Method: x = k·ln 2 + r with |r| ≤ ln 2 / 2; eʳ by its Taylor polynomial of degree 14 (remainder below 2⁻⁵⁷); scaling by
- * 2ᵏ, which is exact. ln 2 is held in two parts (Cody and Waite), the first with enough trailing zeros for k·LN2_HIGH to be exact.
- *
- * Measured over 20,000 arguments in [−745, 709] against 200-bit arithmetic: error ≤ 0.95 ulp, as V8's `Math.exp`.
+ * Method: x = k·ln 2 + r with |r| ≤ ln 2 / 2; eʳ by its Taylor polynomial of degree 14 (remainder below 2⁻⁵⁷); exact scaling
+ * by 2ᵏ. ln 2 is split in two (Cody and Waite), with enough trailing zeros in the high part for k·LN2_HIGH to be exact.
+ * Measured over 20,000 arguments in [−745, 709] against 200-bit arithmetic: error ≤ 0.95 ulp, the same as V8's `Math.exp`.
  */
 
 import { powerOfTwo } from "./float-bits.ts";

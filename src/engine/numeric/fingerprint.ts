@@ -1,6 +1,6 @@
 /**
- * One short text that two engines share exactly when they compute the same mathematics: the hash of some thousand results of
- * every special function. A run can carry it, and a page can compare it with the value that Node computed.
+ * A hash of a few thousand results of every special function, to check that two JavaScript engines compute the same bits. A
+ * run can carry it, and a page can compare it with the value computed by Node.
  */
 
 import { createLanes, lanesToHex, mixNumber } from "../base/index.ts";

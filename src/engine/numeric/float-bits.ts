@@ -1,6 +1,6 @@
 /**
- * The bits of a double, read and written without regard to the machine's byte order (a DataView is big-endian unless
- * told otherwise). `exp`, `ln` and the histogram stand on these functions.
+ * Reads and writes the bits of a double independently of the machine's byte order (a DataView defaults to big-endian). Used
+ * by `exp`, `ln` and the histogram.
  */
 
 const scratch = new DataView(new ArrayBuffer(8));

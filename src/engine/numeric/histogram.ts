@@ -1,15 +1,14 @@
 /**
- * A histogram of non-negative values with a fixed relative error, for p50 / p90 / p99 of latencies and sizes.
+ * A histogram of non-negative values with bounded relative error, for p50 / p90 / p99 of latencies and sizes.
  *
- * Buckets are log-linear (Tene's HdrHistogram): 64 equal ones per power of two. Octave and bucket are the exponent and
- * the first six fraction bits of the double, so finding them is one shift and needs no logarithm.
+ * Buckets are log-linear, as in Tene's HdrHistogram: 64 equal buckets per power of two (an "octave"). Octave and bucket are
+ * the double's exponent and first six fraction bits, so a lookup is one shift and needs no logarithm.
  *
  * Invariants
- * - A quantile is at most 0.8 % off, whatever the range; minimum, maximum and count are exact.
- * - Merging loses nothing: the merge of two histograms has the buckets of the histogram of all values, so summaries of
- *   nodes, windows or workers add up. `sum` is exact while the values are integers and the sum is below 2⁵³.
- * - Plain data, never written after it was returned. Recording copies one octave and the short list of octaves, so
- *   successive versions share the rest.
+ * - Quantiles are within 0.8% over any range; minimum, maximum and count are exact.
+ * - Merging is lossless: it gives the same buckets as recording all values in one histogram, so per-node, per-window and
+ *   per-worker summaries add up. `sum` is exact while the values are integers and the sum is below 2⁵³.
+ * - Immutable plain data. Recording copies one octave and the short list of octaves; successive versions share the rest.
  */
 
 import { assert } from "../base/index.ts";

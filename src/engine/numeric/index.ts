@@ -1,4 +1,4 @@
-/** Door of the numeric floor: mathematics whose bits are the same in every engine. */
+/** Entry point of `numeric`: mathematics that is bit-identical in every JavaScript engine. */
 
 export {
   choleskyFactor,

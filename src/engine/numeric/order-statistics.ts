@@ -1,6 +1,6 @@
 /**
- * Quantiles of a finite list. A sorted copy is made by the numeric order of Float64Array, which is total and the same
- * in every engine; the given list is never reordered.
+ * Quantiles of a finite list. Sorts a copy as a Float64Array, whose order is total and the same in every JavaScript engine;
+ * the input is never reordered.
  */
 
 import { assert } from "../base/index.ts";

@@ -1,8 +1,8 @@
 /**
- * What queueing theory says about one server, for the thin line next to the measured one. Rates are per second, times in µs.
+ * Single-server queueing formulas, drawn as the theoretical curve beside the measured one.
  *
- * Sources: Pollaczek and Khinchine's formula for the mean wait of M/G/1; for overload the fluid limit, in which a queue
- * grows by what comes in more than goes out.
+ * Rates are per second, times in µs. The mean wait is the Pollaczek–Khinchine formula for M/G/1; overload uses the fluid
+ * limit, in which the queue grows at the arrival rate minus the service rate.
  */
 
 const SECOND_US = 1_000_000;
@@ -18,7 +18,7 @@ export function ceilingPerSecond(serviceUs: number): number {
 }
 
 /**
- * Mean wait before service when calls come by chance (Poisson). `variation` is the squared coefficient of variation of
+ * Mean wait before service for Poisson arrivals. `variation` is the squared coefficient of variation of
  * the service time: 0 for a constant one (M/D/1), 1 for an exponential one (M/M/1). Infinite from ρ = 1 on.
  */
 export function meanWaitUs(ratePerSecond: number, serviceUs: number, variation = 0): number {
@@ -27,7 +27,7 @@ export function meanWaitUs(ratePerSecond: number, serviceUs: number, variation =
   return (load * serviceUs * (1 + variation)) / (2 * (1 - load));
 }
 
-/** Share of the calls for which there is no room, however long the queue. */
+/** Fraction of calls that exceed capacity and are lost, however long the queue. */
 export function lossShare(ratePerSecond: number, serviceUs: number): number {
   return Math.max(0, 1 - 1 / utilisation(ratePerSecond, serviceUs));
 }

@@ -1,6 +1,6 @@
 /**
- * The test of Mann and Whitney (1947): are the values of one sample smaller than those of another, more often than chance would have it?
- * It asks for ranks only, so one value that is far off decides nothing.
+ * The Mann–Whitney U test (1947): whether one sample's values tend to be smaller than another's. It uses only ranks, so it
+ * is robust to outliers.
  */
 
 import { assert } from "../base/index.ts";

@@ -1,8 +1,8 @@
 /**
- * A quick logarithm for whoever rounds the result anyway, and asks `ln` only when the error could change that (Ziv, "Fast
- * evaluation of elementary mathematical functions with correctly rounded last bit", 1991).
+ * A fast approximate logarithm for callers that round the result and fall back to `ln` only when the error could change the
+ * rounding (Ziv, "Fast evaluation of elementary mathematical functions with correctly rounded last bit", 1991).
  *
- * Method: the eight bits behind the leading one choose a centre c from a table, and ln(c·(1 + r)) ≈ ln c + r − r²/2 with |r| ≤ 2⁻⁹.
+ * Method: the top eight fraction bits select a table centre c, and ln(c·(1 + r)) ≈ ln c + r − r²/2 with |r| ≤ 2⁻⁹.
  */
 
 import { ln } from "./ln.ts";

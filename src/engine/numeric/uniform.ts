@@ -1,8 +1,8 @@
 /**
- * Uniform numbers out of a stream of 32-bit words: the only place where randomness enters this floor.
+ * Uniform numbers from a stream of 32-bit words: the only source of randomness in this module.
  *
- * Every function takes the stream as an argument and says how many words it draws, because a run is repeated from
- * its seed: one word more or less would shift every later draw of the same stream.
+ * Every function takes the stream as an argument and documents how many words it draws. Runs are replayed from their seed,
+ * so one word more or fewer would shift every later draw from that stream.
  */
 
 import { assert } from "../base/index.ts";

@@ -46,7 +46,7 @@ class Bench<S extends Term> {
 }
 
 describe("bully", () => {
-  it("asks everybody at once, so that the time for answers does not grow with the number of members (T26)", () => {
+  it("asks everybody at once, so that the time for answers does not grow with the number of members", () => {
     const bench = new Bench(BULLY, {});
     expect(bench.protocol.dueUs(bench.state)).toBe(CONFIG.answerUs);
     expect(bench.give({ kind: "start" })).toEqual([0, 2, 3, 4].map((to) => `${to}: election 0`));
@@ -103,7 +103,7 @@ describe("terms", () => {
     expect(TERMS.durableOf(bench.state)).toEqual([1, 1]);
   });
 
-  it("counts a voter once, however often its answer comes (T36)", () => {
+  it("counts a voter once, however often its answer comes", () => {
     const bench = new Bench(TERMS);
     bench.tick(PATIENCE_US);
     for (let i = 0; i < 5; i++) bench.hear(0, "answer", "pre", 1, true, 0);

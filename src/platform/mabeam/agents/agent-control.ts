@@ -1,8 +1,8 @@
 /**
  * Starting, stopping, suspending and forgetting agents of this node, for whoever is in charge.
  *
- * Stopping takes the child specification out of the supervisor, so nothing can bring the agent back by surprise
- * (trap T44); what it has learnt stays in the store.
+ * Stopping takes the child specification out of the supervisor, so nothing can bring the agent back by surprise;
+ * what it has learnt stays in the store.
  */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";

@@ -1,9 +1,9 @@
 /**
  * The agent directory of a node: which agents there are, and how each one is. One place, with a table everybody may
- * read; nothing else in the node keeps a list of agents (trap T46, T50).
+ * read; nothing else in the node keeps a list of agents.
  *
  * Agents enter themselves from within their own start, so a restarted agent is known by its new pid before anybody
- * can look it up (trap T09). How an agent ended is told by a monitor.
+ * can look it up. How an agent ended is told by a monitor.
  *
  * Invariants
  * - An agent has at most one entry, and at most one live process in it.

@@ -8,7 +8,7 @@
  *                        failed ◀─crashed─ suspended  migrating
  *
  * Invariant: a status is only ever the result of an event that a supervisor, a monitor or the agent itself has caused;
- * nobody sets it (trap T46).
+ * nobody sets it.
  */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";

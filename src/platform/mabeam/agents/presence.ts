@@ -1,7 +1,7 @@
 /**
  * An agent's entry in the process registry of its node: its name with what it can do and as which incarnation it runs.
  *
- * The agent enters itself from within its own start (trap T09); its end takes the entry out again, by the registry's
+ * The agent enters itself from within its own start; its end takes the entry out again, by the registry's
  * monitor and nothing else. An entry that was lost with the registry's tables is made anew.
  *
  * Where a node runs no registry, agents do without.

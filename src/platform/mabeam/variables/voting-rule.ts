@@ -2,7 +2,7 @@
  * Decision rules: when do the votes of an electorate accept a proposal?
  *
  * A rule is a pure function of a tally. A proposal is decided as soon as the votes still missing cannot change the
- * outcome any more, so the order in which votes enter the log decides nothing (trap T37).
+ * outcome any more, so the order in which votes enter the log decides nothing.
  *
  * Invariants
  * - Monotone: one more accept in place of a reject, an abstention or a missing vote never turns "holds" into "fails".
