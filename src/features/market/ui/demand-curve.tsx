@@ -3,8 +3,11 @@
  * won is filled, what is not has only its upper edge, so that a gap among the high ones is waste one can see. Where the
  * line of the supply cuts the curve, the price is made.
  */
-import { useMemo, useState } from "react";
-import { Button } from "../../../web/widgets/button.tsx";
+import { useMemo } from "react";
+import { ChartFigure } from "../../../web/charts/chart-figure.tsx";
+import type { XyData, XyRule, XySeries } from "../../../web/charts/chart-types.ts";
+import { ValueTable } from "../../../web/charts/value-table.tsx";
+import { XyChart } from "../../../web/charts/xy-chart.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatCount, formatNumber } from "../../../web/widgets/format.ts";
 import type { MarketRound, UnitBid } from "../view/market-assigns.ts";
@@ -13,6 +16,7 @@ import { bidBands } from "./market-words.ts";
 const TITLE = "What was bid, and who got it";
 /** Bids end at round numbers, so that the scale does not jump. */
 const SCALE_STEP = 20;
+const HEIGHT = 238;
 
 export interface DemandCurveProps {
   /** Null before one is over: the picture keeps its place. */
@@ -23,115 +27,74 @@ export interface DemandCurveProps {
 }
 
 export function DemandCurve({ round, order, chosen }: DemandCurveProps) {
-  const [isTable, setIsTable] = useState(false);
+  const data = useMemo(() => round && demandData(round, order, chosen), [round, order, chosen]);
   return (
-    <figure className="chart market-bids" aria-label={TITLE}>
-      <figcaption className="chart-head">
-        <h3 className="chart-title">{TITLE}</h3>
-        {round === null ? null : (
-          <span className="chart-twin">
-            <Button onPress={() => setIsTable(!isTable)}>
-              {isTable ? "Show as chart" : "Show as table"}
-              <span className="visually-hidden">: {TITLE}</span>
-            </Button>
-          </span>
-        )}
-        <span className="chart-hint">
-          One column for each unit wanted, as high as the credits bid for it. Filled: won. Only an edge: not.
-        </span>
-      </figcaption>
-      {round === null ? (
-        <div className="market-curve-to-come">
+    <ChartFigure
+      title={TITLE}
+      hint="One column for each unit wanted, as high as the credits bid for it. Filled: won. Only an edge: not."
+      table={round && <BidTable bids={round.bids} />}
+    >
+      {data === null ? (
+        <div style={{ minHeight: HEIGHT }}>
           <EmptyState title="No bids yet" reason="A round begins with every second and takes a part of it." />
         </div>
-      ) : isTable ? (
-        <BidTable bids={round.bids} />
       ) : (
-        <Curve {...{ round, order, chosen }} />
+        <XyChart data={data} height={HEIGHT} />
       )}
-    </figure>
+    </ChartFigure>
   );
 }
 
-function Curve({ round, order, chosen }: DemandCurveProps & { readonly round: MarketRound }) {
-  const { bids, supply, price } = round;
+function demandData(
+  { bids, supply, price }: MarketRound,
+  order: readonly string[],
+  chosen: string | null,
+): XyData {
   const top = Math.max(SCALE_STEP, Math.ceil((bids[0]?.credits ?? 0) / SCALE_STEP) * SCALE_STEP);
-  const width = Math.max(bids.length, supply, 1);
-  const paths = useMemo(() => order.map((_, agent) => pathsOf(bids, agent, top)), [bids, order, top]);
-  const supplyAt = `${(100 * supply) / width}%`;
-  return (
-    <div className="market-curve">
-      <span className="market-scale" aria-hidden="true">
-        <span>{formatNumber(top)}</span>
-        <span>0</span>
-      </span>
-      <div className="market-plot">
-        <svg viewBox={`0 0 ${width} ${top}`} preserveAspectRatio="none" aria-hidden="true">
-          {paths.map(({ won, lost }, agent) => {
-            const name = order[agent] ?? "";
-            const colour = `var(--series-${agent + 1})`;
-            return (
-              <g key={name} data-dim={chosen !== null && chosen !== name}>
-                <path d={won} fill={colour} />
-                <path d={lost} stroke={colour} className="market-lost" />
-              </g>
-            );
-          })}
-          <path className="market-supply" d={`M${supply} 0V${top}`} />
-          {price === null ? null : <path className="market-price" d={`M0 ${top - price}H${width}`} />}
-        </svg>
-        <span className="market-supply-label" data-left={supply > 0.7 * width} style={{ left: supplyAt }}>
-          supply {formatCount(supply)}
-        </span>
-        {price === null ? null : (
-          <span className="market-price-label" style={{ bottom: `${(100 * price) / top}%` }}>
-            price {formatNumber(price)}
-          </span>
-        )}
-      </div>
-      <span className="market-axis" aria-hidden="true">
-        <span>highest bid</span>
-        <span>{formatCount(bids.length)} units wanted</span>
-      </span>
-    </div>
-  );
+  const rules: XyRule[] = [{ axis: "x", at: supply, label: `supply ${formatCount(supply)}`, dashed: false }];
+  if (price !== null)
+    rules.push({ axis: "y", at: price, label: `price ${formatNumber(price)}`, dashed: true });
+  return {
+    x: {
+      title: `${formatCount(bids.length)} units wanted, highest bid first`,
+      domain: [0, Math.max(bids.length, supply, 1)],
+    },
+    y: { title: "credits", domain: [0, top], ticks: [0, top / 2, top] },
+    series: order.flatMap((name, agent): XySeries[] => {
+      const style = {
+        colour: `var(--series-${agent + 1})`,
+        opacity: chosen === null || chosen === name ? 1 : 0.2,
+      };
+      return [
+        { ...style, id: `${name} won`, kind: "area", points: columnsOf(bids, agent, true) },
+        { ...style, id: `${name} lost`, kind: "line", widthPx: 2, points: columnsOf(bids, agent, false) },
+      ];
+    }),
+    rules,
+  };
 }
 
-/** Columns of one agent: whole ones where it won, upper edges where it did not. */
-function pathsOf(bids: readonly UnitBid[], agent: number, top: number) {
-  let won = "";
-  let lost = "";
-  for (const [x, bid] of bids.entries()) {
-    if (bid.agent !== agent) continue;
-    const y = top - bid.credits;
-    if (bid.won) won += `M${x} ${y}h1V${top}h-1z`;
-    else lost += `M${x} ${y}h1`;
-  }
-  return { won, lost };
+/** The upper edges of one agent's columns, each followed by a gap. */
+function columnsOf(bids: readonly UnitBid[], agent: number, won: boolean): XySeries["points"] {
+  return bids.flatMap((bid, x) =>
+    bid.agent === agent && bid.won === won
+      ? [
+          { x, y: bid.credits },
+          { x: x + 1, y: bid.credits },
+          { x: x + 1, y: null },
+        ]
+      : [],
+  );
 }
 
 function BidTable({ bids }: { readonly bids: readonly UnitBid[] }) {
+  const rows = bidBands(bids).map(({ from, to, wanted, won }) => [`${from} to ${to}`, `${wanted}`, `${won}`]);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-    <section className="chart-table" aria-label={`${TITLE}, as a table`} tabIndex={0}>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">credits bid</th>
-            <th scope="col">units wanted</th>
-            <th scope="col">units won</th>
-          </tr>
-        </thead>
-        <tbody>
-          {bidBands(bids).map(({ from, to, wanted, won }) => (
-            <tr key={from}>
-              <th scope="row">{`${from} to ${to}`}</th>
-              <td>{wanted}</td>
-              <td>{won}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
+    <ValueTable
+      title={TITLE}
+      height={HEIGHT}
+      columns={["credits bid", "units wanted", "units won"]}
+      rows={rows}
+    />
   );
 }

@@ -1,10 +1,13 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen } from "@testing-library/react";
+import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { searchFixture } from "../../../dev/testkit/assigns/variables.ts";
 import { Extension } from "./search-extension.tsx";
 
-afterEach(cleanup);
+afterEach(() => {
+  cleanup();
+  vi.restoreAllMocks();
+});
 
 function renderSearches() {
   const calls = { select: vi.fn(), act: vi.fn(), setParams: vi.fn() };
@@ -29,11 +32,13 @@ describe("teams that search", () => {
       "469\u00a0%< 1\u00a0%",
     ]);
   });
-  test("the optimum is shown on request only, and a team leads to its notebook", () => {
+  test("the optimum is shown on request only, and a team leads to its notebook", async () => {
+    vi.spyOn(HTMLElement.prototype, "clientWidth", "get").mockReturnValue(400);
     const { select } = renderSearches();
-    expect(document.querySelectorAll(".search-optimum")).toHaveLength(0);
+    await screen.findByText("as good as found", {}, { timeout: 60_000 });
+    expect(screen.queryAllByText("optimum")).toHaveLength(0);
     fireEvent.click(screen.getByRole("button", { name: "Reveal the optimum" }));
-    expect(document.querySelectorAll(".search-optimum")).toHaveLength(2);
+    await waitFor(() => expect(screen.getAllByText("optimum")).toHaveLength(2), { timeout: 60_000 });
     fireEvent.click(screen.getByRole("button", { name: "At random" }));
     expect(select).toHaveBeenCalledWith("<n1.12>");
   });

@@ -2,6 +2,10 @@
  * Where one team looked: a dot for each trial, the first at the top, from the smallest value on the left to the largest on
  * the right. The better the trial, the fuller the dot.
  */
+import { useMemo } from "react";
+import type { XyData } from "../../../web/charts/chart-types.ts";
+import { XyChart } from "../../../web/charts/xy-chart.tsx";
+import { PHONE, useMedia } from "../../../web/widgets/use-media.ts";
 import type { SearchRow } from "../view/search-assigns.ts";
 import { standingText, TEAM_TITLES } from "./search-words.ts";
 
@@ -13,48 +17,45 @@ interface PlacesProps {
   readonly select: (target: string) => void;
 }
 
-const percent = (share: number): string => `${(share * 100).toFixed(2)}%`;
-
 export function SearchPlaces({ team, search, isRevealed, colour, select }: PlacesProps) {
-  const { places, losses, optimum, pid } = search;
   const title = TEAM_TITLES[team] ?? team;
-  const rows = Math.min(search.trialsMax, Math.max(places.length, SHOWN_MIN));
+  const data = useMemo(() => placesData(search, colour, isRevealed), [search, colour, isRevealed]);
+  // On a phone the teams stand below each other, and all three are to be in sight.
+  const height = useMedia(PHONE) ? 140 : 220;
   return (
     <figure className="chart" aria-label={title}>
       <figcaption className="chart-head">
         <h3 className="chart-title">
-          <button type="button" className="variable-name" onClick={() => select(pid)}>
+          <button type="button" className="variable-name" onClick={() => select(search.pid)}>
             {title}
           </button>
         </h3>
         <span className="chart-hint">{standingText(search)}</span>
       </figcaption>
-      <svg className="search-places" role="img" aria-label={`${title}: ${places.length} places tried`}>
-        {isRevealed ? (
-          <line className="search-optimum" x1={percent(optimum)} x2={percent(optimum)} y1="0" y2="100%" />
-        ) : null}
-        {places.map((place, trial) => {
-          const good = 1 - Math.min(1, Math.max(0, losses[trial] ?? 1));
-          return (
-            <circle
-              // biome-ignore lint/suspicious/noArrayIndexKey: a trial is its number.
-              key={trial}
-              cx={percent(place)}
-              cy={percent((trial + 0.5) / rows)}
-              r={2 + 2.5 * good}
-              stroke={colour}
-              fill={colour}
-              fillOpacity={good}
-            />
-          );
-        })}
-      </svg>
-      <p className="search-axis">
-        <span>smaller</span>
-        <span>larger</span>
-      </p>
+      <div role="img" aria-label={`${title}: ${search.places.length} places tried`}>
+        <XyChart data={data} height={height} />
+      </div>
     </figure>
   );
+}
+
+function placesData(
+  { places, losses, optimum, trialsMax }: SearchRow,
+  colour: string,
+  isRevealed: boolean,
+): XyData {
+  const rows = Math.min(trialsMax, Math.max(places.length, SHOWN_MIN));
+  return {
+    x: { domain: [0, 1], ticks: [0, 1], format: (place) => (place === 0 ? "smaller" : "larger") },
+    y: { title: "trial", domain: [0, rows], reversed: true },
+    series: [],
+    dots: places.map((x, index) => {
+      const good = 1 - Math.min(1, Math.max(0, losses[index] ?? 1));
+      const id = index + 1;
+      return { id, x, y: id, label: `Trial ${id}`, colour, radiusPx: 2 + 2.5 * good, fillOpacity: good };
+    }),
+    rules: isRevealed ? [{ axis: "x", at: optimum, label: "optimum", dashed: true }] : [],
+  };
 }
 
 /** Rows that a picture has room for from the start. */

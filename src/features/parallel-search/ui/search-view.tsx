@@ -36,7 +36,7 @@ export function SearchView({ searches, select }: SearchProps) {
           <SearchPlaces key={team} {...{ team, search, isRevealed, select }} colour={colourOf(index)} />
         ))}
       </div>
-      <SearchRegret teams={teams} colourOf={colourOf} />
+      <SearchRegret searches={searches} colourOf={colourOf} />
     </section>
   );
 }

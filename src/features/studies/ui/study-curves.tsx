@@ -1,33 +1,40 @@
 /** The learning curve of each trial, so that one sees who could have been stopped when; the best one lies on top. */
+import { useMemo } from "react";
+import type { XySeries } from "../../../web/charts/chart-types.ts";
 import type { TrialRow } from "../view/study-assigns.ts";
-import { type StudyPartProps, StudyPlot } from "./study-plot.tsx";
-import { errorPlace } from "./study-words.ts";
+import { BEST_LINE, type StudyPartProps, StudyPlot } from "./study-plot.tsx";
 
-/** Before the first measurement and behind the last is as much room as half of that between two. */
-const xAt = (measurement: number): number => measurement - 0.5;
+const lastMeasurement = ({ curve }: TrialRow): number => curve.length;
 
-export function StudyCurves({ study, ranked, ...picking }: StudyPartProps) {
-  const best = ranked[0];
-  const picked = picking.picked === null ? undefined : study.trials[picking.picked];
+export function StudyCurves({ study, ranked, picked, onPick }: StudyPartProps) {
+  const x = useMemo(
+    () => ({ title: "measurement", domain: [0, study.measurementsMax] as const }),
+    [study.measurementsMax],
+  );
+  const series = useMemo((): XySeries[] => {
+    const best = ranked.slice(0, 1).filter(({ state }) => state === "complete");
+    const all = Object.values(study.trials);
+    const chosen = all.filter(({ number }) => number === picked);
+    return [
+      { id: "all", kind: "line", colour: "var(--study-worst)", widthPx: 1.25, points: pointsOf(all) },
+      { ...BEST_LINE, kind: "line", points: pointsOf(best) },
+      { id: "picked", kind: "line", colour: "var(--text)", widthPx: 3, points: pointsOf(chosen) },
+    ];
+  }, [study, ranked, picked]);
   return (
     <StudyPlot
       title="How each trial learns"
-      hint="Share of new digits read wrongly. Hollow: stopped early."
-      width={study.measurementsMax}
-      xOf={({ curve }) => xAt(curve.length)}
-      ends={["measurement 1", String(study.measurementsMax)]}
-      ranked={ranked}
-      {...picking}
-    >
-      <path className="study-curves" d={Object.values(study.trials).map(pathOf).join("")} />
-      {best?.state === "complete" ? <path className="study-best" d={pathOf(best)} /> : null}
-      {picked === undefined ? null : <path className="study-line-picked" d={pathOf(picked)} />}
-    </StudyPlot>
+      hint="Validation error. Hollow: stopped early."
+      xOf={lastMeasurement}
+      {...{ x, series, ranked, picked, onPick }}
+    />
   );
 }
 
-function pathOf({ curve }: TrialRow): string {
-  return curve
-    .map((error, i) => `${i === 0 ? "M" : "L"}${xAt(i + 1)} ${(1 - errorPlace(error)).toFixed(4)}`)
-    .join("");
+/** One series with a gap after each trial: hundreds of series would be slow to draw. */
+function pointsOf(trials: readonly TrialRow[]): XySeries["points"] {
+  return trials.flatMap(({ curve }) => [
+    ...curve.map((y, index) => ({ x: index + 1, y })),
+    { x: 0, y: null },
+  ]);
 }

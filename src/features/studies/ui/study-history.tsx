@@ -1,39 +1,38 @@
 /** Each trial as a dot, in the order in which they were begun, and the best result so far as a line. */
 import { useMemo } from "react";
-import { type StudyPartProps, StudyPlot } from "./study-plot.tsx";
-import { errorPlace, type Told } from "./study-words.ts";
+import type { XySeries } from "../../../web/charts/chart-types.ts";
+import { BEST_LINE, type StudyPartProps, StudyPlot } from "./study-plot.tsx";
+import type { Told } from "./study-words.ts";
+
+const trialNumber = ({ number }: Told): number => number;
 
 export function StudyHistory({ study, ranked, ...picking }: StudyPartProps) {
-  const trials = Object.values(study.trials);
-  const first = trials[0]?.number ?? 1;
-  const last = Math.max(trials.at(-1)?.number ?? 1, Math.min(study.trialsMax, first + 99));
-  const begun = trials.length;
-  const path = useMemo(() => bestPath(ranked, first, begun), [ranked, first, begun]);
+  const { x, series } = useMemo(() => {
+    const trials = Object.values(study.trials);
+    const first = trials[0]?.number ?? 1;
+    const newest = trials.at(-1)?.number ?? 1;
+    const last = Math.max(newest, Math.min(study.trialsMax, first + 99));
+    return {
+      x: { title: "trial", domain: [first - 1, last] as const },
+      series: [{ ...BEST_LINE, kind: "step" as const, points: bestSoFar(ranked, newest) }],
+    };
+  }, [study, ranked]);
   return (
     <StudyPlot
       title="Every trial, and the best so far"
-      hint="How it ended, in the order in which trials were begun."
-      width={last - first + 1}
-      xOf={({ number }) => number - first + 0.5}
-      ends={[`trial ${first}`, String(last)]}
-      ranked={ranked}
-      {...picking}
-    >
-      <path className="study-best" d={path} />
-    </StudyPlot>
+      hint="Final validation error, in the order in which trials began."
+      xOf={trialNumber}
+      {...{ x, series, ranked, ...picking }}
+    />
   );
 }
 
-/** The least error of complete trials up to each one of those that were begun. */
-function bestPath(ranked: readonly Told[], first: number, begun: number): string {
+/** The least error of the complete trials so far, held until trial `newest`. */
+function bestSoFar(ranked: readonly Told[], newest: number): XySeries["points"] {
   const complete = ranked.filter(({ state }) => state === "complete").toSorted((a, b) => a.number - b.number);
-  let best = Number.POSITIVE_INFINITY;
-  let path = "";
-  for (const { number, error } of complete) {
-    if (error >= best) continue;
-    const [x, y] = [number - first + 0.5, (1 - errorPlace(error)).toFixed(4)];
-    path += path === "" ? `M${x} ${y}` : `H${x}V${y}`;
-    best = error;
-  }
-  return path === "" ? path : `${path}H${begun}`;
+  const points: { x: number; y: number }[] = [];
+  for (const { number, error } of complete)
+    if (error < (points.at(-1)?.y ?? Number.POSITIVE_INFINITY)) points.push({ x: number, y: error });
+  const best = points.at(-1);
+  return best === undefined ? [] : [...points, { x: newest, y: best.y }];
 }

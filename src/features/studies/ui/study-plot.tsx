@@ -1,8 +1,10 @@
 /** A plot of errors: the share of digits read wrongly upwards, on a logarithmic scale, and a dot for each trial that can be picked. */
-import type { ReactNode } from "react";
+import { useMemo } from "react";
+import { ChartFigure } from "../../../web/charts/chart-figure.tsx";
+import type { XyAxis, XyData, XySeries } from "../../../web/charts/chart-types.ts";
+import { XyChart } from "../../../web/charts/xy-chart.tsx";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";
-import { ERROR_TICKS, errorPlace, errorText, type Told } from "./study-words.ts";
-import "./study-plot.css";
+import { ERROR_MIN, errorText, type Told } from "./study-words.ts";
 
 export interface StudyPartProps {
   readonly study: StudyRow;
@@ -15,59 +17,51 @@ export interface StudyPartProps {
 interface PlotProps extends Pick<StudyPartProps, "ranked" | "picked" | "onPick"> {
   readonly title: string;
   readonly hint: string;
-  /** Width of the picture, in the unit of `xOf` and of what is drawn. */
-  readonly width: number;
+  readonly x: XyAxis;
   readonly xOf: (trial: Told) => number;
-  /** What stands at both ends of the axis. */
-  readonly ends: readonly [string, string];
-  /** Paths whose heights are `1 - errorPlace(error)`. */
-  readonly children: ReactNode;
+  /** Their `y` is an error from 0 to 1. */
+  readonly series: readonly XySeries[];
 }
 
-export function StudyPlot({ title, hint, width, xOf, ends, ranked, picked, onPick, children }: PlotProps) {
+export const BEST_LINE = { id: "best", colour: "var(--series-2)", widthPx: 2 } as const;
+
+const ERROR_AXIS: XyAxis = {
+  domain: [ERROR_MIN, 1],
+  log: true,
+  ticks: [ERROR_MIN, 0.03, 0.1, 0.3, 1],
+  format: errorText,
+};
+
+/** The table of trials offers the same choice to the keyboard. */
+export function StudyPlot({ title, hint, x, xOf, series, ranked, picked, onPick }: PlotProps) {
+  const data = useMemo(
+    (): XyData => ({
+      x,
+      y: ERROR_AXIS,
+      series: series.map((one) => ({
+        ...one,
+        points: one.points.map(({ x, y }) => ({ x, y: y === null ? null : Math.max(ERROR_MIN, y) })),
+      })),
+      dots: ranked.map((trial) => ({
+        id: trial.number,
+        x: xOf(trial),
+        y: Math.max(ERROR_MIN, trial.error),
+        label: `Trial ${trial.number}: ${errorText(trial.error)}`,
+        colour: "var(--series-1)",
+        radiusPx: 3.5,
+        fillOpacity: trial.state === "pruned" ? 0 : 1,
+        isSelected: trial.number === picked,
+      })),
+    }),
+    [x, xOf, series, ranked, picked],
+  );
+  const pick = (id: number): void => {
+    const trial = ranked.find(({ number }) => number === id);
+    if (trial !== undefined) onPick(trial);
+  };
   return (
-    <figure className="chart" aria-label={title}>
-      <figcaption className="chart-head">
-        <h3 className="chart-title">{title}</h3>
-        <span className="chart-hint">{hint}</span>
-      </figcaption>
-      <div className="study-plot">
-        {ERROR_TICKS.map((tick) => (
-          <span key={tick} className="study-tick" style={{ bottom: `${100 * errorPlace(tick)}%` }}>
-            {errorText(tick)}
-          </span>
-        ))}
-        <div className="study-room">
-          <svg viewBox={`0 0 ${width} 1`} preserveAspectRatio="none" aria-hidden="true">
-            {ERROR_TICKS.map((tick) => (
-              <path key={tick} className="study-grid" d={`M0 ${1 - errorPlace(tick)}H${width}`} />
-            ))}
-            {children}
-          </svg>
-          {ranked.map((trial) => (
-            <button
-              key={trial.number}
-              type="button"
-              // The table below has the same trials for the keyboard.
-              tabIndex={-1}
-              aria-label={`Trial ${trial.number}`}
-              className="study-dot"
-              data-state={trial.state}
-              data-picked={trial.number === picked}
-              style={{
-                left: `${(100 * xOf(trial)) / width}%`,
-                bottom: `${100 * errorPlace(trial.error)}%`,
-              }}
-              onClick={() => onPick(trial)}
-            />
-          ))}
-        </div>
-      </div>
-      <p className="study-axis" aria-hidden="true">
-        {ends.map((end) => (
-          <span key={end}>{end}</span>
-        ))}
-      </p>
-    </figure>
+    <ChartFigure title={title} hint={hint}>
+      <XyChart data={data} height={200} onPick={pick} />
+    </ChartFigure>
   );
 }

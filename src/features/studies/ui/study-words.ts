@@ -58,11 +58,9 @@ export function accuracyText(accuracy: VariablesAssigns["accuracy"], atUs: numbe
 }
 
 /** Least error drawn apart: below it one digit more or less decides. */
-const ERROR_MIN = 0.01;
+export const ERROR_MIN = 0.01;
 
 /** Place of an error from 0 (the least) to 1 (all wrong), on a logarithmic scale: what matters happens below 10 %. */
 export function errorPlace(error: number): number {
   return 1 - Math.log(Math.max(ERROR_MIN, error)) / Math.log(ERROR_MIN);
 }
-
-export const ERROR_TICKS = [1, 0.3, 0.1, 0.03, 0.01];

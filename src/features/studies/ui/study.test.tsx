@@ -1,14 +1,17 @@
 // @vitest-environment happy-dom
 // A study as it is drawn: its standing, the ranking, and one trial picked by press or by keys.
 
-import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
+import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { studyFixture, variablesFixture } from "../../../dev/testkit/assigns/variables.ts";
 import { Lens } from "../../../web/pages/variables/variables-lens.tsx";
 import type { StudyRow } from "../view/study-assigns.ts";
 import { Extension } from "./study-extension.tsx";
 
-afterEach(cleanup);
+afterEach(() => {
+  cleanup();
+  vi.restoreAllMocks();
+});
 
 function renderStudy(params: Readonly<Record<string, unknown>> = {}, assigns = studyFixture()) {
   const calls = { select: vi.fn(), act: vi.fn(), setParams: vi.fn() };
@@ -39,15 +42,16 @@ test("says how far it is; who was stopped early comes after who was not", () => 
   );
 });
 
-test("a trial is picked in the table, among the dots, or by arrow keys from the best on", () => {
+test("a trial is picked in the table, among the dots, or by arrow keys from the best on", async () => {
+  vi.spyOn(HTMLElement.prototype, "clientWidth", "get").mockReturnValue(400);
   const { setParams } = renderStudy({ trial: 2 });
   fireEvent.click(screen.getByRole("button", { name: "1" }));
   expect(setParams).toHaveBeenLastCalledWith({ trial: 1 });
   for (const plot of ["Every trial, and the best so far", "How each trial learns"]) {
     setParams.mockClear();
-    fireEvent.click(
-      within(screen.getByRole("figure", { name: plot })).getByRole("button", { name: "Trial 3" }),
-    );
+    const figure = screen.getByRole("figure", { name: plot });
+    await waitFor(() => expect(figure.querySelector('[data-dot="3"]')).not.toBeNull(), { timeout: 60_000 });
+    fireEvent.click(figure.querySelector('[data-dot="3"]') as Element);
     expect(setParams).toHaveBeenLastCalledWith({ trial: 3 });
   }
   const lines = screen.getByRole("slider", { name: "Trials, the best first" });
