@@ -72,6 +72,11 @@ test("stage: to a neighbour, into a process, its menu, and all as a list", async
 test("supervision, processes and events are lists already: arrows move, Enter opens", async ({ page }) => {
   await openAtRest(page, "learning-cluster", 4);
   await enter(page, "2");
+  await tabTo(page, page.getByRole("tree"));
+  await press(page, "ArrowRight", "Enter");
+  await opened(page, /<n\d\.\d+>/);
+  await tabTo(page, page.getByRole("button", { name: "Show as table" }));
+  await press(page, "Enter");
   await tabTo(page, page.getByRole("treegrid").getByRole("row"));
   await press(page, "ArrowDown", "ArrowDown", "Enter");
   await opened(page, /<n\d\.\d+>|Node n\d/);

@@ -15,8 +15,9 @@ test("crashing a worker shows who restarted it, when, and how much of the budget
     /b was restarted by its supervisor .* \(restart \d+ of 4 allowed in 10 s\)/,
   );
   await page.keyboard.press("2");
-  const tree = page.getByRole("treegrid");
-  await expect(tree.getByRole("row", { name: /one_for_all/ }).first()).toBeVisible();
+  const group = page.getByRole("treeitem", { name: /^one_for_all,/ });
+  await group.getByText("b", { exact: true }).click();
+  await expect(group.getByRole("treeitem", { name: /would restart/ })).toHaveCount(3);
 });
 
 test("the inspector of a supervisor leads to its children", async ({ page }) => {
@@ -30,6 +31,7 @@ test("the inspector of a supervisor leads to its children", async ({ page }) => 
 test("beside the inspector, the tree still shows the names of the cluster whole", async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openPage(page, "#/run/learning-cluster?t=1&lens=supervision");
+  await page.getByRole("button", { name: "Show as table" }).click();
   const name = page.locator(".tree-label", { hasText: /^process_registry$/ }).first();
   await name.click();
   await expect(page.getByRole("complementary", { name: "Inspector" })).toContainText("process_registry");

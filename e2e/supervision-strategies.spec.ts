@@ -9,6 +9,11 @@ const LENS = "#/run/supervision-strategies?lens=supervision";
 const row = (page: Page, id: string) => page.locator(`[data-row="n1/root/${id}"]`);
 const part = (page: Page, name: string | RegExp) => page.getByRole("region", { name });
 
+async function openTable(page: Page, query: string): Promise<void> {
+  await openPage(page, `${LENS}&${query}`);
+  await page.getByRole("button", { name: "Show as table" }).press("Enter");
+}
+
 /** Moves the lens to a row as a person does: a press on its name. */
 async function lookAt(page: Page, id: string): Promise<void> {
   await row(page, id).locator(".tree-label").click();
@@ -16,7 +21,7 @@ async function lookAt(page: Page, id: string): Promise<void> {
 }
 
 test("foretells who goes down with b, then it comes to pass: rings, budget, story", async ({ page }) => {
-  await openPage(page, `${LENS}&speed=0.5`);
+  await openTable(page, "speed=0.5");
   await lookAt(page, "one_for_all/b");
   for (const id of ["a", "b", "c"])
     await expect(row(page, `one_for_all/${id}`)).toContainText("would be: restarted");
@@ -39,7 +44,7 @@ test("foretells who goes down with b, then it comes to pass: rings, budget, stor
 test("a spent budget: the supervisor gives up with reason shutdown, and its own restarts it", async ({
   page,
 }) => {
-  await openPage(page, `${LENS}&speed=0.1`);
+  await openTable(page, "speed=0.1");
   await lookAt(page, "one_for_one/b");
   const exit = part(page, "If b ends now");
   for (let kill = 1; kill <= 4; kill++) {
@@ -62,7 +67,7 @@ test("a spent budget: the supervisor gives up with reason shutdown, and its own 
 test("keys alone: down to a transient child, another reason, and the run still replays exactly", async ({
   page,
 }) => {
-  await openPage(page, `${LENS}&speed=max&until=1`);
+  await openTable(page, "speed=max&until=1");
   await waitForRun(page, (run) => !run.playing);
   await page.locator('[role="row"][tabindex="0"]').focus();
   await page.keyboard.type("transient");

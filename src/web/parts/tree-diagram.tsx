@@ -16,7 +16,7 @@ export interface TreeNode {
   /** A few words, below a parent or beside a leaf. */
   readonly note?: string | undefined;
   /** Colours the outline and the note. The note must say the same in words. */
-  readonly tone?: "warning" | "bad" | undefined;
+  readonly tone?: "preview" | "warning" | "bad" | undefined;
 }
 
 export interface TreeDiagramProps {

@@ -72,6 +72,7 @@ function renderLens(over: Partial<SupervisionAssigns> = {}, more: Partial<LensPr
     ...more,
   };
   render(<Lens {...given} />);
+  fireEvent.click(screen.getByText("Show as table"));
   return given;
 }
 

@@ -28,6 +28,8 @@ function props(over: Partial<LensProps<"supervision">> = {}): LensProps<"supervi
 function renderLens(over: Partial<LensProps<"supervision">> = {}) {
   const given = props(over);
   const view = render(<Lens {...given} />);
+  const toTable = screen.queryByText("Show as table");
+  if (toTable !== null) fireEvent.click(toTable);
   return {
     ...given,
     show: (next: Partial<LensProps<"supervision">>) => view.rerender(<Lens {...given} {...next} />),
@@ -47,6 +49,45 @@ const rowOf = (id: string) => {
 };
 const focusedRow = () => document.activeElement?.getAttribute("data-row");
 const press = (key: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key });
+
+describe("the diagram", () => {
+  const id = "n1/node_sup/agent_sup/agent_02";
+
+  test("opens first, marks what would restart, and selects and kills like the table", () => {
+    const preview = {
+      row: id,
+      problem: null,
+      reason: "killed",
+      orderly: false,
+      explanation: "",
+      lines: [],
+      marks: { [id]: "restarts" },
+    } as const;
+    const given = props({ assigns: { ...fixture, preview } });
+    render(<Lens {...given} />);
+    expect(screen.getAllByRole("treeitem")).toHaveLength(fixture.order.length);
+    const item = screen.getByRole("treeitem", { name: "agent_02, would restart" });
+    fireEvent.click(within(item).getByText("agent_02"));
+    const pid = fixture.rows[id]?.pid;
+    expect(given.select).toHaveBeenCalledWith(pid);
+    expect(given.setParams).toHaveBeenLastCalledWith(expect.objectContaining({ at: id }));
+    fireEvent.keyDown(screen.getByRole("tree"), { key: "k" });
+    expect(given.act).toHaveBeenCalledWith({ kind: "kill_process", target: pid, reason: "kill" });
+  });
+
+  test("gives way to the table for a very large tree, until a filter makes it small", () => {
+    const many = Array.from({ length: 300 }, (_, n) => ({
+      ...(fixture.rows[id] as SupervisionRow),
+      id: `w${n}`,
+      label: `w${n}_`,
+    }));
+    const rows = { ...fixture.rows, ...Object.fromEntries(many.map((row) => [row.id, row])) };
+    render(<Lens {...props({ assigns: { ...fixture, rows, order: Object.keys(rows) } })} />);
+    expect(screen.getByText<HTMLButtonElement>("Show as diagram").disabled).toBe(true);
+    fireEvent.change(screen.getByLabelText("Filter the tree"), { target: { value: "w17_" } });
+    expect(screen.getAllByRole("treeitem")).toHaveLength(4);
+  });
+});
 
 describe("the tree grid", () => {
   test("is a flat tree with levels, sizes and positions", () => {

@@ -1,7 +1,7 @@
 /**
  * Supervision: every node's tree of supervisors and children, what was restarted and why, and who has no supervisor.
  *
- * The lens keeps what belongs to looking (filter, collapsed rows); all facts come from the assigns.
+ * The lens keeps what belongs to looking (diagram or table, filter, collapsed rows); all facts come from the assigns.
  */
 import { useMemo, useState } from "react";
 import { useWidth } from "../../charts/use-width.ts";
@@ -11,7 +11,8 @@ import { EmptyState } from "../../widgets/empty-state.tsx";
 import { FilterBox } from "../../widgets/filter-box.tsx";
 import { DetailPanel } from "./detail-panel.tsx";
 import { OrphanSection } from "./orphan-section.tsx";
-import { TreeGrid } from "./tree-grid.tsx";
+import { SupervisionDiagram } from "./supervision-diagram.tsx";
+import { TreeGrid, type TreeGridProps } from "./tree-grid.tsx";
 import { useLooking } from "./use-looking.ts";
 import { useLow } from "./use-low.ts";
 import { matches, parentIds } from "./visible-rows.ts";
@@ -26,6 +27,8 @@ const PHONE_PX = 560;
 const LOW_PX = 440;
 /** Wider ones show all details side by side. */
 const WIDE_PX = 1180;
+/** A larger tree is shown as a table only, which renders just the rows in view. */
+const DIAGRAM_ROWS_MAX = 250;
 const NONE: ReadonlySet<string> = new Set();
 
 export function Lens(props: LensProps<"supervision">) {
@@ -37,10 +40,18 @@ export function Lens(props: LensProps<"supervision">) {
   const { at, hover, setMoved, setHover, reason, setReason } = useLooking(props);
   const total = assigns.order.length;
   const matching = useMemo(() => countMatching(assigns, filter), [assigns, filter]);
+  const [wantsTable, setWantsTable] = useState(false);
+  const isTooLarge = matching > DIAGRAM_ROWS_MAX;
+  const asTable = wantsTable || isTooLarge;
   const isNarrow = width > 0 && width < ONE_LINE_PX;
   const isLow = useLow(ref, LOW_PX);
   const isOpen = wantsOpen ?? (width === 0 || (width >= PHONE_PX && !isLow));
   const result = filter.trim() === "" ? `${total} rows` : `${matching} of ${total} rows match`;
+  const tree = {
+    ...{ assigns, filter, selection, select, act, onMove: setMoved, onHover: setHover },
+    preview: isOpen || hover !== null ? assigns.preview : null,
+    empty: <NoRows filter={filter} onClear={() => setFilter("")} />,
+  };
   return (
     <div className="supervision" ref={ref} data-narrow={isNarrow} data-room={roomOf(width)}>
       <header className="supervision-bar">
@@ -52,40 +63,51 @@ export function Lens(props: LensProps<"supervision">) {
           onChange={setFilter}
         />
         <p className="supervision-result number">{result}</p>
+        {asTable ? <FoldButtons {...{ assigns, collapsed, setCollapsed, isNarrow }} /> : null}
         <Button
-          onPress={() => setCollapsed(NONE)}
-          disabled={collapsed.size === 0}
-          hint="Open every row of the tree"
+          onPress={() => setWantsTable(!asTable)}
+          disabled={isTooLarge}
+          hint={
+            isTooLarge
+              ? `The diagram shows up to ${DIAGRAM_ROWS_MAX} processes. Filter the tree to see it.`
+              : ""
+          }
         >
-          {isNarrow ? "Expand" : "Expand all"}
-        </Button>
-        <Button onPress={() => setCollapsed(new Set(parentIds(assigns)))} hint="Show the nodes only">
-          {isNarrow ? "Collapse" : "Collapse all"}
+          {asTable ? "Show as diagram" : "Show as table"}
         </Button>
       </header>
       <OrphanSection {...{ assigns, selection, select, act }} />
-      <TreeGrid
-        {...{
-          assigns,
-          filter,
-          collapsed,
-          setCollapsed,
-          selection,
-          select,
-          act,
-          isNarrow,
-          drawTimeUs,
-          playing,
-        }}
-        preview={isOpen || hover !== null ? assigns.preview : null}
-        onMove={setMoved}
-        onHover={setHover}
-        empty={<NoRows filter={filter} onClear={() => setFilter("")} />}
-      />
+      {asTable ? (
+        <TreeGrid {...tree} {...{ collapsed, setCollapsed, isNarrow, drawTimeUs, playing }} />
+      ) : (
+        <SupervisionDiagram {...tree} />
+      )}
       <DetailPanel
         {...{ assigns, at, reason, setReason, isOpen, setOpen, select, act, drawTimeUs, playing }}
       />
     </div>
+  );
+}
+
+function FoldButtons({
+  assigns,
+  collapsed,
+  setCollapsed,
+  isNarrow,
+}: Pick<TreeGridProps, "assigns" | "collapsed" | "setCollapsed" | "isNarrow">) {
+  return (
+    <>
+      <Button
+        onPress={() => setCollapsed(NONE)}
+        disabled={collapsed.size === 0}
+        hint="Open every row of the tree"
+      >
+        {isNarrow ? "Expand" : "Expand all"}
+      </Button>
+      <Button onPress={() => setCollapsed(new Set(parentIds(assigns)))} hint="Show the nodes only">
+        {isNarrow ? "Collapse" : "Collapse all"}
+      </Button>
+    </>
   );
 }
 

@@ -132,7 +132,7 @@ function useViewport(grid: RefObject<HTMLDivElement | null>) {
 }
 
 /** Long enough that a pointer on its way asks nothing. */
-const REST_MS = 90;
+export const HOVER_REST_MS = 90;
 
 function useHover(onHover: (id: string | null) => void) {
   const pending = useRef(0);
@@ -145,7 +145,7 @@ function useHover(onHover: (id: string | null) => void) {
   };
   return {
     onPointerOver: (event: PointerEvent) => {
-      if (event.pointerType !== "touch") take(rowIdOf(event.target), REST_MS);
+      if (event.pointerType !== "touch") take(rowIdOf(event.target), HOVER_REST_MS);
     },
     onPointerLeave: () => take(null, 0),
   };

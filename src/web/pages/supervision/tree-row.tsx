@@ -269,11 +269,11 @@ function RowButton({ row, tabbable, onAct }: TreeRowProps) {
   );
 }
 
-function glyphKind(kind: SupervisionRow["kind"]): GlyphKind {
+export function glyphKind(kind: SupervisionRow["kind"]): GlyphKind {
   return kind;
 }
 
-function glyphState(state: SupervisionRow["state"]): GlyphState {
+export function glyphState(state: SupervisionRow["state"]): GlyphState {
   switch (state) {
     case "running":
       return "running";
