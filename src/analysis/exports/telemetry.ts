@@ -57,7 +57,10 @@ export function writeTelemetryJson(run: Run): string {
     scenario: world.scenario.id,
     seed: world.seed,
     virtualTimeUs: world.nowUs,
-    samples: run.samples.map(({ accuracy, ...sample }) => ({ ...sample, accuracy: accuracy ?? null })),
+    samples: run.samples.map(({ accuracy, metrics: _, ...sample }) => ({
+      ...sample,
+      accuracy: accuracy ?? null,
+    })),
     metrics: metricsTogether(run).map(metricObject),
     metricsByNode: metricsByNode(run).map(metricObject),
   });

@@ -2,6 +2,7 @@
 
 import type { BareWorld } from "../../engine/world/bare-world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
+import { METRICS_TABLE, readMetrics, totalsOf } from "../../platform/foundation/telemetry/index.ts";
 import type { Accuracy } from "./scoreboard.ts";
 
 export interface Sample {
@@ -15,6 +16,8 @@ export interface Sample {
   readonly committed: number;
   /** Held-out accuracy over the agents; undefined before anybody has measured it. */
   readonly accuracy: Accuracy | undefined;
+  /** Counters and the medians of histograms over all nodes, by metric id; undefined where no node has telemetry. */
+  readonly metrics: Readonly<Record<string, number>> | undefined;
   /** What `Scenario.sample` returned. */
   readonly custom: unknown;
   /** The lines of the scenario's own charts, by chart. */
@@ -45,7 +48,14 @@ export function takeSample(world: BareWorld, accuracy: Accuracy | undefined): Sa
     messagesLost,
     committed,
     accuracy,
+    metrics: metricTotals(world),
     custom: world.scenario.sample?.(world.nodes),
     charts,
   };
+}
+
+function metricTotals({ nodes }: BareWorld): Sample["metrics"] {
+  const measuring = nodes.filter(({ tables }) => tables.has(METRICS_TABLE));
+  if (measuring.length === 0) return undefined;
+  return Object.fromEntries(totalsOf(measuring.flatMap(readMetrics)).map(({ id, value }) => [id, value]));
 }

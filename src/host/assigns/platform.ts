@@ -115,12 +115,20 @@ export interface AgentStage {
 
 /** Telemetry: metric cards and series, sampled once per virtual second (bounded window). */
 export interface TelemetryAssigns {
+  /** In display order. Each card and each series is in one of them. */
+  readonly subsystems: readonly Subsystem[];
   readonly cards: readonly MetricCard[];
   /** Shared time axis of all series, in virtual seconds. */
   readonly timeS: readonly number[];
   readonly series: Readonly<Record<string, MetricSeries>>;
   /** Null where no node has rules that call somebody. */
   readonly alerts: AlertsAssigns | null;
+}
+
+export interface Subsystem {
+  readonly title: string;
+  readonly seriesIds: readonly string[];
+  readonly cardIds: readonly string[];
 }
 
 export interface MetricCard {
@@ -131,6 +139,8 @@ export interface MetricCard {
   readonly unit: string;
   readonly hint: string;
   readonly quantiles: { readonly p50: number; readonly p90: number; readonly p99: number } | null;
+  /** The newest samples, oldest first: the growth per second of a counter, the value of other kinds. */
+  readonly trend: readonly (number | null)[];
 }
 
 export interface MetricSeries {

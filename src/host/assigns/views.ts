@@ -36,6 +36,7 @@ export type {
   MetricCard,
   MetricSeries,
   ProposalRow,
+  Subsystem,
   TelemetryAssigns,
   VariableRow,
   VariablesAssigns,

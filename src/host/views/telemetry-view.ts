@@ -1,8 +1,8 @@
 /**
- * Telemetry: metric cards and curves. The cards show the metrics of all nodes merged, as their telemetry servers keep
- * them, next to what the kernel itself counts; the curves are drawn from the samples of each whole virtual second.
+ * Telemetry: charts and metric cards, grouped by subsystem. The cards show the metrics of all nodes merged; charts and
+ * sparklines are drawn from the samples of each whole virtual second.
  *
- * Invariant: a card keeps its place. What will be measured is there from the start, without a value.
+ * Invariant: a subsystem is listed with all its metrics or not at all, so a card keeps its place in it.
  */
 
 import type { Run } from "../../analysis/run/run.ts";
@@ -13,20 +13,39 @@ import {
   type MetricReading,
   quantilesOf,
 } from "../../platform/foundation/telemetry/index.ts";
-import type { MetricCard, MetricSeries, TelemetryAssigns } from "../assigns/views.ts";
+import type { MetricCard, MetricSeries, Subsystem, TelemetryAssigns } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";
 import { alertsOf } from "./alert-rows.ts";
 import { perSecond, scenarioSeries, shownSamples, timeOf } from "./scenario-series.ts";
 
-/** The metric whose mean over the agents leads all others. */
+/** Defined where there are agents that learn. */
 const ACCURACY = "agents.accuracy";
-/** Known where there is a replicated log. */
+/** Defined where there is a replicated log. */
 const COMMITS = "raft.entries_committed";
+/** The newest samples, which a sparkline shows. */
+const TREND_SAMPLES = 60;
+
+/** By the first part of a metric's id, in display order. Others follow, named after that part. */
+const SUBSYSTEM_TITLES: Readonly<Record<string, string>> = {
+  scenario: "This scenario",
+  agents: "Agents",
+  raft: "Consensus",
+  proposals: "Proposals",
+  network: "Network",
+  otp: "Runtime",
+};
+
+interface Curves extends Pick<TelemetryAssigns, "timeS" | "series"> {
+  /** Series ids by subsystem. */
+  readonly groups: Readonly<Record<string, readonly string[]>>;
+}
+
+type Metric = Pick<MetricCard, "id" | "title" | "kind" | "unit" | "hint">;
 
 export function createTelemetryView(): LiveView<"telemetry"> {
   let seen: Sample | undefined;
   let defined: readonly MetricDefinition[] = [];
-  let curves: Pick<TelemetryAssigns, "timeS" | "series"> = { timeS: [], series: {} };
+  let curves: Curves = { timeS: [], series: {}, groups: {} };
   return {
     name: "telemetry",
     render(run) {
@@ -37,8 +56,9 @@ export function createTelemetryView(): LiveView<"telemetry"> {
         seen = last;
         curves = curvesOf(run, new Set(defined.map(({ id }) => id)));
       }
-      const cards = cardsOf(run, last, defined);
-      return { cards, ...curves, alerts: alertsOf(run) };
+      const { timeS, series, groups } = curves;
+      const cards = [...networkCards(run), ...metricCards(run, defined, Object.keys(groups))];
+      return { subsystems: subsystemsOf(groups, cards), cards, timeS, series, alerts: alertsOf(run) };
     },
   };
 }
@@ -52,109 +72,126 @@ function definitionsOf({ world }: Run): readonly MetricDefinition[] {
   return [];
 }
 
-function cardsOf(run: Run, last: Sample | undefined, defined: readonly MetricDefinition[]): MetricCard[] {
-  // A gauge per agent would be ten cards of one name: their spread stands in the card of the mean.
-  const readings = new Map(
-    run.metrics().flatMap((one) => (Object.keys(one.labels).length === 0 ? [[one.id, one] as const] : [])),
-  );
-  const measured = defined
-    .filter(({ kind }) => kind !== "gauge")
-    .map((metric) => {
-      const reading = readings.get(metric.id);
-      readings.delete(metric.id);
-      return reading === undefined ? unfedCard(metric) : cardOf(reading);
-    });
-  const accuracy = defined.some(({ id }) => id === ACCURACY) ? [accuracyCard(last)] : [];
-  return [...accuracy, ...kernelCards(last), ...measured, ...[...readings.values()].map(cardOf)];
+function subsystemOf({ id }: { readonly id: string }): string {
+  return id.split(".")[0] ?? id;
 }
 
-function kernelCards(last: Sample | undefined): MetricCard[] {
+function subsystemsOf(groups: Curves["groups"], cards: readonly MetricCard[]): Subsystem[] {
+  return [...new Set([...Object.keys(SUBSYSTEM_TITLES), ...cards.map(subsystemOf)])]
+    .map((key) => ({
+      title: SUBSYSTEM_TITLES[key] ?? key.charAt(0).toUpperCase() + key.slice(1).replaceAll("_", " "),
+      seriesIds: groups[key] ?? [],
+      cardIds: cards.filter((card) => subsystemOf(card) === key).map(({ id }) => id),
+    }))
+    .filter(({ seriesIds, cardIds }) => seriesIds.length + cardIds.length > 0);
+}
+
+/** A subsystem without a chart, in which nothing has been measured, takes no part in this run and gets no cards. */
+function metricCards(
+  run: Run,
+  defined: readonly MetricDefinition[],
+  charted: readonly string[],
+): MetricCard[] {
+  // A gauge per agent would be ten cards of one name.
+  const readings = run.metrics().filter(({ labels }) => Object.keys(labels).length === 0);
+  const active = new Set([...charted, ...readings.map(subsystemOf)]);
+  const expected = defined.filter((metric) => metric.kind !== "gauge" && active.has(subsystemOf(metric)));
+  const metrics = new Map<string, Metric>([...expected, ...readings].map((metric) => [metric.id, metric]));
+  const readingOf = new Map<string, MetricReading>(readings.map((reading) => [reading.id, reading]));
+  return [...metrics.values()].map(({ id, title, kind, unit, hint }) => {
+    const reading = readingOf.get(id);
+    // What has never happened has happened zero times; what was never measured has no value.
+    const unmeasured = kind === "counter" ? 0 : null;
+    return {
+      ...{ id, title, kind, unit, hint },
+      value: reading?.value ?? unmeasured,
+      quantiles: (reading && quantilesOf(reading)) ?? null,
+      trend: trendOf(run, kind, ({ metrics }) =>
+        metrics === undefined ? null : (metrics[id] ?? unmeasured),
+      ),
+    };
+  });
+}
+
+function networkCards(run: Run): MetricCard[] {
+  const last = run.samples.at(-1);
+  if (last === undefined || !usesNetwork(run)) return [];
+  const counter = (
+    id: string,
+    title: string,
+    hint: string,
+    pick: (sample: Sample) => number,
+  ): MetricCard => ({
+    ...{ id, title, hint, kind: "counter", unit: "", quantiles: null },
+    value: pick(last),
+    trend: trendOf(run, "counter", pick),
+  });
   return [
-    card("kernel.processes", "Processes", "gauge", last?.processes, "", "Alive on all nodes."),
-    card(
-      "kernel.mailboxes",
-      "Waiting messages",
-      "gauge",
-      last?.mailboxTotal,
-      "",
-      "In all mailboxes together.",
-    ),
-    card(
-      "network.sent",
-      "Messages sent",
-      "counter",
-      last?.messagesSent,
-      "",
-      "Between nodes, since the start.",
-    ),
-    card(
+    counter("network.sent", "Messages sent", "Between nodes, since the start.", (one) => one.messagesSent),
+    counter(
       "network.lost",
       "Messages lost",
-      "counter",
-      last?.messagesLost,
-      "",
-      "Dropped by loss, cuts and dead nodes.",
+      "Dropped by loss, partitions and dead nodes.",
+      (one) => one.messagesLost,
     ),
   ];
 }
 
-function accuracyCard(last: Sample | undefined): MetricCard {
-  const percent = (share: number | undefined): number | undefined =>
-    share === undefined ? undefined : Math.round(share * 1_000) / 10;
-  const { mean, low, high } = last?.accuracy ?? {};
-  const [lowest, highest] = [low, high].map((share) =>
-    share === undefined ? "–" : `${percent(share)}\u00a0%`,
-  );
-  const hint = `Mean over the agents, on digits none has trained on. Lowest ${lowest}, highest ${highest}.`;
-  return card(ACCURACY, "Held-out accuracy", "gauge", percent(mean), "%", hint);
+/** Until the first second has been sampled, several nodes are expected to talk. */
+function usesNetwork({ world, samples }: Run): boolean {
+  return samples.length < 2 ? world.nodes.length > 1 : (samples.at(-1)?.messagesSent ?? 0) > 0;
 }
 
-// biome-ignore lint/complexity/useMaxParams: a table of cards reads best as rows
-function card(
-  id: string,
-  title: string,
+/** Of a counter, its growth from sample to sample. It falls when a node loses its counts, which leaves a gap. */
+function trendOf(
+  run: Run,
   kind: MetricCard["kind"],
-  value: number | undefined,
-  unit: string,
-  hint: string,
-): MetricCard {
-  return { id, title, kind, value: value ?? null, unit, hint, quantiles: null };
+  pick: (sample: Sample) => number | null,
+): (number | null)[] {
+  const values = run.samples.slice(-TREND_SAMPLES - 1).map(pick);
+  return values.slice(1).map((value, index) => {
+    if (kind !== "counter" || value === null) return value;
+    const growth = value - (values[index] ?? 0);
+    return growth < 0 ? null : growth;
+  });
 }
 
-/** What has never happened has happened zero times; what was never measured has no value. */
-function unfedCard({ id, title, kind, unit, hint }: MetricDefinition): MetricCard {
-  return { id, title, kind, value: kind === "counter" ? 0 : null, unit, hint, quantiles: null };
-}
-
-function cardOf(reading: MetricReading): MetricCard {
-  const { id, title, kind, value, unit, hint } = reading;
-  return { id, title, kind, value, unit, hint, quantiles: quantilesOf(reading) ?? null };
-}
-
-function curvesOf(run: Run, defined: ReadonlySet<string>): Pick<TelemetryAssigns, "timeS" | "series"> {
+function curvesOf(run: Run, defined: ReadonlySet<string>): Curves {
   const shown = shownSamples(run.samples);
   const rate = (pick: (sample: Sample) => number) => perSecond(shown, pick);
   const series: Record<string, MetricSeries> = scenarioSeries(run, shown);
-  const add = (id: string, title: string, unit: string, lines: MetricSeries["lines"]): void => {
-    series[id] = { id, title, unit, lines };
+  const hasLimits = (id: string): number => Number(series[id]?.limits !== undefined);
+  const groups: Record<string, string[]> = {
+    scenario: Object.keys(series).sort((a, b) => hasLimits(b) - hasLimits(a)),
+  };
+  const add = (subsystem: string, one: MetricSeries): void => {
+    // A scenario's own chart of the same id wins.
+    if (one.id in series) return;
+    series[one.id] = one;
+    groups[subsystem] = [...(groups[subsystem] ?? []), one.id];
   };
   if (defined.has(ACCURACY)) {
     const percent = (pick: "mean" | "low" | "high") =>
       shown.map(({ accuracy }) => (accuracy === undefined ? null : Math.round(accuracy[pick] * 1_000) / 10));
-    add("accuracy", "Held-out accuracy", "%", {
-      mean: percent("mean"),
-      lowest: percent("low"),
-      highest: percent("high"),
-    });
+    const lines = { mean: percent("mean"), lowest: percent("low"), highest: percent("high") };
+    add("agents", { id: "accuracy", title: "Held-out accuracy", unit: "%", lines });
   }
-  add("messages", "Messages between nodes", "per s", {
-    sent: rate((sample) => sample.messagesSent),
-    lost: rate((sample) => sample.messagesLost),
-  });
-  add("events", "Events handled", "per s", { events: rate((sample) => sample.events) });
-  add("mailboxes", "Waiting messages", "", { waiting: shown.map((sample) => sample.mailboxTotal) });
-  add("processes", "Processes alive", "", { processes: shown.map((sample) => sample.processes) });
-  if (defined.has(COMMITS))
-    add("commits", "Log entries committed", "per s", { committed: rate((sample) => sample.committed) });
-  return { timeS: timeOf(shown), series };
+  if (defined.has(COMMITS)) {
+    const lines = { committed: rate((sample) => sample.committed) };
+    add("raft", { id: "commits", title: "Log entries committed", unit: "per s", lines });
+  }
+  if (usesNetwork(run)) {
+    const lines = {
+      sent: rate((sample) => sample.messagesSent),
+      lost: rate((sample) => sample.messagesLost),
+    };
+    add("network", { id: "messages", title: "Messages between nodes", unit: "per s", lines });
+  }
+  const events = rate((sample) => sample.events);
+  const waiting = shown.map((sample) => sample.mailboxTotal);
+  const processes = shown.map((sample) => sample.processes);
+  add("otp", { id: "events", title: "Events handled", unit: "per s", lines: { events } });
+  add("otp", { id: "mailboxes", title: "Waiting messages", unit: "", lines: { waiting } });
+  add("otp", { id: "processes", title: "Processes alive", unit: "", lines: { processes } });
+  return { timeS: timeOf(shown), series, groups };
 }

@@ -20,7 +20,7 @@ import type { ChartData, Ghost } from "./chart-types.ts";
 import { foldLines } from "./fold-lines.ts";
 import { withGhost } from "./ghost.ts";
 import type { ValueFormat } from "./readout.ts";
-import { useThrottled } from "./use-throttled.ts";
+import { CHART_INTERVAL_MS, useThrottled } from "./use-throttled.ts";
 
 export interface ChartProps {
   readonly title: string;
@@ -43,7 +43,8 @@ const plainNumber: ValueFormat = (value) => formatNumber(value);
 export function Chart(props: ChartProps) {
   const { title, unit, hint, height = HEIGHT, empty } = props;
   const ghost = props.ghost ?? null;
-  const latest = useThrottled(useMemo(() => ({ data: props.data, ghost }), [props.data, ghost]));
+  const given = useMemo(() => ({ data: props.data, ghost }), [props.data, ghost]);
+  const latest = useThrottled(given, CHART_INTERVAL_MS, ghost === null);
   const data = useMemo(() => withGhost(foldData(latest.data), latest.ghost), [latest]);
   const cursor = useChartCursor();
   const format = props.format ?? plainNumber;

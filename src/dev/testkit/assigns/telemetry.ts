@@ -10,6 +10,14 @@ export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssig
   const wave = (base: number, swing: number, phase: number) =>
     timeS.map((t) => Math.round((base + swing * Math.sin(t / 3 + phase)) * 100) / 100);
   return {
+    subsystems: [
+      { title: "Consensus", seriesIds: ["commit"], cardIds: ["commit", "accuracy"] },
+      {
+        title: "Runtime",
+        seriesIds: ["handled", "mailbox"],
+        cardIds: ["messages", "mailbox", "restarts", "lost"],
+      },
+    ],
     cards: [
       {
         id: "messages",
@@ -19,6 +27,7 @@ export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssig
         unit: "messages",
         hint: "all processes, since the start",
         quantiles: null,
+        trend: wave(10, 3, 0),
       },
       {
         id: "mailbox",
@@ -28,6 +37,7 @@ export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssig
         unit: "messages",
         hint: "sum over all mailboxes",
         quantiles: null,
+        trend: wave(10, 3, 0),
       },
       {
         id: "commit",
@@ -37,6 +47,7 @@ export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssig
         unit: "ms",
         hint: "append to majority, last 10 s",
         quantiles: { p50: 11.2, p90: 19.8, p99: 204 },
+        trend: wave(10, 3, 0),
       },
       {
         id: "restarts",
@@ -46,6 +57,7 @@ export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssig
         unit: "restarts",
         hint: "by supervisors, since the start",
         quantiles: null,
+        trend: wave(10, 3, 0),
       },
       {
         id: "lost",
@@ -55,6 +67,7 @@ export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssig
         unit: "messages",
         hint: "dropped by links or sent to a node that is down",
         quantiles: null,
+        trend: wave(10, 3, 0),
       },
       {
         id: "accuracy",
@@ -64,6 +77,7 @@ export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssig
         unit: "%",
         hint: "mean over the agents",
         quantiles: null,
+        trend: wave(10, 3, 0),
       },
     ],
     timeS,

@@ -17,7 +17,7 @@ import {
 } from "recharts";
 import { useStore } from "zustand";
 import type { ChartData } from "../chart-types.ts";
-import { type ChartCursorStore, nearestIndex } from "../cursor.ts";
+import { type ChartCursorStore, holdingIndex, nearestIndex } from "../cursor.ts";
 import { OTHERS_ID } from "../fold-lines.ts";
 import { GHOST_STYLE, seriesStyle } from "../series-style.ts";
 import { CHART, GRID, LABEL, LINE, X_AXIS, Y_AXIS } from "./style.ts";
@@ -47,15 +47,19 @@ const ACTIVE_DOT = { r: 3.5, stroke: "var(--surface)", strokeWidth: 1 };
 const noContent = () => null;
 const secondsTick = (timeS: number): string => `${timeS}\u00a0s`;
 
-/** Charts of one group may have different samples. */
-const syncByTime: NonNullable<ComponentProps<typeof ComposedChart>["syncMethod"]> = (
-  ticks,
-  { activeLabel },
-) =>
-  nearestIndex(
-    ticks.map(({ value }) => Number(value)),
-    Number(activeLabel),
-  ) ?? -1;
+/** Charts of one group may have different samples, so they are matched by time, as their readouts are. */
+function syncBy(
+  indexAt: typeof nearestIndex,
+): NonNullable<ComponentProps<typeof ComposedChart>["syncMethod"]> {
+  return (ticks, { activeLabel }) =>
+    indexAt(
+      ticks.map(({ value }) => Number(value)),
+      Number(activeLabel),
+    ) ?? -1;
+}
+
+const SYNC_NEAREST = syncBy(nearestIndex);
+const SYNC_HOLDING = syncBy(holdingIndex);
 
 export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode {
   const { data, unit, width, height, cursor, isPointed } = props;
@@ -73,7 +77,7 @@ export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode 
       {...{ width, height }}
       data={rows}
       syncId={cursor.getState().syncId}
-      syncMethod={syncByTime}
+      syncMethod={data.stepped ? SYNC_HOLDING : SYNC_NEAREST}
     >
       <CartesianGrid {...GRID} />
       <XAxis
@@ -99,8 +103,8 @@ export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode 
           label={labelled.has(id) && { ...LABEL, value: label, position: "top" }}
         />
       ))}
-      <Tooltip content={noContent} cursor={CURSOR} isAnimationActive={false} />
-      <Cursor cursor={cursor} isPointed={isPointed} />
+      <Tooltip content={noContent} cursor={!data.stepped && CURSOR} isAnimationActive={false} />
+      <Cursor cursor={cursor} isPointed={isPointed} stepped={data.stepped} />
     </ComposedChart>
   );
 });
@@ -143,14 +147,21 @@ function Series({ data, rows }: { readonly data: ChartData; readonly rows: reado
   );
 }
 
-/** Reports the sample under the pointer to the readouts, and draws the cursor that the keyboard moves. */
-function Cursor({ cursor, isPointed }: Pick<TimePlotProps, "cursor" | "isPointed">): ReactNode {
+interface CursorProps extends Pick<TimePlotProps, "cursor" | "isPointed"> {
+  readonly stepped: boolean;
+}
+
+/**
+ * Reports the sample under the pointer to the readouts. Draws the cursor where the tooltip cannot: when the keyboard moves
+ * it, and on a step line, where it may lie between two samples.
+ */
+function Cursor({ cursor, isPointed, stepped }: CursorProps): ReactNode {
   const pointedS = useActiveTooltipLabel();
-  const keyboardS = useStore(cursor, ({ atS, speaking }) => (speaking === null ? null : atS));
+  const drawnS = useStore(cursor, ({ atS, speaking }) => (speaking !== null || stepped ? atS : null));
   useEffect(() => {
     if (isPointed && pointedS !== undefined) cursor.setState({ atS: Number(pointedS), speaking: null });
   }, [cursor, isPointed, pointedS]);
-  return keyboardS === null ? null : <ReferenceLine {...CURSOR} x={keyboardS} />;
+  return drawnS === null ? null : <ReferenceLine {...CURSOR} x={drawnS} />;
 }
 
 function rowsOf({ timeS, lines, ghosts = [], bands }: ChartData): Row[] {

@@ -3,8 +3,9 @@ import { useCallback, useMemo } from "react";
 import type { MetricSeries } from "../../../host/assigns/views.ts";
 import type { RunCurves } from "../../../host/compare-protocol.ts";
 import { Chart } from "../../charts/chart.tsx";
-import { type ChartData, LINEAR_FROM_ZERO } from "../../charts/chart-types.ts";
+import type { ChartData } from "../../charts/chart-types.ts";
 import { useGhost } from "../../charts/ghost.ts";
+import { timeSeriesData } from "../../parts/time-series.tsx";
 
 export interface SeriesChartProps {
   readonly series: MetricSeries;
@@ -30,19 +31,7 @@ export function SeriesChart({ series, timeS }: SeriesChartProps) {
 }
 
 export function seriesData(series: MetricSeries, timeS: readonly number[]): ChartData {
-  const listed = (lines: MetricSeries["lines"]) =>
-    Object.entries(lines).map(([label, values]) => ({ id: label, label, values }));
-  return {
-    timeS,
-    lines: listed(series.lines),
-    ...(series.limits === undefined ? {} : { ghosts: listed(series.limits) }),
-    bands: [],
-    marks: [],
-    scale: LINEAR_FROM_ZERO,
-    spanS: null,
-    axisCharsMin: 0,
-    stepped: false,
-  };
+  return timeSeriesData({ timeS, lines: series.lines, baselines: series.limits });
 }
 
 function seriesGhost({ telemetry: { timeS, series } }: RunCurves, id: string) {

@@ -3,7 +3,7 @@ import { cleanup, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { telemetryFixture } from "../../../dev/testkit/assigns/telemetry.ts";
 import type { MetricCard, TelemetryAssigns } from "../../../host/assigns/views.ts";
-import { metricValue } from "./metric-card.tsx";
+import { metricStat } from "./metric-stat.ts";
 import { seriesData } from "./series-chart.tsx";
 import { Lens } from "./telemetry-lens.tsx";
 
@@ -26,44 +26,51 @@ function renderLens(assigns: TelemetryAssigns) {
 }
 
 function card(over: Partial<MetricCard>): MetricCard {
-  return { id: "m", title: "M", kind: "gauge", value: 1, unit: "ms", hint: "", quantiles: null, ...over };
+  return {
+    id: "m",
+    title: "M",
+    kind: "gauge",
+    value: 1,
+    unit: "ms",
+    hint: "",
+    quantiles: null,
+    trend: [],
+    ...over,
+  };
 }
 
 const plain = (text: string | null | undefined) => (text ?? "").replaceAll("\u00a0", " ");
 
-describe("the value of a metric", () => {
-  test("a counter is written in full, because a count is exact", () => {
-    const { value, unit } = metricValue(card({ kind: "counter", value: 1_234_567, unit: "messages" }));
-    expect([plain(value), unit]).toEqual(["1 234 567", "messages"]);
-  });
-  test("a gauge has three significant digits and its unit apart", () => {
-    expect(metricValue(card({ value: 12.345 }))).toEqual({ value: "12.3", unit: "ms" });
-  });
-  test("a value that is not there is a dash, not a zero", () => {
-    expect(metricValue(card({ value: null }))).toEqual({ value: "–", unit: "not measured yet" });
-  });
+test.each([
+  [{ kind: "counter", value: 1_234_567, unit: "messages" }, "1 234 567 messages"],
+  [{ value: 12.345 }, "12.3 ms"],
+  [{ value: null }, "–"],
+] as const)("the metric %j is written as %s", (over, text) => {
+  expect(plain(metricStat(card(over)).value)).toBe(text);
 });
 
 describe("the telemetry lens", () => {
-  test("shows kind, unit and hint of every metric, and the quantiles of a histogram", () => {
+  test("lists each subsystem with its charts before its cards", () => {
     renderLens(telemetryFixture());
-    const cards = within(screen.getByRole("list", { name: "Metrics" })).getAllByRole("listitem");
-    expect(cards).toHaveLength(6);
-    expect(plain(cards[0]?.textContent)).toBe(
-      "Messages handledcounter38 214 messagesall processes, since the start",
-    );
-    expect(plain(cards[2]?.textContent)).toContain("p5011.2 msp9019.8 msp99204 ms");
-    expect(plain(cards[5]?.textContent)).toContain("not measured yet");
+    const parts = [...document.querySelectorAll("h2, figure, ul")];
+    expect(parts.map((part) => part.getAttribute("aria-label") ?? part.textContent)).toEqual([
+      ...["Consensus", "Commit latency", "Consensus metrics"],
+      ...["Runtime", "Messages handled", "Messages waiting", "Runtime metrics"],
+    ]);
   });
 
-  test("draws a chart for each series", () => {
+  test("gives each card a sparkline, and a histogram its quantiles", () => {
     renderLens(telemetryFixture());
-    const names = screen.getAllByRole("figure").map((figure) => figure.getAttribute("aria-label"));
-    expect(names).toEqual(["Messages handled", "Commit latency", "Messages waiting"]);
+    const cards = within(screen.getByRole("list", { name: "Consensus metrics" })).getAllByRole("listitem");
+    expect(cards.map((one) => plain(one.textContent))).toEqual([
+      "Commit latency11.2 msmedian · p90 19.8 ms · p99 204 ms",
+      "Held-out accuracy–Not measured yet.",
+    ]);
+    expect(document.querySelectorAll(".sparkline")).toHaveLength(6);
   });
 
   test("says when the first sample will come", () => {
-    renderLens({ cards: [], timeS: [], series: {}, alerts: null, incident: null });
+    renderLens({ subsystems: [], cards: [], timeS: [], series: {}, alerts: null, incident: null });
     expect(screen.getByText("Nothing measured yet")).toBeDefined();
   });
 });

@@ -1,66 +1,52 @@
 /**
- * What the platform measures about itself: a card per metric, a chart per series. All charts share one time axis and
- * one cursor, so that a dip in one is read against all others.
+ * What the platform measures about itself, by subsystem: charts first, then a card per metric. All charts share one time
+ * axis and one cursor, so that a dip in one is read against all others.
  */
-
-import type { MetricSeries } from "../../../host/assigns/views.ts";
-import { ChartGroup } from "../../charts/chart-group.tsx";
 import { useThrottled } from "../../charts/use-throttled.ts";
 import type { LensProps } from "../../lens.ts";
+import { Page, Section } from "../../parts/page.tsx";
+import { StatCards } from "../../parts/stat-cards.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { AlertsPanel } from "./alerts-panel.tsx";
-import { MetricCardView } from "./metric-card.tsx";
+import { metricStat } from "./metric-stat.ts";
 import { SeriesChart } from "./series-chart.tsx";
 import "./telemetry.css";
 
 export function Lens({ assigns, select, act }: LensProps<"telemetry">) {
-  const { cards, timeS, series, alerts } = useThrottled(assigns);
-  const all = Object.values(series);
-  if (cards.length === 0 && all.length === 0) {
-    return (
-      <section className="telemetry-lens" aria-label="Telemetry">
+  const { subsystems, cards, timeS, series, alerts } = useThrottled(assigns);
+  const alertsPanel = alerts === null ? null : <AlertsPanel alerts={alerts} select={select} act={act} />;
+  // Where charts draw the thresholds of the rules, the alerts are the subject of the page.
+  const leadsWithAlerts = Object.values(series).some(({ limits }) => limits !== undefined);
+  return (
+    <Page
+      label="Telemetry"
+      lead="Charts share one cursor. Sparklines show the last minute, for counters as a rate."
+    >
+      {leadsWithAlerts ? alertsPanel : null}
+      {subsystems.length === 0 ? (
         <EmptyState
           title="Nothing measured yet"
           reason="The telemetry process of each node reports once per virtual second. Let the run go on for a second."
         />
-      </section>
-    );
-  }
-  // What somebody may be called for is shown beside the calls.
-  const watched = all.filter(({ limits }) => limits !== undefined);
-  const others = all.filter(({ limits }) => limits === undefined);
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-    <section className="telemetry-lens" aria-label="Telemetry" tabIndex={0}>
-      <ChartGroup>
-        {alerts === null ? null : <AlertsPanel alerts={alerts} select={select} act={act} />}
-        {watched.length === 0 ? null : <Charts series={watched} timeS={timeS} />}
-        <ul className="metric-cards" aria-label="Metrics">
-          {cards.map((card) => (
-            <MetricCardView key={card.id} card={card} />
-          ))}
-        </ul>
-        <p className="telemetry-note">
-          All charts share the axis of virtual seconds and one cursor: point at a moment, or focus a chart and
-          use the arrow keys.
-        </p>
-        <Charts series={others} timeS={timeS} />
-      </ChartGroup>
-    </section>
-  );
-}
-
-interface ChartsProps {
-  readonly series: readonly MetricSeries[];
-  readonly timeS: readonly number[];
-}
-
-function Charts({ series, timeS }: ChartsProps) {
-  return (
-    <div className="telemetry-charts">
-      {series.map((one) => (
-        <SeriesChart key={one.id} series={one} timeS={timeS} />
+      ) : null}
+      {subsystems.map(({ title, seriesIds, cardIds }) => (
+        <Section key={title} title={title}>
+          <div className="telemetry-subsystem">
+            {seriesIds
+              .flatMap((id) => series[id] ?? [])
+              .map((one) => (
+                <SeriesChart key={one.id} series={one} timeS={timeS} />
+              ))}
+            {cardIds.length === 0 ? null : (
+              <StatCards
+                label={`${title} metrics`}
+                stats={cards.filter(({ id }) => cardIds.includes(id)).map(metricStat)}
+              />
+            )}
+          </div>
+        </Section>
       ))}
-    </div>
+      {leadsWithAlerts ? null : alertsPanel}
+    </Page>
   );
 }
