@@ -1,6 +1,6 @@
 /**
- * Erlang terms that have no direct form here, as records with one marked key: lists (an array is a tuple), binaries (a
- * string is an atom) and maps with keys other than atoms. The conformance runner needs them to replay real scenarios.
+ * Erlang terms with no direct representation, boxed as records with one marker key: lists (an array is a tuple), binaries (a
+ * string is an atom) and maps with non-atom keys. The conformance runner needs them to replay recorded scenarios.
  */
 
 import { Pid, Ref, type Term } from "../kernel/index.ts";

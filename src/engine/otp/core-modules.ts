@@ -1,6 +1,6 @@
 /**
- * The behaviours that nearly every world is made of. Apart from the others, so that a page whose world needs no more
- * does not carry them.
+ * The behaviours that almost every scenario uses. Kept separate so that a page that needs only these does not bundle the
+ * rest.
  */
 
 import type { Module } from "../kernel/index.ts";

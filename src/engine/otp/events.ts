@@ -1,8 +1,8 @@
 /**
- * The domain events of this floor: what observers are told, never other processes. Every event is listed here.
+ * All domain events of the OTP module. They go to observers, never to other processes.
  *
- * `measurements` are the numbers in an event's data, `metadata` the rest. Importance: 1 background, 2 notable,
- * 3 a person should see it.
+ * `measurements` are the numbers in an event's data, `metadata` the rest. Importance: 1 background, 2 notable, 3 needs the
+ * user's attention.
  */
 
 export interface DomainEvent {

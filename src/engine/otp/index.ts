@@ -1,4 +1,4 @@
-/** Door of the OTP floor: behaviours on the simulated BEAM, with OTP's names and OTP's semantics. */
+/** Entry point of `otp`: behaviours on the simulated BEAM, with OTP's names and semantics. */
 
 export { application } from "./application/application.ts";
 export type { Application } from "./application/application-start.ts";

@@ -1,4 +1,4 @@
-/** The behaviours' own modules: what a node's code needs before any process of this floor can run. */
+/** All behaviour modules. A node's code must include those that its processes use. */
 
 import type { Module } from "../kernel/index.ts";
 import { applicationModule } from "./application/application.ts";

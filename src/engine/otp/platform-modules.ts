@@ -1,4 +1,4 @@
-/** The behaviours that the platform is built of. Apart from the rest, so that the page does not carry what no scenario starts. */
+/** The behaviours that the platform uses. Kept separate so that the page does not bundle the unused ones. */
 
 import type { Module } from "../kernel/index.ts";
 import { CORE_MODULES } from "./core-modules.ts";

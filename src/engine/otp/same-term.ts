@@ -1,4 +1,4 @@
-/** Equality of terms by value, as a pattern match sees them. Pids and references are equal when they are the same. */
+/** Structural equality of terms, as in a pattern match. Pids and references are compared by identity. */
 
 import { Pid, Ref, type Term } from "../kernel/index.ts";
 

@@ -2,8 +2,8 @@
  * Starting applications (application.erl: start, ensure_all_started).
  *
  * Invariants
- * - What an application needs starts before it, depth first and in the order in which it names them.
- * - When one cannot start, those that the same request has started are stopped again, the newest first.
+ * - Dependencies start before the application, depth first and in the order listed.
+ * - If one fails to start, those started by the same request are stopped in reverse order.
  */
 
 import { err, ok, type Result } from "../../base/index.ts";

@@ -1,9 +1,9 @@
 /**
- * Applications: trees started in the order of their dependencies and stopped in reverse (application(3)).
+ * Applications: supervision trees started in dependency order and stopped in reverse (application(3)).
  *
- * One controller per node holds them. The end of a permanent application takes all others and the controller down,
- * of a transient one unless its reason is `normal`, of a temporary one never. Nothing is restarted here: restarting is
- * the business of the supervisors inside.
+ * Each node has one application controller. When a permanent application exits, all others and the controller stop; the same
+ * holds for a transient one unless its reason is `normal`, and never for a temporary one. Applications are not restarted:
+ * that is the job of the supervisors inside them.
  */
 
 import { type Blocking, type Context, error, isTagged, type Module, type Term } from "../../kernel/index.ts";

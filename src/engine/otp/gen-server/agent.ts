@@ -1,8 +1,8 @@
 /**
- * Elixir's Agent: state behind a process, changed by functions.
+ * Elixir's Agent: state held by a process and updated by functions.
  *
- * A function is named by module, function and arguments, and gets the state before its arguments, so that what is
- * asked of an agent is data. It may wait (a generator), and then the agent waits.
+ * Functions are given as module, function and arguments, so that a request is plain data; the state is passed before the
+ * arguments. A function may be a generator, in which case the agent blocks with it.
  */
 
 import {

@@ -1,8 +1,8 @@
 /**
- * The gen_server behaviour: what its callbacks are, and the module that carries them.
+ * The gen_server behaviour: its callback types and `defineServer`.
  *
- * A callback that never waits is a plain function and takes the fast path; one that calls another process, or waits
- * for a message, is a generator. Both may be mixed in one server.
+ * A callback that never blocks is a plain function and takes the fast path; one that calls another process or waits for a
+ * message is a generator. A server may mix both.
  */
 
 import { mistake } from "../../base/index.ts";

@@ -1,8 +1,7 @@
 /**
- * What waits while a server starts: its process is spawned, and the starter waits until `init` has said how it went
- * (proc_lib.erl: sync_start*).
+ * The synchronous start handshake: spawn the server and block until `init` reports its result (proc_lib.erl: sync_start*).
  *
- * The usual way is steps instead of a generator, since supervisors wait in little else. What is rare goes on as a generator.
+ * Supervisors spend most of their waits here, so the common path is written as `Steps`; rare cases continue as a generator.
  */
 
 import { retainShape } from "../../base/index.ts";

@@ -1,8 +1,8 @@
 /**
- * Talking to a gen_server: call, cast, reply, stop (gen.erl: call, reply; gen_server.erl).
+ * The gen_server client API: call, cast, reply, stop (gen.erl: call, reply; gen_server.erl).
  *
- * A call watches the server and takes the monitor as an alias, so that its end is noticed and an answer that comes
- * after the caller has given up vanishes instead of turning up in its mailbox.
+ * A call monitors the server and uses the monitor as the reply alias. It therefore notices the server's exit, and a reply
+ * that arrives after a timeout is dropped instead of reaching the caller's mailbox.
  */
 
 import { err, ok, type Result, retainShape } from "../../base/index.ts";

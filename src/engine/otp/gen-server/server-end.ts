@@ -1,7 +1,7 @@
 /**
- * The end of a gen_server (gen_server.erl: terminate/10): `terminate` runs with the reason, then the process exits
- * with it. A crash in `terminate` replaces the reason, a throw there is harmless, and the answer of a
- * `{stop, Reason, Reply, State}` leaves only afterwards.
+ * Termination of a gen_server (gen_server.erl: terminate/10): `terminate` runs with the reason, then the process exits with
+ * it. A crash in `terminate` replaces the reason and a throw is ignored. The reply of `{stop, Reason, Reply, State}` is sent
+ * only after `terminate`.
  */
 
 import { andThen, type Blocking, type Context, exitReasonOf, Raise, type Term } from "../../kernel/index.ts";

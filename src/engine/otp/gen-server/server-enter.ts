@@ -1,6 +1,4 @@
-/**
- * Becoming a gen_server after an initialisation of one's own (gen_server:enter_loop): `init` is not called.
- */
+/** Turns an already initialised process into a gen_server without calling `init` (gen_server:enter_loop). */
 
 import {
   type Blocking,

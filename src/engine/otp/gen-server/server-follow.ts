@@ -1,5 +1,5 @@
 /**
- * What a gen_server does with the result of a callback (gen_server.erl: handle_common_reply, loop).
+ * Handling of a gen_server callback's return value (gen_server.erl: handle_common_reply, loop).
  *
  * Invariants
  * - `handleContinue` runs before the next message.

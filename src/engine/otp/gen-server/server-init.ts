@@ -1,6 +1,7 @@
 /**
- * The first function of a gen_server's process (gen.erl and gen_server.erl: init_it): take the name, run `init`, tell the
- * starter, enter the loop. A name is given up before the starter hears of a failure, so it can be used again at once.
+ * The entry function of a gen_server process (gen.erl and gen_server.erl: init_it): register the name, run `init`,
+ * acknowledge the start, enter the loop. On failure the name is released before the caller is told, so it can be reused at
+ * once.
  */
 
 import {

@@ -1,10 +1,10 @@
 /**
- * The loop of a gen_server: one message, one callback, one next state (gen_server.erl: decode_msg, handle_msg).
+ * The gen_server loop: dispatches each message to a callback (gen_server.erl: decode_msg, handle_msg).
  *
  * Invariants
- * - A plain callback that answers `reply` or `noreply` runs without making a generator.
- * - Any message ends a running idle timeout; a timeout that was overtaken is never seen by the server.
- * - A loop holds nothing of any one process, so snapshots and worlds share it.
+ * - A plain callback that returns `reply` or `noreply` allocates no generator.
+ * - Any message cancels the idle timeout; the server never sees a stale timeout.
+ * - A loop holds no per-process data, so snapshots and worlds share it.
  */
 
 import type { Blocking, Code, Context, Pid, Term } from "../../kernel/index.ts";

@@ -1,8 +1,8 @@
 /**
- * Asking servers of one name on many nodes at once (gen_server:multi_call and abcast).
+ * Calls and casts to the servers registered under one name on many nodes (gen_server:multi_call and abcast).
  *
- * All requests leave before the first answer is awaited, and all share one deadline. Late answers vanish, as those of
- * calls do; OTP uses a middleman process to that end.
+ * All requests are sent before the first reply is awaited, and share one deadline. Late replies are dropped, as for a call;
+ * OTP uses a middleman process for that.
  */
 
 import type { Blocking, Context, RemoteName, Term } from "../../kernel/index.ts";

@@ -1,8 +1,8 @@
 /**
- * Collections of requests (gen_server:reqids_new and its kin): many questions under way, taken as they are answered.
+ * Request id collections (gen_server:reqids_new and related functions): many outstanding requests, received in reply order.
  *
- * A collection is a plain list in the order in which it was filled. An answered request that is not removed from it is
- * never answered again, but the collection can then not tell that nothing is left.
+ * A collection is a plain list in insertion order. An answered request that is left in it never replies again, but the
+ * collection then cannot tell that no request remains.
  */
 
 import {

@@ -1,8 +1,8 @@
 /**
- * Asynchronous calls (gen_server:send_request and its kin): ask now, take the answer later.
+ * Asynchronous calls (gen_server:send_request and related functions): send now, collect the reply later.
  *
- * A request is the reference of a monitor that is also the alias of the answer, so it ends by answer, by the server's
- * end, or by being given up.
+ * A request id is a monitor reference that is also the reply alias. The request ends on a reply, on the server's exit, or
+ * when it is abandoned.
  */
 
 import {

@@ -1,8 +1,8 @@
 /**
- * What a gen_server's callbacks return: OTP's tuples, with names that make them.
+ * Return values of gen_server callbacks: OTP's tuples and their constructors.
  *
- * `Then` says what follows a callback: an idle timeout, a `handleContinue` before the next message, or hibernation
- * (which here costs and saves nothing, but is accepted as OTP accepts it).
+ * `Then` is what follows a callback: an idle timeout, a `handleContinue` before the next message, or hibernation (accepted
+ * as in OTP, but without effect).
  */
 
 import type { Pid, Ref, Term } from "../../kernel/index.ts";

@@ -1,8 +1,7 @@
 /**
- * Starting a gen_server: spawn, wait until `init` has said how it went (proc_lib.erl: sync_start*, gen.erl: init_it).
+ * Starting a gen_server: `start`, `startLink`, `startMonitor` (proc_lib.erl: sync_start*, gen.erl: init_it).
  *
- * The starter is told after `init`, so a start that answered is a server that is ready. A start that takes longer
- * than `timeoutUs` kills the half-started server.
+ * The start returns after `init`, so a started server is ready. If it takes longer than `timeoutUs`, the server is killed.
  */
 
 import {

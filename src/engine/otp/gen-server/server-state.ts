@@ -1,8 +1,8 @@
 /**
- * What a gen_server's process holds, and how observers read it without asking it.
+ * The process state of a gen_server, and how observers read it without sending a message.
  *
- * Invariant: the process holds the state of its callbacks and nothing around it, but while an idle timeout runs. Its module, and
- * whether it has a parent, are told by its loop, which all servers of that kind share.
+ * Invariant: the process state is the callback state with no wrapper, except while an idle timeout runs. The callback
+ * module, and whether there is a parent, are encoded in the loop, which all servers of that kind share.
  */
 
 import { type Code, isTagged, type Loop, type Process, type Ref, type Term } from "../../kernel/index.ts";

@@ -1,8 +1,8 @@
 /**
- * System messages of a gen_server (sys.erl): its state read and replaced, itself suspended and resumed.
+ * System messages of a gen_server (sys.erl): get and replace state, suspend and resume.
  *
- * A suspended server serves system messages and its parent's exit; everything else waits in the mailbox. A running
- * idle timeout starts anew after a system message, as in OTP.
+ * A suspended server handles only system messages and its parent's exit; everything else stays in the mailbox. A system
+ * message restarts a running idle timeout, as in OTP.
  */
 
 import {

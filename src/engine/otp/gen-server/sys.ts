@@ -1,7 +1,6 @@
 /**
- * Talking to the machinery of a server instead of its callbacks (sys.erl): for debugging and maintenance.
- *
- * Works with every behaviour of this floor that is a gen_server, supervisors included. Waits as long as a call unless told otherwise.
+ * The `sys` client API for debugging and maintenance (sys.erl); its requests bypass the server's callbacks. Works with every
+ * behaviour built on gen_server, supervisors included. The default timeout is that of a call.
  */
 
 import {

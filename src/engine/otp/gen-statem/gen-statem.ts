@@ -1,9 +1,9 @@
 /**
- * The gen_statem behaviour: what its callbacks are, and the module that carries them.
+ * The gen_statem behaviour: its callback types and `defineStatem`.
  *
- * A state machine reacts to events according to its state: it may put an event off until the state has changed, hand
- * itself events that go before all others, and set timeouts that end with the state. Callbacks that do not wait are
- * plain functions; one that waits is a generator. Both may be mixed.
+ * A state machine handles events according to its state. It can postpone an event until the state changes, insert events
+ * ahead of all others, and set timeouts that a state change cancels. Non-blocking callbacks are plain functions and blocking
+ * ones are generators; a machine may mix both.
  */
 
 import { mistake } from "../../base/index.ts";

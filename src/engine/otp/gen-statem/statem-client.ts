@@ -1,4 +1,4 @@
-/** Starting and talking to a gen_statem (gen_statem.erl's client functions). Calls wait for ever unless told otherwise. */
+/** The gen_statem client API (gen_statem.erl). The default call timeout is infinity. */
 
 import type { Result } from "../../base/index.ts";
 import { type Blocking, type Context, exit, type Module, type Term } from "../../kernel/index.ts";

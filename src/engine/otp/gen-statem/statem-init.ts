@@ -1,6 +1,6 @@
 /**
- * The first function of a gen_statem's process (gen_statem.erl: init_it, enter). The starter is told before the first
- * enter call, so a machine that crashes there has started.
+ * The entry function of a gen_statem process (gen_statem.erl: init_it, enter). The start is acknowledged before the first
+ * state enter call, so a machine that crashes there still counts as started.
  */
 
 import {

@@ -1,10 +1,10 @@
 /**
- * The loop of a gen_statem: a message becomes an event, and callbacks run until no event is left.
+ * The gen_statem loop: turns a message into an event and runs callbacks until no event is left.
  *
  * Invariants
- * - Plain callbacks run without making a generator, however many events one message leads to.
- * - A timeout that was overtaken is never seen.
- * - A thrown term counts as the callback's result. A crash leaves state and data as before the transition.
+ * - Plain callbacks allocate no generator, however many events one message causes.
+ * - A stale timeout is never delivered.
+ * - A thrown term counts as the callback's result. A crash leaves state and data as they were before the transition.
  */
 
 import {

@@ -1,7 +1,7 @@
 /**
- * What the callbacks of a gen_statem are given and what they return: OTP's tuples, with names that make the results.
+ * Arguments and return values of gen_statem callbacks: OTP's tuples and their constructors.
  *
- * Times are virtual µs; Infinity is no timeout. Actions always come as a list.
+ * Times are virtual µs; Infinity means no timeout. Actions are always a list.
  */
 
 import { Pid, Ref, type Term } from "../../kernel/index.ts";

@@ -1,4 +1,4 @@
-/** What a gen_statem process keeps beside its state and data, and how observers read it without asking it. */
+/** The process state of a gen_statem, and how observers read it without sending a message. */
 
 import type { Pid, Process, Ref, Term } from "../../kernel/index.ts";
 import type { StatemEvent, TimeoutType } from "./statem-results.ts";

@@ -1,10 +1,10 @@
 /**
- * The timeouts of a gen_statem (gen_statem.erl: loop_timeouts), as functions on an immutable list.
+ * gen_statem timeouts (gen_statem.erl: loop_timeouts), as functions on an immutable list.
  *
  * Rules
- * - One timeout of each type; setting it again replaces it. Of several actions for one type the last one holds.
- * - A timeout of zero starts no timer: it is an event once no other is left. Those are in the order of their actions.
- * - Timers of one result start from the last action to the first, so those due together come in that order: OTP does so.
+ * - There is one timeout per type; setting it again replaces it. Of several actions for one type, the last wins.
+ * - A zero timeout starts no timer: it becomes an event once no other is left. Zero timeouts keep their action order.
+ * - As in OTP, the timers of one result start in reverse action order, so those due together fire in that order.
  */
 
 import type { Context, Ref, Term } from "../../kernel/index.ts";

@@ -1,7 +1,7 @@
 /**
- * What the result of a callback does to the machine (gen_statem.erl: loop_state_callback_result, loop_actions_list).
+ * Applies a callback's result to the machine (gen_statem.erl: loop_state_callback_result, loop_actions_list).
  *
- * Actions are done one by one in their order: replies leave at once, also when a later action makes no sense.
+ * Actions run in order: replies are sent at once, even if a later action is invalid.
  */
 
 import { type Context, isTagged, Raise, type Term } from "../../kernel/index.ts";

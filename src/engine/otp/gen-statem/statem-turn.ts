@@ -1,15 +1,14 @@
 /**
  * One turn of a gen_statem: from a message until no event is left (gen_statem.erl: loop_event … loop_done).
  *
- * Order of events
- * - Events inserted by a result go before everything, in the order of their actions.
- * - After a change of state come the postponed events, oldest first, then what was waiting already.
- * - Timeouts of zero come when no event is left, before the next message.
+ * Event order
+ * - Events inserted by a result come first, in action order.
+ * - After a state change come the postponed events, oldest first, then those already queued.
+ * - Zero timeouts come when no event is left, before the next message.
  *
  * Invariants
- * - A turn lives inside one handler call: it is written to in place and never part of a process's state.
- * - The lists it shares with that state are replaced, never written to; only `queue` and what a transition collects
- *   are its own.
+ * - A turn exists only within one handler call: it is mutated in place and is never part of process state.
+ * - Lists shared with process state are replaced, never mutated; the turn owns only `queue` and what a transition collects.
  */
 
 import type { Context, Pid, Term } from "../../kernel/index.ts";

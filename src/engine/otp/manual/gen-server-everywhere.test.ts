@@ -6,7 +6,7 @@ import { type Context, isTagged, receive, type Term } from "../../kernel/index.t
 import { abcast, multiCall, start } from "../index.ts";
 
 describe("gen_server(3): multi_call and abcast", () => {
-  /** A troupe whose every node has the server `s`, except those named; `main` tells what `act` answers. */
+  /** A cluster with the server `s` on every node except those named; `main` reports the result of `act`. */
   const everywhere = (act: (ctx: Context) => Generator, without: readonly number[] = []) =>
     multiNode(
       3,

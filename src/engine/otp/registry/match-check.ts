@@ -1,6 +1,6 @@
 /**
- * Checking match specifications before they are used (ets:match_spec_compile): every function must be known and get as
- * many operands as it takes, every variable must be bound by the pattern. One mistake refuses the whole specification.
+ * Validates match specifications before use (ets:match_spec_compile): every function must exist with that arity, and every
+ * variable must be bound by the pattern. One error rejects the whole specification.
  */
 
 import { error, type Term } from "../../kernel/index.ts";

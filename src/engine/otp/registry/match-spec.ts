@@ -1,8 +1,8 @@
 /**
- * Match specifications (ets manual): patterns with `_` and `$1`, guards, and bodies that say what to answer.
+ * Match specifications (ets manual): patterns with `_` and `$1`, guards, and bodies that build the result.
  *
  * A pattern is a term; `["$1", "_"]` matches any pair and binds its first part. A guard is `[operator, ...operands]`,
- * a body a list of expressions of which the last is the answer; a tuple in an expression is written `[[...]]`.
+ * a body a list of expressions of which the last is the result; a tuple in an expression is written `[[...]]`.
  */
 
 import type { Term } from "../../kernel/index.ts";

@@ -1,4 +1,4 @@
-/** A registry as a place for names of servers (`via`), and its meta data. */
+/** Registering server names in a registry (`via` tuples), and registry metadata. */
 
 import { type Context, error, isTagged, type Pid, type Term } from "../../kernel/index.ts";
 import { termKey } from "../term-order.ts";

@@ -1,6 +1,6 @@
 /**
- * The processes of a registry: a supervisor that owns its meta data, and the partition that owns the
- * entries. Registered processes are linked to the partition, which takes their entries out when they end.
+ * The processes of a registry: a supervisor that owns the metadata, and a partition that owns the entries. Registered
+ * processes are linked to the partition, which removes their entries when they exit.
  */
 
 import {

@@ -1,10 +1,11 @@
 /**
- * Where a registry keeps its entries: three tables that every process of the node reads, and writes for itself, without
- * asking anybody (Elixir's Registry does the same with ETS).
+ * Registry storage: three tables that each process of the node reads, and writes its own entries to, without sending a
+ * message (as Elixir's Registry does with ETS).
  *
- * - the registry's own table: meta data;
- * - entries: key → `[pid, value]`, the usual case, and only of a unique key; or `[[key], …entries]`, which grows with each registration;
- * - keys: pid → its keys in order of registration, so that the partition can take out the entries of who ends; and the options.
+ * - The registry's own table: metadata.
+ * - Entries: key → `[pid, value]` (the common case, unique keys only) or `[[key], …entries]`, which grows with each
+ *   registration.
+ * - Keys: pid → its keys in registration order, so that the partition can clean up after an exit; also holds the options.
  */
 
 import { type Context, error, Pid, Raise, Ref, type TableKey, type Term } from "../../kernel/index.ts";

@@ -1,10 +1,10 @@
 /**
- * Elixir's Registry: processes found by key, locally. `unique` keys have one holder, `duplicate` keys many.
+ * Elixir's Registry: a local process registry by key. A `unique` key has one holder, a `duplicate` key many. Entries belong
+ * to the registering process and are removed when it exits. All functions are synchronous and send no request.
  *
- * Entries belong to the process that made them and vanish with it. All functions act at once, without a message.
- * Surprises kept from Elixir: registering one's own unique key again is an error; listeners hear of `unregister`, also
- * of one that removed nothing, but not of deaths; a listener nobody has the name of makes `register` raise *after* the
- * entry was made; registered processes are linked to the registry and die with it.
+ * Quirks kept from Elixir: registering one's own unique key again is an error; listeners are notified of `unregister`, even
+ * if it removed nothing, but not of exits; a listener name that is not registered makes `register` raise *after* adding the
+ * entry; registered processes are linked to the registry and die with it.
  */
 
 import { type Context, error, Pid, type Term } from "../../kernel/index.ts";

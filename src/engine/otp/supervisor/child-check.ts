@@ -1,7 +1,7 @@
 /**
- * Checking child specifications: OTP's defaults and OTP's refusals (supervisor.erl: check_childspec).
+ * Validates child specifications, with OTP's defaults and error reasons (supervisor.erl: check_childspec).
  *
- * Specifications come as terms from callbacks and callers, so nothing about them is believed before it is checked.
+ * Specifications arrive as arbitrary terms from callbacks and callers, so every field is checked.
  */
 
 import { formatTerm, type Mfa, Rows, type Term } from "../../kernel/index.ts";

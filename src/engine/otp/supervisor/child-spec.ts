@@ -1,6 +1,4 @@
-/**
- * Child specifications as their author writes them, and children as their supervisor keeps them.
- */
+/** Types of child specifications, and of the child records that a supervisor keeps. */
 
 import { isTagged, type Mfa, type Pid, type Term } from "../../kernel/index.ts";
 import type { BackOff, RestartDelay } from "./restart-delay.ts";

@@ -1,8 +1,8 @@
 /**
  * Stopping children (supervisor.erl: shutdown/1, terminate_children/2).
  *
- * A child gets `shutdown` and, when it takes longer than its specification allows, `kill`. The supervisor watches it
- * by monitor, because a child may have unlinked itself, and takes the exit message of the link out of its mailbox.
+ * A child is sent `shutdown`, then `kill` if it exceeds its shutdown timeout. The supervisor monitors it, because the child
+ * may have unlinked itself, and flushes the link's EXIT message from its own mailbox.
  */
 
 import {

@@ -1,12 +1,11 @@
 /**
- * The children of a supervisor in start order, as plain immutable data that a restart changes in one place.
+ * A supervisor's children in start order, as a persistent structure in which a restart updates one position.
  *
- * A child is found by its process through `bySlot`: where the processes of children have their slots, the child's place.
- * That is a hint only. A slot may be used again, and pids of two nodes may have the same, so what is found there is
- * compared with the pid, and when it is another child all are looked at. So stale hints need no cleaning.
+ * `bySlot` maps a process slot to a child's position. It is only a hint: slots are reused, and pids of two nodes can share
+ * one, so a hit is compared with the pid and a mismatch falls back to a linear scan. Stale hints therefore need no cleanup.
  *
- * A few children are searched for an id, and close ranks when one goes. Many get a `directory` when it is first needed: then
- * neither costs more than among a few.
+ * A small table is scanned by id and compacted on removal. A large one builds a `directory` on first use, which keeps lookup
+ * and removal as cheap as in a small one.
  */
 
 import { Pid, type Term } from "../../kernel/index.ts";

@@ -1,4 +1,4 @@
-/** A child's moving parts, and short ordered lists of children, as pure functions. Order is start order; ids are unique. */
+/** Pure functions on a child's runtime fields and on short lists of children. Lists are in start order; ids are unique. */
 
 import type { Pid, Term } from "../../kernel/index.ts";
 import { sameTerm } from "../same-term.ts";

@@ -1,8 +1,9 @@
 /**
- * Elixir's DynamicSupervisor: children of any specification, started on request, found by pid, without order.
+ * Elixir's DynamicSupervisor: unordered children, started on demand and identified by pid.
  *
- * Differences from OTP's simple_one_for_one: each child has its own specification; a start that answers `ignore`
- * leaves nothing behind and is the reply; at most `maxChildren` live (those being restarted count); 3 restarts in 5 s.
+ * Differences from OTP's simple_one_for_one: each child has its own specification; a start that returns `ignore` stores
+ * nothing and replies `ignore`; `maxChildren` caps the children, including restarting ones; the default intensity is 3
+ * restarts in 5 s.
  */
 
 import {

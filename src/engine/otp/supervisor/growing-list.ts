@@ -1,6 +1,6 @@
 /**
- * A persistent list that grows at its end: the newest values hang in a chain, and the others are
- * kept in blocks of 32, found by their number in a persistent array.
+ * A persistent append-only list: the newest values are in a linked tail, and the rest in blocks of 32, indexed by a
+ * persistent array.
  */
 
 import type { Term } from "../../kernel/index.ts";

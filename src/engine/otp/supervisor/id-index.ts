@@ -1,8 +1,8 @@
 /**
- * Where ids stand in a long list, as plain immutable data: a hash table whose buckets are a persistent array.
+ * An immutable index from id to position in a long list: a hash table whose buckets are a persistent array.
  *
- * Invariant: it names every place at which an id was entered, and others besides. So nothing is ever taken out, and who asks
- * looks at the places.
+ * Invariant: a lookup returns a superset of the positions at which the id was added. Nothing is ever removed, so the caller
+ * must check each candidate.
  */
 
 import { createLanes } from "../../base/index.ts";
@@ -18,7 +18,7 @@ export type IdIndex = {
 const NOWHERE: readonly number[] = [];
 const lanes = createLanes();
 
-/** Of these ids at 0, 1, 2 and so on, with room for at least one more. */
+/** Indexes these ids at positions 0, 1, 2 …, with capacity for at least one more. */
 export function indexOfIds(ids: readonly Term[]): IdIndex {
   let room = 1;
   while (room <= ids.length) room *= 2;

@@ -1,8 +1,8 @@
 /**
- * A persistent map from pids to values, ordered by age of the pid: children of supervisors that have thousands.
+ * A persistent map from pids to values, ordered by pid age, for supervisors with thousands of children.
  *
- * Two levels of sorted arrays. New processes have the largest serial, so they are appended to the last chunk; a change
- * copies one chunk and the list of chunks, which keeps a table of ten thousand under two hundred words per change.
+ * Two levels of sorted arrays. New processes have the largest serial, so they are appended to the last chunk. An update
+ * copies one chunk and the chunk list: under 200 words for a table of 10,000.
  */
 
 import type { Pid, Term } from "../../kernel/index.ts";

@@ -1,10 +1,10 @@
 /**
- * A persistent sparse array: a trie of plain arrays of 32. Whoever keeps many values in a process's state changes one
- * by copying a path of two to four of them, and shares the rest with the state before.
+ * A persistent sparse array: a 32-way trie of plain arrays, for large collections in process state. An update copies a path
+ * of two to four nodes and shares the rest with the previous version.
  *
  * Invariants
- * - All nodes are plain arrays without holes; what was never set is undefined, at every level.
- * - Nothing that has been handed out is written to: a builder only writes into arrays of its own.
+ * - All nodes are plain arrays without holes; unset entries are undefined at every level.
+ * - A returned array is never mutated: a builder writes only into arrays that it created.
  */
 
 import type { Term } from "../../kernel/index.ts";

@@ -1,6 +1,4 @@
-/**
- * Decision tables of a supervisor: what the end of a child asks for (supervisor.erl: do_restart, do_auto_shutdown).
- */
+/** A supervisor's decision tables for a child's exit (supervisor.erl: do_restart, do_auto_shutdown). */
 
 import { unreachable } from "../../base/index.ts";
 import type { Term } from "../../kernel/index.ts";

@@ -1,15 +1,15 @@
 /**
- * Restarts that wait: a supervisor sets a timer, shows the children as `restarting`, and goes on serving requests.
+ * Delayed restarts: the supervisor sets a timer, lists the children as `restarting`, and keeps serving requests.
  *
  * Rules
- * - The strategy acts at once: what is to be restarted together is stopped when the child fails, and started together
- *   when the wait is over. So nobody runs beside a dead sibling it depends on.
- * - A child is in one wait at most. A later failure that takes its group along takes over the children that wait, and
- *   never starts them earlier than they would have been.
- * - Terminating a child takes it out of its wait; the others of its group still come back.
- * - Each failure counts against the restart intensity when it happens, waiting or not.
+ * - The strategy applies at once: the restart group is stopped when the child fails and started together after the delay, so
+ *   no child runs while a sibling it depends on is down.
+ * - A child is in at most one pending restart. A later failure whose group includes it takes it over, but never starts it
+ *   earlier than was planned.
+ * - Terminating a child cancels its pending restart; the rest of its group still restarts.
+ * - Each failure counts against the restart intensity when it happens, delayed or not.
  *
- * Without a restart delay there are no waits, and the state is what it would be if this file did not exist.
+ * Without a restart delay, this file adds nothing to the supervisor's state.
  */
 
 import type { Context, Pid, Ref, Term } from "../../kernel/index.ts";

@@ -1,11 +1,11 @@
 /**
- * Back-off of restarts: how long a supervisor waits before it starts a child again. Optional, and beyond OTP.
+ * Exponential backoff of restarts: an optional extension to OTP.
  *
- * Exponential back-off in its usual terms: the n-th failure in a row waits `initialMs * factor^(n-1)`, at most
- * `maxMs`; jitter takes a random part of that away, so that children that failed together do not come back together.
- * A child that has run for `resetAfterMs` starts again at `initialMs`.
+ * The n-th consecutive failure waits `initialMs * factor^(n-1)`, capped at `maxMs`. Jitter subtracts a random fraction, so
+ * that children that failed together do not restart together. The delay resets to `initialMs` once a child has run for
+ * `resetAfterMs`.
  *
- * A supervisor without it restarts at once and draws nothing: exactly OTP.
+ * Without backoff, a supervisor restarts at once and draws no random number, exactly as in OTP.
  */
 
 import type { Term } from "../../kernel/index.ts";
@@ -17,7 +17,7 @@ export type RestartDelay = {
   readonly factor?: number;
   /** The longest wait. */
   readonly maxMs: number;
-  /** Share of the wait that chance may take away, 0 to 1 ("full jitter"); 0 unless said. */
+  /** Largest fraction of the delay to subtract at random, from 0 (the default) to 1 ("full jitter"). */
   readonly jitter?: number;
   /** A child that ran this long has recovered: its next failure counts as the first. `maxMs` unless said. */
   readonly resetAfterMs?: number;

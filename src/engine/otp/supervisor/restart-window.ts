@@ -1,6 +1,6 @@
 /**
- * The restarts of a supervisor that still count: second by second, as OTP compares them. So what is too old goes by
- * whole seconds, and nobody walks or copies the restarts themselves, of which a busy supervisor may have thousands.
+ * The sliding window of restarts that count against the intensity, bucketed by whole seconds as OTP compares them. Buckets
+ * expire as a whole, so the individual restarts, possibly thousands, are never scanned or copied.
  */
 
 import { EMPTY_LIST, type GrowingList, listAdd, listValues } from "./growing-list.ts";

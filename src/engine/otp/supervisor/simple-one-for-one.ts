@@ -88,7 +88,7 @@ export function* stopDynamic(ctx: Context, table: PidTable<Child>): Blocking<voi
   for (const timer of timers.values()) ctx.cancelTimer(timer);
 }
 
-/** The timer of an earlier stop may have fired just before it was cancelled: that one is no news. */
+/** The timer of an earlier stop may have fired just before it was cancelled: that message is stale. */
 function isNews(message: Term, waiting: ReadonlyMap<Ref, Child>, timers: ReadonlyMap<Term, Ref>): boolean {
   if (isTagged(message, "DOWN")) return waiting.has(message[1] as Ref);
   return (

@@ -1,4 +1,4 @@
-/** Asking a supervisor (supervisor.erl's client functions). All wait for ever, as OTP's do. */
+/** The supervisor client API (supervisor.erl). As in OTP, every call has an infinite timeout. */
 
 import type { Blocking, Context, Pid, Term } from "../../kernel/index.ts";
 import { call } from "../gen-server/server-call.ts";

@@ -1,4 +1,4 @@
-/** What a supervisor's `init` says about itself: strategy, restart intensity, automatic shutdown (supervisor.erl). */
+/** Supervisor flags, as returned by `init`: strategy, restart intensity and automatic shutdown (supervisor.erl). */
 
 import type { Term } from "../../kernel/index.ts";
 import { type Checked, isFields, refused } from "./child-check.ts";

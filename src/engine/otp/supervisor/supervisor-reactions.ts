@@ -1,4 +1,4 @@
-/** What a supervisor of any kind does by itself: react to the end of children, try again, and stop them all at its own. */
+/** Handlers shared by all kinds of supervisor: child exits, restart retries, and stopping all children on termination. */
 
 import { type Blocking, type Context, error, isTagged, type Pid, type Term } from "../../kernel/index.ts";
 import { noreply } from "../gen-server/server-results.ts";

@@ -1,4 +1,4 @@
-/** What a supervisor answers when asked: start, stop, restart, delete and list children (supervisor.erl: handle_call). */
+/** A supervisor's call handlers: start, stop, restart, delete and list children (supervisor.erl: handle_call). */
 
 import { type Blocking, type Context, error, Pid, STACK, type Term } from "../../kernel/index.ts";
 import { asPair } from "../gen-server/server-call.ts";

@@ -1,9 +1,9 @@
 /**
- * What a supervisor does when a child has ended (supervisor.erl: restart_child, do_restart, restart/3).
+ * Restarting children after an exit (supervisor.erl: restart_child, do_restart, restart/3).
  *
- * A restart that fails is tried again through the supervisor's own mailbox, so that requests are served in between,
- * and every attempt counts against the restart intensity. Giving up means reason `shutdown`, whatever the child died
- * of. Where a restart delay is set, restarts wait (restart-delay-wait.ts).
+ * A failed restart is retried through the supervisor's own mailbox, so requests are served in between, and every attempt
+ * counts against the restart intensity. On exceeding it, the supervisor exits with `shutdown`, whatever the child's reason.
+ * For delayed restarts, see `restart-delay-wait.ts`.
  */
 
 import { type Blocking, type Context, isBlocking, type Pid, type Term } from "../../kernel/index.ts";
@@ -235,7 +235,7 @@ function tellRestarted(
   });
 }
 
-/** One planted defect starts the group from right to left, the other forgets the last sibling that rest_for_one has stopped. */
+/** One seeded bug starts the group from right to left, the other forgets the last sibling that rest_for_one has stopped. */
 function toStart(
   ctx: Context,
   state: SupervisorState,

@@ -1,4 +1,4 @@
-/** What a supervisor process keeps: plain data, so that observers can read the tree without asking it. */
+/** A supervisor's process state: plain data, so that observers can read the tree without sending a message. */
 
 import type { Term } from "../../kernel/index.ts";
 import type { NoreplyResult } from "../gen-server/server-results.ts";

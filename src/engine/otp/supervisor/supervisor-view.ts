@@ -1,4 +1,4 @@
-/** The supervision tree as observers see it: read from a process, without a message and without a trace. */
+/** A read-only view of a supervisor for observers. Reading it sends no message and adds no trace event. */
 
 import type { Pid, Process, Term } from "../../kernel/index.ts";
 import { serverModuleOf, stateIn } from "../gen-server/server-state.ts";

@@ -260,7 +260,7 @@ describe("what observers see", () => {
   });
 });
 
-describe("planted defects", () => {
+describe("seeded bugs", () => {
   test("supervisor_forgets_sibling: rest_for_one leaves the last sibling stopped", () => {
     const world = begin({ strategy: "rest_for_one", intensity: 3 }, abc, {
       defects: ["supervisor_forgets_sibling"],

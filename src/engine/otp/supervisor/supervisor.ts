@@ -1,11 +1,11 @@
 /**
  * The supervisor behaviour: a gen_server that starts, watches, restarts and stops children (supervisor.erl).
  *
- * Rules worth knowing
- * - Children start left to right and stop right to left; `init` answers when all have started, and when one fails
- *   those before it are stopped again.
- * - It reacts to one message at a time, and only to exits of its parent and its children.
- * - It ends with reason `shutdown` when restarts come too often, whatever its children died of.
+ * Rules
+ * - Children start left to right and stop right to left. `init` returns when all have started; if one fails, those before it
+ *   are stopped.
+ * - It handles one message at a time, and reacts only to exits of its parent and its children.
+ * - It exits with `shutdown` when the restart intensity is exceeded, whatever its children's exit reasons.
  */
 
 import {

@@ -1,4 +1,4 @@
-/** What a task's process does: wait for its work, carry it out, and send the value to its owner. */
+/** The body of a task process: receive the work, run it, and send the result to the owner. */
 
 import {
   type Blocking,

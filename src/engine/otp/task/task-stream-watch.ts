@@ -1,7 +1,6 @@
 /**
- * The process of a task stream: starts tasks when told, watches them, and tells the caller how each has ended
- * (Task.Supervised.stream_monitor). It ends when it is told to, with its caller, or, when it does not trap exits, with a
- * linked task that crashes.
+ * The monitor process of a task stream (Task.Supervised.stream_monitor): starts tasks on request, monitors them, and reports
+ * each outcome to the caller. It exits on request, with its caller, or, unless it traps exits, when a linked task crashes.
  */
 
 import {
@@ -21,7 +20,7 @@ import type { ServerName } from "../gen-server/server-name.ts";
 import type { Task } from "./task.ts";
 import { type TaskOptions, taskSupervisor } from "./task-supervisor.ts";
 
-/** Tag of the news: `[STREAM_NEWS, tag, news]`. */
+/** Tag of the messages to the caller: `[STREAM_NEWS, tag, news]`. */
 export const STREAM_NEWS = "$stream";
 
 /** How a task has ended, or that the supervisor takes no more. */

@@ -1,10 +1,10 @@
 /**
- * Task.Supervisor.async_stream: work over a list with bounded concurrency, results in order or as they come.
+ * Task.Supervisor.async_stream: maps over a list with bounded concurrency, with results in input or completion order.
  *
- * As in Elixir a process of its own, linked to the caller, starts and watches the tasks (task-stream-watch.ts); it traps
- * exits when the caller does. So a crash of a linked task, or a supervisor that is not there, ends a caller that does not
- * trap exits, and is a result or an exit of the call for one that does. On a timeout the remaining tasks are killed and
- * the caller exits, unless `onTimeout` says to kill the late task only.
+ * As in Elixir, a separate process linked to the caller starts and monitors the tasks (`task-stream-watch.ts`); it traps
+ * exits if the caller does. A linked task's crash or a missing supervisor therefore kills a caller that does not trap exits;
+ * one that does sees a result or an exit from the call. On a timeout the remaining tasks are killed and the caller exits,
+ * unless `onTimeout` says to kill only the late task.
  */
 
 import {
@@ -43,7 +43,7 @@ export type StreamResult = readonly ["ok", Term] | readonly ["exit", Term];
 /** One piece of work and the options of its task. */
 export type StreamItem = { readonly work: Mfa; readonly options?: TaskOptions };
 
-/** The stream's own process, and the caller's monitor of it, which marks all its news. */
+/** The stream's own process, and the caller's monitor of it, whose reference tags all its messages. */
 type Watch = { readonly pid: Pid; readonly tag: Ref; readonly timeoutUs: number };
 
 export function* taskStream(

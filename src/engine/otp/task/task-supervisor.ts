@@ -1,8 +1,8 @@
 /**
  * Elixir's Task.Supervisor: a dynamic supervisor whose children are tasks.
  *
- * `async` links caller and task both ways, `asyncNolink` leaves the caller out of harm's way; both tasks are
- * temporary. `startChild` is for work whose value nobody waits for.
+ * `async` links the task to the caller; `asyncNolink` does not, so a crash cannot kill the caller. Both start temporary
+ * children. `startChild` is for fire-and-forget work.
  */
 
 import {

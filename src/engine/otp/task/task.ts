@@ -1,8 +1,8 @@
 /**
- * Elixir's Task: a process that computes one value, and its owner who waits for it.
+ * Elixir's Task: a process that computes one value for its owner to await.
  *
- * A task's work is named by module, function and arguments, so that the process is data. The reference of a task is
- * the owner's monitor and the alias the result is sent to: giving up a task makes its late result vanish.
+ * The work is given as module, function and arguments, so that the process is plain data. A task's reference is both the
+ * owner's monitor and the reply alias, so the late result of an abandoned task is dropped.
  */
 
 import {

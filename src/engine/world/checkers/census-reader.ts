@@ -1,25 +1,25 @@
-/** For checkers that look at a whole node, but only when processes or names have come or gone there. */
+/** A change detector that reads a whole node, but only when its census (counts of spawns, exits and names) has changed. */
 
 import type { Node } from "../../kernel/index.ts";
 import type { WorldView } from "./checker.ts";
 import { type Changes, oneForEachWorld } from "./shared-reader.ts";
 import { AGAIN } from "./subscriptions.ts";
 
-/** Instead of a reading, by one that reads only nodes at rest: to be asked again the next time. */
+/** Returned instead of a reading while the node is not quiescent: try again next time. */
 export const NOT_YET = Symbol("not yet");
 
-/** News beside that of `gate`: the reading is not the same as the last one of this node. */
+/** A second change bit, beside that of `subscription`: the reading differs from this node's previous one. */
 export const ANOTHER = 2;
 
 interface Census {
   readonly after: "dirty" | "rest";
-  /** Deaths and names count in any case. */
+  /** Whether spawns count as a change; exits and names always do. */
   readonly hasBirths: boolean;
 }
 
 type Read<C> = (node: Node) => C | undefined | typeof NOT_YET;
 
-/** Readers that read a node when its census is another one than before. `open` is called once for each world. */
+/** Readers that read a node when its census has changed. `open` is called once for each world. */
 export function censusReaders<C>(census: Census, open: () => Read<C>): (world: WorldView) => Changes<C> {
   return oneForEachWorld((world) => new CensusReader(world, census, open()));
 }
@@ -30,7 +30,7 @@ class CensusReader<C> implements Changes<C> {
   readonly after: Census["after"];
   readonly subscription = { detector: this, changeBits: 1 };
   change: C | undefined = undefined;
-  /** Readings so far, also those that had nothing to tell. */
+  /** Readings so far, including those that found no change. */
   count = 0;
   private readonly read: Read<C>;
   private readonly hasBirths: boolean;

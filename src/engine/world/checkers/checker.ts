@@ -1,15 +1,15 @@
 /**
- * Checkers: invariants that are watched while a world runs, in tests, campaigns and on the screen.
+ * The checker contract: invariants monitored while a world runs, in tests, in campaigns and on screen.
  *
- * A checker is told after every event in which node it happened. Most events concern none of them, so the first thing
- * a checker does is a cheap test of identity: immutable states that are the same object have not changed.
+ * A checker is called after an event with the node where it happened. Most events are irrelevant, so it starts with a cheap
+ * identity test: an immutable state that is the same object has not changed.
  *
  * Invariants
- * - A checker never touches the world: with and without it, the same hash.
- * - It may be created in the middle of a run: what it sees first is its baseline.
- * - It goes back and forth in time with its world: after the world and all of its checkers were put back to what they
- *   were at one moment, each counts and finds for all later events what it would have without the journey. States are
- *   the same objects then; nodes are not necessarily, and processes never are, so a memory holds neither.
+ * - A checker never modifies the world: the hash is the same with and without it.
+ * - It may be created mid-run; the first state that it sees is its baseline.
+ * - It supports time travel: after a world and all its checkers are restored to one moment, each gives the same counts and
+ *   violations as in an uninterrupted run. A restore preserves the identity of states, but not always of nodes and never of
+ *   processes, so checker memory must hold neither.
  */
 
 import type { EventId, Node } from "../../kernel/index.ts";
@@ -18,7 +18,7 @@ import type { Network } from "../network.ts";
 import type { Memory } from "./memory/memory.ts";
 import type { Subscription } from "./subscriptions.ts";
 
-/** What was found: when, in words, and the event in which it became visible (the end of a why-chain). */
+/** A violation: its time, its description, and the event that exposed it (the end of a causal chain). */
 export interface Violation {
   readonly atUs: number;
   readonly text: string;
@@ -33,11 +33,11 @@ export interface WorldView {
   readonly inputs?: readonly InputRecord[] | undefined;
 }
 
-/** A checker at work in one world: the whole of what it knows can be captured and restored. */
+/** A checker instance in one world. Its whole state can be captured and restored. */
 export interface RunningChecker extends Memory {
   /** To be called after every event, and after a node was crashed, started or acted on from outside. */
   afterEvent(node: Node): void;
-  /** Where there are some it is called only when one of them is open. `createChecks` sees to that. */
+  /** If present, `createChecks` calls the checker only when one of these matches. */
   readonly subscriptions?: readonly Subscription[] | undefined;
   /** How often it has compared something. */
   readonly checked: number;

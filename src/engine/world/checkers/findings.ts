@@ -1,8 +1,8 @@
 /**
- * What was found by looking at a whole node, kept until the node's roll names a process that could change it.
+ * Caches the result of a whole-node scan until the node's dirty-process buffer names a process that could change it.
  *
- * Invariant: this is no memory of a checker. With or without it the same is found, so it is not captured; a node that is put to
- * another moment says so in its roll.
+ * Invariant: this is a pure cache, not checker memory, so it is not captured. Restoring a node marks all its processes
+ * dirty, which invalidates the cache.
  */
 
 import type { Node, Pid, Process } from "../../kernel/index.ts";

@@ -1,11 +1,11 @@
 /**
- * How something in each node changes from event to event, found once for all checkers of a world that want to know.
+ * A change detector shared by all checkers of a world, so that each change in a node is computed once.
  *
- * Checkers name the gates of the readers they use. After an event the readers look, and then those checkers are told whose gates
- * are open (`gates.ts`).
+ * Checkers subscribe to the readers that they use. After an event the readers run first, and then the checkers whose
+ * subscriptions match (`subscriptions.ts`).
  *
- * Invariant: what is found depends on the node and on what was seen there last, on nothing else, so that only this has to
- * be captured. All captures of one moment are the same object.
+ * Invariant: a reader's result depends only on the node and on what it last saw there, so only that is captured. All
+ * captures of one moment are the same object.
  */
 
 import type { Node } from "../../kernel/index.ts";
@@ -21,13 +21,13 @@ export interface Seen<S, C> {
   readonly change: C | undefined;
 }
 
-/** What checkers have of a reader. It looks only if one of them has named a gate of it. */
+/** A reader as checkers see it. It runs only if a checker subscribes to it. */
 export interface Changes<C> extends Memory, ChangeDetector {
   /** What the event that has just happened has changed. */
   readonly change: C | undefined;
   /** Changes so far. */
   readonly count: number;
-  /** Open after an event that has changed something. */
+  /** Matches after an event that changed something. */
   readonly subscription: Subscription;
 }
 

@@ -1,47 +1,47 @@
 /**
- * Whom an event concerns. Most events concern no checker, and that has to be found out at once: lookouts say in a few bits what
- * is new, most of them only when a certain server has run, and each checker stands behind gates that some of those bits open.
+ * Selects the checkers to run after an event. Most events concern none, so this must be fast: change detectors report what
+ * changed as a few bits, mostly only after a given server has run, and each checker subscribes to a mask of those bits.
  *
- * Invariants: a lookout looks at most once after an event, before any checker does; no checker sees what it has found in an earlier one.
+ * Invariants: a detector runs at most once per event, before any checker; no checker sees a change from an earlier event.
  */
 
 import { assert } from "../../base/index.ts";
 import { type Node, Rows } from "../../kernel/index.ts";
 
 /**
- * After which events a lookout looks; it may be asked more often.
+ * The events after which a detector runs; it may be run more often.
  *
  * - `turn`: a process has run.
- * - `roll`: there is a new note in the node's roll. `rest`: the same, as soon as the node has come to rest.
- * - `server`: the one of this name has run; with `orDirty` also whenever it may have come or gone.
+ * - `dirty`: a process was marked dirty. `rest`: the same, but only once the node is quiescent.
+ * - `server`: the named server has run; with `orDirty`, also whenever it may have started or exited.
  */
 export type Occasion = "turn" | "dirty" | "rest" | { readonly server: string; readonly orDirty?: true };
 
 export interface ChangeDetector {
   readonly after: Occasion;
-  /** A bit for each kind of news that the event has brought, or `AGAIN`. */
+  /** One bit for each kind of change that the event caused, or `AGAIN`. */
   lookAt(node: Node): number;
-  /** The details of its news; cleared before any lookout looks again. */
+  /** The details of the change; cleared before any detector runs again. */
   change?: unknown;
-  /** Of one that follows the roll and the clock: from when on it looks at this node in any case. */
+  /** For a `dirty` detector that also depends on time: when it must next run on this node regardless. */
   dueUs?(node: Node): number;
 }
 
-/** Instead of news, by one that looks at nodes at rest: to be asked again the next time. */
+/** Returned by a `rest` detector instead of change bits: run it again next time. */
 export const AGAIN = -1;
 
-/** Open when the lookout has any of this news. */
+/** Matches when the detector reports any of these bits. */
 export interface Subscription {
   readonly detector: ChangeDetector;
   readonly changeBits: number;
 }
 
-/** A lookout, the news that somebody wants of it, and where its bits stand among those of all. */
+/** A detector, the union of its subscribed bits, and their offset in the combined mask. */
 interface Post extends Subscription {
   readonly shift: number;
 }
 
-/** What is known of a node: the count of its roll, when a lookout is due, and who waits for it to come to rest. */
+/** Per node: the last dirty count seen, when a timed detector is due, and the detectors that await quiescence. */
 interface Round {
   count: number;
   dueUs: number;
@@ -50,9 +50,9 @@ interface Round {
 
 const BITS_MAX = 31;
 
-/** Sets of posts are numbers here, with a bit for each. */
+/** Sets of `Post`s are represented as bit masks. */
 export class Subscriptions {
-  /** Of each checker the bits that open a gate of it; undefined for one that every event concerns. */
+  /** Each checker's subscription mask; undefined for a checker that runs after every event. */
   private readonly masks: readonly (number | undefined)[];
   private readonly posts: readonly Post[];
   private readonly ofTurn: number;
@@ -61,10 +61,10 @@ export class Subscriptions {
   private readonly ofServers: readonly { readonly server: string; readonly posts: number }[];
   private readonly timed: readonly ChangeDetector[];
   private readonly rounds: readonly Round[];
-  /** Who is concerned, by the news there is: there are few combinations. */
+  /** The checkers to run, memoised by change mask: there are few combinations. */
   private readonly known = new Rows<readonly number[]>();
   private readonly unfiltered: readonly number[];
-  /** Those that have a change. */
+  /** The detectors that currently hold a change. */
   private finders = 0;
 
   constructor(ofCheckers: readonly (readonly Subscription[] | undefined)[], nodes: readonly Node[]) {
@@ -91,7 +91,7 @@ export class Subscriptions {
     this.unfiltered = this.behind(0);
   }
 
-  /** The places of the checkers that have to look at the event that has just happened in `node`. To be asked once. */
+  /** The indices of the checkers to run for the latest event in `node`. Call once per event. */
   concernedBy(node: Node): readonly number[] {
     const { ran, dirtyProcesses } = node;
     const round = this.rounds[node.index] as Round;
@@ -109,7 +109,7 @@ export class Subscriptions {
     return asked === 0 ? this.unfiltered : this.ask(asked, node, round);
   }
 
-  /** The world has been put to another moment. */
+  /** Call after the world is restored to another moment. */
   reset(): void {
     for (const round of this.rounds) round.count = -1;
   }

@@ -1,4 +1,4 @@
-/** For checkers that look at what only the code of one server changes, such as its tables: has it run in this node? */
+/** Detects that a named server has run, for checkers of data that only that server changes, such as its tables. */
 
 import type { WorldView } from "./checker.ts";
 import { type Changes, sharedReaders } from "./shared-reader.ts";

@@ -1,7 +1,7 @@
 /**
- * A checker at work, from what it looks at and the pieces of memory that this uses.
+ * Builds a `RunningChecker` from a check function and the memory containers that it uses.
  *
- * Invariants: `look` keeps nothing outside of `memory`, so that the checker as a whole can be captured and restored.
+ * Invariant: `look` keeps no state outside `memory`, so that the whole checker can be captured and restored.
  */
 
 import type { Node } from "../../kernel/index.ts";
@@ -18,7 +18,7 @@ export interface WatchOptions {
   readonly memory: readonly Memory[];
   /** Sequence of the event to blame; the newest one in the trace unless told. */
   readonly blame?: (node: Node) => number;
-  /** While all of them are shut there is nothing to look at. */
+  /** The check runs only when one of these matches. */
   readonly subscriptions?: readonly Subscription[];
 }
 
@@ -37,7 +37,7 @@ export function watch(options: WatchOptions): RunningChecker {
   return new Watch(options, undefined);
 }
 
-/** Told of this `news` of a reader; it blames the turn that made the change. */
+/** Runs when the reader reports any of `changeBits`, and blames the turn that made the change. */
 export function watchChanges<C>(
   reader: ChangeDetector & Memory & { readonly change: C | undefined },
   changeBits: number,

@@ -1,4 +1,4 @@
-/** Bytes being read: the other half of `byte-writer.ts`, in the same order. */
+/** Binary decoder: reads what `byte-writer.ts` wrote, in the same order. */
 
 import { ensure } from "../../base/index.ts";
 

@@ -1,9 +1,9 @@
 /**
- * Bytes being written: whole numbers in as few bytes as they need, doubles, and strings that are written once each.
+ * Binary encoder: variable-length integers, doubles, and interned strings that are written once each.
  *
  * Invariants
- * - `take` hands out a buffer of exactly the bytes written and starts afresh, with an empty list of strings.
- * - Little-endian is never assumed: doubles go through a view with a fixed order.
+ * - `take` returns a buffer of exactly the bytes written, and resets the writer and its string table.
+ * - Host byte order is never assumed: doubles go through a view with a fixed order.
  */
 
 import { assert } from "../../base/index.ts";

@@ -1,9 +1,9 @@
 /**
- * One object per pid and per reference within a shard, whatever comes and goes as bytes: code compares them with `===`.
+ * Interns pids and references within a shard, so that `===` still compares identities after serialisation.
  *
- * A shard remembers each pid and reference that has left it or reached it. A table that holds them weakly forgets those
- * nobody in the shard holds any more, which nobody can notice; one that holds them strongly grows with every reference.
- * Weak holding is the host's to offer: this floor names nothing that depends on a collector.
+ * A shard remembers every pid and reference that it has sent or received. A weak table drops unreachable ones, which is
+ * unobservable; a strong one grows with every reference. The host supplies the weak table, because the engine uses no API
+ * that depends on the garbage collector.
  */
 
 import { type Node, Pid, Ref } from "../../kernel/index.ts";

@@ -1,6 +1,6 @@
 /**
- * All shards of a world in one isolate, buffer by buffer: the plain reference of what hosts do with workers, and what
- * the tests compare with a world of one piece.
+ * Runs all shards of a world in one isolate, passing buffers directly. It is the reference for what hosts do with workers,
+ * and tests compare it with an unsharded world.
  */
 
 import { createLanes, lanesToHex } from "../../base/index.ts";

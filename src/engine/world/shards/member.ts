@@ -1,13 +1,13 @@
 /**
- * A shard among others: it plays a round, tells all others what came of it, and goes on when it has heard from all.
+ * The synchronisation protocol of one shard: run a round, send a report to every other shard, and continue once all their
+ * reports have arrived.
  *
- * There is nobody in the middle. Every member works out the next round from the same reports, so all come to the same
- * answer. One exchange ends a round, unless a node has stopped by itself: then what was sent has to be settled again,
- * and is exchanged once more.
+ * There is no central coordinator: every member derives the same next round from the same reports. One exchange ends a
+ * round, unless a node halted by itself; then the sent signals are settled again and exchanged once more.
  *
  * Invariants
- * - Nothing here waits: whoever hosts the member carries buffers and calls `receive`, in order per sender.
- * - A member is at most one exchange ahead of another, and keeps what comes early.
+ * - Nothing here blocks: the host transports buffers and calls `receive`, in order per sender.
+ * - A member is at most one exchange ahead of another, and buffers early reports.
  */
 
 import { assert, type Lanes } from "../../base/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Is it worth spreading this world? A window costs its events, shared by the shards, and one exchange between them. So
- * there is a number of events per window from which several workers pay; below it one worker is faster.
+ * A cost model for choosing the number of shards. A window costs its events, divided among the shards, plus one exchange, so
+ * there is a break-even number of events per window below which a single worker is faster.
  */
 
 export interface WindowFigures {

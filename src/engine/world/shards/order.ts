@@ -1,6 +1,6 @@
 /**
- * What a worker is told to become: a shard, described by plain data that can be posted. Code cannot; so a scenario is
- * named, and built again where it is needed.
+ * The serialisable description of a shard that is posted to a worker. Code cannot be posted, so the scenario is named and
+ * the worker rebuilds it.
  */
 
 import type { Result } from "../../base/index.ts";

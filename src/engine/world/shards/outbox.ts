@@ -1,13 +1,13 @@
 /**
- * The signals a shard has sent to other nodes in one round, until it is known which of them arrive.
+ * The signals that a shard sent to other nodes in one round, held until it is known which of them arrive.
  *
- * A link draws its delay and its loss when a signal is sent. Whether the receiving node was up at that instant may be
- * known only at the end of the round, because nodes of other shards may have stopped by themselves meanwhile. So signals
- * are settled then: first as if nobody had stopped, and once more, after taking that back, if somebody had.
+ * A link samples delay and loss when a signal is sent. Whether the receiver was up at that instant may be known only at the
+ * end of the round, because nodes in other shards can halt by themselves. Signals are therefore settled optimistically, as
+ * if none had halted, then rolled back and settled again if one did.
  *
  * Invariants
- * - Signals are settled in the order in which each node sent them; that alone decides arrivals and sequences.
- * - `takeBack` leaves links and sequences exactly as they were before `settle`.
+ * - Signals are settled in each node's send order, which alone determines arrival times and sequence numbers.
+ * - `takeBack` restores links and sequence numbers exactly to their state before `settle`.
  */
 
 import { assert } from "../../base/index.ts";

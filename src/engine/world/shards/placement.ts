@@ -1,7 +1,7 @@
 /**
- * Which shard a node lives in, and how far shards may run ahead of each other.
+ * Assignment of nodes to shards, and the lookahead: how far shards may run ahead of each other.
  *
- * Nodes are dealt out in ranges, so that the hash, which goes through the nodes in order, visits each shard once.
+ * Nodes are assigned in contiguous ranges, so that the hash, which visits nodes in order, visits each shard once.
  */
 
 import { assert } from "../../base/index.ts";
@@ -32,7 +32,7 @@ export function shardsOfNodes(shards: number, nodes: number): Int32Array {
 }
 
 /**
- * The look-ahead in µs: no signal is under way for less, and no news of a node that stopped by itself is due sooner.
+ * The look-ahead in µs: no signal arrives sooner, and no node is detected as halted sooner.
  * Inputs change loss and cuts of a link, never its delay, so this holds for the whole run.
  */
 export function lookAheadUs({ latencyUs, minUs }: LinkModel): number {

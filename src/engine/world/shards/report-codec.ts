@@ -1,6 +1,6 @@
 /**
- * What a shard tells another one after a round: when its next event is, which of its nodes have stopped by themselves,
- * and the signals that go there. One buffer per round and receiver.
+ * Encodes the report that a shard sends to another after a round: the time of its next event, which of its nodes halted by
+ * themselves, and the signals for the receiver. One buffer per round and receiver.
  */
 
 import { Pid, Ref, type RemoteName, type RemoteSignal, type SignalKind } from "../../kernel/index.ts";

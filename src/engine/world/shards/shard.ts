@@ -1,14 +1,14 @@
 /**
- * A shard: the part of a world that lives in one isolate. It runs its own nodes; of the others it knows whether they are
- * up, paused and cut off, because every shard applies every input.
+ * A shard: the part of a world that lives in one isolate. It runs its own nodes, and knows whether the others are up, paused
+ * or partitioned because every shard applies every input.
  *
- * It plays rounds. A round is a few controls of one instant, then the events of a window that is no longer than the
- * look-ahead: nothing sent in it can arrive in it, so each node runs through the window by itself. What was sent is
- * settled when the reports of all shards are there; see `member.ts`.
+ * A round is the control actions of one instant, then the events of a window no longer than the lookahead. Nothing sent
+ * within a window can arrive in it, so each node runs through it independently. Sent signals are settled once all shards
+ * have reported; see `member.ts`.
  *
  * Invariants
- * - The same nodes have the same events in the same order as in a `World` of one piece, and the same hash.
- * - All shards hold the same controls, up states and cuts at the beginning of each round.
+ * - Each node has the same events, in the same order, as in an unsharded `World`, and the hash is the same.
+ * - At the start of each round, all shards agree on control actions, node status and partitions.
  */
 
 import { assert, type Lanes, mix } from "../../base/index.ts";

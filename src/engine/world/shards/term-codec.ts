@@ -1,10 +1,10 @@
 /**
- * Terms as bytes and back: what a structured clone cannot do, because pids and references would lose what they are.
+ * Binary serialisation of terms. Structured cloning is not enough, because pids and references would lose their identity.
  *
  * Invariants
- * - Reading gives an equal term with an equal digest: order of keys, `-0`, `undefined` in records, and the kind of a
- *   typed array survive; parts that were shared come back as copies.
- * - A pid or reference comes back as the one object its shard knows it by.
+ * - Decoding gives an equal term with an equal digest: key order, `-0`, `undefined` in records and the kind of a typed array
+ *   are preserved; shared parts come back as copies.
+ * - A pid or reference decodes to its shard's interned object.
  */
 
 import { assert } from "../../base/index.ts";

@@ -1,10 +1,8 @@
 /**
- * A list that grows at its end, goes back only by `restore`, and is captured at the price of two fields: a capture is
- * the array itself and how much of it was there.
+ * An append-only list with O(1) capture: a capture is the backing array and its length. Only `restore` shortens the list.
  *
- * Invariants
- * - What a capture has of an array is only ever added to, and only by a list that has all of it; a list that went
- *   back, and now grows another way, first takes a copy of its part. Captures of different branches stay apart.
+ * Invariant: a captured prefix is never modified. Only a list that spans the whole array appends to it; a restored list that
+ * diverges first copies its prefix, so captures of different branches stay independent.
  */
 
 import type { Memory } from "./memory.ts";

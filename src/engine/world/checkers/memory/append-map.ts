@@ -1,12 +1,11 @@
 /**
- * A map kept as the list of its settings, for keys that keep coming: capturing it is capturing the list.
- *
- * A key that is set again adds to the list once between two captures. A restore reads the list again from its beginning.
+ * A map stored as a log of its writes, for an unbounded stream of keys; capturing it captures the log. Repeated writes to a
+ * key between two captures add one entry. A restore replays the log from the start.
  *
  * Invariants
- * - The newest `KEYS_KEPT` keys, by when they were first set, are always there, and at most twice as many. A checker must
+ * - The newest `KEYS_KEPT` keys, by first write, are always present, and at most twice as many are kept. A checker must
  *   treat a missing key as unknown.
- * - Which keys are there depends on the settings alone, not on when captures were taken.
+ * - The set of keys depends only on the writes, not on when captures were taken.
  */
 
 import { Rows, type TableKey } from "../../../kernel/index.ts";

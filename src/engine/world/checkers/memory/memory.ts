@@ -1,15 +1,15 @@
 /**
- * Memory: what a checker keeps from event to event, in pieces that can be captured and put back.
+ * Checker memory: the state that a checker keeps between events, in containers that can be captured and restored.
  *
- * A run goes back and forth in time and onto branches, and its checkers must go with it, each as if it had never seen
- * anything else. So a checker keeps what it has seen in a few pieces: a `Cell` for one value, an `AppendList` or an
- * `AppendMap` for what only grows, a `SmallMap` for a bounded set of keys that change all the time.
+ * Checkers must follow a run through time travel and branching with no trace of the abandoned timeline. They therefore keep
+ * state in a `Cell` (one value), an `AppendList` or `AppendMap` (data that only grows) or a `SmallMap` (a bounded set of
+ * frequently updated keys).
  *
  * Invariants
- * - What `capture` answers never changes afterwards, whatever the piece goes through; it can be restored any number of
- *   times, in any order, also into the same piece of another world.
- * - `capture` costs the same however much a growing piece has seen; captures share what they have in common.
- * - The values kept are immutable; the pieces share them.
+ * - A capture is immutable. It can be restored any number of times, in any order, also into the same container of another
+ *   world.
+ * - `capture` costs the same however large a container has grown; captures share structure.
+ * - Stored values are immutable and shared.
  */
 
 /** What a piece held at one moment. Only the kind of piece that gave it can read it. */

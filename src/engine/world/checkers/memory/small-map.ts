@@ -1,6 +1,6 @@
 /**
- * A map of few keys whose values change all the time, copied when it changes after a capture: old values are kept only
- * by the captures that hold them.
+ * A copy-on-write map for a few frequently updated keys. It is copied on the first write after a capture, so only captures
+ * retain old values.
  */
 
 import type { Captured, Memory } from "./memory.ts";

@@ -1,8 +1,8 @@
 /**
- * N7: connected is a relation: what one end of a connection believes, the other believes too, at the latest when a crash
- * would have been noticed. Monitors of remote processes live by it.
+ * Checks that connections are symmetric: both ends agree on a connection's state, at the latest within the time needed to
+ * detect a crash. Monitors of remote processes depend on this.
  *
- * Nodes are looked at now and then, not after every event: nothing here changes faster than connections do.
+ * Nodes are checked periodically, not after every event, because connections change slowly.
  */
 
 import type { Node } from "../../../kernel/index.ts";

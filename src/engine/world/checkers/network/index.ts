@@ -1,4 +1,4 @@
-/** Door of the network checkers. */
+/** Entry point of the network checkers. */
 
 import type { Checker } from "../checker.ts";
 import { connectionsAgree } from "./connections-agree.ts";

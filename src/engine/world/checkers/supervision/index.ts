@@ -1,4 +1,4 @@
-/** Door of the supervision checkers: OTP's promises about who is alive, looked at whenever a node comes to rest. */
+/** Entry point of the supervision checkers: OTP's guarantees about live processes, checked when a node is quiescent. */
 
 import { formatTerm, Pid } from "../../../kernel/index.ts";
 import type { SupervisedChild } from "../../../otp/index.ts";

@@ -1,4 +1,4 @@
-/** S13: the seed's nineteen unsupervised spawns are what it looks like when this does not hold. */
+/** Checks that every live process is supervised. */
 
 import type { Process } from "../../../kernel/index.ts";
 import type { Supervision } from "../../read-tree.ts";

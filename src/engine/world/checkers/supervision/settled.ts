@@ -1,6 +1,6 @@
 /**
- * Checkers that look at the supervision trees of a node whenever processes have come or gone there and the node has
- * come to rest: nothing arriving, nobody ready, no supervisor in the middle of a turn. The tree is read once for all of them.
+ * Support for checkers of supervision trees. They run after processes have spawned or exited, once the node is quiescent: no
+ * arrivals, no ready process and no supervisor mid-turn. The tree is read once for all of them.
  */
 
 import type { Node, Process } from "../../../kernel/index.ts";
