@@ -47,7 +47,7 @@ function conversation(code: Blocking<unknown>): readonly unknown[] {
   }
 }
 
-test("a sequel is the generator that it stands for, whichever part waits, raises or is mistaken", () => {
+test("andThen matches the equivalent generator, whichever part blocks, raises or has a bug", () => {
   for (const first of PARTS)
     for (const follow of PARTS)
       for (const rescue of [undefined, ...PARTS])
@@ -56,7 +56,7 @@ test("a sequel is the generator that it stands for, whichever part waits, raises
         );
 });
 
-test("nothing of a sequel runs before its first step, so that a frame records all of it", () => {
+test("nothing of an andThen runs before its first step, so that a frame records all of it", () => {
   const code = andThen(
     () => exit("ran"),
     () => undefined,

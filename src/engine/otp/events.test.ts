@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { otpWorld, workerSpec } from "../../dev/testkit/otp-world.ts";
 import { defineSupervisor, OTP_EVENTS, type OtpEvent, supervisor } from "./index.ts";
 
-test("what this floor tells observers is declared, with the fields it is declared to have", () => {
+test("every emitted event is declared, and has the declared fields", () => {
   const children = [
     workerSpec({ id: "a", failing: [1, 1] }),
     workerSpec({ id: "b" }, { restart: "temporary", significant: true }),

@@ -24,7 +24,7 @@ function stormWith(haltPerMille: number, seed: number): WorldOptions {
 }
 
 describe("a world spread over shards", () => {
-  it("has the hash of the world in one piece, whatever strikes it and whichever nodes stop by themselves", () => {
+  it("has the hash of the unsharded world, whichever faults are injected and whichever nodes halt", () => {
     const untilUs = 80_000;
     fc.assert(
       fc.property(
