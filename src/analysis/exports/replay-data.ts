@@ -68,7 +68,7 @@ function momentsOf(run: Run): Moment[] {
     return [{ atUs, kind: "input", importance: 3, text, id: `input ${number}` }];
   });
   for (const event of run.domain.since(0)) {
-    const told = narrate(event, nameOf);
+    const told = narrate(event, nameOf, "operator", world.scenario.messages);
     if (told === undefined || told.importance < 2) continue;
     const { text, importance } = told;
     moments.push({

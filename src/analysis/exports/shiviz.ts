@@ -13,7 +13,7 @@ import { EVENT_KIND, type EventKind, type TraceRecord } from "../../engine/kerne
 import { describeAction } from "../../engine/world/input.ts";
 import type { World } from "../../engine/world/world.ts";
 import { describeRecord } from "../narration/describe-record.ts";
-import { NARRATED_EVENTS } from "../narration/narrate.ts";
+import { isNarrated } from "../narration/narrate.ts";
 import type { Run } from "../run/run.ts";
 import { emittedName } from "./event-name.ts";
 import { type ProcessNames, processNames, readWindow } from "./trace-window.ts";
@@ -37,7 +37,8 @@ const ALWAYS: ReadonlySet<EventKind> = new Set<EventKind>([
 export function writeShiviz(run: Run): string {
   const { world } = run;
   const all = readWindow(world, Number.POSITIVE_INFINITY).records;
-  const records = all.slice(startOfNewest(all, EVENTS_MAX));
+  const isChosen = (record: TraceRecord): boolean => isExported(record, world);
+  const records = all.slice(startOfNewest(all, EVENTS_MAX, isChosen));
   const names = processNames(world, records);
   const { inputs } = world;
   const inputTimesUs = inputs.map(({ atUs }) => atUs);
@@ -53,15 +54,19 @@ export function writeShiviz(run: Run): string {
   return `${[SHIVIZ_LINE, "", ...lines].join("\n")}\n`;
 }
 
-function isChosen(record: TraceRecord): boolean {
+function isExported(record: TraceRecord, { scenario }: World): boolean {
   if (ALWAYS.has(record.kind)) return true;
   const name = emittedName(record);
-  if (name !== undefined) return NARRATED_EVENTS.includes(name);
+  if (name !== undefined) return isNarrated(name, scenario.messages);
   return record.cause !== undefined && record.cause.node !== record.node;
 }
 
 /** Index of the first record of the window that holds the newest `eventsMax` chosen ones. */
-function startOfNewest(records: readonly TraceRecord[], eventsMax: number): number {
+function startOfNewest(
+  records: readonly TraceRecord[],
+  eventsMax: number,
+  isChosen: (record: TraceRecord) => boolean,
+): number {
   let count = 0;
   for (let i = records.length - 1; i >= 0; i--) {
     if (isChosen(records[i] as TraceRecord)) count++;

@@ -1,19 +1,19 @@
 // Whoever reads German is told everything in German: what to try, what was done, what came of it, and why.
 
 import { describe, expect, test } from "vitest";
-import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { Action } from "../../engine/world/input.ts";
+import { de } from "../../features/parallel-search/text/de.ts";
+import { en } from "../../features/parallel-search/text/en.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
 import { describeInput } from "./action-descriptions.ts";
+import { OUTCOMES, type OutcomeName } from "./english/outcomes.ts";
 import { foldOf } from "./fold-chain.ts";
-import { GERMAN_ACTION_TEXTS, GERMAN_HEADLINES, GERMAN_OUTCOMES } from "./german/index.ts";
-import { headlineIn } from "./headline.ts";
+import { GERMAN_ACTION_TEXTS, GERMAN_OUTCOMES } from "./german/index.ts";
 import { LEVELS, languageOf } from "./language.ts";
 import { tellEvent } from "./narrate.ts";
 import { outcomeOf } from "./outcome.ts";
-import { OUTCOMES, type OutcomeName } from "./outcome-words.ts";
 import { sayIn } from "./say-outcome.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
@@ -29,12 +29,6 @@ test("a choice of words brings its language", () => {
     "novice_de de",
     "operator_de de",
   ]);
-});
-
-test("every scenario says in German what it is, and no other does", () => {
-  expect(Object.keys(GERMAN_HEADLINES).sort()).toEqual(SUMMARIES.map(({ id }) => id).sort());
-  for (const { id } of SUMMARIES) expect(headlineIn("de", id)).not.toMatch(ENGLISH);
-  expect(headlineIn("en", "letters")).toBeUndefined();
 });
 
 test("a sentence on an outcome speaks of the same values in both languages", () => {
@@ -152,7 +146,7 @@ test("German figures with a unit have a comma, values of variables stay as they 
 test("one is not many, in both languages", () => {
   const tell = (trials: number, level: "operator" | "operator_de") => {
     const data = { team: "alone", trials, lossPercent: 90 };
-    return tellEvent({ atUs: 0, node: 0, seq: 1, name: "search.improved", data }, String, level);
+    return tellEvent({ atUs: 0, node: 0, seq: 1, name: "search.improved", data }, String, level, { en, de });
   };
   expect(tell(1, "operator")).toBe("Team alone is within 90 % of the optimum after 1 trial.");
   expect(tell(2, "operator")).toBe("Team alone is within 90 % of the optimum after 2 trials.");

@@ -1,87 +1,77 @@
 /**
- * Domain events as plain sentences, at three levels. Importance 3 is what everybody should see, 1 is background. An
- * event that is not told in the narration still has its sentence in the event log.
+ * Turns domain events into sentences. `messages` are those of the scenario, and take precedence over the platform's.
+ *
+ * Fallbacks: novice to operator, German to English, and an event without any message to its raw form.
  */
 
 import { formatTerm, type Term } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { EventMessage, Importance, Messages, Sentences, Template } from "../../engine/world/messages.ts";
+import { PLATFORM_MESSAGES } from "./english/index.ts";
 import { field } from "./facts.ts";
-import { GERMAN, germanFigures, germanReason } from "./german/index.ts";
+import { GERMAN_MESSAGES, germanFigures, germanReason } from "./german/index.ts";
 import { type Level, languageOf } from "./language.ts";
+import { fillTemplate, type NameOf } from "./template.ts";
 import { eventIdText } from "./why.ts";
-import { fillTemplate, type Importance, type NameOf, type Template, type Words } from "./words.ts";
-import { ALERT_WORDS, DRILL_WORDS } from "./words-alerts.ts";
-import { OTP_WORDS, RAFT_WORDS, SERVICE_WORDS } from "./words-foundation.ts";
-import { CIRCUIT_WORDS, LOAD_WORDS, TRAINING_WORDS } from "./words-load.ts";
-import { EXCHANGE_WORDS, MARKET_WORDS } from "./words-market.ts";
-import { AGENT_WORDS, TOWN_WORDS, VARIABLE_WORDS } from "./words-platform.ts";
-import { CLUSTER_WORDS } from "./words-services.ts";
-import { STUDY_WORDS } from "./words-study.ts";
 
 export interface Narration {
   readonly text: string;
   readonly importance: Importance;
 }
 
-const WORDS: Readonly<Record<string, Words>> = {
-  ...OTP_WORDS,
-  ...RAFT_WORDS,
-  ...SERVICE_WORDS,
-  ...CLUSTER_WORDS,
-  ...AGENT_WORDS,
-  ...VARIABLE_WORDS,
-  ...TOWN_WORDS,
-  ...LOAD_WORDS,
-  ...CIRCUIT_WORDS,
-  ...TRAINING_WORDS,
-  ...MARKET_WORDS,
-  ...EXCHANGE_WORDS,
-  ...ALERT_WORDS,
-  ...DRILL_WORDS,
-  ...STUDY_WORDS,
-};
-
-/** Names with a sentence: a test holds them against the catalogues of the rooms. */
-export const WORDED_EVENTS: readonly string[] = Object.keys(WORDS);
-
-/** Names the narration tells. */
-export const NARRATED_EVENTS: readonly string[] = WORDED_EVENTS.filter(
-  (name) => WORDS[name]?.told !== undefined,
-);
-
-/** `nameOf` turns a pid into the name people know the process by. */
+/** Undefined for an event that belongs in the event log only. */
 export function narrate(
   event: DomainEvent,
   nameOf: NameOf,
   level: Level = "operator",
+  messages?: Messages,
 ): Narration | undefined {
-  const told = WORDS[event.name]?.told;
-  const importance = typeof told === "function" ? told(event) : told;
-  return importance === undefined ? undefined : { text: tellEvent(event, nameOf, level), importance };
+  const declared = messageOf(event.name, messages)?.importance;
+  const importance = typeof declared === "function" ? declared(event) : declared;
+  return importance === undefined
+    ? undefined
+    : { text: tellEvent(event, nameOf, level, messages), importance };
 }
 
-/** The sentence of any domain event. One that no room has declared is told as the machine has it. */
-export function tellEvent(event: DomainEvent, nameOf: NameOf, level: Level): string {
-  const words = WORDS[event.name];
-  if (level === "raw" || words === undefined)
+/** Whether events of this name can appear in the narration. */
+export function isNarrated(name: string, messages?: Messages): boolean {
+  return messageOf(name, messages)?.importance !== undefined;
+}
+
+/** The sentence for any event, narrated or not. */
+export function tellEvent(event: DomainEvent, nameOf: NameOf, level: Level, messages?: Messages): string {
+  const english = messageOf(event.name, messages);
+  if (level === "raw" || english === undefined)
     return `${eventIdText(event.node, event.seq)} ${event.name} ${formatTerm(event.data, 400)}`;
-  const template = templateOf(words, event.name, level);
-  if (languageOf(level) === "en") return fillTemplate(template, event, nameOf);
-  return germanFigures(fillTemplate(template, inGerman(event), nameOf));
+  const german = languageOf(level) === "de" ? germanOf(event.name, messages) : undefined;
+  if (german === undefined) return fillTemplate(templateAt(level, english), event, nameOf);
+  return germanFigures(fillTemplate(templateAt(level, german), withGermanReason(event), nameOf));
 }
 
-/** The event with its reason in German, where a person gave one. */
-function inGerman(event: DomainEvent): DomainEvent {
+function messageOf(name: string, messages: Messages | undefined): EventMessage | undefined {
+  const message = entryOf(messages?.en, name) ?? entryOf(PLATFORM_MESSAGES, name);
+  return typeof message === "string" ? { importance: 2, operator: message } : message;
+}
+
+function germanOf(name: string, messages: Messages | undefined): string | Sentences | undefined {
+  return entryOf(messages?.de?.events, name) ?? entryOf(GERMAN_MESSAGES, name);
+}
+
+/** Own properties only: a user's scenario may emit an event called "constructor". */
+function entryOf<T>(table: Readonly<Record<string, T>> | undefined, name: string): T | undefined {
+  return table !== undefined && Object.hasOwn(table, name) ? table[name] : undefined;
+}
+
+function templateAt(level: Level, message: string | Sentences): Template {
+  if (typeof message === "string") return message;
+  return level.startsWith("novice") ? (message.novice ?? message.operator) : message.operator;
+}
+
+function withGermanReason(event: DomainEvent): DomainEvent {
   const reason = field(event, "reason");
   if (typeof reason !== "string") return event;
   return {
     ...event,
     data: { ...(event.data as Readonly<Record<string, Term>>), reason: germanReason(reason) },
   };
-}
-
-function templateOf(words: Words, name: string, level: Exclude<Level, "raw">): Template {
-  if (level === "novice_de") return GERMAN[name]?.[0] ?? words.novice;
-  if (level === "operator_de") return GERMAN[name]?.[1] ?? words.operator;
-  return words[level];
 }

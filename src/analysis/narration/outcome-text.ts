@@ -2,7 +2,7 @@
 
 import { nodeText } from "./facts.ts";
 import type { Say } from "./say-outcome.ts";
-import type { NameOf } from "./words.ts";
+import type { NameOf } from "./template.ts";
 
 export interface OutcomeText {
   readonly text: string;

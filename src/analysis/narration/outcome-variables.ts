@@ -21,7 +21,7 @@ import {
   requestedSettings,
 } from "./request-tracking.ts";
 import type { Say } from "./say-outcome.ts";
-import { settingsText } from "./words.ts";
+import { settingsText } from "./template.ts";
 
 const STATES = ["accepted", "rejected", "stale", "expired", "withdrawn", "frozen", "released"] as const;
 

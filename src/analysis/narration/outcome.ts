@@ -23,7 +23,7 @@ import { changedByTrainers } from "./outcome-trainers.ts";
 import { ordered, proposed, proposedMany } from "./outcome-variables.ts";
 import { hasVariablesServer } from "./request-tracking.ts";
 import { type Say, sayIn } from "./say-outcome.ts";
-import type { NameOf } from "./words.ts";
+import type { NameOf } from "./template.ts";
 
 export interface OutcomeOptions {
   /** Names a process that may be dead by now. */

@@ -2,97 +2,43 @@ import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { EVENT_KIND, Pid, type TraceRecord } from "../../engine/kernel/index.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
-import { DRILL_EVENTS } from "../../features/alerts/model/wake-me-drill.ts";
-import { PRESS_EVENTS } from "../../features/cluster-services/model/press.ts";
-import { TRAINING_EVENTS } from "../../features/data-parallel/model/index.ts";
-import { LOAD_EVENTS } from "../../features/load/model/events.ts";
-import { LETTER_EVENTS } from "../../features/logical-clocks/scenarios/letters.ts";
-import { MARKET_EVENTS } from "../../features/market/auction/index.ts";
-import { EXCHANGE_EVENTS } from "../../features/market/exchange/index.ts";
-import { SEARCH_EVENTS } from "../../features/parallel-search/model/index.ts";
-import { TRAINER_EVENTS } from "../../features/raft/scenarios/seven-trainers.ts";
-import { DESK_EVENTS } from "../../features/registry/model/desk.ts";
-import { TOWN_EVENTS } from "../../features/scale/model/million-town.ts";
-import { STUDY_EVENTS } from "../../features/studies/model/index.ts";
-import { ALERT_EVENTS } from "../../platform/foundation/alerts/index.ts";
-import { COORDINATION_EVENTS, FOUNDATION_EVENTS } from "../../platform/foundation/catalogue.ts";
-import { CIRCUIT_EVENTS } from "../../platform/foundation/circuit-breaker/index.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
-import { AGENT_EVENTS } from "../../platform/mabeam/agents/index.ts";
-import { VARIABLE_EVENTS } from "../../platform/mabeam/variables/index.ts";
 import { foldChain, foldOf, UNFOLD_STEP } from "./fold-chain.ts";
-import { GERMAN } from "./german/index.ts";
 import { LEVELS } from "./language.ts";
-import { NARRATED_EVENTS, narrate, tellEvent, WORDED_EVENTS } from "./narrate.ts";
+import { narrate, tellEvent } from "./narrate.ts";
 import { outcomeOf } from "./outcome.ts";
 import { ProcessNames } from "./process-names.ts";
 import { tellRecord } from "./tell-record.ts";
 import { whyChain } from "./why.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
-interface Declared {
-  readonly importance: number;
-  readonly measurements: readonly string[];
-  readonly metadata?: readonly string[];
-}
-const CATALOGUE: Readonly<Record<string, Declared>> = {
-  ...FOUNDATION_EVENTS,
-  ...COORDINATION_EVENTS,
-  ...AGENT_EVENTS,
-  ...VARIABLE_EVENTS,
-  ...TOWN_EVENTS,
-  ...LETTER_EVENTS,
-  ...TRAINER_EVENTS,
-  ...SEARCH_EVENTS,
-  ...LOAD_EVENTS,
-  ...CIRCUIT_EVENTS,
-  ...TRAINING_EVENTS,
-  ...MARKET_EVENTS,
-  ...EXCHANGE_EVENTS,
-  ...ALERT_EVENTS,
-  ...DRILL_EVENTS,
-  ...STUDY_EVENTS,
-  ...DESK_EVENTS,
-  ...PRESS_EVENTS,
-};
 
 const byPid = (pid: Pid): string => pid.toString();
 
-/** An event with a value in every field its catalogue declares. */
-function sampleOf(name: string) {
-  const { measurements = [], metadata = [] } = CATALOGUE[name] ?? {};
-  const data: Record<string, string | number> = {};
-  for (const key of measurements) data[key] = 7;
-  for (const key of metadata) data[key] = `some_${key}`;
-  return { atUs: 5, node: 2, seq: 9, name, data };
-}
+describe("messages", () => {
+  const sale = { atUs: 5, node: 2, seq: 9, name: "shop.sold", data: { seats: 2, afterUs: 1_500 } };
 
-describe("words", () => {
-  test("there are some for every declared event, and for no other", () => {
-    expect([...WORDED_EVENTS].sort()).toEqual(Object.keys(CATALOGUE).sort());
+  test("one English sentence of a scenario serves every level and is narrated", () => {
+    const messages = { en: { "shop.sold": "{node} sold {seats:seat|seats} in {afterUs}." } };
+    for (const level of LEVELS.filter((one) => one !== "raw"))
+      expect(narrate(sale, byPid, level, messages)).toEqual({
+        importance: 2,
+        text: "n3 sold 2 seats in 1.5 ms.",
+      });
   });
 
-  test.each(LEVELS)(
-    "%s: a sentence of every declared event is whole and speaks of declared fields",
-    (level) => {
-      for (const name of WORDED_EVENTS) {
-        const text = tellEvent(sampleOf(name), byPid, level);
-        expect(text, name).not.toMatch(level === "raw" ? /undefined|NaN/ : /\?|undefined|NaN|[{}[\]]/);
-        expect(text.length, name).toBeGreaterThan(15);
-      }
-    },
-  );
-
-  test("German has a sentence for each of them", () => {
-    expect(WORDED_EVENTS.filter((name) => GERMAN[name] === undefined)).toEqual([]);
+  test("a translation without a novice sentence uses its operator sentence", () => {
+    const messages = {
+      en: { "shop.sold": { novice: "Sold.", operator: "Sold in {afterUs}." } },
+      de: { events: { "shop.sold": { operator: "Verkauft in {afterUs}." } } },
+    };
+    expect(tellEvent(sale, byPid, "novice", messages)).toBe("Sold.");
+    expect(tellEvent(sale, byPid, "novice_de", messages)).toBe("Verkauft in 1,5 ms.");
+    expect(narrate(sale, byPid, "novice", messages)).toBeUndefined();
   });
 
-  test("a novice and an operator are told in different words", () => {
-    for (const name of WORDED_EVENTS) {
-      const event = sampleOf(name);
-      expect(tellEvent(event, byPid, "novice"), name).not.toBe(tellEvent(event, byPid, "operator"));
-      expect(tellEvent(event, byPid, "novice"), name).not.toMatch(/<n\d|quorum|incarnation|index|term /);
-    }
+  test("an event without a message is shown raw", () => {
+    expect(tellEvent({ ...sale, name: "constructor", data: 1 }, byPid, "novice")).toBe("n3#9 constructor 1");
   });
 
   test("raw is the event itself", () => {
@@ -100,7 +46,7 @@ describe("words", () => {
     expect(tellEvent(event, byPid, "raw")).toBe("n3#9 raft.election_started %{term: 4}");
   });
 
-  test.each(Object.entries(EVENT_KIND))("a %s record has words at every level", (_, kind) => {
+  test.each(Object.entries(EVENT_KIND))("a %s record has a sentence at every level", (_, kind) => {
     const payload = kind === EVENT_KIND.emitted ? ["raft.election_started", { term: 4 }] : ["a", "b", "c"];
     const where = { node: 0, seq: 3, timeUs: 9, actor: 4, peerNode: 1, peer: 5, cause: { node: 0, seq: 2 } };
     const texts = LEVELS.map((level) => tellRecord({ ...where, kind, payload }, byPid, level));
@@ -178,10 +124,6 @@ describe("a folded chain", () => {
 });
 
 describe("narration", () => {
-  test("speaks only of events that somebody has declared", () => {
-    for (const name of NARRATED_EVENTS) expect(Object.keys(CATALOGUE)).toContain(name);
-  });
-
   test("tells that a supervisor waits before the next attempt", () => {
     const data = { supervisor: new Pid(0, 7, 0), id: "worker", delayUs: 200_000, failures: 3 };
     const event = { atUs: 0, node: 0, seq: 1, name: "otp.restart_delayed", data };
@@ -202,13 +144,6 @@ describe("narration", () => {
       );
     expect(joined(1)).toBeUndefined();
     expect(joined(2)).toEqual({ importance: 2, text: "n1 hears that n5 lives, and counts on it again." });
-  });
-
-  test("has a sentence for every event a person should see", () => {
-    const unseen = Object.keys(CATALOGUE).filter(
-      (name) => CATALOGUE[name]?.importance === 3 && !NARRATED_EVENTS.includes(name),
-    );
-    expect(unseen).toEqual([]);
   });
 
   test("no sentence of a real run has a hole in it", () => {

@@ -10,20 +10,21 @@ import {
   type Term,
   type TraceRecord,
 } from "../../engine/kernel/index.ts";
+import type { Messages } from "../../engine/world/messages.ts";
 import { describeRecord, KIND_NAMES } from "./describe-record.ts";
 import { nodeText } from "./facts.ts";
 import { tellRecordInGerman } from "./german/index.ts";
 import type { Level } from "./language.ts";
 import { tellEvent } from "./narrate.ts";
 import { subjectOf } from "./subjects.ts";
+import type { NameOf } from "./template.ts";
 import { eventIdText } from "./why.ts";
-import type { NameOf } from "./words.ts";
 
 const RAW_TERM = 400;
 
-export function tellRecord(record: TraceRecord, nameOf: NameOf, level: Level): string {
+export function tellRecord(record: TraceRecord, nameOf: NameOf, level: Level, messages?: Messages): string {
   if (level === "raw") return rawText(record);
-  if (record.kind === EVENT_KIND.emitted) return tellEvent(domainEventOf(record), nameOf, level);
+  if (record.kind === EVENT_KIND.emitted) return tellEvent(domainEventOf(record), nameOf, level, messages);
   if (level === "novice_de" || level === "operator_de")
     return tellRecordInGerman(record, level === "novice_de");
   return level === "operator" ? describeRecord(record) : NOVICE[record.kind](record);

@@ -8,6 +8,7 @@
 import type { Pid } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { describeAction } from "../../engine/world/input.ts";
+import type { Messages } from "../../engine/world/messages.ts";
 import { narrate } from "../narration/narrate.ts";
 import type { InputNote } from "../run/input-note.ts";
 
@@ -35,8 +36,12 @@ const IMPORTANCE: Readonly<Record<string, 1 | 2>> = {
   "variables.proposal_decided": 1,
 };
 
-export function markOfEvent(event: DomainEvent, nameOf: (pid: Pid) => string): Mark | undefined {
-  const narration = narrate(event, nameOf);
+export function markOfEvent(
+  event: DomainEvent,
+  nameOf: (pid: Pid) => string,
+  messages: Messages | undefined,
+): Mark | undefined {
+  const narration = narrate(event, nameOf, "operator", messages);
   const kind = KINDS[event.name];
   if (narration === undefined || (kind === undefined && narration.importance < 3)) return undefined;
   return {

@@ -9,6 +9,7 @@ import type { Mfa, Module, Node } from "../kernel/index.ts";
 import type { Checker } from "./checkers/checker.ts";
 import type { LoadAction, ProposalValue } from "./faults/action.ts";
 import type { InputRecord } from "./input.ts";
+import type { Messages } from "./messages.ts";
 import type { LinkModel } from "./network.ts";
 import type { ScenarioSummary } from "./scenario-summary.ts";
 
@@ -67,6 +68,8 @@ export interface Scenario extends ScenarioSummary {
   readonly campaignParameters?: Parameters;
   readonly resources: readonly string[];
   readonly charts?: readonly ScenarioChart[];
+  /** Sentences for its own events, and translations. */
+  readonly messages?: Messages;
   readonly checkers: readonly Checker[];
   readonly code: (parameters: Parameters, resources: Resources) => readonly Module[];
   /** What a node starts as its first process. */
@@ -90,6 +93,15 @@ export interface Scenario extends ScenarioSummary {
   readonly drawScript?: (seed: number) => readonly InputRecord[];
   /** The action the front page suggests, given who leads; undefined when there is nothing to suggest. */
   readonly invitation?: "kill_leader" | "crash_worker" | "cut_minority" | "kill_district";
+}
+
+/** Gives all scenarios of a feature the same messages. */
+export function withMessages(messages: Messages, scenarios: readonly Scenario[]): readonly Scenario[] {
+  const attach = (scenario: Scenario): Scenario => {
+    const { withNodes } = scenario;
+    return { ...scenario, messages, ...(withNodes && { withNodes: (nodes) => attach(withNodes(nodes)) }) };
+  };
+  return scenarios.map(attach);
 }
 
 /** The scenario as it is with this seed and these parameters: its script is drawn and its size is set. */

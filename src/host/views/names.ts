@@ -2,7 +2,7 @@
 
 import { LEVELS, type Level } from "../../analysis/narration/language.ts";
 import { ProcessNames } from "../../analysis/narration/process-names.ts";
-import type { NameOf } from "../../analysis/narration/words.ts";
+import type { NameOf } from "../../analysis/narration/template.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { factsOf } from "./process-facts.ts";
 

@@ -40,7 +40,7 @@ export function createNews(): (run: Run, level: Level) => readonly NarrationLine
 function entriesOf(run: Run, events: readonly DomainEvent[], level: Level): Entry[] {
   const { nameOf } = namesOf(run);
   return events.flatMap((event) => {
-    const narration = narrate(event, nameOf, level);
+    const narration = narrate(event, nameOf, level, run.world.scenario.messages);
     if (narration === undefined) return [];
     const id = eventIdText(event.node, event.seq);
     return [{ name: event.name, line: { id, atUs: event.atUs, ...narration, event: id } }];

@@ -1,7 +1,6 @@
 /** The run as a whole: transport, narration, invariant lights, the invitation, and what the last intervention did. */
 
 import type { Language } from "../../analysis/lessons/lesson.ts";
-import { headlineIn } from "../../analysis/narration/headline.ts";
 import { languageOf } from "../../analysis/narration/language.ts";
 import { outcomeOf } from "../../analysis/narration/outcome.ts";
 import { type Say, sayIn } from "../../analysis/narration/say-outcome.ts";
@@ -37,9 +36,11 @@ function render(
   language: Language,
 ): RunAssigns {
   const facts = runFacts(run, driving);
+  const translated =
+    language === "de" ? run.world.scenario.messages?.de?.headlines?.[facts.scenario] : undefined;
   return {
     ...facts,
-    headline: headlineIn(language, facts.scenario) ?? facts.headline,
+    headline: translated ?? facts.headline,
     narration,
     invariants: lightsOf(run),
     inputs: inputsOf(run),

@@ -2,7 +2,7 @@
 
 import type { Level } from "../../analysis/narration/language.ts";
 import { tellRecord } from "../../analysis/narration/tell-record.ts";
-import type { NameOf } from "../../analysis/narration/words.ts";
+import type { NameOf } from "../../analysis/narration/template.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { TraceRecord } from "../../engine/kernel/index.ts";
 import type { EventRow } from "../assigns/views.ts";
@@ -19,7 +19,10 @@ const rows: Readonly<Record<Level, WeakMap<TraceRecord, EventRow>>> = {
 export function toldRow(run: Run, record: TraceRecord, level: Level, nameOf: NameOf): EventRow {
   const known = rows[level].get(record);
   if (known !== undefined) return known;
-  const row = { ...eventRow(run.world.nodes, record), text: tellRecord(record, nameOf, level) };
+  const row = {
+    ...eventRow(run.world.nodes, record),
+    text: tellRecord(record, nameOf, level, run.world.scenario.messages),
+  };
   rows[level].set(record, row);
   return row;
 }

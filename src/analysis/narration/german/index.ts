@@ -1,16 +1,21 @@
-/** Door of the German words: a sentence for every domain event that has an English one, which story.test.ts holds. */
+/** The German text for OTP and the platform. */
 
-import type { GermanWords } from "./german-words.ts";
-import { FOUNDATION } from "./words-foundation.ts";
-import { LOAD } from "./words-load.ts";
-import { PLATFORM } from "./words-platform.ts";
-import { SERVICES } from "./words-services.ts";
-import { STUDIES } from "./words-study.ts";
+import type { Translation } from "../../../engine/world/messages.ts";
+import { AGENTS_MESSAGES } from "./agents.ts";
+import { CLUSTER_MESSAGES } from "./cluster.ts";
+import { CONSENSUS_MESSAGES } from "./consensus.ts";
+import { OTP_MESSAGES } from "./otp.ts";
+import { SERVICES_MESSAGES } from "./services.ts";
 
-export const GERMAN: GermanWords = { ...FOUNDATION, ...SERVICES, ...PLATFORM, ...LOAD, ...STUDIES };
+export const GERMAN_MESSAGES: Translation["events"] = {
+  ...OTP_MESSAGES,
+  ...CONSENSUS_MESSAGES,
+  ...SERVICES_MESSAGES,
+  ...CLUSTER_MESSAGES,
+  ...AGENTS_MESSAGES,
+};
 export { GERMAN_ACTION_TEXTS } from "./action-descriptions.ts";
 export { germanFigures } from "./figures.ts";
-export { GERMAN_HEADLINES } from "./headlines.ts";
-export { GERMAN_OUTCOMES } from "./outcome-words.ts";
+export { GERMAN_OUTCOMES } from "./outcomes.ts";
 export { germanReason } from "./reasons.ts";
 export { tellRecordInGerman } from "./tell-record.ts";

@@ -1,7 +1,9 @@
 /** The scenarios of this feature. */
 
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import { type Scenario, withMessages } from "../../../engine/world/scenario.ts";
+import { de } from "../text/de.ts";
+import { en } from "../text/en.ts";
 import { onCall } from "./on-call.ts";
 import { wakeMe } from "./wake-me.ts";
 
-export const SCENARIOS: readonly Scenario[] = [wakeMe, onCall];
+export const SCENARIOS: readonly Scenario[] = withMessages({ en, de }, [wakeMe, onCall]);

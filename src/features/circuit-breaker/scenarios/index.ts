@@ -1,6 +1,7 @@
 /** The scenarios of this feature. */
 
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import { type Scenario, withMessages } from "../../../engine/world/scenario.ts";
+import { de } from "../text/de.ts";
 import { failFast } from "./fail-fast.ts";
 
-export const SCENARIOS: readonly Scenario[] = [failFast];
+export const SCENARIOS: readonly Scenario[] = withMessages({ de }, [failFast]);

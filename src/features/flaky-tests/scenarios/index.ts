@@ -1,6 +1,7 @@
 /** The scenarios of this feature. */
 
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import { type Scenario, withMessages } from "../../../engine/world/scenario.ts";
+import { de } from "../text/de.ts";
 import { trueTests } from "./true-tests.ts";
 
-export const SCENARIOS: readonly Scenario[] = [trueTests];
+export const SCENARIOS: readonly Scenario[] = withMessages({ de }, [trueTests]);

@@ -1,6 +1,8 @@
 /** The scenarios of this feature. */
 
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import { type Scenario, withMessages } from "../../../engine/world/scenario.ts";
+import { de } from "../text/de.ts";
+import { en } from "../text/en.ts";
 import { asymmetricCut } from "./asymmetric-cut.ts";
 import { consensusFive } from "./consensus-five.ts";
 import { figure8 } from "./figure-8.ts";
@@ -14,7 +16,7 @@ import { sevenTrainers } from "./seven-trainers.ts";
 import { tornWrite } from "./torn-write.ts";
 import { twoHalves } from "./two-halves.ts";
 
-export const SCENARIOS: readonly Scenario[] = [
+export const SCENARIOS: readonly Scenario[] = withMessages({ en, de }, [
   registersScenario,
   asymmetricCut,
   flappingLink,
@@ -27,4 +29,4 @@ export const SCENARIOS: readonly Scenario[] = [
   sevenTrainers,
   consensusFive,
   membershipChanges,
-];
+]);

@@ -9,6 +9,7 @@ import { giveInput } from "../../../engine/world/give-input.ts";
 import { nobodyLost } from "../model/million-checker.ts";
 import { farFriendOf, housesOf, nextDoor, planTown } from "../model/million-streets.ts";
 import type { KeeperState } from "../model/million-town.ts";
+import { en } from "../text/en.ts";
 
 function town(more: Readonly<Record<string, number>> = {}, seed = 3): Run {
   const given = { processes: 1_000, churnPerMille: 20, rumourEveryS: 2, ...more };
@@ -60,7 +61,7 @@ test("it grows to its size within five seconds, and stays at it", () => {
 test("it says when it is built, and when a rumour starts", () => {
   const run = town();
   advance(run, 6_000_000);
-  const told = run.domain.since(0).flatMap((event) => narrate(event, (pid) => pid.toString())?.text ?? []);
+  const told = run.domain.since(0).flatMap((event) => narrate(event, String, "operator", { en })?.text ?? []);
   expect(told).toContain("The town on n1 is built: 16 districts, 1\u00a0000 residents.");
   expect(told).toContain("On n1, rumour 1 starts in 4 houses.");
 });

@@ -1,0 +1,16 @@
+/** English sentences for the events of OTP and the platform. Those of a feature are in its own folder. */
+
+import type { EventMessages } from "../../../engine/world/messages.ts";
+import { AGENTS_MESSAGES } from "./agents.ts";
+import { CLUSTER_MESSAGES } from "./cluster.ts";
+import { CONSENSUS_MESSAGES } from "./consensus.ts";
+import { OTP_MESSAGES } from "./otp.ts";
+import { SERVICES_MESSAGES } from "./services.ts";
+
+export const PLATFORM_MESSAGES: EventMessages = {
+  ...OTP_MESSAGES,
+  ...CONSENSUS_MESSAGES,
+  ...SERVICES_MESSAGES,
+  ...CLUSTER_MESSAGES,
+  ...AGENTS_MESSAGES,
+};

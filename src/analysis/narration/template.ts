@@ -1,0 +1,95 @@
+/** Fills a message template with the fields of an event. The syntax is documented at `Template`. */
+
+import { formatTerm, Pid, type Term } from "../../engine/kernel/index.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { Template } from "../../engine/world/messages.ts";
+import { field, nodeText, spanText } from "./facts.ts";
+
+/** The name of a process for people. */
+export type NameOf = (pid: Pid) => string;
+
+/** What is said of a process whose name nobody knows: a supervisor at least has its module. */
+const INSTEAD: Readonly<Record<string, string>> = { supervisor: "module" };
+
+export function fillTemplate(template: Template, event: DomainEvent, nameOf: NameOf): string {
+  const text = typeof template === "string" ? template : chosen(template, event);
+  return text
+    .replace(/\[([^\]]*)\]/g, (_, part: string) => (isHollow(part, event) ? "" : part))
+    .replace(/\{(\w+)(?::([^}]+))?\}/g, (_, name: string, how: string | undefined) =>
+      fieldText(event, name, how, nameOf),
+    );
+}
+
+function chosen({ by, cases, otherwise }: Exclude<Template, string>, event: DomainEvent): string {
+  const value = field(event, by);
+  return (typeof value === "string" || typeof value === "number" ? cases[value] : undefined) ?? otherwise;
+}
+
+function isHollow(part: string, event: DomainEvent): boolean {
+  for (const [, name = ""] of part.matchAll(/\{(\w+)/g)) {
+    const value = field(event, name);
+    if (value === undefined || value === null || value === 0) return true;
+  }
+  return false;
+}
+
+function fieldText(event: DomainEvent, name: string, how: string | undefined, nameOf: NameOf): string {
+  if (name === "node") return nodeText(event.node);
+  if (name === "settings") return settingsText(event);
+  const value = field(event, name);
+  if (value instanceof Pid && how === "node") return nodeText(value.node);
+  if (value instanceof Pid) return pidText(value, event, name, nameOf);
+  if (value === undefined || value === null) return "?";
+  if (typeof value === "number") return numberText(value, name, how);
+  return termText(value);
+}
+
+function pidText(pid: Pid, event: DomainEvent, name: string, nameOf: NameOf): string {
+  const text = nameOf(pid);
+  const instead = INSTEAD[name] === undefined ? undefined : field(event, INSTEAD[name]);
+  return text === pid.toString() && typeof instead === "string" ? `${instead} ${text}` : text;
+}
+
+function numberText(value: number, name: string, how: string | undefined): string {
+  if (how === "percent") return `${three(100 * value)} %`;
+  if (how === "node") return nodeText(value);
+  if (how === "nats") return `${three(value * 1e-6)} nats`;
+  if (name.endsWith("Us")) return spanText(value);
+  const number = plainNumber(value);
+  const [one, many] = how?.split("|") ?? [];
+  return many === undefined ? number : `${number} ${value === 1 ? one : many}`;
+}
+
+function plainNumber(value: number): string {
+  return Number.isInteger(value) ? String(value).replace(/\B(?=(\d{3})+$)/g, "\u00a0") : three(value);
+}
+
+/** What a proposal sets: an event names several variables and their values in the same order, with commas. */
+export function settingsText(event: DomainEvent): string {
+  const names = formatTerm(field(event, "variable"), 200).split(", ");
+  const value = field(event, "value");
+  const values = names.length === 1 ? [value] : formatTerm(value, 200).split(", ");
+  return names
+    .map((name, i) => `${name} = ${typeof value === "number" ? plainNumber(value) : settingText(values[i])}`)
+    .join(", ");
+}
+
+/** Of several values each is a text, also a number. */
+function settingText(value: Term): string {
+  const number = typeof value === "string" && value !== "" ? Number(value) : Number.NaN;
+  return Number.isNaN(number) ? termText(value) : plainNumber(number);
+}
+
+function three(value: number): string {
+  return Number.isNaN(value) ? "?" : String(Number(value.toPrecision(3)));
+}
+
+/** Longest term in a sentence; what somebody has written for people may be as long as a sentence. */
+const TERM_MAX = 60;
+const TEXT_MAX = 200;
+
+/** A term for a sentence: of an error its reason without the stack, of an atom its words. */
+function termText(value: Term): string {
+  if (Array.isArray(value) && value[1] === "$stack") return formatTerm(value[0] as Term, TERM_MAX);
+  return formatTerm(value, typeof value === "string" ? TEXT_MAX : TERM_MAX);
+}

@@ -1,0 +1,56 @@
+/**
+ * The sentences that describe domain events to people. A scenario brings those of its own events in
+ * `Scenario.messages`; OTP and the platform services have theirs in `analysis/narration`.
+ *
+ * ```ts
+ * messages: { en: { "shop.sold_out": "{node} has sold all {seats:seat|seats}." } }
+ * ```
+ */
+
+import type { DomainEvent } from "./domain-log.ts";
+
+/**
+ * A sentence with placeholders for the fields of an event, or a choice of sentences by the value of one field.
+ *
+ * - `{field}` is the field's value; a name that ends in `Us` is written as a duration. `{node}` is the event's node.
+ * - `{field:percent}`, `{field:nats}` and `{field:node}` choose a format; `{field:vote|votes}` counts.
+ * - `{settings}` is what a proposal sets: `a = 1, b = 2`.
+ * - `[…]` is left out when a field inside it is missing or zero.
+ */
+export type Template =
+  | string
+  | { readonly by: string; readonly cases: Readonly<Record<string, string>>; readonly otherwise: string };
+
+/** 3 is for everybody to see and is marked on the timeline; 1 is background. */
+export type Importance = 1 | 2 | 3;
+
+export interface Sentences {
+  /** In the terms of somebody who runs such a system. */
+  readonly operator: Template;
+  /** In plain language; falls back to `operator`. */
+  readonly novice?: Template;
+}
+
+export interface EventMessage extends Sentences {
+  /** Without it, the event appears in the event log but not in the narration. */
+  readonly importance?: Importance | ((event: DomainEvent) => Importance | undefined);
+}
+
+/** By event name. A plain string is narrated with importance 2, at both levels. */
+export type EventMessages = Readonly<Record<string, string | EventMessage>>;
+
+/** For `satisfies`: a message for every event of a catalogue, so that a missing one does not compile. */
+export type MessagesFor<Catalogue> = { readonly [Name in keyof Catalogue]: string | EventMessage };
+
+/** Whatever a translation leaves out is shown in English. */
+export interface Translation {
+  /** By event name. */
+  readonly events?: Readonly<Record<string, string | Sentences>>;
+  /** The `summary` of scenarios, by their id. */
+  readonly headlines?: Readonly<Record<string, string>>;
+}
+
+export interface Messages {
+  readonly en?: EventMessages;
+  readonly de?: Translation;
+}
