@@ -1,6 +1,7 @@
 /** From the answers to a round of probes to the health of each service, and to the conditions that alerts fire on. */
 
 import type { Context } from "../../../engine/kernel/index.ts";
+import { ALERTS } from "../alerts/index.ts";
 import { type Condition, recentRestartsUs } from "../service/index.ts";
 import type { HealthState } from "./health-state.ts";
 import { isOverdue, type Probe } from "./probes.ts";
@@ -42,9 +43,7 @@ function assessService(ctx: Context, state: HealthState, probe: Probe): ServiceH
 
 export function conditionsOf(ctx: Context, state: HealthState, report: NodeHealth): readonly Condition[] {
   const unhealthy = report.services.filter(({ status }) => status === "unhealthy");
-  const silentNodes =
-    state.cluster?.nodes.flatMap((one, node) => (one === null ? [`n${node + 1}`] : [])) ?? [];
-  const subjects = [...unhealthy.map(({ name }) => `${ctx.nodeName}:${name}`), ...silentNodes];
+  const subjects = [...unhealthy.map(({ name }) => `${ctx.nodeName}:${name}`), ...unwatchedNodes(ctx, state)];
   return [
     ...subjects.map((subject) => ({ rule: "service_unhealthy", subject, value: 1 })),
     ...report.unresponsiveAgents.map((subject) => ({ rule: "agent_unresponsive", subject, value: 1 })),
@@ -53,6 +52,16 @@ export function conditionsOf(ctx: Context, state: HealthState, report: NodeHealt
       isOverdue(ctx, one, state.timeoutUs) ? [] : (one.check?.conditions ?? []),
     ),
   ];
+}
+
+/** Trouble that another node cannot raise an alert for: it does not report at all, or its alert server is unhealthy. */
+function unwatchedNodes(ctx: Context, { cluster }: HealthState): readonly string[] {
+  return (cluster?.nodes ?? []).flatMap((report, node) => {
+    if (node === ctx.node) return [];
+    if (report === null) return [`n${node + 1}`];
+    const isMute = report.services.some(({ name, status }) => name === ALERTS && status === "unhealthy");
+    return isMute ? [`n${node + 1}:${ALERTS}`] : [];
+  });
 }
 
 /** Of services only the one restarted most counts: a supervisor restarts several together for a single crash. */
