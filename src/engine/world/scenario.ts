@@ -79,6 +79,8 @@ export interface Scenario extends ScenarioSummary {
   readonly laterProcesses?: readonly string[];
   /** What the feature's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */
   readonly sample?: (nodes: readonly Node[]) => unknown;
+  /** The results of a run as JSON data, for `run --summary`. Must not touch the nodes. */
+  readonly summarize?: (nodes: readonly Node[]) => unknown;
   /** Whether clients emit `client.invoked` and `client.returned`, so that a history can be checked for linearizability. */
   readonly recordsHistory?: boolean;
   /** Whether members join and leave during a run; campaigns then interrupt such changes on purpose. */

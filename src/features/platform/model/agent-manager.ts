@@ -8,6 +8,11 @@
 import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import {
+  type ConfigClient,
+  createConfigClient,
+  handleConfigMessage,
+} from "../../../platform/foundation/config/index.ts";
+import {
   CONSENSUS,
   SESSION_WINDOW,
   submitAsync,
@@ -24,7 +29,7 @@ import { type Notice, variablesOf } from "../../../platform/mabeam/variables/ind
 import { EVENT_BUFFER_CAPACITY, type Publication, publish } from "./publish.ts";
 import type { Member, TeamState } from "./roster.ts";
 import { type LifecycleRequest, ROSTER } from "./team-machine.ts";
-import { needsSnapshot, publicationsOf, snapshotOf } from "./variable-events.ts";
+import { needsSnapshot, PUBLISHED_NOTICES, publicationsOf, snapshotOf } from "./variable-events.ts";
 
 /** Name of the module, of the registered process and of its table. */
 export const AGENT_MANAGER = "agent_manager";
@@ -59,6 +64,8 @@ export type ManagerState = {
   /** Oldest first. Only as many are submitted at once as a Raft session remembers. */
   readonly pending: readonly Pending[];
   readonly timings: readonly Timing[];
+  /** Carries users' changes of settings, and queues them while the config server is down. */
+  readonly client: ConfigClient;
   readonly events: EventBuffer;
 };
 
@@ -78,6 +85,7 @@ function init(ctx: Context) {
     sequence: 0,
     pending: [],
     timings: [],
+    client: createConfigClient(),
     events: createEventBuffer(EVENT_BUFFER_CAPACITY),
   };
   return started(tick(ctx, state));
@@ -85,8 +93,11 @@ function init(ctx: Context) {
 
 function handle(ctx: Context, message: Term, state: ManagerState): ManagerState {
   if (isTagged(message, CONSENSUS)) return onConsensus(ctx, state, message);
+  const client = handleConfigMessage(ctx, state.client, message);
+  if (client !== undefined) return { ...state, client };
   if (isTagged(message, "timeout")) return tick(ctx, state);
-  if (isTagged(message, "DOWN")) return { ...state, consensus: null, isLeader: false };
+  if (isTagged(message, "DOWN") && message[1] === state.consensus)
+    return { ...state, consensus: null, isLeader: false };
   if (!isTagged(message, LIFECYCLE)) return state;
   const sequence = state.sequence + 1;
   const one: Pending = { sequence, request: message[1] as LifecycleRequest, sinceUs: ctx.now() };
@@ -99,7 +110,7 @@ function tick(ctx: Context, state: ManagerState): ManagerState {
   ctx.startTimer(TICK_US, ctx.self, "tick");
   let next: ManagerState = { ...state, events: syncEvents(ctx, state.events) };
   if (next.consensus === null) {
-    subscribe(ctx);
+    subscribe(ctx, [ROSTER, ...PUBLISHED_NOTICES]);
     next = { ...next, consensus: ctx.monitor(CONSENSUS) };
   }
   for (const one of state.pending) {
@@ -130,7 +141,7 @@ function onConsensus(
       return { ...state, isLeader: first === true, hasSnapshot: false };
     case "notice":
       if (isTagged(second, ROSTER)) return withRoster(ctx, state, first as number, second[1] as Member[]);
-      return Array.isArray(second) ? state : onVariables(ctx, state, second as Notice);
+      return onVariables(ctx, state, second as Notice);
     case "answer": {
       const one = state.pending.find(({ sequence }) => sequence === first);
       if (one === undefined || !isTagged(second, "ok")) return state;

@@ -1,17 +1,29 @@
 /** The state of a platform agent: a learner's, plus the control model and what it needs of the Foundation services. */
 
+import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
 import type { EventBuffer } from "../../../platform/foundation/event-store/index.ts";
 import type { AgentSpec, LearnerState, Plain, SavedAgent } from "../../../platform/mabeam/agents/index.ts";
 import type { BatchCursor, PackedModel } from "../../../platform/mabeam/learning/index.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";
 
+/** See `settings.ts`. */
+export type AgentSettings = {
+  readonly taskEveryMs: number;
+  readonly trialEveryTasks: number;
+  readonly replicateEveryTasks: number;
+  readonly validateEveryMs: number;
+  readonly isValidationAdaptive: boolean;
+};
+
 export type PlatformAgentSpec = AgentSpec & {
   readonly index: number;
-  /** Number of agents at the start. Larger teams search and validate less often per agent. */
+  /** Number of agents at the start. */
   readonly teamSize: number;
   /** The training budget of one task, whatever the batch size. */
   readonly examplesPerTask: number;
   readonly initial: Hyperparameters;
+  /** The fallback for when neither the config server nor the cache has any. */
+  readonly settings: AgentSettings;
 };
 
 /** A model, and where it stands in its training data. */
@@ -49,18 +61,13 @@ export type AgentState = LearnerState & {
   readonly origin: { readonly incarnation: number; readonly tasks: number } | null;
   /** The rest of the running task's outcome, beside `training`. */
   readonly pending: { readonly examples: number; readonly control: Track } | null;
-  readonly validateAtTask: number;
+  readonly validatedUs: number;
   /** The class predicted for each validation row at the last validation. */
   readonly predictions: Uint8Array | null;
   /** Newest last. */
   readonly evaluations: readonly Evaluation[];
+  /** As last read. */
+  readonly settings: AgentSettings;
+  readonly client: ConfigClient;
   readonly events: EventBuffer;
 };
-
-/** The team size for which the pace of trials and validations is given. */
-const REFERENCE_TEAM_SIZE = 10;
-
-/** By how much an agent stretches its pauses, so that the team as a whole keeps the same pace. */
-export function paceFactor(teamSize: number): number {
-  return Math.ceil(teamSize / REFERENCE_TEAM_SIZE);
-}

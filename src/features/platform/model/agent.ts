@@ -22,6 +22,7 @@ import {
   started,
   stopInit,
 } from "../../../engine/otp/index.ts";
+import { createConfigClient, handleConfigMessage } from "../../../platform/foundation/config/index.ts";
 import { createEventBuffer, syncEvents } from "../../../platform/foundation/event-store/index.ts";
 import { record } from "../../../platform/foundation/telemetry/index.ts";
 import {
@@ -53,6 +54,7 @@ import type { AgentState, Checkpoint, Evaluation, PlatformAgentSpec } from "./ag
 import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
 import { newestCheckpoint, replicate } from "./replicas.ts";
 import { type Candidate, proposeCandidate, runTrial, SEARCH_STEPS } from "./search.ts";
+import { refreshSettings } from "./settings.ts";
 import { finishTask, mergeModels, sendModels, startTask, validate } from "./training.ts";
 
 const MILLIONTHS = 1_000_000;
@@ -79,9 +81,11 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     trials: { ...learner.trials, factor: spec.index % SEARCH_STEPS.length },
     origin: found === undefined ? null : { incarnation: found.incarnation, tasks: found.tasks },
     pending: null,
-    validateAtTask: tasks,
+    validatedUs: ctx.now(),
     predictions: null,
     evaluations: [],
+    settings: spec.settings,
+    client: createConfigClient(),
     events: createEventBuffer(EVENT_BUFFER_CAPACITY),
   };
   ctx.send(ctx.self, "validate");
@@ -112,6 +116,8 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
       return followRoster(ctx, state);
     default:
   }
+  const client = handleConfigMessage(ctx, state.client, message);
+  if (client !== undefined) return { ...state, client };
   if (isTagged(message, "timeout")) return tick(ctx, state);
   if (isTagged(message, "trial")) return onTurn(ctx, state, message);
   if (isTagged(message, "propose"))
@@ -128,8 +134,9 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
   return state;
 }
 
-function tick(ctx: Context, state: AgentState): AgentState {
-  ctx.startTimer(state.spec.config.taskEveryUs, ctx.self, "task");
+function tick(ctx: Context, before: AgentState): AgentState {
+  const state = refreshSettings(ctx, before);
+  ctx.startTimer(state.settings.taskEveryMs * 1_000, ctx.self, "task");
   stayEnrolled(ctx, state);
   return startTask(ctx, followRoster(ctx, { ...state, events: syncEvents(ctx, state.events) }));
 }
@@ -205,7 +212,7 @@ function apply(ctx: Context, state: AgentState, values: readonly AppliedValue[])
 
 function terminate(ctx: Context, _reason: Term, state: AgentState): void {
   saveAgent(ctx, state.learnt, true);
-  replicate(ctx, state.learnt);
+  replicate(ctx, state.learnt, true);
   publishAsAgent(ctx, state, "agent.stopped", { node: ctx.nodeName, tasks: state.learnt.tasks });
 }
 

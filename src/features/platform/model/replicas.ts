@@ -1,8 +1,8 @@
 /**
  * Replicas of agents' checkpoints, so that an agent whose node is lost goes on elsewhere from nearly where it was.
  *
- * Replication is asynchronous: an agent sends its checkpoint to its own node and to the next two that it can reach, and
- * does not wait. A starting agent asks every node that it can reach.
+ * Replication is asynchronous: an agent sends its checkpoint to the next two nodes that it can reach, and does not
+ * wait. A starting agent asks every node that it can reach.
  *
  * Invariant: a replica is only replaced by a newer one, so a stale copy of an agent cannot overwrite its successor's.
  */
@@ -26,10 +26,11 @@ export const IGNORES_REPLICAS = "agent_ignores_replicas";
 const BACKUP_NODES = 2;
 const FETCH_TIMEOUT_US = 200_000;
 
-export function replicate(ctx: Context, checkpoint: Checkpoint): void {
+/** A final checkpoint goes to the agent's own node too, which has it before the agent can be placed elsewhere. */
+export function replicate(ctx: Context, checkpoint: Checkpoint, isFinal = false): void {
   const peers = ctx.connectedNodes();
   const ring = [...peers.filter((node) => node > ctx.node), ...peers.filter((node) => node < ctx.node)];
-  for (const node of [ctx.node, ...ring.slice(0, BACKUP_NODES)])
+  for (const node of [...(isFinal ? [ctx.node] : []), ...ring.slice(0, BACKUP_NODES)])
     cast(ctx, { name: AGENT_REPLICAS, node }, ["put", checkpoint]);
 }
 

@@ -45,6 +45,9 @@ export const SEARCH_STEPS: readonly (readonly [variable: string, step: (value: n
 /** A trial that raises the loss by this many millionths of a nat is unstable. */
 const UNSTABLE_SCORE = -500_000;
 
+/** Of many trials some look better by luck, so a proposer needs more evidence than a voter. */
+const PROPOSAL_MARGINS = 1.5;
+
 export type Candidate = { readonly variable: string; readonly value: number; readonly baseVersion: number };
 
 /** Runs one trial. If it succeeds, `["propose", Candidate]` reaches the agent when the trial's virtual time is over. */
@@ -66,7 +69,7 @@ export function runTrial(ctx: Context, state: AgentState): AgentState {
     const changes = [{ variable: MAX_LEARNING_RATE, value: roundTo2Digits(value / 2) }];
     proposeAsync(ctx, { changes, proposer: state.spec.id });
   }
-  if (verdict !== "better") return failed(ctx, next);
+  if (comparison.kind !== "scored" || score <= PROPOSAL_MARGINS * comparison.margin) return failed(ctx, next);
   ctx.send(ctx.self, ["propose", candidate, view.opened]);
   return postponed(ctx, next, { ...next.trials, failures: 0 });
 }

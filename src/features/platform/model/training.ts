@@ -17,12 +17,9 @@ import {
   trainSteps,
   virtualDurationUs,
 } from "../../../platform/mabeam/learning/index.ts";
-import { type AgentState, paceFactor, type Track } from "./agent-state.ts";
+import type { AgentState, Track } from "./agent-state.ts";
 import { publishAsAgent } from "./publish.ts";
 import { replicate } from "./replicas.ts";
-
-const REPLICATE_EVERY_TASKS = 2;
-const VALIDATE_EVERY_TASKS = { min: 2, max: 10 } as const;
 
 /** Computes a task. Its outcome counts when its virtual time has passed; see `finishTask`. */
 export function startTask(ctx: Context, state: AgentState): AgentState {
@@ -63,8 +60,8 @@ export function finishTask(ctx: Context, state: AgentState): AgentState {
     pending: null,
   });
   const { tasks } = next.learnt;
-  if (tasks % REPLICATE_EVERY_TASKS === 0) replicate(ctx, next.learnt);
-  if (tasks >= next.validateAtTask) ctx.send(ctx.self, "validate");
+  if (tasks % next.settings.replicateEveryTasks === 0) replicate(ctx, next.learnt);
+  if (ctx.now() - next.validatedUs >= next.settings.validateEveryMs * 1_000) ctx.send(ctx.self, "validate");
   return next;
 }
 
@@ -82,7 +79,7 @@ export function mergeModels(state: AgentState, answer: readonly Term[]): AgentSt
   return { ...next, learnt: { ...next.learnt, control: { ...control, model } } };
 }
 
-/** Measures both models on the validation rows: often at first, when they change fastest. */
+/** Measures both models on the validation rows. */
 export function validate(ctx: Context, state: AgentState): AgentState {
   const { spec, learnt } = state;
   const { tasks } = learnt;
@@ -92,14 +89,11 @@ export function validate(ctx: Context, state: AgentState): AgentState {
   const controlAccuracy = evaluate(learnt.control.model, heldOut).accuracy;
   ctx.spend(virtualDurationUs(2 * flopsOfForward(learnt.model.shape, rows), spec.config.flopsPerSecond));
   record(ctx, "agent.evaluated", { agent: spec.id, accuracy, loss, tasks, rows });
-  const { min, max } = VALIDATE_EVERY_TASKS;
-  const pause =
-    Math.min(max, Math.max(min, Math.floor(tasks / 3))) * Math.ceil(paceFactor(spec.teamSize) / 5);
   const next: AgentState = {
     ...state,
     learnt: { ...learnt, lastAccuracy: accuracy, validationLoss: loss, controlAccuracy },
     predictions,
-    validateAtTask: tasks + pause,
+    validatedUs: ctx.now(),
   };
   return publishAsAgent(ctx, next, "agent.evaluated", { accuracy, loss, controlAccuracy, tasks });
 }

@@ -19,12 +19,23 @@ import { PROPOSAL_OPENED, type Publication } from "./publish.ts";
 
 const SOURCE = "variables";
 const VERSION_CREATED = "variables.version_created";
-export const SNAPSHOT = "variables.snapshot";
+const SNAPSHOT = "variables.snapshot";
 
-/** A snapshot is renewed after this many events, well before the store evicts it. */
+/** A snapshot is renewed after this many events, or at half the retention if that is smaller. */
 const SNAPSHOT_EVERY_EVENTS = 500;
+/** The smallest retention that a store can have. */
+const RETENTION_MIN = 100;
 
 export type Version = { readonly variable: string; readonly version: number; readonly value: VariableValue };
+
+export const PUBLISHED_NOTICES: readonly Notice["event"][] = [
+  "declared",
+  "opened",
+  "decided",
+  "closed",
+  "activated",
+  "rolled_back",
+];
 
 /** The events for a notice of the log. */
 export function publicationsOf({
@@ -63,7 +74,11 @@ function aboutProposal(type: string, { id, number, changes, proposer, state, vot
 /** Whether this node's store is running and has no recent snapshot. */
 export function needsSnapshot(ctx: Context): boolean {
   const page = queryEvents(ctx, { order: "descending", limit: SNAPSHOT_EVERY_EVENTS });
-  return page.ok && !page.value.events.some(({ type }) => type === SNAPSHOT);
+  if (!page.ok) return false;
+  const { events, hasMore } = page.value;
+  const age = events.findIndex(({ type }) => type === SNAPSHOT);
+  const isEvicting = !hasMore && events.length >= RETENTION_MIN;
+  return age < 0 || (isEvicting && age > events.length / 2);
 }
 
 export function snapshotOf(view: VariablesState): Publication {

@@ -4,34 +4,45 @@ import type { Mfa, Module, Term } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
-import { FOUNDATION_MODULES, foundationChildren } from "../../../platform/foundation/children.ts";
+import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import {
   type ClusterChild,
   DISTRIBUTED_SUPERVISION_MODULES,
+  DISTRIBUTED_SUPERVISOR,
   distributedSupervisionChild,
   EPOCH_PLACEHOLDER,
+  PLACEMENT_EVENTS,
   type SupervisionConfig,
 } from "../../../platform/foundation/distributed-supervision/index.ts";
+import type { ServiceSpec } from "../../../platform/foundation/service/index.ts";
 import { PLATFORM_METRICS } from "../../../platform/foundation/telemetry/index.ts";
 import {
+  AGENT_DIRECTORY,
   AGENT_EVENTS,
   AGENT_MODULES,
+  AGENT_STATES,
   agentNodeChildren,
   childSpecOf,
   createDatasetModule,
   createShardModules,
   LEARNER,
 } from "../../../platform/mabeam/agents/index.ts";
-import { TICK_US } from "../../../platform/mabeam/coordination/index.ts";
+import { TICK_US, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { DIGITS_SHAPE, digitsOf } from "../../../platform/mabeam/learning/index.ts";
 import { VARIABLE_EVENTS } from "../../../platform/mabeam/variables/index.ts";
+import {
+  PLATFORM_FOUNDATION_MODULES,
+  platformFoundationChildren,
+  withServiceBehaviour,
+} from "../foundation/index.ts";
 import { agentModule } from "../model/agent.ts";
 import { AGENT_MANAGER, agentManagerModule } from "../model/agent-manager.ts";
-import { type PlatformAgentSpec, paceFactor } from "../model/agent-state.ts";
+import type { PlatformAgentSpec } from "../model/agent-state.ts";
 import { PLATFORM_EVENTS } from "../model/events.ts";
 import { variableSpecs } from "../model/hyperparameters.ts";
 import { AGENT_REPLICAS, replicasModule } from "../model/replicas.ts";
 import type { Member } from "../model/roster.ts";
+import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
 
@@ -48,10 +59,24 @@ const NODE_FLOPS_PER_SECOND = 25_000_000;
 
 const SUPERVISION: Partial<SupervisionConfig> = {
   statePath: ["placement"],
+  leaseUs: 16_000_000,
   renewUs: 1_000_000,
-  outlivesLease: true,
+  failoverUs: 2_000_000,
   bootstrapUs: 100_000,
 };
+
+const RAFT_TIMES = { heartbeatUs: 200_000, electionTimeoutMinUs: 500_000, electionTimeoutMaxUs: 800_000 };
+
+/** The services above the Foundation, which its registry lists and its health monitor probes. */
+const SERVICES: readonly ServiceSpec[] = [
+  { name: CONSENSUS, dependsOn: [] },
+  { name: AGENT_REPLICAS, dependsOn: [] },
+  { name: AGENT_MANAGER, dependsOn: [CONSENSUS] },
+  { name: AGENT_DIRECTORY, dependsOn: [] },
+  { name: AGENT_STATES, dependsOn: [] },
+  { name: VARIABLES, dependsOn: [CONSENSUS] },
+  { name: DISTRIBUTED_SUPERVISOR, dependsOn: [CONSENSUS] },
+];
 
 const platformRoot = defineSupervisor("platform_root", (_ctx, parameters: Parameters) => [
   "ok",
@@ -60,9 +85,9 @@ const platformRoot = defineSupervisor("platform_root", (_ctx, parameters: Parame
 
 function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
   const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
-  const catalogue = { ...VARIABLE_EVENTS, ...AGENT_EVENTS, ...PLATFORM_EVENTS };
+  const catalogue = { ...VARIABLE_EVENTS, ...AGENT_EVENTS, ...PLACEMENT_EVENTS, ...PLATFORM_EVENTS };
   const [consensus, agentLayer] = agentNodeChildren({
-    consensus: { members: nodes.slice(0, VOTERS_MAX), learners: nodes.slice(VOTERS_MAX) },
+    consensus: { members: nodes.slice(0, VOTERS_MAX), learners: nodes.slice(VOTERS_MAX), ...RAFT_TIMES },
     variables: {
       specs: variableSpecs(parameters),
       deadlineTicks: Math.ceil((parameters.deadlineMs * 1_000) / TICK_US),
@@ -71,7 +96,13 @@ function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
     supervisor: distributedSupervisionChild(SUPERVISION),
   }) as readonly [ChildSpec, ChildSpec];
   return [
-    ...foundationChildren({ catalogue, metrics: PLATFORM_METRICS }),
+    ...platformFoundationChildren({
+      nodes: nodes.length,
+      catalogue,
+      metrics: PLATFORM_METRICS,
+      settings: settingsSchema(initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks)),
+      services: SERVICES,
+    }),
     consensus,
     server(AGENT_REPLICAS),
     server(AGENT_MANAGER),
@@ -86,6 +117,7 @@ function server(name: string): ChildSpec {
 function agentChild(parameters: PlatformParameters, { agent, index, home }: Member): ClusterChild {
   const { nodes, agentsPerNode, learningRate, momentum, batchSize } = parameters;
   const teamSize = nodes * agentsPerNode;
+  const settings = initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks);
   const spec: Omit<PlatformAgentSpec, "epoch"> = {
     id: agent,
     module: LEARNER,
@@ -96,6 +128,7 @@ function agentChild(parameters: PlatformParameters, { agent, index, home }: Memb
     teamSize,
     examplesPerTask: EXAMPLES_PER_TASK,
     initial: { learningRate, momentum, batchSize },
+    settings,
     config: {
       dataset: `digits/${index % shardCount(parameters)}`,
       heldOut: VALIDATION_SET,
@@ -107,7 +140,7 @@ function agentChild(parameters: PlatformParameters, { agent, index, home }: Memb
       stepsPerTask: 0,
       evaluateEveryTasks: Number.MAX_SAFE_INTEGER,
       taskEveryUs: parameters.taskEveryMs * 1_000,
-      trialEveryTasks: parameters.trialEveryTasks * paceFactor(teamSize),
+      trialEveryTasks: trialPauseTasks(settings, teamSize),
       flopsPerSecond: NODE_FLOPS_PER_SECOND * Math.max(2, agentsPerNode),
     },
   };
@@ -128,11 +161,11 @@ export function clusterCode(given: Parameters, resources: Resources): readonly M
     agentModule,
     ...createTeamMachines({ nodes, agentsPerNode, childFor: (member) => agentChild(parameters, member) }),
   ];
-  return [
+  const modules = [
     ...PLATFORM_MODULES,
     ROOT,
     platformRoot,
-    ...FOUNDATION_MODULES,
+    ...PLATFORM_FOUNDATION_MODULES,
     ...DISTRIBUTED_SUPERVISION_MODULES,
     ...AGENT_MODULES.filter(({ name }) => !extended.some((module) => module.name === name)),
     ...extended,
@@ -141,6 +174,10 @@ export function clusterCode(given: Parameters, resources: Resources): readonly M
     ...createShardModules("digits", train, shardCount(parameters)),
     createDatasetModule(VALIDATION_SET, heldOut),
   ];
+  return withServiceBehaviour(
+    modules,
+    SERVICES.map(({ name }) => name),
+  );
 }
 
 export function clusterBoot(_node: number, parameters: Parameters): Mfa {

@@ -7,6 +7,7 @@ import {
   LEARNING_RATE_RANGE,
   MOMENTUM_RANGE,
 } from "../model/hyperparameters.ts";
+import { TASK_INTERVAL_MS, TRIAL_EVERY_TASKS } from "../model/settings.ts";
 
 export const DEFAULT_NODES = 5;
 
@@ -16,13 +17,12 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   { name: "learningRate", title: "Initial learning rate", initial: 0.01, ...LEARNING_RATE_RANGE },
   { name: "momentum", title: "Initial momentum", initial: 0.5, ...MOMENTUM_RANGE },
   { name: "batchSize", title: "Initial batch size", initial: 32, ...BATCH_SIZE_RANGE, isWhole: true },
-  { name: "taskEveryMs", title: "Task interval (ms)", initial: 500, min: 100, max: 60_000, isWhole: true },
+  { name: "taskEveryMs", title: "Task interval (ms)", initial: 750, ...TASK_INTERVAL_MS, isWhole: true },
   {
     name: "trialEveryTasks",
     title: "Tasks between trials (0: no search)",
-    initial: 8,
-    min: 0,
-    max: 1_000,
+    initial: 6,
+    ...TRIAL_EVERY_TASKS,
     isWhole: true,
   },
   {

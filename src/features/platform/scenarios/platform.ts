@@ -7,9 +7,11 @@ import type { Scenario } from "../../../engine/world/scenario.ts";
 import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
 import { RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
+import { FOUNDATION_CHECKERS } from "../foundation/index.ts";
 import { manifest } from "../manifest.ts";
 import { resumesFromReplica } from "../model/checkers.ts";
 import { takePlatformSample } from "../readings/sample.ts";
+import { summarizePlatform } from "../readings/summary.ts";
 import { clusterBoot, clusterCode } from "./cluster.ts";
 import { DEFAULT_NODES, PARAMETERS } from "./parameters.ts";
 
@@ -26,12 +28,14 @@ export const platform: Scenario = {
   code: clusterCode,
   boot: clusterBoot,
   sample: takePlatformSample,
+  summarize: summarizePlatform,
   invitation: "kill_leader",
   checkers: [
     ...RAFT_CHECKERS,
     ...VARIABLE_CHECKERS,
     ...FENCED_PLACEMENT_CHECKERS,
     resumesFromReplica,
+    ...FOUNDATION_CHECKERS,
     ...REGISTRY_CHECKERS,
     ...SUPERVISION_CHECKERS,
     ...NETWORK_CHECKERS,

@@ -90,7 +90,7 @@ function applyAll(ctx: Context, server: Draft<ConsensusState>, entries: readonly
     record(ctx, "raft.entry_applied", { index: entry.index, term: entry.term });
     const { outcome } = applied;
     if (entry.kind === "command" && outcome !== undefined) answerAll(ctx, server, entry, outcome);
-    for (const notice of applied.notices) tell(ctx, server.subscribers, ["notice", entry.index, notice]);
+    for (const notice of applied.notices) notify(ctx, server.subscribers, entry.index, notice);
   }
 }
 
@@ -100,6 +100,16 @@ function answerAll(ctx: Context, server: Draft<ConsensusState>, entry: CommandEn
   if (asking.length === 0) return;
   for (const { client } of asking) answer(ctx, client, outcome);
   server.requests = server.requests.filter((request) => !asking.includes(request));
+}
+
+function notify(ctx: Context, subscribers: readonly Subscriber[], index: number, notice: Term): void {
+  for (const { pid, topics } of subscribers) {
+    if (topics?.includes(topicOf(notice)) !== false) ctx.send(pid, [CONSENSUS, "notice", index, notice]);
+  }
+}
+
+function topicOf(notice: Term): Term {
+  return Array.isArray(notice) ? notice[0] : (notice as { readonly event?: Term } | null)?.event;
 }
 
 function tell(ctx: Context, subscribers: readonly Subscriber[], news: readonly Term[]): void {

@@ -103,9 +103,11 @@ export function submitAsync(
  * this server begins or ceases to lead. A server that was far behind goes on from a snapshot, and tells
  * `["consensus", "state", …]` again instead of the notices that it stands for. A restarted server knows no subscribers: who may outlive it monitors
  * "consensus" and subscribes again.
+ *
+ * With `topics`, only those notices are sent whose tag (of a tuple) or `event` field (of a record) is among them.
  */
-export function subscribe(ctx: Context): void {
-  cast(ctx, CONSENSUS, ["subscribe", ctx.self]);
+export function subscribe(ctx: Context, topics?: readonly string[]): void {
+  cast(ctx, CONSENSUS, topics === undefined ? ["subscribe", ctx.self] : ["subscribe", ctx.self, topics]);
 }
 
 /**

@@ -131,7 +131,7 @@ function handleCast(ctx: Context, request: Term, server: ConsensusState): Norepl
       return noreply(armed(ctx, advance(ctx, server, { kind: "set_timer", electionTimeoutUs })));
     }
     case "subscribe":
-      return noreply(subscribed(ctx, server, body as Pid));
+      return noreply(subscribed(ctx, server, body as Pid, parts[2] as readonly Term[] | undefined));
     default:
       return noreply(server);
   }
@@ -205,9 +205,14 @@ function submitted(
   return armed(ctx, admit(ctx, server, waiting));
 }
 
-function subscribed(ctx: Context, server: ConsensusState, pid: Pid): ConsensusState {
+function subscribed(
+  ctx: Context,
+  server: ConsensusState,
+  pid: Pid,
+  topics?: readonly Term[],
+): ConsensusState {
   const known = server.subscribers.find((subscriber) => subscriber.pid === pid);
-  const subscriber = known ?? { pid, ref: ctx.monitor(pid) };
+  const subscriber = known ?? { pid, ref: ctx.monitor(pid), ...(topics && { topics }) };
   welcome(ctx, server, subscriber);
   return known === undefined ? { ...server, subscribers: [...server.subscribers, subscriber] } : server;
 }

@@ -18,7 +18,7 @@ export const CONSENSUS = "consensus";
  */
 export type ConsensusArgs = { readonly machine: string } & Omit<RaftOptions, "id" | "defects">;
 
-export type Subscriber = { readonly pid: Pid; readonly ref: Ref };
+export type Subscriber = { readonly pid: Pid; readonly ref: Ref; readonly topics?: readonly Term[] };
 
 export type ConsensusState = {
   /** Module name of the state machine. */

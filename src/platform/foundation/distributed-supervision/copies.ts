@@ -3,7 +3,7 @@
  *
  * Invariants
  * - There is one copy per child, and it stays in the list until its end is known: the next epoch waits for it.
- * - Without a lease nothing is started and what runs is killed, at the very instant (but see `outlivesLease`).
+ * - Without a lease nothing is started and what runs is killed, at the very instant (but see `failoverUs`).
  */
 
 import type { Context, Pid, Ref, Term } from "../../../engine/kernel/index.ts";

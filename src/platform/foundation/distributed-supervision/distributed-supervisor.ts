@@ -78,7 +78,7 @@ function init(ctx: Context, options: Partial<SupervisionConfig>): InitResult<Sup
 function beat(ctx: Context, state: SupervisionState): SupervisionState {
   let next: SupervisionState = { ...state, beatDueUs: ctx.now() + state.config.renewUs };
   if (next.consensus === null) {
-    subscribe(ctx);
+    subscribe(ctx, state.config.failoverUs === undefined ? undefined : [PLACEMENT]);
     next = { ...next, consensus: ctx.monitor(CONSENSUS) };
   }
   return reportEnded(ctx, reportSilent(ctx, askForLease(ctx, next)));

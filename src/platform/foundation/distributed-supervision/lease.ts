@@ -29,7 +29,9 @@ export function submitPlacement(
 
 /** Asks for a session, or for the renewal of the one there is. */
 export function askForLease(ctx: Context, state: SupervisionState): SupervisionState {
-  const { node, granted, session } = state;
+  const { node, granted, session, config } = state;
+  const isFresh = state.leaseUntilUs - ctx.now() > config.leaseUs / 2;
+  if (config.failoverUs !== undefined && granted !== null && isFresh) return state;
   const tag = [granted === null ? "node_up" : "renew", granted, ctx.now()];
   const command = granted === null ? ["node_up", node, session] : ["renew", node, granted];
   return submitPlacement(ctx, state, command, tag);
@@ -72,16 +74,25 @@ export function withoutLease(
 /** The leader of the log reports nodes that have renewed nothing for too long. */
 export function reportSilent(ctx: Context, state: SupervisionState): SupervisionState {
   const nowUs = ctx.now();
-  const { leaseUs, graceUs } = state.config;
+  const { leaseUs, graceUs, failoverUs } = state.config;
   const isHasty = state.defects.includes("placement_takes_over_early");
   const patienceUs = isHasty ? Math.floor(leaseUs / 3) : leaseUs + graceUs;
   let next: SupervisionState = { ...state, watched: watchedOf(state, nowUs) };
+  if (failoverUs !== undefined) next = { ...next, unreachable: unreachableNodes(ctx, state) };
   if (!state.isLogLeader) return next;
   for (const { record: seen, sinceUs } of next.watched) {
-    if (!seen.isUp || nowUs - sinceUs < patienceUs) continue;
+    const isUnreachable = nowUs - (next.unreachable?.[seen.node] ?? nowUs) >= (failoverUs ?? Infinity);
+    if (!seen.isUp || (nowUs - sinceUs < patienceUs && !isUnreachable)) continue;
     next = submitPlacement(ctx, next, ["node_down", seen.node, seen.session, seen.renewals], "told");
   }
   return next;
+}
+
+function unreachableNodes(ctx: Context, state: SupervisionState): { readonly [node: number]: number } {
+  if (!state.isLogLeader) return {};
+  const connected = ctx.connectedNodes();
+  const absent = state.placements.nodes.filter(({ node }) => node !== ctx.node && !connected.includes(node));
+  return Object.fromEntries(absent.map(({ node }) => [node, state.unreachable?.[node] ?? ctx.now()]));
 }
 
 type Ended = readonly [verb: "released" | "done" | "failed", id: string, epoch: number];

@@ -29,10 +29,11 @@ export type SupervisionConfig = {
   /** Where in the state of the replicated machine the placements are, when that machine carries others as well. */
   readonly statePath: readonly string[];
   /**
-   * Availability over uniqueness: a node whose lease has expired keeps its copies until it learns that the cluster has
-   * ended its session. A child may then run twice during a partition, so whatever it writes to must check the epoch.
+   * Prefers availability to uniqueness. A node that the leader cannot reach for this long is declared lost at once, and a
+   * node keeps its copies until it learns that. A child may then run twice during a partition, so whatever it writes to
+   * must check the epoch. The lease only serves to find nodes that are connected but stuck, and is renewed at half time.
    */
-  readonly outlivesLease?: boolean;
+  readonly failoverUs?: number;
   /**
    * For a log that starts from `initialPlacements`: a server that starts within this time of the cluster's start holds
    * the initial session, and runs its copies without waiting for a leader. Shorter than the first election.
@@ -100,6 +101,8 @@ export type SupervisionState = {
   readonly placements: PlacementState;
   readonly isLogLeader: boolean;
   readonly watched: readonly Watched[];
+  /** With `failoverUs`: since when the leader has had no connection to a node. */
+  readonly unreachable?: { readonly [node: number]: number };
   readonly copies: readonly Copy[];
   readonly consensus: Ref | null;
   readonly beatDueUs: number;
@@ -117,7 +120,7 @@ export function isWanted(
 
 /** Whether this node may run copies now. */
 export function mayRunCopies({ hasLease, granted, config }: SupervisionState): boolean {
-  return hasLease || (config.outlivesLease === true && granted !== null);
+  return hasLease || (config.failoverUs !== undefined && granted !== null);
 }
 
 /** The placements this node is to carry out now. */

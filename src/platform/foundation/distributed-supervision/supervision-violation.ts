@@ -5,7 +5,7 @@
  * P2  What runs: of no child there are two copies at one instant. Nodes that are down are to be left out; of paused ones
  *     the copies do not run, and are killed when the node goes on: leave them out too.
  * P3  A node without a lease runs nothing.
- * P4  A node runs no copy that it knows to be placed elsewhere. With `outlivesLease` this takes the place of P3.
+ * P4  A node runs no copy that it knows to be placed elsewhere. With `failoverUs` this takes the place of P2 and P3.
  */
 
 import type { SupervisionView } from "./supervision-client.ts";

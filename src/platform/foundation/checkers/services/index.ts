@@ -10,8 +10,8 @@ export { SHARED_DATA_CHECKERS } from "./shared-data.ts";
 
 export const PLACEMENT_CHECKERS: readonly Checker[] = [epochsRise, oneCopy, nothingWithoutLease];
 
-/** For distributed supervision with `outlivesLease`. */
-export const FENCED_PLACEMENT_CHECKERS: readonly Checker[] = [epochsRise, oneCopy, noFencedCopy];
+/** For distributed supervision with `failoverUs`. */
+export const FENCED_PLACEMENT_CHECKERS: readonly Checker[] = [epochsRise, noFencedCopy];
 
 export const SERVICE_CHECKERS: readonly Checker[] = [
   detectorRules,
