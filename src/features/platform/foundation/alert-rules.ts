@@ -8,8 +8,8 @@ function rule(id: string, title: string, options: Partial<AlertRule> = {}): Aler
 }
 
 export const ALERT_RULES: readonly AlertRule[] = [
-  // Longer than an ordinary election, and than one health interval.
-  rule("no_leader", "No Raft leader", { forUs: 1_500_000 }),
+  // Three health checks in a row: an election with a split vote can span two.
+  rule("no_leader", "No Raft leader", { forUs: 2_000_000 }),
   rule("proposal_stalled", "Proposal stalled", { forUs: 5_000_000 }),
   rule("service_unhealthy", "Service unhealthy"),
   rule("agent_unresponsive", "Agent unresponsive"),

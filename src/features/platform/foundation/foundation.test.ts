@@ -206,11 +206,7 @@ describe("without faults", () => {
     const serials = order.map((name) => nodes[0]?.names.get(name)?.serial ?? 0);
     expect(serials.toSorted((a, b) => a - b)).toEqual(serials);
     const before = events.length;
-    send(0, "root", [
-      "$gen_call",
-      [nodes[0]?.names.get("client"), "done"],
-      ["terminate_child", "foundation"],
-    ]);
+    send(0, "foundation", ["system", [nodes[0]?.names.get("client"), "done"], ["terminate", "shutdown"]]);
     const stopped = events
       .slice(before)
       .filter(({ name }) => name === "otp.child_terminated")
