@@ -48,6 +48,14 @@ export const catalogLists = [
     item: ["SeededBug", "analysis/seeded-bug.ts"],
   },
   {
+    output: "actions.ts",
+    name: "ACTION_LISTS",
+    file: "actions.ts",
+    exported: "ACTIONS",
+    type: "readonly T[]",
+    item: ["ActionSpec", "engine/world/faults/action-spec.ts"],
+  },
+  {
     output: "views.ts",
     name: "FEATURE_VIEWS",
     file: "view/index.ts",

@@ -1,6 +1,7 @@
 /** Which run a command means: scenario, seed, parameters and inputs from its options or from a journal. */
 
 import { Run, type RunOptions } from "../analysis/run/run.ts";
+import { ALL_ACTIONS } from "../catalog/actions.ts";
 import { findScenario } from "../catalog/scenarios.ts";
 import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
 import {
@@ -100,7 +101,16 @@ export function planOf(
 /** The run at its beginning. */
 export function openPlan(plan: RunPlan, how: Pick<RunOptions, "checks" | "isLean">): Run {
   const { scenario, seed, parameters, inputs, defects } = plan;
-  return new Run({ scenario, seed, parameters, resources: readResources(scenario), inputs, defects, ...how });
+  return new Run({
+    scenario,
+    seed,
+    parameters,
+    resources: readResources(scenario),
+    inputs,
+    defects,
+    knownActions: ALL_ACTIONS,
+    ...how,
+  });
 }
 
 /** Carries the run to where the plan ends. Slices end between instants, so they do not change the hash. */
@@ -163,7 +173,7 @@ export function notesOf(
 }
 
 function inputText({ atUs, action }: InputRecord): string {
-  return `at ${atUs / 1e6} s, ${describeAction(action)}`;
+  return `at ${atUs / 1e6} s, ${describeAction(action, ALL_ACTIONS)}`;
 }
 
 /** The inputs of a plan that was written as sentences. */
@@ -175,14 +185,14 @@ function readFaults(
   if (file === undefined) return ok([]);
   const bytes = readBytes(file, limits.bytes);
   if (!bytes.ok) return err(`${file}: ${bytes.error}`);
-  const plan = readPlan(decodeText(bytes.value), { limits, check });
-  return plan.ok ? ok(compilePlan(plan.value)) : err(`${file}, ${plan.error}`);
+  const plan = readPlan(decodeText(bytes.value), ALL_ACTIONS, { limits, check });
+  return plan.ok ? ok(compilePlan(plan.value, ALL_ACTIONS)) : err(`${file}, ${plan.error}`);
 }
 
 function readJournal(file: string | undefined, limits: InputLimits): Result<Journal | undefined> {
   if (file === undefined) return ok(undefined);
   const bytes = readBytes(file, limits.bytes);
-  const journal = bytes.ok ? parseJournal(decodeBytes(bytes.value), limits) : bytes;
+  const journal = bytes.ok ? parseJournal(decodeBytes(bytes.value), ALL_ACTIONS, limits) : bytes;
   return journal.ok ? journal : err(`${file}: ${journal.error}`);
 }
 

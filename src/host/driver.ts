@@ -133,7 +133,7 @@ export class Driver {
 
   /** What begins now ends by itself. */
   #endAfter({ atUs, action }: InputRecord, forUs: number): void {
-    const [, end] = compilePlan([{ atUs, forUs, action }]);
+    const [, end] = compilePlan([{ atUs, forUs, action }], this.run.world.actions);
     if (end === undefined) return;
     const coming = [...this.timeline.coming().filter((one) => one.atUs > atUs), end];
     this.timeline.plan(

@@ -1,9 +1,10 @@
 /** The palette of faults and the language of plans, for the page; only to be fetched on demand. */
 
+import { ALL_ACTIONS } from "../catalog/actions.ts";
 import { decodeText, err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
-import { FAULTS, findFault, makeFault } from "../engine/world/faults/catalogue.ts";
+import { type FaultFacts, faultsOf, makeFault } from "../engine/world/faults/catalogue.ts";
 import { bridge, chain, deafOrMute, majoritiesRing } from "../engine/world/faults/partition-shapes.ts";
-import { compilePlan } from "../engine/world/faults/plan.ts";
+import { compilePlan, type FaultPlan, type PlannedFault } from "../engine/world/faults/plan.ts";
 import { planTooLarge, readPlanLines, writeFault } from "../engine/world/faults/plan-text.ts";
 import { parseNumber, parseTime } from "../engine/world/faults/quantities.ts";
 import type { PlannedInput } from "./check-plan.ts";
@@ -21,10 +22,10 @@ const SHAPES = {
 
 /** The inputs of a plan in order of time, each with its line. */
 function readInputs(text: string): Result<readonly PlannedInput[]> {
-  const lines = readPlanLines(text);
+  const lines = readPlanLines(text, ALL_ACTIONS);
   if (!lines.ok) return lines;
   const inputs = lines.value.flatMap(({ line, fault }) =>
-    compilePlan([fault]).map((input) => ({ ...input, line })),
+    compilePlan([fault], ALL_ACTIONS).map((input) => ({ ...input, line })),
   );
   return ok(inputs.sort((a, b) => a.atUs - b.atUs));
 }
@@ -40,21 +41,26 @@ async function readPlanFile(file: Blob): Promise<Result<string>> {
   }
   // A short file is shown even when it is wrong, so that it can be corrected in place.
   const lines =
-    text.split("\n", INPUT_LIMITS.inputs + 1).length > INPUT_LIMITS.inputs ? readPlanLines(text) : undefined;
+    text.split("\n", INPUT_LIMITS.inputs + 1).length > INPUT_LIMITS.inputs
+      ? readPlanLines(text, ALL_ACTIONS)
+      : undefined;
   return lines?.ok === false ? lines : ok(text);
 }
+
+const FAULTS = faultsOf(ALL_ACTIONS);
 
 export const faultFacade = {
   faults: FAULTS,
   shapes: SHAPES as Readonly<Record<string, (nodes: readonly string[]) => readonly string[]>>,
-  find: findFault,
-  make: makeFault,
-  compile: compilePlan,
+  find: (id: string) => FAULTS.find((fault) => fault.id === id),
+  make: (fault: FaultFacts, target: string, values?: Readonly<Record<string, unknown>>) =>
+    makeFault(ALL_ACTIONS, fault, target, values),
+  compile: (plan: FaultPlan) => compilePlan(plan, ALL_ACTIONS),
   read: readInputs,
   readFile: readPlanFile,
   parseTime,
   parseNumber,
-  sentence: writeFault,
+  sentence: (fault: PlannedFault) => writeFault(fault, ALL_ACTIONS),
 };
 
 export type FaultFacade = typeof faultFacade;

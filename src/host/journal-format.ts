@@ -1,3 +1,11 @@
 /** The journal parser for the page, which must give the command line's verdicts. Load it on demand: it knows every action. */
 
-export { otherEngineNote, parseJournal } from "../engine/world/journal.ts";
+import { ALL_ACTIONS } from "../catalog/actions.ts";
+import type { Result } from "../engine/base/index.ts";
+import { type Journal, parseJournal as parseWith } from "../engine/world/journal.ts";
+
+export { otherEngineNote } from "../engine/world/journal.ts";
+
+export function parseJournal(text: string): Result<Journal> {
+  return parseWith(text, ALL_ACTIONS);
+}

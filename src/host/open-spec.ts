@@ -2,6 +2,7 @@
 
 import { Run } from "../analysis/run/run.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
+import { actionsOf } from "../engine/world/faults/core-actions.ts";
 import { parseInputs, parseSeed } from "../engine/world/journal.ts";
 import { resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import type { RunSpec } from "./compare-protocol.ts";
@@ -18,7 +19,13 @@ export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promi
   if (!parameters.ok) return parameters;
   const seed = parseSeed(String(spec.seed));
   if (!seed.ok) return seed;
-  const inputs = parseInputs(spec.inputs);
+  let knownActions = actionsOf(scenario);
+  let inputs = parseInputs(spec.inputs, knownActions);
+  if (!inputs.ok) {
+    // A link or journal may hold another scenario's action, which is then reported as skipped.
+    knownActions = (await import("../catalog/actions.ts")).ALL_ACTIONS;
+    inputs = parseInputs(spec.inputs, knownActions);
+  }
   if (!inputs.ok) return inputs;
   const defects = spec.defects ?? [];
   const unknown = defects.length === 0 ? undefined : (await import("./variations.ts")).defectProblem(defects);
@@ -26,7 +33,14 @@ export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promi
   const resources = await resourcesOf(scenario, loadResource);
   if (!resources.ok) return resources;
   const { value } = parameters;
-  const options = { scenario, seed: seed.value, parameters: value, defects, inputs: inputs.value };
+  const options = {
+    scenario,
+    seed: seed.value,
+    parameters: value,
+    defects,
+    inputs: inputs.value,
+    knownActions,
+  };
   return { ok: true, value: new Run({ ...options, resources: resources.value }) };
 }
 

@@ -13,7 +13,7 @@ import type { Run } from "../analysis/run/run.ts";
 import { parseAction } from "../engine/world/input.ts";
 import { journalOf, parseInputs } from "../engine/world/journal.ts";
 import type { ViewName } from "./assigns/views.ts";
-import { checkPlan, type PlannedInput } from "./check-plan.ts";
+import { checkPlan, checkSupported, type PlannedInput } from "./check-plan.ts";
 import { Driver } from "./driver.ts";
 import { createFrames, type Frames } from "./frames.ts";
 import { greet } from "./hello.ts";
@@ -97,7 +97,7 @@ export class RunHost implements WorkerApi {
 
   async act(action: Action, forUs?: number): Promise<Reply<InputRecord>> {
     return this.#withDriver((driver) => {
-      const parsed = parseAction(action);
+      const parsed = parseAction(action, driver.run.world.actions);
       if (!parsed.ok) return parsed;
       return driver.act(parsed.value, forUs);
     });
@@ -105,9 +105,10 @@ export class RunHost implements WorkerApi {
 
   async plan(coming: readonly PlannedInput[]): Promise<Reply> {
     return this.#withDriver((driver) => {
-      const parsed = parseInputs(coming);
-      if (!parsed.ok) return parsed;
-      const problem = checkPlan(driver.run.world, coming);
+      const { world } = driver.run;
+      const parsed = parseInputs(coming, world.actions);
+      if (!parsed.ok) return refuse(checkSupported(world, coming) ?? parsed.error);
+      const problem = checkPlan(world, coming);
       return problem === undefined ? driver.plan(parsed.value) : refuse(problem);
     });
   }

@@ -11,6 +11,7 @@ import type { TargetKind } from "../../engine/world/faults/action-spec.ts";
 import { bridge, chain, deafOrMute, majoritiesRing } from "../../engine/world/faults/partition-shapes.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
+import { proposedVariable } from "./proposal.ts";
 
 /** One of so many aims is the leader. */
 const LEADER_EVERY = 3;
@@ -26,7 +27,7 @@ export function aim(target: TargetKind, world: World, prng: Prng): string | unde
     case "module":
       return aimAtProcess(world, prng)?.pid.toString();
     case "variable":
-      return "learning_rate";
+      return proposedVariable(world.scenario).name;
     case "world":
       return "network";
   }

@@ -8,12 +8,14 @@ import type { Prng } from "../../engine/base/index.ts";
 import type { StorageFate } from "../../engine/kernel/index.ts";
 import { readSupervisor } from "../../engine/otp/index.ts";
 import type { Action } from "../../engine/world/faults/action.ts";
-import { endOf } from "../../engine/world/faults/action-specs.ts";
+import type { ActionSet } from "../../engine/world/faults/action-set.ts";
 import { type FaultFacts, type FaultParameter, makeFault } from "../../engine/world/faults/catalogue.ts";
+import { writeSetting } from "../../engine/world/faults/settings.ts";
 import { findProcess } from "../../engine/world/find-process.ts";
 import type { World } from "../../engine/world/world.ts";
 import { aim, aimAtGroup, aimAtLinks } from "./aim.ts";
 import type { DiskFaultBudget } from "./disk-fault-budget.ts";
+import { drawLevel, proposalAt } from "./proposal.ts";
 
 export interface DrawnFault {
   readonly action: Action;
@@ -24,6 +26,7 @@ export interface DrawnFault {
 
 export interface Drawing {
   readonly world: World;
+  readonly actions: ActionSet;
   readonly prng: Prng;
   readonly diskBudget: DiskFaultBudget;
   /** Until when faults may go on by themselves. */
@@ -45,7 +48,7 @@ const DOUBLINGS = 8;
 
 /** Undefined when there is nothing to aim at. */
 export function drawFault(fault: FaultFacts, drawing: Drawing): DrawnFault | undefined {
-  const { world, prng } = drawing;
+  const { world, actions, prng } = drawing;
   const target = aim(fault.target, world, prng);
   if (target === undefined) return undefined;
   const values: Record<string, unknown> = {};
@@ -55,11 +58,11 @@ export function drawFault(fault: FaultFacts, drawing: Drawing): DrawnFault | und
     if (parameter.isOptional && parameter !== certain && prng.nextBelow(2) === 0) continue;
     values[parameter.name] = drawValue(parameter, target, drawing);
   }
-  const made = makeFault(fault, target, { ...values, ...SURVIVABLE[fault.id] });
+  const made = makeFault(actions, fault, target, { ...values, ...SURVIVABLE[fault.id] });
   if (!made.ok) return undefined;
   const action = fitted(made.value, drawing);
   const lastsUs = Math.round(SHORTEST_US * (1 << prng.nextBelow(DOUBLINGS)) * (1 + prng.nextUnit()));
-  return { action, end: endOfDrawn(action), lastsUs };
+  return { action, end: endOfDrawn(action, actions), lastsUs };
 }
 
 function drawValue(parameter: FaultParameter, target: string, { world, prng, diskBudget }: Drawing): unknown {
@@ -80,10 +83,12 @@ function drawValue(parameter: FaultParameter, target: string, { world, prng, dis
       return deal(world, prng);
     case "links":
       return aimAtLinks(world, prng);
-    case "settings":
-      return [`learning_rate=${(1 + prng.nextBelow(999)) / 1_000}`];
+    case "settings": {
+      const other = proposalAt(world.scenario, drawLevel(prng));
+      return [writeSetting(other.target, other.value)];
+    }
     case "value":
-      return (1 + prng.nextBelow(999)) / 1_000;
+      return proposalAt(world.scenario, drawLevel(prng)).value;
   }
 }
 
@@ -97,7 +102,7 @@ function drawChoice(
   name: string,
   choices: readonly string[],
   target: string,
-  { world, prng, diskBudget }: Omit<Drawing, "untilUs">,
+  { world, prng, diskBudget }: Omit<Drawing, "untilUs" | "actions">,
 ): string {
   const node = world.nodes.find((known) => known.name === target);
   const isFate = name === "storage" && node !== undefined;
@@ -129,7 +134,7 @@ function fitted(action: Action, { world, untilUs }: Drawing): Action {
 }
 
 /** Who hangs is killed in the end, as an operator would. */
-function endOfDrawn(action: Action): Action | undefined {
+function endOfDrawn(action: Action, actions: ActionSet): Action | undefined {
   if (action.kind === "hang_process") return { kind: "kill_process", target: action.target, reason: "kill" };
-  return endOf(action);
+  return actions.endOf(action);
 }

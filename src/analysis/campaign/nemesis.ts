@@ -8,9 +8,12 @@
 
 import { createPrng, type Prng } from "../../engine/base/index.ts";
 import type { Action } from "../../engine/world/faults/action.ts";
-import type { FaultFamily } from "../../engine/world/faults/action-spec.ts";
-import { FAULTS, type FaultFacts } from "../../engine/world/faults/catalogue.ts";
+import type { ActionSet } from "../../engine/world/faults/action-set.ts";
+import type { ActionSpec, FaultFamily } from "../../engine/world/faults/action-spec.ts";
+import { type FaultFacts, faultsOf } from "../../engine/world/faults/catalogue.ts";
+import { CORE_ACTIONS } from "../../engine/world/faults/core-actions.ts";
 import type { World } from "../../engine/world/world.ts";
+import { VARIABLE_ACTIONS } from "../../platform/mabeam/variables/index.ts";
 import { DIRECTED_FAULTS, type DirectedFault, plan } from "./directed-fault.ts";
 import { DiskFaultBudget } from "./disk-fault-budget.ts";
 import { drawFault } from "./draw-fault.ts";
@@ -22,7 +25,12 @@ export interface NemesisOptions {
   readonly meanGapUs: number;
   /** End of the phase with faults, in µs. */
   readonly untilUs: number;
+  /** The scenario's own actions. Those that are faults are drawn too. */
+  readonly actions?: readonly ActionSpec[] | undefined;
 }
+
+/** Drawn for every scenario, so that a seed gives the same sequence in all. The world refuses what it does not support. */
+const STANDARD_ACTIONS = CORE_ACTIONS.with(VARIABLE_ACTIONS);
 
 const MIN_GAP_US = 20_000;
 
@@ -51,6 +59,7 @@ export class Nemesis {
   readonly faults: readonly FaultFacts[];
   readonly directedFaults: readonly DirectedFault[];
   readonly #options: NemesisOptions;
+  readonly #actions: ActionSet;
   readonly #prng: Prng;
   readonly #diskBudget = new DiskFaultBudget();
   /** Each fault as often as it weighs. */
@@ -64,7 +73,8 @@ export class Nemesis {
     this.#options = options;
     this.#prng = createPrng(options.seed, "nemesis");
     const prng = this.#prng;
-    const known = FAULTS.filter(({ family }) => nodeCount > 1 || family !== "network");
+    this.#actions = STANDARD_ACTIONS.with(options.actions);
+    const known = faultsOf(this.#actions).filter(({ family }) => nodeCount > 1 || family !== "network");
     this.faults = drawSwarm(known, prng);
     this.directedFaults =
       nodeCount > 1 ? DIRECTED_FAULTS.filter(() => prng.nextBelow(100) < DIRECTED_SHARE) : [];
@@ -94,7 +104,13 @@ export class Nemesis {
   }
 
   #single(fault: FaultFacts, world: World): Injection {
-    const drawing = { world, prng: this.#prng, diskBudget: this.#diskBudget, untilUs: this.#options.untilUs };
+    const drawing = {
+      world,
+      actions: this.#actions,
+      prng: this.#prng,
+      diskBudget: this.#diskBudget,
+      untilUs: this.#options.untilUs,
+    };
     const drawn = drawFault(fault, drawing);
     if (drawn === undefined) return [];
     const { action, end, lastsUs } = drawn;

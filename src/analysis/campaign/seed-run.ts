@@ -47,7 +47,10 @@ export function runSeed(options: SeedOptions): SeedOutcome {
   const run = createRun(options, []);
   const { world } = run;
   const { seed, faultsUs, meanGapUs } = options;
-  const nemesis = new Nemesis({ seed, meanGapUs, untilUs: faultsUs }, world.nodes.length);
+  const nemesis = new Nemesis(
+    { seed, meanGapUs, untilUs: faultsUs, actions: world.scenario.actions },
+    world.nodes.length,
+  );
   carryOut(run, membershipFault(world, faultsUs), faultsUs - 2);
   while (nemesis.nextUs < faultsUs && !run.stopped) {
     if (!passTime(run, nemesis.nextUs) || run.stopped) break;

@@ -6,6 +6,7 @@ import type { Action } from "../../engine/world/input.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readLeader, type ServerReading } from "../../platform/foundation/consensus/index.ts";
 import { atOnce, type Step } from "./injection.ts";
+import { drawLevel, proposalAt } from "./proposal.ts";
 
 /** Long enough for an election with a split vote. */
 export const ELECTION_US = 2_500_000;
@@ -49,8 +50,8 @@ export function companionOf({ nodes }: World, node: number, prng: Prng): number 
 }
 
 export function proposals(count: number, prng: Prng): Step {
-  const actions = Array.from({ length: count }, (): Action => {
-    return { kind: "propose", target: "learning_rate", value: (1 + prng.nextBelow(999)) / 1_000 };
-  });
-  return atOnce(() => actions);
+  const levels = Array.from({ length: count }, () => drawLevel(prng));
+  return atOnce(({ scenario }) =>
+    levels.map((level) => ({ kind: "propose", ...proposalAt(scenario, level) })),
+  );
 }

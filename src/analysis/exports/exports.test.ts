@@ -4,6 +4,7 @@ import { buildModel } from "@tracerbench/trace-model";
 import Papa from "papaparse";
 import parsePrometheus from "parse-prometheus-text-format";
 import { describe, expect, test } from "vitest";
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { readOtlp } from "../../dev/testkit/exports/otlp.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { EVENT_KIND, INPUT_NODE, type TraceRecord } from "../../engine/kernel/index.ts";
@@ -81,7 +82,7 @@ describe("the catalogue", () => {
 
 describe("journal", () => {
   test("is a journal that replays", () => {
-    const journal = parseJournal(write("journal"));
+    const journal = parseJournal(write("journal"), ALL_ACTIONS);
     if (!journal.ok) throw new Error(journal.error);
     const { seed, inputs, untilUs, events, hash } = journal.value;
     const again = openRun("learning-cluster", seed, { inputs });

@@ -80,11 +80,11 @@ function threadNames(records: readonly TraceRecord[], names: ProcessNames): Trac
   return events;
 }
 
-function inputMarks({ notes }: Run, worldPid: number): TraceEvent[] {
+function inputMarks({ notes, world }: Run, worldPid: number): TraceEvent[] {
   return notes.flatMap(({ number, record: { atUs, action } }) => {
     const args = { input: number, target: action.target };
     const place = { pid: worldPid, tid: worldPid, ts: atUs };
-    return [{ ph: "i", s: "g", cat: "input", name: describeAction(action), ...place, args }];
+    return [{ ph: "i", s: "g", cat: "input", name: describeAction(action, world.actions), ...place, args }];
   });
 }
 

@@ -64,7 +64,7 @@ function momentsOf(run: Run): Moment[] {
   const nameOf = (pid: Pid): string => names(pid.node, pid.serial);
   const moments: Moment[] = run.notes.flatMap(({ number, record: { atUs, action } }) => {
     const isScripted = number <= (world.scenario.script?.length ?? 0);
-    const text = `${isScripted ? "The script" : "Input"}: ${describeAction(action)}.`;
+    const text = `${isScripted ? "The script" : "Input"}: ${describeAction(action, world.actions)}.`;
     return [{ atUs, kind: "input", importance: 3, text, id: `input ${number}` }];
   });
   for (const event of run.domain.since(0)) {

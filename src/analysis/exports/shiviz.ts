@@ -75,9 +75,11 @@ function startOfNewest(
   return 0;
 }
 
-function inputText({ inputs }: World, number: number): string {
+function inputText({ inputs, actions }: World, number: number): string {
   const input = inputs[number - 1];
-  return input === undefined ? `input ${number}` : `input ${number}: ${describeAction(input.action)}`;
+  return input === undefined
+    ? `input ${number}`
+    : `input ${number}: ${describeAction(input.action, actions)}`;
 }
 
 function recordText(record: TraceRecord, names: ProcessNames): string {

@@ -1,6 +1,7 @@
 // Whoever reads German is told everything in German: what to try, what was done, what came of it, and why.
 
 import { describe, expect, test } from "vitest";
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { Action } from "../../engine/world/input.ts";
@@ -10,7 +11,7 @@ import { readLeader } from "../../platform/foundation/consensus/readings/cluster
 import { describeInput } from "./action-descriptions.ts";
 import { OUTCOMES, type OutcomeName } from "./english/outcomes.ts";
 import { foldOf } from "./fold-chain.ts";
-import { GERMAN_ACTION_TEXTS, GERMAN_OUTCOMES } from "./german/index.ts";
+import { GERMAN_OUTCOMES } from "./german/index.ts";
 import { LEVELS, languageOf } from "./language.ts";
 import { tellEvent } from "./narrate.ts";
 import { outcomeOf } from "./outcome.ts";
@@ -41,8 +42,8 @@ test("a sentence on an outcome speaks of the same values in both languages", () 
 describe("deeds", () => {
   const processName = (pid: string) => `worker ${pid}`;
   const tell = (action: Action, who: "you" | "script" = "you") => [
-    describeInput(action, { who, processName }),
-    describeInput(action, { who, processName, language: "de" }),
+    describeInput(action, ALL_ACTIONS, { who, processName }),
+    describeInput(action, ALL_ACTIONS, { who, processName, language: "de" }),
   ];
 
   test("are told of whoever did them", () => {
@@ -65,7 +66,6 @@ describe("deeds", () => {
       expect.stringMatching(/^You did this: clog n1/),
       expect.stringMatching(/^Du hast dies getan: clog n1/),
     ]);
-    for (const words of Object.values(GERMAN_ACTION_TEXTS)) expect(words).not.toMatch(ENGLISH);
   });
 });
 

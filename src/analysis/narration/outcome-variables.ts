@@ -4,11 +4,10 @@
  * Invariant: only events that answer this request are credited to it. Once a proposal is open it is followed by its id.
  */
 
-import { canTake } from "../../engine/world/apply-load.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
 import { reachedFrom, readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
-import { readVariables, variableOf } from "../../platform/mabeam/variables/index.ts";
+import { readVariables, takesProposals, variableOf } from "../../platform/mabeam/variables/index.ts";
 import { REFUSALS_KEPT } from "../run/input-effects.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { nodeText, reasonOf, spanText, textOf } from "./facts.ts";
@@ -82,7 +81,7 @@ export function proposedMany(
   const sentUs = atUs + (action.kind === "burst" ? action.overMs * 1_000 : 0);
   if (world.nowUs <= sentUs || !isDelivered(world, note) || holderOf(world, note) !== undefined)
     return waiting(`${tally}…`);
-  const takers = action.kind === "herd" ? world.nodes.filter(canTake).length : 1;
+  const takers = action.kind === "herd" ? world.nodes.filter(takesProposals).length : 1;
   const lost = ("count" in action ? Number(action.count) : 0) * takers - opened - refused;
   return final(lost > 0 && !isCapped ? `${tally}, ${say("lost_count", { lost })}.` : `${tally}.`);
 }
@@ -108,7 +107,7 @@ function settingsOf(rollbacks: readonly DomainEvent[], proposal: string): string
 /** A proposal is given to the first node that takes any. It may be on a side that decides nothing. */
 function onItsWay(world: World, note: InputNote, say: Say): string {
   const variable = note.record.action.target;
-  const taker = holderOf(world, note) ?? world.nodes.find(canTake);
+  const taker = holderOf(world, note) ?? world.nodes.find(takesProposals);
   if (taker === undefined) return say("no_taker", {});
   const quorum = readQuorum(world);
   if (quorum !== undefined && !world.network.isCut(taker.index, quorum.centre))

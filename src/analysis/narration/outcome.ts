@@ -76,7 +76,7 @@ export function outcomeOf(
     case "burst":
     case "herd":
       if (hasVariablesServer(world)) return proposedMany(world, note, events, say);
-      return final(`${say("done", { action: describeAction(action) })}${led}`);
+      return final(`${say("done", { action: describeAction(action, world.actions) })}${led}`);
     case "rollback":
     case "freeze":
     case "release":
@@ -95,7 +95,7 @@ export function outcomeOf(
     case "storage":
       return final(storageText(target, action.state, say));
     default:
-      return final(`${say("done", { action: describeAction(action) })}${led}`);
+      return final(`${say("done", { action: describeAction(action, world.actions) })}${led}`);
   }
 }
 

@@ -1,6 +1,7 @@
 // What came of each intervention, as the page tells it when the next one begins.
 
 import { describe, expect, test } from "vitest";
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { type Action, describeAction } from "../../engine/world/input.ts";
@@ -21,7 +22,7 @@ function lastWords(run: Run, untilUs: number): Readonly<Record<string, string>> 
   const inputs = (run.world.scenario.script ?? []).filter(({ atUs }) => atUs < untilUs);
   const words = inputs.map(({ atUs, action }, i) => {
     run.advance((inputs[i + 1]?.atUs ?? untilUs) - 1, ALL);
-    return [`${atUs / 1_000_000} s: ${describeAction(action)}`, told(run)];
+    return [`${atUs / 1_000_000} s: ${describeAction(action, ALL_ACTIONS)}`, told(run)];
   });
   return Object.fromEntries(words);
 }

@@ -1,6 +1,6 @@
 /** What is written down of a run at every whole virtual second, for curves over time. */
 
-import type { BareWorld } from "../../engine/world/bare-world.ts";
+import type { World } from "../../engine/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import { METRICS_TABLE, readMetrics, totalsOf } from "../../platform/foundation/telemetry/index.ts";
 import type { Accuracy } from "./scoreboard.ts";
@@ -24,7 +24,7 @@ export interface Sample {
   readonly charts: Readonly<Record<string, Readonly<Record<string, number>>>>;
 }
 
-export function takeSample(world: BareWorld, accuracy: Accuracy | undefined): Sample {
+export function takeSample(world: World, accuracy: Accuracy | undefined): Sample {
   let processes = 0;
   let mailboxTotal = 0;
   let committed = 0;
@@ -54,7 +54,7 @@ export function takeSample(world: BareWorld, accuracy: Accuracy | undefined): Sa
   };
 }
 
-function metricTotals({ nodes }: BareWorld): Sample["metrics"] {
+function metricTotals({ nodes }: World): Sample["metrics"] {
   const measuring = nodes.filter(({ tables }) => tables.has(METRICS_TABLE));
   if (measuring.length === 0) return undefined;
   return Object.fromEntries(totalsOf(measuring.flatMap(readMetrics)).map(({ id, value }) => [id, value]));

@@ -25,7 +25,8 @@ function freshMarks(frontier: Frontier, run: Run): readonly Mark[] {
     const mark = markOfEvent(event, nameOf, world.scenario.messages);
     if (mark !== undefined) fresh.push(mark);
   }
-  for (const note of run.notes.slice(frontier.notes)) fresh.push(markOfInput(note, scripted));
+  for (const note of run.notes.slice(frontier.notes))
+    fresh.push(markOfInput(note, scripted, run.world.actions));
   const violation = run.checks.firstViolation;
   if (violation !== undefined && !frontier.violated) {
     const { atUs, text, checker } = violation;

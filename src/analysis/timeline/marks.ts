@@ -7,6 +7,7 @@
 
 import type { Pid } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { ActionSet } from "../../engine/world/faults/action-set.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import type { Messages } from "../../engine/world/messages.ts";
 import { narrate } from "../narration/narrate.ts";
@@ -54,12 +55,12 @@ export function markOfEvent(
 }
 
 /** `scripted`: how many of the first inputs belong to the scenario itself. */
-export function markOfInput({ number, record }: InputNote, scripted: number): Mark {
+export function markOfInput({ number, record }: InputNote, scripted: number, actions: ActionSet): Mark {
   return {
     id: `input ${number}`,
     atUs: record.atUs,
     kind: number <= scripted ? "fault" : "input",
-    text: describeAction(record.action),
+    text: describeAction(record.action, actions),
     importance: 3,
   };
 }

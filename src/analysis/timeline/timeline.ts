@@ -149,7 +149,8 @@ export class Timeline {
     const action = aimedAtLiving(this.run, wanted);
     const problem = checkAction(world, action);
     if (problem !== undefined) return err(problem);
-    if (this.isPast) this.fork(`${describeAction(action)} at ${secondsText(world.nowUs)}`);
+    if (this.isPast)
+      this.fork(`${describeAction(action, this.run.world.actions)} at ${secondsText(world.nowUs)}`);
     const record = world.take(action);
     this.#branch.given = world.givenInputs();
     this.#undone = [];
@@ -228,7 +229,7 @@ export class Timeline {
     }
     this.seek(target);
     const onArrival = (): void => {
-      this.fork(`without ${describeAction(last.action)}`);
+      this.fork(`without ${describeAction(last.action, this.run.world.actions)}`);
       left.branch.left = left.moment;
       this.#undone.push(left);
     };

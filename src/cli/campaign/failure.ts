@@ -1,5 +1,6 @@
 /** A failing seed for people, and as a journal that any other command and the page can open. */
 
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { JOURNAL_VERSION } from "../../engine/world/journal.ts";
@@ -26,7 +27,7 @@ export function failureText(
     `FAILED ${scenario} seed ${seed}: ${violation?.checker} at t ${secondsOf(violation?.atUs ?? 0)} s`,
     `  ${violation?.text}`,
     `  ${faults.length} faults, ${left.length} after shrinking:`,
-    ...left.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action)}`),
+    ...left.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
     `  again: npm run -s cli -- campaign --scenario ${scenario} --first ${seed} --seeds 1${phaseOptions}${planted}`,
   ].join("\n");
 }

@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from "vitest";
 import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { readReleased, runCli } from "../../dev/testkit/released.ts";
-import { ACTION_SPECS } from "../../engine/world/faults/action-specs.ts";
 import { LENS_IDS } from "../../web/pages/index.ts";
 import { VERBS } from "../../web/state/input-codec.ts";
 import { type Address, parseAddress } from "../../web/state/url-state.ts";
@@ -60,8 +60,8 @@ describe("the released surface", () => {
   it.each<[NameList, readonly string[]]>([
     ["exportFormats", EXPORT_FORMATS.map(({ id }) => id)],
     ["defects", SEEDED_BUGS.map(({ id }) => id)],
-    ["actionKinds", ACTION_SPECS.map(({ kind }) => kind)],
-    ["planPhrases", ACTION_SPECS.flatMap(({ phrases }) => phrases.map(({ words }) => words))],
+    ["actionKinds", ALL_ACTIONS.specs.map(({ kind }) => kind)],
+    ["planPhrases", ALL_ACTIONS.specs.flatMap(({ phrases }) => phrases.map(({ words }) => words))],
     ["lenses", LENS_IDS],
   ])("keeps all %s", (list, present) => {
     expect(missing(surface[list], present)).toEqual([]);

@@ -3,6 +3,7 @@
  * have are refused by the world, which is part of the comparison.
  */
 
+import { proposalAt } from "../../analysis/campaign/proposal.ts";
 import { createPrng } from "../../engine/base/index.ts";
 import type { Action, InputRecord } from "../../engine/world/input.ts";
 import type { World } from "../../engine/world/world.ts";
@@ -19,7 +20,6 @@ type Aimed = "kill_process" | "exit_process" | "suspend_process";
 /** Needs no look at the world. */
 const BLIND: readonly (readonly [share: number, action: Action])[] = [
   [0.1, { kind: "loss", target: "n1-n2", percent: 20 }],
-  [0.2, { kind: "propose", target: "learning_rate", value: 0.02 }],
   [0.3, { kind: "partition", target: "network", group: ["n1", "n2"] }],
   [0.4, { kind: "crash_node", target: "n3" }],
   [0.5, { kind: "heal_all", target: "network" }],
@@ -27,12 +27,13 @@ const BLIND: readonly (readonly [share: number, action: Action])[] = [
   [0.6, { kind: "pause_node", target: "n4" }],
   [0.65, { kind: "cut_link", target: "n1-n5" }],
   [0.7, { kind: "resume_node", target: "n4" }],
-  [0.75, { kind: "propose", target: "learning_rate", value: 0.01 }],
   [0.9, { kind: "heal_link", target: "n1-n5" }],
 ];
 
 export const HANDS: readonly Deed[] = [
   ...BLIND.map(([share, action]) => ({ share, actionFor: () => action })),
+  proposal(0.2, 20),
+  proposal(0.75, 10),
   ...aimed(0.15, "kill_process"),
   ...aimed(0.35, "suspend_process"),
   ...aimed(0.6, "exit_process"),
@@ -42,7 +43,7 @@ export const HANDS: readonly Deed[] = [
 /** The deeds that need no look at the world, as the inputs of a journal; fit for worlds of five nodes or more. */
 export function inputsOf(untilUs: number, nodes: number): readonly InputRecord[] {
   if (nodes < 5) return [];
-  return BLIND.filter(([, { kind }]) => kind !== "propose").map(([share, action]) => ({
+  return BLIND.map(([share, action]) => ({
     atUs: Math.round(share * untilUs),
     action,
   }));
@@ -53,6 +54,10 @@ export function victimOf(world: World, seed: number): string | undefined {
   const alive = world.nodes.flatMap((node) => (node.up ? node.processes() : []));
   if (alive.length === 0) return undefined;
   return alive[createPrng(seed, "engines", world.nowUs).nextBelow(alive.length)]?.pid.toString();
+}
+
+function proposal(share: number, level: number): Deed {
+  return { share, actionFor: ({ scenario }) => ({ kind: "propose", ...proposalAt(scenario, level) }) };
 }
 
 function aimed(share: number, kind: Aimed): readonly Deed[] {

@@ -11,6 +11,7 @@ import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
 import { Run } from "../../analysis/run/run.ts";
 import type { Target } from "../../analysis/timeline/target.ts";
 import { Timeline } from "../../analysis/timeline/timeline.ts";
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import type { Resources, Scenario } from "../../engine/world/scenario.ts";
 import { runShardsInProcess } from "../../engine/world/shards/in-process.ts";
@@ -85,7 +86,7 @@ function nemesis(order: Order): RunAnswer {
   const times = { faultsUs: untilUs / 2, healthyUs: untilUs / 2, meanGapUs: untilUs / 20 };
   const { hash, events, faults, violation } = runSeed({ ...optionsOf(order), ...times });
   // What has not healed in so short a time is no fault of the engine; that all engines say the same is compared.
-  const notes = faults.map(({ atUs, action }) => `${atUs} µs: ${describeAction(action)}`);
+  const notes = faults.map(({ atUs, action }) => `${atUs} µs: ${describeAction(action, ALL_ACTIONS)}`);
   if (violation !== undefined) notes.push(violation.text);
   return { hashes: [hash], events, notes, problems: [] };
 }

@@ -6,10 +6,10 @@
  */
 
 import { crashNode, INPUT_NODE, type Node, peerDown, peerUp } from "../kernel/index.ts";
-import type { BareWorld } from "./bare-world.ts";
+import type { World } from "./world.ts";
 
 /** A world, or one shard of it. */
-type Connected = Pick<BareWorld, "nodes" | "network" | "controls" | "nowUs">;
+type Connected = Pick<World, "nodes" | "network" | "controls" | "nowUs">;
 
 export const NET_TICK_US = 1_000_000;
 export const CRASH_NOTICE_US = 50_000;

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { formatTerm } from "../kernel/index.ts";
 import { parseExitReason } from "./exit-reason.ts";
@@ -18,7 +19,7 @@ test.each(["", "Oops", "{shutdown", "{}", "two words", "kill", 7, undefined])(
   "%s is refused in words",
   (text) => {
     expect(parseExitReason(text)).toMatchObject({ ok: false });
-    expect(parseAction({ kind: "exit_process", target: "<n1.5>", reason: text })).toMatchObject({
+    expect(parseAction({ kind: "exit_process", target: "<n1.5>", reason: text }, ALL_ACTIONS)).toMatchObject({
       ok: false,
     });
   },

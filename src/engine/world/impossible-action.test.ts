@@ -1,6 +1,7 @@
 // Names that can never exist are refused; what is only absent at its moment is skipped and never narrated.
 
 import { describe, expect, it } from "vitest";
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "./fault-script.ts";
@@ -13,7 +14,7 @@ const ALL = Number.POSITIVE_INFINITY;
 
 function verdict(scenario: string, action: string): string {
   const { world } = openRun(scenario, 1);
-  const plan = readPlan(`\nat 1 s: ${action}`, { check: (one) => whyImpossible(world, one) });
+  const plan = readPlan(`\nat 1 s: ${action}`, ALL_ACTIONS, { check: (one) => whyImpossible(world, one) });
   return plan.ok ? "accepted" : plan.error;
 }
 
@@ -29,9 +30,9 @@ describe("a plan", () => {
     ["two-halves", "cut the links n1-n2, n3>n8", 'there is no node "n8"'],
     ["two-halves", "kill <n6.3>", 'there is no node "n6"'],
     ["two-halves", "fail init of concensus 1 time", 'no module "concensus"; the nearest is "consensus"'],
-    ["two-halves", "let n1:consensus bid 5 % below the truth", "does not bid"],
+    ["who-gets-the-gpu", "let n1:ledger bid 5 % below the truth", "does not bid"],
     ["wake-me", "let n1:alerts call ligt at 5", 'no rule "ligt"; the nearest is "light"'],
-    ["letters", "freeze learning_rate", "this scenario has none"],
+    ["letters", "freeze learning_rate", "does not support the action"],
     ["seven-trainers", "propose learning_rate = 0.01", 'the nearest is "batch_size"'],
     ["seven-trainers", "propose batch_size = -0.5", "must be a whole number from 1 to 65536; got -0.5"],
     ["seven-trainers", "propose batch_size = big", "must be a whole number"],
@@ -65,12 +66,15 @@ describe("a plan", () => {
 });
 
 describe("a run", () => {
-  const inputs = scriptOf(`
+  const inputs = scriptOf(
+    `
     at 100 ms: crash n9
     at 200 ms: crash n2
     at 300 ms: kill n2:consensus
     at 400 ms: crash n2
-  `);
+  `,
+    ALL_ACTIONS.specs,
+  );
 
   it("records what it skipped, has no note of it, and forgets it when it goes back", () => {
     const run = openRun("seven-trainers", 1, { inputs });
@@ -92,7 +96,9 @@ describe("a run", () => {
   });
 
   it("never trains with an invalid batch size", () => {
-    const run = openRun("seven-trainers", 1, { inputs: scriptOf("at 1 s: propose batch_size = -0.5") });
+    const run = openRun("seven-trainers", 1, {
+      inputs: scriptOf("at 1 s: propose batch_size = -0.5", ALL_ACTIONS.specs),
+    });
     run.advance(2 * SECOND, ALL);
     expect(run.skipped).toHaveLength(1);
     expect(run.domain.since(0).filter(({ name }) => name.startsWith("trainer."))).toEqual([]);

@@ -7,7 +7,6 @@
 
 import { checkAction } from "./check-action.ts";
 import type { Action } from "./faults/action.ts";
-import { specOf } from "./faults/action-specs.ts";
 import { parseModule, parseRegistered } from "./faults/targets.ts";
 import { unknownName } from "./faults/unknown-name.ts";
 import { findProcess } from "./find-process.ts";
@@ -30,7 +29,7 @@ const BOOTED = new WeakMap<World, Booted>();
 export function whyImpossible(world: World, action: Action): string | undefined {
   const invalid = whyInvalid(world.scenario, action);
   if (invalid !== undefined) return invalid;
-  const { target: kind, role } = specOf(action.kind);
+  const { target: kind, role } = world.actions.get(action.kind);
   if (kind === "variable" && world.scenario.variables === undefined)
     return unknownName("variable", action.target, []);
   if (kind !== "process" && kind !== "module") return undefined;

@@ -8,7 +8,6 @@
  */
 
 export type { Action, InputRecord } from "./faults/action.ts";
-export { ACTION_KINDS } from "./faults/action-specs.ts";
 export { describeAction } from "./faults/describe-action.ts";
 export { parseAction } from "./faults/parse-action.ts";
 export { nodeIndexOf, parseLink, parsePid } from "./faults/targets.ts";

@@ -1,35 +1,39 @@
 /**
- * Checks the names and values in an action against what the scenario declares: its nodes and its variables. It needs no
+ * Checks an action against what the scenario declares: its actions, nodes and variables. The check needs no
  * state, so every world and shard reaches the same verdict, and an invalid action is never applied, not even in part.
  */
 
-import type { Action, LoadAction } from "./faults/action.ts";
+import { type Action, fieldOf } from "./faults/action.ts";
 import type { FieldType, TargetKind } from "./faults/action-spec.ts";
-import { fieldOf, specOf } from "./faults/action-specs.ts";
-import { readSetting } from "./faults/settings.ts";
+import { actionsOf } from "./faults/core-actions.ts";
 import { nodeIndexOf, parseModule, parsePid, parseRegistered, parseWays } from "./faults/targets.ts";
 import { quoted } from "./faults/tokens.ts";
-import { unknownName } from "./faults/unknown-name.ts";
 import type { Scenario } from "./scenario.ts";
 
 /** Undefined when every name and value is valid in this scenario. */
 export function whyInvalid(scenario: Scenario, action: Action): string | undefined {
-  const { target, fields } = specOf(action.kind);
+  const spec = actionsOf(scenario).find(action.kind);
+  if (spec === undefined) return unsupported(scenario, action);
+  const { target, fields } = spec;
   return (
     checkTarget(scenario, target, action) ??
     firstProblem(fields, ({ name, type }) => {
       const value = fieldOf(action, name);
       return value === undefined ? undefined : checkField(scenario, type, value);
-    })
+    }) ??
+    spec.whyInvalid?.(scenario, action)
   );
+}
+
+export function unsupported({ id }: Scenario, { kind }: Action): string {
+  return `the scenario ${id} does not support the action "${kind}"`;
 }
 
 function checkTarget(scenario: Scenario, kind: TargetKind, action: Action): string | undefined {
   const { target } = action;
-  if (kind === "world") return undefined;
+  if (kind === "world" || kind === "variable") return undefined;
   if (kind === "node") return checkNode(scenario, target);
   if (kind === "link") return checkLink(scenario, target);
-  if (kind === "variable") return checkVariable(scenario, action as LoadAction);
   const named =
     parsePid(target) ?? parseRegistered(target) ?? (kind === "module" ? parseModule(target) : undefined);
   if (named !== undefined)
@@ -47,11 +51,6 @@ function checkField(scenario: Scenario, type: FieldType, value: unknown): string
       return firstProblem(names(), (name) => checkNode(scenario, name));
     case "links":
       return firstProblem(names(), (name) => checkLink(scenario, name));
-    case "settings":
-      return firstProblem(names(), (text) => {
-        const [target, wanted] = readSetting(text) ?? [text, ""];
-        return checkVariable(scenario, { kind: "propose", target, value: wanted });
-      });
     default:
       return undefined;
   }
@@ -67,19 +66,6 @@ function checkLink(scenario: Scenario, name: string): string | undefined {
   const ends = name.split(/[->]/);
   const problem = ends.length === 2 ? firstProblem(ends, (end) => checkNode(scenario, end)) : undefined;
   return `${quoted(name)} is not a link; ${problem ?? "links join two nodes, like n1-n2, or n1>n2 for one way"}`;
-}
-
-function checkVariable({ variables }: Scenario, action: LoadAction): string | undefined {
-  if (variables === undefined) return undefined;
-  const variable = variables.find(
-    ({ name, takesAnyName }) => name === action.target || takesAnyName === true,
-  );
-  if (variable !== undefined) return variable.check?.(action);
-  return unknownName(
-    "variable",
-    action.target,
-    variables.map(({ name }) => name),
-  );
 }
 
 function firstProblem<T>(items: readonly T[], check: (item: T) => string | undefined): string | undefined {

@@ -5,6 +5,7 @@
 
 import { err, INPUT_LIMITS, type InputLimits, ok, type Result, tooManyBytes } from "../base/index.ts";
 import { ENGINE_VERSION } from "./engine.ts";
+import type { ActionSet } from "./faults/action-set.ts";
 import { type InputRecord, parseAction } from "./input.ts";
 import type { Parameters, ParameterValue } from "./scenario.ts";
 import type { World } from "./world.ts";
@@ -52,7 +53,11 @@ export function parseSeed(text: string): Result<number> {
 }
 
 /** Reads a journal from JSON text; every refusal names the part that is wrong. */
-export function parseJournal(text: string, limits: InputLimits = INPUT_LIMITS): Result<Journal> {
+export function parseJournal(
+  text: string,
+  actions: ActionSet,
+  limits: InputLimits = INPUT_LIMITS,
+): Result<Journal> {
   if (text.length > limits.bytes) return err(tooManyBytes(limits.bytes));
   let value: unknown;
   try {
@@ -87,7 +92,7 @@ export function parseJournal(text: string, limits: InputLimits = INPUT_LIMITS): 
   if (!parameters.ok) return parameters;
   const defects = fields["defects"] ?? [];
   if (!isNames(defects)) return err("journal.defects must be a list of names");
-  const inputs = parseInputs(listed);
+  const inputs = parseInputs(listed, actions);
   if (!inputs.ok) return inputs;
   return ok({
     journal: JOURNAL_VERSION,
@@ -109,7 +114,7 @@ export function otherEngineNote({ engine }: Pick<Journal, "engine">): string | u
   return `the journal was made by engine ${engine}, this is ${ENGINE_VERSION}: its inputs are replayed, but the events and the hash may differ`;
 }
 
-export function parseInputs(value: unknown): Result<readonly InputRecord[]> {
+export function parseInputs(value: unknown, actions: ActionSet): Result<readonly InputRecord[]> {
   if (!Array.isArray(value)) return err("journal.inputs must be a list");
   const inputs: InputRecord[] = [];
   for (const [i, item] of value.entries()) {
@@ -117,7 +122,7 @@ export function parseInputs(value: unknown): Result<readonly InputRecord[]> {
     if (!isTime(atUs)) return err(`journal.inputs[${i}].atUs must be a time in whole microseconds`);
     if (atUs < (inputs.at(-1)?.atUs ?? 0))
       return err(`journal.inputs[${i}] is earlier than the input before it`);
-    const parsed = parseAction(action);
+    const parsed = parseAction(action, actions);
     if (!parsed.ok) return err(`journal.inputs[${i}]: ${parsed.error}`);
     inputs.push({ atUs, action: parsed.value });
   }

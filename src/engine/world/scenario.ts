@@ -7,7 +7,8 @@
 
 import type { Mfa, Module, Node } from "../kernel/index.ts";
 import type { Checker } from "./checkers/checker.ts";
-import type { LoadAction, ProposalValue } from "./faults/action.ts";
+import type { ProposalValue } from "./faults/action.ts";
+import type { ActionSpec } from "./faults/action-spec.ts";
 import type { InputRecord } from "./input.ts";
 import type { Messages } from "./messages.ts";
 import type { LinkModel } from "./network.ts";
@@ -42,6 +43,13 @@ export interface ScenarioChart {
   readonly limits?: readonly string[];
 }
 
+/** An action whose target is a variable. */
+export interface VariableAction {
+  readonly kind: string;
+  readonly target: string;
+  readonly value?: ProposalValue;
+}
+
 /** A variable that actions may name. */
 export interface ScenarioVariable {
   readonly name: string;
@@ -50,7 +58,7 @@ export interface ScenarioVariable {
   /** True where the receiver ignores the name, so that every name means this variable. */
   readonly takesAnyName?: boolean;
   /** Why an action on it is refused; absent where the simulated system validates and answers by itself. */
-  readonly check?: (action: LoadAction) => string | undefined;
+  readonly check?: (action: VariableAction) => string | undefined;
 }
 
 /** Immutable data files by name, read by whoever hosts the world. */
@@ -74,6 +82,8 @@ export interface Scenario extends ScenarioSummary {
   readonly code: (parameters: Parameters, resources: Resources) => readonly Module[];
   /** What a node starts as its first process. */
   readonly boot: (node: number, parameters: Parameters) => Mfa;
+  /** The actions it supports beyond those on processes, nodes, links and disks. */
+  readonly actions?: readonly ActionSpec[];
   readonly variables?: readonly ScenarioVariable[];
   /** Registered names that no process has right after boot, but one may have later. */
   readonly laterProcesses?: readonly string[];

@@ -6,14 +6,14 @@
  */
 
 import type { RemoteSignal } from "../kernel/index.ts";
-import type { BareWorld } from "./bare-world.ts";
 import type { Link } from "./network.ts";
+import type { World } from "./world.ts";
 
 /** Planted defect: signals to a node that is down are gone without being counted as lost (Z4). */
 const UNCOUNTED = "network_loses_uncounted";
 
 /** What it carries for. */
-type Carrying = Pick<BareWorld, "nodes" | "network" | "flights" | "nowUs" | "expect">;
+type Carrying = Pick<World, "nodes" | "network" | "flights" | "nowUs" | "expect">;
 
 export class LinkTransport {
   /** Last sequence of each sending node. */

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "./give-input.ts";
 import type { Action } from "./input.ts";
@@ -89,7 +90,7 @@ describe("inputs", () => {
     const victim = world.nodes[2]?.processes().find((process) => process.name === "agent_03");
     act(world, { kind: "kill_process", target: String(victim?.pid), reason: "kill" });
     played.advance(3_000_000, ALL);
-    const journal = parseJournal(JSON.stringify(journalOf(world)));
+    const journal = parseJournal(JSON.stringify(journalOf(world)), ALL_ACTIONS);
     if (!journal.ok) throw new Error(journal.error);
     const replayed = openRun("learning-cluster", 21, { inputs: journal.value.inputs });
     replayed.advance(journal.value.untilUs, ALL);
@@ -181,14 +182,14 @@ describe("journals from outside", () => {
     ],
     [JSON.stringify({ ...good, untilUs: "later" }), "journal.untilUs must be a time"],
   ])("%s is refused with the part that is wrong", (text, words) => {
-    const parsed = parseJournal(text);
+    const parsed = parseJournal(text, ALL_ACTIONS);
     expect(parsed.ok ? "accepted" : parsed.error).toContain(words);
   });
 
   test("text that is not a journal is refused, never thrown at", () => {
     fc.assert(
       fc.property(fc.json(), (text) => {
-        expect(parseJournal(text).ok).toBe(false);
+        expect(parseJournal(text, ALL_ACTIONS).ok).toBe(false);
       }),
     );
   });

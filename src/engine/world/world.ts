@@ -1,21 +1,52 @@
 /**
- * A world: one that runs by itself (`bare-world.ts`), the inputs that reach it, and the way back to a moment.
+ * The simulated cluster: nodes that share nothing, the network between them, scheduled inputs and snapshots.
+ *
+ * Events are totally ordered: by time, then controls before nodes, then by node index. No signal crosses nodes within
+ * an instant, so shards compute the same order.
  *
  * Invariants
- * - The world is a function of (scenario, parameters, seed, inputs).
+ * - A world is a function of (scenario, parameters, seed, inputs); observers and slice sizes do not change it.
  * - An input is applied strictly after everything that had happened when it was given.
  */
 
-import { assert } from "../base/index.ts";
-import { type Node, type NodeSnapshot, restoreSnapshot, takeSnapshot } from "../kernel/index.ts";
+import { assert, createLanes, KeyHeap, lanesToHex, mix } from "../base/index.ts";
+import {
+  type Code,
+  createCode,
+  mixNode,
+  Node,
+  type NodeSnapshot,
+  type RemoteSignal,
+  restoreSnapshot,
+  takeSnapshot,
+} from "../kernel/index.ts";
 import { applyInput } from "./apply-input.ts";
-import { canTake } from "./apply-load.ts";
-import { BareWorld, type WorldOptions } from "./bare-world.ts";
-import type { Control, ScheduledControl } from "./controls.ts";
-import type { Action, InputRecord } from "./input.ts";
-import type { NetworkSnapshot } from "./network.ts";
+import { connectAll, noticeConnect, noticeDisconnect, takeDown } from "./connections.ts";
+import { type Control, Controls, type ScheduledControl } from "./controls.ts";
+import type { Action, InputRecord } from "./faults/action.ts";
+import type { ActionSet } from "./faults/action-set.ts";
+import { actionsOf } from "./faults/core-actions.ts";
+import { Flights } from "./flights.ts";
+import { Network, type NetworkSnapshot } from "./network.ts";
+import { type Parameters, type Resources, type Scenario, settled } from "./scenario.ts";
+import { traceCapacityOf } from "./trace-capacity.ts";
+import { LinkTransport } from "./transport.ts";
 
-export type { Observer, WorldOptions } from "./bare-world.ts";
+export interface WorldOptions {
+  readonly scenario: Scenario;
+  readonly seed: number;
+  readonly parameters: Parameters;
+  readonly resources: Resources;
+  /** Seeded bugs to switch on. */
+  readonly defects?: readonly string[];
+  /** Keeps traces short and without payloads, for runs that nobody inspects. The hash is the same. */
+  readonly isLean?: boolean;
+  /** Definitions for describing inputs that the scenario does not support. They are never applied. */
+  readonly knownActions?: ActionSet;
+}
+
+/** Called after each event. It must not change the world. */
+export type Observer = (node: Node) => void;
 
 export interface WorldSnapshot {
   readonly nowUs: number;
@@ -29,18 +60,122 @@ export interface WorldSnapshot {
   readonly crossSeq: readonly number[];
 }
 
-export class World extends BareWorld {
-  /** Told just before an input takes effect; `number` is its place in the journal, from 1. */
+export class World {
+  readonly scenario: Scenario;
+  readonly seed: number;
+  readonly parameters: Parameters;
+  /** Seeded bugs that are switched on. */
+  readonly defects: readonly string[];
+  /** The scenario's actions and `knownActions`. */
+  readonly actions: ActionSet;
+  readonly code: Code;
+  readonly nodes: readonly Node[];
+  readonly network: Network;
+  readonly flights = new Flights();
+  readonly controls = new Controls();
+  nowUs = 0;
+  events = 0;
+  /** Events and controls handled so far: with the time, the exact place in the run. */
+  steps = 0;
+  /** Inputs that have taken effect. */
+  applied = 0;
+  observer: Observer | undefined = undefined;
+  /** Called just before an input takes effect; `number` is its place in the journal, from 1. */
   onInput: ((record: InputRecord, number: number) => void) | undefined = undefined;
   private scheduled: InputRecord[] = [];
+  private readonly transport: LinkTransport;
+  private readonly order: KeyHeap;
 
   constructor(options: WorldOptions) {
-    super(options);
-    for (const record of this.scenario.script ?? []) this.schedule(record);
+    const { seed, parameters } = options;
+    const scenario = settled(options.scenario, seed, parameters);
+    this.scenario = scenario;
+    this.seed = seed;
+    this.parameters = parameters;
+    this.actions = options.knownActions?.with(scenario.actions) ?? actionsOf(scenario);
+    this.code = createCode(scenario.code(parameters, options.resources));
+    this.network = new Network(scenario.nodes, seed, scenario.link);
+    this.order = new KeyHeap(scenario.nodes);
+    this.transport = new LinkTransport(this, scenario.nodes);
+    this.defects = options.defects ?? [];
+    const defects = new Set(this.defects);
+    const traceCapacity = traceCapacityOf(scenario.nodes, options.isLean === true);
+    this.nodes = Array.from({ length: scenario.nodes }, (_, index) => {
+      const transmit = (to: number, signal: RemoteSignal): void => this.transport.transmit(index, to, signal);
+      const { schedulers, handlerCostUs } = scenario;
+      const nodeOptions = { index, seed, code: this.code, schedulers, handlerCostUs, defects, transmit };
+      const node = new Node({ ...nodeOptions, traceCapacity });
+      node.trace.recording = options.isLean !== true;
+      return node;
+    });
+    for (const node of this.nodes) node.disk.syncUs = this.syncUs;
+    connectAll(this);
+    for (const node of this.nodes) this.bootNode(node, 0);
+    for (const record of scenario.script ?? []) this.schedule(record);
   }
 
-  /** The first node that can take a proposal. */
-  taker(): Node | undefined {
+  /** How long a write to disk takes to become durable, in µs, unless an input says otherwise. */
+  get syncUs(): number {
+    return this.scenario.syncUs ?? 0;
+  }
+
+  bootNode(node: Node, inputSeq: number): void {
+    node.idleUntil(this.nowUs);
+    node.boot(this.scenario.boot(node.index, this.parameters), inputSeq);
+    this.refresh(node);
+  }
+
+  nextTimeUs(): number {
+    return Math.min(this.controls.nextUs, this.order.priority(this.order.top()));
+  }
+
+  /** Handles one event or control; false when nothing is left to happen. */
+  step(): boolean {
+    const index = this.order.top();
+    const atUs = this.order.priority(index);
+    if (this.controls.nextUs <= atUs) return this.control();
+    if (atUs === Number.POSITIVE_INFINITY) return false;
+    const node = this.nodes[index] as Node;
+    this.nowUs = atUs;
+    node.step();
+    this.events++;
+    this.steps++;
+    if (node.halting) takeDown(this, node, 0);
+    this.refresh(node);
+    this.observer?.(node);
+    return true;
+  }
+
+  /** Runs until all events up to `untilUs` are handled or `maxEvents` have been; the number handled. */
+  runUntil(untilUs: number, maxEvents: number): number {
+    let count = 0;
+    while (count < maxEvents && this.nextTimeUs() <= untilUs && this.step()) count++;
+    if (this.nextTimeUs() > untilUs && untilUs !== Number.POSITIVE_INFINITY)
+      this.nowUs = Math.max(this.nowUs, untilUs);
+    return count;
+  }
+
+  /** Hash of all events so far and of the whole state, as 16 hexadecimal digits. */
+  hash(): string {
+    const lanes = createLanes();
+    mix(lanes, this.applied);
+    for (const node of this.nodes) mixNode(lanes, node);
+    this.network.mix(lanes);
+    return lanesToHex(lanes);
+  }
+
+  /** Recomputes when a node has its next event, after it was touched from outside. */
+  refresh(node: Node): void {
+    this.order.update(node.index, node.up ? node.nextTimeUs() : Number.POSITIVE_INFINITY);
+  }
+
+  /** As `refresh`, when all that is new is a signal that arrives at `atUs`. */
+  expect(node: Node, atUs: number): void {
+    if (atUs < this.order.priority(node.index)) this.refresh(node);
+  }
+
+  /** The first node that can take an action which any one node may handle. */
+  taker(canTake: (node: Node) => boolean): Node | undefined {
     return this.nodes.find(canTake);
   }
 
@@ -54,10 +189,10 @@ export class World extends BareWorld {
     return this.scheduled.slice(this.scenario.script?.length ?? 0);
   }
 
-  /** Schedules an action that makes sense here (see `giveInput`) for the next microsecond; its entry in the journal. */
+  /** Schedules an action for the next microsecond without checking it; `giveInput` checks first. */
   take(action: Action): InputRecord {
     const record = { atUs: this.nowUs + 1, action };
-    const given = this.scheduled.slice(this.scenario.script?.length ?? 0);
+    const given = this.givenInputs();
     const coming = given.filter(({ atUs }) => atUs > record.atUs);
     if (coming.length === 0) this.schedule(record);
     else this.replaceGiven([...given.slice(0, given.length - coming.length), record, ...coming]);
@@ -118,17 +253,45 @@ export class World extends BareWorld {
     this.flights.clear();
   }
 
-  /** What a clogged link held goes on. */
+  /** Releases the signals that a clogged link holds. */
   unclog(from: number, to: number): void {
     this.transport.unclog(from, to);
   }
 
-  protected override carryOut(control: Control): void {
+  private control(): boolean {
+    const entry = this.controls.take();
+    if (entry === undefined) return false;
+    this.nowUs = Math.max(this.nowUs, entry.atUs);
+    const { control } = entry;
+    this.steps++;
+    const touched = this.touchedBy(control);
+    for (const node of touched) {
+      node.ran = undefined;
+      if (!node.paused) node.idleUntil(this.nowUs);
+    }
+    this.carryOut(control);
+    for (const node of touched) {
+      if (node.halting) takeDown(this, node, 0);
+      this.refresh(node);
+      this.observer?.(node);
+    }
+    return true;
+  }
+
+  /** An input may do anything anywhere; a connection concerns its two ends. */
+  private touchedBy(control: Control): readonly Node[] {
+    if (control.kind === "input" || control.kind === "effect") return this.nodes;
+    return [this.nodes[control.a] as Node, this.nodes[control.b] as Node];
+  }
+
+  private carryOut(control: Control): void {
+    const { inputSeq } = control;
     if (control.kind === "input") {
-      this.onInput?.(control.record, control.inputSeq);
+      this.onInput?.(control.record, inputSeq);
       this.applied++;
-      applyInput(this, control.record.action, control.inputSeq);
-    } else if (control.kind === "effect") applyInput(this, control.action, control.inputSeq);
-    else super.carryOut(control);
+      applyInput(this, control.record.action, inputSeq);
+    } else if (control.kind === "effect") applyInput(this, control.action, inputSeq);
+    else if (control.kind === "disconnect") noticeDisconnect(this, control.a, control.b, inputSeq);
+    else noticeConnect(this, control.a, control.b, inputSeq);
   }
 }

@@ -71,7 +71,7 @@ function inputsOf(run: Run): RunAssigns["inputs"] {
   return run.notes.slice(-INPUTS_MAX).map(({ number, record: { atUs, action } }) => ({
     id: `input ${number}`,
     atUs,
-    text: describeAction(action),
+    text: describeAction(action, run.world.actions),
   }));
 }
 

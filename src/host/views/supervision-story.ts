@@ -137,7 +137,7 @@ function actionSteps(history: SupervisionHistory, episode: Episode, chief: strin
 function youDid(run: Run, { input, causes, child }: Episode): string {
   const isNear = causes.some(({ kind, actor }) => kind === EVENT_KIND.input && actor === child.pid?.serial);
   const record = input === undefined || !isNear ? undefined : run.world.inputs[input - 1];
-  return record === undefined ? "" : `You: ${describeAction(record.action)}. `;
+  return record === undefined ? "" : `You: ${describeAction(record.action, run.world.actions)}. `;
 }
 
 function nameOf(history: SupervisionHistory, { id, pid }: Pick<Told, "id" | "pid">): string {

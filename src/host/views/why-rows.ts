@@ -100,6 +100,10 @@ function originRow(run: Run, { origin }: FoundChain, language: Language): EventR
   const input = world.inputs[origin.number - 1];
   if (input === undefined) return undefined;
   const who = origin.number <= script.length ? "script" : "you";
-  const text = describeInput(input.action, { who, processName: namesOf(run).withName, language });
+  const text = describeInput(input.action, world.actions, {
+    who,
+    processName: namesOf(run).withName,
+    language,
+  });
   return { ...row, id: `input ${origin.number}`, atUs: input.atUs, kind: "input", text };
 }

@@ -24,11 +24,15 @@ export function PaletteTab({ facade }: { readonly facade: FaultFacade }) {
   const [family, setFamily] = useState<Family>("network");
   const [draft, setDraft] = useState<Draft | null>(null);
   const wanted = useUi((state) => state.wantedFault);
+  const kinds = useRun((run) => run.actionKinds);
+  const faults = facade.faults.filter(({ id }) => kinds?.includes(id) ?? true);
   useEffect(() => {
     const fault = facade.faults.find(({ id }) => id === wanted);
     if (fault === undefined) return;
     setFamily(fault.family);
     setDraft(firstDraft(fault));
+    if (runStore.getState().assigns.run?.actionKinds?.includes(fault.id) === false)
+      addNotice(uiStore, "info", `This scenario does not support “${fault.title}”.`);
     uiStore.setState({ wantedFault: null });
   }, [facade, wanted]);
   const show = (value: Family) => {
@@ -45,8 +49,11 @@ export function PaletteTab({ facade }: { readonly facade: FaultFacade }) {
           </Button>
         ))}
       </fieldset>
+      {faults.some((fault) => fault.family === family) ? null : (
+        <p className="break-hint">This scenario has no faults of this kind.</p>
+      )}
       <ul className="break-list" aria-label="Faults">
-        {facade.faults
+        {faults
           .filter((fault) => fault.family === family)
           .map((fault) => (
             <li key={fault.id}>

@@ -29,12 +29,12 @@ export function parseFields(text: string): Action | null {
   const [kind, object = ""] = splitOnce(text, ":");
   const [name, list] = splitOnce(object, "=");
   const target = parseTarget(name);
-  if (target === null || !/^[a-z_]+$/.test(kind)) return null;
+  if (target === null || !/^[a-z][a-z0-9_]*$/.test(kind)) return null;
   const action: Record<string, unknown> = { kind, target };
   for (const part of list?.split(",") ?? []) {
     const [field, value = ""] = splitOnce(part, "~");
     const parsed = parseField(value);
-    if (!/^[a-zA-Z]+$/.test(field) || parsed === null) return null;
+    if (!/^[a-zA-Z]\w*$/.test(field) || parsed === null) return null;
     action[field] = parsed;
   }
   return action as unknown as Action;

@@ -1,5 +1,6 @@
 /** What differs between two runs, in words: one line for the seed, each parameter, each intervention, each defect. */
 
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
 import type { InputRecord } from "../../host/protocol.ts";
@@ -46,5 +47,5 @@ export function specDifferences(
 
 /** An intervention as a line: when, and what. */
 export function inputTitle({ atUs, action }: InputRecord): string {
-  return `t ${writeSeconds(atUs)} s: ${describeAction(action)}`;
+  return `t ${writeSeconds(atUs)} s: ${describeAction(action, ALL_ACTIONS)}`;
 }

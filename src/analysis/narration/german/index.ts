@@ -14,7 +14,6 @@ export const GERMAN_MESSAGES: Translation["events"] = {
   ...CLUSTER_MESSAGES,
   ...AGENTS_MESSAGES,
 };
-export { GERMAN_ACTION_TEXTS } from "./action-descriptions.ts";
 export { germanFigures } from "./figures.ts";
 export { GERMAN_OUTCOMES } from "./outcomes.ts";
 export { germanReason } from "./reasons.ts";

@@ -14,9 +14,10 @@ import {
   Ref,
   type Term,
 } from "../../../engine/kernel/index.ts";
-import { ACTION_SPECS } from "../../../engine/world/faults/action-specs.ts";
+import { actionsOf } from "../../../engine/world/faults/core-actions.ts";
 import type { Action, InputRecord } from "../../../engine/world/input.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { actionOf, type Targets } from "../sim/any-action.ts";
 
 export const STORM_NODES = 6;
@@ -154,6 +155,7 @@ export const STORM: Scenario = {
   defaultSpeed: 1,
   parameters: [],
   resources: [],
+  actions: VARIABLE_ACTIONS,
   checkers: [],
   code: (parameters: Parameters) => [storm(Number(parameters["haltPerMille"])), TAKER],
   boot: () => ["storm", "start", []],
@@ -172,7 +174,7 @@ const TARGETS: Targets = {
 };
 
 const action: fc.Arbitrary<Action> = fc.oneof(
-  { weight: 8, arbitrary: fc.oneof(...ACTION_SPECS.map((spec) => actionOf(spec, TARGETS))) },
+  { weight: 8, arbitrary: fc.oneof(...actionsOf(STORM).specs.map((spec) => actionOf(spec, TARGETS))) },
   { weight: 6, arbitrary: nodeName.map((target): Action => ({ kind: "restart_node", target })) },
   {
     weight: 3,

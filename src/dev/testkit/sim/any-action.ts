@@ -2,6 +2,7 @@
 
 import fc from "fast-check";
 import type { Action } from "../../../engine/world/faults/action.ts";
+import { ActionSet } from "../../../engine/world/faults/action-set.ts";
 import type {
   ActionSpec,
   FieldSpec,
@@ -73,7 +74,7 @@ export function actionOf(spec: ActionSpec, targets: Targets = TARGETS): fc.Arbit
   const fields = Object.fromEntries(spec.fields.map((field) => [field.name, fieldOf(field)]));
   return fc
     .tuple(targets[spec.target], fc.record(fields))
-    .map(([target, values]) => parseAction({ kind: spec.kind, target, ...values }))
+    .map(([target, values]) => parseAction({ kind: spec.kind, target, ...values }, new ActionSet([spec])))
     .filter((parsed) => parsed.ok)
     .map((parsed) => (parsed as { readonly value: Action }).value);
 }

@@ -1,9 +1,18 @@
 /**
- * How a kind of action is described: one record from which it is parsed, written, read, listed in the palette and drawn
- * by the nemesis. A new fault is a type in `action.ts`, a record here and its effect in `apply-input.ts`.
+ * The definition of one kind of action. Parsing, plan phrases, the Break panel, the nemesis, the effect and the
+ * narration all read this one object.
  */
 
-import type { Action, ActionKind } from "./action.ts";
+import type { Node } from "../../kernel/index.ts";
+import type { Scenario } from "../scenario.ts";
+import type { World } from "../world.ts";
+import type { Action, ActionKind, ActionOf } from "./action.ts";
+
+/** What an effect may use: the part that a world and a shard have in common. */
+export type Affected = Pick<
+  World,
+  "scenario" | "nodes" | "network" | "controls" | "nowUs" | "bootNode" | "syncUs" | "taker" | "unclog"
+>;
 
 export type FaultFamily = "network" | "node" | "process" | "storage" | "load";
 export type TargetKind = "node" | "link" | "process" | "module" | "world" | "variable";
@@ -27,14 +36,18 @@ export interface FieldSpec {
   readonly unit: string;
   readonly type: FieldType;
   readonly isOptional: boolean;
-  /** What a palette begins with. */
+  /** The default in forms and examples. */
   readonly initial: number | string | boolean | readonly string[] | readonly (readonly string[])[];
 }
 
-export interface ActionSpec {
+/** A sentence in the past tense. `who` is "You" or "The script"; in German "Du hast" or "Das Skript hat". */
+type Sentence<A> = (action: A, who: string, target: string) => string;
+
+/** Each `why…` function returns a message for the user, or undefined when there is no problem. */
+export interface ActionSpec<A = Action> {
   readonly kind: ActionKind;
   readonly family: FaultFamily;
-  /** A fault harms, a cure ends a fault, an order does neither: no palette offers it and no nemesis draws it. */
+  /** Only faults are listed in the Break panel and drawn by the nemesis. A cure ends a fault; an order is a command. */
   readonly role: "fault" | "cure" | "order";
   readonly title: string;
   /** What happens, in one sentence. */
@@ -43,24 +56,50 @@ export interface ActionSpec {
   readonly fields: readonly FieldSpec[];
   /** True when at least one of the optional fields has to be given. */
   readonly needsOne?: boolean;
-  /**
-   * How a plan says it: words with `{target}` and the required fields as holes. A phrase may hold for certain values of
-   * fields only (`when`). Optional fields follow after commas, as `clauses` has them.
-   */
+  /** Plan syntax, with placeholders for `{target}` and the required fields. The first that fits an action is written. */
   readonly phrases: readonly Phrase[];
-  /** Other wordings that are read but never written: those of the page and of links. */
+  /** Wordings that are read but never written. */
   readonly aliases?: readonly Phrase[];
-  /** By field: words before and after the value. */
+  /** For each optional field, the words before and after its value. Clauses follow the phrase, after commas. */
   readonly clauses?: Readonly<Record<string, readonly [before: string, after: string]>>;
-  /** How many inputs it counts as towards the limit, when it repeats itself; absent: one. */
-  readonly inputCount?: (action: never) => number;
+  /** How many inputs it counts as towards the limit, when it repeats itself. Default: 1. */
+  readonly inputCount?: (action: A) => number;
   /** The action that ends it; absent when it does not last. */
-  readonly end?: (action: never) => Action;
+  readonly end?: (action: A) => Action;
+
+  /** Checks the fields against each other, when the action is parsed. */
+  readonly whyMalformed?: (action: A) => string | undefined;
+  /** Checks it against the scenario, beyond the names of nodes and links. An invalid action is never applied. */
+  readonly whyInvalid?: (scenario: Scenario, action: A) => string | undefined;
+  /** Why it has no effect at this moment. A user's action is then refused; a scheduled one is reported as skipped. */
+  readonly whySkipped?: (world: World, action: A) => string | undefined;
+  /** A further reason to refuse a user's action, which does not apply to a scheduled one. */
+  readonly whyRefused?: (world: World, action: A) => string | undefined;
+
+  /** The effect. Called in every shard and regardless of `whySkipped`, so it must tolerate a missing target. */
+  readonly apply: (world: Affected, action: A, inputSeq: number) => void;
+  /** Required if `apply` calls `world.taker`, with the same predicate: shards must agree on that node beforehand. */
+  readonly canTake?: (node: Node) => boolean;
+  /** Required if `apply` can stop a node or send a signal to another node at once: shards then synchronise. */
+  readonly crossesNodes?: boolean;
+
+  /** The text in lists of inputs, where it differs from the plan phrase. */
+  readonly describe?: (action: A) => string | undefined;
+  /** The sentence that ends a chain of causes. German falls back to English; without either, the description is quoted. */
+  readonly narration?: { readonly en: Sentence<A>; readonly de?: Sentence<A> };
 }
 
 export interface Phrase {
   readonly words: string;
+  /** The phrase stands for these field values only. */
   readonly when?: Readonly<Record<string, string>>;
+}
+
+/** Types the functions of a definition by its kind. They are only ever called with actions of that kind. */
+export function defineAction<K extends ActionKind>(
+  spec: { readonly kind: K } & ActionSpec<ActionOf<NoInfer<K>>>,
+): ActionSpec {
+  return spec as unknown as ActionSpec;
 }
 
 interface NumberOptions {

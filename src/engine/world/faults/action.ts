@@ -1,33 +1,60 @@
 /**
- * Actions: everything that can be done to a world from outside, as plain data with a kind and a target.
+ * An action is something done to a world from outside, as plain data: a kind, a target and the fields of that kind.
  *
- * Targets: node `n3`; link `n1-n2`, or one way `n1>n2`; process `<n3.17>` or by registered name `n3:consensus`;
- * module `job_worker` on every node, or `n3/job_worker` on one; otherwise `network`, or the name of a variable.
- *
- * Whatever lasts is a pair of actions, one that begins and one that ends it (`action-specs.ts` says which ends which).
+ * Targets: node `n3`; link `n1-n2`, or one direction `n1>n2`; process `<n3.17>` or by registered name `n3:consensus`;
+ * module `job_worker` on every node, or `n3/job_worker` on one; the name of a variable; otherwise `network`.
  */
 
 import type { DiskMode, FaultPoint, StorageFate } from "../../kernel/index.ts";
 
-type To<K extends string> = K extends string ? { readonly kind: K; readonly target: string } : never;
+/** For a kind that has only a target. */
+export type NoFields = unknown;
 
-export type NetworkAction =
-  | To<"cut_link" | "heal_link" | "calm_link" | "unclog_link" | "heal_all" | "calm_all">
-  /** Between the group and the rest nothing gets through. */
-  | (To<"partition"> & { readonly group: readonly string[] })
-  /** Between the groups nothing gets through. */
-  | (To<"split"> & Groups)
-  /** Heals what lies between the groups; a single one is joined with the rest. */
-  | (To<"rejoin"> & Groups)
-  | (To<"cut_links" | "heal_links"> & { readonly links: readonly string[] })
-  | (To<"loss"> & { readonly percent: number })
-  | (To<"link_quality"> & Quality)
-  /** Cut and healed in turn: `count` times, a half of `periodMs` each. */
-  | (To<"flap_link"> & { readonly periodMs: number; readonly count: number })
-  | (To<"clog_link"> & { readonly capacity?: number });
+/** The fields of each kind. Modules and features add their kinds by declaration merging; see ../README.md. */
+export interface ActionsByKind {
+  kill_process: { readonly reason: "kill" | "crash" };
+  /** `reason` in Erlang's notation: `normal`, `shutdown`, `{shutdown, done}`. */
+  exit_process: { readonly reason: string };
+  suspend_process: NoFields;
+  resume_process: NoFields;
+  hang_process: NoFields;
+  flood_process: { readonly count: number };
+  limit_process: {
+    readonly mailbox?: number;
+    readonly memoryBytes?: number;
+    readonly policy?: "drop" | "drop_oldest" | "reject" | "kill" | "back_pressure";
+  };
+  unlimit_process: NoFields;
+  send_message: { readonly message: "unknown" | "malformed" };
+  double_messages: { readonly count: number };
+  fail_next: { readonly where: FaultPoint; readonly count: number };
+  disarm_all: NoFields;
 
-interface Groups {
-  readonly groups: readonly (readonly string[])[];
+  /** `storage`: what survives on disk. If neither the crash nor the restart says, unsynced writes are lost. */
+  crash_node: { readonly storage?: StorageFate };
+  restart_node: { readonly storage?: StorageFate };
+  pause_node: NoFields;
+  resume_node: NoFields;
+  clock: { readonly offsetMs?: number; readonly driftPpm?: number };
+  slow_node: { readonly factor: number };
+  /** `syncMs`: the time until a write is durable; the scenario's own when absent. */
+  storage: { readonly state: DiskMode | "slow"; readonly syncMs?: number };
+
+  cut_link: NoFields;
+  heal_link: NoFields;
+  cut_links: { readonly links: readonly string[] };
+  heal_links: { readonly links: readonly string[] };
+  partition: { readonly group: readonly string[] };
+  split: { readonly groups: readonly (readonly string[])[] };
+  rejoin: { readonly groups: readonly (readonly string[])[] };
+  heal_all: NoFields;
+  loss: { readonly percent: number };
+  link_quality: Quality;
+  calm_link: NoFields;
+  calm_all: NoFields;
+  flap_link: { readonly periodMs: number; readonly count: number };
+  clog_link: { readonly capacity?: number };
+  unclog_link: NoFields;
 }
 
 export interface Quality {
@@ -45,68 +72,23 @@ export interface Quality {
   readonly reorderMs?: number;
 }
 
-export type NodeAction =
-  | To<"pause_node" | "resume_node">
-  /** `storage`: what the crash leaves of the disk; otherwise the restart says so, and without a word unsynced writes are lost. */
-  | (To<"crash_node" | "restart_node"> & { readonly storage?: StorageFate })
-  | (To<"clock"> & { readonly offsetMs?: number; readonly driftPpm?: number })
-  | (To<"slow_node"> & { readonly factor: number });
+export type ActionKind = keyof ActionsByKind;
 
-export type ProcessAction =
-  | (To<"kill_process"> & { readonly reason: "kill" | "crash" })
-  /** The process ends by itself with this reason, as OTP writes it: `normal`, `shutdown`, `{shutdown, done}`, `oops`. */
-  | (To<"exit_process"> & { readonly reason: string })
-  | To<"suspend_process" | "resume_process" | "hang_process" | "unlimit_process">
-  | (To<"flood_process"> & { readonly count: number })
-  | (To<"limit_process"> & {
-      readonly mailbox?: number;
-      readonly memoryBytes?: number;
-      readonly policy?: "drop" | "drop_oldest" | "reject" | "kill" | "back_pressure";
-    })
-  | (To<"send_message"> & { readonly message: "unknown" | "malformed" })
-  | (To<"double_messages"> & { readonly count: number })
-  /** No callback is going to fail any more, on any node. */
-  | To<"disarm_all">
-  | (To<"fail_next"> & { readonly where: FaultPoint; readonly count: number })
-  | MarketOrder
-  | AlertOrder;
+/** The actions of the given kinds, as a discriminated union. */
+export type ActionOf<K extends ActionKind> = {
+  [Kind in K]: { readonly kind: Kind; readonly target: string } & ActionsByKind[Kind];
+}[K];
 
-/**
- * To the auctioneer: by which rule it sells from now on. To a bidder: how far below the truth it bids. To a trader: how it
- * finds its prices.
- */
-export type MarketOrder =
-  | (To<"set_rule"> & { readonly rule: string })
-  | (To<"shade_bids"> & { readonly percent: number })
-  | (To<"set_strategy"> & { readonly strategy: string });
-
-/** To the alerts of a node: call from another value on; for a while call nobody for this. */
-export type AlertOrder =
-  | (To<"set_threshold"> & { readonly rule: string; readonly threshold: number })
-  | (To<"silence_alert"> & { readonly rule: string; readonly subject: string; readonly seconds: number });
-
-/** `slow`: a write takes `syncMs` to become durable. `ok` without `syncMs`: as the scenario has it. */
-export type StorageAction = To<"storage"> & { readonly state: DiskMode | "slow"; readonly syncMs?: number };
+export type Action = ActionOf<ActionKind>;
 
 export type ProposalValue = number | string | boolean;
-
-/** The target is the variable. */
-export type LoadAction =
-  /** `also`: further variables that change together with the target, each written as `settings.ts` says. */
-  | (To<"propose"> & { readonly value: ProposalValue; readonly also?: readonly string[] })
-  | (To<"burst"> & { readonly value: ProposalValue; readonly count: number; readonly overMs: number })
-  /** An operator's orders: take the newest change back; allow no new proposals; allow them again. */
-  | To<"rollback" | "freeze" | "release">
-  /** Every node at once. */
-  | (To<"herd"> & { readonly value: ProposalValue; readonly count: number });
-
-/** To the servers of the replicated log; the first two have a node as target. Nothing is harmed by them. */
-export type ConsensusOrder = To<"campaign" | "transfer_leadership" | "align_timers">;
-
-export type Action = NetworkAction | NodeAction | ProcessAction | StorageAction | LoadAction | ConsensusOrder;
-export type ActionKind = Action["kind"];
 
 export interface InputRecord {
   readonly atUs: number;
   readonly action: Action;
+}
+
+/** A field of an action by name. */
+export function fieldOf(action: Action, name: string): unknown {
+  return (action as unknown as Readonly<Record<string, unknown>>)[name];
 }

@@ -5,8 +5,8 @@
 
 import { err, type Result } from "../../base/index.ts";
 import type { Action } from "./action.ts";
+import type { ActionSet } from "./action-set.ts";
 import type { FaultFamily, FieldSpec, TargetKind } from "./action-spec.ts";
-import { ACTION_SPECS } from "./action-specs.ts";
 import { parseAction } from "./parse-action.ts";
 
 export type FaultParameter = FieldSpec;
@@ -24,24 +24,23 @@ export interface FaultFacts {
   readonly canLast: boolean;
 }
 
-export const FAULTS: readonly FaultFacts[] = ACTION_SPECS.filter(({ role }) => role === "fault").map(
-  ({ kind, family, title, what, target, fields, end }) => ({
-    id: kind,
-    family,
-    title,
-    what,
-    target,
-    parameters: fields,
-    canLast: end !== undefined,
-  }),
-);
-
-export function findFault(id: string): FaultFacts | undefined {
-  return FAULTS.find((fault) => fault.id === id);
+export function faultsOf(actions: ActionSet): readonly FaultFacts[] {
+  return actions.specs
+    .filter(({ role }) => role === "fault")
+    .map(({ kind, family, title, what, target, fields, end }) => ({
+      id: kind,
+      family,
+      title,
+      what,
+      target,
+      parameters: fields,
+      canLast: end !== undefined,
+    }));
 }
 
-/** The action of a fault on a target; what is left out begins with what the palette begins with, if it is required. */
+/** The action of a fault on a target; required fields that are left out get their defaults. */
 export function makeFault(
+  actions: ActionSet,
   fault: FaultFacts,
   target: string,
   values: Readonly<Record<string, unknown>> = {},
@@ -50,5 +49,5 @@ export function makeFault(
   if (unknown !== undefined) return err(`${fault.id} has no parameter ${unknown}`);
   const required = fault.parameters.filter(({ isOptional }) => !isOptional);
   const initial = Object.fromEntries(required.map(({ name, initial }) => [name, initial]));
-  return parseAction({ kind: fault.id, target, ...initial, ...values });
+  return parseAction({ kind: fault.id, target, ...initial, ...values }, actions);
 }

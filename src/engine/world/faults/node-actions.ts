@@ -1,8 +1,19 @@
-/** Actions on whole nodes and their disks: crashes and what they leave, pauses, clocks, slowness. */
+/** Actions on nodes and their disks: crashes, pauses, clock skew, slowness and storage faults. */
 
-import { type ActionSpec, choiceField, numberField } from "./action-spec.ts";
-
-type On = { readonly target: string };
+import { ensure } from "../../base/index.ts";
+import {
+  type Node,
+  pauseNode,
+  recoverDisk,
+  resumeNode,
+  type StorageFate,
+  setClock,
+  setDisk,
+  slowDown,
+} from "../../kernel/index.ts";
+import { scheduleConnects, takeDown } from "../connections.ts";
+import { type ActionSpec, type Affected, choiceField, defineAction, numberField } from "./action-spec.ts";
+import { nodeIndexOf } from "./targets.ts";
 
 export const STORAGE_FATES = ["lost_unsynced", "kept", "torn", "corrupt", "wiped"] as const;
 const STORAGE = choiceField("storage", "What is left of the disk", STORAGE_FATES, true);
@@ -11,7 +22,7 @@ const DISK_CLAUSE = { storage: ["disk ", ""] } as const;
 const ofNode = { family: "node", target: "node", fields: [] } as const;
 
 export const NODE_ACTIONS: readonly ActionSpec[] = [
-  {
+  defineAction({
     ...ofNode,
     kind: "crash_node",
     role: "fault",
@@ -21,9 +32,21 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     phrases: [{ words: "crash {target}" }],
     aliases: [{ words: "kill {target}" }],
     clauses: DISK_CLAUSE,
-    end: ({ target }: On) => ({ kind: "restart_node", target }),
-  },
-  {
+    end: ({ target }) => ({ kind: "restart_node", target }),
+    whySkipped: (world, { target }) => whyDown(nodeNamed(world, target)),
+    apply(world, { target, storage }, inputSeq) {
+      const node = nodeNamed(world, target);
+      if (!node.up) return;
+      takeDown(world, node, inputSeq);
+      if (storage !== undefined) recoverDisk(node, storage);
+    },
+    describe: ({ target, storage }) => `crash node ${target}${diskText(storage)}`,
+    narration: {
+      en: (_, who, target) => `${who} crashed ${target}`,
+      de: (_, who, target) => `${who} ${target} abstürzen lassen`,
+    },
+  }),
+  defineAction({
     ...ofNode,
     kind: "restart_node",
     role: "cure",
@@ -32,25 +55,65 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     fields: [STORAGE],
     phrases: [{ words: "restart {target}" }],
     clauses: DISK_CLAUSE,
-  },
-  {
+    whySkipped: (world, { target }) =>
+      nodeNamed(world, target).up ? `${target} is up; crash it first` : undefined,
+    apply(world, { target, storage }, inputSeq) {
+      const node = nodeNamed(world, target);
+      if (node.up) return;
+      recoverDisk(node, storage ?? "lost_unsynced");
+      world.bootNode(node, inputSeq);
+      scheduleConnects(world, node, inputSeq);
+    },
+    describe: ({ target, storage }) => `restart node ${target}${diskText(storage)}`,
+    narration: {
+      en: (_, who, target) => `${who} restarted ${target}`,
+      de: (_, who, target) => `${who} ${target} neu gestartet`,
+    },
+  }),
+  defineAction({
     ...ofNode,
     kind: "pause_node",
     role: "fault",
     title: "Pause a node",
     what: "Nothing runs on the node and what arrives waits, as in a long collector stall; afterwards it knows nothing of it.",
     phrases: [{ words: "pause {target}" }],
-    end: ({ target }: On) => ({ kind: "resume_node", target }),
-  },
-  {
+    end: ({ target }) => ({ kind: "resume_node", target }),
+    whySkipped(world, { target }) {
+      const node = nodeNamed(world, target);
+      return whyDown(node) ?? (node.paused ? `${target} is already paused` : undefined);
+    },
+    apply(world, { target }, inputSeq) {
+      const node = nodeNamed(world, target);
+      if (node.up && !node.paused) pauseNode(node, inputSeq);
+    },
+    describe: ({ target }) => `pause node ${target}`,
+    narration: {
+      en: (_, who, target) => `${who} paused ${target}`,
+      de: (_, who, target) => `${who} ${target} angehalten`,
+    },
+  }),
+  defineAction({
     ...ofNode,
     kind: "resume_node",
     role: "cure",
     title: "Resume a node",
     what: "The node goes on with everything that has waited.",
     phrases: [{ words: "resume {target}" }],
-  },
-  {
+    whySkipped(world, { target }) {
+      const node = nodeNamed(world, target);
+      return whyDown(node) ?? (node.paused ? undefined : `${target} is not paused`);
+    },
+    apply(world, { target }, inputSeq) {
+      const node = nodeNamed(world, target);
+      if (node.up && node.paused) resumeNode(node, world.nowUs, inputSeq);
+    },
+    describe: ({ target }) => `resume node ${target}`,
+    narration: {
+      en: (_, who, target) => `${who} resumed ${target}`,
+      de: (_, who, target) => `${who} ${target} weiterlaufen lassen`,
+    },
+  }),
+  defineAction({
     ...ofNode,
     kind: "clock",
     role: "fault",
@@ -70,9 +133,11 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     needsOne: true,
     phrases: [{ words: "set the clock of {target}" }],
     clauses: { offsetMs: ["offset ", " ms"], driftPpm: ["drift ", " ppm"] },
-    end: ({ target }: On) => ({ kind: "clock", target, offsetMs: 0, driftPpm: 0 }),
-  },
-  {
+    end: ({ target }) => ({ kind: "clock", target, offsetMs: 0, driftPpm: 0 }),
+    apply: (world, { target, driftPpm, offsetMs }, inputSeq) =>
+      setClock(nodeNamed(world, target), { driftPpm, offsetUs: inUs(offsetMs) }, inputSeq),
+  }),
+  defineAction({
     ...ofNode,
     kind: "slow_node",
     role: "fault",
@@ -80,9 +145,10 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     what: "Everything that costs time takes so many times as long.",
     fields: [numberField("factor", "Times as long", [1, 10, 1_000])],
     phrases: [{ words: "slow {target} by {factor}" }],
-    end: ({ target }: On) => ({ kind: "slow_node", target, factor: 1 }),
-  },
-  {
+    end: ({ target }) => ({ kind: "slow_node", target, factor: 1 }),
+    apply: (world, { target, factor }, inputSeq) => slowDown(nodeNamed(world, target), factor, inputSeq),
+  }),
+  defineAction({
     ...ofNode,
     kind: "storage",
     family: "storage",
@@ -95,6 +161,34 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     ],
     phrases: [{ words: "disk of {target} is {state}" }],
     clauses: { syncMs: ["sync ", " ms"] },
-    end: ({ target }: On) => ({ kind: "storage", target, state: "ok" }),
-  },
+    end: ({ target }) => ({ kind: "storage", target, state: "ok" }),
+    whyMalformed: ({ state, syncMs }) =>
+      state === "slow" && syncMs === undefined ? "storage needs syncMs when the disk is slow" : undefined,
+    apply(world, { target, state, syncMs }, inputSeq) {
+      const node = nodeNamed(world, target);
+      setDisk(
+        node,
+        { mode: state === "slow" ? "ok" : state, syncUs: inUs(syncMs) ?? world.syncUs },
+        inputSeq,
+      );
+    },
+    crossesNodes: true,
+  }),
 ];
+
+/** The target of an action on a node. It exists, because invalid actions are neither checked further nor applied. */
+export function nodeNamed({ nodes }: Pick<Affected, "nodes">, name: string): Node {
+  return ensure(nodes[nodeIndexOf(name, nodes.length) ?? -1], `${name} was not validated`);
+}
+
+function whyDown(node: Node): string | undefined {
+  return node.up ? undefined : `${node.name} is down; restart it first`;
+}
+
+function diskText(storage: StorageFate | undefined): string {
+  return storage === undefined ? "" : `, disk ${storage.replaceAll("_", " ")}`;
+}
+
+function inUs(ms: number | undefined): number | undefined {
+  return ms === undefined ? undefined : Math.round(ms * 1_000);
+}

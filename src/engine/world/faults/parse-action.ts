@@ -3,19 +3,19 @@
 import { err, ok, type Result } from "../../base/index.ts";
 import { parseExitReason } from "../exit-reason.ts";
 import type { Action } from "./action.ts";
+import type { ActionSet } from "./action-set.ts";
 import type { ActionSpec, FieldSpec, FieldType } from "./action-spec.ts";
-import { ACTION_KINDS, findSpec } from "./action-specs.ts";
 import { readSetting } from "./settings.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /** The action without what does not belong to it, or a sentence that says what is wrong. */
-export function parseAction(value: unknown): Result<Action> {
+export function parseAction(value: unknown, actions: ActionSet): Result<Action> {
   if (typeof value !== "object" || value === null)
     return err("an action must be an object with kind and target");
   const { kind, target } = value as { kind?: unknown; target?: unknown };
-  const spec = findSpec(kind);
-  if (spec === undefined) return err(`unknown action "${String(kind)}"; known: ${ACTION_KINDS.join(", ")}`);
+  const spec = actions.find(kind);
+  if (spec === undefined) return err(`unknown action "${String(kind)}"; known: ${actions.kinds.join(", ")}`);
   if (typeof target !== "string" || target === "")
     return err(`${spec.kind} needs a target, e.g. "n3" or "<n3.17>"`);
   const fields: Record<string, unknown> = { kind: spec.kind, target };
@@ -33,13 +33,9 @@ export function parseAction(value: unknown): Result<Action> {
 /** What is wrong with the fields together. */
 function problemOf(spec: ActionSpec, fields: Fields): string | undefined {
   const given = spec.fields.filter(({ name }) => fields[name] !== undefined);
-  if (spec.kind === "split" && (fields["groups"] as readonly unknown[]).length < 2)
-    return "split needs at least two groups";
   if (spec.needsOne === true && given.length === 0)
     return `${spec.kind} needs at least one of ${spec.fields.map(({ name }) => name).join(", ")}`;
-  if (fields["state"] === "slow" && fields["syncMs"] === undefined)
-    return "storage needs syncMs when the disk is slow";
-  return undefined;
+  return spec.whyMalformed?.(fields as unknown as Action);
 }
 
 function problemWith(value: unknown, { name, type }: FieldSpec, { kind }: ActionSpec): string | undefined {

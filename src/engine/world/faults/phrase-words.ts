@@ -35,6 +35,6 @@ export function writeField(value: unknown, type: FieldType): string {
 }
 
 /** Choices are written as words: `read only`. */
-function spaced(choice: string): string {
+export function spaced(choice: string): string {
   return choice.replaceAll("_", " ");
 }

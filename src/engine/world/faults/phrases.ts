@@ -1,14 +1,12 @@
 /** Writes an action in the words of its `ActionSpec`: `n1 > n2 loses 30 %`, `disturb n2 - n3, delay 50 ms, loss 5 %`. */
 
 import { ensure } from "../../base/index.ts";
-import type { Action } from "./action.ts";
+import { type Action, fieldOf } from "./action.ts";
 import type { ActionSpec, FieldSpec, Phrase } from "./action-spec.ts";
-import { fieldOf, specOf } from "./action-specs.ts";
 import { writeField, writeTarget } from "./phrase-words.ts";
 
 /** The action as a plan says it. */
-export function writePhrase(action: Action): string {
-  const spec = specOf(action.kind);
+export function writePhrase(action: Action, spec: ActionSpec): string {
   const phrase = ensure(
     spec.phrases.find((candidate) => isMeant(candidate, action)),
     `no phrase says ${JSON.stringify(action)}`,

@@ -2,9 +2,9 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { actionOf } from "../../../dev/testkit/sim/any-action.ts";
 import { NO_LIMITS } from "../../base/index.ts";
-import { ACTION_SPECS } from "./action-specs.ts";
 import { describeAction } from "./describe-action.ts";
 import { readPlan, writePlan } from "./plan-text.ts";
 import { parseTime } from "./quantities.ts";
@@ -12,8 +12,8 @@ import { readPhrase } from "./read-phrase.ts";
 
 /** The plan in its written form, or the error. */
 function canonical(text: string): string {
-  const plan = readPlan(text);
-  return plan.ok ? writePlan(plan.value).trimEnd() : plan.error;
+  const plan = readPlan(text, ALL_ACTIONS);
+  return plan.ok ? writePlan(plan.value, ALL_ACTIONS).trimEnd() : plan.error;
 }
 
 const TYPED: Readonly<Record<string, readonly string[]>> = {
@@ -75,22 +75,24 @@ describe("a typed plan", () => {
   it("may use the description that the page prints of any action", () => {
     // The page prints the name and value of a proposal without quotes, so they have to be words.
     const action = fc
-      .oneof(...ACTION_SPECS.map((spec) => actionOf(spec)))
+      .oneof(...ALL_ACTIONS.specs.map((spec) => actionOf(spec)))
       .filter(
         (one) => one.kind !== "propose" || (one.target === "learning_rate" && typeof one.value !== "string"),
       );
     fc.assert(
       fc.property(action, (one) => {
-        expect(readPhrase(describeAction(one))).toEqual({ ok: true, value: one });
+        expect(readPhrase(describeAction(one, ALL_ACTIONS), ALL_ACTIONS)).toEqual({ ok: true, value: one });
       }),
       { numRuns: 500 },
     );
   });
 
   it("gets an example that can itself be read, whichever phrase is mistyped", () => {
-    for (const spec of ACTION_SPECS) {
+    for (const spec of ALL_ACTIONS.specs) {
       for (const action of fc.sample(actionOf(spec), { numRuns: 1, seed: 1 })) {
-        const [problem, example = ""] = canonical(`at 1 s: ${describeAction(action)} ?`).split(". Example: ");
+        const [problem, example = ""] = canonical(`at 1 s: ${describeAction(action, ALL_ACTIONS)} ?`).split(
+          ". Example: ",
+        );
         expect(problem).toContain('found "?"');
         expect(canonical(example)).toBe(example);
       }
@@ -112,9 +114,9 @@ describe("limits", () => {
   const lines = (count: number, action: string): string => `at 1 s: ${action}\n`.repeat(count);
 
   it("admit exactly 10,000 inputs", () => {
-    expect(readPlan(lines(10_000, "crash n1")).ok).toBe(true);
+    expect(readPlan(lines(10_000, "crash n1"), ALL_ACTIONS).ok).toBe(true);
     expect(canonical(lines(100_000, "crash n1"))).toMatch(/^line 10001: .*limit of 10,000 inputs/);
-    expect(readPlan(lines(10_001, "crash n1"), { limits: NO_LIMITS }).ok).toBe(true);
+    expect(readPlan(lines(10_001, "crash n1"), ALL_ACTIONS, { limits: NO_LIMITS }).ok).toBe(true);
   });
 
   it.each([

@@ -6,6 +6,7 @@
 
 import { err, INPUT_LIMITS, type InputLimits, normaliseText, ok, type Result } from "../../base/index.ts";
 import type { Action } from "./action.ts";
+import type { ActionSet } from "./action-set.ts";
 import { writePhrase } from "./phrases.ts";
 import { type FaultPlan, inputCountOf, type PlannedFault } from "./plan.ts";
 import { readTime } from "./quantities.ts";
@@ -27,35 +28,36 @@ export interface PlanLine {
 /** Bullets, numbering, check boxes and mail quoting. A sign or point that belongs to a number is none. */
 const LIST_MARKS = /^(?:\s*(?:[-+–—](?![\d.])|[*•‣◦▪●○·>\uf0b7]|\(?\d{1,9}[.)](?!\d)|\[[ xX]\])){0,4}/;
 
-export function writePlan(plan: FaultPlan): string {
-  return plan.map((fault) => `${writeFault(fault)}\n`).join("");
+export function writePlan(plan: FaultPlan, actions: ActionSet): string {
+  return plan.map((fault) => `${writeFault(fault, actions)}\n`).join("");
 }
 
 /** One line, without its line end. */
-export function writeFault({ atUs, forUs, action }: PlannedFault): string {
+export function writeFault({ atUs, forUs, action }: PlannedFault, actions: ActionSet): string {
   const lasting = forUs === undefined ? "" : ` for ${writeTime(forUs)}`;
-  return `at ${writeTime(atUs)}: ${writePhrase(action)}${lasting}`;
+  return `at ${writeTime(atUs)}: ${writePhrase(action, actions.get(action.kind))}${lasting}`;
 }
 
 /** The plan, or the number of the first wrong line and what is wrong with it. */
-export function readPlan(text: string, options: ReadPlanOptions = {}): Result<FaultPlan> {
-  const lines = readPlanLines(text, options);
+export function readPlan(text: string, actions: ActionSet, options: ReadPlanOptions = {}): Result<FaultPlan> {
+  const lines = readPlanLines(text, actions, options);
   return lines.ok ? ok(lines.value.map(({ fault }) => fault)) : lines;
 }
 
 /** As `readPlan`, with the line that each action stands on. */
 export function readPlanLines(
   text: string,
+  actions: ActionSet,
   { limits = INPUT_LIMITS, check }: ReadPlanOptions = {},
 ): Result<readonly PlanLine[]> {
   if (text.length > limits.bytes || utf8Length(text) > limits.bytes) return err(planTooLarge(limits));
   const lines: PlanLine[] = [];
   let inputs = 0;
   for (const [i, raw] of normaliseText(text).split("\n").entries()) {
-    const fault = readLine(raw);
+    const fault = readLine(raw, actions);
     if (fault === undefined) continue;
     if (!fault.ok) return err(`line ${i + 1}: ${fault.error}`);
-    inputs += inputCountOf(fault.value);
+    inputs += inputCountOf(fault.value, actions);
     if (inputs > limits.inputs) return err(`line ${i + 1}: ${tooManyInputs(limits)}`);
     lines.push({ line: i + 1, fault: fault.value });
   }
@@ -77,22 +79,22 @@ function tooManyInputs({ inputs }: InputLimits): string {
 }
 
 /** Undefined for a line without an action. */
-function readLine(raw: string): Result<PlannedFault> | undefined {
+function readLine(raw: string, actions: ActionSet): Result<PlannedFault> | undefined {
   const line = raw.trim();
   if (line === "") return undefined;
   const tokens = tokenise(line.replace(LIST_MARKS, ""));
   if (!tokens.ok) return tokens;
-  return tokens.value.length === 0 ? undefined : readFault(tokens.value);
+  return tokens.value.length === 0 ? undefined : readFault(tokens.value, actions);
 }
 
-function readFault(tokens: readonly Token[]): Result<PlannedFault> {
+function readFault(tokens: readonly Token[], actions: ActionSet): Result<PlannedFault> {
   const cursor = new Cursor(tokens);
   if (!cursor.skip("at", "@")) cursor.fail('"at"');
   if (cursor.skip("t")) cursor.skip("=");
   const atUs = readTime(cursor, false);
   if (atUs === undefined) return err(`${cursor.problem()}. Example: ${EXAMPLE_LINE}`);
   cursor.skip(":", ",", "-");
-  const read = readAction(cursor);
+  const read = readAction(cursor, actions);
   if (!read.ok) return read;
   if (!Number.isSafeInteger(atUs + (read.value.forUs ?? 0))) return err("the action ends after 285 years");
   return ok({ atUs, ...read.value });

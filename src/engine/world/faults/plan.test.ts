@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { actionOf } from "../../../dev/testkit/sim/any-action.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import { NO_LIMITS } from "../../base/index.ts";
 import { giveInput } from "../give-input.ts";
 import type { ActionSpec } from "./action-spec.ts";
-import { ACTION_SPECS, endOf } from "./action-specs.ts";
-import { FAULTS, findFault, makeFault } from "./catalogue.ts";
+import { faultsOf, makeFault } from "./catalogue.ts";
 import { parseAction } from "./parse-action.ts";
-import { canLast, compilePlan, type FaultPlan, type PlannedFault, planOfInputs } from "./plan.ts";
+import { compilePlan, type FaultPlan, type PlannedFault, planOfInputs } from "./plan.ts";
 import { readPlan, writePlan } from "./plan-text.ts";
 
 const SECOND = 1_000_000;
@@ -21,16 +21,20 @@ function faultOf(spec: ActionSpec): fc.Arbitrary<PlannedFault> {
       actionOf(spec),
     )
     .map(([atUs, forUs, action]) =>
-      forUs === undefined || !canLast(action) ? { atUs, action } : { atUs, forUs, action },
+      forUs === undefined || ALL_ACTIONS.endOf(action) === undefined
+        ? { atUs, action }
+        : { atUs, forUs, action },
     );
 }
 
+const FAULTS = faultsOf(ALL_ACTIONS);
+
 describe("plans as text", () => {
-  it.each(ACTION_SPECS)("$kind is read as it was written", (spec) => {
+  it.each(ALL_ACTIONS.specs)("$kind is read as it was written", (spec) => {
     fc.assert(
       fc.property(fc.array(faultOf(spec), { minLength: 1, maxLength: 3 }), (plan) => {
-        const text = writePlan(plan);
-        expect({ text, read: readPlan(text, { limits: NO_LIMITS }) }).toEqual({
+        const text = writePlan(plan, ALL_ACTIONS);
+        expect({ text, read: readPlan(text, ALL_ACTIONS, { limits: NO_LIMITS }) }).toEqual({
           text,
           read: { ok: true, value: plan },
         });
@@ -47,7 +51,7 @@ describe("plans as text", () => {
       { atUs: 500, action: { kind: "link_quality", target: "n2-n3", delayMs: 50, lossPercent: 5, burst: 4 } },
       { atUs: 6 * SECOND, action: { kind: "crash_node", target: "n4", storage: "torn" } },
     ];
-    expect(writePlan(plan).split("\n")).toEqual([
+    expect(writePlan(plan, ALL_ACTIONS).split("\n")).toEqual([
       "at 5 s: cut n1 - n2 for 3 s",
       "at 2 s: pause n3 for 800 ms",
       "at 4 s: n1 > n2 loses 30 %",
@@ -58,7 +62,10 @@ describe("plans as text", () => {
   });
 
   it("may be written as people write, with remarks and empty lines", () => {
-    const read = readPlan("# a morning\n\n  at 5 s: cut n1 from n2 for 3 s\nat 0.5s: cut n1>n2\n");
+    const read = readPlan(
+      "# a morning\n\n  at 5 s: cut n1 from n2 for 3 s\nat 0.5s: cut n1>n2\n",
+      ALL_ACTIONS,
+    );
     expect(read.ok && read.value).toEqual([
       { atUs: 5 * SECOND, forUs: 3 * SECOND, action: { kind: "cut_link", target: "n1-n2" } },
       { atUs: 500_000, action: { kind: "cut_link", target: "n1>n2" } },
@@ -87,7 +94,7 @@ describe("plans as text", () => {
     ["at 1 s: propose learning_rate = 1e999", 'found "1e999"'],
     ["at 1 s:", "an action is missing"],
   ])("%j is refused with the line and the reason", (text, words) => {
-    const read = readPlan(text);
+    const read = readPlan(text, ALL_ACTIONS);
     expect(read.ok ? "accepted" : read.error).toContain(words);
   });
 });
@@ -98,12 +105,14 @@ describe("plans as inputs", () => {
       { atUs: 5, forUs: 10, action: { kind: "cut_link", target: "n1>n2" } },
       { atUs: 7, action: { kind: "pause_node", target: "n3" } },
     ];
-    expect(compilePlan(plan)).toEqual([
+    expect(compilePlan(plan, ALL_ACTIONS)).toEqual([
       { atUs: 5, action: { kind: "cut_link", target: "n1>n2" } },
       { atUs: 7, action: { kind: "pause_node", target: "n3" } },
       { atUs: 15, action: { kind: "heal_link", target: "n1>n2" } },
     ]);
-    expect(compilePlan(planOfInputs(compilePlan(plan)))).toEqual(compilePlan(plan));
+    expect(compilePlan(planOfInputs(compilePlan(plan, ALL_ACTIONS)), ALL_ACTIONS)).toEqual(
+      compilePlan(plan, ALL_ACTIONS),
+    );
   });
 
   it("give the hash of the same actions given by hand", () => {
@@ -117,9 +126,9 @@ describe("plans as inputs", () => {
       "at 2.2 s: flap n4 - n5 every 100 ms, 3 times",
       "",
     ].join("\n");
-    const plan = readPlan(text);
+    const plan = readPlan(text, ALL_ACTIONS);
     if (!plan.ok) throw new Error(plan.error);
-    const inputs = compilePlan(plan.value);
+    const inputs = compilePlan(plan.value, ALL_ACTIONS);
     const written = openRun("learning-cluster", 5, { inputs });
     written.advance(3 * SECOND, Number.POSITIVE_INFINITY);
     const painted = openRun("learning-cluster", 5);
@@ -148,16 +157,16 @@ describe("the catalogue", () => {
   });
 
   it("makes actions, and every lasting one has an end that is an action", () => {
-    for (const spec of ACTION_SPECS) {
+    for (const spec of ALL_ACTIONS.specs) {
       const [made] = fc.sample(actionOf(spec), { numRuns: 1, seed: 1 });
-      const end = made === undefined ? undefined : endOf(made);
-      expect(end === undefined ? true : parseAction(end).ok).toBe(true);
+      const end = made === undefined ? undefined : ALL_ACTIONS.endOf(made);
+      expect(end === undefined ? true : parseAction(end, ALL_ACTIONS).ok).toBe(true);
     }
-    const slow = findFault("slow_node");
-    expect(slow && makeFault(slow, "n3")).toEqual({
+    const slow = FAULTS.find(({ id }) => id === "slow_node");
+    expect(slow && makeFault(ALL_ACTIONS, slow, "n3")).toEqual({
       ok: true,
       value: { kind: "slow_node", target: "n3", factor: 10 },
     });
-    expect(slow && makeFault(slow, "n3", { speed: 1 }).ok).toBe(false);
+    expect(slow && makeFault(ALL_ACTIONS, slow, "n3", { speed: 1 }).ok).toBe(false);
   });
 });

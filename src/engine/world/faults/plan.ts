@@ -5,11 +5,11 @@
 
 import { assert } from "../../base/index.ts";
 import type { Action, InputRecord } from "./action.ts";
-import { endOf, specOf } from "./action-specs.ts";
+import type { ActionSet } from "./action-set.ts";
 
 export interface PlannedFault {
   readonly atUs: number;
-  /** How long it lasts; absent: until something else ends it. Only of what `canLast`. */
+  /** How long it lasts; absent: until something else ends it. Only for an action that has an `end`. */
   readonly forUs?: number;
   readonly action: Action;
 }
@@ -17,22 +17,17 @@ export interface PlannedFault {
 /** In the order in which it is told; times need not be. */
 export type FaultPlan = readonly PlannedFault[];
 
-/** Whether there is an action that ends this one. */
-export function canLast(action: Action): boolean {
-  return endOf(action) !== undefined;
-}
-
 /** What one line of a plan counts as towards the limit on inputs. */
-export function inputCountOf({ forUs, action }: PlannedFault): number {
-  return (specOf(action.kind).inputCount?.(action as never) ?? 1) + (forUs === undefined ? 0 : 1);
+export function inputCountOf({ forUs, action }: PlannedFault, actions: ActionSet): number {
+  return (actions.get(action.kind).inputCount?.(action) ?? 1) + (forUs === undefined ? 0 : 1);
 }
 
 /** The inputs of a plan, in order of time; of one instant in the order of the plan, ends before later beginnings. */
-export function compilePlan(plan: FaultPlan): readonly InputRecord[] {
+export function compilePlan(plan: FaultPlan, actions: ActionSet): readonly InputRecord[] {
   const records = plan.flatMap(({ atUs, forUs, action }): InputRecord[] => {
     const begin = { atUs, action };
     if (forUs === undefined) return [begin];
-    const end = endOf(action);
+    const end = actions.endOf(action);
     assert(end !== undefined && forUs > 0, `${action.kind} does not last: leave out how long`);
     return [begin, { atUs: atUs + forUs, action: end }];
   });

@@ -1,9 +1,34 @@
-/** Actions on processes. */
+/** Actions on processes: exits, suspension, floods, limits and failing callbacks. */
 
-import { FAULT_POINTS } from "../../kernel/index.ts";
-import { type ActionSpec, choiceField, type FieldSpec, numberField } from "./action-spec.ts";
-
-type On = { readonly target: string };
+import {
+  disarmFromOutside,
+  doubleFromOutside,
+  exitFromOutside,
+  FAULT_POINTS,
+  failFromOutside,
+  floodFromOutside,
+  hangFromOutside,
+  limitFromOutside,
+  resumeFromOutside,
+  suspendFromOutside,
+  type Term,
+} from "../../kernel/index.ts";
+import { serverModuleOf } from "../../otp/index.ts";
+import { parseExitReason } from "../exit-reason.ts";
+import { findProcess } from "../find-process.ts";
+import type { World } from "../world.ts";
+import type { ActionOf } from "./action.ts";
+import {
+  type ActionSpec,
+  type Affected,
+  choiceField,
+  defineAction,
+  type FieldSpec,
+  numberField,
+} from "./action-spec.ts";
+import { checkProcess, onProcess, sendToProcess, whyNotAlive } from "./process-target.ts";
+import { parseModule, parsePid, parseRegistered } from "./targets.ts";
+import { unknownName } from "./unknown-name.ts";
 
 const REASON: FieldSpec = {
   name: "reason",
@@ -19,10 +44,16 @@ const POLICIES = ["drop", "drop_oldest", "reject", "kill", "back_pressure"];
 /** Keeps the floods of one plan to a million messages. */
 const FLOOD_MESSAGES_PER_INPUT = 100;
 
+/** A message that no server expects, and a request that none understands. */
+const STRANGE: Readonly<Record<"unknown" | "malformed", Term>> = {
+  unknown: ["unexpected_message", 0],
+  malformed: ["$gen_cast", ["no_such_request", null]],
+};
+
 const ofProcess = { family: "process", target: "process", fields: [] } as const;
 
 export const PROCESS_ACTIONS: readonly ActionSpec[] = [
-  {
+  defineAction({
     ...ofProcess,
     kind: "kill_process",
     role: "fault",
@@ -33,8 +64,16 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
       { words: "kill {target}", when: { reason: "kill" } },
       { words: "crash {target}", when: { reason: "crash" } },
     ],
-  },
-  {
+    whySkipped: whyNotAlive,
+    apply: onProcess((node, pid, inputSeq, { reason }) => exitFromOutside(node, pid, reason, inputSeq)),
+    crossesNodes: true,
+    narration: {
+      en: ({ reason }, who, target) => `${who} ${reason === "kill" ? "killed" : "crashed"} ${target}`,
+      de: ({ reason }, who, target) =>
+        `${who} ${target} ${reason === "kill" ? "getötet" : "abstürzen lassen"}`,
+    },
+  }),
+  defineAction({
     ...ofProcess,
     kind: "exit_process",
     role: "fault",
@@ -43,33 +82,67 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     fields: [REASON],
     phrases: [{ words: "end {target} with reason {reason}" }],
     aliases: [{ words: "exit {target} with reason {reason}" }, { words: "exit {target} = {reason}" }],
-  },
-  {
+    whySkipped: whyNotAlive,
+    apply: onProcess((node, pid, inputSeq, action) => {
+      // As if its own code had called `exit(Reason)`, which cannot be trapped.
+      const reason = parseExitReason(action.reason);
+      if (reason.ok) exitFromOutside(node, pid, reason.value, inputSeq);
+    }),
+    crossesNodes: true,
+    narration: {
+      en: ({ reason }, who, target) => `${who} ended ${target} with reason ${reason}`,
+      de: ({ reason }, who, target) => `${who} ${target} mit Grund ${reason} beendet`,
+    },
+  }),
+  defineAction({
     ...ofProcess,
     kind: "suspend_process",
     role: "fault",
     title: "Suspend a process",
     what: "It handles nothing, and its messages wait in its mailbox.",
     phrases: [{ words: "suspend {target}" }],
-    end: ({ target }: On) => ({ kind: "resume_process", target }),
-  },
-  {
+    end: ({ target }) => ({ kind: "resume_process", target }),
+    whySkipped: whyNotAlive,
+    apply: onProcess(suspendFromOutside),
+    narration: {
+      en: (_, who, target) => `${who} suspended ${target}`,
+      de: (_, who, target) => `${who} ${target} angehalten`,
+    },
+  }),
+  defineAction({
     ...ofProcess,
     kind: "resume_process",
     role: "cure",
     title: "Resume a process",
     what: "It works off what has waited.",
     phrases: [{ words: "resume {target}" }],
-  },
-  {
+    whySkipped: checkProcess(({ isHung, suspensions }, { target }) => {
+      if (isHung) return `${target} hangs; only kill ends it`;
+      return suspensions === 0 ? `${target} is not suspended` : undefined;
+    }),
+    apply: onProcess(resumeFromOutside),
+    narration: {
+      en: (_, who, target) => `${who} resumed ${target}`,
+      de: (_, who, target) => `${who} ${target} weiterlaufen lassen`,
+    },
+  }),
+  defineAction({
     ...ofProcess,
     kind: "hang_process",
     role: "fault",
     title: "Hang a process",
     what: "It never handles anything again and ignores even shutdown; only kill ends it.",
     phrases: [{ words: "hang {target}" }],
-  },
-  {
+    whySkipped: checkProcess(({ isHung }, { target }) =>
+      isHung ? `${target} hangs already; only kill ends it` : undefined,
+    ),
+    apply: onProcess(hangFromOutside),
+    narration: {
+      en: (_, who, target) => `${who} hung ${target}`,
+      de: (_, who, target) => `${who} ${target} aufgehängt`,
+    },
+  }),
+  defineAction({
     ...ofProcess,
     kind: "flood_process",
     role: "fault",
@@ -77,9 +150,15 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     what: "So many messages nobody has sent reach it at once.",
     fields: [numberField("count", "Messages", [1, 1_000, 100_000], { whole: true })],
     phrases: [{ words: "flood {target} with {count} messages" }],
-    inputCount: ({ count }: { readonly count: number }) => Math.ceil(count / FLOOD_MESSAGES_PER_INPUT),
-  },
-  {
+    inputCount: ({ count }) => Math.ceil(count / FLOOD_MESSAGES_PER_INPUT),
+    whySkipped: whyNotAlive,
+    apply: onProcess((node, pid, inputSeq, { count }) => floodFromOutside(node, pid, count, inputSeq)),
+    narration: {
+      en: ({ count }, who, target) => `${who} flooded ${target} with ${count} messages`,
+      de: ({ count }, who, target) => `${who} ${target} mit ${count} Nachrichten überflutet`,
+    },
+  }),
+  defineAction({
     ...ofProcess,
     kind: "limit_process",
     role: "fault",
@@ -96,17 +175,23 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     needsOne: true,
     phrases: [{ words: "limit {target}" }],
     clauses: { mailbox: ["mailbox ", ""], memoryBytes: ["memory ", " bytes"], policy: ["policy ", ""] },
-    end: ({ target }: On) => ({ kind: "unlimit_process", target }),
-  },
-  {
+    end: ({ target }) => ({ kind: "unlimit_process", target }),
+    whySkipped: whyNotAlive,
+    apply: onProcess((node, pid, inputSeq, action) =>
+      limitFromOutside(node, pid, limitsOf(action), inputSeq),
+    ),
+  }),
+  defineAction({
     ...ofProcess,
     kind: "unlimit_process",
     role: "cure",
     title: "Take limits away",
     what: "Its mailbox and state may grow.",
     phrases: [{ words: "unlimit {target}" }],
-  },
-  {
+    whySkipped: whyNotAlive,
+    apply: onProcess((node, pid, inputSeq) => limitFromOutside(node, pid, undefined, inputSeq)),
+  }),
+  defineAction({
     ...ofProcess,
     kind: "send_message",
     role: "fault",
@@ -114,8 +199,10 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     what: "A message it does not know, or a request that makes no sense, reaches it.",
     fields: [choiceField("message", "Message", ["unknown", "malformed"])],
     phrases: [{ words: "send {target} one message, {message}" }],
-  },
-  {
+    whySkipped: whyNotAlive,
+    apply: sendToProcess(({ message }) => STRANGE[message]),
+  }),
+  defineAction({
     ...ofProcess,
     kind: "double_messages",
     role: "fault",
@@ -123,8 +210,10 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     what: "The next messages reach it twice.",
     fields: [numberField("count", "Messages", [1, 1, 10_000], { whole: true })],
     phrases: [{ words: "double {count} messages to {target}" }],
-  },
-  {
+    whySkipped: whyNotAlive,
+    apply: onProcess((node, pid, inputSeq, { count }) => doubleFromOutside(node, pid, count, inputSeq)),
+  }),
+  defineAction({
     ...ofProcess,
     kind: "fail_next",
     role: "fault",
@@ -136,8 +225,10 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
       numberField("count", "Times", [1, 1, 10_000], { whole: true }),
     ],
     phrases: [{ words: "fail {where} of {target} {count} times" }],
-  },
-  {
+    whySkipped: whyCannotFail,
+    apply: failNext,
+  }),
+  defineAction({
     ...ofProcess,
     kind: "disarm_all",
     role: "cure",
@@ -145,5 +236,52 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     what: "No callback is going to fail any more.",
     target: "world",
     phrases: [{ words: "disarm every callback" }],
-  },
+    apply({ nodes }, _, inputSeq) {
+      for (const node of nodes) disarmFromOutside(node, inputSeq);
+    },
+  }),
 ];
+
+function limitsOf(action: ActionOf<"limit_process">) {
+  const { mailbox, memoryBytes, policy = "drop" } = action;
+  return {
+    policy,
+    ...(mailbox === undefined ? {} : { mailboxLengthMax: mailbox }),
+    ...(memoryBytes === undefined ? {} : { stateBytesMax: memoryBytes }),
+  };
+}
+
+/** For a process target, the next init is that of its replacement; handlers and terminate are its own. */
+function failNext(world: Affected, { target, where, count }: ActionOf<"fail_next">, inputSeq: number): void {
+  const process = findProcess(world, target);
+  if (process !== undefined) {
+    const module = serverModuleOf(process);
+    const node = world.nodes[process.pid.node];
+    const serial = where === "init" ? 0 : process.pid.serial;
+    if (module !== undefined && node !== undefined)
+      failFromOutside(node, { module, point: where, serial, left: count }, inputSeq);
+    return;
+  }
+  const named = parseModule(target);
+  if (named === undefined) return;
+  const nodes = named.node === undefined ? world.nodes : [world.nodes[named.node]];
+  for (const node of nodes) {
+    if (node !== undefined)
+      failFromOutside(node, { module: named.module, point: where, serial: 0, left: count }, inputSeq);
+  }
+}
+
+function whyCannotFail(world: World, action: ActionOf<"fail_next">): string | undefined {
+  const { target, where } = action;
+  const process = findProcess(world, target);
+  if (process === undefined && (parsePid(target) ?? parseRegistered(target)) !== undefined)
+    return whyNotAlive(world, action);
+  const module = process === undefined ? parseModule(target)?.module : serverModuleOf(process);
+  if (module === undefined) return `${target} is no gen_server, so it has no callbacks that could fail`;
+  if (!world.code.has(module)) return unknownName("module", module, world.code.keys());
+  const wanted = where === "handler" ? "handle" : where;
+  const callbacks = Object.keys(world.code.get(module)?.callbacks ?? {});
+  if (!callbacks.some((name) => name.startsWith(wanted)))
+    return `no module ${module} has a callback for ${where}`;
+  return undefined;
+}

@@ -5,11 +5,11 @@
 
 import { ensure, err, nearestName, ok, type Result } from "../../base/index.ts";
 import type { Action } from "./action.ts";
+import type { ActionSet } from "./action-set.ts";
 import type { ActionSpec, Phrase, TargetKind } from "./action-spec.ts";
-import { ACTION_SPECS } from "./action-specs.ts";
 import { parseAction } from "./parse-action.ts";
 import { fieldNamed, writePhrase } from "./phrases.ts";
-import { canLast, type PlannedFault } from "./plan.ts";
+import type { PlannedFault } from "./plan.ts";
 import { readTime } from "./quantities.ts";
 import { readField, readTarget } from "./read-values.ts";
 import { Cursor, quoted, tokenise } from "./tokens.ts";
@@ -37,17 +37,22 @@ interface Grammar {
   readonly clauses: readonly (readonly Part[])[];
 }
 
-const GRAMMARS: readonly Grammar[] = ACTION_SPECS.flatMap((spec) => {
-  const clauses = Object.entries(spec.clauses ?? {}).map(([name, [before, after]]) =>
-    partsOf(spec, `${before}{${name}}${after}`),
-  );
-  const phrases = [...spec.phrases, ...(spec.aliases ?? [])];
-  return phrases.map((phrase) => ({ spec, phrase, head: partsOf(spec, phrase.words), clauses }));
-});
+const GRAMMARS = new WeakMap<ActionSet, readonly Grammar[]>();
 
-const VERBS: readonly string[] = GRAMMARS.flatMap(({ head: [first] }) =>
-  typeof first === "string" ? first : [],
-);
+function grammarsOf(actions: ActionSet): readonly Grammar[] {
+  const grammars =
+    GRAMMARS.get(actions) ??
+    actions.specs.flatMap((spec) => {
+      const clauses = Object.entries(spec.clauses ?? {}).map(([name, [before, after]]) =>
+        partsOf(spec, `${before}{${name}}${after}`),
+      );
+      const phrases = [...spec.phrases, ...(spec.aliases ?? [])];
+      return phrases.map((phrase) => ({ spec, phrase, head: partsOf(spec, phrase.words), clauses }));
+    });
+
+  GRAMMARS.set(actions, grammars);
+  return grammars;
+}
 
 /** Commas are optional everywhere, and a field reads its own unit. */
 function partsOf(spec: ActionSpec, words: string): readonly Part[] {
@@ -62,20 +67,21 @@ function partsOf(spec: ActionSpec, words: string): readonly Part[] {
 }
 
 /** The action that a phrase without times describes. */
-export function readPhrase(text: string): Result<Action> {
+export function readPhrase(text: string, actions: ActionSet): Result<Action> {
   const tokens = tokenise(text);
-  const read = tokens.ok ? readAction(new Cursor(tokens.value)) : tokens;
+  const read = tokens.ok ? readAction(new Cursor(tokens.value), actions) : tokens;
   if (!read.ok) return read;
   return read.value.forUs === undefined ? ok(read.value.action) : err("a single action has no duration");
 }
 
 /** Reads the rest of a line: the action, and its duration if one is given. */
-export function readAction(cursor: Cursor): Result<Untimed> {
+export function readAction(cursor: Cursor, actions: ActionSet): Result<Untimed> {
+  const grammars = grammarsOf(actions);
   const start = cursor.at;
   const verb = cursor.peek()?.value;
   let closest: Grammar | undefined;
   let isHeadRead = false;
-  for (const grammar of GRAMMARS) {
+  for (const grammar of grammars) {
     const { spec, phrase, head } = grammar;
     if (typeof head[0] === "string" && head[0] !== verb) continue;
     const { failedAt } = cursor;
@@ -83,14 +89,15 @@ export function readAction(cursor: Cursor): Result<Untimed> {
     cursor.at = start;
     const hasHead = readParts(cursor, spec, head, fields);
     const tail = hasHead ? readTail(cursor, grammar, fields) : undefined;
-    if (tail !== undefined) return finish(grammar, fields, tail);
+    if (tail !== undefined) return finish(grammar, parseAction(fields, actions), tail);
     if (cursor.failedAt > Math.max(start, failedAt)) [closest, isHeadRead] = [grammar, hasHead];
   }
   if (closest !== undefined) return err(`${cursor.problem()}. Example: ${exampleOf(closest, isHeadRead)}`);
   cursor.at = start;
   const word = cursor.peek()?.raw;
   if (word === undefined) return err(`an action is missing after the time. Example: ${EXAMPLE_LINE}`);
-  const nearest = nearestName(word, VERBS);
+  const verbs = grammars.flatMap(({ head: [first] }) => (typeof first === "string" ? first : []));
+  const nearest = nearestName(word, verbs);
   return err(`${quoted(word)} is not an action; the nearest is "${nearest}". Example: ${EXAMPLE_LINE}`);
 }
 
@@ -146,11 +153,10 @@ function readTail(
   return tail;
 }
 
-function finish(grammar: Grammar, fields: Fields, tail: { forUs?: number }): Result<Untimed> {
-  const action = parseAction(fields);
+function finish(grammar: Grammar, action: Result<Action>, tail: { forUs?: number }): Result<Untimed> {
   if (!action.ok) return err(`${action.error}. Example: ${exampleOf(grammar, true)}`);
-  if (tail.forUs !== undefined && !canLast(action.value))
-    return err(`"${writePhrase(action.value)}" does not last; leave out "for" and its time`);
+  if (tail.forUs !== undefined && grammar.spec.end === undefined)
+    return err(`"${writePhrase(action.value, grammar.spec)}" does not last; leave out "for" and its time`);
   if (tail.forUs === 0) return err(`the time after "for" must be above 0. Example: ${EXAMPLE_LINE}`);
   return ok({ ...tail, action: action.value });
 }
@@ -161,5 +167,5 @@ function exampleOf({ spec, phrase }: Grammar, withClauses: boolean): string {
   const shown = spec.fields.filter(({ name, isOptional }) => !isOptional || name === clause);
   const fields = Object.fromEntries(shown.map(({ name, initial }) => [name, initial]));
   const action = { kind: spec.kind, target: EXAMPLE_TARGETS[spec.target], ...fields, ...phrase.when };
-  return `at 5 s: ${writePhrase(action as Action)}`;
+  return `at 5 s: ${writePhrase(action as Action, spec)}`;
 }

@@ -14,9 +14,10 @@
 import { assert, type Lanes, mix } from "../../base/index.ts";
 import { crashNode, createCode, mixNode, Node, type RemoteSignal } from "../../kernel/index.ts";
 import { applyInput } from "../apply-input.ts";
-import { canTake } from "../apply-load.ts";
 import { noticeConnect, noticeDisconnect, scheduleCrashNotices } from "../connections.ts";
 import { actionOf, type Control, Controls } from "../controls.ts";
+import type { ActionSpec } from "../faults/action-spec.ts";
+import { actionsOf } from "../faults/core-actions.ts";
 import type { InputRecord } from "../input.ts";
 import { Network } from "../network.ts";
 import { settled } from "../scenario.ts";
@@ -35,17 +36,6 @@ export interface ShardOptions extends WorldOptions {
 /** Nobody reads the records of a shard; the hash needs a batch of them. A small ring stays in the cache. */
 const TRACE_CAPACITY = 1 << 8;
 const NEVER = Number.POSITIVE_INFINITY;
-/** Actions that may stop a node or send a signal to another one at the very instant. */
-const SENDING: ReadonlySet<string> = new Set([
-  "kill_process",
-  "exit_process",
-  "storage",
-  "unclog_link",
-  "heal_all",
-]);
-
-/** Actions that go to the first node of all that can take them. */
-const TAKEN: ReadonlySet<string> = new Set(["propose", "burst", "rollback", "freeze", "release"]);
 
 export class Shard {
   readonly scenario: WorldOptions["scenario"];
@@ -111,7 +101,8 @@ export class Shard {
 
   /** The first own node that could take a proposal, or Infinity; asked for only when a proposal comes next. */
   offeredTaker(): number {
-    return asksOthers(this.controls.next) ? (this.#own.find(canTake)?.index ?? NEVER) : NEVER;
+    const canTake = this.#specOf(this.controls.next)?.canTake;
+    return canTake === undefined ? NEVER : (this.#own.find(canTake)?.index ?? NEVER);
   }
 
   /** The first node of all that can take a proposal, when it lives here. */
@@ -183,6 +174,10 @@ export class Shard {
     this.#refresh(node);
   }
 
+  #specOf(control: Control | undefined): ActionSpec | undefined {
+    return actionsOf(this.scenario).find(actionOf(control)?.kind);
+  }
+
   #owns(index: number): boolean {
     return index >= this.range.first && index < this.range.end;
   }
@@ -206,10 +201,10 @@ export class Shard {
     let goesOn = true;
     for (let count = 0; goesOn && this.controls.nextUs === atUs; count++) {
       const { next } = this.controls;
-      if (next === undefined || (count > 0 && asksOthers(next))) return false;
+      if (next === undefined || (count > 0 && this.#specOf(next)?.canTake !== undefined)) return false;
       this.controls.take();
       this.#play(next, Math.max(this.nowUs, atUs));
-      goesOn = !tellsOthers(next);
+      goesOn = this.#specOf(next)?.crossesNodes !== true;
     }
     return goesOn;
   }
@@ -266,16 +261,4 @@ export class Shard {
     const wasUp = target.up || this.#downs.some(({ node }) => node === to);
     this.#outbox.send(this.network.link(from, to), this.nowUs, wasUp, signal);
   }
-}
-
-/** Depends on what other shards know: a round begins with it. */
-function asksOthers(control: Control | undefined): boolean {
-  const kind = actionOf(control)?.kind;
-  return kind !== undefined && TAKEN.has(kind);
-}
-
-/** May stop a node or send a signal: a round ends with it. */
-function tellsOthers(control: Control): boolean {
-  const kind = actionOf(control)?.kind;
-  return kind !== undefined && SENDING.has(kind);
 }

@@ -11,7 +11,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { Action, InputRecord } from "../../../engine/world/faults/action.ts";
-import { endOf } from "../../../engine/world/faults/action-specs.ts";
+import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
 import { describeAction } from "../../../engine/world/faults/describe-action.ts";
 import { SERVER_NODES } from "../model/on-call-shop.ts";
 import { type Finding, firstLostUs, lookInto } from "./look.ts";
@@ -113,8 +113,8 @@ export function causeOf(struck: readonly InputRecord[]): Suspect {
 }
 
 function isEnd(action: Action, fault: Action): boolean {
-  const end = endOf(fault);
-  return end !== undefined && describeAction(end) === describeAction(action);
+  const end = CORE_ACTIONS.endOf(fault);
+  return end !== undefined && describeAction(end, CORE_ACTIONS) === describeAction(action, CORE_ACTIONS);
 }
 
 /** Finds the cause by looks alone, as somebody does who never looks in vain. */

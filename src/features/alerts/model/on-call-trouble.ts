@@ -2,6 +2,7 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Action, InputRecord } from "../../../engine/world/faults/action.ts";
+import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
 import { compilePlan } from "../../../engine/world/faults/plan.ts";
 import { SERVER, SERVER_NODES } from "./on-call-shop.ts";
 
@@ -26,9 +27,12 @@ export function drawTrouble(seed: number): readonly InputRecord[] {
   const atUs = FROM_US + stream.nextBelow(WITHIN_US);
   const node = SERVER_NODES[stream.nextBelow(SERVER_NODES.length)] ?? "n2";
   const trouble = TROUBLES[stream.nextBelow(TROUBLES.length + 1)];
-  return compilePlan([
-    trouble === undefined
-      ? { atUs, forUs: STALL_US, action: { kind: "pause_node", target: node } }
-      : { atUs, action: trouble(node) },
-  ]);
+  return compilePlan(
+    [
+      trouble === undefined
+        ? { atUs, forUs: STALL_US, action: { kind: "pause_node", target: node } }
+        : { atUs, action: trouble(node) },
+    ],
+    CORE_ACTIONS,
+  );
 }

@@ -10,6 +10,7 @@ import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Scenario, ScenarioChart } from "../../../engine/world/scenario.ts";
 import {
+  ALERT_ACTIONS,
   ALERT_CHECKERS,
   ALERT_EVENTS,
   type AlertRule,
@@ -127,6 +128,7 @@ export const onCall: Scenario = {
   ],
   resources: [],
   charts: CHARTS,
+  actions: ALERT_ACTIONS,
   checkers: [...ALERT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [...PLATFORM_MODULES, ROOT, root, telemetryModule, alertsModule, ...ON_CALL_MODULES],
   boot: (node, parameters) => ["root", "start", ["on_call_root", [node, parameters]]],

@@ -10,6 +10,7 @@ import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Scenario, ScenarioChart } from "../../../engine/world/scenario.ts";
 import {
+  ALERT_ACTIONS,
   ALERT_CHECKERS,
   ALERT_EVENTS,
   type AlertRule,
@@ -216,6 +217,7 @@ export const wakeMe: Scenario = {
   campaignParameters: { windowS: 1, lookEveryS: 1, illEveryS: 4, illForS: 2, lightMs: 60 },
   resources: [],
   charts: CHARTS,
+  actions: ALERT_ACTIONS,
   checkers: [...ALERT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [
     ...PLATFORM_MODULES,

@@ -14,7 +14,12 @@ import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import { readElectionOn, SERVICE_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
-import { CONSENSUS, consensusModule, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
+import {
+  CONSENSUS,
+  CONSENSUS_ACTIONS,
+  consensusModule,
+  RAFT_CHECKERS,
+} from "../../../platform/foundation/consensus/index.ts";
 import {
   detectorChild,
   failureDetectorModule,
@@ -84,6 +89,7 @@ export const clusterServices: Scenario = {
   ],
   laterProcesses: JOBS,
   resources: [],
+  actions: CONSENSUS_ACTIONS,
   checkers: [...SERVICE_CHECKERS, ...RAFT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [
     ...PLATFORM_MODULES,

@@ -15,7 +15,12 @@ import {
   PLACEMENT_CHECKERS,
   SHARED_DATA_CHECKERS,
 } from "../../../platform/foundation/checkers/index.ts";
-import { CONSENSUS, consensusModule, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
+import {
+  CONSENSUS,
+  CONSENSUS_ACTIONS,
+  consensusModule,
+  RAFT_CHECKERS,
+} from "../../../platform/foundation/consensus/index.ts";
 import {
   DISTRIBUTED_SUPERVISION_MODULES,
   distributedSupervisionChild,
@@ -89,6 +94,7 @@ export const sharedPress: Scenario = {
   campaignParameters: { thinkMs: 50, printMs: 1_500 },
   laterProcesses: JOBS,
   resources: [],
+  actions: CONSENSUS_ACTIONS,
   checkers: [
     ...LOCK_CHECKERS,
     pressIsFenced,

@@ -8,8 +8,9 @@ import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.t
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import { REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
-import { RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
+import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
+import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 import { CLUSTER_LINK, CLUSTER_NODES, CLUSTER_PARAMETERS, clusterBoot, clusterCode } from "./cluster.ts";
 
@@ -26,6 +27,7 @@ export const learningCluster: Scenario = {
   boot: clusterBoot,
   invitation: "kill_leader",
   variables: [{ name: "learning_rate", example: 0.01 }],
+  actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],
   checkers: [
     ...RAFT_CHECKERS,
     ...VARIABLE_CHECKERS,

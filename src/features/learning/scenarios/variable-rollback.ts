@@ -78,9 +78,12 @@ export const variableRollback: Scenario = {
       variables: variablesFor(parameters),
       ...(parameters["clients"] === true && { children: [clientOf(node)] }),
     }),
-  script: scriptOf(`
+  script: scriptOf(
+    `
     at 2 s: propose learning_rate = 0.55
     at 7 s: propose learning_rate = 0.018 together with momentum = 0.95
     at 10 s: roll back learning_rate
-  `),
+  `,
+    learningCluster.actions,
+  ),
 };

@@ -4,3 +4,5 @@
 export const MATCHING_ENGINE = "matching_engine";
 /** Name of the module; each trader is registered under its own name. */
 export const TRADER = "trader";
+
+export const STRATEGIES = ["zero_intelligence", "zip"] as const;

@@ -10,9 +10,8 @@
 import type { Context } from "../../../engine/kernel/index.ts";
 import { VALUE_MAX } from "../auction/index.ts";
 import type { Shout } from "./messages.ts";
+import type { STRATEGIES } from "./names.ts";
 import type { Side } from "./order-book.ts";
-
-export const STRATEGIES = ["zero_intelligence", "zip"] as const;
 
 export type Strategy = (typeof STRATEGIES)[number];
 

@@ -9,6 +9,7 @@ import { PLATFORM_MODULES } from "../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Scenario, ScenarioChart } from "../../../engine/world/scenario.ts";
+import { ACTIONS } from "../actions.ts";
 import {
   AUCTIONEER,
   type AuctioneerPlan,
@@ -107,6 +108,7 @@ export const whoGetsTheGpu: Scenario = {
   ],
   resources: [],
   charts: CHARTS,
+  actions: ACTIONS,
   checkers: [...MARKET_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [...PLATFORM_MODULES, ROOT, ...MARKET_MODULES],
   boot: (node, parameters) =>

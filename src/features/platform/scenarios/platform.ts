@@ -4,9 +4,11 @@ import { summaryIn } from "../../../analysis/catalog.ts";
 import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
+import { ALERT_ACTIONS } from "../../../platform/foundation/alerts/index.ts";
 import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
-import { RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
+import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
+import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { FOUNDATION_CHECKERS } from "../foundation/index.ts";
 import { manifest } from "../manifest.ts";
 import { resumesFromReplica } from "../model/checkers.ts";
@@ -30,6 +32,7 @@ export const platform: Scenario = {
   sample: takePlatformSample,
   summarize: summarizePlatform,
   invitation: "kill_leader",
+  actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS, ...ALERT_ACTIONS],
   checkers: [
     ...RAFT_CHECKERS,
     ...VARIABLE_CHECKERS,

@@ -20,12 +20,14 @@ import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import {
   CONSENSUS,
+  CONSENSUS_ACTIONS,
   type ConsensusArgs,
   consensusModule,
   RAFT_CHECKERS,
   type StateMachine,
   submitAsync,
 } from "../../../platform/foundation/consensus/index.ts";
+import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 
 const NODES = 5;
 const MACHINE = "register_machine";
@@ -132,6 +134,7 @@ export const consensusFive: Scenario = {
     },
   ],
   resources: [],
+  actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],
   checkers: [...RAFT_CHECKERS, ...SUPERVISION_CHECKERS, ...NETWORK_CHECKERS],
   code: () => [...CORE_MODULES, ROOT, consensusRoot, client, consensusModule, registerMachine],
   boot: (_node, parameters) => ["root", "start", ["consensus_root", parameters]],

@@ -16,7 +16,8 @@ import { consensusFive } from "./consensus-five.ts";
 const TRIP_US = 20_000;
 
 /** One client's write and everything that happens to it. */
-const STORY: readonly InputRecord[] = scriptOf(`
+const STORY: readonly InputRecord[] = scriptOf(
+  `
   at 200 ms: let n1 stand for election
 
   # (a) n1 leads, and its write reaches n2 only.
@@ -44,7 +45,9 @@ const STORY: readonly InputRecord[] = scriptOf(`
   at 3.8 s: let n5 stand for election
   at 4 s: let n5 stand for election
   at 6 s: restart n1
-`);
+`,
+  consensusFive.actions,
+);
 
 export const figure8: Scenario = {
   ...consensusFive,

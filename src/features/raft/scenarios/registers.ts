@@ -12,6 +12,7 @@ import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import {
   CONSENSUS,
+  CONSENSUS_ACTIONS,
   type ConsensusArgs,
   consensusModule,
   RAFT_CHECKERS,
@@ -138,6 +139,7 @@ export const registersScenario: Scenario = {
   ],
   campaignParameters: { snapshotEntries: 100, leaseReadsPercent: 40 },
   resources: [],
+  actions: CONSENSUS_ACTIONS,
   checkers: [...RAFT_CHECKERS, ...SUPERVISION_CHECKERS, ...NETWORK_CHECKERS],
   code: () => [
     ...CORE_MODULES,

@@ -11,17 +11,18 @@ import { summaryIn } from "../../../analysis/catalog.ts";
 import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
 import { CORE_MODULES, defineServer, defineSupervisor, noreply, started } from "../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
-import type { LoadAction } from "../../../engine/world/faults/action.ts";
 import { ROOT } from "../../../engine/world/root.ts";
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import type { Scenario, VariableAction } from "../../../engine/world/scenario.ts";
 import {
   CONSENSUS,
+  CONSENSUS_ACTIONS,
   consensusModule,
   RAFT_CHECKERS,
   type StateMachine,
   submitAsync,
   subscribe,
 } from "../../../platform/foundation/consensus/index.ts";
+import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 
 const NODES = 7;
@@ -195,7 +196,7 @@ const MODULES: readonly Module[] = [
   { name: MACHINE, callbacks: machine },
 ];
 
-function checkChange(action: LoadAction): string | undefined {
+function checkChange(action: VariableAction): string | undefined {
   if (!("value" in action)) return `this scenario takes only proposals for ${VARIABLE}`;
   const { value } = action;
   if (typeof value === "number" && Number.isInteger(value) && value >= 1 && value <= SIZE_MAX)
@@ -212,6 +213,7 @@ export const sevenTrainers: Scenario = {
   parameters: [{ name: "agreed", title: "Changes are agreed upon, not just told", initial: true }],
   variables: [{ name: VARIABLE, example: 2 * FIRST_SIZE, check: checkChange }],
   resources: [],
+  actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],
   checkers: [...RAFT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => MODULES,
   boot: (_node, { agreed = true }) => ["root", "start", ["training_root", agreed]],

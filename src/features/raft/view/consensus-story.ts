@@ -24,7 +24,10 @@ export function newsOf({ run, history }: Context): ConsensusNews | null {
   if (note !== undefined && (news === null || note.record.atUs > news.atUs)) {
     const scripted = run.world.scenario.script?.length ?? 0;
     const who = note.number <= scripted ? "script" : "you";
-    const text = describeInput(note.record.action, { who, processName: namesOf(run).withName });
+    const text = describeInput(note.record.action, run.world.actions, {
+      who,
+      processName: namesOf(run).withName,
+    });
     return { atUs: note.record.atUs, text: /[.!?]$/.test(text) ? text : `${text}.`, event: null };
   }
   if (news === null) return null;

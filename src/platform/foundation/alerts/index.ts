@@ -1,5 +1,6 @@
 /** Door of alerts: rules over the metrics of a node, and the process that calls somebody. */
 
+export { ALERT_ACTIONS } from "./actions.ts";
 export { alertsChild, alertsModule, createAlertsModule } from "./alert-server.ts";
 export type { AlertsPlan, AlertsState } from "./alerts-state.ts";
 export { ALERTS, readAlerts } from "./alerts-state.ts";

@@ -1,5 +1,6 @@
 /** Door of the replicated log: a consensus server per node, its client calls, and what observers may read. */
 
+export { CONSENSUS_ACTIONS } from "./actions.ts";
 export {
   campaign,
   changeMembership,

@@ -1,5 +1,6 @@
 /** Door of the variables room: universal variables and the state machine by which agents agree on them. */
 
+export { takesProposals, VARIABLE_ACTIONS } from "./actions.ts";
 export type {
   AckCommand,
   ActivateCommand,

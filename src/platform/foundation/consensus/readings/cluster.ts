@@ -1,7 +1,7 @@
 /** Who leads, and how far each node's replicated log is: read from the consensus processes, light enough per frame. */
 
 import type { Node, Process } from "../../../../engine/kernel/index.ts";
-import type { BareWorld } from "../../../../engine/world/bare-world.ts";
+import type { World } from "../../../../engine/world/world.ts";
 import type { Configuration } from "../entry.ts";
 import { lastIndexOf } from "../log.ts";
 import { leaderOf } from "../raft-state.ts";
@@ -64,7 +64,7 @@ export function readLeader(nodes: readonly Node[]): ServerReading | undefined {
 export function readNamedLeader({
   scenario: { election },
   nodes,
-}: Pick<BareWorld, "scenario" | "nodes">): { readonly node: number; readonly term: number } | undefined {
+}: Pick<World, "scenario" | "nodes">): { readonly node: number; readonly term: number } | undefined {
   if (election === undefined) return readLeader(nodes);
   const elected = nodes.flatMap((node) => (node.paused ? undefined : election(node)) ?? []);
   return elected.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0];

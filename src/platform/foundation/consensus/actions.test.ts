@@ -1,11 +1,11 @@
 // Orders to the servers of the replicated log, as the consensus lens gives them.
 
 import { expect, it } from "vitest";
-import type { Run } from "../../analysis/run/run.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { readConsensus } from "../../dev/testkit/sim/read-consensus.ts";
-import { checkAction } from "./check-action.ts";
-import { giveInput } from "./give-input.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { openRun } from "../../../dev/testkit/sim/open-run.ts";
+import { readConsensus } from "../../../dev/testkit/sim/read-consensus.ts";
+import { checkAction } from "../../../engine/world/check-action.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
 
 const SECOND = 1_000_000;
 

@@ -1,0 +1,30 @@
+/** What a campaign proposes: a variable that the scenario has, with a value of the right type. */
+
+import type { Prng } from "../../engine/base/index.ts";
+import type { ProposalValue } from "../../engine/world/faults/action.ts";
+import type { Scenario, ScenarioVariable } from "../../engine/world/scenario.ts";
+
+const LEARNING_RATE: ScenarioVariable = { name: "learning_rate", example: 0.01 };
+
+/** The learning rate wherever that name is accepted, because the name is hashed; otherwise the first variable. */
+export function proposedVariable({ variables = [] }: Scenario): ScenarioVariable {
+  const takesRate = variables.some(
+    ({ name, takesAnyName }) => name === LEARNING_RATE.name || takesAnyName === true,
+  );
+  return takesRate ? LEARNING_RATE : (variables[0] ?? LEARNING_RATE);
+}
+
+/** From 1 to 999. */
+export function drawLevel(prng: Prng): number {
+  return 1 + prng.nextBelow(999);
+}
+
+/** The level itself for a whole-number variable, thousandths for any other number. */
+export function proposalAt(
+  scenario: Scenario,
+  level: number,
+): { readonly target: string; readonly value: ProposalValue } {
+  const { name: target, example } = proposedVariable(scenario);
+  if (typeof example !== "number") return { target, value: example };
+  return { target, value: Number.isInteger(example) ? level : level / 1_000 };
+}

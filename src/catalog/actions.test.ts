@@ -1,0 +1,139 @@
+// The action registry: what scenarios declare, and an action that no shared file knows.
+
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { Nemesis } from "../analysis/campaign/nemesis.ts";
+import { proposalAt } from "../analysis/campaign/proposal.ts";
+import { describeInput } from "../analysis/narration/action-descriptions.ts";
+import { actionOf } from "../dev/testkit/sim/any-action.ts";
+import { openRun, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
+import { exitFromOutside } from "../engine/kernel/index.ts";
+import { scriptOf } from "../engine/world/fault-script.ts";
+import type { Action } from "../engine/world/faults/action.ts";
+import { type ActionSpec, numberField } from "../engine/world/faults/action-spec.ts";
+import { faultsOf } from "../engine/world/faults/catalogue.ts";
+import { actionsOf, CORE_ACTIONS } from "../engine/world/faults/core-actions.ts";
+import { onProcess, whyNotAlive } from "../engine/world/faults/process-target.ts";
+import { findProcess } from "../engine/world/find-process.ts";
+import { describeAction } from "../engine/world/input.ts";
+import { whyInvalid } from "../engine/world/invalid-action.ts";
+import { journalOf, parseJournal } from "../engine/world/journal.ts";
+import { ALL_ACTIONS } from "./actions.ts";
+import { ACTION_LISTS } from "./generated/actions.ts";
+import { SCENARIOS } from "./scenarios.ts";
+
+const ALL = Number.POSITIVE_INFINITY;
+
+describe("the catalog of actions", () => {
+  it("has no kind twice, and every action that a scenario declares", () => {
+    const declared = [
+      ...CORE_ACTIONS.specs,
+      ...ACTION_LISTS.flat(),
+      ...SCENARIOS.flatMap(({ actions }) => actions ?? []),
+    ];
+    expect(declared.filter((spec) => ALL_ACTIONS.find(spec.kind) !== spec).map(({ kind }) => kind)).toEqual(
+      [],
+    );
+  });
+
+  it("keeps the order of the faults that the nemesis draws from", () => {
+    const released =
+      `kill_process exit_process suspend_process hang_process flood_process limit_process send_message
+      double_messages fail_next crash_node pause_node clock slow_node storage cut_link cut_links partition split loss
+      link_quality flap_link clog_link propose rollback freeze burst herd`.split(/\s+/);
+    expect(
+      faultsOf(ALL_ACTIONS)
+        .slice(0, released.length)
+        .map(({ id }) => id),
+    ).toEqual(released);
+  });
+
+  it("has German narration without English words", () => {
+    for (const spec of ALL_ACTIONS.specs) {
+      const [action] = fc.sample(actionOf(spec), { numRuns: 1, seed: 1 }) as [Action];
+      expect(spec.narration?.de?.(action, "Du hast", "n1") ?? "Du hast").toMatch(
+        /^Du hast(?!.* (the|of|to|from) )/,
+      );
+    }
+  });
+});
+
+describe("a scenario", () => {
+  const RECEIVERS = { variables: "propose", consensus: "campaign", alerts: "silence_alert" };
+
+  it.each(SCENARIOS.filter(({ id }) => id !== "million"))(
+    "$id declares the actions that its processes take",
+    ({ id }) => {
+      const { world } = openRun(id, 1, { checks: false, isLean: true });
+      world.runUntil(50_000, 5_000);
+      const needed = Object.entries(RECEIVERS).filter(([name]) =>
+        world.nodes.some(({ names }) => names.has(name)),
+      );
+      expect(actionsOf(world.scenario).kinds).toEqual(expect.arrayContaining(needed.map(([, kind]) => kind)));
+    },
+  );
+
+  it("accepts what a campaign proposes", () => {
+    for (const scenario of SCENARIOS.filter(({ variables }) => variables !== undefined))
+      expect(
+        whyInvalid(scenario, { kind: "propose", ...proposalAt(scenario, 20) }),
+        scenario.id,
+      ).toBeUndefined();
+    expect(proposalAt(scenarioNamed("seven-trainers"), 20)).toEqual({ target: "batch_size", value: 20 });
+    expect(proposalAt(scenarioNamed("two-halves"), 20)).toEqual({ target: "learning_rate", value: 0.02 });
+  });
+
+  it("skips an action that it does not support, and can describe it", () => {
+    const phrase = "let n1:root bid 20 % below the truth";
+    const inputs = scriptOf(`at 1 s: ${phrase}`, ALL_ACTIONS.specs);
+    const run = openRun("supervision-basics", 1, { inputs, knownActions: ALL_ACTIONS });
+    run.advance(2_000_000, ALL);
+    expect(
+      run.skipped.map(({ action, reason }) => [describeAction(action, run.world.actions), reason]),
+    ).toEqual([[phrase, 'the scenario supervision-basics does not support the action "shade_bids"']]);
+  });
+});
+
+describe("an action that only its scenario knows", () => {
+  // Cast instead of merged into ActionsByKind, which would add the kind to the whole program's types.
+  const evict: ActionSpec = {
+    kind: "evict" as Action["kind"],
+    family: "process",
+    role: "fault",
+    title: "Evict",
+    what: "The process is evicted.",
+    target: "process",
+    fields: [numberField("priority", "Priority", [0, 1, 9])],
+    phrases: [{ words: "evict {target} at priority {priority}" }],
+    whySkipped: whyNotAlive,
+    apply: onProcess((node, pid, inputSeq) => exitFromOutside(node, pid, "kill", inputSeq)),
+    narration: { en: (_, who, target) => `${who} evicted ${target}` },
+  };
+
+  it("works in plans, runs, journals and the narration", () => {
+    const scenario = { ...scenarioNamed("two-halves"), script: [], actions: [evict] };
+    const inputs = scriptOf("at 1 s: evict n1:consensus at priority 3", [evict]);
+    const run = openRun("two-halves", 1, { scenario, inputs });
+    const { world } = run;
+    run.advance(999_999, ALL);
+    const before = findProcess(world, "n1:consensus")?.pid;
+    run.advance(1_100_000, ALL);
+    expect(findProcess(world, String(before))).toBeUndefined();
+    expect(run.notes).toMatchObject([{ pid: String(before) }]);
+    expect(parseJournal(JSON.stringify(journalOf(world)), world.actions)).toMatchObject({
+      value: { inputs },
+    });
+    const author = { who: "you", processName: String, language: "de" } as const;
+    expect(inputs.map(({ action }) => describeInput(action, world.actions, author))).toEqual([
+      "You evicted n1:consensus",
+    ]);
+  });
+
+  it("is drawn by the nemesis", () => {
+    const drawn = Array.from(
+      { length: 20 },
+      (_, seed) => new Nemesis({ seed, meanGapUs: 1, untilUs: 1, actions: [evict] }, 5).faults,
+    );
+    expect(drawn.flat().map(({ id }) => id)).toContain("evict");
+  });
+});

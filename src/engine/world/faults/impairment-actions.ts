@@ -1,0 +1,158 @@
+/** Actions that impair links: loss, delay, duplication, reordering, flapping and clogging. */
+
+import type { LinkQuality } from "../link-impairment.ts";
+import type { ActionOf, Quality } from "./action.ts";
+import { type ActionSpec, type Affected, defineAction, numberField } from "./action-spec.ts";
+import { setCuts, waysOf } from "./partition-actions.ts";
+
+const MS = 1_000;
+const PPM_OF_PERCENT = 10_000;
+
+const optional = { optional: true };
+const ms = { unit: "ms", optional: true };
+const percent = { unit: "%", optional: true };
+const QUALITY = [
+  numberField("delayMs", "Added delay", [0, 50, 60_000], ms),
+  numberField("tailMs", "Mean of the heavy tail", [0, 20, 10_000], ms),
+  numberField("lossPercent", "Lost", [0, 10, 100], percent),
+  numberField("burst", "Lost in a row, on average", [1, 4, 1_000], optional),
+  numberField("duplicatePercent", "Doubled", [0, 20, 100], percent),
+  numberField("replayMs", "A copy comes up to … later", [0, 500, 600_000], ms),
+  numberField("reorderMs", "Reordering window", [0, 30, 60_000], ms),
+];
+
+const inNetwork = { family: "network", target: "link", fields: [] } as const;
+
+export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
+  defineAction({
+    ...inNetwork,
+    kind: "loss",
+    role: "fault",
+    title: "Lossy link",
+    what: "Signals are lost, each with this chance.",
+    fields: [numberField("percent", "Lost", [0, 30, 100], { unit: "%" })],
+    phrases: [{ words: "{target} loses {percent} %" }],
+    aliases: [{ words: "lose {percent} % on {target}" }, { words: "lose {target} = {percent} %" }],
+    end: ({ target }) => ({ kind: "loss", target, percent: 0 }),
+    apply(world, { target, percent }) {
+      for (const [from, to] of waysOf(world, target))
+        world.network.setLoss(from, to, Math.round(percent * PPM_OF_PERCENT));
+    },
+    describe: ({ target, percent }) => `lose ${percent} % on link ${target}`,
+    narration: {
+      en: ({ percent }, who, target) => `${who} let link ${target} lose ${percent} % of its messages`,
+      de: ({ percent }, who, target) =>
+        `${who} Verbindung ${target} ${percent} % ihrer Nachrichten verlieren lassen`,
+    },
+  }),
+  defineAction({
+    ...inNetwork,
+    kind: "link_quality",
+    role: "fault",
+    title: "Bad link",
+    what: "Delay, a heavy tail, loss in bursts, copies and reordering, whichever are given.",
+    fields: QUALITY,
+    needsOne: true,
+    phrases: [{ words: "disturb {target}" }],
+    clauses: {
+      delayMs: ["delay ", " ms"],
+      tailMs: ["tail ", " ms"],
+      lossPercent: ["loss ", " %"],
+      burst: ["bursts of ", ""],
+      duplicatePercent: ["copies ", " %"],
+      replayMs: ["replay within ", " ms"],
+      reorderMs: ["reordering ", " ms"],
+    },
+    end: ({ target }) => ({ kind: "calm_link", target }),
+    apply(world, action) {
+      for (const [from, to] of waysOf(world, action.target))
+        world.network.setQuality(from, to, qualityOf(action));
+    },
+  }),
+  defineAction({
+    ...inNetwork,
+    kind: "calm_link",
+    role: "cure",
+    title: "Calm a link",
+    what: "The link is as good as the scenario has it.",
+    phrases: [{ words: "calm {target}" }],
+    apply(world, { target }) {
+      for (const [from, to] of waysOf(world, target)) world.network.setQuality(from, to, undefined);
+    },
+  }),
+  defineAction({
+    ...inNetwork,
+    kind: "calm_all",
+    role: "cure",
+    title: "Calm every link",
+    what: "Delays and losses are those of the scenario again.",
+    target: "world",
+    phrases: [{ words: "calm every link" }],
+    apply: ({ network }) => network.reset(),
+  }),
+  defineAction({
+    ...inNetwork,
+    kind: "flap_link",
+    role: "fault",
+    title: "Flapping link",
+    what: "The link is cut and healed in turn, faster than anybody can get used to.",
+    fields: [
+      numberField("periodMs", "Cut and healed every", [1, 400, 60_000], { unit: "ms" }),
+      numberField("count", "Times", [1, 10, 1_000], { whole: true }),
+    ],
+    phrases: [{ words: "flap {target} every {periodMs} ms, {count} times" }],
+    inputCount: ({ count }) => 2 * count,
+    apply: flap,
+  }),
+  defineAction({
+    ...inNetwork,
+    kind: "clog_link",
+    role: "fault",
+    title: "Clogged link",
+    what: "The link holds everything until it is unclogged; beyond its capacity signals are lost.",
+    fields: [
+      numberField("capacity", "Room for so many signals", [0, 100, 100_000], { whole: true, optional: true }),
+    ],
+    phrases: [{ words: "clog {target}" }],
+    clauses: { capacity: ["room for ", " signals"] },
+    end: ({ target }) => ({ kind: "unclog_link", target }),
+    apply(world, { target, capacity = Number.MAX_SAFE_INTEGER }) {
+      for (const [from, to] of waysOf(world, target)) world.network.clog(from, to, capacity);
+    },
+  }),
+  defineAction({
+    ...inNetwork,
+    kind: "unclog_link",
+    role: "cure",
+    title: "Unclog a link",
+    what: "What the link has held goes on, in its order.",
+    phrases: [{ words: "unclog {target}" }],
+    apply(world, { target }) {
+      for (const [from, to] of waysOf(world, target)) world.unclog(from, to);
+    },
+    crossesNodes: true,
+  }),
+];
+
+function qualityOf(given: Quality): LinkQuality {
+  return {
+    delayUs: Math.round((given.delayMs ?? 0) * MS),
+    tailUs: Math.round((given.tailMs ?? 0) * MS),
+    lossPpm: Math.round((given.lossPercent ?? 0) * PPM_OF_PERCENT),
+    burst: given.burst ?? 1,
+    duplicatePpm: Math.round((given.duplicatePercent ?? 0) * PPM_OF_PERCENT),
+    replayUs: Math.round((given.replayMs ?? 0) * MS),
+    reorderUs: Math.round((given.reorderMs ?? 0) * MS),
+  };
+}
+
+/** Cuts the link for the first half of each of `count` periods. */
+function flap(world: Affected, { target, periodMs, count }: ActionOf<"flap_link">, inputSeq: number): void {
+  for (let i = 0; i < count; i++) {
+    const cutUs = world.nowUs + Math.round(i * periodMs * MS);
+    const healUs = world.nowUs + Math.max(1, Math.round((i + 0.5) * periodMs * MS));
+    if (i === 0) setCuts(world, waysOf(world, target), true, inputSeq);
+    else world.controls.schedule(cutUs, { kind: "effect", action: { kind: "cut_link", target }, inputSeq });
+    world.controls.schedule(healUs, { kind: "effect", action: { kind: "heal_link", target }, inputSeq });
+  }
+}

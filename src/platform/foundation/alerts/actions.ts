@@ -1,0 +1,81 @@
+/** Operator commands to an alert server: change a rule's threshold, or silence it for a while. */
+
+import type { Process } from "../../../engine/kernel/index.ts";
+import type { ActionOf } from "../../../engine/world/faults/action.ts";
+import {
+  type ActionSpec,
+  defineAction,
+  type FieldSpec,
+  numberField,
+} from "../../../engine/world/faults/action-spec.ts";
+import { checkProcess, sendToProcess } from "../../../engine/world/faults/process-target.ts";
+import { unknownName } from "../../../engine/world/faults/unknown-name.ts";
+import { readAlerts } from "./alerts-state.ts";
+
+declare module "../../../engine/world/faults/action.ts" {
+  interface ActionsByKind {
+    set_threshold: { readonly rule: string; readonly threshold: number };
+    silence_alert: { readonly rule: string; readonly subject: string; readonly seconds: number };
+  }
+}
+
+/** The names come from the rules of the run, so any text will do here. */
+const nameField = (name: string, title: string, initial: string): FieldSpec => ({
+  name,
+  title,
+  unit: "",
+  type: { is: "value" },
+  isOptional: false,
+  initial,
+});
+
+const ofAlerts = { family: "load", role: "order", target: "process" } as const;
+const RULE = nameField("rule", "Rule", "slow");
+
+export const ALERT_ACTIONS: readonly ActionSpec[] = [
+  defineAction({
+    ...ofAlerts,
+    kind: "set_threshold",
+    title: "Another threshold",
+    what: "From its next look on the rule calls at this value; the other rules stay as they are.",
+    fields: [RULE, numberField("threshold", "Threshold", [-1e9, 100, 1e9])],
+    phrases: [{ words: "let {target} call {rule} at {threshold}" }],
+    whySkipped: checkProcess(whyNoRule),
+    apply: sendToProcess((action) => [action.kind, action]),
+    narration: {
+      en: ({ rule, threshold }, who) => `${who} gave an alert another threshold: ${rule}, ${threshold}`,
+      de: ({ rule, threshold }, who) =>
+        `${who} einem Alarm eine andere Schwelle gegeben: ${rule}, ${threshold}`,
+    },
+  }),
+  defineAction({
+    ...ofAlerts,
+    kind: "silence_alert",
+    title: "Silence",
+    what: "For so long nobody is called for this rule and subject; what is open stays open.",
+    fields: [
+      RULE,
+      nameField("subject", "Subject", "n1"),
+      numberField("seconds", "For", [1, 300, 86_400], { unit: "s" }),
+    ],
+    phrases: [{ words: "let {target} sleep {seconds} s over {rule} of {subject}" }],
+    whySkipped: checkProcess(whyNoRule),
+    apply: sendToProcess((action) => [action.kind, action]),
+    narration: {
+      en: ({ rule, seconds }, who) => `${who} silenced an alert: ${rule}, ${seconds} s`,
+      de: ({ rule, seconds }, who) => `${who} einen Alarm stumm geschaltet: ${rule}, ${seconds} s`,
+    },
+  }),
+];
+
+function whyNoRule(
+  process: Process,
+  { target, rule }: ActionOf<"set_threshold" | "silence_alert">,
+): string | undefined {
+  const rules = readAlerts(process)?.rules;
+  if (rules === undefined) return `${target} calls nobody`;
+  const ids = rules.map(({ id }) => id);
+  return ids.includes(rule)
+    ? undefined
+    : `${unknownName("rule", String(rule), ids)} (${target} has: ${ids.join(", ")})`;
+}

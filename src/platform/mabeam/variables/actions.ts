@@ -1,0 +1,219 @@
+/**
+ * Actions on shared variables: proposals, bursts of them, rollback and freeze. The target is the variable.
+ *
+ * They go to the process registered as "variables" on the first running node that has one.
+ */
+
+import { type Node, sendFromOutside, type Term } from "../../../engine/kernel/index.ts";
+import type { ActionOf, ProposalValue } from "../../../engine/world/faults/action.ts";
+import {
+  type ActionSpec,
+  type Affected,
+  defineAction,
+  type FieldSpec,
+  numberField,
+} from "../../../engine/world/faults/action-spec.ts";
+import { writeField, writeTarget } from "../../../engine/world/faults/phrase-words.ts";
+import { readSetting } from "../../../engine/world/faults/settings.ts";
+import { unknownName } from "../../../engine/world/faults/unknown-name.ts";
+import type { Scenario, VariableAction } from "../../../engine/world/scenario.ts";
+
+declare module "../../../engine/world/faults/action.ts" {
+  interface ActionsByKind {
+    /** `also`: other variables that change atomically with the target, each written like `momentum=0.95`. */
+    propose: { readonly value: ProposalValue; readonly also?: readonly string[] };
+    rollback: NoFields;
+    freeze: NoFields;
+    release: NoFields;
+    burst: { readonly value: ProposalValue; readonly count: number; readonly overMs: number };
+    herd: { readonly value: ProposalValue; readonly count: number };
+  }
+}
+
+const TAKER = "variables";
+
+const VALUE: FieldSpec = {
+  name: "value",
+  title: "Value",
+  unit: "",
+  type: { is: "value" },
+  isOptional: false,
+  initial: 0.01,
+};
+const ALSO: FieldSpec = {
+  name: "also",
+  title: "Together with",
+  unit: "",
+  type: { is: "settings" },
+  isOptional: true,
+  initial: ["momentum=0.95"],
+};
+const COUNT = numberField("count", "Proposals", [1, 50, 10_000], { whole: true });
+
+const countOf = ({ count }: { readonly count: number }): number => count;
+
+const ofLoad = { family: "load", role: "fault", target: "variable", whyInvalid } as const;
+
+export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
+  defineAction({
+    ...ofLoad,
+    kind: "propose",
+    title: "Propose",
+    what: "A proposal for a variable reaches the first node that takes proposals.",
+    fields: [VALUE, ALSO],
+    phrases: [
+      { words: "propose {target} = {value} together with {also}" },
+      { words: "propose {target} = {value}" },
+    ],
+    aliases: [{ words: "set {target} = {value}" }, { words: "set {target} to {value}" }],
+    whyInvalid: (scenario, action) =>
+      whyInvalid(scenario, action) ??
+      settingsOf(action)
+        .map(([target, value]) => whyInvalid(scenario, { kind: "propose", target, value }))
+        .find((problem) => problem !== undefined),
+    whySkipped: whyNoTaker,
+    apply: propose,
+    canTake: takesProposals,
+    describe: (action) => `propose ${changeText(action)}`,
+    narration: {
+      en: (action, who) => `${who} proposed ${changeText(action)}`,
+      de: (action, who) => `${who} ${changeText(action)} vorgeschlagen`,
+    },
+  }),
+  defineAction({
+    ...ofLoad,
+    kind: "rollback",
+    title: "Roll back",
+    what: "The newest change of a variable is taken back: its earlier value becomes the next version.",
+    fields: [],
+    phrases: [{ words: "roll back {target}" }],
+    aliases: [{ words: "rollback {target}" }, { words: "roll {target} back" }],
+    whySkipped: whyNoTaker,
+    apply: tellKind,
+    canTake: takesProposals,
+    narration: {
+      en: (_, who, target) => `${who} rolled ${target} back`,
+      de: (_, who, target) => `${who} ${target} zurückgerollt`,
+    },
+  }),
+  defineAction({
+    ...ofLoad,
+    kind: "freeze",
+    title: "Freeze",
+    what: "New proposals on a variable are refused until it is released.",
+    fields: [],
+    phrases: [{ words: "freeze {target}" }],
+    end: ({ target }) => ({ kind: "release", target }),
+    whySkipped: whyNoTaker,
+    apply: tellKind,
+    canTake: takesProposals,
+    narration: {
+      en: (_, who, target) => `${who} froze ${target}`,
+      de: (_, who, target) => `${who} ${target} eingefroren`,
+    },
+  }),
+  defineAction({
+    ...ofLoad,
+    kind: "release",
+    role: "cure",
+    title: "Release",
+    what: "Proposals on a frozen variable are taken again.",
+    fields: [],
+    phrases: [{ words: "release {target}" }],
+    whySkipped: whyNoTaker,
+    apply: tellKind,
+    canTake: takesProposals,
+    narration: {
+      en: (_, who, target) => `${who} released ${target}`,
+      de: (_, who, target) => `${who} ${target} freigegeben`,
+    },
+  }),
+  defineAction({
+    ...ofLoad,
+    kind: "burst",
+    title: "Burst of proposals",
+    what: "The same proposal over and over, evenly over a time.",
+    fields: [VALUE, COUNT, numberField("overMs", "Within", [0, 1_000, 600_000], { unit: "ms" })],
+    phrases: [{ words: "propose {target} = {value}, {count} times within {overMs} ms" }],
+    inputCount: countOf,
+    // The later proposals of a scheduled burst may still find a node that takes them.
+    whySkipped: (world, { count, overMs }) => (count > 1 && overMs > 0 ? undefined : whyNoTaker(world)),
+    whyRefused: whyNoTaker,
+    apply(world, { target, value, count, overMs }, inputSeq) {
+      const action = { kind: "propose", target, value } as const;
+      for (let i = 1; i < count; i++) {
+        const atUs = world.nowUs + Math.round((i * overMs * 1_000) / count);
+        world.controls.schedule(atUs, { kind: "effect", action, inputSeq });
+      }
+      propose(world, action, inputSeq);
+    },
+    canTake: takesProposals,
+  }),
+  defineAction({
+    ...ofLoad,
+    kind: "herd",
+    title: "Thundering herd",
+    what: "Every node gets so many proposals at the same instant, as when all clients come back after a partition.",
+    fields: [VALUE, COUNT],
+    phrases: [{ words: "propose {target} = {value} on every node, {count} times at once" }],
+    inputCount: countOf,
+    whySkipped: whyNoTaker,
+    apply({ nodes }, { target, value, count }, inputSeq) {
+      const message = ["propose", target, value];
+      for (const node of nodes.filter(takesProposals)) {
+        for (let i = 0; i < count; i++) sendFromOutside(node, TAKER, message, inputSeq);
+      }
+    },
+  }),
+];
+
+export function takesProposals(node: Node): boolean {
+  return node.up && !node.paused && node.names.has(TAKER);
+}
+
+function whyInvalid({ variables }: Scenario, action: VariableAction): string | undefined {
+  if (variables === undefined) return undefined;
+  const variable = variables.find(
+    ({ name, takesAnyName }) => name === action.target || takesAnyName === true,
+  );
+  if (variable !== undefined) return variable.check?.(action);
+  return unknownName(
+    "variable",
+    action.target,
+    variables.map(({ name }) => name),
+  );
+}
+
+function whyNoTaker({ nodes }: Affected): string | undefined {
+  return nodes.some(takesProposals)
+    ? undefined
+    : "no node that is up runs the variables service, so nobody can take the proposal";
+}
+
+function propose(world: Affected, action: ActionOf<"propose">, inputSeq: number): void {
+  const { target, value } = action;
+  const others = settingsOf(action);
+  tell(
+    world,
+    others.length === 0 ? ["propose", target, value] : ["propose", target, value, others],
+    inputSeq,
+  );
+}
+
+function tellKind(world: Affected, { kind, target }: VariableAction, inputSeq: number): void {
+  tell(world, [kind, target], inputSeq);
+}
+
+function tell(world: Affected, message: Term, inputSeq: number): void {
+  const taker = world.taker(takesProposals);
+  if (taker !== undefined) sendFromOutside(taker, TAKER, message, inputSeq);
+}
+
+function settingsOf({ also = [] }: ActionOf<"propose">): readonly (readonly [string, ProposalValue])[] {
+  return also.map(readSetting).filter((setting) => setting !== undefined);
+}
+
+function changeText({ target, value, also }: ActionOf<"propose">): string {
+  if (also === undefined) return `${target} = ${String(value)}`;
+  return `${writeTarget(target, "variable")} = ${writeField(value, VALUE.type)} together with ${writeField(also, ALSO.type)}`;
+}
