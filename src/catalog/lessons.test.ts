@@ -1,45 +1,23 @@
-// Every lesson is taken without a screen: at its reference seeds each figure lies in its band, each prediction can be
-// graded, each counter-example shows what it says. A lesson that is in the list is tested; nothing is added here.
+// Every lesson of the catalog, without a screen: its figures at its own seed, its counter-examples and its texts.
+// lessons.long.test.ts measures the other reference seeds.
 
+import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { grade } from "../analysis/lessons/grade.ts";
-import {
-  type Figure,
-  type FigureValue,
-  type Gate,
-  LANGUAGES,
-  type Lesson,
-  type LessonRun,
-  type Text,
-} from "../analysis/lessons/lesson.ts";
-import { measureLesson, scenariosOf, stateFigures } from "../analysis/lessons/measure.ts";
+import { LANGUAGES, type LessonRun, type Text } from "../analysis/lessons/lesson.ts";
+import { pathsOf } from "../analysis/lessons/paths.ts";
 import { Run } from "../analysis/run/run.ts";
+import { measureAt, measureOf, outsideBands } from "../dev/testkit/sim/measure-lesson.ts";
 import { optionsFor } from "../dev/testkit/sim/open-run.ts";
 import { findProcess } from "../engine/world/find-process.ts";
-import type { Resources } from "../engine/world/scenario.ts";
-import { findMeasure } from "./lesson-measures.ts";
+import { MEASURE_LOADERS } from "./generated/lesson-measures.ts";
+import { FEATURE_LESSONS } from "./generated/lessons.ts";
 import { LESSONS } from "./lessons.ts";
-import { SCENARIOS } from "./scenarios.ts";
-
-function resourcesOf(lesson: Lesson): Resources {
-  return Object.assign({}, ...scenariosOf(lesson).map((scenario) => optionsFor(scenario, 1).resources));
-}
 
 function play({ scenario, seed, parameters = {}, inputs = [], defects = [], untilUs }: LessonRun): Run {
   const run = new Run({ ...optionsFor(scenario, seed, parameters), inputs, defects });
   run.advance(untilUs, Number.POSITIVE_INFINITY);
   return run;
-}
-
-function isInside({ band }: Pick<Figure, "band">, value: FigureValue): boolean {
-  if ("is" in band) return JSON.stringify(value) === JSON.stringify(band.is);
-  const [low, high] = band;
-  const numbers = (Array.isArray(value) ? value : [value]) as readonly number[];
-  return numbers.length > 0 && numbers.every((one) => one >= low && one <= high);
-}
-
-function aboutRight(gate: Gate, measured: FigureValue): boolean {
-  return grade(gate, measured, measured).isRight;
 }
 
 /** Every text of a lesson with the place where it stands. */
@@ -50,39 +28,18 @@ function textsIn(value: unknown, place: string): readonly (readonly [string, Tex
 }
 
 describe.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))("%s", (_id, lesson) => {
-  it("is measured in a worker as it is here", () => {
-    const { id, measure } = lesson;
-    expect(findMeasure(id)).toEqual({ ok: true, value: { id, measure } });
+  it("states figures that hold at its own seed", { timeout: 60_000 }, async () => {
+    expect(outsideBands(lesson, await measureAt(lesson, [lesson.run.seed]))).toEqual([]);
   });
 
-  it("states figures that hold at every reference seed", { timeout: 300_000 }, () => {
-    const resources = resourcesOf(lesson);
-    const measured = lesson.seeds.map((seed) =>
-      measureLesson(lesson, seed, { scenarios: SCENARIOS, resources }),
-    );
-    const outside = Object.entries(lesson.figures).flatMap(([id, figure]) =>
-      measured.flatMap((figures, i) => {
-        const value = figures[id] as FigureValue;
-        return isInside(figure, value) ? [] : [`${id}, seed ${lesson.seeds[i]}: ${JSON.stringify(value)}`];
-      }),
-    );
-    expect(outside).toEqual([]);
-    const stated = stateFigures(lesson, measured);
-    for (const [id, { mean, median = mean }] of Object.entries(lesson.figures)) {
-      const value = stated[id]?.value as number;
-      if (median !== undefined)
-        expect({ id, value, isInside: isInside(median, value) }).toMatchObject({ isInside: true });
-    }
-    for (const gate of lesson.gates)
-      expect(aboutRight(gate, stated[gate.figure]?.value as FigureValue)).toBe(true);
-  });
-
-  it("shows a run that ends where it says, and counter-examples that show what they say", () => {
+  it("shows a run that ends where it says, and counter-examples that show what they say", async () => {
+    const { counterExamples } = await measureOf(lesson);
+    expect(Object.keys(counterExamples).sort()).toEqual(lesson.misconceptions.map(({ id }) => id).sort());
     expect(play(lesson.run).world.nowUs).toBe(lesson.run.untilUs);
     expect(lesson.seeds[0]).toBe(lesson.run.seed);
     expect(lesson.misconceptions.length).toBeGreaterThanOrEqual(3);
     const silent = lesson.misconceptions.filter(
-      ({ counterExample }) => !counterExample.shows(play(counterExample)),
+      ({ id, counterExample }) => counterExamples[id]?.(play(counterExample)) !== true,
     );
     expect(silent.map(({ id }) => id)).toEqual([]);
     for (const { run } of lesson.variations) expect(play(run).stopped).toBe(false);
@@ -125,3 +82,42 @@ it("has one lesson for each id and each place in the curriculum", () => {
 it("calls things in German as the story of a run does", () => {
   expect(JSON.stringify(LESSONS)).not.toMatch(/Arbeiter|Klient|Aufseher|Batchgröße|Protokoll/);
 });
+
+it("lists the lessons of a topic path in curriculum order", () => {
+  const numbers = pathsOf(LESSONS.filter(({ number }) => number <= 17)).map(({ title, lessons }) => [
+    title.en,
+    lessons.map(({ number }) => number),
+  ]);
+  expect(numbers).toEqual([
+    ["OTP", [1, 2, 3, 4, 5, 6, 13, 15]],
+    ["Distributed systems", [7, 8, 9, 16]],
+    ["Learning agents", [9, 10, 11, 12, 17]],
+    ["Operations", [3, 5, 13, 14]],
+    ["A class of 90 minutes", [1, 3, 7, 10, 14]],
+  ]);
+});
+
+/** The file and all that it imports at run time. */
+function importedBy(entry: string): readonly string[] {
+  const files = new Set([entry]);
+  for (const file of files) {
+    for (const [, path = ""] of readFileSync(file, "utf8").matchAll(
+      /^(?:import|export) \{[^}]*\} from "(\..*)"/gm,
+    ))
+      files.add(join(dirname(file), path).replaceAll("\\", "/"));
+  }
+  return [...files];
+}
+
+it.each(Object.entries(FEATURE_LESSONS))(
+  "%s keeps lesson text and simulation code apart",
+  async (feature, lessons) => {
+    const folder = `src/features/${feature}/lessons`;
+    const measures = (await MEASURE_LOADERS[feature]?.()) ?? [];
+    expect(measures.map(({ id }) => id).sort()).toEqual(lessons.map(({ id }) => id).sort());
+    const forPage = importedBy(`${folder}/index.ts`);
+    expect(forPage.filter((file) => !file.includes("/lessons/") || /measures?\.ts$/.test(file))).toEqual([]);
+    const forWorker = importedBy(`${folder}/measures.ts`).filter((file) => file.startsWith(folder));
+    expect(forWorker.filter((file) => /\bde: |\{ en, de \}/.test(readFileSync(file, "utf8")))).toEqual([]);
+  },
+);

@@ -1,10 +1,10 @@
-/** The lessons, for the page: what they ask and say, how a prediction is graded, and spare workers that measure them. */
+/** What the page needs for lessons: their text, the grading of predictions, and measurement in pool workers. */
 
 import type { LessonOutcome } from "../analysis/experiments/order.ts";
+import { isOverSeeds, type Stated, scenariosOf, stateFigures } from "../analysis/lessons/figures.ts";
 import { grade, misconceptionBehind } from "../analysis/lessons/grade.ts";
 import type { Lesson, Measured } from "../analysis/lessons/lesson.ts";
-import { isOverSeeds, type Stated, scenariosOf, stateFigures } from "../analysis/lessons/measure.ts";
-import { LESSONS } from "../catalog/lessons.ts";
+import { featureOfLesson, LESSONS } from "../catalog/lessons.ts";
 import { createExperimentPool, type ExperimentPool, poolSizeFor } from "./experiment-pool.ts";
 import type { Reply } from "./protocol.ts";
 import { startExperimentWorker } from "./start-experiment-worker.ts";
@@ -23,7 +23,7 @@ export interface LessonFacade {
   readonly misconceptionBehind: typeof misconceptionBehind;
   /** Measures the lesson's figures, with all its seeds where one of them is a mean. */
   measure(lesson: Lesson, onProgress: (progress: LessonMeasurement) => void): Promise<Reply>;
-  /** Lets go of the workers. */
+  /** Stops the workers. */
   rest(): void;
 }
 
@@ -35,11 +35,12 @@ export function lessonFacadeOver(pool: ExperimentPool): LessonFacade {
     async measure(lesson, onProgress) {
       const isMean = Object.values(lesson.figures).some(isOverSeeds);
       const seeds = isMean ? lesson.seeds : lesson.seeds.slice(0, 1);
+      const feature = featureOfLesson(lesson.id) ?? "";
       const scenarios = scenariosOf(lesson);
       const measured: (Measured | undefined)[] = seeds.map(() => undefined);
       const replies = await Promise.all(
         seeds.map(async (seed, i): Promise<Reply> => {
-          const reply = await pool.run({ kind: "lesson", lesson: lesson.id, scenarios, seed });
+          const reply = await pool.run({ kind: "lesson", feature, lesson: lesson.id, scenarios, seed });
           if (!reply.ok) return reply;
           measured[i] = (reply.value as LessonOutcome).figures;
           const known = measured.filter((figures) => figures !== undefined);

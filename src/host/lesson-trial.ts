@@ -1,17 +1,17 @@
-/** A spare worker measures a lesson: its data files, its runs, its figures. Fetched with the first lesson. */
+/** Measures a lesson at one seed in a pool worker. Loaded with the first such request. */
 
 import type { LessonOrder, LessonOutcome } from "../analysis/experiments/order.ts";
 import { measureLesson } from "../analysis/lessons/measure.ts";
-import { findMeasure } from "../catalog/lesson-measures.ts";
+import { loadMeasure } from "../catalog/lesson-measures.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import type { Reply } from "./protocol.ts";
 
 export async function measureOrder(
-  { lesson: id, scenarios, seed }: LessonOrder,
+  { feature, lesson: id, scenarios, seed }: LessonOrder,
   load: (name: string) => Promise<Uint8Array>,
 ): Promise<Reply<LessonOutcome>> {
-  const lesson = findMeasure(id);
+  const lesson = await loadMeasure(feature, id);
   if (!lesson.ok) return lesson;
   const resources: Record<string, Uint8Array> = {};
   const loaded: Scenario[] = [];

@@ -1,6 +1,7 @@
-/** Fetches the glossary: no part of what a page opens with. */
+/** Loads the glossary on demand, to keep it out of the first load. */
 
-import type { Finder, GlossaryTerm } from "../analysis/glossary/index.ts";
+import type { Finder } from "../analysis/glossary/find-terms.ts";
+import type { GlossaryTerm } from "../analysis/glossary/term.ts";
 import type { Language } from "../analysis/lessons/lesson.ts";
 
 export interface Glossary {
@@ -9,6 +10,9 @@ export interface Glossary {
 }
 
 export async function loadGlossary(): Promise<Glossary> {
-  const { createFinder, GLOSSARY: terms } = await import("./glossary-facade.ts");
+  const [{ createFinder }, { GLOSSARY: terms }] = await Promise.all([
+    import("../analysis/glossary/find-terms.ts"),
+    import("../catalog/glossary.ts"),
+  ]);
   return { terms, finders: { en: createFinder(terms, "en"), de: createFinder(terms, "de") } };
 }

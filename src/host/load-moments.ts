@@ -1,7 +1,7 @@
-/** Fetches the named moments: no part of what a page opens with. */
+/** Loads the named moments on demand, to keep them out of the first load. */
 
-import type { NamedMoment } from "./moment-list.ts";
+import type { NamedMoment } from "../analysis/moment.ts";
 
 export async function loadMoments(): Promise<readonly NamedMoment[]> {
-  return (await import("./moment-list.ts")).MOMENTS;
+  return (await import("../catalog/moments.ts")).MOMENTS;
 }

@@ -44,6 +44,8 @@ export interface LessonOrder {
   readonly kind: "lesson";
   /** Id of the lesson. */
   readonly lesson: string;
+  /** The feature whose measures the worker loads. */
+  readonly feature: string;
   /** Scenarios of which the data files are needed. */
   readonly scenarios: readonly string[];
   readonly seed: number;

@@ -1,7 +1,7 @@
 /**
- * A word that somebody may not know: what it is called, the forms it takes in a sentence, and what it means.
+ * A glossary entry: its name, the forms it takes in a sentence, and its meaning.
  *
- * Invariant (glossary.test.ts): no form belongs to two terms, in either language.
+ * Invariant (catalog/glossary.test.ts): no form belongs to two terms, in either language.
  */
 
 import type { Language } from "../lessons/lesson.ts";
@@ -15,7 +15,14 @@ export interface Wording {
 
 export type GlossaryTerm = { readonly id: string } & Readonly<Record<Language, Wording>>;
 
-/** Short for the tables: id, then name, forms and meaning in English and in German. */
+/** What a feature adds to the glossary, in `text/glossary.ts`. */
+export interface FeatureGlossary {
+  /** Features follow the general terms, in this order. */
+  readonly position: number;
+  readonly terms: readonly GlossaryTerm[];
+}
+
+/** Shorthand: id, then name, forms and meaning in English and in German. */
 export function term(id: string, en: readonly [string, string, string], de: typeof en): GlossaryTerm {
   const wording = ([name, forms, meaning]: typeof en): Wording => ({ name, forms, meaning });
   return { id, en: wording(en), de: wording(de) };

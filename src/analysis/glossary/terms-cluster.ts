@@ -1,4 +1,4 @@
-/** Words about machines that agree, learn, and are looked at. */
+/** Glossary terms for clusters, consensus and learning. */
 
 import { type GlossaryTerm, term } from "./term.ts";
 

@@ -1,4 +1,4 @@
-/** Words about processes and those who look after them. */
+/** Glossary terms for processes, OTP and the simulator. */
 
 import { type GlossaryTerm, term } from "./term.ts";
 

@@ -1,14 +1,12 @@
 /**
- * A lesson: one question, answered by a run. Ask → predict → run → compare → explain → vary → share.
+ * The format of a lesson: one question that the learner answers by predicting, running and comparing.
  *
- * A lesson is one file: data, and one function that measures its figures in runs of its own. The page draws it, spare
- * workers measure it, and `lessons.test.ts` measures it at its reference seeds and fails when a figure leaves its band.
- * The built page has it without `measure` and `shows`, workers without its texts (`tools/page-plugins.mjs`).
+ * A `Lesson` is text and data, and is loaded by the page. Its `LessonMeasure` runs simulations, and is loaded by pool
+ * workers. Neither imports the other.
  *
  * Invariants
- * - Every number that is shown was measured or follows from a formula: texts hold `{figure}`, never the figure itself.
- * - Every text is there in every language.
- * - A lesson imports types and its readings only, never a scenario: the page loads it without the simulation behind it.
+ * - Every number shown is measured or follows from a formula: texts hold `{figure}`, never the value.
+ * - Every text exists in every language.
  */
 
 import type { Action, InputRecord } from "../../engine/world/input.ts";
@@ -115,17 +113,15 @@ export interface Misconception {
   readonly counterExample: LessonRun & {
     /** What to look at. */
     readonly look: Text;
-    /** Whether the run, where it stops, shows it; the test holds it to that. */
-    readonly shows: (run: Run) => boolean;
   };
 }
 
 /** Opens runs for `measure`, with the scenario's data files; a run that an invariant stops is a failed lesson. */
 export type OpenRun = (run: Pick<LessonRun, "scenario" | "parameters" | "inputs" | "defects">) => Run;
 
-/** A hunt through the seeds of the lesson's own run for one that breaks an invariant. */
+/** A search through the seeds of the lesson's run for one that breaks an invariant. */
 export interface LessonSeedSearch {
-  /** Planted defect. */
+  /** Id of the seeded bug. */
   readonly defect: string;
   /** Id of the checker that must object. */
   readonly checker: string;
@@ -134,7 +130,7 @@ export interface LessonSeedSearch {
   readonly count: number;
 }
 
-/** What a hunt has come to. */
+/** The result of a seed search. */
 export interface SeedSearchMetrics {
   /** Seeds looked at, with the one that broke the invariant. */
   readonly seeds: number;
@@ -146,14 +142,32 @@ export interface SeedSearchMetrics {
   } | null;
 }
 
-/** Hunts for `measure`: as the page does, in one thread. */
-export type SearchSeeds = (hunt: LessonSeedSearch & Pick<LessonRun, "scenario">) => SeedSearchMetrics;
+/** Runs a seed search for `measure`, as the page does but in one thread. */
+export type SearchSeeds = (search: LessonSeedSearch & Pick<LessonRun, "scenario">) => SeedSearchMetrics;
+
+/** A topic that several lessons form a sequence on. */
+export interface LessonPath {
+  readonly title: Text;
+  /** Paths are listed in this order. */
+  readonly position: number;
+}
+
+/** The simulation code of a lesson. */
+export interface LessonMeasure {
+  /** The id of its lesson. */
+  readonly id: string;
+  /** Returns a value for each of the lesson's `figures`. */
+  readonly measure: (open: OpenRun, searchSeeds: SearchSeeds) => Measured;
+  /** By misconception id: whether the counter-example, at its end, shows what its text claims. Checked by tests. */
+  readonly counterExamples: Readonly<Record<string, (run: Run) => boolean>>;
+}
 
 export interface Lesson {
   /** Also part of its address: `lesson=two-halves`. */
   readonly id: string;
   /** Its place in the curriculum: L7. */
   readonly number: number;
+  readonly paths?: readonly LessonPath[];
   readonly minutes: number;
   /** Interventions after which it is offered first. */
   readonly after: readonly Action["kind"][];
@@ -178,15 +192,14 @@ export interface Lesson {
   readonly figures: Readonly<Record<string, Figure>>;
   /** Measured with each of these by the test, and by the page where a figure is a mean. The first is that of the run. */
   readonly seeds: readonly number[];
-  readonly measure: (open: OpenRun, hunt: SearchSeeds) => Measured;
-  /** Where the learner has to look for a run: hunts to begin with one press, in this order. */
+  /** Seed searches that the learner can start with one button, in this order. */
   readonly hunts?: readonly { readonly text: Text; readonly hunt: LessonSeedSearch }[];
   /** One idea per paragraph. */
   readonly explanation: readonly Text[];
   readonly misconceptions: readonly Misconception[];
   /** What to try next, each a run to play with. */
   readonly variations: readonly { readonly text: Text; readonly run: LessonRun }[];
-  /** What leads over to incidents (`../../features/alerts/incidents`), where a lesson is a preparation for them. */
+  /** Introduces the incident exercises, where the lesson prepares for them. */
   readonly incident?: Text;
   /** The same thing in Elixir: a few lines that would run, and what to see in them. */
   readonly elixir: { readonly code: string; readonly text: Text };

@@ -1,24 +1,16 @@
 /**
- * Measures a lesson: runs what its `measure` asks for and hands back its figures; and what many seeds say together.
+ * Measures a lesson's figures at one seed.
  *
- * Invariant: a figure is a function of lesson and seed. A run in which an invariant breaks measures nothing, unless it was
- * hunted for.
+ * Invariant: a figure is a function of lesson and seed. A run that violates an invariant fails the measurement, unless
+ * a seed search was looking for that violation.
  */
 
 import { assert, ensure } from "../../engine/base/index.ts";
-import { type Interval, meanInterval } from "../../engine/numeric/index.ts";
 import type { Resources, Scenario } from "../../engine/world/scenario.ts";
-import { medianInterval } from "../experiments/median.ts";
 import { runOptionsOf } from "../experiments/open-order.ts";
 import { searchSerially, shrinkSerially } from "../experiments/seed-search-alone.ts";
 import { Run } from "../run/run.ts";
-import type { Figure, FigureValue, Lesson, Measured, OpenRun, SearchSeeds } from "./lesson.ts";
-
-/** The scenarios a lesson runs, to be measured or to be looked at. */
-export function scenariosOf({ run, misconceptions, variations }: Lesson): readonly string[] {
-  const runs = [run, ...misconceptions.map((one) => one.counterExample), ...variations.map((one) => one.run)];
-  return [...new Set(runs.map(({ scenario }) => scenario))];
-}
+import type { LessonMeasure, Measured, OpenRun, SearchSeeds } from "./lesson.ts";
 
 /** The scenarios that a lesson runs, and their data files. */
 export interface LessonMaterial {
@@ -26,11 +18,7 @@ export interface LessonMaterial {
   readonly resources: Resources;
 }
 
-export function measureLesson(
-  lesson: Pick<Lesson, "id" | "measure">,
-  seed: number,
-  material: LessonMaterial,
-): Measured {
+export function measureLesson(lesson: LessonMeasure, seed: number, material: LessonMaterial): Measured {
   const runs: Run[] = [];
   const open: OpenRun = ({ scenario, parameters = {}, inputs = [], defects = [] }) => {
     const options = runOptionsOf(
@@ -76,42 +64,4 @@ function searchesFrom(first: number, material: LessonMaterial): SearchSeeds {
       found: { inputs: found.inputs.length, shrink: () => shrinkSerially(base, order, found, resources) },
     };
   };
-}
-
-/** A figure as the lesson states it. */
-export interface Stated {
-  readonly value: FigureValue;
-  /** Where it is a mean over seeds. */
-  readonly interval: Interval | null;
-}
-
-/** What is stated after these seeds have been measured, the lesson's own first. */
-export function stateFigures(
-  lesson: Lesson,
-  measured: readonly Measured[],
-): Readonly<Record<string, Stated>> {
-  const own = ensure(measured[0], "at least one seed has been measured");
-  const stated: Record<string, Stated> = {};
-  for (const [id, figure] of Object.entries(lesson.figures)) {
-    const value = ensure(own[id], `lesson ${lesson.id} does not measure its figure "${id}"`);
-    const interval = isOverSeeds(figure)
-      ? intervalOf(
-          figure,
-          measured.map((one) => Number(one[id])),
-        )
-      : null;
-    stated[id] = { value: interval?.estimate ?? value, interval };
-  }
-  return stated;
-}
-
-/** Whether a figure is stated over many seeds. */
-export function isOverSeeds({ mean, median }: Figure): boolean {
-  return mean !== undefined || median !== undefined;
-}
-
-function intervalOf({ median }: Figure, values: readonly number[]): Interval {
-  if (median === undefined) return meanInterval(values);
-  const { count, median: estimate, low, high } = medianInterval(values);
-  return { count, estimate, low: low ?? Number.NEGATIVE_INFINITY, high: high ?? Number.POSITIVE_INFINITY };
 }

@@ -1,7 +1,7 @@
 // The ticker keeps its news for the whole run, and named moments show on the page what their text says.
 import { expect, test } from "vitest";
-import { MOMENTS } from "../../analysis/moments/moments.ts";
 import { Run } from "../../analysis/run/run.ts";
+import { MOMENTS } from "../../catalog/moments.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { createNews } from "./news.ts";
 import { createVariablesView } from "./variables-view.ts";

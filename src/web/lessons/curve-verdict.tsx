@@ -1,6 +1,7 @@
 /** The drawn curve against the measured one, with the closed-form one behind them, and all three as a table. */
+
+import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { CurveGate, Figure } from "../../analysis/lessons/lesson.ts";
-import type { Stated } from "../../analysis/lessons/measure.ts";
 import { CurveFrame, curvePoints } from "./curve-frame.tsx";
 import { useLesson, useQuantity, useText } from "./lesson-context.ts";
 

@@ -1,7 +1,7 @@
 /** After the run: each prediction against its measurement, the idea behind a wrong one, why it is so, and what to try next. */
 import { useEffect } from "react";
+import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { Lesson, LessonRun, Text } from "../../analysis/lessons/lesson.ts";
-import type { Stated } from "../../analysis/lessons/measure.ts";
 import type { LessonFacade } from "../../host/lesson-facade.ts";
 import { Terms } from "../glossary/terms.tsx";
 import { useSession } from "../shell/session-context.tsx";

@@ -2,6 +2,7 @@
 import { useRef } from "react";
 import { useStore } from "zustand";
 import type { Language, Lesson } from "../../analysis/lessons/lesson.ts";
+import { pathsOf } from "../../analysis/lessons/paths.ts";
 import { decodeText } from "../../engine/base/index.ts";
 import type { LessonFacade } from "../../host/lesson-facade.ts";
 import { saveFile } from "../shell/save-file.ts";
@@ -9,7 +10,6 @@ import { uiStore, useAssigns } from "../state/hooks.ts";
 import type { LessonPlace } from "../state/lesson-place.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
-import { PATHS } from "./paths.ts";
 import { emptyProgress, mergeProgress, parseProgress, progressStore } from "./progress.ts";
 import { WORDS } from "./words.ts";
 
@@ -75,38 +75,32 @@ function Cards({ lessons, language }: CardsProps) {
   );
 }
 
-/** Ways through the lessons, each a line of stations; what is still to come is left out. */
+/** Each topic path as a row of its lessons. */
 function PathMap({ lessons, language }: CardsProps) {
   const taken = useStore(progressStore, (state) => state.taken);
   return (
     <section className="lesson-part">
       <h3>{WORDS[language].paths}</h3>
       <dl className="lesson-paths">
-        {PATHS.filter(({ numbers }) => lessons.some(({ number }) => numbers.includes(number))).map(
-          ({ title, numbers }) => (
-            <div key={title.en}>
-              <dt>{title[language]}</dt>
-              <dd>
-                {numbers.flatMap((number) => {
-                  const lesson = lessons.find((one) => one.number === number);
-                  if (lesson === undefined) return [];
-                  return (
-                    <button
-                      key={number}
-                      type="button"
-                      data-taken={lesson.id in taken}
-                      title={lesson.title[language]}
-                      aria-label={`${WORDS[language].lesson} ${number}: ${lesson.title[language]}`}
-                      onClick={() => open({ id: lesson.id, step: null, guesses: {} })}
-                    >
-                      {number}
-                    </button>
-                  );
-                })}
-              </dd>
-            </div>
-          ),
-        )}
+        {pathsOf(lessons).map((path) => (
+          <div key={path.title.en}>
+            <dt>{path.title[language]}</dt>
+            <dd>
+              {path.lessons.map(({ id, number, title }) => (
+                <button
+                  key={id}
+                  type="button"
+                  data-taken={id in taken}
+                  title={title[language]}
+                  aria-label={`${WORDS[language].lesson} ${number}: ${title[language]}`}
+                  onClick={() => open({ id, step: null, guesses: {} })}
+                >
+                  {number}
+                </button>
+              ))}
+            </dd>
+          </div>
+        ))}
       </dl>
     </section>
   );

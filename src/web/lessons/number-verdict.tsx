@@ -1,6 +1,7 @@
 /** One scale with up to three lines: the prediction, the measured value with its interval, and the closed-form value. */
+
+import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { Figure, NumberGate } from "../../analysis/lessons/lesson.ts";
-import type { Stated } from "../../analysis/lessons/measure.ts";
 import { Terms } from "../glossary/terms.tsx";
 import { useLesson, useQuantity, useText } from "./lesson-context.ts";
 

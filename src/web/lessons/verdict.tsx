@@ -1,6 +1,7 @@
 /** The prediction beside the measurement: your line against the measured line, and the error in the figure's unit. */
+
+import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { Figure, Gate } from "../../analysis/lessons/lesson.ts";
-import type { Stated } from "../../analysis/lessons/measure.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { CurveVerdict } from "./curve-verdict.tsx";
 import { readGuess } from "./guess.ts";

@@ -7,7 +7,7 @@
  */
 
 import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
-import type { GlossaryTerm } from "../../analysis/glossary/index.ts";
+import type { GlossaryTerm } from "../../analysis/glossary/term.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";

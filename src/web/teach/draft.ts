@@ -1,7 +1,7 @@
 /** From the form of a question to the question, or to the sentence that says what it lacks; and back. */
 
+import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { Lesson } from "../../analysis/lessons/lesson.ts";
-import type { Stated } from "../../analysis/lessons/measure.ts";
 import { isRange, OPTIONS_MAX, type Question, type Sheet } from "../state/teach/sheet.ts";
 import type { Bench, DraftQuestion } from "./bench-store.ts";
 

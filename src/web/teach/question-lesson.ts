@@ -25,7 +25,6 @@ export function lessonOf({ title, questions }: Sheet): Lesson {
     gates: questions.map(gateOf),
     figures: Object.fromEntries(questions.map((question, i) => [figureOf(i), figure(question)])),
     seeds: [],
-    measure: () => ({}),
     explanation: [],
     misconceptions: [],
     variations: [],

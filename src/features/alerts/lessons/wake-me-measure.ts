@@ -1,12 +1,11 @@
-/** What L14 measures: an hour with twenty hidden illnesses, and what each of four rules made of it. */
+/** Measures lesson 14: an hour with twenty hidden illnesses, and what each of four rules made of it. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { lineOf } from "../../../analysis/lessons/measure.ts";
 import type { Run } from "../../../analysis/run/run.ts";
+import { THRESHOLDS } from "./wake-me-setup.ts";
 
 const HOUR_US = 3_600_000_000;
-/** In ms: from where on the slowest 1 in 100 answers wake the light, the fair and the deep sleeper. */
-export const THRESHOLDS = [85, 400, 1_000] as const;
 const SLEEPERS = ["light", "fair", "deep"] as const;
 
 /** The seconds in which the slowest answers were worse than the middle threshold. */
@@ -17,7 +16,7 @@ function badSeconds({ samples }: Run) {
   });
 }
 
-export function measureWakeMe(open: OpenRun): Measured {
+function measureWakeMe(open: OpenRun): Measured {
   const [lightMs, fairMs, deepMs] = THRESHOLDS;
   const run = open({ scenario: "wake-me", parameters: { lightMs, fairMs, deepMs, meanMs: fairMs } });
   run.advance(HOUR_US, Number.POSITIVE_INFINITY);
@@ -35,3 +34,13 @@ export function measureWakeMe(open: OpenRun): Measured {
     apart: meanOf(({ p99, meanOfP99s }) => (100 * meanOfP99s) / p99),
   };
 }
+
+export const wakeMeMeasure: LessonMeasure = {
+  id: "wake-me",
+  measure: measureWakeMe,
+  counterExamples: {
+    "sensitive-misses-nothing": (run) => lineOf(run, "found", "light") < lineOf(run, "found", "fair"),
+    "mean-sees-it": (run) => lineOf(run, "slowest", "p99") > 800 && lineOf(run, "mean", "answer") < 100,
+    "high-is-only-late": (run) => lineOf(run, "found", "deep") === 0 && lineOf(run, "found", "fair") >= 4,
+  },
+};

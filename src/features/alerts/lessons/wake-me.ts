@@ -1,8 +1,8 @@
-/** L14, wake me when it matters: which threshold calls in time, which cries wolf, and why the mean sleeps through it all? */
+/** Lesson 14, wake me when it matters: which threshold calls in time, which cries wolf, and why the mean sleeps through it all? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { lineOf } from "../../../analysis/lessons/measure.ts";
-import { measureWakeMe, THRESHOLDS } from "./wake-me-measure.ts";
+import { ONE_CLASS_PATH, OPERATIONS_PATH } from "../../../analysis/lessons/paths.ts";
+import { THRESHOLDS } from "./wake-me-setup.ts";
 
 const run: LessonRun = {
   scenario: "wake-me",
@@ -18,6 +18,7 @@ const x = { title: { en: "threshold in ms", de: "Schwelle in ms" }, values: THRE
 export const wakeMeLesson: Lesson = {
   id: "wake-me",
   number: 14,
+  paths: [OPERATIONS_PATH, ONE_CLASS_PATH],
   minutes: 8,
   after: ["set_threshold", "silence_alert"],
   title: { en: "Wake me when it matters", de: "Weck mich, wenn es zählt" },
@@ -165,7 +166,6 @@ export const wakeMeLesson: Lesson = {
     },
   },
   seeds: [1, 2, 3],
-  measure: measureWakeMe,
   explanation: [
     {
       en: "A threshold close to the everyday value rings at chance. A high one is quiet, and sleeps through every illness that stays below it. The one in between lies where neither healthy nor ill servers often are.",
@@ -201,7 +201,6 @@ export const wakeMeLesson: Lesson = {
           en: "The light sleeper is called at 704 s, for nothing. At 780 s a server falls ill: who is called now?",
           de: "Der leichte Schläfer wird bei 704 s geweckt, umsonst. Bei 780 s wird ein Server krank: Wer wird jetzt gerufen?",
         },
-        shows: (world) => lineOf(world, "found", "light") < lineOf(world, "found", "fair"),
       },
     },
     {
@@ -220,7 +219,6 @@ export const wakeMeLesson: Lesson = {
           en: "The slowest answers pass 800 ms. The mean stays below 100.",
           de: "Die langsamsten Antworten überschreiten 800 ms. Das Mittel bleibt unter 100.",
         },
-        shows: (world) => lineOf(world, "slowest", "p99") > 800 && lineOf(world, "mean", "answer") < 100,
       },
     },
     {
@@ -238,7 +236,6 @@ export const wakeMeLesson: Lesson = {
           en: "Two illnesses, 600 and 900 ms. They come and go below the highest line.",
           de: "Zwei Krankheiten, 600 und 900 ms. Sie kommen und gehen unter der obersten Linie.",
         },
-        shows: (world) => lineOf(world, "found", "deep") === 0 && lineOf(world, "found", "fair") >= 4,
       },
     },
   ],

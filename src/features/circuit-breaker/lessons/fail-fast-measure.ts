@@ -1,19 +1,17 @@
-/** What L13 measures: three shops while the reviews are silent, and when the third one has them back. */
+/** Measures lesson 13: three shops while the reviews are silent, and when the third one has them back. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { lineOf } from "../../../analysis/lessons/measure.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
+import { SECOND_US, SILENT_FROM_US, SILENT_TO_US } from "./fail-fast-setup.ts";
 
-const SECOND_US = 1_000_000;
-export const SILENT_FROM_US = 5 * SECOND_US;
-export const SILENT_TO_US = 25 * SECOND_US;
 /** The first ten seconds without an answer. */
 const WATCHED_S = 10;
 
 const SHOPS = ["waits", "tries again", "fails fast"] as const;
 
-export function measureFailFast(open: OpenRun): Measured {
+function measureFailFast(open: OpenRun): Measured {
   const run = open({ scenario: "fail-fast" });
   const at = (us: number) => {
     run.advance(us, Number.POSITIVE_INFINITY);
@@ -48,3 +46,16 @@ function closedAfterUs({ domain }: Run): number {
   const closed = domain.since(0).find(({ name, atUs }) => name === "circuit.closed" && atUs > SILENT_TO_US);
   return ensure(closed, "the breaker closes once the reviews are back").atUs - SILENT_TO_US;
 }
+
+export const failFastMeasure: LessonMeasure = {
+  id: "fail-fast",
+  measure: measureFailFast,
+  counterExamples: {
+    "healthy-stays-healthy": (run) => lineOf(run, "connections", "waits") === 20,
+    "trying-again-helps": (run) =>
+      lineOf(run, "asked", "tries again") > 2 * lineOf(run, "asked", "waits") &&
+      lineOf(run, "stock", "tries again") < lineOf(run, "stock", "waits"),
+    "a-breaker-only-gives-up": (run) =>
+      lineOf(run, "stock", "fails fast") > 990 && lineOf(run, "connections", "fails fast") <= 1,
+  },
+};

@@ -1,8 +1,8 @@
-/** L13, fail fast, fall back: why does a healthy service die of a sick one, and what saves it? */
+/** Lesson 13, fail fast, fall back: why does a healthy service die of a sick one, and what saves it? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { lineOf } from "../../../analysis/lessons/measure.ts";
-import { measureFailFast, SILENT_FROM_US, SILENT_TO_US } from "./fail-fast-measure.ts";
+import { OPERATIONS_PATH, OTP_PATH } from "../../../analysis/lessons/paths.ts";
+import { SILENT_FROM_US, SILENT_TO_US } from "./fail-fast-setup.ts";
 
 const run: LessonRun = {
   scenario: "fail-fast",
@@ -16,6 +16,7 @@ const run: LessonRun = {
 export const failFastLesson: Lesson = {
   id: "fail-fast",
   number: 13,
+  paths: [OTP_PATH, OPERATIONS_PATH],
   minutes: 8,
   after: ["hang_process"],
   title: { en: "Fail fast, fall back", de: "Schnell scheitern, Ersatz haben" },
@@ -151,7 +152,6 @@ export const failFastLesson: Lesson = {
     },
   },
   seeds: [1],
-  measure: measureFailFast,
   explanation: [
     {
       en: "The stock never failed. What failed was what both share: the connections, held by calls that wait for nothing. {waits} of 50 pages found one in time.",
@@ -186,7 +186,6 @@ export const failFastLesson: Lesson = {
           en: "Look at the connections in use: all 20, within half a second.",
           de: "Achte auf die belegten Verbindungen: alle 20, innerhalb einer halben Sekunde.",
         },
-        shows: (world) => lineOf(world, "connections", "waits") === 20,
       },
     },
     {
@@ -203,9 +202,6 @@ export const failFastLesson: Lesson = {
           en: "The second shop makes several times as many calls and has sold less.",
           de: "Der zweite Laden macht ein Mehrfaches an Aufrufen und hat weniger verkauft.",
         },
-        shows: (world) =>
-          lineOf(world, "asked", "tries again") > 2 * lineOf(world, "asked", "waits") &&
-          lineOf(world, "stock", "tries again") < lineOf(world, "stock", "waits"),
       },
     },
     {
@@ -222,8 +218,6 @@ export const failFastLesson: Lesson = {
           en: "The third shop answers every page, and next to none of its connections is in use.",
           de: "Der dritte Laden beantwortet jede Seite, und fast keine seiner Verbindungen ist belegt.",
         },
-        shows: (world) =>
-          lineOf(world, "stock", "fails fast") > 990 && lineOf(world, "connections", "fails fast") <= 1,
       },
     },
   ],

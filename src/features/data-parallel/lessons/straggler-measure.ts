@@ -1,6 +1,6 @@
-/** What L12 measures: three trainings side by side, first with one slow worker, then with slowness by chance. */
+/** Measures lesson 12: three trainings side by side, first with one slow worker, then with slowness by chance. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { lineOf } from "../../../analysis/lessons/measure.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
@@ -8,15 +8,15 @@ import { ensure } from "../../../engine/base/index.ts";
 const SECOND_US = 1_000_000;
 const LEARNING_S = 8;
 const CHANCE_S = 20;
-export const WAYS = ["waits for all", "waits for seven", "waits for nobody"] as const;
+const WAYS = ["waits for all", "waits for seven", "waits for nobody"] as const;
 
 /** Mean loss over the seconds so far: how much of the time the model was how bad. */
-export function meanLoss(run: Run, way: string): number {
+function meanLoss(run: Run, way: string): number {
   const losses = run.samples.flatMap(({ charts }) => charts["loss"]?.[way] ?? []);
   return losses.reduce((sum, loss) => sum + loss, 0) / losses.length;
 }
 
-export function measureStraggler(open: OpenRun): Measured {
+function measureStraggler(open: OpenRun): Measured {
   const run = open({ scenario: "straggler" });
   run.advance(LEARNING_S * SECOND_US, Number.POSITIVE_INFINITY);
   const [all, seven, nobody] = WAYS.map((way) => lineOf(run, "updates", way) / LEARNING_S);
@@ -33,3 +33,13 @@ export function measureStraggler(open: OpenRun): Measured {
     step: (CHANCE_S * 1_000) / lineOf(chance, "updates", "waits for all"),
   };
 }
+
+export const stragglerMeasure: LessonMeasure = {
+  id: "straggler",
+  measure: measureStraggler,
+  counterExamples: {
+    "the-average-counts": (run) => lineOf(run, "updates", "waits for all") <= 8,
+    "most-updates-wins": (run) => meanLoss(run, "waits for seven") < meanLoss(run, "waits for nobody"),
+    "wait-for-quality": (run) => meanLoss(run, "waits for all") > meanLoss(run, "waits for nobody"),
+  },
+};

@@ -1,8 +1,7 @@
-/** L12, the slowest of eight: what does one slow worker cost, and is the training that waits for nobody the best? */
+/** Lesson 12, the slowest of eight: what does one slow worker cost, and is the training that waits for nobody the best? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { lineOf } from "../../../analysis/lessons/measure.ts";
-import { meanLoss, measureStraggler } from "./straggler-measure.ts";
+import { LEARNING_AGENTS_PATH } from "../../../analysis/lessons/paths.ts";
 
 const run: LessonRun = {
   scenario: "straggler",
@@ -16,6 +15,7 @@ const run: LessonRun = {
 export const stragglerLesson: Lesson = {
   id: "straggler",
   number: 12,
+  paths: [LEARNING_AGENTS_PATH],
   minutes: 7,
   after: ["slow_node"],
   title: { en: "The slowest of eight", de: "Der Langsamste von acht" },
@@ -136,7 +136,6 @@ export const stragglerLesson: Lesson = {
     },
   },
   seeds: Array.from({ length: 5 }, (_, i) => i + 1),
-  measure: measureStraggler,
   explanation: [
     {
       en: "Who waits for everybody is as fast as the slowest: {all} instead of ten. Seven fast workers stand idle three quarters of their time.",
@@ -172,7 +171,6 @@ export const stragglerLesson: Lesson = {
           en: "On n1 seven workers wait, most of the time. Only one is busy.",
           de: "Auf n1 warten sieben Worker, die meiste Zeit. Nur einer ist beschäftigt.",
         },
-        shows: (world) => lineOf(world, "updates", "waits for all") <= 8,
       },
     },
     {
@@ -189,7 +187,6 @@ export const stragglerLesson: Lesson = {
           en: "The line of the loss that falls fastest does not belong to the one with the most updates.",
           de: "Die Linie des Fehlers, die am schnellsten fällt, gehört nicht dem mit den meisten Schritten.",
         },
-        shows: (world) => meanLoss(world, "waits for seven") < meanLoss(world, "waits for nobody"),
       },
     },
     {
@@ -206,7 +203,6 @@ export const stragglerLesson: Lesson = {
           en: "The loss of the one that waits for all is the highest nearly all the time.",
           de: "Der Fehler dessen, das auf alle wartet, ist fast immer der höchste.",
         },
-        shows: (world) => meanLoss(world, "waits for all") > meanLoss(world, "waits for nobody"),
       },
     },
   ],

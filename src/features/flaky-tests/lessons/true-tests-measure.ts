@@ -1,16 +1,16 @@
-/** What L15 measures: one minute of tests, and how often few of them mislead. */
+/** Measures lesson 15: one minute of tests, and how often few of them mislead. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { lineOf } from "../../../analysis/lessons/measure.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
+import { MINUTE_US } from "./true-tests-setup.ts";
 
-export const MINUTE_US = 60_000_000;
 const TOLD = "is told";
 const SLOWER = "is told, slower service";
 
 /** Per cent of the seconds in which the slower service looks as quick as the other or quicker. */
-export function misledBy(run: Run, chart: "ten" | "two-hundred"): number {
+function misledBy(run: Run, chart: "ten" | "two-hundred"): number {
   const looks = run.samples.flatMap(({ charts }) => {
     const before = charts[chart]?.[TOLD];
     const after = charts[chart]?.[SLOWER];
@@ -19,7 +19,7 @@ export function misledBy(run: Run, chart: "ten" | "two-hundred"): number {
   return (100 * looks.filter((isMisled) => isMisled).length) / looks.length;
 }
 
-export function measureTrueTests(open: OpenRun): Measured {
+function measureTrueTests(open: OpenRun): Measured {
   const run = open({ scenario: "true-tests" });
   run.advance(MINUTE_US, Number.POSITIVE_INFINITY);
   const longer = open({ scenario: "true-tests", parameters: { sleepMs: 200 } });
@@ -33,3 +33,13 @@ export function measureTrueTests(open: OpenRun): Measured {
     left: lineOf(run, "left", "leaves things behind"),
   };
 }
+
+export const trueTestsMeasure: LessonMeasure = {
+  id: "true-tests",
+  measure: measureTrueTests,
+  counterExamples: {
+    "fifty-is-plenty": (run) => lineOf(run, "failed", "sleeps") > 3 && lineOf(run, "failed", "is told") === 0,
+    "just-sleep-longer": (run) => lineOf(run, "ten", "sleeps") > 5 * lineOf(run, "two-hundred", "is told"),
+    "ten-are-enough": (run) => misledBy(run, "ten") > misledBy(run, "two-hundred"),
+  },
+};

@@ -1,8 +1,8 @@
-/** L15, tests that tell the truth: what does a test know that sleeps, that ran ten times, that leaves something behind? */
+/** Lesson 15, tests that tell the truth: what does a test know that sleeps, that ran ten times, that leaves something behind? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { lineOf } from "../../../analysis/lessons/measure.ts";
-import { MINUTE_US, measureTrueTests, misledBy } from "./true-tests-measure.ts";
+import { OTP_PATH } from "../../../analysis/lessons/paths.ts";
+import { MINUTE_US } from "./true-tests-setup.ts";
 
 const run: LessonRun = {
   scenario: "true-tests",
@@ -16,6 +16,7 @@ const run: LessonRun = {
 export const trueTestsLesson: Lesson = {
   id: "true-tests",
   number: 15,
+  paths: [OTP_PATH],
   minutes: 7,
   after: [],
   title: { en: "Tests that tell the truth", de: "Tests, die die Wahrheit sagen" },
@@ -115,7 +116,6 @@ export const trueTestsLesson: Lesson = {
     },
   },
   seeds: Array.from({ length: 8 }, (_, i) => i + 1),
-  measure: measureTrueTests,
   explanation: [
     {
       en: "A test that sleeps asks the clock, not the service. {failed} of them fail although nothing is wrong, each time another one. People then run it again until it passes, and learn not to listen.",
@@ -149,7 +149,6 @@ export const trueTestsLesson: Lesson = {
           en: "The share of failures of the test that sleeps does not go to zero. That of the others is zero.",
           de: "Der Anteil der Fehlschläge des Tests, der schläft, geht nicht auf null. Bei den anderen ist er null.",
         },
-        shows: (world) => lineOf(world, "failed", "sleeps") > 3 && lineOf(world, "failed", "is told") === 0,
       },
     },
     {
@@ -167,7 +166,6 @@ export const trueTestsLesson: Lesson = {
           en: "The test on n1 takes eight times as long as the one that is told.",
           de: "Der Test auf n1 dauert achtmal so lange wie der, der Nachricht bekommt.",
         },
-        shows: (world) => lineOf(world, "ten", "sleeps") > 5 * lineOf(world, "two-hundred", "is told"),
       },
     },
     {
@@ -184,7 +182,6 @@ export const trueTestsLesson: Lesson = {
           en: "The two lines of ten tests cross again and again. Those of two hundred keep apart.",
           de: "Die beiden Linien aus zehn Tests kreuzen sich immer wieder. Die aus zweihundert bleiben getrennt.",
         },
-        shows: (world) => misledBy(world, "ten") > misledBy(world, "two-hundred"),
       },
     },
   ],

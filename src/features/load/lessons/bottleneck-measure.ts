@@ -1,14 +1,14 @@
-/** What L3 measures: one server under more and more load, and what becomes of the calls that came too late. */
+/** Measures lesson 3: one server under more and more load, and what becomes of the calls that came too late. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { meanOfHistogram } from "../../../engine/numeric/index.ts";
 import { type LaneReading, readLanes } from "../readings/lanes.ts";
+import { LOADS } from "./bottleneck-setup.ts";
 
 const SECOND_US = 1_000_000;
 const US_PER_MS = 1_000;
-export const LOADS = [100, 200, 300, 400, 500, 600, 700, 800] as const;
 
 /** The lane of this name, as it is now. */
 export function laneOf({ world }: Run, name: string): LaneReading {
@@ -18,7 +18,7 @@ export function laneOf({ world }: Run, name: string): LaneReading {
   );
 }
 
-export function measureBottleneck(open: OpenRun): Measured {
+function measureBottleneck(open: OpenRun): Measured {
   const after = (seconds: number, parameters = {}): LaneReading => {
     const run = open({ scenario: "bottleneck", parameters });
     run.advance(seconds * SECOND_US, Number.POSITIVE_INFINITY);
@@ -35,3 +35,22 @@ export function measureBottleneck(open: OpenRun): Measured {
     wait: meanOfHistogram(calm.waits) / US_PER_MS,
   };
 }
+
+export const bottleneckMeasure: LessonMeasure = {
+  id: "bottleneck",
+  measure: measureBottleneck,
+  counterExamples: {
+    "more-in-more-out": (run) => {
+      const { served, waiting } = laneOf(run, "counter");
+      return served <= 2_502 && waiting > 1_400;
+    },
+    "it-breaks-at-once": (run) => {
+      const { timedOut, waiting } = laneOf(run, "counter");
+      return timedOut === 0 && waiting > 1_000;
+    },
+    "given-up-is-gone": (run) => {
+      const { timedOut, served, answered, waiting } = laneOf(run, "counter");
+      return timedOut > 3_000 && served - answered > 2_000 && waiting > 3_500;
+    },
+  },
+};

@@ -1,7 +1,8 @@
-/** L3, one process to serve them all: where is the knee, and how long before anybody complains is it too late? */
+/** Lesson 3, one process to serve them all: where is the knee, and how long before anybody complains is it too late? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { LOADS, laneOf, measureBottleneck } from "./bottleneck-measure.ts";
+import { ONE_CLASS_PATH, OPERATIONS_PATH, OTP_PATH } from "../../../analysis/lessons/paths.ts";
+import { LOADS } from "./bottleneck-setup.ts";
 
 const run: LessonRun = {
   scenario: "bottleneck",
@@ -15,6 +16,7 @@ const run: LessonRun = {
 export const bottleneckLesson: Lesson = {
   id: "bottleneck",
   number: 3,
+  paths: [OTP_PATH, OPERATIONS_PATH, ONE_CLASS_PATH],
   minutes: 7,
   after: ["flood_process", "slow_node", "suspend_process"],
   title: { en: "One process to serve them all", de: "Ein Prozess für alle" },
@@ -157,7 +159,6 @@ export const bottleneckLesson: Lesson = {
     },
   },
   seeds: Array.from({ length: 5 }, (_, i) => i + 1),
-  measure: measureBottleneck,
   explanation: [
     {
       en: "A process does one thing at a time. Up to its ceiling it answers whatever comes; above it the rest waits, and there is always more rest.",
@@ -193,10 +194,6 @@ export const bottleneckLesson: Lesson = {
           en: "800 come in, 500 are served; the mailbox takes the rest.",
           de: "800 kommen, 500 werden bedient; den Rest nimmt das Postfach.",
         },
-        shows: (world) => {
-          const { served, waiting } = laneOf(world, "counter");
-          return served <= 2_502 && waiting > 1_400;
-        },
       },
     },
     {
@@ -212,10 +209,6 @@ export const bottleneckLesson: Lesson = {
         look: {
           en: "A quarter of a minute of overload, and every single caller got an answer.",
           de: "Eine Viertelminute Überlast, und jeder einzelne Anrufer hat eine Antwort bekommen.",
-        },
-        shows: (world) => {
-          const { timedOut, waiting } = laneOf(world, "counter");
-          return timedOut === 0 && waiting > 1_000;
         },
       },
     },
@@ -233,10 +226,6 @@ export const bottleneckLesson: Lesson = {
         look: {
           en: "Callers give up by the hundred, and the mailbox goes on growing.",
           de: "Hunderte Anrufer geben auf, und das Postfach wächst weiter.",
-        },
-        shows: (world) => {
-          const { timedOut, served, answered, waiting } = laneOf(world, "counter");
-          return timedOut > 3_000 && served - answered > 2_000 && waiting > 3_500;
         },
       },
     },

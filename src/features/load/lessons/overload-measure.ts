@@ -1,16 +1,15 @@
-/** What L5 measures: four servers after a minute of the same overload. */
+/** Measures lesson 5: four servers after a minute of the same overload. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { quantileOfHistogram } from "../../../engine/numeric/index.ts";
 import { laneOf } from "./bottleneck-measure.ts";
+import { SERVERS } from "./overload-setup.ts";
 
 const MINUTE_US = 60_000_000;
 const SECOND_US = 1_000_000;
 const US_PER_MS = 1_000;
 
-export const SERVERS = ["keep_all", "drop_newest", "drop_oldest", "hold_source"] as const;
-
-export function measureOverload(open: OpenRun): Measured {
+function measureOverload(open: OpenRun): Measured {
   const run = open({ scenario: "overload" });
   run.advance(MINUTE_US, Number.POSITIVE_INFINITY);
   const lanes = SERVERS.map((name) => laneOf(run, name));
@@ -28,3 +27,19 @@ export function measureOverload(open: OpenRun): Measured {
     held: (holdSource.sent * SECOND_US) / MINUTE_US,
   };
 }
+
+export const overloadMeasure: LessonMeasure = {
+  id: "overload",
+  measure: measureOverload,
+  counterExamples: {
+    "a-bigger-mailbox": (run) => {
+      const { lost, waits } = laneOf(run, "drop_newest");
+      return lost > 500 && waits.max > 1_900_000;
+    },
+    "nothing-lost-nothing-wrong": (run) => laneOf(run, "keep_all").oldestUs > 4_500_000,
+    "a-bound-always-loses": (run) => {
+      const { lost, sent } = laneOf(run, "hold_source");
+      return lost === 0 && sent < 3_200;
+    },
+  },
+};

@@ -1,8 +1,8 @@
-/** L5, say no early: more comes than can be done. Which way to deal with it hurts whom? */
+/** Lesson 5, say no early: more comes than can be done. Which way to deal with it hurts whom? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { laneOf } from "./bottleneck-measure.ts";
-import { measureOverload, SERVERS } from "./overload-measure.ts";
+import { OPERATIONS_PATH, OTP_PATH } from "../../../analysis/lessons/paths.ts";
+import { SERVERS } from "./overload-setup.ts";
 
 const run: LessonRun = {
   scenario: "overload",
@@ -19,6 +19,7 @@ const PIDS = ["<n1.5>", "<n1.8>", "<n1.11>", "<n1.14>"];
 export const overloadLesson: Lesson = {
   id: "overload",
   number: 5,
+  paths: [OTP_PATH, OPERATIONS_PATH],
   minutes: 7,
   after: ["limit_process", "flood_process"],
   title: { en: "Say no early", de: "Früh Nein sagen" },
@@ -143,7 +144,6 @@ export const overloadLesson: Lesson = {
     },
   },
   seeds: [1],
-  measure: measureOverload,
   explanation: [
     {
       en: "No way makes the work fit. What differs is who pays: the one who waits, the one who is turned away, or the one who sends.",
@@ -179,10 +179,6 @@ export const overloadLesson: Lesson = {
           en: "Ten times the room: notices are lost all the same, and those that are not wait ten times as long.",
           de: "Zehnmal so viel Platz: Verloren wird trotzdem, und wer nicht verloren geht, wartet zehnmal so lange.",
         },
-        shows: (world) => {
-          const { lost, waits } = laneOf(world, "drop_newest");
-          return lost > 500 && waits.max > 1_900_000;
-        },
       },
     },
     {
@@ -200,7 +196,6 @@ export const overloadLesson: Lesson = {
           en: "The oldest notice of keep_all grows older every second.",
           de: "Die älteste Meldung von keep_all wird mit jeder Sekunde älter.",
         },
-        shows: (world) => laneOf(world, "keep_all").oldestUs > 4_500_000,
       },
     },
     {
@@ -217,10 +212,6 @@ export const overloadLesson: Lesson = {
         look: {
           en: "hold_source: 100 wait, none is lost, and fewer come in.",
           de: "hold_source: 100 warten, keine ist verloren, und es kommen weniger.",
-        },
-        shows: (world) => {
-          const { lost, sent } = laneOf(world, "hold_source");
-          return lost === 0 && sent < 3_200;
         },
       },
     },

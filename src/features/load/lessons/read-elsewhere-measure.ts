@@ -1,6 +1,6 @@
-/** What L4 measures: what is left for the server when nobody has to ask it, and how old the price is that people see then. */
+/** Measures lesson 4: what is left for the server when nobody has to ask it, and how old the price is that people see then. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { type Histogram, quantileOfHistogram } from "../../../engine/numeric/index.ts";
@@ -12,7 +12,7 @@ const SECOND_US = 1_000_000;
 const US_PER_MS = 1_000;
 const WATCHED_US = 20 * SECOND_US;
 
-export function measureReadElsewhere(open: OpenRun): Measured {
+function measureReadElsewhere(open: OpenRun): Measured {
   const after = (parameters = {}): Run => {
     const run = open({ scenario: "read-elsewhere", parameters });
     run.advance(WATCHED_US, Number.POSITIVE_INFINITY);
@@ -36,12 +36,12 @@ export function measureReadElsewhere(open: OpenRun): Measured {
 }
 
 /** What the people of this build have seen so far. */
-export function figuresOf({ world }: Run, build: string): PriceFigures {
+function figuresOf({ world }: Run, build: string): PriceFigures {
   return ensure(readPriceFigures(world.nodes).get(build), `somebody has seen the price of ${build}`);
 }
 
 /** The time that all calls to the server take, of the time it has had, in percent. */
-export function workOf(run: Run, build: string): number {
+function workOf(run: Run, build: string): number {
   const { sent, plan } = laneOf(run, build);
   return percent(sent * plan.serviceUs, run.world.nowUs);
 }
@@ -58,3 +58,17 @@ function p99Us(histogram: Histogram): number {
 function percent(part: number, whole: number): number {
   return (100 * part) / whole;
 }
+
+export const readElsewhereMeasure: LessonMeasure = {
+  id: "read-elsewhere",
+  measure: measureReadElsewhere,
+  counterExamples: {
+    "half-the-work": (run) => workOf(run, "read_table") < 25 && workOf(run, "ask_server") > 380,
+    "tables-are-always-right": (run) => {
+      const { changers, misled } = figuresOf(run, "read_table");
+      return changers > 30 && misled === changers;
+    },
+    "copies-are-old": (run) =>
+      figuresOf(run, "ask_server").ages.max > 100 * figuresOf(run, "read_table").ages.max,
+  },
+};

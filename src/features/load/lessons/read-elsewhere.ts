@@ -1,7 +1,7 @@
-/** L4, read somewhere else: a server that only has to take changes has hardly anything left to do. What does that cost? */
+/** Lesson 4, read somewhere else: a server that only has to take changes has hardly anything left to do. What does that cost? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { figuresOf, measureReadElsewhere, workOf } from "./read-elsewhere-measure.ts";
+import { OTP_PATH } from "../../../analysis/lessons/paths.ts";
 
 const run: LessonRun = {
   scenario: "read-elsewhere",
@@ -17,6 +17,7 @@ const charts: LessonRun = { ...run, lens: "telemetry" };
 export const readElsewhereLesson: Lesson = {
   id: "read-elsewhere",
   number: 4,
+  paths: [OTP_PATH],
   minutes: 7,
   after: [],
   title: { en: "Read somewhere else", de: "Woanders lesen" },
@@ -160,7 +161,6 @@ export const readElsewhereLesson: Lesson = {
     },
   },
   seeds: [1, 2, 3, 4, 5, 6, 7, 8],
-  measure: measureReadElsewhere,
   explanation: [
     {
       en: "Whoever only wants to know something need not disturb the one who decides. Of {asked} of its time the server still needs {busy}, and where people waited {wait} nobody waits at all.",
@@ -195,7 +195,6 @@ export const readElsewhereLesson: Lesson = {
           en: "More than three times as many people: at read_table the server still has most of its time to itself.",
           de: "Mehr als dreimal so viele Leute: Bei read_table hat der Server noch immer die meiste Zeit für sich.",
         },
-        shows: (world) => workOf(world, "read_table") < 25 && workOf(world, "ask_server") > 380,
       },
     },
     {
@@ -213,10 +212,6 @@ export const readElsewhereLesson: Lesson = {
           en: "Few people, and each of them changes the price: at read_table nobody sees their own.",
           de: "Wenige Leute, und alle ändern den Preis: Bei read_table sieht niemand den eigenen.",
         },
-        shows: (world) => {
-          const { changers, misled } = figuresOf(world, "read_table");
-          return changers > 30 && misled === changers;
-        },
       },
     },
     {
@@ -233,8 +228,6 @@ export const readElsewhereLesson: Lesson = {
           en: "Compare the age of the price: what ask_server answers is older by far than what stands in the table.",
           de: "Vergleiche das Alter des Preises: Was ask_server antwortet, ist weit älter als das, was in der Tabelle steht.",
         },
-        shows: (world) =>
-          figuresOf(world, "ask_server").ages.max > 100 * figuresOf(world, "read_table").ages.max,
       },
     },
   ],

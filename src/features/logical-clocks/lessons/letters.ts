@@ -1,19 +1,8 @@
-/** L8, before, after, or neither: which events could have influenced this one, and what do their time stamps say? */
+/** Lesson 8, before, after, or neither: which events could have influenced this one, and what do their time stamps say? */
 
-import { happenedBefore } from "../../../analysis/causality/relation.ts";
-import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { numberOf } from "../../../analysis/narration/facts.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import {
-  ALL_READ_US,
-  EVENTS,
-  idOf,
-  lettersOf,
-  measureLetters,
-  scenario,
-  wrongClocks,
-  X,
-} from "./letters-measure.ts";
+import type { Lesson, LessonRun, Text } from "../../../analysis/lessons/lesson.ts";
+import { DISTRIBUTED_SYSTEMS_PATH } from "../../../analysis/lessons/paths.ts";
+import { ALL_READ_US, EVENTS, scenario, wrongClocks, X } from "./letters-setup.ts";
 
 const run: LessonRun = {
   scenario,
@@ -27,9 +16,20 @@ const run: LessonRun = {
 /** The same picture with X selected: its past and its future are lit. */
 const lit: LessonRun = { ...run, untilUs: ALL_READ_US + 1_000, selection: X };
 
+const EVENT_TEXTS: Readonly<Record<(typeof EVENTS)[number], Text>> = {
+  "n1#23": { en: "n1 sends to n2", de: "n1 schreibt an n2" },
+  "n3#22": { en: "n3 sends to n1", de: "n3 schreibt an n1" },
+  "n2#19": { en: "n2 reads n1’s letter", de: "n2 liest den Brief von n1" },
+  "n1#26": { en: "n1 reads n3’s letter", de: "n1 liest den Brief von n3" },
+  "n1#29": { en: "n1 sends to n3", de: "n1 schreibt an n3" },
+  "n3#25": { en: "n3 reads n2’s letter", de: "n3 liest den Brief von n2" },
+  "n3#27": { en: "n3 reads n1’s letter", de: "n3 liest den Brief von n1" },
+};
+
 export const lettersLesson: Lesson = {
   id: "letters",
   number: 8,
+  paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 7,
   after: ["clock"],
   title: { en: "Before, after, or neither", de: "Davor, danach oder weder noch" },
@@ -59,7 +59,7 @@ export const lettersLesson: Lesson = {
         en: "“n2 sends to n3”: which events are neither before nor after it?",
         de: "„n2 schreibt an n3“: Welche Ereignisse liegen weder davor noch danach?",
       },
-      options: EVENTS,
+      options: EVENTS.map((id) => ({ id, text: EVENT_TEXTS[id] })),
     },
     {
       kind: "number",
@@ -99,7 +99,6 @@ export const lettersLesson: Lesson = {
     },
   },
   seeds: [1, 2, 3, 4, 5],
-  measure: measureLetters,
   explanation: [
     {
       en: "Of {pairs} pairs with an order, the time stamps put {misordered} the wrong way round: a letter was read “before” it was sent.",
@@ -129,7 +128,6 @@ export const lettersLesson: Lesson = {
           en: "The past of the selected event is lit: the letter of n3 is not in it.",
           de: "Die Vergangenheit des gewählten Ereignisses leuchtet: Der Brief von n3 gehört nicht dazu.",
         },
-        shows: (run) => relation(run, "n3#22", X) === "neither",
       },
     },
     {
@@ -146,7 +144,6 @@ export const lettersLesson: Lesson = {
           en: "The future of the selected event goes through n3 only.",
           de: "Die Zukunft des gewählten Ereignisses führt nur über n3.",
         },
-        shows: (run) => relation(run, "n1#29", X) === "neither" && relation(run, "n3#27", X) === "after",
       },
     },
     {
@@ -165,10 +162,6 @@ export const lettersLesson: Lesson = {
         look: {
           en: "n3 reads the letter of n2 before n2 has sent it, if you believe their clocks.",
           de: "n3 liest den Brief von n2, bevor n2 ihn geschickt hat, wenn man ihren Uhren glaubt.",
-        },
-        shows: ({ domain }) => {
-          const [sent, read] = domain.since(0).filter((one) => numberOf(one, "letter") === 6);
-          return sent !== undefined && read !== undefined && numberOf(read, "wall") < numberOf(sent, "wall");
         },
       },
     },
@@ -196,13 +189,3 @@ end`,
     },
   },
 };
-
-function relation(run: Run, one: string, other: string): "before" | "after" | "neither" {
-  const { events, log } = lettersOf(run);
-  const [a, b] = [one, other].map((id) => events.findIndex((found) => idOf(found) === id)) as [
-    number,
-    number,
-  ];
-  if (happenedBefore(log, a, b)) return "before";
-  return happenedBefore(log, b, a) ? "after" : "neither";
-}

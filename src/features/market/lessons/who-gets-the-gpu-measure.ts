@@ -1,6 +1,6 @@
-/** What L11 measures: the same jobs under five rules, and what the first agent gains by saying they are worth less. */
+/** Measures lesson 11: the same jobs under five rules, and what the first agent gains by saying they are worth less. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { lineOf } from "../../../analysis/lessons/measure.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
@@ -12,16 +12,16 @@ const LIE = 20;
 const LIAR = "agent_1";
 
 /** Mean of a chart with one line over the rounds so far, in per cent. */
-export function meanPercent(run: Run, chart: "welfare" | "fairness"): number {
+function meanPercent(run: Run, chart: "welfare" | "fairness"): number {
   const shares = run.samples.flatMap(({ charts }) => Object.values(charts[chart] ?? {}));
   return (100 * shares.reduce((sum, share) => sum + share, 0)) / shares.length;
 }
 
-export function gainedBy(run: Run, agent: string): number {
+function gainedBy(run: Run, agent: string): number {
   return lineOf(run, "surplus", agent);
 }
 
-export function measureWhoGetsTheGpu(open: OpenRun): Measured {
+function measureWhoGetsTheGpu(open: OpenRun): Measured {
   const play = (parameters: Parameters): Run => {
     const run = open({ scenario: "who-gets-the-gpu", parameters });
     // The last round is told of in the second after it began.
@@ -57,3 +57,15 @@ export function measureWhoGetsTheGpu(open: OpenRun): Measured {
     loser: losers.length === 1 ? (losers[0]?.[0] ?? "") : "several-or-none",
   };
 }
+
+export const whoGetsTheGpuMeasure: LessonMeasure = {
+  id: "who-gets-the-gpu",
+  measure: measureWhoGetsTheGpu,
+  counterExamples: {
+    "fair-is-efficient": (run) => meanPercent(run, "welfare") < 97 && meanPercent(run, "fairness") > 99,
+    "all-units-are-used-anyway": (run) =>
+      meanPercent(run, "welfare") < 80 && meanPercent(run, "fairness") < 70,
+    "honesty-is-free": (run) => gainedBy(run, "agent_1") > 0 && gainedBy(run, "agent_2") === 0,
+    "one-price-cannot-be-gamed": (run) => meanPercent(run, "welfare") < 99.5,
+  },
+};

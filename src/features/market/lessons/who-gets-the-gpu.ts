@@ -1,7 +1,7 @@
-/** L11, who gets the GPU: which rule wastes least, which is fairest, and under which does it pay to lie? */
+/** Lesson 11, who gets the GPU: which rule wastes least, which is fairest, and under which does it pay to lie? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { gainedBy, meanPercent, measureWhoGetsTheGpu } from "./who-gets-the-gpu-measure.ts";
+import { LEARNING_AGENTS_PATH } from "../../../analysis/lessons/paths.ts";
 
 const run: LessonRun = {
   scenario: "who-gets-the-gpu",
@@ -16,6 +16,7 @@ const run: LessonRun = {
 export const whoGetsTheGpuLesson: Lesson = {
   id: "who-gets-the-gpu",
   number: 11,
+  paths: [LEARNING_AGENTS_PATH],
   minutes: 8,
   after: ["set_rule", "shade_bids"],
   title: { en: "Who gets the GPU?", de: "Wer bekommt die GPU?" },
@@ -169,7 +170,6 @@ export const whoGetsTheGpuLesson: Lesson = {
     },
   },
   seeds: Array.from({ length: 8 }, (_, i) => i + 1),
-  measure: measureWhoGetsTheGpu,
   explanation: [
     {
       en: "An equal share makes {equal} of the value that is possible: one agent runs jobs worth little while another leaves better ones undone. First come, first served makes {first}: chance decides, and whoever is late gets nothing.",
@@ -203,7 +203,6 @@ export const whoGetsTheGpuLesson: Lesson = {
           en: "Gaps among the high columns, filled ones at the right of the supply: the wrong jobs run.",
           de: "Lücken zwischen den hohen Säulen, gefüllte rechts vom Angebot: Es laufen die falschen Aufgaben.",
         },
-        shows: (world) => meanPercent(world, "welfare") < 97 && meanPercent(world, "fairness") > 99,
       },
     },
     {
@@ -221,7 +220,6 @@ export const whoGetsTheGpuLesson: Lesson = {
           en: "Two or three agents get nothing at all, however high their columns are.",
           de: "Zwei oder drei Agenten bekommen gar nichts, so hoch ihre Säulen auch sind.",
         },
-        shows: (world) => meanPercent(world, "welfare") < 80 && meanPercent(world, "fairness") < 70,
       },
     },
     {
@@ -239,7 +237,6 @@ export const whoGetsTheGpuLesson: Lesson = {
           en: "agent_1 lies and is the only one that gains anything: the honest ones pay all that their jobs are worth.",
           de: "agent_1 lügt und gewinnt als Einziger etwas: Die Ehrlichen zahlen alles, was ihre Aufgaben wert sind.",
         },
-        shows: (world) => gainedBy(world, "agent_1") > 0 && gainedBy(world, "agent_2") === 0,
       },
     },
     {
@@ -257,7 +254,6 @@ export const whoGetsTheGpuLesson: Lesson = {
           en: "The others gain too when agent_1 lies: the price falls for all. What is lost is value: its good jobs do not run.",
           de: "Auch die anderen gewinnen, wenn agent_1 lügt: Der Preis fällt für alle. Was verloren geht, ist Wert: Seine guten Aufgaben laufen nicht.",
         },
-        shows: (world) => meanPercent(world, "welfare") < 99.5,
       },
     },
   ],

@@ -1,17 +1,9 @@
-/** L10, eight agents, one learning rate: does a team that shares what it knows beat luck? */
+/** Lesson 10, eight agents, one learning rate: does a team that shares what it knows beat luck? */
 
 import type { Lesson, LessonRun, Text } from "../../../analysis/lessons/lesson.ts";
+import { LEARNING_AGENTS_PATH, ONE_CLASS_PATH } from "../../../analysis/lessons/paths.ts";
 import type { StrategyName } from "../model/index.ts";
-import {
-  CLOSE_ENOUGH,
-  END_US,
-  LOOKS,
-  lossesOf,
-  measureEightAgents,
-  scenario,
-  TRIALS,
-  trialsNeeded,
-} from "./eight-agents-measure.ts";
+import { END_US, LOOKS, scenario, TRIALS } from "./eight-agents-setup.ts";
 
 /** With this seed luck is at its best. */
 const run: LessonRun = {
@@ -39,6 +31,7 @@ const trials = (team: StrategyName, median: readonly [number, number]) => ({
 export const eightAgentsLesson: Lesson = {
   id: "eight-agents",
   number: 10,
+  paths: [LEARNING_AGENTS_PATH, ONE_CLASS_PATH],
   minutes: 7,
   after: ["propose", "burst"],
   title: { en: "Eight agents, one learning rate", de: "Acht Agenten, eine Lernrate" },
@@ -129,7 +122,6 @@ export const eightAgentsLesson: Lesson = {
     },
   },
   seeds: [3, ...Array.from({ length: 59 }, (_, i) => i + 101)],
-  measure: measureEightAgents,
   explanation: [
     {
       en: "In the median the random team needs {random} trials, eight that climb alone {alone}, and eight that share what they know {together}.",
@@ -159,7 +151,6 @@ export const eightAgentsLesson: Lesson = {
           en: "The shared notebook is there long before luck.",
           de: "Das gemeinsame Heft ist lange vor dem Glück da.",
         },
-        shows: (world) => trialsNeeded(world, "together") * 4 < trialsNeeded(world, "random"),
       },
     },
     {
@@ -178,8 +169,6 @@ export const eightAgentsLesson: Lesson = {
           en: "Eight trials are done, and the best is still far from the optimum.",
           de: "Acht Versuche sind gemacht, und der beste ist noch weit vom Optimum.",
         },
-        shows: (world) =>
-          lossesOf(world, "together").length >= 8 && (lossesOf(world, "together")[7] ?? 0) > CLOSE_ENOUGH,
       },
     },
     {
@@ -197,7 +186,6 @@ export const eightAgentsLesson: Lesson = {
           en: "After three rounds the team is as good as at the optimum.",
           de: "Nach drei Runden ist das Team so gut wie am Optimum.",
         },
-        shows: (world) => trialsNeeded(world, "together") <= 24,
       },
     },
   ],

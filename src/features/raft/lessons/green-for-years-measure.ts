@@ -1,22 +1,18 @@
-/** What L16 measures: a hunt in the weather of the test, one with a few faults, one with many, and how little is needed. */
+/** Measures lesson 16: a hunt in the weather of the test, one with a few faults, one with many, and how little is needed. */
 
-import type { LessonSeedSearch, Measured, OpenRun, SearchSeeds } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun, SearchSeeds } from "../../../analysis/lessons/lesson.ts";
 import { whyChain } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { EVENT_KIND } from "../../../engine/kernel/index.ts";
+import { A_FEW_FAULTS, CALM, CUT_US, MANY_FAULTS } from "./green-for-years-setup.ts";
+import { serverOf } from "./two-halves-measure.ts";
 
 const scenario = "green-for-years";
 /** Without random faults; with all seeds of the lesson together it is sixty. */
 const CALM_SEEDS = 3;
 
-export const PLANTED = "raft_small_quorum";
-const hunt = { defect: PLANTED, checker: "raft_commit_durable" } as const;
-export const CALM: LessonSeedSearch = { ...hunt, strikes: "none", count: 100 };
-export const A_FEW_FAULTS: LessonSeedSearch = { ...hunt, strikes: "few", count: 100 };
-export const MANY_FAULTS: LessonSeedSearch = { ...hunt, strikes: "many", count: 100 };
-
-export function measureGreenForYears(_open: OpenRun, searchSeeds: SearchSeeds): Measured {
+function measureGreenForYears(_open: OpenRun, searchSeeds: SearchSeeds): Measured {
   const calm = searchSeeds({ ...CALM, scenario, count: CALM_SEEDS });
   const few = searchSeeds({ ...A_FEW_FAULTS, scenario });
   const many = searchSeeds({ ...MANY_FAULTS, scenario });
@@ -39,3 +35,17 @@ function messagesBehind({ world, checks }: Run): number {
   const timer = records.findIndex(({ kind }) => kind === EVENT_KIND.timer_fired);
   return records.slice(0, timer).filter(({ kind }) => kind === EVENT_KIND.net_sent).length;
 }
+
+export const greenForYearsMeasure: LessonMeasure = {
+  id: "green-for-years",
+  measure: measureGreenForYears,
+  counterExamples: {
+    "more-runs-find-more": (run) =>
+      !run.stopped &&
+      ["n2", "n3", "n4", "n5"].every(
+        (name) => serverOf(run, name)?.lastIndex === serverOf(run, "n2")?.lastIndex,
+      ),
+    "a-needle-in-a-haystack": (run) => run.stopped && run.world.nowUs < CUT_US + 50_000,
+    "much-must-go-wrong": (run) => run.stopped,
+  },
+};

@@ -1,18 +1,16 @@
-/** L16, find the seed that breaks it: a wrong Raft whose test is green. How many seeds prove it wrong, and how little is needed? */
+/** Lesson 16, find the seed that breaks it: a wrong Raft whose test is green. How many seeds prove it wrong, and how little is needed? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
+import { DISTRIBUTED_SYSTEMS_PATH } from "../../../analysis/lessons/paths.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
-import { A_FEW_FAULTS, CALM, MANY_FAULTS, measureGreenForYears, PLANTED } from "./green-for-years-measure.ts";
-import { serverOf } from "./two-halves-measure.ts";
+import { A_FEW_FAULTS, CALM, CUT_US, MANY_FAULTS, SEEDED_BUG } from "./green-for-years-setup.ts";
 
 const scenario = "green-for-years";
-const CUT_US = 1_000_000;
-
 /** With seed 1 the leader is n1 until it crashes. */
 const run: LessonRun = {
   scenario,
   seed: 1,
-  defects: [PLANTED],
+  defects: [SEEDED_BUG],
   fromUs: 1_900_000,
   untilUs: 8_000_000,
   speed: 1,
@@ -29,6 +27,7 @@ const aroundCut = { ...run, fromUs: CUT_US - 20_000, untilUs: 1_400_000, speed: 
 export const greenForYearsLesson: Lesson = {
   id: scenario,
   number: 16,
+  paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 10,
   after: [],
   title: { en: "Find the seed that breaks it", de: "Finde den Seed, der es zerbricht" },
@@ -144,7 +143,6 @@ export const greenForYearsLesson: Lesson = {
     },
   },
   seeds: Array.from({ length: 21 }, (_, i) => 1 + 100 * i),
-  measure: measureGreenForYears,
   hunts: [
     {
       text: {
@@ -204,11 +202,6 @@ export const greenForYearsLesson: Lesson = {
           en: "Entries reach all four followers at the same moment, before any of them has answered.",
           de: "Einträge erreichen alle vier Gefolgsleute im selben Augenblick, bevor einer geantwortet hat.",
         },
-        shows: (world) =>
-          !world.stopped &&
-          ["n2", "n3", "n4", "n5"].every(
-            (name) => serverOf(world, name)?.lastIndex === serverOf(world, "n2")?.lastIndex,
-          ),
       },
     },
     {
@@ -225,7 +218,6 @@ export const greenForYearsLesson: Lesson = {
           en: "n1 and n2 are cut off, and a few milliseconds later an invariant turns red.",
           de: "n1 und n2 sind abgetrennt, und ein paar Millisekunden später wird eine Invariante rot.",
         },
-        shows: (world) => world.stopped && world.world.nowUs < CUT_US + 50_000,
       },
     },
     {
@@ -242,7 +234,6 @@ export const greenForYearsLesson: Lesson = {
           en: "Another single cut: two servers elect a leader of their own, and it lacks what was committed.",
           de: "Ein anderer einzelner Schnitt: Zwei Server wählen sich einen eigenen Anführer, und dem fehlt, was festgeschrieben war.",
         },
-        shows: (world) => world.stopped,
       },
     },
   ],

@@ -1,44 +1,18 @@
-/** What L9 measures: the same change told and agreed upon, and agreed upon with ever more nodes dead. */
+/** Measures lesson 9: the same change told and agreed upon, and agreed upon with ever more nodes dead. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { isTagged } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import { findProcess } from "../../../engine/world/find-process.ts";
-import type { InputRecord } from "../../../engine/world/input.ts";
 import type { Trainer } from "../scenarios/seven-trainers.ts";
+import { CHANGE_US, DEAD_IN_RUN, END_US, inputsWith, NODES } from "./seven-trainers-setup.ts";
 
 const scenario = "seven-trainers";
-export const CHANGE_US = 1_600_000;
-export const END_US = 3_200_000;
-export const DEAD_IN_RUN = 3;
-const NODES = 7;
 const US_PER_MS = 1_000;
 const STEP_US = 20_000;
 
-/** n7 hears everything 60 ms late. */
-const slow: readonly InputRecord[] = Array.from({ length: NODES - 1 }, (_, i) => ({
-  atUs: 900_000 + i,
-  action: { kind: "link_quality", target: `n${i + 1}-n7`, delayMs: 60 },
-}));
-
-/** A slow node, some dead ones, and the wish for another batch size. */
-export function inputsWith(dead: number): readonly InputRecord[] {
-  const crashes = Array.from(
-    { length: dead },
-    (_, i): InputRecord => ({
-      atUs: 1_000_000 + i,
-      action: { kind: "crash_node", target: `n${NODES - 1 - i}` },
-    }),
-  );
-  const change: InputRecord = {
-    atUs: CHANGE_US,
-    action: { kind: "propose", target: "batch_size", value: 128 },
-  };
-  return [...slow, ...crashes, change];
-}
-
-export function measureSevenTrainers(open: OpenRun): Measured {
+function measureSevenTrainers(open: OpenRun): Measured {
   const told = open({ scenario, parameters: { agreed: false }, inputs: inputsWith(0) });
   told.advance(END_US, Number.POSITIVE_INFINITY);
   const agreed = open({ scenario, inputs: inputsWith(0) });
@@ -73,7 +47,7 @@ function firstChangedMs({ steps }: Trainer): number {
   return (step * STEP_US) / US_PER_MS;
 }
 
-export function trainersOf({ world }: Run): readonly Trainer[] {
+function trainersOf({ world }: Run): readonly Trainer[] {
   return world.nodes.flatMap((node) => {
     const process = findProcess(world, `n${node.index + 1}:variables`);
     const server = process === undefined ? undefined : serverStateOf(process);
@@ -87,12 +61,12 @@ function isAgreed(run: Run): boolean {
   return isTagged(answer, "ok") && answer[1] === "agreed";
 }
 
-export function isChanged(run: Run): boolean {
+function isChanged(run: Run): boolean {
   return trainersOf(run).every(({ size }) => size === 128);
 }
 
 /** Steps since the change in which not all have trained with the same batch size. */
-export function mixedSteps(run: Run): number {
+function mixedSteps(run: Run): number {
   const sizes = new Map<number, Set<number>>();
   for (const { steps } of trainersOf(run))
     for (const [step, size] of steps) {
@@ -101,3 +75,13 @@ export function mixedSteps(run: Run): number {
     }
   return [...sizes.values()].filter((used) => used.size > 1).length;
 }
+
+export const sevenTrainersMeasure: LessonMeasure = {
+  id: "seven-trainers",
+  measure: measureSevenTrainers,
+  counterExamples: {
+    "telling-is-enough": (run) => mixedSteps(run) > 0,
+    "all-must-agree": (run) => trainersOf(run).length === 4 && isChanged(run),
+    "the-living-decide": (run) => trainersOf(run).length === 3 && !isChanged(run),
+  },
+};

@@ -1,16 +1,8 @@
-/** L9, nobody moves alone: what does agreement buy when seven nodes change one setting? */
+/** Lesson 9, nobody moves alone: what does agreement buy when seven nodes change one setting? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import {
-  CHANGE_US,
-  DEAD_IN_RUN,
-  END_US,
-  inputsWith,
-  isChanged,
-  measureSevenTrainers,
-  mixedSteps,
-  trainersOf,
-} from "./seven-trainers-measure.ts";
+import { DISTRIBUTED_SYSTEMS_PATH, LEARNING_AGENTS_PATH } from "../../../analysis/lessons/paths.ts";
+import { CHANGE_US, DEAD_IN_RUN, END_US, inputsWith } from "./seven-trainers-setup.ts";
 
 const run: LessonRun = {
   scenario: "seven-trainers",
@@ -25,6 +17,7 @@ const run: LessonRun = {
 export const sevenTrainersLesson: Lesson = {
   id: "seven-trainers",
   number: 9,
+  paths: [DISTRIBUTED_SYSTEMS_PATH, LEARNING_AGENTS_PATH],
   minutes: 8,
   after: ["propose", "pause_node", "slow_node"],
   title: { en: "Nobody moves alone", de: "Niemand geht allein" },
@@ -145,7 +138,6 @@ export const sevenTrainersLesson: Lesson = {
     },
   },
   seeds: [1, 2, 3, 4, 5, 6],
-  measure: measureSevenTrainers,
   explanation: [
     {
       en: "Told, everybody changes when the news arrives: {told} steps were trained with two sizes at once. Agreed, it was {agreed}.",
@@ -179,7 +171,6 @@ export const sevenTrainersLesson: Lesson = {
           en: "Follow the messages from n1: the one to n7 is the last to arrive.",
           de: "Folge den Nachrichten von n1: Die an n7 kommt zuletzt an.",
         },
-        shows: (world) => mixedSteps(world) > 0,
       },
     },
     {
@@ -195,7 +186,6 @@ export const sevenTrainersLesson: Lesson = {
           en: "Three are dead, and the other four change together.",
           de: "Drei sind tot, und die anderen vier wechseln gemeinsam.",
         },
-        shows: (world) => trainersOf(world).length === 4 && isChanged(world),
       },
     },
     {
@@ -212,7 +202,6 @@ export const sevenTrainersLesson: Lesson = {
           en: "Three are left. There is no leader, and nothing changes.",
           de: "Drei sind übrig. Es gibt keinen Anführer, und nichts ändert sich.",
         },
-        shows: (world) => trainersOf(world).length === 3 && !isChanged(world),
       },
     },
   ],

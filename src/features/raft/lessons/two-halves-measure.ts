@@ -1,6 +1,6 @@
-/** What L7 measures: one cut, seen from both halves. */
+/** Measures lesson 7: one cut, seen from both halves. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { numberOf } from "../../../analysis/narration/facts.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { assert } from "../../../engine/base/index.ts";
@@ -11,13 +11,12 @@ import {
   readServer,
   type ServerReading,
 } from "../../../platform/foundation/consensus/index.ts";
+import { CUT_US, HEAL_US } from "./two-halves-setup.ts";
 
-export const CUT_US = 1_500_000;
-export const HEAL_US = 2_300_000;
 const US_PER_MS = 1_000;
 
 /** Nodes are counted from the old leader, which is n1 as in the lesson's own run; only what is written after the cut counts. */
-export function measureTwoHalves(open: OpenRun): Measured {
+function measureTwoHalves(open: OpenRun): Measured {
   const run = open({ scenario: "two-halves" });
   const { world } = run;
   run.advance(CUT_US - 1, Number.POSITIVE_INFINITY);
@@ -56,3 +55,18 @@ function termsAfter(run: Run, { node, lastIndex }: ServerReading): readonly numb
   const raft = process === undefined ? undefined : readRaft(process);
   return raft === undefined ? [] : raft.logTerms.slice(lastIndex - raft.firstIndex + 1);
 }
+
+export const twoHalvesMeasure: LessonMeasure = {
+  id: "two-halves",
+  measure: measureTwoHalves,
+  counterExamples: {
+    "the-leader-decides": (run) =>
+      (serverOf(run, "n1")?.lastIndex ?? 0) > (serverOf(run, "n1")?.commitIndex ?? 0),
+    "a-cut-stops-everything": (run) =>
+      serverOf(run, "n1")?.term === 1 &&
+      (serverOf(run, "n1")?.commitIndex ?? 0) > (serverOf(run, "n4")?.commitIndex ?? 0) + 8,
+    "the-dead-vote": (run) => serverOf(run, "n5")?.role === "leader" && run.world.nowUs < CUT_US + 300_000,
+    "both-are-right": (run) =>
+      (serverOf(run, "n1")?.commitIndex ?? 0) > 80 && serverOf(run, "n1")?.term === 2,
+  },
+};

@@ -1,8 +1,9 @@
-/** L7, two halves of a cluster: who may write while the network is cut, and how soon is there a new leader? */
+/** Lesson 7, two halves of a cluster: who may write while the network is cut, and how soon is there a new leader? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
+import { DISTRIBUTED_SYSTEMS_PATH, ONE_CLASS_PATH } from "../../../analysis/lessons/paths.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
-import { CUT_US, HEAL_US, measureTwoHalves, serverOf } from "./two-halves-measure.ts";
+import { CUT_US, HEAL_US } from "./two-halves-setup.ts";
 
 const scenario = "two-halves";
 const END_US = 2_600_000;
@@ -29,6 +30,7 @@ const unhealed: LessonRun = { ...run, inputs: [cut("n1", "n2")], untilUs: 1_900_
 export const twoHalvesLesson: Lesson = {
   id: "two-halves",
   number: 7,
+  paths: [DISTRIBUTED_SYSTEMS_PATH, ONE_CLASS_PATH],
   minutes: 7,
   after: ["partition", "split", "cut_link", "cut_links", "crash_node"],
   title: { en: "Two halves of a cluster", de: "Zwei Hälften eines Clusters" },
@@ -154,7 +156,6 @@ export const twoHalvesLesson: Lesson = {
     },
   },
   seeds: Array.from({ length: 100 }, (_, i) => i + 1),
-  measure: measureTwoHalves,
   explanation: [
     {
       en: "Only a majority may decide, and there is only one: three of five. The smaller half committed {smaller} entries, the larger {larger}.",
@@ -185,7 +186,6 @@ export const twoHalvesLesson: Lesson = {
           en: "The log of n1 grows and its commit line stands still.",
           de: "Das Log von n1 wächst, seine Commit-Linie steht.",
         },
-        shows: (world) => (serverOf(world, "n1")?.lastIndex ?? 0) > (serverOf(world, "n1")?.commitIndex ?? 0),
       },
     },
     {
@@ -203,9 +203,6 @@ export const twoHalvesLesson: Lesson = {
           en: "n4 and n5 are cut off, and n1 commits on as if nothing had happened, in the same term.",
           de: "n4 und n5 sind abgetrennt, und n1 schreibt weiter fest, als wäre nichts, in derselben Amtszeit.",
         },
-        shows: (world) =>
-          serverOf(world, "n1")?.term === 1 &&
-          (serverOf(world, "n1")?.commitIndex ?? 0) > (serverOf(world, "n4")?.commitIndex ?? 0) + 8,
       },
     },
     {
@@ -222,7 +219,6 @@ export const twoHalvesLesson: Lesson = {
           en: "n5 already leads, and the timers of n3 and n4 have not run out once.",
           de: "n5 führt schon, und die Uhren von n3 und n4 sind noch kein einziges Mal abgelaufen.",
         },
-        shows: (world) => serverOf(world, "n5")?.role === "leader" && world.world.nowUs < CUT_US + 300_000,
       },
     },
     {
@@ -242,7 +238,6 @@ export const twoHalvesLesson: Lesson = {
           en: "n1 gives up the end of its log and takes that of the new leader.",
           de: "n1 gibt das Ende seines Logs auf und übernimmt das des neuen Anführers.",
         },
-        shows: (world) => (serverOf(world, "n1")?.commitIndex ?? 0) > 80 && serverOf(world, "n1")?.term === 2,
       },
     },
   ],

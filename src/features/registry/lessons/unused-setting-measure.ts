@@ -1,21 +1,20 @@
-/** What L2 measures: who answers look-ups on two nodes after both have been told that somebody else should. */
+/** Measures lesson 2: who answers look-ups on two nodes after both have been told that somebody else should. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { quantileOfHistogram } from "../../../engine/numeric/index.ts";
 import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
 import type { LookupFigures } from "../model/lookup-figures.ts";
 import { readLookups } from "../readings/lookups.ts";
+import { SECOND_US, SWITCH_US } from "./unused-setting-setup.ts";
 
-const SECOND_US = 1_000_000;
 const US_PER_MS = 1_000;
-export const SWITCH_US = 5 * SECOND_US;
 /** About 10,000 look-ups on each node. */
 const WATCHED_US = 25 * SECOND_US;
 const OF = 10_000;
 
-export function measureUnusedSetting(open: OpenRun): Measured {
+function measureUnusedSetting(open: OpenRun): Measured {
   const run = open({ scenario: "unused-setting" });
   const at = (us: number): readonly [LookupFigures, LookupFigures] => {
     run.advance(us, Number.POSITIVE_INFINITY);
@@ -36,7 +35,7 @@ export function measureUnusedSetting(open: OpenRun): Measured {
 }
 
 /** What callers on this node have seen. */
-export function lookupsOn({ world }: Run, name: string): LookupFigures {
+function lookupsOn({ world }: Run, name: string): LookupFigures {
   const node = world.nodes.find((one) => one.name === name);
   return ensure(node === undefined ? undefined : readLookups(node), `somebody looks up names on ${name}`);
 }
@@ -57,3 +56,14 @@ function reachedOf(before: LookupFigures, after: LookupFigures): number {
 function p99Ms({ took }: LookupFigures): number {
   return Math.round(quantileOfHistogram(took, 0.99)) / US_PER_MS;
 }
+
+export const unusedSettingMeasure: LessonMeasure = {
+  id: "unused-setting",
+  measure: measureUnusedSetting,
+  counterExamples: {
+    "a-setting-is-an-order": (run) =>
+      lookupsOn(run, "n1").direct === 0 && lookupsOn(run, "n2").direct > 1_000,
+    "the-test-would-tell": (run) => lookupsOn(run, "n1").asked > lookupsOn(run, "n2").asked + 1_000,
+    "moving-takes-for-ever": (run) => lookupsOn(run, "n2").direct > 30,
+  },
+};

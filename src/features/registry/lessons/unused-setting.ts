@@ -1,7 +1,8 @@
-/** L2, the abstraction nobody calls: a setting is changed, everything stays green, and on one node nothing has happened. */
+/** Lesson 2, the abstraction nobody calls: a setting is changed, everything stays green, and on one node nothing has happened. */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { lookupsOn, measureUnusedSetting, SWITCH_US } from "./unused-setting-measure.ts";
+import { OTP_PATH } from "../../../analysis/lessons/paths.ts";
+import { SWITCH_US } from "./unused-setting-setup.ts";
 
 const run: LessonRun = {
   scenario: "unused-setting",
@@ -15,6 +16,7 @@ const run: LessonRun = {
 export const unusedSettingLesson: Lesson = {
   id: "unused-setting",
   number: 2,
+  paths: [OTP_PATH],
   minutes: 7,
   after: [],
   title: { en: "The abstraction nobody calls", de: "Die Abstraktion, die niemand ruft" },
@@ -134,7 +136,6 @@ export const unusedSettingLesson: Lesson = {
     },
   },
   seeds: [1, 2, 3, 4, 5, 6],
-  measure: measureUnusedSetting,
   explanation: [
     {
       en: "On n1 the tables have answered {reached} of 10,000 look-ups. They exist, they are correct, they pass their own tests, and nobody calls them.",
@@ -169,7 +170,6 @@ export const unusedSettingLesson: Lesson = {
           en: "Names found in the tables: n2 begins at 5 s, n1 never does.",
           de: "„Names found in the tables“: n2 fängt bei 5 s an, n1 nie.",
         },
-        shows: (world) => lookupsOn(world, "n1").direct === 0 && lookupsOn(world, "n2").direct > 1_000,
       },
     },
     {
@@ -187,7 +187,6 @@ export const unusedSettingLesson: Lesson = {
           en: "Look-ups without an answer: none on either node. Names found by asking the server: only on n1.",
           de: "„Look-ups without an answer“: auf keinem der Knoten. „Names found by asking the server“: nur auf n1.",
         },
-        shows: (world) => lookupsOn(world, "n1").asked > lookupsOn(world, "n2").asked + 1_000,
       },
     },
     {
@@ -207,7 +206,6 @@ export const unusedSettingLesson: Lesson = {
           en: "A twentieth of a second after the change n2 has all its names again.",
           de: "Eine Zwanzigstelsekunde nach der Änderung hat n2 alle Namen wieder.",
         },
-        shows: (world) => lookupsOn(world, "n2").direct > 30,
       },
     },
   ],

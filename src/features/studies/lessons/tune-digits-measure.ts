@@ -1,21 +1,15 @@
-/** What L17 measures: the same networks, trained to their end by one study and given up early by another. */
+/** Measures lesson 17: the same networks, trained to their end by one study and given up early by another. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { assert, ensure } from "../../../engine/base/index.ts";
-import { bestTrial, type PrunerName, type StudyTrial, type TrialLog } from "../model/index.ts";
+import { bestTrial, type StudyTrial, type TrialLog } from "../model/index.ts";
 import { readStudy } from "../readings/study.ts";
+import { END_US, NETWORKS, parametersOf, scenario } from "./tune-digits-setup.ts";
 
-export const scenario = "tune-digits";
-export const NETWORKS = 20;
-/** By then even the study that gives nobody up has ended, at every seed of the lesson. */
-export const END_US = 14_000_000;
 const DIGITS = 1_000;
 
-/** Chance says what to try: the same settings in both studies, in the same order. */
-export const parametersOf = (pruner: PrunerName) => ({ sampler: "random", pruner, trials: NETWORKS });
-
-export function measureTuneDigits(open: OpenRun): Measured {
+function measureTuneDigits(open: OpenRun): Measured {
   const [patient, hasty] = (["none", "successive_halving"] as const).map((pruner) => {
     const run = open({ scenario, parameters: parametersOf(pruner) });
     run.advance(END_US, Number.POSITIVE_INFINITY);
@@ -40,19 +34,19 @@ interface Study {
   readonly wrong: number;
 }
 
-export function trialsOf({ world }: Run): TrialLog {
+function trialsOf({ world }: Run): TrialLog {
   return ensure(readStudy(world.nodes), "nobody stops the study").trials;
 }
 
-export function bestOf(trials: TrialLog): StudyTrial {
+function bestOf(trials: TrialLog): StudyTrial {
   return ensure(bestTrial(trials), "a network has been trained to its end");
 }
 
 /** Share of digits read wrongly when it was measured last. */
-export const errorOf = ({ reports }: StudyTrial): number => reports.at(-1) ?? 1;
+const errorOf = ({ reports }: StudyTrial): number => reports.at(-1) ?? 1;
 
 /** Where a trial stands among those that were measured so often: 1 is the best. */
-export function placeOf(trial: StudyTrial, trials: TrialLog, measurement: number): number {
+function placeOf(trial: StudyTrial, trials: TrialLog, measurement: number): number {
   const errorThen = ({ reports }: StudyTrial): number => reports[measurement - 1] ?? 1;
   return 1 + trials.filter((other) => errorThen(other) < errorThen(trial)).length;
 }
@@ -63,3 +57,18 @@ const hasEnded = ({ endedUs }: StudyTrial): boolean => endedUs !== null;
 function trainingOf(trials: TrialLog): number {
   return trials.reduce((sum, { reports }) => sum + reports.length, 0);
 }
+
+export const tuneDigitsMeasure: LessonMeasure = {
+  id: "tune-digits",
+  measure: measureTuneDigits,
+  counterExamples: {
+    "slow-starters": (run) => placeOf(bestOf(trialsOf(run)), trialsOf(run), 1) === 1,
+    "the-best-is-lost": (run) =>
+      trialsOf(run).filter(({ state }) => state === "pruned").length > NETWORKS / 2 &&
+      errorOf(bestOf(trialsOf(run))) < 0.05,
+    "everybody-deserves-a-chance": (run) =>
+      trialsOf(run).filter((trial) => errorOf(trial) > 0.3).length > NETWORKS / 2,
+    "half-is-half": (run) =>
+      trialsOf(run).filter(({ state }) => state === "complete").length > (2 * NETWORKS) / 8,
+  },
+};

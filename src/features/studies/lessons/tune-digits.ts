@@ -1,17 +1,8 @@
-/** L17, twenty networks of which one is kept: when may one give up on the others? */
+/** Lesson 17, twenty networks of which one is kept: when may one give up on the others? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import {
-  bestOf,
-  END_US,
-  errorOf,
-  measureTuneDigits,
-  NETWORKS,
-  parametersOf,
-  placeOf,
-  scenario,
-  trialsOf,
-} from "./tune-digits-measure.ts";
+import { LEARNING_AGENTS_PATH } from "../../../analysis/lessons/paths.ts";
+import { END_US, NETWORKS, parametersOf, scenario } from "./tune-digits-setup.ts";
 
 const run: LessonRun = {
   scenario,
@@ -28,6 +19,7 @@ const patient: LessonRun = { ...run, parameters: parametersOf("none"), untilUs: 
 export const tuneDigitsLesson: Lesson = {
   id: "tune-digits",
   number: 17,
+  paths: [LEARNING_AGENTS_PATH],
   minutes: 7,
   after: [],
   title: { en: "When to give up", de: "Wann aufgeben?" },
@@ -150,7 +142,6 @@ export const tuneDigitsLesson: Lesson = {
     },
   },
   seeds: Array.from({ length: 12 }, (_, i) => run.seed + i),
-  measure: measureTuneDigits,
   explanation: [
     {
       en: "Good settings show early: after the first of eight measurements the later winner stood at place {place}. Among the worse half there is hardly ever anything to lose.",
@@ -184,7 +175,6 @@ export const tuneDigitsLesson: Lesson = {
           en: "All are trained to their end. The best line is the lowest from the first measurement on.",
           de: "Alle werden zu Ende trainiert. Die beste Linie liegt von der ersten Messung an am tiefsten.",
         },
-        shows: (world) => placeOf(bestOf(trialsOf(world)), trialsOf(world), 1) === 1,
       },
     },
     {
@@ -201,9 +191,6 @@ export const tuneDigitsLesson: Lesson = {
           en: "More than half are given up, and the best that is left reads more than 19 of 20 digits.",
           de: "Mehr als die Hälfte ist aufgegeben, und das beste übrige liest mehr als 19 von 20 Ziffern.",
         },
-        shows: (world) =>
-          trialsOf(world).filter(({ state }) => state === "pruned").length > NETWORKS / 2 &&
-          errorOf(bestOf(trialsOf(world))) < 0.05,
       },
     },
     {
@@ -219,7 +206,6 @@ export const tuneDigitsLesson: Lesson = {
           en: "More than half of the lines end near the top: trained to the end, and still useless.",
           de: "Mehr als die Hälfte der Linien endet weit oben: zu Ende trainiert und doch unbrauchbar.",
         },
-        shows: (world) => trialsOf(world).filter((trial) => errorOf(trial) > 0.3).length > NETWORKS / 2,
       },
     },
     {
@@ -238,8 +224,6 @@ export const tuneDigitsLesson: Lesson = {
           en: "Far more than one in eight is trained to its end.",
           de: "Weit mehr als jedes achte wird zu Ende trainiert.",
         },
-        shows: (world) =>
-          trialsOf(world).filter(({ state }) => state === "complete").length > (2 * NETWORKS) / 8,
       },
     },
   ],

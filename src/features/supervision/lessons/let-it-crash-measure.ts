@@ -1,28 +1,16 @@
-/** What L6 measures: who is started anew under each strategy, and when the supervisor of a faulty worker gives up. */
+/** Measures lesson 6: who is started anew under each strategy, and when the supervisor of a faulty worker gives up. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { textOf } from "../../../analysis/narration/facts.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { assert } from "../../../engine/base/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import { findProcess } from "../../../engine/world/find-process.ts";
-import type { InputRecord } from "../../../engine/world/input.ts";
+import { END_US, inputs, scenario } from "./let-it-crash-setup.ts";
 
-export const scenario = "let-it-crash";
-export const END_US = 4_600_000;
 const US_PER_S = 1_000_000;
 
-const crash = (strategy: string, atUs: number): InputRecord => ({
-  atUs,
-  action: { kind: "kill_process", target: `n1:${strategy}_b`, reason: "crash" },
-});
-export const inputs = [
-  crash("one_for_one", 1_400_000),
-  crash("rest_for_one", 1_800_000),
-  crash("one_for_all", 2_300_000),
-];
-
-export function measureLetItCrash(open: OpenRun): Measured {
+function measureLetItCrash(open: OpenRun): Measured {
   const run = open({ scenario, inputs });
   run.advance(END_US, Number.POSITIVE_INFINITY);
   const reached = run.domain.since(0).find(({ name }) => name === "otp.restart_intensity_reached");
@@ -38,7 +26,7 @@ export function measureLetItCrash(open: OpenRun): Measured {
 }
 
 /** The children of this team that its supervisor has restarted. */
-export function startedAnew({ domain, world }: Run, strategy: string): readonly string[] {
+function startedAnew({ domain, world }: Run, strategy: string): readonly string[] {
   const supervisor = findProcess(world, `n1:${strategy}_a`)?.parent?.toString();
   const restarted = domain
     .since(0)
@@ -53,3 +41,15 @@ function askedInVain({ world }: Run, strategy: string): number {
   assert(server !== undefined, "c is alive when the run ends");
   return (server.state as { readonly inVain: number }).inVain;
 }
+
+export const letItCrashMeasure: LessonMeasure = {
+  id: "let-it-crash",
+  measure: measureLetItCrash,
+  counterExamples: {
+    "crashes-spread": ({ domain }) =>
+      domain.since(0).filter(({ name }) => name === "otp.child_restarted").length === 2,
+    "the-rest-is-everybody": (run) => startedAnew(run, "rest_for_one").join("") === "bc",
+    "a-bigger-budget": ({ domain }) =>
+      domain.since(0).filter(({ name }) => name === "otp.child_restarted").length >= 9,
+  },
+};

@@ -1,7 +1,8 @@
-/** L6, let it crash, but how often: who goes down with b, and when does a supervisor give up? */
+/** Lesson 6, let it crash, but how often: who goes down with b, and when does a supervisor give up? */
 
 import type { Figure, Lesson, LessonRun, PickGate, Text } from "../../../analysis/lessons/lesson.ts";
-import { END_US, inputs, measureLetItCrash, scenario, startedAnew } from "./let-it-crash-measure.ts";
+import { OTP_PATH } from "../../../analysis/lessons/paths.ts";
+import { END_US, inputs, scenario } from "./let-it-crash-setup.ts";
 
 const run: LessonRun = {
   scenario,
@@ -33,6 +34,7 @@ const restarted = (figure: string, is: readonly string[]): Figure => ({
 export const letItCrashLesson: Lesson = {
   id: "let-it-crash",
   number: 6,
+  paths: [OTP_PATH],
   minutes: 6,
   after: ["kill_process", "exit_process", "fail_next"],
   title: { en: "Let it crash, but how often?", de: "Lass es abstürzen, aber wie oft?" },
@@ -130,7 +132,6 @@ export const letItCrashLesson: Lesson = {
     },
   },
   seeds: [1, 2, 3, 4, 5],
-  measure: measureLetItCrash,
   explanation: [
     {
       en: "A strategy says who depends on whom. one_for_one: nobody. rest_for_one: the later ones on the earlier. one_for_all: each on all, so a goes too.",
@@ -162,8 +163,6 @@ export const letItCrashLesson: Lesson = {
           en: "Under one_for_one, a and c still have the pids they were started with.",
           de: "Unter one_for_one haben a und c noch die Pids, mit denen sie gestartet wurden.",
         },
-        shows: ({ domain }) =>
-          domain.since(0).filter(({ name }) => name === "otp.child_restarted").length === 2,
       },
     },
     {
@@ -183,7 +182,6 @@ export const letItCrashLesson: Lesson = {
           en: "Under rest_for_one c is stopped too, and a stays.",
           de: "Unter rest_for_one wird auch c gestoppt, und a bleibt.",
         },
-        shows: (world) => startedAnew(world, "rest_for_one").join("") === "bc",
       },
     },
     {
@@ -204,8 +202,6 @@ export const letItCrashLesson: Lesson = {
           en: "With a thousand restarts it never gives up, and the worker has still done nothing.",
           de: "Mit tausend Neustarts gibt er nie auf, und der Worker hat immer noch nichts geschafft.",
         },
-        shows: ({ domain }) =>
-          domain.since(0).filter(({ name }) => name === "otp.child_restarted").length >= 9,
       },
     },
   ],

@@ -1,11 +1,11 @@
-/** What L1 measures: nineteen workers after five minutes, with and without a supervisor. */
+/** Measures lesson 1: nineteen workers after five minutes, with and without a supervisor. */
 
-import type { Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { lineOf } from "../../../analysis/lessons/measure.ts";
 
 const FIVE_MINUTES_US = 300_000_000;
 
-export function measureWhoNoticed(open: OpenRun): Measured {
+function measureWhoNoticed(open: OpenRun): Measured {
   const run = open({ scenario: "who-noticed" });
   run.advance(FIVE_MINUTES_US, Number.POSITIVE_INFINITY);
   return {
@@ -15,3 +15,16 @@ export function measureWhoNoticed(open: OpenRun): Measured {
     restarts: lineOf(run, "noticed", "supervised"),
   };
 }
+
+export const whoNoticedMeasure: LessonMeasure = {
+  id: "who-noticed",
+  measure: measureWhoNoticed,
+  counterExamples: {
+    "somebody-would-have-noticed": (run) =>
+      lineOf(run, "crashed", "merely spawned") > 5 && lineOf(run, "noticed", "merely spawned") === 0,
+    "half-of-them": (run) => lineOf(run, "alive", "merely spawned") <= 6,
+    "supervised-do-not-crash": (run) =>
+      lineOf(run, "crashed", "supervised") > 2 * lineOf(run, "crashed", "merely spawned") &&
+      lineOf(run, "alive", "supervised") === 19,
+  },
+};

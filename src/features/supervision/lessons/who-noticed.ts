@@ -1,8 +1,7 @@
-/** L1, who noticed: what happens to background work that nobody supervises? */
+/** Lesson 1, who noticed: what happens to background work that nobody supervises? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { lineOf } from "../../../analysis/lessons/measure.ts";
-import { measureWhoNoticed } from "./who-noticed-measure.ts";
+import { ONE_CLASS_PATH, OTP_PATH } from "../../../analysis/lessons/paths.ts";
 
 const run: LessonRun = {
   scenario: "who-noticed",
@@ -16,6 +15,7 @@ const run: LessonRun = {
 export const whoNoticedLesson: Lesson = {
   id: "who-noticed",
   number: 1,
+  paths: [OTP_PATH, ONE_CLASS_PATH],
   minutes: 6,
   after: ["kill_process", "exit_process"],
   title: { en: "Who noticed?", de: "Wem ist es aufgefallen?" },
@@ -128,7 +128,6 @@ export const whoNoticedLesson: Lesson = {
     },
   },
   seeds: Array.from({ length: 12 }, (_, i) => i + 1),
-  measure: measureWhoNoticed,
   explanation: [
     {
       en: "A process that was merely spawned belongs to nobody. When it crashes, that is the end of it: {noticed} crashes were noticed on n1, and {alive} workers are left.",
@@ -159,8 +158,6 @@ export const whoNoticedLesson: Lesson = {
           en: "Compare the crashes with those that somebody noticed: for the merely spawned there is no such line.",
           de: "Vergleiche die Abstürze mit denen, die jemand bemerkt hat: Für die nur Gestarteten gibt es diese Linie nicht.",
         },
-        shows: (world) =>
-          lineOf(world, "crashed", "merely spawned") > 5 && lineOf(world, "noticed", "merely spawned") === 0,
       },
     },
     {
@@ -178,7 +175,6 @@ export const whoNoticedLesson: Lesson = {
           en: "After two minutes only a few are left.",
           de: "Nach zwei Minuten sind nur noch wenige übrig.",
         },
-        shows: (world) => lineOf(world, "alive", "merely spawned") <= 6,
       },
     },
     {
@@ -196,9 +192,6 @@ export const whoNoticedLesson: Lesson = {
           en: "On n2 there are several times as many crashes, and all nineteen are at work.",
           de: "Auf n2 gibt es ein Mehrfaches an Abstürzen, und alle neunzehn sind bei der Arbeit.",
         },
-        shows: (world) =>
-          lineOf(world, "crashed", "supervised") > 2 * lineOf(world, "crashed", "merely spawned") &&
-          lineOf(world, "alive", "supervised") === 19,
       },
     },
   ],

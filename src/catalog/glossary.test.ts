@@ -1,7 +1,8 @@
 // The glossary: no word means two things, and a sentence is found again in its pieces.
 import { describe, expect, it } from "vitest";
-import { LANGUAGES } from "../lessons/lesson.ts";
-import { createFinder, formsOf, GLOSSARY } from "./index.ts";
+import { createFinder, formsOf } from "../analysis/glossary/find-terms.ts";
+import { LANGUAGES } from "../analysis/lessons/lesson.ts";
+import { GLOSSARY } from "./glossary.ts";
 
 describe.each(LANGUAGES)("in %s", (language) => {
   it("gives every form one meaning, and every term one of some length", () => {

@@ -1,0 +1,27 @@
+// Every lesson at all of its reference seeds: each figure lies in its band, and so does each mean or median.
+
+import { expect, it } from "vitest";
+import { stateFigures } from "../analysis/lessons/figures.ts";
+import { grade } from "../analysis/lessons/grade.ts";
+import type { FigureValue } from "../analysis/lessons/lesson.ts";
+import { isInside, measureAt, outsideBands } from "../dev/testkit/sim/measure-lesson.ts";
+import { LESSONS } from "./lessons.ts";
+
+it.each(LESSONS)(
+  "$id states figures that hold at every reference seed",
+  { timeout: 300_000 },
+  async (lesson) => {
+    const measured = await measureAt(lesson, lesson.seeds);
+    expect(outsideBands(lesson, measured)).toEqual([]);
+    const stated = stateFigures(lesson, measured);
+    for (const [id, { mean, median = mean }] of Object.entries(lesson.figures)) {
+      const value = stated[id]?.value as number;
+      if (median !== undefined)
+        expect({ id, value, isInside: isInside(median, value) }).toMatchObject({ isInside: true });
+    }
+    for (const gate of lesson.gates) {
+      const value = stated[gate.figure]?.value as FigureValue;
+      expect(grade(gate, value, value).isRight).toBe(true);
+    }
+  },
+);

@@ -1,0 +1,44 @@
+/** Measures a lesson of the catalog as a pool worker does, and compares its figures with their bands. */
+
+import { scenariosOf } from "../../../analysis/lessons/figures.ts";
+import type {
+  Figure,
+  FigureValue,
+  Lesson,
+  LessonMeasure,
+  Measured,
+} from "../../../analysis/lessons/lesson.ts";
+import { measureLesson } from "../../../analysis/lessons/measure.ts";
+import { loadMeasure } from "../../../catalog/lesson-measures.ts";
+import { featureOfLesson } from "../../../catalog/lessons.ts";
+import { SCENARIOS } from "../../../catalog/scenarios.ts";
+import { optionsFor } from "./open-run.ts";
+
+export async function measureOf({ id }: Lesson): Promise<LessonMeasure> {
+  const found = await loadMeasure(featureOfLesson(id) ?? "", id);
+  if (!found.ok) throw new Error(found.error);
+  return found.value;
+}
+
+export async function measureAt(lesson: Lesson, seeds: readonly number[]): Promise<readonly Measured[]> {
+  const measure = await measureOf(lesson);
+  const resources = Object.assign({}, ...scenariosOf(lesson).map((id) => optionsFor(id, 1).resources));
+  return seeds.map((seed) => measureLesson(measure, seed, { scenarios: SCENARIOS, resources }));
+}
+
+/** One line for each value outside its band. `measured` is in the order of the lesson's seeds. */
+export function outsideBands(lesson: Lesson, measured: readonly Measured[]): readonly string[] {
+  return Object.entries(lesson.figures).flatMap(([id, figure]) =>
+    measured.flatMap((figures, i) => {
+      const value = figures[id] as FigureValue;
+      return isInside(figure, value) ? [] : [`${id}, seed ${lesson.seeds[i]}: ${JSON.stringify(value)}`];
+    }),
+  );
+}
+
+export function isInside({ band }: Pick<Figure, "band">, value: FigureValue): boolean {
+  if ("is" in band) return JSON.stringify(value) === JSON.stringify(band.is);
+  const [low, high] = band;
+  const numbers = (Array.isArray(value) ? value : [value]) as readonly number[];
+  return numbers.length > 0 && numbers.every((one) => one >= low && one <= high);
+}

@@ -1,0 +1,12 @@
+/** How the lessons of this feature are measured, for pool workers. */
+
+import type { LessonMeasure } from "../../../analysis/lessons/lesson.ts";
+import { greenForYearsMeasure } from "./green-for-years-measure.ts";
+import { sevenTrainersMeasure } from "./seven-trainers-measure.ts";
+import { twoHalvesMeasure } from "./two-halves-measure.ts";
+
+export const MEASURES: readonly LessonMeasure[] = [
+  twoHalvesMeasure,
+  sevenTrainersMeasure,
+  greenForYearsMeasure,
+];
