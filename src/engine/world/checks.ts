@@ -1,4 +1,4 @@
-/** The checkers of a run side by side: what each has looked at, and the first violation. */
+/** Runs the checkers of a scenario after each event, and keeps their counts and the first violation. */
 
 import { assert } from "../base/index.ts";
 import type { Node } from "../kernel/index.ts";

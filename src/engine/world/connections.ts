@@ -1,8 +1,8 @@
 /**
- * When the ends of a connection notice that it is gone or there again.
+ * Detection of lost and restored connections between nodes.
  *
- * A cut, in one direction or both, is noticed by both ends only after `NET_TICK_US` of silence (Erlang's net tick,
- * shortened for the eye); a crash is noticed sooner, because the peer's host closes the connection.
+ * Both ends notice a cut, in one direction or both, after `NET_TICK_US` of silence (Erlang's net tick, shortened so
+ * that it can be watched). They notice a crash sooner, because the peer's host closes the connection.
  */
 
 import { crashNode, INPUT_NODE, type Node, peerDown, peerUp } from "../kernel/index.ts";
@@ -15,7 +15,7 @@ export const NET_TICK_US = 1_000_000;
 export const CRASH_NOTICE_US = 50_000;
 const CONNECT_US = 20_000;
 
-/** Planted defects (N7): nobody hears of a crash; of two ends of a connection only one hears that it is lost. */
+/** Seeded bugs: nobody hears of a crash; of two ends of a connection only one hears that it is lost. */
 const CRASH_UNHEARD = "crash_unheard";
 const UNHEARD = "disconnect_heard_by_one";
 

@@ -1,8 +1,8 @@
 /**
- * Controls: what the world itself has to do at a later time: apply an input or a later part of one, notice a lost
- * connection, restore one.
- * At one instant controls come before every event of a node: inputs first, in their order, then the others in the order
- * in which they were scheduled. So it does not matter whether an input was known long before or came just in time.
+ * The queue of the world's own events (controls): inputs, their delayed effects, and connection changes.
+ *
+ * At one instant, controls come before all node events: inputs in journal order, then the rest in the order of
+ * scheduling. So the result does not depend on how early an input was known.
  */
 
 import type { Action, InputRecord } from "./input.ts";

@@ -1,9 +1,8 @@
 /**
- * The domain events of a run: what processes told observers through `ctx.emit`, in the order in which it happened,
- * each with its place in the trace. Bounded: at least the newest `KEPT` are there, and of older ones the last few of
- * each name, so that frequent events never push out the only election.
+ * A bounded log of the domain events that processes emit with `ctx.emit`, each with its position in the trace. It
+ * keeps the newest `KEPT` events and the last few of each name, so that frequent events never evict rare ones.
  *
- * Invariant: full chunks never change, so a captured log shares them with the running one.
+ * Invariant: full chunks are immutable, so captures share them with the live log.
  */
 
 import type { Term } from "../kernel/index.ts";

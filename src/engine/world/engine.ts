@@ -1,2 +1,2 @@
-/** Version of everything below the bridge: two runs can only be the same if their engine is. */
+/** Version of the simulation. Hashes are comparable only between runs of the same version. */
 export const ENGINE_VERSION = "4";

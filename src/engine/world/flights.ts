@@ -1,7 +1,4 @@
-/**
- * Signals seen between nodes: those under way and those that travelled a moment ago. Kept for the eye only: it is not
- * part of the state of the world and nothing in the run reads it.
- */
+/** Signals in flight or recently delivered, for animation only. They are not part of the simulated state. */
 
 import type { RemoteSignal } from "../kernel/index.ts";
 

@@ -1,8 +1,4 @@
-/**
- * Gives a world an input: it takes effect in the next microsecond.
- *
- * Not a method of the world, because judging an input takes more code than a first visit needs before anybody acts.
- */
+/** Checks a user's action and schedules it for the next microsecond. */
 import { err, ok, type Result } from "../base/index.ts";
 import { checkAction } from "./check-action.ts";
 import type { Action, InputRecord } from "./input.ts";

@@ -1,10 +1,8 @@
 /**
- * Inputs: everything that reaches the world from outside. A run is a function of its scenario, its seed and this list.
+ * Inputs are actions with a virtual time: everything that reaches a world from outside.
  *
- * An input takes effect at its virtual time before any other event of that instant. The world gives a new input the
- * next free microsecond, so that replaying the list puts it after exactly the same events.
- *
- * What can be done, how it is checked and how it is put into words is in `faults/`.
+ * An input takes effect before any other event of its instant. A new input gets the next free microsecond, so that a
+ * replay applies it after exactly the same events.
  */
 
 export type { Action, InputRecord } from "./faults/action.ts";

@@ -1,6 +1,6 @@
 /**
- * The journal of a run: all that is needed to have the same run again, anywhere. A public, versioned format: the page
- * exports it and the headless runtime replays it to the same hash.
+ * The journal: everything needed to reproduce a run. A public, versioned format that the page exports and the command
+ * line replays to the same hash.
  */
 
 import { err, INPUT_LIMITS, type InputLimits, ok, type Result, tooManyBytes } from "../base/index.ts";
@@ -18,7 +18,7 @@ export interface Journal {
   readonly scenario: string;
   readonly seed: number;
   readonly parameters: Parameters;
-  /** Planted defects that were switched on; left out when the code was sound. */
+  /** Seeded bugs that were switched on; absent when there were none. */
   readonly defects?: readonly string[];
   readonly inputs: readonly InputRecord[];
   /** Where the run was when it was exported, and its hash there. */

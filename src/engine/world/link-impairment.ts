@@ -1,11 +1,11 @@
 /**
- * What is wrong with a link: delay on top of its own, a heavy tail, bursts of loss, copies, reordering; and a clog, in
- * which everything stays until it is cleared.
+ * Link impairments: added delay, heavy-tailed delay, burst loss, duplication, reordering, and clogs, which hold all
+ * signals until they are cleared.
  *
- * Loss in bursts is the model of Gilbert and Elliott: a good state that loses nothing and a bad one that loses all; the
- * mean length of a bad spell is `burst` signals, the share lost is `lossPpm`. The tail is a Lomax distribution of shape 2
- * (mean `tailUs`, infinite variance), cut off at a minute. Copies and reordering concern messages only: links, monitors
- * and exit signals are numbered by the connection, as over TCP.
+ * Burst loss follows the Gilbert-Elliott model: the good state loses nothing and the bad state everything, with a mean
+ * bad period of `burst` signals and an overall loss of `lossPpm`. The tail is a Lomax distribution of shape 2 (mean
+ * `tailUs`, infinite variance), capped at a minute. Only messages are duplicated and reordered: link, monitor and exit
+ * signals are sequenced by the connection, as over TCP.
  */
 
 import { createPrng, type Lanes, mix, mixNumber, type Prng, resumePrng } from "../base/index.ts";
@@ -58,7 +58,7 @@ export interface Drawn {
 const MILLION = 1_000_000;
 const TAIL_MAX_US = 60 * MILLION;
 
-/** New weather; a link that has had some goes on in its stream. */
+/** A link that was impaired before continues its random stream. The stream's name seeds it, so it must not change. */
 export function startImpairment(
   quality: LinkQuality,
   before: Impairment | undefined,

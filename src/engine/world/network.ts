@@ -1,16 +1,14 @@
 /**
- * The network between nodes: per ordered pair a link with a latency distribution, a loss rate and a cut, and, while it
- * is disturbed, bad weather (`link-weather.ts`) or a clog.
+ * The network: one link for each ordered pair of nodes, with a latency distribution, a loss rate, and possibly a cut,
+ * an impairment (`link-impairment.ts`) or a clog.
  *
- * Latency is drawn from the sending link's own stream. Signals on one link keep their order, as over a TCP connection;
- * different links overtake each other freely.
+ * Each link draws latencies from its own random stream and is FIFO, like a TCP connection. Links are independent.
  *
  * Invariants
- * - A delay is at least 1 µs: no signal reaches another node at the instant it was sent (the look-ahead).
- * - Conservation (Z4): sent + duplicated = delivered + lost + under way; see `readTraffic`.
- * - Weather draws from a stream of its own: a link that has had some draws its latencies as if it never had.
- * - A link is made when it is first asked for: a thousand nodes have a million links and use a few. One that was never
- *   made hashes like one that was never used.
+ * - Every delay is at least 1 µs, which is the look-ahead that shards rely on.
+ * - Conservation: sent + duplicated = delivered + lost + in flight; see `readTraffic`.
+ * - Impairments draw from a separate stream, so they do not shift a link's later latencies.
+ * - Links are created lazily, because a thousand nodes have a million. A missing link hashes like an unused one.
  */
 
 import { assert, createPrng, type Lanes, mix, mixNumber, type Prng, resumePrng } from "../base/index.ts";
@@ -100,7 +98,7 @@ export class Network {
     return undefined;
   }
 
-  /** What the weather makes of a delay. */
+  /** The delay after impairment. */
   private weathered(link: Link, delayUs: number, kind: SignalKind): Passage {
     const drawn = drawImpairment(link.impairment as Impairment, kind);
     if (drawn === undefined) {
@@ -144,7 +142,7 @@ export class Network {
       quality === undefined ? undefined : startImpairment(quality, link.impairment, [this.seed, from, to]);
   }
 
-  /** Loss as the scenario has it, and no weather, on every link. */
+  /** Restores the scenario's loss rate and removes the impairment on every link. */
   reset(): void {
     for (const link of this.opened()) {
       link.model = { ...link.model, lossPpm: this.model.lossPpm };

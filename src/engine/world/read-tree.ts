@@ -1,9 +1,8 @@
 /**
- * The supervision tree of a node, read from its processes: supervisors, their children (also those that are stopped or
- * being restarted), and the processes nobody supervises.
+ * Reads the supervision tree of a node from its processes: supervisors, their children (including stopped and
+ * restarting ones), and unsupervised processes.
  *
- * Invariant (S13 of the platform): apart from the node's first process, every live process is somebody's child or is
- * linked to its spawner; the rest are orphans.
+ * An orphan is a live process, other than the node's first, that is neither supervised nor linked to its spawner.
  */
 
 import { formatTerm, type Node, Pid, type Process } from "../kernel/index.ts";
@@ -44,7 +43,7 @@ export interface Tree extends Supervision {
   readonly rows: readonly TreeRow[];
 }
 
-/** Room that is taken at once; a node may have a million slots and ten supervised processes. */
+/** Initial capacity; a node may have a million slots and ten supervised processes. */
 const SLOTS_USUAL = 64;
 
 /** Callback modules whose processes are agents. */

@@ -1,4 +1,4 @@
-/** What is known of a scenario before its code is there. */
+/** The metadata of a scenario, available before its code is loaded. */
 
 /** What a scenario is about: the menu shows those of one subject together. */
 export type ScenarioGroup =

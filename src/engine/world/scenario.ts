@@ -1,6 +1,6 @@
 /**
- * A scenario: a whole experiment as a value. The same entry feeds the menu of the page, the CLI, the golden trace and
- * the tests.
+ * A scenario defines a simulated system as a value: nodes, code, parameters, checkers and scripted inputs. The page,
+ * the command line and the tests all run the same value.
  *
  * Invariants: `code` and `boot` are pure functions of the parameters and resources; a scenario holds no state.
  */

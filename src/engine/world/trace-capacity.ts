@@ -1,4 +1,4 @@
-/** How many records each node of a world keeps: as many as people can use, and as caches and memory allow. */
+/** The size of each node's trace buffer, which shrinks with the number of nodes to bound memory. */
 
 /** Records a node's trace keeps in a world that people look at: minutes of the learning cluster. */
 const TRACE_CAPACITY = 1 << 14;

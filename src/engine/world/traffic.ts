@@ -1,6 +1,6 @@
 /**
- * Where every signal between nodes is. Conservation (Z4): sent + duplicated = delivered + lost + under way. A signal
- * that waits behind the output barrier of its node has not been sent yet.
+ * Signal accounting: sent + duplicated = delivered + lost + in flight. A signal that waits behind its node's output
+ * barrier does not count as sent yet.
  */
 
 import type { World } from "./world.ts";

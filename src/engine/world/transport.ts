@@ -1,26 +1,26 @@
 /**
- * Carries signals from node to node in a world of one piece: what the network decides for each is carried out here.
+ * Delivers signals between the nodes of an unsharded world, with the delay, loss or duplication that the network
+ * draws.
  *
- * Invariant: a signal that arrives has a sequence of its own per sending node, in the order in which they were put on
- * their way.
+ * Invariant: delivered signals are numbered per sending node, in the order of transmission.
  */
 
 import type { RemoteSignal } from "../kernel/index.ts";
 import type { Link } from "./network.ts";
 import type { World } from "./world.ts";
 
-/** Planted defect: signals to a node that is down are gone without being counted as lost (Z4). */
+/** Seeded bug: signals to a node that is down are gone without being counted as lost. */
 const UNCOUNTED = "network_loses_uncounted";
 
 /** What it carries for. */
-type Carrying = Pick<World, "nodes" | "network" | "flights" | "nowUs" | "expect">;
+type TransportHost = Pick<World, "nodes" | "network" | "flights" | "nowUs" | "expect">;
 
 export class LinkTransport {
   /** Last sequence of each sending node. */
   crossSeq: number[];
-  private readonly world: Carrying;
+  private readonly world: TransportHost;
 
-  constructor(world: Carrying, nodes: number) {
+  constructor(world: TransportHost, nodes: number) {
     this.world = world;
     this.crossSeq = new Array<number>(nodes).fill(0);
   }

@@ -163,6 +163,12 @@ describe("round trip", () => {
   });
 });
 
+test("an action of a kind that the codec does not know survives a link", () => {
+  const action = { kind: "evict_l2", target: "n1:cache", p99_ms: 5, keys: ["a", "b c"] };
+  const inputs = [{ atUs: 1_000_000, action }] as unknown as TimedAction[];
+  expect(parseInputs(writeInputs(inputs))).toEqual({ ok: true, value: inputs });
+});
+
 test("the address can be read by a person", () => {
   const text = writeAddress({
     ...FALLBACK,

@@ -1,7 +1,4 @@
-/**
- * The palette: every fault there is, with its parameters, for a page that offers them and a nemesis that draws them.
- * Made from the records of the actions, so that a fault is described once.
- */
+/** The faults among a set of actions, as plain data for the Break panel and the nemesis. */
 
 import { err, type Result } from "../../base/index.ts";
 import type { Action } from "./action.ts";

@@ -1,4 +1,4 @@
-/** Checks the shape of an action that came from outside, field by field, as its record says. */
+/** Validates an action from a journal, link or message against the fields of its definition. */
 
 import { err, ok, type Result } from "../../base/index.ts";
 import { parseExitReason } from "../exit-reason.ts";

@@ -1,6 +1,6 @@
 /**
- * Partial partitions by shape, as plain lists of links to cut. Nobody is cut off from everybody, and yet there may be no
- * leader whom a majority can hear.
+ * Partial partitions, as lists of links to cut. They can leave every node connected, yet no leader that reaches a
+ * majority.
  */
 
 /** A ring of overlapping majorities: each node reaches so many neighbours that it sees a majority, no two see the same. */

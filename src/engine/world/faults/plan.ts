@@ -1,7 +1,4 @@
-/**
- * A fault plan: what happens when, and for how long. A plan is data; it is compiled to inputs, and from then on there is
- * no difference between a plan that was painted, one that was written and what a person did by hand.
- */
+/** A fault plan is a list of actions with start times and optional durations. It compiles to ordinary inputs. */
 
 import { assert } from "../../base/index.ts";
 import type { Action, InputRecord } from "./action.ts";

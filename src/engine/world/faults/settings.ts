@@ -1,7 +1,7 @@
 /**
- * Values for several variables as plain texts, `momentum=0.95`, so that an action that carries them stays a flat record.
+ * Variable assignments as strings like `momentum=0.95`, which keeps an action a flat record.
  *
- * Invariant: reading what was written gives the same name and value.
+ * Invariant: `readSetting` inverts `writeSetting`.
  */
 
 import type { ProposalValue } from "./action.ts";
