@@ -16,6 +16,9 @@ const engine =
 /** Constants are written where they are used: a kB less, and a twentieth faster in Firefox. */
 const optimization = { inlineConst: { mode: "all" } } as const;
 
+/** Timing advice depends on how busy the machine is, and counts the builds of workers as time spent in a plugin. */
+const checks = { bundlerTimings: false };
+
 export default defineConfig(({ isSsrBuild }) => ({
   base: "./",
   plugins: [react(), assembled(), styleInPage(), workerAtOnce(), contentSecurityPolicy(), offline()],
@@ -24,6 +27,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     plugins: () => [assembled()],
     rolldownOptions: {
       optimization,
+      checks,
       output: {
         chunkFileNames: chunkFileName,
         codeSplitting: { groups: workerChunks },
@@ -33,10 +37,13 @@ export default defineConfig(({ isSsrBuild }) => ({
   build: {
     target: "es2022",
     manifest: true,
+    // The package ships the page, so it ships the licences of the libraries in it.
+    license: true,
     // Browsers that know module workers know module preload too.
     modulePreload: { polyfill: false },
     rolldownOptions: {
       optimization,
+      checks,
       // Only of the page: entries for threads of Node must stay apart, or each would do the work of all.
       output:
         isSsrBuild === true ? {} : { chunkFileNames: chunkFileName, codeSplitting: { groups: pageChunks } },

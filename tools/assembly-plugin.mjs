@@ -1,6 +1,6 @@
 // Compiles AssemblyScript on import: `import code from "./x/index.ts?assembled"` is the WebAssembly module, in base64, so that it
 // comes with its chunk and needs neither a request nor an address of its own.
-import { readdir } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 
 const query = "?assembled";
@@ -8,16 +8,29 @@ const query = "?assembled";
 /** Doubles two at a time; no runtime, since nothing is allocated; no fast math, ever: every engine has to find the same bits. */
 const options = ["--enable", "simd", "-O3", "--runtime", "stub", "--noAssert"];
 
+/**
+ * The newest compilation, by its sources. Each worker is a build of its own and asks for the same module.
+ *
+ * @type {{ key: string, code: Promise<Uint8Array> } | undefined}
+ */
+let last;
+
 /** @returns {import("vite").Plugin} */
 export function assembled() {
   return {
     name: "assembled",
     enforce: "pre",
-    async load(id) {
-      if (!id.endsWith(query)) return undefined;
-      const entry = id.slice(0, -query.length);
-      for (const file of await filesBeside(entry)) this.addWatchFile(file);
-      return `export default ${JSON.stringify(Buffer.from(await assemble(entry)).toString("base64"))};`;
+    load: {
+      // Filtered by the bundler, which would otherwise call into JavaScript for every module.
+      filter: { id: /\?assembled$/ },
+      async handler(id) {
+        const entry = id.slice(0, -query.length);
+        const files = await filesBeside(entry);
+        for (const file of files) this.addWatchFile(file);
+        const key = JSON.stringify([entry, await Promise.all(files.map((file) => readFile(file, "utf8")))]);
+        if (last?.key !== key) last = { key, code: assemble(entry) };
+        return `export default ${JSON.stringify(Buffer.from(await last.code).toString("base64"))};`;
+      },
     },
   };
 }

@@ -30,14 +30,25 @@ export function isBuilt() {
  * Builds the page.
  *
  * @param {readonly string[]} [args] more options for `vite build`
+ * @param {import("./project.mjs").RunOptions} [options]
  * @returns {Promise<number>} the exit code
  */
-export async function build(args = []) {
+export async function build(args = [], options = {}) {
   // Taken before the build: a file that is edited meanwhile makes the result stale, not fresh.
   const before = fingerprint(root, sources);
-  const code = await run(installed("vite", ["build", ...args]));
+  const code = await run(installed("vite", ["build", ...args]), options);
   if (code === 0) writeFileSync(stampFile, before);
   return code;
+}
+
+/** Builds the page if it is stale, printing one line and any warnings. Stops the program when that fails. */
+export async function ensureBuilt() {
+  if (isBuilt()) return;
+  process.stderr.write("Building the page…\n");
+  const code = await build(["--logLevel", "warn"], { output: "stderr" });
+  if (code === 0) return;
+  process.stderr.write("The page could not be built; the reason is above.\n");
+  process.exit(code);
 }
 
 /**

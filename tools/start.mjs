@@ -1,24 +1,14 @@
 // `npm start`: from a fresh clone to a running page. Installs when packages are missing or the lockfile changed,
 // builds when dist/ is missing or stale, serves it, and says where. PORT and HOST choose another address.
-import { build, dist, isBuilt } from "./build.mjs";
+import { dist, ensureBuilt } from "./build.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { serve } from "./static-server.mjs";
+import { serveUntilStopped } from "./static-server.mjs";
 
 await ensureInstalled();
-if (!isBuilt()) {
-  const code = await build();
-  if (code !== 0) {
-    process.stderr.write("The page could not be built; the reason is above.\n");
-    process.exit(code);
-  }
-}
+await ensureBuilt();
 
 try {
-  const server = await serve(dist, { port: portAsked(), host: process.env["HOST"] || undefined });
-  process.stdout.write(`MABEAM Live is running at ${server.url}\nPress Ctrl-C to stop.\n`);
-  for (const signal of /** @type {const} */ (["SIGINT", "SIGTERM"])) {
-    process.once(signal, () => void server.close().then(() => process.exit(0)));
-  }
+  await serveUntilStopped(dist, { port: portAsked(), host: process.env["HOST"] || undefined });
 } catch (error) {
   process.stderr.write(`The page could not be served: ${error instanceof Error ? error.message : error}\n`);
   process.exitCode = 1;

@@ -1,4 +1,4 @@
-// Serves one folder of finished files over HTTP: the built page, for `npm start` and for the browser tests.
+// Serves one folder of finished files over HTTP: the built page, for `npm start`, `mabeam serve` and the browser tests.
 //
 // Why our own 100 lines and not a package: `npm start` then needs nothing but Node once the page is built, and
 // what it sends (types, caching, no directory lists, nothing outside the folder) can be read here.
@@ -125,6 +125,21 @@ export async function serve(folder, { port, host } = {}) {
       if (!inUse || candidate >= last) throw error;
     }
   }
+}
+
+/**
+ * Serves the page, prints its address, and resolves after Ctrl-C or SIGTERM.
+ *
+ * @param {string} folder absolute
+ * @param {{ port: number | undefined, host: string | undefined }} options as for `serve`
+ * @returns {Promise<void>}
+ */
+export async function serveUntilStopped(folder, options) {
+  const server = await serve(folder, options);
+  const stopped = new Promise((resolve) => process.once("SIGINT", resolve).once("SIGTERM", resolve));
+  process.stdout.write(`MABEAM Live is running at ${server.url}\nPress Ctrl-C to stop.\n`);
+  await stopped;
+  await server.close();
 }
 
 /**

@@ -7,6 +7,7 @@ import { nearestName } from "../engine/base/index.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import { benchCommand } from "./bench/bench.ts";
 import { campaignCommand } from "./campaign/campaign.ts";
+import { CHECKOUT_COMMAND, commandName, NeedsCheckout } from "./checkout.ts";
 import { conformanceCommand } from "./conformance-command.ts";
 import { enginesCommand } from "./engines/engines.ts";
 import { experimentsCommand } from "./experiments/experiments.ts";
@@ -15,14 +16,16 @@ import { historyCommand } from "./history.ts";
 import { optimiseCommand } from "./optimise.ts";
 import { raftCommand } from "./raft.ts";
 import { runCommand } from "./run.ts";
+import { serveCommand } from "./serve.ts";
 import { speedCommand } from "./speed.ts";
 import { studyCommand } from "./study.ts";
-import { messageOf, type Subcommand } from "./subcommand.ts";
+import { fail, messageOf, type Subcommand } from "./subcommand.ts";
 import { travelCommand } from "./travel.ts";
 import { workersCommand } from "./workers/workers.ts";
 
 export const SUBCOMMANDS: readonly Subcommand[] = [
   runCommand,
+  serveCommand,
   campaignCommand,
   studyCommand,
   optimiseCommand,
@@ -54,13 +57,14 @@ export async function main(argv: readonly string[]): Promise<number> {
     return wantsHelp ? 0 : 2;
   }
   if (args.includes("--help") || args.includes("-h")) {
-    process.stdout.write(`${subcommand.usage}\n`);
+    process.stdout.write(`${subcommand.usage.replaceAll(CHECKOUT_COMMAND, commandName())}\n`);
     return 0;
   }
   await loadSimd();
   try {
     return await subcommand.run(args);
   } catch (error) {
+    if (error instanceof NeedsCheckout) return fail(`${name}: ${error.message}`);
     if (process.env["MABEAM_DEBUG"] !== undefined) throw error;
     process.stderr.write(`${name} failed: ${messageOf(error)}\n(set MABEAM_DEBUG=1 for the stack trace)\n`);
     return 1;
@@ -69,5 +73,5 @@ export async function main(argv: readonly string[]): Promise<number> {
 
 function overview(): string {
   const lines = SUBCOMMANDS.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`);
-  return `usage: npm run -s cli -- SUBCOMMAND [options]\n\n${lines.join("\n")}\n\nEach subcommand explains itself with --help.\n`;
+  return `usage: ${commandName()} SUBCOMMAND [options]\n\n${lines.join("\n")}\n\nEach subcommand explains itself with --help.\n`;
 }

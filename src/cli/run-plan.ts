@@ -1,9 +1,17 @@
 /** Which run a command means: scenario, seed, parameters and inputs from its options or from a journal. */
 
 import { Run, type RunOptions } from "../analysis/run/run.ts";
+import { readResources } from "../api/resources.ts";
+import {
+  checkDefects,
+  DEFAULT_SEED,
+  DEFAULT_UNTIL_US,
+  inputsOfPlan,
+  type RunSetup,
+  targetCheck,
+} from "../api/run-setup.ts";
 import { ALL_ACTIONS } from "../catalog/actions.ts";
 import { findScenario } from "../catalog/scenarios.ts";
-import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
 import {
   decodeBytes,
   decodeText,
@@ -11,29 +19,19 @@ import {
   INPUT_LIMITS,
   type InputLimits,
   NO_LIMITS,
-  nearestName,
   ok,
   type Result,
 } from "../engine/base/index.ts";
-import { compilePlan } from "../engine/world/faults/plan.ts";
-import { readPlan } from "../engine/world/faults/plan-text.ts";
-import { whyImpossible } from "../engine/world/impossible-action.ts";
-import { type Action, describeAction, type InputRecord } from "../engine/world/input.ts";
+import { describeAction, type InputRecord } from "../engine/world/input.ts";
 import { type Journal, otherEngineNote, parseJournal, parseSeed } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
-import { World } from "../engine/world/world.ts";
 import { readBytes } from "./files.ts";
 import { startProgress } from "./progress.ts";
-import { readResources } from "./resources.ts";
 import { durationOption, type ParsedOptions, parseNumber } from "./subcommand.ts";
 
-export interface RunPlan {
-  readonly scenario: Scenario;
-  readonly seed: number;
+export interface RunPlan extends RunSetup {
   readonly untilUs: number;
   readonly inputs: readonly InputRecord[];
-  /** Checked, with defaults filled in. */
-  readonly parameters: Parameters;
   readonly defects: readonly string[];
   /** The journal's hash, where the run ends at the very moment the journal does. */
   readonly expectedHash: string | undefined;
@@ -69,9 +67,9 @@ export function planOf(
   if (id === undefined) return err("which scenario? name one, or give --input FILE; see --help");
   const scenario = find(id);
   if (!scenario.ok) return scenario;
-  const seed = parseSeed(values.get("seed") ?? String(recorded?.seed ?? 42));
+  const seed = parseSeed(values.get("seed") ?? String(recorded?.seed ?? DEFAULT_SEED));
   if (!seed.ok) return seed;
-  const untilUs = durationOption(values, "until", `${recorded?.untilUs ?? 60_000_000}us`);
+  const untilUs = durationOption(values, "until", `${recorded?.untilUs ?? DEFAULT_UNTIL_US}us`);
   if (!untilUs.ok) return untilUs;
   const settings = parseSettings(values.get("set"));
   if (!settings.ok) return settings;
@@ -80,7 +78,7 @@ export function planOf(
   const defects = checkDefects(values.get("defect")?.split(",") ?? recorded?.defects ?? []);
   if (!defects.ok) return defects;
   const setup = { scenario: scenario.value, seed: seed.value, parameters: parameters.value };
-  const faults = readFaults(values.get("faults"), limits, targetCheck(setup));
+  const faults = readFaults(values.get("faults"), limits, setup);
   if (!faults.ok) return faults;
   const same =
     recorded !== undefined &&
@@ -125,21 +123,6 @@ export function runPlan(run: Run, { untilUs, events }: RunPlan): void {
   progress.clear();
 }
 
-type TargetCheck = (action: Action) => string | undefined;
-
-/** Why an action's target can never exist. The world that answers is built on first use, since a large one is costly. */
-function targetCheck({
-  scenario,
-  seed,
-  parameters,
-}: Pick<RunPlan, "scenario" | "seed" | "parameters">): TargetCheck {
-  let world: World | undefined;
-  return (action) => {
-    world ??= new World({ scenario, seed, parameters, resources: readResources(scenario), isLean: true });
-    return whyImpossible(world, action);
-  };
-}
-
 export interface Skipped extends InputRecord {
   readonly reason: string;
 }
@@ -180,13 +163,13 @@ function inputText({ atUs, action }: InputRecord): string {
 function readFaults(
   file: string | undefined,
   limits: InputLimits,
-  check: TargetCheck,
+  setup: RunSetup,
 ): Result<readonly InputRecord[]> {
   if (file === undefined) return ok([]);
   const bytes = readBytes(file, limits.bytes);
   if (!bytes.ok) return err(`${file}: ${bytes.error}`);
-  const plan = readPlan(decodeText(bytes.value), ALL_ACTIONS, { limits, check });
-  return plan.ok ? ok(compilePlan(plan.value, ALL_ACTIONS)) : err(`${file}, ${plan.error}`);
+  const inputs = inputsOfPlan(decodeText(bytes.value), setup, limits);
+  return inputs.ok ? inputs : err(`${file}, ${inputs.error}`);
 }
 
 function readJournal(file: string | undefined, limits: InputLimits): Result<Journal | undefined> {
@@ -194,22 +177,6 @@ function readJournal(file: string | undefined, limits: InputLimits): Result<Jour
   const bytes = readBytes(file, limits.bytes);
   const journal = bytes.ok ? parseJournal(decodeBytes(bytes.value), ALL_ACTIONS, limits) : bytes;
   return journal.ok ? journal : err(`${file}: ${journal.error}`);
-}
-
-/** An empty name selects nothing, so `--defect ""` replays a journal without its defects. */
-function checkDefects(names: readonly string[]): Result<readonly string[]> {
-  const known = SEEDED_BUGS.map(({ id }) => id);
-  const wanted = [...new Set(names)].filter((name) => name !== "");
-  const unknown = wanted.find((name) => !known.includes(name));
-  return unknown === undefined ? ok(wanted) : err(unknownDefect(unknown));
-}
-
-export function unknownDefect(name: string): string {
-  const nearest = nearestName(
-    name,
-    SEEDED_BUGS.map(({ id }) => id),
-  );
-  return `there is no planted defect "${name}"; did you mean ${nearest}? docs/planted-defects.md lists them all`;
 }
 
 /** The value of `--set`: NAME=VALUE pairs separated by commas. */

@@ -1,8 +1,9 @@
 /** `run SCENARIO`: one run at full speed; prints events, virtual time, invariants and the hash. */
 
+import { readResources } from "../api/resources.ts";
+import { reportOf } from "../api/run-report.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { withElapsedTime } from "./progress.ts";
-import { readResources } from "./resources.ts";
 import {
   impossibleInputs,
   notesOf,
@@ -71,23 +72,10 @@ function execute(plan: Plan, flags: ReadonlySet<string>): number {
   const startedMs = performance.now();
   runPlan(run, plan);
   const wallMs = performance.now() - startedMs;
-  const hash = run.world.hash();
+  const result = reportOf(run, plan);
   const violation = run.checks.firstViolation;
-  const hashMatches = plan.expectedHash === undefined ? undefined : plan.expectedHash === hash;
-  const report = {
-    scenario: run.world.scenario.id,
-    seed: plan.seed,
-    untilUs: plan.untilUs,
-    virtualUs: run.world.nowUs,
-    events: run.world.events,
-    inputs: plan.inputs.length,
-    skipped: run.skipped.map(({ atUs, action, reason }) => ({ atUs, action, reason })),
-    invariants: run.checks
-      .states()
-      .map(({ id, checked, violation: found }) => ({ id, checked, violation: found?.text ?? null })),
-    hash,
-    ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }),
-  };
+  const hashMatches = plan.expectedHash === undefined ? undefined : plan.expectedHash === result.hash;
+  const report = { ...result, ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }) };
   print(flags.has("json") ? report : asText(report, wallMs), notesOf(plan, run.skipped));
   return violation === undefined && !isHashWrong(plan, hashMatches) ? 0 : 1;
 }

@@ -5,12 +5,12 @@
  */
 
 import { Run } from "../analysis/run/run.ts";
+import { readResources } from "../api/resources.ts";
 import { findScenario } from "../catalog/scenarios.ts";
 import { SEED_MAX } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { readVariables, variableOf } from "../platform/mabeam/variables/index.ts";
 import { startProgress } from "./progress.ts";
-import { readResources } from "./resources.ts";
 import {
   durationOption,
   fail,

@@ -1,6 +1,7 @@
 /** What a subcommand of the headless runtime is, and how its options are read. */
 
 import { parseArgs } from "node:util";
+import { parseDuration } from "../api/run-setup.ts";
 import { err, nearestName, ok, type Result } from "../engine/base/index.ts";
 
 export interface Subcommand {
@@ -118,15 +119,6 @@ export function durationOption(
   const duration = parseDuration(values.get(name) ?? initial);
   if (!duration.ok) return err(`--${name}: ${duration.error}`);
   return duration.value >= minUs ? duration : err(`--${name} must be at least ${minUs}us`);
-}
-
-/** A virtual time from text: "60s", "1500ms", "20us", "2min"; a bare number is seconds. In µs. */
-function parseDuration(text: string): Result<number> {
-  const match = /^(\d+(?:\.\d+)?)(us|ms|s|min)?$/.exec(text);
-  const unitUs = { us: 1, ms: 1_000, s: 1_000_000, min: 60_000_000 }[match?.[2] ?? "s"];
-  const us = match === null || unitUs === undefined ? Number.NaN : Math.round(Number(match[1]) * unitUs);
-  if (Number.isSafeInteger(us)) return ok(us);
-  return err(`"${text}" is not a time; write it like 60s, 1500ms or 2min`);
 }
 
 /** Says which of the given options the chosen mode does not use; `when` completes "has no effect …". */

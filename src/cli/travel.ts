@@ -7,13 +7,13 @@
 import { Run } from "../analysis/run/run.ts";
 import type { Target } from "../analysis/timeline/target.ts";
 import { Timeline } from "../analysis/timeline/timeline.ts";
+import { readResources } from "../api/resources.ts";
 import { findScenario } from "../catalog/scenarios.ts";
 import { createPrng } from "../engine/base/index.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import { SEED_MAX } from "../engine/world/journal.ts";
 import { resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { startProgress } from "./progress.ts";
-import { readResources } from "./resources.ts";
 import {
   durationOption,
   fail,

@@ -1,6 +1,7 @@
 /** Builds for browsers as the product is built: minified and for the same target, so that what runs is the code visitors run. */
 
 import { join } from "node:path";
+import { requireCheckoutForBrowser } from "../checkout.ts";
 import { loadTool } from "./load-tool.ts";
 
 interface Vite {
@@ -21,6 +22,7 @@ export interface Wanted {
 }
 
 export async function buildForBrowser({ entry, folder, isWhole }: Wanted): Promise<void> {
+  requireCheckoutForBrowser();
   const root = process.cwd();
   const { build } = await loadTool<Vite>("vite");
   const { assembled } = await loadTool<AssemblyPlugin>("tools/assembly-plugin.mjs");

@@ -7,6 +7,7 @@
 
 import { existsSync, mkdtempSync, readdirSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { requireCheckoutForBrowser } from "../checkout.ts";
 import { loadTool } from "./load-tool.ts";
 
 export const BROWSER_NAMES = ["chromium", "firefox", "webkit"] as const;
@@ -40,6 +41,7 @@ export function findBrowser(
   name: BrowserName,
   { mayInstall = false }: { readonly mayInstall?: boolean } = {},
 ): Promise<FoundBrowser | undefined> {
+  requireCheckoutForBrowser();
   if (name === "chromium") return findChromium(mayInstall);
   return Promise.resolve(name === "firefox" ? findFirefox() : findWebkit());
 }

@@ -6,10 +6,10 @@
 import { runSeed, type SeedOptions, type SeedOutcome } from "../../analysis/campaign/seed-run.ts";
 import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
 import { type Shrunk, shrink } from "../../analysis/campaign/shrink.ts";
+import { readResources } from "../../api/resources.ts";
 import { findScenario } from "../../catalog/scenarios.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../../engine/world/scenario.ts";
-import { readResources } from "../resources.ts";
 
 export interface Block {
   readonly scenario: string;

@@ -2,12 +2,12 @@
 
 import { availableParallelism } from "node:os";
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { unknownDefect } from "../../api/run-setup.ts";
 import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
 import { findSeededBug } from "../../catalog/seeded-bugs.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import { outputPath } from "../files.ts";
-import { unknownDefect } from "../run-plan.ts";
 import { durationOption, type ParsedOptions, wholeNumbers } from "../subcommand.ts";
 import type { Block } from "./block.ts";
 

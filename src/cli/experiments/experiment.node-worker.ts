@@ -1,9 +1,9 @@
 /** A thread of Node as a spare worker: the page's own host of experiments behind another door. */
 
 import { parentPort } from "node:worker_threads";
+import { readResource } from "../../api/resources.ts";
 import { type ExperimentCall, serveExperiments } from "../../host/experiment-host.ts";
 import { loadSimd } from "../../host/load-simd.ts";
-import { readResource } from "../resources.ts";
 
 const serve = serveExperiments({
   post: (answer) => parentPort?.postMessage(answer),

@@ -1,12 +1,12 @@
 /** `experiments`: the page's spare workers, measured: what a second one gains, and how small and how fast scripts get. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { unknownDefect } from "../../api/run-setup.ts";
 import { findScenario } from "../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { askInPage } from "../browser/workers-in-page.ts";
 import { withElapsedTime } from "../progress.ts";
-import { unknownDefect } from "../run-plan.ts";
 import {
   durationOption,
   fail,

@@ -2,13 +2,13 @@
 
 import { availableParallelism } from "node:os";
 import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
+import { readResources } from "../../api/resources.ts";
 import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
 import { ok, type Result } from "../../engine/base/index.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import { resolveParameters, type Scenario } from "../../engine/world/scenario.ts";
 import { askInPage } from "../browser/workers-in-page.ts";
 import { startProgress, withElapsedTime } from "../progress.ts";
-import { readResources } from "../resources.ts";
 import { parseSettings } from "../run-plan.ts";
 import {
   durationOption,

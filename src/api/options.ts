@@ -1,0 +1,77 @@
+/** Checks what callers hand to the public API. They may not use TypeScript, so a wrong value throws with its cause. */
+
+import type { RunOptions as EngineOptions } from "../analysis/run/run.ts";
+import { ALL_ACTIONS } from "../catalog/actions.ts";
+import { loadScenario } from "../catalog/load-scenario.ts";
+import { INPUT_LIMITS, nearestName, type Result } from "../engine/base/index.ts";
+import type { InputRecord } from "../engine/world/input.ts";
+import { parseSeed } from "../engine/world/journal.ts";
+import { resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { loadSimd } from "../host/load-simd.ts";
+import { readResources } from "./resources.ts";
+import type { RunOptions } from "./run-scenario.ts";
+import { checkDefects, DEFAULT_SEED, DEFAULT_UNTIL_US, inputsOfPlan, parseDuration } from "./run-setup.ts";
+
+export function orThrow<T>(result: Result<T>, prefix = ""): T {
+  if (!result.ok) throw new Error(prefix + result.error);
+  return result.value;
+}
+
+/** A misspelt option would otherwise be ignored in silence. */
+export function refuseUnknown(caller: string, options: object, known: readonly string[]): void {
+  if (typeof options !== "object" || options === null)
+    throw new Error(`${caller} takes an object with ${known.join(", ")}; got ${String(options)}`);
+  const unknown = Object.keys(options).find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    throw new Error(`${caller} has no option "${unknown}"; did you mean ${nearestName(unknown, known)}?`);
+}
+
+export function wholeNumber(name: string, value: number, min: number, max: number): number {
+  if (Number.isInteger(value) && value >= min && value <= max) return value;
+  throw new Error(`${name} must be a whole number from ${min} to ${max}; got ${String(value)}`);
+}
+
+/** The first of `count` seeds in a row, all of which are valid. */
+export function firstOfSeeds(first: number, count: number): number {
+  orThrow(parseSeed(String(first)), "firstSeed: ");
+  orThrow(parseSeed(String(Number(first) + count - 1)), "the last seed: ");
+  return Number(first);
+}
+
+export async function openScenario(scenario: Scenario | string): Promise<Scenario> {
+  if (typeof scenario !== "string" && typeof scenario?.boot !== "function")
+    throw new Error("a scenario is the id of a built-in one, or the result of defineScenario");
+  await loadSimd();
+  return typeof scenario === "string" ? orThrow(await loadScenario(scenario)) : scenario;
+}
+
+export function defectsOf(defects: readonly string[] = []): readonly string[] {
+  if (!Array.isArray(defects)) throw new Error("defects must be an array of names");
+  return orThrow(checkDefects(defects));
+}
+
+export interface Settings extends EngineOptions {
+  readonly untilUs: number;
+  readonly inputs: readonly InputRecord[];
+}
+
+export function settingsOf(scenario: Scenario, options: RunOptions): Settings {
+  const { seed = DEFAULT_SEED, until = `${DEFAULT_UNTIL_US}us`, parameters = {}, faults = "" } = options;
+  const setup = {
+    scenario,
+    seed: orThrow(parseSeed(String(seed))),
+    parameters: orThrow(resolveParameters(scenario, parameters)),
+  };
+  const lines = [faults].flat();
+  if (lines.some((line) => typeof line !== "string"))
+    throw new Error('faults must be the text of a plan or an array of its lines, such as "at 1 s: crash n1"');
+  return {
+    ...setup,
+    untilUs: orThrow(parseDuration(String(until)), "until: "),
+    inputs: orThrow(inputsOfPlan(lines.join("\n"), setup, INPUT_LIMITS), "faults, "),
+    defects: defectsOf(options.defects),
+    resources: readResources(scenario),
+    knownActions: ALL_ACTIONS,
+    isLean: true,
+  };
+}

@@ -1,0 +1,72 @@
+/** The public names are a promise to users: none may vanish, and each has an example that runs. */
+
+import assert from "node:assert";
+import { readdirSync, readFileSync } from "node:fs";
+import { transformSync } from "@swc/wasm-typescript";
+import { describe, expect, it } from "vitest";
+import * as root from "../index.ts";
+import * as otp from "./otp.ts";
+import * as platform from "./platform.ts";
+import { examplesIn, programOf, withAssertions } from "./testkit/examples.ts";
+
+const words = (text: string): string[] => text.trim().split(/\s+/).sort();
+const read = (path: string): string => readFileSync(path, "utf8");
+
+const ROOT = words(`call cast defineChecker defineScenario defineServer defineSupervisor exit findFailingSeed
+  isTagged listScenarios measureScenario noreply reply replyTo runScenario serverChild started stop supervisorChild tryCall`);
+const TYPES = words(`Blocking Checker ChildSpec Cluster Context FailingSeed From Measurement Module Pid Result
+  RunOptions RunReport Scenario Term`);
+const OTP = words(`TIMEOUT defineStatem dynamicSupervisor keepState lookupKey nextState receive receiveWithin
+  registerKey startLink startRegistry startedIn statemChild stopServer supervisor taskAsync taskAwait work`);
+const PLATFORM =
+  words(`checkRate circuitChild circuitModule orLastAnswer poolChild poolModule rateLimiterChild
+  rateLimiterModule throughBreaker withSlot`);
+const ALL = [...ROOT, ...TYPES, ...OTP, ...PLATFORM].sort();
+
+const sources = readdirSync("src/api").filter((file) => /(?<!\.test)\.ts$/.test(file));
+const examples = new Map(sources.flatMap((file) => [...examplesIn(read(`src/api/${file}`))]));
+
+async function execute(program: string): Promise<void> {
+  const scope = { ...root, ...otp, ...platform, assert };
+  const { code } = transformSync(`async function program() {${program}\n}`, { mode: "strip-only" });
+  await new Function(...Object.keys(scope), `${code}; return program();`)(...Object.values(scope));
+}
+
+describe("the public names", () => {
+  it("are exactly the promised ones", () => {
+    expect([root, otp, platform].map((entry) => Object.keys(entry).sort())).toEqual([ROOT, OTP, PLATFORM]);
+    const exported = [...read("src/index.ts").matchAll(/^export (?:type )?\{([^}]*)\}/gm)];
+    const names = exported.flatMap(([, list = ""]) => words(list.replace(/\btype\b|,/g, " ")));
+    expect(names.sort()).toEqual([...ROOT, ...TYPES].sort());
+  });
+
+  it.each(ALL)("%s has an example that runs", async (name) => {
+    const example = examples.get(name) ?? "";
+    expect(example).toMatch(new RegExp(`\\b${name}\\b`));
+    expect(example).toContain("; // => ");
+    await execute(programOf(example, examples.get("defineServer") ?? ""));
+  });
+
+  it("fail when an example states a wrong result", async () => {
+    const wrong = '// In a process:\nyield* call(ctx, "counter", "get"); // => 1\n';
+    await expect(execute(programOf(wrong, examples.get("defineServer") ?? ""))).rejects.toThrow("0 !== 1");
+  });
+});
+
+describe("docs/api.md", () => {
+  const page = read("docs/api.md");
+
+  it("mentions every name", () => {
+    expect(ALL.filter((name) => !new RegExp(`\`${name}[\`(]`).test(page))).toEqual([]);
+  });
+
+  it("has examples that run, the first of which is examples/counter.mjs", async () => {
+    const blocks = [...page.matchAll(/```js\n(.*?)```/gs)].map(([, code = ""]) => code);
+    expect(read("examples/counter.mjs")).toContain(blocks[0]);
+    const program = blocks
+      .join("")
+      .replace(/^import .*?;\n/gms, "")
+      .replace(/^console\.log\((.*)\);/gm, "$1;");
+    await execute(withAssertions(program));
+  });
+});

@@ -1,0 +1,54 @@
+/** Public API: listing the built-in scenarios, and running one scenario once. */
+
+import { Run } from "../analysis/run/run.ts";
+import { SUMMARIES } from "../catalog/summaries.ts";
+import type { Scenario } from "./define-scenario.ts";
+import { openScenario, refuseUnknown, settingsOf } from "./options.ts";
+import { type RunReport, reportOf } from "./run-report.ts";
+
+/**
+ * The settings of a run. Together with the scenario they decide the result.
+ *
+ * @example
+ * const options: RunOptions = { seed: 7, until: "1500ms", parameters: { heartbeatMs: 60 } };
+ * (await runScenario("consensus-five", options)).untilUs; // => 1_500_000
+ */
+export interface RunOptions {
+  /** A whole number from 0 to 4294967295. Default 42. */
+  readonly seed?: number | undefined;
+  /** The virtual time to reach, such as "5s", "1500ms" or "2min". A number is seconds. Default "60s". */
+  readonly until?: string | number | undefined;
+  /** Values for the scenario's parameters. */
+  readonly parameters?: Readonly<Record<string, number | string | boolean>> | undefined;
+  /** A fault plan, as text or as its lines: "at 2 s: crash n3 for 800 ms". See docs/plans.md. */
+  readonly faults?: string | readonly string[] | undefined;
+  /** Seeded bugs of the built-in services to switch on. See docs/planted-defects.md. */
+  readonly defects?: readonly string[] | undefined;
+}
+
+/**
+ * Runs a scenario, given as a value or by the id of a built-in one, at full speed on the calling thread.
+ * A violated invariant is part of the report. The promise rejects for a wrong option, and when the scenario's code throws.
+ *
+ * @example
+ * const report = await runScenario("consensus-five", { until: "2s", faults: "at 1 s: crash n3 for 500 ms" });
+ * report.inputs; // => 2
+ * report.invariants.every(({ violation }) => violation === null); // => true
+ */
+export async function runScenario(scenario: Scenario | string, options: RunOptions = {}): Promise<RunReport> {
+  refuseUnknown("runScenario", options, ["seed", "until", "parameters", "faults", "defects"]);
+  const settings = settingsOf(await openScenario(scenario), options);
+  const run = new Run(settings);
+  run.advance(settings.untilUs, Number.POSITIVE_INFINITY);
+  return reportOf(run, settings);
+}
+
+/**
+ * The built-in scenarios, in the order of the dashboard's menu.
+ *
+ * @example
+ * listScenarios().some(({ id }) => id === "learning-cluster"); // => true
+ */
+export function listScenarios(): { readonly id: string; readonly title: string; readonly summary: string }[] {
+  return SUMMARIES.map(({ id, title, summary }) => ({ id, title, summary }));
+}

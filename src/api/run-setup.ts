@@ -1,0 +1,70 @@
+/** Validation of a run's settings, shared by the public API and the command line so that both accept the same. */
+
+import { ALL_ACTIONS } from "../catalog/actions.ts";
+import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
+import { err, type InputLimits, nearestName, ok, type Result } from "../engine/base/index.ts";
+import { compilePlan } from "../engine/world/faults/plan.ts";
+import { readPlan } from "../engine/world/faults/plan-text.ts";
+import { whyImpossible } from "../engine/world/impossible-action.ts";
+import type { Action, InputRecord } from "../engine/world/input.ts";
+import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { World } from "../engine/world/world.ts";
+import { readResources } from "./resources.ts";
+
+export const DEFAULT_SEED = 42;
+export const DEFAULT_UNTIL_US = 60_000_000;
+
+export interface RunSetup {
+  readonly scenario: Scenario;
+  readonly seed: number;
+  /** Checked, with defaults filled in. */
+  readonly parameters: Parameters;
+}
+
+/** A virtual time from text: "60s", "1500ms", "20us", "2min"; a bare number is seconds. In µs. */
+export function parseDuration(text: string): Result<number> {
+  const match = /^(\d+(?:\.\d+)?)(?: ?(us|ms|s|min))?$/.exec(text);
+  const unitUs = { us: 1, ms: 1_000, s: 1_000_000, min: 60_000_000 }[match?.[2] ?? "s"];
+  const us = match === null || unitUs === undefined ? Number.NaN : Math.round(Number(match[1]) * unitUs);
+  if (Number.isSafeInteger(us)) return ok(us);
+  return err(`"${text}" is not a time; write it like 60s, 1500ms or 2min`);
+}
+
+/** The inputs of a plan's text, or the first wrong line. */
+export function inputsOfPlan(
+  text: string,
+  setup: RunSetup,
+  limits: InputLimits,
+): Result<readonly InputRecord[]> {
+  const plan = readPlan(text, ALL_ACTIONS, { limits, check: targetCheck(setup) });
+  return plan.ok ? ok(compilePlan(plan.value, ALL_ACTIONS)) : plan;
+}
+
+/** Why an action's target can never exist. The world that answers is built on first use, since a large one is costly. */
+export function targetCheck({
+  scenario,
+  seed,
+  parameters,
+}: RunSetup): (action: Action) => string | undefined {
+  let world: World | undefined;
+  return (action) => {
+    world ??= new World({ scenario, seed, parameters, resources: readResources(scenario), isLean: true });
+    return whyImpossible(world, action);
+  };
+}
+
+/** An empty name selects nothing, so `--defect ""` replays a journal without its defects. */
+export function checkDefects(names: readonly string[]): Result<readonly string[]> {
+  const known = SEEDED_BUGS.map(({ id }) => id);
+  const wanted = [...new Set(names)].filter((name) => name !== "");
+  const unknown = wanted.find((name) => !known.includes(name));
+  return unknown === undefined ? ok(wanted) : err(unknownDefect(unknown));
+}
+
+export function unknownDefect(name: string): string {
+  const nearest = nearestName(
+    name,
+    SEEDED_BUGS.map(({ id }) => id),
+  );
+  return `there is no planted defect "${name}"; did you mean ${nearest}? docs/planted-defects.md lists them all`;
+}

@@ -1,0 +1,18 @@
+/**
+ * The public API of `mabeam-live`; docs/api.md introduces it. Every name here is kept in all later releases.
+ *
+ * In the examples, `counter` is the server from the example of `defineServer`. Code after "In a process" belongs in a
+ * generator callback, on a node that runs `counter` (from 0) and the example's `children`.
+ */
+
+export { type Checker, type Cluster, defineChecker } from "./api/define-checker.ts";
+export { defineScenario, type Scenario } from "./api/define-scenario.ts";
+export { type FailingSeed, findFailingSeed } from "./api/find-failing-seed.ts";
+export { type Measurement, measureScenario } from "./api/measure-scenario.ts";
+export type { Blocking, Context, Module, Pid, Result, Term } from "./api/processes.ts";
+export { exit, isTagged } from "./api/processes.ts";
+export type { RunReport } from "./api/run-report.ts";
+export { listScenarios, type RunOptions, runScenario } from "./api/run-scenario.ts";
+export type { From } from "./api/servers.ts";
+export { call, cast, defineServer, noreply, reply, replyTo, started, stop, tryCall } from "./api/servers.ts";
+export { type ChildSpec, defineSupervisor, serverChild, supervisorChild } from "./api/supervisors.ts";

@@ -1,0 +1,87 @@
+// Bundles the sources for Node: the command line for a checkout, and with the public API for the package.
+//
+// Why a bundle and not Vite's module runner: there every call across modules goes through a getter. Measured on
+// Node 20, a loop over one imported function ran 14 times slower that way, so `bench` and `campaign` would measure
+// the loader. The bundle also starts in a tenth of a second from its cache, and can hold entries for worker threads.
+import { cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
+import { basename, dirname, join, relative } from "node:path";
+import { filesUnder, fingerprint } from "./fingerprint.mjs";
+import { ensureInstalled } from "./install.mjs";
+import { root } from "./project.mjs";
+
+/** Bundles kept; an older one may still be running in another terminal. */
+const bundlesKeptMax = 8;
+
+const src = join(root, "src");
+const cache = join(root, "node_modules", ".cache", "mabeam-cli");
+const sources = ["src", "vite.config.ts", "package.json", "package-lock.json", "tools/node-bundle.mjs"];
+
+/**
+ * Writes `main.js`, and for each `x.node-worker.ts` an `x.node-worker.js` beside it, so that
+ * `new Worker(new URL("./x.node-worker.js", import.meta.url))` finds it. Data files and their licences go to `files/`.
+ *
+ * @param {string} folder absolute
+ * @param {{ entries?: Record<string, string>, sourcemap: boolean }} options further entries by name, as absolute paths
+ */
+export async function bundleForNode(folder, { entries = {}, sourcemap }) {
+  const { build } = await import("vite");
+  const files = filesUnder(src);
+  const workers = files.filter((file) => file.endsWith(".node-worker.ts"));
+  await build({
+    root,
+    logLevel: "error",
+    ssr: { noExternal: true, target: "node" },
+    build: {
+      ssr: true,
+      outDir: folder,
+      emptyOutDir: true,
+      copyPublicDir: false,
+      manifest: false,
+      license: false,
+      minify: false,
+      sourcemap,
+      target: "node20",
+      rolldownOptions: {
+        input: {
+          main: join(src, "cli/main.ts"),
+          ...Object.fromEntries(workers.map((file) => [basename(file, ".ts"), file])),
+          ...entries,
+        },
+        output: { entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
+      },
+    },
+  });
+  for (const data of files.filter((file) => file.endsWith(".bin")))
+    for (const file of [data, join(dirname(data), "LICENSE.md")].filter(existsSync))
+      cpSync(file, join(folder, "files", relative(src, file)));
+}
+
+/**
+ * The folder of the command line's bundle, built once per state of the sources.
+ *
+ * @returns {Promise<string>}
+ */
+export async function cachedCliBundle() {
+  await ensureInstalled({ output: "stderr" });
+  mkdirSync(cache, { recursive: true });
+  const target = join(cache, fingerprint(root, sources));
+  if (existsSync(join(target, "main.js"))) return target;
+  // Built aside and moved into place, so that two commands at once never see half a bundle.
+  const draft = `${target}.${process.pid}`;
+  await bundleForNode(draft, { sourcemap: true });
+  try {
+    renameSync(draft, target);
+  } catch (error) {
+    rmSync(draft, { recursive: true, force: true });
+    if (!existsSync(target)) throw error;
+  }
+  dropOldBundles();
+  return target;
+}
+
+function dropOldBundles() {
+  const byAge = readdirSync(cache)
+    .map((name) => ({ path: join(cache, name), at: statSync(join(cache, name)).mtimeMs }))
+    .sort((a, b) => b.at - a.at);
+  for (const { path } of byAge.slice(bundlesKeptMax)) rmSync(path, { recursive: true, force: true });
+}

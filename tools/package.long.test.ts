@@ -1,0 +1,183 @@
+// The package as a user gets it: installed in an empty folder, from a tarball and from a git URL.
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { examplesIn, programOf } from "../src/api/testkit/examples.ts";
+import { runScenario } from "../src/index.ts";
+import { installed, root } from "./project.mjs";
+
+const INSTALL_TIMEOUT_MS = 600_000;
+const scratch = mkdtempSync(join(tmpdir(), "mabeam-package-"));
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+/** As in a user's shell: without what npm and vitest set for this checkout. Registry settings stay. */
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(
+    ([name]) =>
+      !/^(npm_(command|lifecycle_|package_|config_local_prefix)|INIT_CWD|NODE_ENV|VITEST)/.test(name),
+  ),
+);
+
+async function sh(cwd: string, command: string, ...args: string[]): Promise<string> {
+  return (await promisify(execFile)(command, args, { cwd, env })).stdout;
+}
+
+async function tarball(): Promise<string> {
+  return join(scratch, (await sh(root, "npm", "pack", "--silent", "--pack-destination", scratch)).trim());
+}
+
+/** A repository of the working tree, so that uncommitted changes are tested too. */
+async function gitUrl(): Promise<string> {
+  const repository = join(scratch, "repository");
+  const files = (await sh(root, "git", "ls-files", "-z", "--cached", "--others", "--exclude-standard")).split(
+    "\0",
+  );
+  for (const file of files)
+    if (file !== "" && existsSync(join(root, file))) cpSync(join(root, file), join(repository, file));
+  const git = (...args: string[]) =>
+    sh(repository, "git", "-c", "user.name=test", "-c", "user.email=test@example.invalid", ...args);
+  await git("init", "-q");
+  await git("add", ".");
+  await git("commit", "-q", "--no-gpg-sign", "-m", "Working tree");
+  return `git+${pathToFileURL(repository).href}`;
+}
+
+describe.each([
+  ["tarball", tarball],
+  ["git", gitUrl],
+])("installed from %s", (name, source) => {
+  const app = join(scratch, name);
+  const home = join(app, "node_modules/mabeam-live");
+  const mabeam = (...args: string[]) => sh(app, "npx", "--no", "--", "mabeam", ...args);
+
+  beforeAll(async () => {
+    mkdirSync(app);
+    writeFileSync(join(app, "package.json"), '{ "private": true, "type": "module" }');
+    await sh(app, "npm", "install", "--prefer-offline", "--no-audit", await source());
+  }, INSTALL_TIMEOUT_MS);
+
+  it("brings no other package and no sources", () => {
+    expect(readdirSync(join(app, "node_modules")).filter((entry) => !entry.startsWith("."))).toEqual([
+      "mabeam-live",
+    ]);
+    expect(existsSync(join(home, "src"))).toBe(false);
+  });
+
+  it("gives the same report from the binary, the import and the sources", async () => {
+    const expected = await runScenario("learning-cluster", { until: "5s" });
+    expect(JSON.parse(await mabeam("run", "learning-cluster", "--until", "5s", "--json"))).toEqual(expected);
+    const script = `import { runScenario } from "mabeam-live";
+      console.log(JSON.stringify(await runScenario("learning-cluster", { until: "5s" })));`;
+    expect(JSON.parse(await sh(app, "node", "--input-type=module", "-e", script))).toEqual(expected);
+  });
+
+  it("reads files from the caller's folder, and starts worker threads", async () => {
+    writeFileSync(join(app, "plan.txt"), "at 200 ms: crash n3");
+    const printed = await mabeam(
+      ..."run consensus-five --until 1s --faults plan.txt --workers 2 --json".split(" "),
+    );
+    expect(JSON.parse(printed)).toMatchObject({ inputs: 1, workers: 2 });
+  });
+
+  it("serves the page on loopback until it is stopped", async () => {
+    const server = spawn(join(app, "node_modules/.bin/mabeam"), ["serve", "--port", "0"], { cwd: app, env });
+    onTestFinished(() => void server.kill("SIGKILL"));
+    const [line] = await once(server.stdout, "data");
+    const url = `http://127.0.0.1:${/localhost:(\d+)/.exec(String(line))?.[1]}/`;
+    const script = /"\.\/(assets\/[^"]+\.js)"/.exec(await (await fetch(url)).text())?.[1];
+    expect((await fetch(url + script)).status).toBe(200);
+    server.kill("SIGINT");
+    expect(await once(server, "exit")).toEqual([0, null]);
+  });
+
+  if (name !== "tarball") return;
+
+  it.each(["engines --runs 1", "bench --quick --engine chromium", "experiments --browser"])(
+    "says that %s needs a checkout",
+    async (command) => {
+      await expect(mabeam(...command.split(" "))).rejects.toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining("needs a checkout"),
+      });
+    },
+  );
+
+  it("names the binary in its help, and runs the shipped example", async () => {
+    expect(await mabeam("run", "--help")).toMatch(/^usage: npx mabeam run/);
+    expect(await sh(app, "node", join(home, "examples/counter.mjs"))).toBe(
+      "null\nthe count fell from 20 to 0\n",
+    );
+  });
+
+  it("has declarations with every example, and the examples compile strictly", async () => {
+    const examplesOf = (folder: string) =>
+      new Map(
+        readdirSync(folder)
+          .filter((file) => /(?<!\.test)\.ts$/.test(file))
+          .flatMap((file) => [...examplesIn(readFileSync(join(folder, file), "utf8"))]),
+      );
+    const examples = examplesOf(join(home, "lib/types/api"));
+    expect(examples).toEqual(examplesOf(join(root, "src/api")));
+    const namesIn = (file: string) => [
+      ...examplesIn(readFileSync(join(root, "src/api", file), "utf8")).keys(),
+    ];
+    const [otp, platform] = [namesIn("otp.ts"), namesIn("platform.ts")];
+    const main = [...examples.keys()].filter((known) => !otp.includes(known) && !platform.includes(known));
+    const header = `import { ${main.map((known) => (/^[A-Z]/.test(known) ? `type ${known}` : known))} } from "mabeam-live";
+      import { ${otp} } from "mabeam-live/otp";
+      import { ${platform} } from "mabeam-live/platform";
+      declare const assert: { deepStrictEqual(actual: unknown, expected: unknown): void };
+      // @ts-expect-error Fails to fail if the declarations resolve to any.
+      void runScenario("id", { seed: "one" });\n`;
+    for (const [known, example] of examples)
+      writeFileSync(
+        join(app, `${known}-${main.indexOf(known)}.ts`),
+        header + programOf(example, examples.get("defineServer") ?? ""),
+      );
+    const compilerOptions = {
+      ...{
+        target: "ES2022",
+        lib: ["ES2022"],
+        module: "NodeNext",
+        types: [],
+        noEmit: true,
+        skipLibCheck: false,
+      },
+      ...{
+        strict: true,
+        exactOptionalPropertyTypes: true,
+        noUncheckedIndexedAccess: true,
+        verbatimModuleSyntax: true,
+      },
+    };
+    writeFileSync(join(app, "tsconfig.json"), JSON.stringify({ compilerOptions }));
+    const [node, args] = installed("tsc", ["-p", "."]);
+    expect(await sh(app, node, ...args).catch((error) => `${error.stdout}${error.message}`)).toBe("");
+  });
+});
+
+it("builds nothing after npm ci in a checkout", async () => {
+  const checkout = join(scratch, "checkout");
+  for (const path of ["tools", "package.json"])
+    cpSync(join(root, path), join(checkout, path), { recursive: true });
+  // Without dependencies the install is instant, and any attempt to build fails.
+  const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  writeFileSync(join(checkout, "package.json"), JSON.stringify({ ...manifest, devDependencies: {} }));
+  await sh(checkout, "npm", "install", "--no-audit");
+  expect(await sh(checkout, "npm", "ci", "--no-audit")).toContain("tools/prepare.mjs");
+  expect(readdirSync(checkout).filter((entry) => ["dist", "lib"].includes(entry))).toEqual([]);
+});
