@@ -13,6 +13,7 @@ import { manifest as of_market } from "../../features/market/manifest.ts";
 import { manifest as of_parallel_search } from "../../features/parallel-search/manifest.ts";
 import { manifest as of_platform } from "../../features/platform/manifest.ts";
 import { manifest as of_raft } from "../../features/raft/manifest.ts";
+import { manifest as of_rate_limiting } from "../../features/rate-limiting/manifest.ts";
 import { manifest as of_registry } from "../../features/registry/manifest.ts";
 import { manifest as of_scale } from "../../features/scale/manifest.ts";
 import { manifest as of_studies } from "../../features/studies/manifest.ts";
@@ -32,6 +33,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_parallel_search,
   of_platform,
   of_raft,
+  of_rate_limiting,
   of_registry,
   of_scale,
   of_studies,

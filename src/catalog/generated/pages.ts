@@ -7,6 +7,7 @@ import { PAGES as of_load } from "../../features/load/ui/index.ts";
 import { PAGES as of_market } from "../../features/market/ui/index.ts";
 import { PAGES as of_parallel_search } from "../../features/parallel-search/ui/index.ts";
 import { PAGES as of_raft } from "../../features/raft/ui/index.ts";
+import { PAGES as of_rate_limiting } from "../../features/rate-limiting/ui/index.ts";
 import { PAGES as of_studies } from "../../features/studies/ui/index.ts";
 
 export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
@@ -17,5 +18,6 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "market": of_market,
   "parallel-search": of_parallel_search,
   "raft": of_raft,
+  "rate-limiting": of_rate_limiting,
   "studies": of_studies,
 };

@@ -15,6 +15,7 @@ export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Sc
   "parallel-search": async () => (await import("../../features/parallel-search/scenarios/index.ts")).SCENARIOS,
   "platform": async () => (await import("../../features/platform/scenarios/index.ts")).SCENARIOS,
   "raft": async () => (await import("../../features/raft/scenarios/index.ts")).SCENARIOS,
+  "rate-limiting": async () => (await import("../../features/rate-limiting/scenarios/index.ts")).SCENARIOS,
   "registry": async () => (await import("../../features/registry/scenarios/index.ts")).SCENARIOS,
   "scale": async () => (await import("../../features/scale/scenarios/index.ts")).SCENARIOS,
   "studies": async () => (await import("../../features/studies/scenarios/index.ts")).SCENARIOS,

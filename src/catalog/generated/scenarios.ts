@@ -13,6 +13,7 @@ import { SCENARIOS as of_market } from "../../features/market/scenarios/index.ts
 import { SCENARIOS as of_parallel_search } from "../../features/parallel-search/scenarios/index.ts";
 import { SCENARIOS as of_platform } from "../../features/platform/scenarios/index.ts";
 import { SCENARIOS as of_raft } from "../../features/raft/scenarios/index.ts";
+import { SCENARIOS as of_rate_limiting } from "../../features/rate-limiting/scenarios/index.ts";
 import { SCENARIOS as of_registry } from "../../features/registry/scenarios/index.ts";
 import { SCENARIOS as of_scale } from "../../features/scale/scenarios/index.ts";
 import { SCENARIOS as of_studies } from "../../features/studies/scenarios/index.ts";
@@ -32,6 +33,7 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_parallel_search,
   of_platform,
   of_raft,
+  of_rate_limiting,
   of_registry,
   of_scale,
   of_studies,

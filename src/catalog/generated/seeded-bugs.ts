@@ -7,6 +7,7 @@ import { SEEDED_BUGS as of_learning } from "../../features/learning/seeded-bugs.
 import { SEEDED_BUGS as of_market } from "../../features/market/seeded-bugs.ts";
 import { SEEDED_BUGS as of_platform } from "../../features/platform/seeded-bugs.ts";
 import { SEEDED_BUGS as of_raft } from "../../features/raft/seeded-bugs.ts";
+import { SEEDED_BUGS as of_rate_limiting } from "../../features/rate-limiting/seeded-bugs.ts";
 import { SEEDED_BUGS as of_studies } from "../../features/studies/seeded-bugs.ts";
 import { SEEDED_BUGS as of_supervision } from "../../features/supervision/seeded-bugs.ts";
 
@@ -18,6 +19,7 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_market,
   of_platform,
   of_raft,
+  of_rate_limiting,
   of_studies,
   of_supervision,
 ];

@@ -7,6 +7,7 @@ import { VIEWS as of_load } from "../../features/load/view/index.ts";
 import { VIEWS as of_market } from "../../features/market/view/index.ts";
 import { VIEWS as of_parallel_search } from "../../features/parallel-search/view/index.ts";
 import { VIEWS as of_raft } from "../../features/raft/view/index.ts";
+import { VIEWS as of_rate_limiting } from "../../features/rate-limiting/view/index.ts";
 import { VIEWS as of_studies } from "../../features/studies/view/index.ts";
 
 export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
@@ -17,5 +18,6 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "market": of_market,
   "parallel-search": of_parallel_search,
   "raft": of_raft,
+  "rate-limiting": of_rate_limiting,
   "studies": of_studies,
 };
