@@ -28,7 +28,7 @@ import { spawnProcess } from "./lifecycle.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { type Process, STATUS } from "./process.ts";
 import { NodeContext } from "./process-context.ts";
-import { REPLAY_BUFFER } from "./replay-buffer.ts";
+import { REPLAY_BUFFER, type ReplayBuffer } from "./replay-buffer.ts";
 import { CAST_TAG, type RemoteSignal, SIGNAL, type SignalKind, type Transmit } from "./signal.ts";
 import { SignalQueue } from "./signal-queue.ts";
 import { stepNode } from "./step.ts";
@@ -111,7 +111,7 @@ export class Node {
   readonly dirtyProcesses = new DirtyProcesses();
   /** How far the answers of the running frame have been replayed; -1 while they are recorded. */
   replayCursor = -1;
-  readonly replayBuffer = REPLAY_BUFFER;
+  readonly replayBuffer: ReplayBuffer = REPLAY_BUFFER;
 
   constructor(options: NodeOptions) {
     assert(Number.isInteger(options.index) && options.index >= 0, "a node's index is a whole number from 0");

@@ -14,7 +14,7 @@ import { InjectedFailures } from "./injected-failures.ts";
 const KEPT = 1024;
 const NOTHING: readonly unknown[] = [...new Array<unknown>(KEPT)];
 
-class ReplayBuffer {
+export class ReplayBuffer {
   /** Answers so far. */
   count = 0;
   private readonly answers: unknown[] = NOTHING.slice();
