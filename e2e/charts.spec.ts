@@ -33,7 +33,8 @@ test("Telemetry opens on a chart, and the pointer moves the cursor of all charts
 
 test("without recharts a chart says so, and its table still works", async ({ page }) => {
   await page.route("**/vendor-charts-*.js", (route) => route.abort());
-  await openPage(page, "#/run/supervision-basics?lens=telemetry&t=3");
+  // Not `openPage`, which fails on the console error of the aborted request.
+  await page.goto("./#/run/supervision-basics?lens=telemetry&t=3");
   const chart = page.getByRole("figure", { name: "Processes alive" });
   await expect(chart).toContainText("The chart could not be loaded");
   await chart.getByRole("button", { name: /^Show as table/ }).click();
