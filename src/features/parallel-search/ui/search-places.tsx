@@ -47,7 +47,7 @@ function placesData(
   const rows = Math.min(trialsMax, Math.max(places.length, SHOWN_MIN));
   return {
     x: { domain: [0, 1], ticks: [0, 1], format: (place) => (place === 0 ? "smaller" : "larger") },
-    y: { title: "trial", domain: [0, rows], reversed: true },
+    y: { title: "trial", domain: [0, rows], ticks: [0, Math.round(rows / 2), rows], reversed: true },
     series: [],
     dots: places.map((x, index) => {
       const good = 1 - Math.min(1, Math.max(0, losses[index] ?? 1));

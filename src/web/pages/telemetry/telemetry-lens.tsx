@@ -18,10 +18,7 @@ export function Lens({ assigns, select, act }: LensProps<"telemetry">) {
   // Where charts draw the thresholds of the rules, the alerts are the subject of the page.
   const leadsWithAlerts = Object.values(series).some(({ limits }) => limits !== undefined);
   return (
-    <Page
-      label="Telemetry"
-      lead="Charts share one cursor. Sparklines show the last minute, for counters as a rate."
-    >
+    <Page label="Telemetry">
       {leadsWithAlerts ? alertsPanel : null}
       {subsystems.length === 0 ? (
         <EmptyState
@@ -47,6 +44,9 @@ export function Lens({ assigns, select, act }: LensProps<"telemetry">) {
         </Section>
       ))}
       {leadsWithAlerts ? null : alertsPanel}
+      <p className="part-hint">
+        Charts share one cursor. Sparklines show the last minute, for counters as a rate.
+      </p>
     </Page>
   );
 }
