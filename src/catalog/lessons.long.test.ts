@@ -1,10 +1,11 @@
 // Every lesson at all of its reference seeds: each figure lies in its band, and so does each mean or median.
+// Every run that a lesson offers is played to its end.
 
 import { expect, it } from "vitest";
 import { stateFigures } from "../analysis/lessons/figures.ts";
 import { grade } from "../analysis/lessons/grade.ts";
 import type { FigureValue } from "../analysis/lessons/lesson.ts";
-import { isInside, measureAt, outsideBands } from "../dev/testkit/sim/measure-lesson.ts";
+import { isInside, measureAt, measureOf, outsideBands, play } from "../dev/testkit/sim/measure-lesson.ts";
 import { LESSONS } from "./lessons.ts";
 
 it.each(LESSONS)(
@@ -23,5 +24,19 @@ it.each(LESSONS)(
       const value = stated[gate.figure]?.value as FigureValue;
       expect(grade(gate, value, value).isRight).toBe(true);
     }
+  },
+);
+
+it.each(LESSONS)(
+  "$id has runs that end where it says, and counter-examples that show what they claim",
+  { timeout: 300_000 },
+  async (lesson) => {
+    const { counterExamples } = await measureOf(lesson);
+    expect(play(lesson.run).world.nowUs).toBe(lesson.run.untilUs);
+    const failing = lesson.misconceptions.filter(
+      ({ id, counterExample }) => counterExamples[id]?.(play(counterExample)) !== true,
+    );
+    expect(failing.map(({ id }) => id)).toEqual([]);
+    for (const { run } of lesson.variations) expect(play(run).stopped).toBe(false);
   },
 );

@@ -1,24 +1,16 @@
-// Every lesson of the catalog, without a screen: its figures at its own seed, its counter-examples and its texts.
-// lessons.long.test.ts measures the other reference seeds.
+// Every lesson of the catalog, without a screen: its figures at its own seed, its pick targets and its texts.
+// lessons.long.test.ts measures the other reference seeds and plays the counter-examples.
 
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { LANGUAGES, type LessonRun, type Text } from "../analysis/lessons/lesson.ts";
+import { LANGUAGES, type Text } from "../analysis/lessons/lesson.ts";
 import { pathsOf } from "../analysis/lessons/paths.ts";
-import { Run } from "../analysis/run/run.ts";
-import { measureAt, measureOf, outsideBands } from "../dev/testkit/sim/measure-lesson.ts";
-import { optionsFor } from "../dev/testkit/sim/open-run.ts";
+import { measureAt, measureOf, outsideBands, play } from "../dev/testkit/sim/measure-lesson.ts";
 import { findProcess } from "../engine/world/find-process.ts";
 import { MEASURE_LOADERS } from "./generated/lesson-measures.ts";
 import { FEATURE_LESSONS } from "./generated/lessons.ts";
 import { LESSONS } from "./lessons.ts";
-
-function play({ scenario, seed, parameters = {}, inputs = [], defects = [], untilUs }: LessonRun): Run {
-  const run = new Run({ ...optionsFor(scenario, seed, parameters), inputs, defects });
-  run.advance(untilUs, Number.POSITIVE_INFINITY);
-  return run;
-}
 
 /** Every text of a lesson with the place where it stands. */
 function textsIn(value: unknown, place: string): readonly (readonly [string, Text])[] {
@@ -32,17 +24,11 @@ describe.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))("%s", (_id,
     expect(outsideBands(lesson, await measureAt(lesson, [lesson.run.seed]))).toEqual([]);
   });
 
-  it("shows a run that ends where it says, and counter-examples that show what they say", async () => {
+  it("starts from its first seed, and has a check for each of at least three counter-examples", async () => {
     const { counterExamples } = await measureOf(lesson);
-    expect(Object.keys(counterExamples).sort()).toEqual(lesson.misconceptions.map(({ id }) => id).sort());
-    expect(play(lesson.run).world.nowUs).toBe(lesson.run.untilUs);
     expect(lesson.seeds[0]).toBe(lesson.run.seed);
     expect(lesson.misconceptions.length).toBeGreaterThanOrEqual(3);
-    const silent = lesson.misconceptions.filter(
-      ({ id, counterExample }) => counterExamples[id]?.(play(counterExample)) !== true,
-    );
-    expect(silent.map(({ id }) => id)).toEqual([]);
-    for (const { run } of lesson.variations) expect(play(run).stopped).toBe(false);
+    expect(Object.keys(counterExamples).sort()).toEqual(lesson.misconceptions.map(({ id }) => id).sort());
   });
 
   it("lets what can be picked be clicked in the picture", () => {

@@ -5,15 +5,18 @@ import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";
 import { PLATFORM_MESSAGES } from "../analysis/narration/english/index.ts";
-import { GERMAN_MESSAGES } from "../analysis/narration/german/index.ts";
+import { GERMAN } from "../analysis/narration/german/index.ts";
 import { LEVELS } from "../analysis/narration/language.ts";
 import { isNarrated, tellEvent } from "../analysis/narration/narrate.ts";
+import { installGerman } from "../analysis/narration/translations.ts";
 import type { DomainEvent } from "../engine/world/domain-log.ts";
 import type { Messages } from "../engine/world/messages.ts";
 import type { Catalogue } from "../platform/foundation/telemetry/index.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";
 import { findScenario } from "./scenarios.ts";
+
+installGerman(GERMAN);
 
 async function declaredIn(folder: string): Promise<Catalogue> {
   const declared = {};
@@ -59,7 +62,7 @@ test("every event of OTP and the platform has a sentence, built in or from a fea
 });
 
 test("the built-in sentences are all translated", () => {
-  expect(Object.keys(GERMAN_MESSAGES ?? {}).sort()).toEqual(Object.keys(PLATFORM_MESSAGES).sort());
+  expect(Object.keys(GERMAN.events).sort()).toEqual(Object.keys(PLATFORM_MESSAGES).sort());
 });
 
 test("a scenario keeps its messages on another number of nodes", () => {

@@ -22,6 +22,23 @@ async function opened(request: OpenRequest = BASICS) {
 }
 
 describe("run host", () => {
+  test("loads German when a view asks for it, and renders English until then", async () => {
+    const page = await opened({ ...BASICS, seekUs: 3_000_000, playing: false });
+    const texts = () =>
+      page
+        .run()
+        .narration.map(({ text }) => text)
+        .join("\n");
+    const mounted = page.host.mount({ view: "run", params: { level: "operator_de" } });
+    page.pass(100);
+    expect(texts()).toContain("restarted");
+    await mounted;
+    page.pass(100);
+    expect(texts()).toContain("neu gestartet");
+    expect(texts()).not.toContain("restarted");
+    expect(page.run().headline).toMatch(/^Ein Knoten, drei Supervisoren/);
+  });
+
   test("agrees on the version, and refuses another in words", async () => {
     const { host } = openHost((options) => new RunHost(options));
     const hello = await host.hello(PROTOCOL_VERSION);

@@ -20,6 +20,7 @@ import { greet } from "./hello.ts";
 import { inputFacts } from "./input-facts.ts";
 import { lastEventLines } from "./last-events.ts";
 import type { Driving } from "./live-view.ts";
+import { loadLanguage } from "./load-language.ts";
 import { openSpec } from "./open-spec.ts";
 import type {
   Action,
@@ -71,6 +72,7 @@ export class RunHost implements WorkerApi {
     const inputs = branches?.plans[0]?.inputs ?? request.inputs;
     // Fetched beside the scenario; a failure is reported when the view is mounted.
     for (const { view } of views) loadView(view)?.catch(() => undefined);
+    for (const view of views) loadLanguage(view)?.catch(() => undefined);
     const run = await openSpec({ ...request, inputs }, this.#options.loadResource);
     if (!run.ok) return run;
     this.#driver = this.#drive(run.value, request);
@@ -116,9 +118,9 @@ export class RunHost implements WorkerApi {
   async mount(request: MountRequest): Promise<Reply> {
     this.#frames.mount(request);
     this.#ticker.wake();
-    const loading = loadView(request.view);
-    if (loading === undefined) return DONE;
-    await loading;
+    const loading = [loadView(request.view), loadLanguage(request)].filter((one) => one !== undefined);
+    if (loading.length === 0) return DONE;
+    await Promise.all(loading);
     this.#ticker.wake();
     return DONE;
   }

@@ -1,4 +1,4 @@
-/** Compares a prediction with what was measured, in the unit of the figure. */
+/** Grades a prediction against the measured figure, and finds the misconception behind a wrong one. */
 
 import { assert } from "../../engine/base/index.ts";
 import type { FigureValue, Gate, Guesses, Lesson, Misconception } from "./lesson.ts";

@@ -1,4 +1,7 @@
-/** Where a chain of causes ends when no input is behind it: at the start of the run, or where the past cannot be told. */
+/**
+ * Sentences for the end of a chain of causes that no input started: the start of the run, or the limit of what is
+ * known.
+ */
 
 import type { Language } from "../lessons/lesson.ts";
 

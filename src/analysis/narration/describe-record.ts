@@ -1,7 +1,4 @@
-/**
- * One trace record in words: what happened, in whom, because of whom. The same text serves the event log, the
- * why-chain and the screen reader.
- */
+/** Describes a trace record at the operator level, for the event log, chains of causes and exports. */
 
 import {
   EVENT_KIND,

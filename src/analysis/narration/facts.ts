@@ -1,4 +1,4 @@
-/** Reading the data of a domain event: fields by name, as text or number, never failing on a missing one. */
+/** Reads and formats the fields of a domain event. A missing field never throws. */
 
 import { formatTerm, type Term } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";

@@ -1,7 +1,4 @@
-/**
- * Long chains folded: what a person should see stays, runs of routine steps become one line that can be unfolded.
- * Most of a long chain is a timer that sets itself again, or a family of starts.
- */
+/** Collapses runs of routine steps in a long chain of causes, such as a repeating timer, into one expandable line. */
 
 import { EVENT_KIND, type EventKind, type TraceRecord } from "../../engine/kernel/index.ts";
 import { KIND_NAMES } from "./describe-record.ts";

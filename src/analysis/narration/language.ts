@@ -1,8 +1,6 @@
 /**
- * In whose words events are told, and in which language where it is not English. The raw form has none, so what stands around it
- * stays English.
- *
- * Apart from the words themselves: the page offers the choice before it has any of them.
+ * The narration levels and their languages. Apart from the text, because the page offers the choice without
+ * loading it.
  */
 
 import type { Language } from "../lessons/lesson.ts";
@@ -13,4 +11,8 @@ export const LEVELS: readonly Level[] = ["novice", "operator", "raw", "novice_de
 
 export function languageOf(level: Level): Language {
   return level.endsWith("_de") ? "de" : "en";
+}
+
+export function isNovice(level: Level): boolean {
+  return level.startsWith("novice");
 }

@@ -11,11 +11,14 @@ import { readLeader } from "../../platform/foundation/consensus/readings/cluster
 import { describeInput } from "./action-descriptions.ts";
 import { OUTCOMES, type OutcomeName } from "./english/outcomes.ts";
 import { foldOf } from "./fold-chain.ts";
-import { GERMAN_OUTCOMES } from "./german/index.ts";
+import { GERMAN } from "./german/index.ts";
 import { LEVELS, languageOf } from "./language.ts";
 import { tellEvent } from "./narrate.ts";
 import { outcomeOf } from "./outcome.ts";
 import { sayIn } from "./say-outcome.ts";
+import { installGerman } from "./translations.ts";
+
+installGerman(GERMAN);
 
 const ALL = Number.POSITIVE_INFINITY;
 const ENGLISH = /\b(the|were|is|and|after|leader|every|killed|network)\b/;
@@ -33,7 +36,7 @@ test("a choice of words brings its language", () => {
 });
 
 test("a sentence on an outcome speaks of the same values in both languages", () => {
-  for (const [name, german] of Object.entries(GERMAN_OUTCOMES)) {
+  for (const [name, german] of Object.entries(GERMAN.outcomes)) {
     expect(holesOf(german), name).toEqual(holesOf(OUTCOMES[name as OutcomeName]));
     expect(german.replaceAll(/\{\w+\}/g, ""), name).not.toMatch(ENGLISH);
   }

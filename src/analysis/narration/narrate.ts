@@ -9,9 +9,10 @@ import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { EventMessage, Importance, Messages, Sentences, Template } from "../../engine/world/messages.ts";
 import { PLATFORM_MESSAGES } from "./english/index.ts";
 import { field } from "./facts.ts";
-import { GERMAN_MESSAGES, germanFigures, germanReason } from "./german/index.ts";
-import { type Level, languageOf } from "./language.ts";
+import { germanFigures } from "./german/figures.ts";
+import { isNovice, type Level, languageOf } from "./language.ts";
 import { fillTemplate, type NameOf } from "./template.ts";
+import { germanText } from "./translations.ts";
 import { eventIdText } from "./why.ts";
 
 export interface Narration {
@@ -54,7 +55,7 @@ function messageOf(name: string, messages: Messages | undefined): EventMessage |
 }
 
 function germanOf(name: string, messages: Messages | undefined): string | Sentences | undefined {
-  return entryOf(messages?.de?.events, name) ?? entryOf(GERMAN_MESSAGES, name);
+  return entryOf(messages?.de?.events, name) ?? entryOf(germanText()?.events, name);
 }
 
 /** Own properties only: a user's scenario may emit an event called "constructor". */
@@ -64,7 +65,7 @@ function entryOf<T>(table: Readonly<Record<string, T>> | undefined, name: string
 
 function templateAt(level: Level, message: string | Sentences): Template {
   if (typeof message === "string") return message;
-  return level.startsWith("novice") ? (message.novice ?? message.operator) : message.operator;
+  return isNovice(level) ? (message.novice ?? message.operator) : message.operator;
 }
 
 function withGermanReason(event: DomainEvent): DomainEvent {
@@ -72,6 +73,9 @@ function withGermanReason(event: DomainEvent): DomainEvent {
   if (typeof reason !== "string") return event;
   return {
     ...event,
-    data: { ...(event.data as Readonly<Record<string, Term>>), reason: germanReason(reason) },
+    data: {
+      ...(event.data as Readonly<Record<string, Term>>),
+      reason: germanText()?.reason(reason) ?? reason,
+    },
   };
 }

@@ -1,4 +1,4 @@
-/** Who leads after an intervention: the next leader and how long it took, or that nothing changed. */
+/** The outcome of an action for Raft leadership: the next leader and the time it took, or no change. */
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";

@@ -1,4 +1,4 @@
-/** What became of a network that was cut: whether the leader still commits, who leads instead, or that two do. */
+/** The outcome of a network partition: the leader still commits, another node leads, or two do. */
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";

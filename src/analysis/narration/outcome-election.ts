@@ -1,7 +1,4 @@
-/**
- * What became of a cluster that elects its leader by a service of its own, beside the replicated log's: when a person speaks of
- * the leader there, they mean the elected one.
- */
+/** The outcome of losing the leader where an election service, not Raft, chooses it. */
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";

@@ -1,6 +1,6 @@
 /**
- * What became of the replicated log: who has caught up with it, where a write has got to, and which entries a later leader
- * has replaced. The last is what tells "on a majority" from "committed".
+ * The outcome for the replicated log: which nodes have caught up, how far a write has got, and which entries were
+ * overwritten.
  */
 
 import { isTagged } from "../../engine/kernel/index.ts";

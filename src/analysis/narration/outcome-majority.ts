@@ -1,4 +1,4 @@
-/** Who can still decide after a node is gone or the network was cut. */
+/** Says which nodes still form a majority after a crash or partition. */
 
 import type { World } from "../../engine/world/world.ts";
 import { readConfiguration, readQuorum } from "../../platform/foundation/consensus/index.ts";

@@ -1,4 +1,4 @@
-/** What became of nodes or links that came back where no log has to be caught up with: names that two had taken meanwhile. */
+/** The outcome of healing a cluster without a replicated log: how registry name conflicts were resolved. */
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { InputNote } from "../run/input-note.ts";

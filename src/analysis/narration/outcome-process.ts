@@ -1,4 +1,4 @@
-/** What became of a process that was killed or ended: its supervisor starts it again, does not, or gives up over it. */
+/** The outcome of killing a process: its supervisor restarts it, leaves it, or gives up. */
 
 import { formatTerm, Pid } from "../../engine/kernel/index.ts";
 import { readSupervisor } from "../../engine/otp/index.ts";

@@ -1,4 +1,4 @@
-/** The sentence on what an intervention did, and whether it is the last word. */
+/** The result type of outcome sentences, and helpers that they share. */
 
 import { nodeText } from "./facts.ts";
 import type { Say } from "./say-outcome.ts";

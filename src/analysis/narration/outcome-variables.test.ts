@@ -5,7 +5,11 @@ import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { Action } from "../../engine/world/input.ts";
 import type { Run } from "../run/run.ts";
+import { GERMAN } from "./german/index.ts";
 import { outcomeOf } from "./outcome.ts";
+import { installGerman } from "./translations.ts";
+
+installGerman(GERMAN);
 
 const ALL = Number.POSITIVE_INFINITY;
 const target = "learning_rate";

@@ -19,7 +19,6 @@ import { majorityText } from "./outcome-majority.ts";
 import { reunited } from "./outcome-names.ts";
 import { processKilled } from "./outcome-process.ts";
 import { final, type OutcomeText } from "./outcome-text.ts";
-import { changedByTrainers } from "./outcome-trainers.ts";
 import { ordered, proposed, proposedMany } from "./outcome-variables.ts";
 import { hasVariablesServer } from "./request-tracking.ts";
 import { type Say, sayIn } from "./say-outcome.ts";
@@ -38,6 +37,8 @@ export function outcomeOf(
   events: readonly DomainEvent[],
   { nameOf = (pid) => pid.toString(), language = "en" }: OutcomeOptions = {},
 ): OutcomeText {
+  const own = world.scenario.messages?.outcome?.(world, note.record, events, language);
+  if (own !== undefined) return own;
   const say = sayIn(language);
   const { action } = note.record;
   const { target } = action;
@@ -68,11 +69,7 @@ export function outcomeOf(
     case "split":
       return cut(world, note, events, say);
     case "propose":
-      return (
-        changedByTrainers(world, note, events, say) ??
-        written(world, note, events, say) ??
-        proposed(world, note, events, say)
-      );
+      return written(world, note, events, say) ?? proposed(world, note, events, say);
     case "burst":
     case "herd":
       if (hasVariablesServer(world)) return proposedMany(world, note, events, say);

@@ -8,7 +8,11 @@ import { type Action, describeAction } from "../../engine/world/input.ts";
 import { readTree } from "../../engine/world/read-tree.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
 import { Run } from "../run/run.ts";
+import { GERMAN } from "./german/index.ts";
 import { outcomeOf } from "./outcome.ts";
+import { installGerman } from "./translations.ts";
+
+installGerman(GERMAN);
 
 const ALL = Number.POSITIVE_INFINITY;
 

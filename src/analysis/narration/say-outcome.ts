@@ -1,22 +1,35 @@
-/** Sentences on outcomes in the language of the reader; which values one needs, its English template says. */
+/** Fills the sentences about outcomes in the reader's language. The English template decides which values are required. */
 
 import type { Language } from "../lessons/lesson.ts";
-import { OUTCOMES, type OutcomeMessages, type OutcomeName } from "./english/outcomes.ts";
-import { GERMAN_OUTCOMES, germanFigures, germanReason } from "./german/index.ts";
+import { OUTCOMES } from "./english/outcomes.ts";
+import { germanFigures } from "./german/figures.ts";
+import { germanText } from "./translations.ts";
 
-const MESSAGES: Readonly<Record<Language, OutcomeMessages>> = { en: OUTCOMES, de: GERMAN_OUTCOMES };
+type Placeholder<Text> = Text extends `${string}{${infer Name}}${infer Rest}`
+  ? Name | Placeholder<Rest>
+  : never;
 
-type Hole<Text> = Text extends `${string}{${infer Name}}${infer Rest}` ? Name | Hole<Rest> : never;
-type Values<N extends OutcomeName> = Readonly<Record<Hole<(typeof OUTCOMES)[N]>, string | number>>;
+/** A sentence by its name, with a value for each placeholder. */
+export type Say<Table = typeof OUTCOMES> = <N extends keyof Table>(
+  name: N,
+  values: Readonly<Record<Placeholder<Table[N]>, string | number>>,
+) => string;
 
-/** A sentence by its name, with the values it speaks of. */
-export type Say = <N extends OutcomeName>(name: N, values: Values<N>) => string;
-
+/** The built-in sentences. */
 export function sayIn(language: Language): Say {
-  const messages = MESSAGES[language];
-  const write = language === "de" ? germanFigures : (text: string) => text;
-  const inWords = (hole: string, value: unknown): string =>
-    hole === "reason" && language === "de" ? germanReason(String(value)) : String(value);
-  return (name, values: Readonly<Record<string, string | number>>) =>
-    write(messages[name].replace(/\{(\w+)\}/g, (_, hole: string) => inWords(hole, values[hole])));
+  return sayFrom(OUTCOMES, language === "de" ? germanText()?.outcomes : undefined);
+}
+
+/** Sentences from a table of templates: the German ones if they are given. */
+export function sayFrom<Table extends Readonly<Record<keyof Table, string>>>(
+  english: Table,
+  german: Readonly<Record<keyof Table, string>> | undefined,
+): Say<Table> {
+  return (name, values: Readonly<Record<string, string | number>>) => {
+    const text = (german ?? english)[name].replace(/\{(\w+)\}/g, (_, key: string) => {
+      const value = String(values[key]);
+      return key === "reason" && german !== undefined ? (germanText()?.reason(value) ?? value) : value;
+    });
+    return german === undefined ? text : germanFigures(text);
+  };
 }

@@ -1,4 +1,4 @@
-/** What a message is about, for somebody who does not know its terms: by the word it begins with, or by its kind. */
+/** Names the subject of a message in plain language, from its tag or kind. */
 
 import type { Term } from "../../engine/kernel/index.ts";
 import type { Language } from "../lessons/lesson.ts";

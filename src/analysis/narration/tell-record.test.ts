@@ -2,8 +2,12 @@
 
 import { describe, expect, test } from "vitest";
 import { EVENT_KIND, type EventKind, type Term } from "../../engine/kernel/index.ts";
+import { GERMAN } from "./german/index.ts";
 import { LEVELS } from "./language.ts";
 import { tellRecord } from "./tell-record.ts";
+import { installGerman } from "./translations.ts";
+
+installGerman(GERMAN);
 
 const where = { node: 1, seq: 3, timeUs: 9, actor: 4, peerNode: 4, peer: 5, cause: undefined };
 

@@ -1,7 +1,4 @@
-/**
- * One trace record in words at a level. Operator: what the system's own terms say. Novice: what it means, without
- * them. Raw: the record itself. The same text serves the log, the why-chain and the screen reader.
- */
+/** Describes a trace record at any narration level, for the event log, chains of causes and screen readers. */
 
 import {
   EVENT_KIND,
@@ -13,11 +10,11 @@ import {
 import type { Messages } from "../../engine/world/messages.ts";
 import { describeRecord, KIND_NAMES } from "./describe-record.ts";
 import { nodeText } from "./facts.ts";
-import { tellRecordInGerman } from "./german/index.ts";
-import type { Level } from "./language.ts";
+import { isNovice, type Level, languageOf } from "./language.ts";
 import { tellEvent } from "./narrate.ts";
 import { subjectOf } from "./subjects.ts";
 import type { NameOf } from "./template.ts";
+import { germanText } from "./translations.ts";
 import { eventIdText } from "./why.ts";
 
 const RAW_TERM = 400;
@@ -25,9 +22,9 @@ const RAW_TERM = 400;
 export function tellRecord(record: TraceRecord, nameOf: NameOf, level: Level, messages?: Messages): string {
   if (level === "raw") return rawText(record);
   if (record.kind === EVENT_KIND.emitted) return tellEvent(domainEventOf(record), nameOf, level, messages);
-  if (level === "novice_de" || level === "operator_de")
-    return tellRecordInGerman(record, level === "novice_de");
-  return level === "operator" ? describeRecord(record) : NOVICE[record.kind](record);
+  const german = languageOf(level) === "de" ? germanText() : undefined;
+  if (german !== undefined) return german.tellRecord(record, isNovice(level));
+  return isNovice(level) ? NOVICE[record.kind](record) : describeRecord(record);
 }
 
 function domainEventOf(record: TraceRecord) {

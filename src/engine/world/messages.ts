@@ -8,6 +8,8 @@
  */
 
 import type { DomainEvent } from "./domain-log.ts";
+import type { InputRecord } from "./input.ts";
+import type { World } from "./world.ts";
 
 /**
  * A sentence with placeholders for the fields of an event, or a choice of sentences by the value of one field.
@@ -53,4 +55,14 @@ export interface Translation {
 export interface Messages {
   readonly en?: EventMessages;
   readonly de?: Translation;
+  /**
+   * What an input has led to, given the events since; `pending` while the system is still reacting. Return undefined to
+   * get the built-in sentence.
+   */
+  readonly outcome?: (
+    world: World,
+    input: InputRecord,
+    events: readonly DomainEvent[],
+    language: "en" | "de",
+  ) => { readonly text: string; readonly pending: boolean } | undefined;
 }

@@ -1,9 +1,13 @@
 // Why, as the page gets it: it grows from frame to frame while the past is run again, in the words that are asked for.
 import { expect, test } from "vitest";
+import { GERMAN } from "../../analysis/narration/german/index.ts";
+import { installGerman } from "../../analysis/narration/translations.ts";
 import { Timeline } from "../../analysis/timeline/timeline.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import type { WhyAssigns } from "../assigns/views.ts";
 import { createView, loadView } from "./index.ts";
+
+installGerman(GERMAN);
 
 await Promise.all((["run", "events", "inspector"] as const).map(loadView));
 

@@ -1,7 +1,4 @@
-/**
- * The sentences on interventions, by name: what is suggested, and what came of them. `{…}` is filled with a figure or a name of the run; a sentence
- * cannot be asked for without all of them, and German (german/outcome-words.ts) has the same ones.
- */
+/** English sentences for suggested actions and their outcomes. The German ones must use the same placeholders. */
 
 export const OUTCOMES = {
   invite_kill_leader: "Kill the leader",
@@ -111,14 +108,6 @@ export const OUTCOMES = {
   withdrawn: "withdrawn",
   frozen: "frozen",
   released: "released",
-  some_switched: "{some} of {count} trainers use {variable} {value}…",
-  all_switched:
-    "All {count} trainers changed to {variable} {value}, {together}, {after} after it was asked for.",
-  at_once: "at the same moment",
-  apart: "the last {time} after the first",
-  change_agreed: "A majority has agreed after {after}. All change together {later} later…",
-  change_refused:
-    "The change was refused, {times} times so far: without a majority {variable} stays as it is.",
 } as const;
 
 export type OutcomeName = keyof typeof OUTCOMES;

@@ -1,4 +1,4 @@
-/** Interventions in German: what is suggested, and what came of it. */
+/** German sentences for suggested actions and their outcomes. */
 
 import type { OutcomeMessages } from "../english/outcomes.ts";
 
@@ -113,12 +113,4 @@ export const GERMAN_OUTCOMES: OutcomeMessages = {
   withdrawn: "zurückgezogen",
   frozen: "eingefroren",
   released: "freigegeben",
-  some_switched: "{some} von {count} Trainern benutzen {variable} {value}…",
-  all_switched:
-    "Alle {count} Trainer sind auf {variable} {value} gewechselt, {together}, {after} nach der Bitte darum.",
-  at_once: "im selben Augenblick",
-  apart: "der letzte {time} nach dem ersten",
-  change_agreed: "Eine Mehrheit hat nach {after} zugestimmt. Alle wechseln zusammen, {later} später…",
-  change_refused:
-    "Die Änderung wurde abgewiesen, bisher {times}-mal: Ohne Mehrheit bleibt {variable}, wie es ist.",
 };

@@ -1,6 +1,6 @@
 /**
- * Why something was refused, in German. The reason itself is written by the machine that refuses and is part of the run, so it
- * stays English there; one that is not listed here is told as it is.
+ * Translates the reason for a refusal. Reasons are part of the hashed run and so stay English there; an unknown
+ * one is left as it is.
  */
 
 const REASONS: readonly (readonly [RegExp, string])[] = [

@@ -1,4 +1,4 @@
-/** Trace records in German, for both levels: what happened, with the terms of the machine where they say more. */
+/** Describes a trace record in German. The operator level appends the payload. */
 
 import {
   EVENT_KIND,

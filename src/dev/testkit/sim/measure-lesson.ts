@@ -6,9 +6,11 @@ import type {
   FigureValue,
   Lesson,
   LessonMeasure,
+  LessonRun,
   Measured,
 } from "../../../analysis/lessons/lesson.ts";
 import { measureLesson } from "../../../analysis/lessons/measure.ts";
+import { Run } from "../../../analysis/run/run.ts";
 import { loadMeasure } from "../../../catalog/lesson-measures.ts";
 import { featureOfLesson } from "../../../catalog/lessons.ts";
 import { SCENARIOS } from "../../../catalog/scenarios.ts";
@@ -41,4 +43,17 @@ export function isInside({ band }: Pick<Figure, "band">, value: FigureValue): bo
   const [low, high] = band;
   const numbers = (Array.isArray(value) ? value : [value]) as readonly number[];
   return numbers.length > 0 && numbers.every((one) => one >= low && one <= high);
+}
+
+export function play({
+  scenario,
+  seed,
+  parameters = {},
+  inputs = [],
+  defects = [],
+  untilUs,
+}: LessonRun): Run {
+  const run = new Run({ ...optionsFor(scenario, seed, parameters), inputs, defects });
+  run.advance(untilUs, Number.POSITIVE_INFINITY);
+  return run;
 }

@@ -3,6 +3,7 @@
 import { type Scenario, withMessages } from "../../../engine/world/scenario.ts";
 import { de } from "../text/de.ts";
 import { en } from "../text/en.ts";
+import { trainerOutcome } from "../text/trainer-outcome.ts";
 import { asymmetricCut } from "./asymmetric-cut.ts";
 import { consensusFive } from "./consensus-five.ts";
 import { figure8 } from "./figure-8.ts";
@@ -16,7 +17,7 @@ import { sevenTrainers } from "./seven-trainers.ts";
 import { tornWrite } from "./torn-write.ts";
 import { twoHalves } from "./two-halves.ts";
 
-export const SCENARIOS: readonly Scenario[] = withMessages({ en, de }, [
+export const SCENARIOS: readonly Scenario[] = withMessages({ en, de, outcome: trainerOutcome }, [
   registersScenario,
   asymmetricCut,
   flappingLink,

@@ -41,3 +41,14 @@ export const de: Translation = {
     },
   },
 };
+
+export const GERMAN_TRAINER_OUTCOMES = {
+  some_switched: "{some} von {count} Trainern benutzen {variable} {value}…",
+  all_switched:
+    "Alle {count} Trainer sind auf {variable} {value} gewechselt, {together}, {after} nach der Bitte darum.",
+  at_once: "im selben Augenblick",
+  apart: "der letzte {time} nach dem ersten",
+  change_agreed: "Eine Mehrheit hat nach {after} zugestimmt. Alle wechseln zusammen, {later} später…",
+  change_refused:
+    "Die Änderung wurde abgewiesen, bisher {times}-mal: Ohne Mehrheit bleibt {variable}, wie es ist.",
+};

@@ -20,3 +20,14 @@ export const en = {
     operator: "{node} trains with {variable} = {value} from here on.",
   },
 } satisfies MessagesFor<typeof TRAINER_EVENTS>;
+
+export const TRAINER_OUTCOMES = {
+  some_switched: "{some} of {count} trainers use {variable} {value}…",
+  all_switched:
+    "All {count} trainers changed to {variable} {value}, {together}, {after} after it was asked for.",
+  at_once: "at the same moment",
+  apart: "the last {time} after the first",
+  change_agreed: "A majority has agreed after {after}. All change together {later} later…",
+  change_refused:
+    "The change was refused, {times} times so far: without a majority {variable} stays as it is.",
+} as const;

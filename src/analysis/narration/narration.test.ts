@@ -4,12 +4,16 @@ import { EVENT_KIND, Pid, type TraceRecord } from "../../engine/kernel/index.ts"
 import { giveInput } from "../../engine/world/give-input.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
 import { foldChain, foldOf, UNFOLD_STEP } from "./fold-chain.ts";
+import { GERMAN } from "./german/index.ts";
 import { LEVELS } from "./language.ts";
 import { narrate, tellEvent } from "./narrate.ts";
 import { outcomeOf } from "./outcome.ts";
 import { ProcessNames } from "./process-names.ts";
 import { tellRecord } from "./tell-record.ts";
+import { installGerman } from "./translations.ts";
 import { whyChain } from "./why.ts";
+
+installGerman(GERMAN);
 
 const ALL = Number.POSITIVE_INFINITY;
 

@@ -1,19 +1,24 @@
-/** What became of a new setting for trainers who share it: agreed, refused, and taken up by whom. */
+/** The outcome of a proposal to the trainers: agreed, refused, or in use by how many. */
 
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import type { World } from "../../engine/world/world.ts";
-import type { InputNote } from "../run/input-note.ts";
-import { numberOf, spanText, textOf } from "./facts.ts";
-import { final, type OutcomeText, waiting } from "./outcome-text.ts";
-import type { Say } from "./say-outcome.ts";
+import type { Language } from "../../../analysis/lessons/lesson.ts";
+import { numberOf, spanText, textOf } from "../../../analysis/narration/facts.ts";
+import { final, type OutcomeText, waiting } from "../../../analysis/narration/outcome-text.ts";
+import { sayFrom } from "../../../analysis/narration/say-outcome.ts";
+import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { InputRecord } from "../../../engine/world/input.ts";
+import type { World } from "../../../engine/world/world.ts";
+import { GERMAN_TRAINER_OUTCOMES } from "./de.ts";
+import { TRAINER_OUTCOMES } from "./en.ts";
 
 /** Undefined where no trainer has said anything about it. */
-export function changedByTrainers(
+export function trainerOutcome(
   world: World,
-  { record: { atUs, action } }: InputNote,
+  { atUs, action }: InputRecord,
   events: readonly DomainEvent[],
-  say: Say,
+  language: Language,
 ): OutcomeText | undefined {
+  if (action.kind !== "propose") return undefined;
+  const say = sayFrom(TRAINER_OUTCOMES, language === "de" ? GERMAN_TRAINER_OUTCOMES : undefined);
   const variable = action.target;
   // An earlier proposal may still be taking effect: its events carry another value.
   const wanted = "value" in action ? String(action.value) : "";
