@@ -23,7 +23,8 @@ async function opened(request: OpenRequest = BASICS) {
 
 describe("run host", () => {
   test("loads German when a view asks for it, and renders English until then", async () => {
-    const page = await opened({ ...BASICS, seekUs: 3_000_000, playing: false });
+    const page = await opened({ ...BASICS, seed: 3 });
+    page.pass(3_000);
     const texts = () =>
       page
         .run()

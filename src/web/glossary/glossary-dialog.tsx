@@ -8,7 +8,7 @@ import { Icon } from "../widgets/icon.tsx";
 import { useGlossary } from "./use-glossary.ts";
 import "./glossary-dialog.css";
 
-const WORDS: Readonly<
+const MESSAGES: Readonly<
   Record<Language, { readonly title: string; readonly close: string; readonly all: string }>
 > = {
   en: { title: "Glossary", close: "Close the glossary", all: "All words" },
@@ -20,7 +20,7 @@ const close = () => uiStore.setState({ explained: null });
 export function GlossaryDialog({ explained: { term, language } }: { readonly explained: Explained }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const terms = useGlossary()?.terms ?? [];
-  const words = WORDS[language];
+  const messages = MESSAGES[language];
   const wording = terms.find(({ id }) => id === term)?.[language];
   const sorted = terms.toSorted((a, b) => a[language].name.localeCompare(b[language].name, language));
   useEffect(() => {
@@ -33,13 +33,13 @@ export function GlossaryDialog({ explained: { term, language } }: { readonly exp
     };
   }, []);
   return (
-    <dialog ref={dialog} className="glossary" lang={language} aria-label={words.title} onClose={close}>
-      <IconButton label={words.close} shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
+    <dialog ref={dialog} className="glossary" lang={language} aria-label={messages.title} onClose={close}>
+      <IconButton label={messages.close} shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       <div aria-live="polite">
         <h2>{wording?.name}</h2>
         <p>{wording?.meaning}</p>
       </div>
-      <h3>{words.all}</h3>
+      <h3>{messages.all}</h3>
       <ul className="glossary-all">
         {sorted.map(({ id, [language]: { name } }) => (
           <li key={id}>

@@ -1,4 +1,4 @@
-/** The explanation of a word, fetched when the first one is asked for. */
+/** Loads the glossary dialog when a term is first opened. */
 import { lazy, Suspense } from "react";
 import { useUi } from "../state/hooks.ts";
 

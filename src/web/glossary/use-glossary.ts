@@ -1,4 +1,4 @@
-/** The glossary once somebody has needed it; null until then, and where it cannot be fetched: sentences are then plain text. */
+/** Loads the glossary on first use. Null until then or if loading fails, in which case sentences are plain text. */
 import { useEffect, useState } from "react";
 import { type Glossary, loadGlossary } from "../../host/load-glossary.ts";
 

@@ -9,7 +9,7 @@ import { readGuess, writeGuess } from "./guess.ts";
 import { useGuess, useLesson, useQuantity, useText } from "./lesson-context.ts";
 
 export function CurveField({ gate }: { readonly gate: CurveGate }) {
-  const { lesson, words } = useLesson();
+  const { lesson, messages } = useLesson();
   const text = useText();
   const { write } = useQuantity();
   const [guess, setGuess] = useGuess(gate);
@@ -71,7 +71,7 @@ export function CurveField({ gate }: { readonly gate: CurveGate }) {
           />
         ))}
       </CurveFrame>
-      <p className="lesson-hint">{words.draw}</p>
+      <p className="lesson-hint">{messages.draw}</p>
     </div>
   );
 }

@@ -13,15 +13,15 @@ interface CurveVerdictProps {
 }
 
 export function CurveVerdict({ gate, figure, stated, guess }: CurveVerdictProps) {
-  const { words } = useLesson();
+  const { messages } = useLesson();
   const text = useText();
   const { write } = useQuantity();
   const { theory, unit } = figure;
   const curves = (
     [
-      ["formula", words.formula, theory?.value],
-      ["measured", words.measured, stated.value],
-      ["you", words.you, guess],
+      ["formula", messages.formula, theory?.value],
+      ["measured", messages.measured, stated.value],
+      ["you", messages.you, guess],
     ] as const
   ).flatMap(([mark, name, heights]) =>
     heights === undefined ? [] : [{ mark, name, heights: heights as readonly number[] }],

@@ -9,7 +9,7 @@ import type { LessonPlace } from "../state/lesson-place.ts";
 import { GateField } from "./gate-field.tsx";
 import { readGuesses } from "./guess.ts";
 import { LessonContext } from "./lesson-context.ts";
-import { WORDS } from "./words.ts";
+import { MESSAGES } from "./messages.ts";
 
 afterEach(cleanup);
 
@@ -20,7 +20,7 @@ function Question({ language }: { readonly language: "en" | "de" }) {
   const [place, setPlace] = useState<LessonPlace>({ id: lesson.id, step: "predict", guesses: {} });
   const go = (change: Partial<LessonPlace>): void => setPlace({ ...place, ...change });
   return (
-    <LessonContext value={{ lesson, language, words: WORDS[language], place, go }}>
+    <LessonContext value={{ lesson, language, messages: MESSAGES[language], place, go }}>
       <GateField gate={gate} />
       <output>{JSON.stringify(readGuesses(lesson, place.guesses))}</output>
     </LessonContext>

@@ -24,7 +24,7 @@ export function GateField({ gate }: { readonly gate: Gate }) {
 
 /** The ends of the scale stand below it. What lies outside is no prediction, but stays as it was typed, to be corrected. */
 function NumberField({ gate }: { readonly gate: GateOf<"number"> }) {
-  const { lesson, words, language } = useLesson();
+  const { lesson, messages, language } = useLesson();
   const text = useText();
   const [guess, setGuess] = useGuess(gate);
   const scale = useId();
@@ -54,7 +54,7 @@ function NumberField({ gate }: { readonly gate: GateOf<"number"> }) {
       />
       <span>{unit}</span>
       <p id={scale} className="lesson-hint" aria-live="polite" data-outside={isOutside}>
-        {(isOutside ? words.outside : words.scale)
+        {(isOutside ? messages.outside : messages.scale)
           .replace("{min}", min.toLocaleString(language))
           .replace("{max}", `${max.toLocaleString(language)}\u00a0${unit}`.trim())}
       </p>
@@ -84,7 +84,7 @@ function ChoiceField({ gate }: { readonly gate: GateOf<"choice"> }) {
 
 function PickField({ gate }: { readonly gate: GateOf<"pick"> }) {
   const text = useText();
-  const { words } = useLesson();
+  const { messages } = useLesson();
   const [guess, setGuess] = useGuess(gate);
   const picked = (readGuess(gate, guess) ?? []) as readonly string[];
   const toggle = (id: string): void => {
@@ -102,9 +102,9 @@ function PickField({ gate }: { readonly gate: GateOf<"pick"> }) {
       ))}
       <label>
         <input type="checkbox" checked={guess === ""} onChange={() => setGuess("")} />
-        {words.none}
+        {messages.none}
       </label>
-      <span className="lesson-hint">{words.inPicture}</span>
+      <span className="lesson-hint">{messages.inPicture}</span>
     </div>
   );
 }

@@ -1,4 +1,4 @@
-/** Opens the lessons, in the place of the inspector. What is behind it is fetched when it is first opened. */
+/** Opens the lesson panel in place of the inspector, and loads it on first use. */
 import { lazy, Suspense } from "react";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { toggleLessons } from "../state/ui-store.ts";

@@ -1,15 +1,15 @@
-/** What every part of an open lesson needs: the lesson, the language and its words, and how to go elsewhere in it. */
+/** React context of the open lesson: the lesson, the language with its messages, and navigation. */
 import { createContext, use } from "react";
 import type { Gate, Language, Lesson, Text } from "../../analysis/lessons/lesson.ts";
 import type { LessonPlace } from "../state/lesson-place.ts";
 import { unbroken } from "../widgets/format.ts";
+import type { Messages } from "./messages.ts";
 import { type Quantity, quantityIn } from "./quantity.ts";
-import type { Words } from "./words.ts";
 
 export interface LessonContextValue {
   readonly lesson: Lesson;
   readonly language: Language;
-  readonly words: Words;
+  readonly messages: Messages;
   readonly place: LessonPlace;
   readonly go: (change: Partial<LessonPlace>) => void;
 }

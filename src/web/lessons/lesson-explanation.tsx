@@ -1,4 +1,4 @@
-/** After the run: each prediction against its measurement, the idea behind a wrong one, why it is so, and what to try next. */
+/** The last step of a lesson: predictions against measurements, misconceptions, explanation and variations. */
 import { useEffect } from "react";
 import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { Lesson, LessonRun, Text } from "../../analysis/lessons/lesson.ts";
@@ -21,14 +21,14 @@ interface ExplanationProps {
 }
 
 export function LessonExplanation({ facade, measurement: { figures, done, of, error } }: ExplanationProps) {
-  const { lesson, words, place } = useLesson();
+  const { lesson, messages, place } = useLesson();
   useEffect(() => {
     if (figures !== null && done === of) keepScore(facade, lesson, place.guesses, figures);
   }, [facade, lesson, place.guesses, figures, done, of]);
   const progress =
     done === of ? null : (
       <p className="lesson-hint" role="status">
-        {error ?? `${words.measuring}: ${done} / ${of} ${words.seeds}`}
+        {error ?? `${messages.measuring}: ${done} / ${of} ${messages.seeds}`}
       </p>
     );
   if (figures === null) return progress;
@@ -45,14 +45,14 @@ export function LessonExplanation({ facade, measurement: { figures, done, of, er
       <WayBack />
       <LessonSeedSearches />
       <section className="lesson-part">
-        <h4>{words.why}</h4>
+        <h4>{messages.why}</h4>
         {lesson.explanation.map((paragraph) => (
           <Filled key={paragraph.en} text={paragraph} figures={figures} />
         ))}
       </section>
       <Variations />
       <section className="lesson-part">
-        <h4>{words.elixir}</h4>
+        <h4>{messages.elixir}</h4>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: code that scrolls must be reached by keys */}
         <pre tabIndex={0}>{lesson.elixir.code}</pre>
         <Filled text={lesson.elixir.text} figures={figures} />
@@ -64,7 +64,7 @@ export function LessonExplanation({ facade, measurement: { figures, done, of, er
 
 /** The wrong idea that fits the predictions, and a run in which it cannot be held. */
 function Misconception({ facade }: { readonly facade: LessonFacade }) {
-  const { lesson, words, language, place } = useLesson();
+  const { lesson, messages, language, place } = useLesson();
   const text = useText();
   const behind = facade.misconceptionBehind(lesson, readGuesses(lesson, place.guesses));
   if (behind === undefined) return null;
@@ -75,28 +75,28 @@ function Misconception({ facade }: { readonly facade: LessonFacade }) {
         <Terms text={text(behind.text)} language={language} />
       </p>
       <p className="lesson-hint">{text(counterExample.look)}</p>
-      <OpenRun run={counterExample} label={words.counterExample} />
+      <OpenRun run={counterExample} label={messages.counterExample} />
     </section>
   );
 }
 
 function Variations() {
-  const { lesson, words } = useLesson();
+  const { lesson, messages } = useLesson();
   const text = useText();
   return (
     <section className="lesson-part">
-      <h4>{words.next}</h4>
+      <h4>{messages.next}</h4>
       <ul className="lesson-variations">
         {lesson.variations.map(({ text: what, run }) => (
           <li key={what.en}>
             <span>{text(what)}</span>
-            <OpenRun run={run} label={words.play} />
+            <OpenRun run={run} label={messages.play} />
           </li>
         ))}
         {lesson.incident === undefined ? null : (
           <li>
             <span>{text(lesson.incident)}</span>
-            <IncidentLink>{words.takeCall}</IncidentLink>
+            <IncidentLink>{messages.takeCall}</IncidentLink>
           </li>
         )}
       </ul>
@@ -110,19 +110,22 @@ function OpenRun({ run, label }: { readonly run: LessonRun; readonly label: stri
 }
 
 function Onwards({ facade }: { readonly facade: LessonFacade }) {
-  const { lesson, words, go } = useLesson();
+  const { lesson, messages, go } = useLesson();
   const text = useText();
   const session = useSession();
   const next = facade.lessons[facade.lessons.indexOf(lesson) + 1];
   return (
     <div className="lesson-verbs">
-      <Button variant="primary" onPress={() => void copyLessonLink(session, words.copied, words.notCopied)}>
-        {words.share}
+      <Button
+        variant="primary"
+        onPress={() => void copyLessonLink(session, messages.copied, messages.notCopied)}
+      >
+        {messages.share}
       </Button>
-      <Button onPress={() => go({ step: null, guesses: {} })}>{words.again}</Button>
+      <Button onPress={() => go({ step: null, guesses: {} })}>{messages.again}</Button>
       {next === undefined ? null : (
         <Button onPress={() => go({ id: next.id, step: null, guesses: {} })}>
-          {`${words.nextLesson}: ${text(next.title)}`}
+          {`${messages.nextLesson}: ${text(next.title)}`}
         </Button>
       )}
     </div>

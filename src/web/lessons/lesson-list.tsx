@@ -1,4 +1,4 @@
-/** The catalogue: what there is to learn, how long each lesson takes, what one has done, and paths through them. */
+/** The list of lessons, with their duration, the user's progress and the topic paths. */
 import { useRef } from "react";
 import { useStore } from "zustand";
 import type { Language, Lesson } from "../../analysis/lessons/lesson.ts";
@@ -10,8 +10,8 @@ import { uiStore, useAssigns } from "../state/hooks.ts";
 import type { LessonPlace } from "../state/lesson-place.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
+import { MESSAGES } from "./messages.ts";
 import { emptyProgress, mergeProgress, parseProgress, progressStore } from "./progress.ts";
-import { WORDS } from "./words.ts";
 
 interface ListProps {
   readonly facade: LessonFacade;
@@ -21,7 +21,7 @@ interface ListProps {
 const open = (lesson: LessonPlace): void => uiStore.setState({ lesson });
 
 export function LessonList({ facade: { lessons }, language }: ListProps) {
-  const words = WORDS[language];
+  const messages = MESSAGES[language];
   const left = useStore(progressStore, (state) => state.open);
   const leftLesson = lessons.find(({ id }) => id === left?.id);
   const last = useAssigns("timeline", ({ inputs }) => inputs.at(-1)?.action.kind);
@@ -29,16 +29,16 @@ export function LessonList({ facade: { lessons }, language }: ListProps) {
   const rest = lessons.filter((lesson) => !fitting.includes(lesson));
   return (
     <>
-      <p>{words.intro}</p>
+      <p>{messages.intro}</p>
       {left === null || leftLesson === undefined ? null : (
         <Button variant="primary" onPress={() => open(left)}>
-          {`${words.goOn}: ${leftLesson.title[language]}`}
+          {`${messages.goOn}: ${leftLesson.title[language]}`}
         </Button>
       )}
       <PathMap lessons={lessons} language={language} />
-      {fitting.length === 0 ? null : <h3>{words.fits}</h3>}
+      {fitting.length === 0 ? null : <h3>{messages.fits}</h3>}
       <Cards lessons={fitting} language={language} />
-      {rest.length === 0 ? null : <h3>{words.all}</h3>}
+      {rest.length === 0 ? null : <h3>{messages.all}</h3>}
       <Cards lessons={rest} language={language} />
       <ProgressActions language={language} />
     </>
@@ -51,7 +51,7 @@ interface CardsProps {
 }
 
 function Cards({ lessons, language }: CardsProps) {
-  const words = WORDS[language];
+  const messages = MESSAGES[language];
   const taken = useStore(progressStore, (state) => state.taken);
   return (
     <ul className="lesson-cards">
@@ -63,7 +63,7 @@ function Cards({ lessons, language }: CardsProps) {
               <span className="lesson-card-number">{number}</span>
               <span className="lesson-card-title">{title[language]}</span>
               <span className="lesson-card-facts">
-                {`${minutes} ${words.minutes}`}
+                {`${minutes} ${messages.minutes}`}
                 {score === undefined ? "" : ` · ✓ ${score.right}/${score.of}`}
               </span>
               <span className="lesson-hint">{question[language]}</span>
@@ -80,7 +80,7 @@ function PathMap({ lessons, language }: CardsProps) {
   const taken = useStore(progressStore, (state) => state.taken);
   return (
     <section className="lesson-part">
-      <h3>{WORDS[language].paths}</h3>
+      <h3>{MESSAGES[language].paths}</h3>
       <dl className="lesson-paths">
         {pathsOf(lessons).map((path) => (
           <div key={path.title.en}>
@@ -92,7 +92,7 @@ function PathMap({ lessons, language }: CardsProps) {
                   type="button"
                   data-taken={id in taken}
                   title={title[language]}
-                  aria-label={`${WORDS[language].lesson} ${number}: ${title[language]}`}
+                  aria-label={`${MESSAGES[language].lesson} ${number}: ${title[language]}`}
                   onClick={() => open({ id, step: null, guesses: {} })}
                 >
                   {number}
@@ -107,7 +107,7 @@ function PathMap({ lessons, language }: CardsProps) {
 }
 
 function ProgressActions({ language }: { readonly language: Language }) {
-  const words = WORDS[language];
+  const messages = MESSAGES[language];
   const picker = useRef<HTMLInputElement>(null);
   const save = (): void => {
     const text = JSON.stringify(progressStore.getState(), null, 2);
@@ -118,18 +118,18 @@ function ProgressActions({ language }: { readonly language: Language }) {
     const loaded = parseProgress(decodeText(new Uint8Array(await file.arrayBuffer())));
     // Otherwise choosing the same file again would do nothing.
     if (picker.current !== null) picker.current.value = "";
-    if (loaded === null) return addNotice(uiStore, "problem", words.notProgress);
+    if (loaded === null) return addNotice(uiStore, "problem", messages.notProgress);
     progressStore.setState(mergeProgress(progressStore.getState(), loaded));
-    addNotice(uiStore, "info", words.merged);
+    addNotice(uiStore, "info", messages.merged);
   };
   return (
     <section className="lesson-part">
-      <p className="lesson-hint">{words.progress}</p>
+      <p className="lesson-hint">{messages.progress}</p>
       <div className="lesson-verbs">
-        <Button onPress={save}>{words.save}</Button>
-        <Button onPress={() => picker.current?.click()}>{words.load}</Button>
+        <Button onPress={save}>{messages.save}</Button>
+        <Button onPress={() => picker.current?.click()}>{messages.load}</Button>
         <Button onPress={() => progressStore.setState({ ...emptyProgress(), language })}>
-          {words.forget}
+          {messages.forget}
         </Button>
       </div>
       <input
@@ -137,7 +137,7 @@ function ProgressActions({ language }: { readonly language: Language }) {
         type="file"
         accept="application/json"
         hidden
-        aria-label={words.load}
+        aria-label={messages.load}
         onChange={(event) => void load(event.currentTarget.files?.[0])}
       />
     </section>

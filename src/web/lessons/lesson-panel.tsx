@@ -16,9 +16,9 @@ import { usePanelFocus } from "../widgets/panel-focus.ts";
 import { LessonContext } from "./lesson-context.ts";
 import { LessonList } from "./lesson-list.tsx";
 import { LessonPlayer } from "./lesson-player.tsx";
+import { LANGUAGE_NAMES, MESSAGES } from "./messages.ts";
 import { progressStore } from "./progress.ts";
 import { type FacadeState, useFacade } from "./use-measured.ts";
-import { LANGUAGE_NAMES, WORDS } from "./words.ts";
 import "./lessons.css";
 import "./verdict.css";
 
@@ -29,17 +29,17 @@ export function LessonPanel() {
   const place = useUi((state) => state.lesson) ?? CATALOGUE;
   const facade = useFacade();
   const panel = usePanelFocus(close);
-  const words = WORDS[language];
+  const messages = MESSAGES[language];
   return (
-    <aside className="lesson" ref={panel} tabIndex={-1} lang={language} aria-label={words.lessons}>
+    <aside className="lesson" ref={panel} tabIndex={-1} lang={language} aria-label={messages.lessons}>
       <header className="lesson-header">
         {place.id === null ? (
-          <h2>{words.lessons}</h2>
+          <h2>{messages.lessons}</h2>
         ) : (
-          <Button onPress={() => uiStore.setState({ lesson: CATALOGUE })}>{words.all}</Button>
+          <Button onPress={() => uiStore.setState({ lesson: CATALOGUE })}>{messages.all}</Button>
         )}
-        <LanguageSwitch language={language} label={words.language} />
-        <IconButton label={words.close} shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
+        <LanguageSwitch language={language} label={messages.language} />
+        <IconButton label={messages.close} shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
       <div className="lesson-body">
         <Content facade={facade} place={place} language={language} />
@@ -55,14 +55,14 @@ interface ContentProps {
 }
 
 function Content({ facade, place, language }: ContentProps): ReactNode {
-  const words = WORDS[language];
-  if (facade === "fetching" || facade === "failed") return <p role="status">{words[facade]}</p>;
+  const messages = MESSAGES[language];
+  if (facade === "fetching" || facade === "failed") return <p role="status">{messages[facade]}</p>;
   if (place.id === null) return <LessonList facade={facade} language={language} />;
   return <OpenLesson facade={facade} place={place} language={language} />;
 }
 
 function OpenLesson({ facade, place, language }: ContentProps & { readonly facade: LessonFacade }) {
-  const words = WORDS[language];
+  const messages = MESSAGES[language];
   const lesson = facade.lessons.find(({ id }) => id === place.id);
   const go = useCallback((change: Partial<LessonPlace>) => {
     const open = { ...(uiStore.getState().lesson ?? CATALOGUE), ...change };
@@ -70,13 +70,13 @@ function OpenLesson({ facade, place, language }: ContentProps & { readonly facad
     progressStore.setState({ open });
   }, []);
   const context = useMemo(
-    () => (lesson === undefined ? null : { lesson, language, words, place, go }),
-    [lesson, language, words, place, go],
+    () => (lesson === undefined ? null : { lesson, language, messages, place, go }),
+    [lesson, language, messages, place, go],
   );
-  if (context === null) return <p role="status">{words.unknown}</p>;
+  if (context === null) return <p role="status">{messages.unknown}</p>;
   return (
     <LessonContext value={context}>
-      <p className="lesson-title">{`${words.lesson} ${context.lesson.number} · ${context.lesson.title[language]}`}</p>
+      <p className="lesson-title">{`${messages.lesson} ${context.lesson.number} · ${context.lesson.title[language]}`}</p>
       <LessonPlayer key={context.lesson.id} facade={facade} />
     </LessonContext>
   );

@@ -20,7 +20,7 @@ import { type Measurement, useMeasured } from "./use-measured.ts";
 const STEPS = ["predict", "run", "explain"] as const;
 
 export function LessonPlayer({ facade }: { readonly facade: LessonFacade }) {
-  const { lesson, words, place, go } = useLesson();
+  const { lesson, messages, place, go } = useLesson();
   const text = useText();
   const session = useSession();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -46,7 +46,7 @@ export function LessonPlayer({ facade }: { readonly facade: LessonFacade }) {
       <ol className="lesson-steps" data-step={shown}>
         {STEPS.map((name, i) => (
           <li key={name} aria-current={name === shown ? "step" : undefined}>
-            {`${i + 1} ${words[name]}`}
+            {`${i + 1} ${messages[name]}`}
           </li>
         ))}
       </ol>
@@ -62,7 +62,7 @@ export function LessonPlayer({ facade }: { readonly facade: LessonFacade }) {
 }
 
 function Predict() {
-  const { lesson, words, language, place, go } = useLesson();
+  const { lesson, messages, language, place, go } = useLesson();
   const text = useText();
   const session = useSession();
   const isAnswered = Object.keys(readGuesses(lesson, place.guesses)).length === lesson.gates.length;
@@ -82,21 +82,21 @@ function Predict() {
         <Button
           variant="primary"
           disabled={!isAnswered}
-          hint={isAnswered ? "" : words.answerAll}
+          hint={isAnswered ? "" : messages.answerAll}
           onPress={begin}
         >
-          {words.runIt}
+          {messages.runIt}
         </Button>
-        {isAnswered ? null : <Button onPress={begin}>{words.watch}</Button>}
+        {isAnswered ? null : <Button onPress={begin}>{messages.watch}</Button>}
       </div>
-      {isAnswered ? null : <p className="lesson-hint">{words.answerAll}</p>}
+      {isAnswered ? null : <p className="lesson-hint">{messages.answerAll}</p>}
     </>
   );
 }
 
 /** The run plays in the picture; beside it stands what happens, and how far the measurement is. */
 function Running({ measurement: { done, of, error, figures } }: { readonly measurement: Measurement }) {
-  const { lesson, words, language, go } = useLesson();
+  const { lesson, messages, language, go } = useLesson();
   const text = useText();
   const session = useSession();
   const nowUs = useRun((run) => run.nowUs) ?? 0;
@@ -121,10 +121,10 @@ function Running({ measurement: { done, of, error, figures } }: { readonly measu
       <NodeValues figures={figures} />
       <LessonSeedSearches />
       <p className="lesson-hint">
-        {error ?? (figures === null ? `${words.measuring}: ${done} / ${of} ${words.seeds}` : "")}
+        {error ?? (figures === null ? `${messages.measuring}: ${done} / ${of} ${messages.seeds}` : "")}
       </p>
       <div className="lesson-verbs">
-        <Button onPress={() => void finish()}>{words.seeResult}</Button>
+        <Button onPress={() => void finish()}>{messages.seeResult}</Button>
       </div>
       <WayBack />
     </>

@@ -1,4 +1,4 @@
-/** The runs of a lesson in the picture: opening one, noticing that somebody has wandered off, and sharing where one is. */
+/** Opens a lesson's runs in the dashboard, detects that the user has left them, and shares the current step. */
 
 import type { Lesson, LessonRun } from "../../analysis/lessons/lesson.ts";
 import type { LensId } from "../pages/index.ts";
@@ -34,14 +34,14 @@ export function useIsAway(): boolean {
 }
 
 export function WayBack() {
-  const { lesson, words, place } = useLesson();
+  const { lesson, messages, place } = useLesson();
   const session = useSession();
   if (!useIsAway()) return null;
   return (
     <div className="lesson-away">
-      <p>{words.left}</p>
+      <p>{messages.left}</p>
       <Button onPress={() => void openLessonRun(session, lesson.run, place.step === "run")}>
-        {words.backToRun}
+        {messages.backToRun}
       </Button>
     </div>
   );

@@ -1,7 +1,4 @@
-/**
- * Where the learner has to find the run: hunts that open with the right settings, and, once a run rests where its invariant
- * broke, the way to its causes and the link to it.
- */
+/** Buttons that start a lesson's seed searches, and links to the causes of a violation that one finds. */
 
 import type { LessonRun, LessonSeedSearch } from "../../analysis/lessons/lesson.ts";
 import { useSession } from "../shell/session-context.tsx";
@@ -13,21 +10,23 @@ import { useLesson, useText } from "./lesson-context.ts";
 import { copyLessonLink, useIsAway } from "./lesson-run.tsx";
 
 export function LessonSeedSearches() {
-  const { lesson, words } = useLesson();
+  const { lesson, messages } = useLesson();
   const text = useText();
   if (lesson.hunts === undefined) return null;
   return (
     <section className="lesson-part">
-      <h4>{words.yourTurn}</h4>
+      <h4>{messages.yourTurn}</h4>
       <ol className="lesson-variations">
         {lesson.hunts.map(({ text: what, hunt }) => (
           <li key={what.en}>
             <span>{text(what)}</span>
-            <Button onPress={() => void proposeSeedSearch(lesson.run, hunt)}>{words.openSeedSearch}</Button>
+            <Button onPress={() => void proposeSeedSearch(lesson.run, hunt)}>
+              {messages.openSeedSearch}
+            </Button>
           </li>
         ))}
       </ol>
-      <p className="lesson-hint">{words.afterSeedSearch}</p>
+      <p className="lesson-hint">{messages.afterSeedSearch}</p>
       <FoundRun />
     </section>
   );
@@ -35,7 +34,7 @@ export function LessonSeedSearches() {
 
 /** The run that a hunt has found, once it is open. */
 function FoundRun() {
-  const { words } = useLesson();
+  const { messages } = useLesson();
   const session = useSession();
   const isAway = useIsAway();
   const isPlaying = useRun((run) => run.playing) ?? false;
@@ -43,7 +42,7 @@ function FoundRun() {
   if (!isAway) return null;
   if (broken == null) {
     if (isPlaying) return null;
-    return <Button onPress={() => void session.transport({ kind: "play" })}>{words.playOn}</Button>;
+    return <Button onPress={() => void session.transport({ kind: "play" })}>{messages.playOn}</Button>;
   }
   const showCauses = (): void => {
     select(uiStore, broken.event);
@@ -52,14 +51,14 @@ function FoundRun() {
   return (
     <div className="lesson-misconception">
       <p role="status">
-        <strong>{words.broken}</strong> <span lang="en">{broken.text}.</span>
+        <strong>{messages.broken}</strong> <span lang="en">{broken.text}.</span>
       </p>
       <div className="lesson-verbs">
         <Button variant="primary" onPress={showCauses}>
-          {words.causes}
+          {messages.causes}
         </Button>
-        <Button onPress={() => void copyLessonLink(session, words.copied, words.notCopied)}>
-          {words.share}
+        <Button onPress={() => void copyLessonLink(session, messages.copied, messages.notCopied)}>
+          {messages.share}
         </Button>
       </div>
     </div>

@@ -17,7 +17,7 @@ interface NumberVerdictProps {
 }
 
 export function NumberVerdict({ gate: { min, max }, figure, stated, guess }: NumberVerdictProps) {
-  const { words } = useLesson();
+  const { messages } = useLesson();
   const text = useText();
   const { unit, theory } = figure;
   // Of a single seed there is no interval yet.
@@ -53,14 +53,14 @@ export function NumberVerdict({ gate: { min, max }, figure, stated, guess }: Num
         {guess === undefined ? null : <path className="lesson-scale-you" d={`M${x(guess)} 32l-7 -13h14z`} />}
       </svg>
       <dl className="lesson-verdict-values">
-        {guess === undefined ? null : <Value mark="you" name={words.you} value={write(guess, unit)} />}
-        <Value mark="measured" name={words.measured} value={write(measured, unit)}>
+        {guess === undefined ? null : <Value mark="you" name={messages.you} value={write(guess, unit)} />}
+        <Value mark="measured" name={messages.measured} value={write(measured, unit)}>
           {interval === null
             ? null
-            : `${interval.count}\u00a0${words.seeds}, ${words.interval} ${write(interval.low)}\u00a0${words.to}\u00a0${write(interval.high)}`}
+            : `${interval.count}\u00a0${messages.seeds}, ${messages.interval} ${write(interval.low)}\u00a0${messages.to}\u00a0${write(interval.high)}`}
         </Value>
         {formula === undefined ? null : (
-          <Value mark="formula" name={words.formula} value={write(formula, unit)} />
+          <Value mark="formula" name={messages.formula} value={write(formula, unit)} />
         )}
       </dl>
       {theory === undefined ? null : <p className="lesson-hint">{text(theory.text)}</p>}

@@ -1,4 +1,4 @@
-/** The lessons once they have been fetched, and the figures of the open one once spare workers have measured them. */
+/** Hooks that load the lessons, and have pool workers measure the figures of the open one. */
 import { useEffect, useState } from "react";
 import type { Lesson } from "../../analysis/lessons/lesson.ts";
 import type { LessonFacade, LessonMeasurement } from "../../host/lesson-facade.ts";

@@ -17,7 +17,7 @@ export interface VerdictProps {
 }
 
 export function Verdict({ gate, figure, stated, gradeOf }: VerdictProps) {
-  const { place, words } = useLesson();
+  const { place, messages } = useLesson();
   const text = useText();
   const guess = readGuess(gate, place.guesses[gate.figure]);
   const grade = guess === undefined ? null : gradeOf(gate, guess, stated.value);
@@ -27,7 +27,7 @@ export function Verdict({ gate, figure, stated, gradeOf }: VerdictProps) {
       <h4>{text(gate.question)}</h4>
       <p className="lesson-verdict-grade">
         {state === "none" ? null : <Icon name={state === "right" ? "check" : "alert"} size={18} />}
-        <strong>{{ none: words.noGuess, right: words.right, wrong: words.wrong }[state]}</strong>
+        <strong>{{ none: messages.noGuess, right: messages.right, wrong: messages.wrong }[state]}</strong>
         {grade === null ? null : <ErrorText gate={gate} unit={figure.unit} error={grade.error} />}
       </p>
       {gate.kind === "number" ? (
@@ -57,14 +57,15 @@ function ErrorText({
   readonly unit: string;
   readonly error: number;
 }) {
-  const { words } = useLesson();
+  const { messages } = useLesson();
   const { write } = useQuantity();
   if (error === 0 || gate.kind === "choice") return null;
   // Between 50 % and 93 % lie 43 points, which are 86 %.
   const size = write(Math.abs(error), unit === "%" ? "points" : unit);
-  if (gate.kind === "number") return <span>{`${size} ${error > 0 ? words.tooMuch : words.tooLittle}`}</span>;
-  if (gate.kind === "curve") return <span>{`${words.offBy} ${size} ${words.onAverage}`}</span>;
-  return <span>{`${error} ${words.wrongPicks}`}</span>;
+  if (gate.kind === "number")
+    return <span>{`${size} ${error > 0 ? messages.tooMuch : messages.tooLittle}`}</span>;
+  if (gate.kind === "curve") return <span>{`${messages.offBy} ${size} ${messages.onAverage}`}</span>;
+  return <span>{`${error} ${messages.wrongPicks}`}</span>;
 }
 
 interface OptionsVerdictProps {
@@ -75,7 +76,7 @@ interface OptionsVerdictProps {
 
 /** Two columns of marks: what was guessed, and what was measured. */
 function OptionsVerdict({ gate, guess, measured }: OptionsVerdictProps) {
-  const { words } = useLesson();
+  const { messages } = useLesson();
   const text = useText();
   const isIn = (value: Stated["value"] | undefined, id: string): boolean =>
     Array.isArray(value) ? (value as readonly unknown[]).includes(id) : value === id;
@@ -84,8 +85,8 @@ function OptionsVerdict({ gate, guess, measured }: OptionsVerdictProps) {
       <thead>
         <tr>
           <td />
-          <th scope="col">{words.you}</th>
-          <th scope="col">{words.measured}</th>
+          <th scope="col">{messages.you}</th>
+          <th scope="col">{messages.measured}</th>
         </tr>
       </thead>
       <tbody>

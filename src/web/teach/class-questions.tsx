@@ -4,7 +4,7 @@ import { useStore } from "zustand";
 import type { Gate, Language } from "../../analysis/lessons/lesson.ts";
 import { GateField } from "../lessons/gate-field.tsx";
 import { LessonContext } from "../lessons/lesson-context.ts";
-import { WORDS } from "../lessons/words.ts";
+import { MESSAGES } from "../lessons/messages.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { PlayControls, VirtualTime } from "../shell/transport-bar.tsx";
 import { useRun } from "../state/hooks.ts";
@@ -33,7 +33,7 @@ export function ClassQuestions({ sheet, language }: Props) {
   const context = useMemo(() => {
     const place: LessonPlace = { id: lesson.id, step: "predict", guesses: work.guesses };
     const go = ({ guesses }: Partial<LessonPlace>): void => changeWork(id, guesses ? { guesses } : {});
-    return { lesson, language, words: WORDS[language], place, go };
+    return { lesson, language, messages: MESSAGES[language], place, go };
   }, [lesson, language, work.guesses, id]);
   const next = (guesses: typeof work.guesses): void => {
     const done = work.done + 1;

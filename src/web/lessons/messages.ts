@@ -1,4 +1,4 @@
-/** What the lessons say around a lesson, in every language. The lesson's own texts are in its file. */
+/** The labels of the lesson player, in every language. A lesson's own text is in its feature. */
 import type { Language } from "../../analysis/lessons/lesson.ts";
 
 const en = {
@@ -71,9 +71,9 @@ const en = {
   nextLesson: "Next lesson",
 };
 
-export type Words = Readonly<Record<keyof typeof en, string>>;
+export type Messages = Readonly<Record<keyof typeof en, string>>;
 
-const de: Words = {
+const de: Messages = {
   lessons: "Lektionen",
   intro: "Erst raten, dann laufen lassen: Jede Lektion misst deine Vermutung in einem eigenen Lauf.",
   close: "Lektionen schließen",
@@ -143,5 +143,5 @@ const de: Words = {
   nextLesson: "Nächste Lektion",
 };
 
-export const WORDS: Readonly<Record<Language, Words>> = { en, de };
+export const MESSAGES: Readonly<Record<Language, Messages>> = { en, de };
 export const LANGUAGE_NAMES: Readonly<Record<Language, string>> = { en: "English", de: "Deutsch" };
