@@ -64,9 +64,9 @@ function unwatchedNodes(ctx: Context, { cluster }: HealthState): readonly string
   });
 }
 
-/** Of services only the one restarted most counts: a supervisor restarts several together for a single crash. */
+/** Processes that restart together count once: a supervisor restarts several for a single crash. */
 function recentRestarts(ctx: Context, { services, agentRestartsUs }: HealthState): number {
   const sinceUs = ctx.now() - RESTART_WINDOW_US;
   const count = (timesUs: readonly number[]): number => timesUs.filter((atUs) => atUs > sinceUs).length;
-  return Math.max(...services.map(({ name }) => count(recentRestartsUs(ctx, name)))) + count(agentRestartsUs);
+  return Math.max(count(agentRestartsUs), ...services.map(({ name }) => count(recentRestartsUs(ctx, name))));
 }

@@ -124,10 +124,8 @@ function sendProbes(ctx: Context, state: HealthState, agents: readonly WatchedAg
   // A service that does not follow the behaviour does not announce its own start.
   if (services.some(({ name, pid }) => pid !== last.get(name)?.pid)) cast(ctx, SERVICE_REGISTRY, "changed");
   const agentRestartsUs = state.agentRestartsUs.filter((atUs) => atUs > nowUs - RESTART_WINDOW_US);
-  for (const { name, restarts } of agents) {
-    for (let seen = last.get(name)?.restarts ?? restarts; seen < restarts; seen++)
-      agentRestartsUs.push(nowUs);
-  }
+  const newRestarts = agents.map(({ name, restarts }) => restarts - (last.get(name)?.restarts ?? restarts));
+  for (let left = Math.max(0, ...newRestarts); left > 0; left--) agentRestartsUs.push(nowUs);
   const probes = [...services, ...agents.map((agent) => probe(ctx, "agent", agent, last.get(agent.name)))];
   return { ...state, probes, agentRestartsUs, timer: ctx.startTimer(COLLECT_US, ctx.self, "publish") };
 }
@@ -182,5 +180,10 @@ function aggregate(ctx: Context, state: HealthState, report: NodeHealth): Health
     sinceUs,
     reports: reports.map((one, i) => (i === report.node ? { report, receivedUs } : one)),
   };
-  return { ...state, aggregation, cluster: rollUp(aggregation, receivedUs, report.ttlUs) };
+  // A new aggregator waits for a first report from every connected node, and after a start from all nodes.
+  const isNew = (us: number): boolean => receivedUs - us < report.ttlUs;
+  const isAwaited = (node: number): boolean => isNew(state.startedUs) || ctx.connectedNodes().includes(node);
+  const isWaiting =
+    isNew(sinceUs) && aggregation.reports.some((one, node) => one === null && isAwaited(node));
+  return { ...state, aggregation, cluster: isWaiting ? null : rollUp(aggregation, receivedUs) };
 }

@@ -29,7 +29,7 @@ export type HealthState = HealthArgs & {
   /** Makes the service registry kill this process, unless the next round cancels it. */
   readonly watchdog: Ref | null;
   readonly probes: readonly Probe[];
-  /** When agents of this node were seen to have restarted. */
+  /** When agents of this node were seen to have restarted; those that restarted in the same round count once. */
   readonly agentRestartsUs: readonly number[];
   readonly report: NodeHealth | null;
   /** Only on the nodes that collect the reports. */

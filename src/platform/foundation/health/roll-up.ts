@@ -40,13 +40,7 @@ export function statusOfScore(score: number): HealthStatus {
   return score > 0.5 ? "degraded" : "unhealthy";
 }
 
-/** Null while a new aggregator may still be waiting for its first report from some node. */
-export function rollUp(
-  { sinceUs, reports }: Aggregation,
-  nowUs: number,
-  graceUs: number,
-): ClusterHealth | null {
-  if (nowUs - sinceUs < graceUs && reports.includes(null)) return null;
+export function rollUp({ reports }: Aggregation, nowUs: number): ClusterHealth {
   const nodes = reports.map((one) =>
     one !== null && nowUs - one.receivedUs < one.report.ttlUs ? one.report : null,
   );
