@@ -104,7 +104,8 @@ describe.each([
     expect(await once(server, "exit")).toEqual([0, null]);
   });
 
-  if (name !== "tarball") return;
+  // Both hold the same files, so the remaining checks run once.
+  if (name !== "git") return;
 
   it.each(["engines --runs 1", "bench --quick --engine chromium", "experiments --browser"])(
     "says that %s needs a checkout",

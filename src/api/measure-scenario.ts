@@ -7,8 +7,8 @@ import { Run } from "../analysis/run/run.ts";
 import { type Cluster, clusterOf } from "./define-checker.ts";
 import type { Scenario } from "./define-scenario.ts";
 import { firstOfSeeds, openScenario, refuseUnknown, settingsOf, wholeNumber } from "./options.ts";
-import { type RunReport, reportOf } from "./run-report.ts";
-import type { RunOptions } from "./run-scenario.ts";
+import { reportOf } from "./run-report.ts";
+import type { RunOptions, RunReport } from "./run-scenario.ts";
 
 /** The most values that `medianInterval` takes. */
 const SEEDS_MAX = 1_000;
