@@ -6,6 +6,7 @@ import { PAGES as of_cluster_services } from "../../features/cluster-services/ui
 import { PAGES as of_load } from "../../features/load/ui/index.ts";
 import { PAGES as of_market } from "../../features/market/ui/index.ts";
 import { PAGES as of_parallel_search } from "../../features/parallel-search/ui/index.ts";
+import { PAGES as of_platform } from "../../features/platform/ui/index.ts";
 import { PAGES as of_raft } from "../../features/raft/ui/index.ts";
 import { PAGES as of_rate_limiting } from "../../features/rate-limiting/ui/index.ts";
 import { PAGES as of_studies } from "../../features/studies/ui/index.ts";
@@ -17,6 +18,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "load": of_load,
   "market": of_market,
   "parallel-search": of_parallel_search,
+  "platform": of_platform,
   "raft": of_raft,
   "rate-limiting": of_rate_limiting,
   "studies": of_studies,

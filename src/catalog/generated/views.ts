@@ -6,6 +6,7 @@ import { VIEWS as of_cluster_services } from "../../features/cluster-services/vi
 import { VIEWS as of_load } from "../../features/load/view/index.ts";
 import { VIEWS as of_market } from "../../features/market/view/index.ts";
 import { VIEWS as of_parallel_search } from "../../features/parallel-search/view/index.ts";
+import { VIEWS as of_platform } from "../../features/platform/view/index.ts";
 import { VIEWS as of_raft } from "../../features/raft/view/index.ts";
 import { VIEWS as of_rate_limiting } from "../../features/rate-limiting/view/index.ts";
 import { VIEWS as of_studies } from "../../features/studies/view/index.ts";
@@ -17,6 +18,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "load": of_load,
   "market": of_market,
   "parallel-search": of_parallel_search,
+  "platform": of_platform,
   "raft": of_raft,
   "rate-limiting": of_rate_limiting,
   "studies": of_studies,

@@ -23,25 +23,31 @@ const PROCESSES_MAX = 40;
 /** A lost message is rarer and worth more than one that arrives: its cross stays this many times longer. */
 const LOST_TRAILS = 4;
 
-export function createStageView(): LiveView<"stage"> {
+/** For a page that draws its own nodes: it gets no processes and no election timers, and classifies messages itself. */
+export interface StageOutline {
+  /** A value of `FLIGHT_CLASS`. */
+  readonly classOf: (flight: Flight) => number;
+}
+
+export function createStageView(outline?: StageOutline): LiveView<"stage"> {
   // Once seen it stays: a consensus process that is being restarted does not end consensus.
   let hasConsensus = false;
   return {
     name: "stage",
     render(run, driving) {
       hasConsensus ||= run.world.nodes.some((node) => readServer(node) !== undefined);
-      return render(run, driving, hasConsensus);
+      return render(run, driving, hasConsensus, outline);
     },
   };
 }
 
-function render(run: Run, driving: Driving, hasConsensus: boolean): StageAssigns {
+function render(run: Run, driving: Driving, hasConsensus: boolean, outline?: StageOutline): StageAssigns {
   const { nodes, network, nowUs } = run.world;
   const islands = network.islands((index) => nodes[index]?.up === true);
   const stageNodes: Record<string, StageNode> = {};
   const links: Record<string, StageLink> = {};
   for (const node of nodes) {
-    stageNodes[node.name] = nodeOf(run, node, islands[node.index] ?? node.index);
+    stageNodes[node.name] = nodeOf(run, node, islands[node.index] ?? node.index, outline === undefined);
     for (const other of nodes) if (other.index > node.index) addLink(links, run, node, other);
   }
   const trailUs = Math.round(TRAIL_WALL_US * Math.min(driving.speed, 20));
@@ -50,7 +56,7 @@ function render(run: Run, driving: Driving, hasConsensus: boolean): StageAssigns
     nodes: stageNodes,
     links,
     hasConsensus,
-    flights: packFlights(shownFlights(run, trailUs)),
+    flights: packFlights(shownFlights(run, trailUs), outline?.classOf ?? classOf),
     trailUs,
     nowUs,
   };
@@ -63,11 +69,11 @@ function shownFlights({ world }: Run, trailUs: number): Flight[] {
     .filter((flight) => flight.lost || flight.arriveUs >= sinceUs);
 }
 
-function nodeOf(run: Run, node: Node, island: number): StageNode {
+function nodeOf(run: Run, node: Node, island: number, isDetailed: boolean): StageNode {
   const server = readServer(node);
   const { election } = run.world.scenario;
   const elected = election?.(node);
-  const facts = node.up ? processFacts(node, PROCESSES_MAX) : [];
+  const facts = node.up && isDetailed ? processFacts(node, PROCESSES_MAX) : [];
   return {
     id: node.name,
     index: node.index,
@@ -77,7 +83,7 @@ function nodeOf(run: Run, node: Node, island: number): StageNode {
     leadsLog: server?.role === "leader",
     commitIndex: server?.commitIndex ?? 0,
     logLength: server?.lastIndex ?? 0,
-    electionShare: election === undefined ? electionShare(node, server) : null,
+    electionShare: election === undefined && isDetailed ? electionShare(node, server) : null,
     processes: facts.map(stageProcess),
     processCount: node.processCount,
     mailboxTotal: mailboxTotalOf(node),
@@ -135,7 +141,7 @@ function addLink(links: Record<string, StageLink>, run: Run, node: Node, other: 
   };
 }
 
-function packFlights(flights: readonly Flight[]): Float64Array {
+function packFlights(flights: readonly Flight[], classify: StageOutline["classOf"]): Float64Array {
   const shown = flights.slice(-FLIGHTS_MAX);
   const packed = new Float64Array(shown.length * FLIGHT_STRIDE);
   for (const [i, flight] of shown.entries()) {
@@ -146,7 +152,7 @@ function packFlights(flights: readonly Flight[]): Float64Array {
         flight.to,
         flight.sentUs,
         flight.arriveUs,
-        classOf(flight),
+        classify(flight),
         flight.lost ? 1 : 0,
       ],
       i * FLIGHT_STRIDE,

@@ -15,7 +15,10 @@ import type { RingLayout } from "./ring-layout.ts";
 type Cluster = Pick<StageAssigns, "order" | "links">;
 
 /** Where each node stands, by id. */
-export function placesOf(order: readonly string[], ring: RingLayout): ReadonlyMap<string, Point> {
+export function placesOf(
+  order: readonly string[],
+  ring: Pick<RingLayout, "points">,
+): ReadonlyMap<string, Point> {
   const places = new Map<string, Point>();
   order.forEach((id, index) => {
     const point = ring.points[index];

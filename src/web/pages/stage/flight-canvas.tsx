@@ -18,10 +18,13 @@ import type { RingLayout } from "./ring-layout.ts";
 import { paintTimers } from "./timer-painter.ts";
 import { countTraffic, FLIGHTS_DRAWN_MAX, flightCount } from "./traffic.ts";
 import { paintTraffic } from "./traffic-painter.ts";
+import "./flight-canvas.css";
+
+type Ring = Pick<RingLayout, "size" | "points" | "nodeRadius" | "detail">;
 
 export interface FlightCanvasProps {
   readonly stage: StageAssigns;
-  readonly ring: RingLayout;
+  readonly ring: Ring;
   readonly playing: boolean;
   readonly theme: string;
   readonly reducedMotion: boolean;
@@ -110,11 +113,7 @@ function createCanvasController(): CanvasController {
 }
 
 /** Takes over new assigns; arrays are made anew only when the number of nodes changes. */
-function updateCanvasController(
-  canvasController: CanvasController,
-  stage: StageAssigns,
-  ring: RingLayout,
-): void {
+function updateCanvasController(canvasController: CanvasController, stage: StageAssigns, ring: Ring): void {
   const { frame } = canvasController;
   frame.flights = stage.flights;
   frame.trailUs = stage.trailUs;
@@ -138,7 +137,7 @@ function updateCanvasController(
   canvasController.dirty = true;
 }
 
-function clear(context: CanvasRenderingContext2D, ring: RingLayout): void {
+function clear(context: CanvasRenderingContext2D, ring: Ring): void {
   const { canvas } = context;
   const ratio = Math.min(PIXEL_RATIO_MAX, window.devicePixelRatio || 1);
   const width = Math.round(ring.size.width * ratio);

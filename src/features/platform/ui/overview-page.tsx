@@ -1,0 +1,126 @@
+/** The overview. Only the cluster is drawn on every frame; the other cards render when their own data changes. */
+import { memo, type ReactNode, useRef } from "react";
+import type { LensProps } from "../../../web/lens.ts";
+import { useRoomSize } from "../../../web/pages/stage/use-room-size.ts";
+import { Card, Page } from "../../../web/parts/page.tsx";
+import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
+import type { Figures, History, StoredEventRow } from "../view/assigns.ts";
+import { ClusterCard } from "./cluster-card.tsx";
+import { counted, NoPlatform, openPage, percent, seconds } from "./common.tsx";
+import { PredictionsCard } from "./predictions-card.tsx";
+import { VariablesCard } from "./variables-card.tsx";
+import "./overview.css";
+
+export function Lens(props: LensProps<"overview">): ReactNode {
+  const { assigns, act, select } = props;
+  if (assigns.data === null) return <NoPlatform />;
+  const { figures, history, nodes, variables, proposal, events, predictions } = assigns.data;
+  return (
+    <Page label="Overview">
+      <div className="overview">
+        <Summary figures={figures} trends={history.trends} />
+        <ClusterCard {...props} nodes={nodes} />
+        <AccuracyChart history={history} />
+        <VariablesCard {...{ variables, proposal, act, select }} />
+        <RecentEvents events={events} />
+        <PredictionsCard predictions={predictions} />
+      </div>
+    </Page>
+  );
+}
+
+const Summary = memo(function Summary(props: {
+  readonly figures: Figures;
+  readonly trends: History["trends"];
+}): ReactNode {
+  return <StatCards label="Summary" stats={statsOf(props.figures, props.trends)} />;
+});
+
+function statsOf(figures: Figures, trends: History["trends"]): readonly Stat[] {
+  const { health, alertsFiring, failed } = figures;
+  const eventsPerSecond = trends.eventsPerSecond.at(-1) ?? null;
+  return [
+    {
+      label: "System health",
+      // Rounded down, so that one unhealthy service in a large cluster does not read as 100%.
+      value: percent(health === null ? null : Math.floor(100 * health) / 100, 0),
+      detail: `${counted(alertsFiring, "alert")} firing`,
+      hint: "The health monitors' roll-up over all services and nodes",
+      tone: (health ?? 1) < 0.5 ? "bad" : (health ?? 1) < 1 || alertsFiring > 0 ? "warning" : undefined,
+    },
+    {
+      label: "Validation accuracy",
+      value: percent(figures.accuracy),
+      detail: `control ${percent(figures.baseline)}`,
+      hint: "Mean of the running agents. The control keeps the initial hyperparameters and is otherwise equal.",
+      trend: trends.accuracy,
+    },
+    {
+      label: "Agents running",
+      value: `${figures.running}\u00a0/\u00a0${figures.agents}`,
+      detail: `${failed > 0 ? `${failed} failed, ` : ""}${counted(figures.restarts, "restart")}`,
+      trend: trends.running,
+      tone: failed > 0 ? "warning" : undefined,
+    },
+    {
+      label: "Decision time p99",
+      value: formatDuration(figures.decisionP99Us),
+      detail: counted(figures.proposals, "proposal"),
+      hint: "From the opening of a proposal to the end of its vote",
+      trend: trends.decisionUs,
+    },
+    {
+      label: "Events stored",
+      value: formatCount(figures.eventsStored),
+      detail: eventsPerSecond === null ? undefined : `${formatCount(eventsPerSecond)} per second`,
+      hint: "By the event stores of the nodes that are up",
+      trend: trends.eventsPerSecond,
+    },
+  ];
+}
+
+/** The chart's padding, title and legend. */
+const CHART_FRAME_PX = 78;
+
+const AccuracyChart = memo(function AccuracyChart({ history }: { readonly history: History }): ReactNode {
+  const room = useRef<HTMLDivElement>(null);
+  const size = useRoomSize(room, true);
+  const { timeS, lines, baselines, band, markers } = history;
+  return (
+    <div className="overview-chart" ref={room}>
+      {size === null ? null : (
+        <TimeSeries
+          {...{ timeS, lines, baselines, band, markers }}
+          title="Validation accuracy"
+          hint="accepted changes are marked"
+          unit="%"
+          height={size.height - CHART_FRAME_PX}
+        />
+      )}
+    </div>
+  );
+});
+
+const RecentEvents = memo(function RecentEvents(props: {
+  readonly events: readonly StoredEventRow[];
+}): ReactNode {
+  const all = (
+    <button type="button" className="platform-link" onClick={() => openPage("events", { correlation: "" })}>
+      All events
+    </button>
+  );
+  return (
+    <Card title="Events" hint="from the event store" action={all}>
+      <ol className="overview-events">
+        {props.events.map(({ id, atUs, text }) => (
+          <li key={id} title={text}>
+            <span className="platform-quiet number">{seconds(atUs)}</span>
+            {text}
+          </li>
+        ))}
+      </ol>
+    </Card>
+  );
+});
