@@ -21,8 +21,8 @@ export const TRIAL_EVERY_TASKS = { min: 0, max: 1_000 } as const;
 /** Accuracy changes less and less, so the agents lengthen the validation interval step by step. */
 const VALIDATION_SCHEDULE = { firstMs: 1_000, stepMs: 500, stepEveryTasks: 6, lastMs: 10_000 } as const;
 
-/** The team size for which the pace of trials and validations is given. */
-const REFERENCE_TEAM_SIZE = 10;
+/** In larger teams each agent pauses longer, so that the team as a whole runs no more trials or validations. */
+const FULL_PACE_AGENTS = { trials: 10, validations: 40 } as const;
 
 export function initialSettings(taskEveryMs: number, trialEveryTasks: number): AgentSettings {
   const validateEveryMs = VALIDATION_SCHEDULE.firstMs;
@@ -52,9 +52,12 @@ export function settingsSchema(initial: AgentSettings): ConfigSchema {
   ];
 }
 
-/** Trials are shared out, so that a large team makes no more of them than a small one. */
 export function trialPauseTasks({ trialEveryTasks }: AgentSettings, teamSize: number): number {
-  return trialEveryTasks * Math.ceil(teamSize / REFERENCE_TEAM_SIZE);
+  return trialEveryTasks * Math.ceil(teamSize / FULL_PACE_AGENTS.trials);
+}
+
+export function validationPauseUs({ validateEveryMs }: AgentSettings, teamSize: number): number {
+  return validateEveryMs * 1_000 * Math.ceil(teamSize / FULL_PACE_AGENTS.validations);
 }
 
 export function refreshSettings(ctx: Context, state: AgentState): AgentState {

@@ -20,6 +20,7 @@ import {
 import type { AgentState, Track } from "./agent-state.ts";
 import { publishAsAgent } from "./publish.ts";
 import { replicate } from "./replicas.ts";
+import { validationPauseUs } from "./settings.ts";
 
 /** Computes a task. Its outcome counts when its virtual time has passed; see `finishTask`. */
 export function startTask(ctx: Context, state: AgentState): AgentState {
@@ -61,7 +62,7 @@ export function finishTask(ctx: Context, state: AgentState): AgentState {
   });
   const { tasks } = next.learnt;
   if (tasks % next.settings.replicateEveryTasks === 0) replicate(ctx, next.learnt);
-  if (ctx.now() - next.validatedUs >= next.settings.validateEveryMs * 1_000) ctx.send(ctx.self, "validate");
+  if (ctx.now() - next.validatedUs >= validationPauseUs(next.settings, next.spec.teamSize)) ctx.send(ctx.self, "validate");
   return next;
 }
 

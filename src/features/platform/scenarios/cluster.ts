@@ -53,6 +53,8 @@ export const MODEL_NAME = "digits";
 const VOTERS_MAX = 5;
 /** In a larger team agents share shards: a vote on a handful of rows would measure only noise. */
 const SHARDS_MAX = 10;
+/** Beyond this, a log entry for each vote would be most of what the cluster does. */
+const UNBATCHED_AGENTS_MAX = 20;
 const EXAMPLES_PER_TASK = 96;
 /** Shared by a node's agents, so that a crowded node is no busier than the default one. */
 const NODE_FLOPS_PER_SECOND = 25_000_000;
@@ -91,6 +93,7 @@ function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
     variables: {
       specs: variableSpecs(parameters),
       deadlineTicks: Math.ceil((parameters.deadlineMs * 1_000) / TICK_US),
+      isBatching: parameters.nodes * parameters.agentsPerNode > UNBATCHED_AGENTS_MAX,
     },
     agents: [],
     supervisor: distributedSupervisionChild(SUPERVISION),

@@ -46,6 +46,8 @@ export type VariablesArgs = {
   readonly alignTicks?: number;
   /** The copy is brought up to date so often that it is never older than this; 0, the default: no leased reads. */
   readonly leaseTicks?: number;
+  /** For many agents per node: their commands wait for the next tick, and enter the log as one entry. */
+  readonly isBatching?: boolean;
 };
 
 /** Nothing is counted. */

@@ -41,6 +41,13 @@ export function dutiesOf(state: CoordinatorState, node: number, clockUs = 0): re
   ];
 }
 
+/** The server's own duties and, at a tick, those of all its agents as one. One batch is under way at a time. */
+export function batched(duties: readonly Duty[], isTick: boolean): readonly Duty[] {
+  const commands = duties.flatMap(({ agent, command }) => (agent === null ? [] : [command]));
+  const rest = duties.filter(({ agent }) => agent === null);
+  return isTick && commands.length > 0 ? [...rest, own("batch", { kind: "batch", commands })] : rest;
+}
+
 function agentDuties(
   { view }: CoordinatorState,
   local: LocalAgent,

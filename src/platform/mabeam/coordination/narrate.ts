@@ -12,6 +12,7 @@ import {
 
 export function narrate(ctx: Context, notice: Notice, index: number): void {
   const { event, proposal, variable, variables = [] } = notice;
+  for (const one of notice.notices ?? []) narrate(ctx, one, index);
   if (event === "frozen" && variable !== undefined) {
     const state = variable.isFrozen ? "frozen" : "released";
     record(ctx, "variables.frozen", { variable: variable.spec.name, state, index });

@@ -35,7 +35,7 @@ import {
   VARIABLES_TABLE,
   type VariablesArgs,
 } from "./coordinator-state.ts";
-import { dutiesOf } from "./duties.ts";
+import { batched, dutiesOf } from "./duties.ts";
 import {
   type AgentApplied,
   type AgentAway,
@@ -124,9 +124,10 @@ function handleInfo(ctx: Context, message: Term, state: CoordinatorState): Norep
 }
 
 /** Does everything that is due: tells agents, brings commands on their way. */
-function act(ctx: Context, state: CoordinatorState): CoordinatorState {
+function act(ctx: Context, state: CoordinatorState, isTick = false): CoordinatorState {
   const told = tellAgents(ctx, state);
-  return pursue(ctx, told, dutiesOf(told, ctx.node, ctx.systemTimeUs()));
+  const duties = dutiesOf(told, ctx.node, ctx.systemTimeUs());
+  return pursue(ctx, told, state.args.isBatching === true ? batched(duties, isTick) : duties);
 }
 
 function connected(ctx: Context, state: CoordinatorState): CoordinatorState {
@@ -138,7 +139,7 @@ function connected(ctx: Context, state: CoordinatorState): CoordinatorState {
 function ticked(ctx: Context, state: CoordinatorState): CoordinatorState {
   const next = counted(connected(ctx, state), ctx.node, ctx.connectedNodes());
   const after = holdBack(ctx, renewed(ctx, forgetDecided(resubmit(ctx, next))));
-  return isAtRest(after, ctx.node) ? after : act(ctx, after);
+  return isAtRest(after, ctx.node) ? after : act(ctx, after, true);
 }
 
 function heard(ctx: Context, state: CoordinatorState, kind: Term, rest: readonly Term[]): CoordinatorState {

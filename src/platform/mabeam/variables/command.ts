@@ -85,7 +85,11 @@ export type AgentDownCommand = {
   readonly incarnation: number;
 };
 
+/** Several commands in one log entry, applied in order. Each is validated by itself, and a refusal affects no other. */
+export type BatchCommand = { readonly kind: "batch"; readonly commands: readonly Term[] };
+
 export type VariablesCommand =
+  | BatchCommand
   | DeclareCommand
   | OpenCommand
   | VoteCommand

@@ -39,9 +39,12 @@ export type Notice = {
   readonly agent?: AgentRecord;
   readonly vote?: Vote;
   readonly evidence?: Evidence;
+  /** Of a `batch`: the notices that it stands for, in order. */
+  readonly notices?: readonly Notice[];
 };
 
 export type NoticeEvent =
+  | "batch"
   | "declared"
   | "opened"
   | "voted"

@@ -54,6 +54,7 @@ const versions: FieldCheck = [
 
 /** What each command carries. */
 const FIELDS: { readonly [K in VariablesCommand["kind"]]: Readonly<Record<FieldsOf<K>, FieldCheck>> } = {
+  batch: { commands: [Array.isArray, "a list of commands"] },
   declare: { spec: anything },
   open: {
     id: text,

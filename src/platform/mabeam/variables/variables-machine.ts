@@ -18,9 +18,9 @@ import { applyExpire, applyWithdraw } from "./apply-closing.ts";
 import { applyDeclare, applyFreeze, applyOpen } from "./apply-open.ts";
 import { applyAck, applyHealth } from "./apply-reports.ts";
 import { applyVote } from "./apply-vote.ts";
-import type { VariablesCommand } from "./command.ts";
+import type { BatchCommand, VariablesCommand } from "./command.ts";
 import { MACHINE_DEFECTS, type MachineDefect, machineNameOf } from "./defects.ts";
-import { type Outcome, type Place, refuse } from "./outcome.ts";
+import { done, type Notice, type NoticeEvent, type Outcome, type Place, refuse } from "./outcome.ts";
 import { parseCommand } from "./parse-command.ts";
 import { NO_VARIABLES, type VariablesState } from "./replicated-state.ts";
 
@@ -33,6 +33,8 @@ export function applyEntry(state: VariablesState, entry: AppliedEntry, defect?: 
 
 function applyCommand(state: VariablesState, command: VariablesCommand, place: Place): Outcome {
   switch (command.kind) {
+    case "batch":
+      return applyBatch(state, command, place);
     case "declare":
       return applyDeclare(state, command, place);
     case "open":
@@ -60,6 +62,28 @@ function applyCommand(state: VariablesState, command: VariablesCommand, place: P
     default:
       return unreachable(command);
   }
+}
+
+/** Notices about single agents, which come by the hundred in a large team. Those in a row travel as one. */
+const PER_AGENT: readonly NoticeEvent[] = ["voted", "acked", "agent_up", "agent_down", "evidence"];
+
+function applyBatch(before: VariablesState, { commands }: BatchCommand, place: Place): Outcome {
+  let state = before;
+  const notices: Notice[] = [];
+  for (const term of commands) {
+    const command = parseCommand(term);
+    if (!command.ok || command.value.kind === "batch") continue;
+    const outcome = applyCommand(state, command.value, place);
+    state = outcome.state;
+    for (const notice of outcome.notices) {
+      if (!PER_AGENT.includes(notice.event)) notices.push(notice);
+      else {
+        const earlier = notices.at(-1)?.event === "batch" ? notices.pop()?.notices : undefined;
+        notices.push({ event: "batch", notices: [...(earlier ?? []), notice] });
+      }
+    }
+  }
+  return done(state, notices);
 }
 
 /** The machine, sound or with one planted defect. */

@@ -17,7 +17,7 @@ import {
 
 export function foldNotice(state: VariablesState, notice: Notice): VariablesState {
   const { proposal, variable, variables = [], agent, evidence } = notice;
-  let next = state;
+  let next = (notice.notices ?? []).reduce(foldNotice, state);
   if (variable !== undefined) next = withVariable(next, variable);
   for (const changed of variables) next = withVariable(next, changed);
   if (proposal !== undefined) {
