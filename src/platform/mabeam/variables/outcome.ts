@@ -39,8 +39,9 @@ export type Notice = {
   readonly agent?: AgentRecord;
   readonly vote?: Vote;
   readonly evidence?: Evidence;
-  /** Of a `batch`: the notices that it stands for, in order. */
+  /** Of a `batch`: the notices that it stands for, in order, and all agents after the last of them. */
   readonly notices?: readonly Notice[];
+  readonly agents?: VariablesState["agents"];
 };
 
 export type NoticeEvent =

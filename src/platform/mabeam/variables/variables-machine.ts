@@ -79,7 +79,7 @@ function applyBatch(before: VariablesState, { commands }: BatchCommand, place: P
       if (!PER_AGENT.includes(notice.event)) notices.push(notice);
       else {
         const earlier = notices.at(-1)?.event === "batch" ? notices.pop()?.notices : undefined;
-        notices.push({ event: "batch", notices: [...(earlier ?? []), notice] });
+        notices.push({ event: "batch", notices: [...(earlier ?? []), notice], agents: state.agents });
       }
     }
   }

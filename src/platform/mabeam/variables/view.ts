@@ -17,7 +17,8 @@ import {
 
 export function foldNotice(state: VariablesState, notice: Notice): VariablesState {
   const { proposal, variable, variables = [], agent, evidence } = notice;
-  let next = (notice.notices ?? []).reduce(foldNotice, state);
+  let next = notice.agents === undefined ? state : { ...state, agents: notice.agents };
+  for (const { agent: _, ...rest } of notice.notices ?? []) next = foldNotice(next, rest);
   if (variable !== undefined) next = withVariable(next, variable);
   for (const changed of variables) next = withVariable(next, changed);
   if (proposal !== undefined) {
