@@ -22,6 +22,7 @@ ${PLAN_USAGE}
   --no-checks       do not check invariants (for timing)
   --workers K       spread the world over K threads (default 1), or "auto": as many as a measured prefix says will pay.
                     The hash does not depend on it. Checks need one worker: with more, no invariant is checked
+  --summary         add the scenario's own results, where it has any (platform: health, accuracy, variables, alerts …)
   --json            print one JSON object
 
 Exit code 0 when every invariant held (and the hash equals the journal's, if this engine made it), 1 when not, 2 for a wrong command.`;
@@ -29,7 +30,7 @@ Exit code 0 when every invariant held (and the hash equals the journal's, if thi
 const OPTIONS = {
   values: ["seed", "until", "input", "faults", "workers"],
   lists: ["set", "defect"],
-  flags: ["json", "no-checks", "no-limits"],
+  flags: ["json", "summary", "no-checks", "no-limits"],
   takesScenario: true,
 };
 
@@ -43,6 +44,8 @@ export const runCommand: Subcommand = {
     const plan = planOf(parsed.value);
     if (!plan.ok) return fail(plan.error);
     const { flags } = parsed.value;
+    const problem = flags.has("summary") ? whyNoSummary(plan.value) : undefined;
+    if (problem !== undefined) return fail(problem);
     return plan.value.workers === 1 ? execute(plan.value, flags) : executeSpread(plan.value, flags);
   },
 };
@@ -56,6 +59,11 @@ function planOf(options: ParsedOptions): Result<Plan> {
   if (!plan.ok) return plan;
   const workers = parseWorkers(options.values.get("workers") ?? "1");
   return workers.ok ? ok({ ...plan.value, workers: workers.value }) : workers;
+}
+
+function whyNoSummary({ scenario, workers }: Plan): string | undefined {
+  if (scenario.summarize === undefined) return `--summary: the scenario ${scenario.id} has no summary`;
+  return workers === 1 ? undefined : "--summary reads all nodes, so it needs --workers 1";
 }
 
 const WORKERS_MAX = 64;
@@ -76,7 +84,10 @@ function execute(plan: Plan, flags: ReadonlySet<string>): number {
   const violation = run.checks.firstViolation;
   const hashMatches = plan.expectedHash === undefined ? undefined : plan.expectedHash === result.hash;
   const report = { ...result, ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }) };
-  print(flags.has("json") ? report : asText(report, wallMs), notesOf(plan, run.skipped));
+  const summary = flags.has("summary") ? run.world.scenario.summarize?.(run.world.nodes) : undefined;
+  const summaryText = summary === undefined ? "" : `summary ${JSON.stringify(summary, null, 2)}\n`;
+  const output = flags.has("json") ? { ...report, summary } : asText(report, wallMs) + summaryText;
+  print(output, notesOf(plan, run.skipped));
   return violation === undefined && !isHashWrong(plan, hashMatches) ? 0 : 1;
 }
 

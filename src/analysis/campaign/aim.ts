@@ -28,6 +28,8 @@ export function aim(target: TargetKind, world: World, prng: Prng): string | unde
       return aimAtProcess(world, prng)?.pid.toString();
     case "variable":
       return proposedVariable(world.scenario).name;
+    case "agent":
+      return undefined;
     case "world":
       return "network";
   }

@@ -72,6 +72,7 @@ export function complaintsOf(world: World): readonly Complaint[] {
     ...world.nodes.flatMap((node) => aboutMembers(world, node)),
     ...aboutProposals(world),
     ...world.nodes.flatMap((node) => aboutVersions(world, node)),
+    ...aboutDuplicates(world),
   ];
 }
 
@@ -148,6 +149,20 @@ function aboutProposals({ nodes }: World): readonly Complaint[] {
       key: id,
       graceUs: deadlineTicks * TICK_US + 2 * ELECTION_TIMEOUT_US,
       text: `proposal ${number} is ${state} beyond its ${deadlineTicks} ticks and two election timeouts`,
+    }));
+}
+
+/** An agent that was restarted elsewhere during a partition runs only once after it. */
+function aboutDuplicates({ nodes }: World): readonly Complaint[] {
+  const running = nodes.flatMap((node) => readDirectory(node).filter(({ spec }) => node.names.has(spec.id)));
+  const names = running.map(({ spec }) => spec.id);
+  return names
+    .filter((name, i) => names.indexOf(name) < i)
+    .map((key) => ({
+      checker: "converges_agents",
+      key,
+      graceUs: MEETING_US,
+      text: `${key} still runs on two nodes`,
     }));
 }
 

@@ -31,7 +31,7 @@ export function unsupported({ id }: Scenario, { kind }: Action): string {
 
 function checkTarget(scenario: Scenario, kind: TargetKind, action: Action): string | undefined {
   const { target } = action;
-  if (kind === "world" || kind === "variable") return undefined;
+  if (kind === "world" || kind === "variable" || kind === "agent") return undefined;
   if (kind === "node") return checkNode(scenario, target);
   if (kind === "link") return checkLink(scenario, target);
   const named =

@@ -171,6 +171,7 @@ const TARGETS: Targets = {
   module: fc.constantFrom("storm", "n2/storm", "<n3.1>"),
   world: fc.constant("network"),
   variable: fc.constant("rate"),
+  agent: fc.constant("agent_01"),
 };
 
 const action: fc.Arbitrary<Action> = fc.oneof(

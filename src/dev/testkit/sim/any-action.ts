@@ -29,6 +29,7 @@ const TARGETS: Targets = {
   link,
   process,
   module: fc.oneof(process, fc.constant("job_worker"), fc.constant("n2/job_worker")),
+  agent: fc.constantFrom("agent_01", "agent_12"),
   world: fc.constant("network"),
   variable: fc.oneof(fc.constant("learning_rate"), fc.string({ minLength: 1 })),
 };

@@ -15,7 +15,7 @@ export type Affected = Pick<
 >;
 
 export type FaultFamily = "network" | "node" | "process" | "storage" | "load";
-export type TargetKind = "node" | "link" | "process" | "module" | "world" | "variable";
+export type TargetKind = "node" | "link" | "process" | "module" | "world" | "variable" | "agent";
 
 /** What a field may hold. Numbers have both ends included. */
 export type FieldType =

@@ -2,7 +2,7 @@
  * An action is something done to a world from outside, as plain data: a kind, a target and the fields of that kind.
  *
  * Targets: node `n3`; link `n1-n2`, or one direction `n1>n2`; process `<n3.17>` or by registered name `n3:consensus`;
- * module `job_worker` on every node, or `n3/job_worker` on one; the name of a variable; otherwise `network`.
+ * module `job_worker` on every node, or `n3/job_worker` on one; the name of a variable; agent `agent_03`; otherwise `network`.
  */
 
 import type { DiskMode, FaultPoint, StorageFate } from "../../kernel/index.ts";

@@ -22,6 +22,7 @@ const EXAMPLE_TARGETS: Readonly<Record<TargetKind, string>> = {
   process: "n3:consensus",
   module: "n3:consensus",
   variable: "learning_rate",
+  agent: "agent_03",
   world: "network",
 };
 

@@ -17,6 +17,11 @@ export function readTarget(cursor: Cursor, kind: Exclude<TargetKind, "world">): 
   switch (kind) {
     case "node":
       return readNode(cursor);
+    case "agent":
+      // Any other word is left to the phrases that have the same verb and a process or a node as target.
+      return /^agent_\d+$/.test(String(cursor.peek()?.value))
+        ? cursor.take("word")
+        : cursor.fail("an agent (agent_03)");
     case "link":
       return readLink(cursor);
     case "process":

@@ -27,15 +27,10 @@ import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { type Notice, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { EVENT_BUFFER_CAPACITY, type Publication, publish } from "./publish.ts";
+import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest } from "./requests.ts";
 import type { Member, TeamState } from "./roster.ts";
-import { type LifecycleRequest, ROSTER } from "./team-machine.ts";
+import { ROSTER } from "./team-machine.ts";
 import { needsSnapshot, PUBLISHED_NOTICES, publicationsOf, snapshotOf } from "./variable-events.ts";
-
-/** Name of the module, of the registered process and of its table. */
-export const AGENT_MANAGER = "agent_manager";
-
-/** Tag of a user's request, `[LIFECYCLE, LifecycleRequest]`. */
-export const LIFECYCLE = "lifecycle";
 
 /** Tells a local agent to look at its row of the table. */
 export const ROSTER_CHANGED = "roster_changed";

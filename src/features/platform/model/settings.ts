@@ -27,7 +27,7 @@ const FULL_PACE_AGENTS = { trials: 10, validations: 40 } as const;
 export function initialSettings(taskEveryMs: number, trialEveryTasks: number): AgentSettings {
   const validateEveryMs = VALIDATION_SCHEDULE.firstMs;
   return {
-    taskEveryMs,
+    taskEveryMs: Math.round(taskEveryMs),
     trialEveryTasks,
     replicateEveryTasks: 3,
     validateEveryMs,

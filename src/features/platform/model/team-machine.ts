@@ -19,16 +19,11 @@ import {
   MACHINE_DEFECTS,
   NO_VARIABLES,
 } from "../../../platform/mabeam/variables/index.ts";
+import type { LifecycleRequest } from "./requests.ts";
 import { agentName, MEMBERS_MAX, type Member, memberOf, statusOf, type TeamState } from "./roster.ts";
 
 /** Tag of lifecycle commands, `[ROSTER, LifecycleRequest]`, and of their notices, `[ROSTER, roster]`. */
 export const ROSTER = "roster";
-
-/** `add` without a node takes the one with the fewest agents. */
-export type LifecycleRequest =
-  | { readonly verb: "add"; readonly node: number | null }
-  | { readonly verb: "migrate"; readonly agent: string; readonly node: number }
-  | { readonly verb: "start" | "stop" | "suspend" | "resume" | "retire"; readonly agent: string };
 
 export interface TeamLayout {
   readonly nodes: number;

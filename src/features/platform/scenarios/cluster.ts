@@ -36,11 +36,12 @@ import {
   withServiceBehaviour,
 } from "../foundation/index.ts";
 import { agentModule } from "../model/agent.ts";
-import { AGENT_MANAGER, agentManagerModule } from "../model/agent-manager.ts";
+import { agentManagerModule } from "../model/agent-manager.ts";
 import type { PlatformAgentSpec } from "../model/agent-state.ts";
 import { PLATFORM_EVENTS } from "../model/events.ts";
 import { variableSpecs } from "../model/hyperparameters.ts";
 import { AGENT_REPLICAS, replicasModule } from "../model/replicas.ts";
+import { AGENT_MANAGER } from "../model/requests.ts";
 import type { Member } from "../model/roster.ts";
 import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
@@ -142,7 +143,7 @@ function agentChild(parameters: PlatformParameters, { agent, index, home }: Memb
       // The agent derives the steps of each task from its budget, and schedules its validations itself.
       stepsPerTask: 0,
       evaluateEveryTasks: Number.MAX_SAFE_INTEGER,
-      taskEveryUs: parameters.taskEveryMs * 1_000,
+      taskEveryUs: settings.taskEveryMs * 1_000,
       trialEveryTasks: trialPauseTasks(settings, teamSize),
       flopsPerSecond: NODE_FLOPS_PER_SECOND * Math.max(2, agentsPerNode),
     },

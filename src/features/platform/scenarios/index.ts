@@ -1,6 +1,10 @@
 /** The scenarios of this feature. */
 
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import { type Scenario, withMessages } from "../../../engine/world/scenario.ts";
+import { FOUNDATION_MESSAGES } from "../foundation/index.ts";
+import { en } from "../text/en.ts";
 import { platform } from "./platform.ts";
 
-export const SCENARIOS: readonly Scenario[] = [platform];
+export const SCENARIOS: readonly Scenario[] = withMessages({ en: { ...FOUNDATION_MESSAGES, ...en } }, [
+  platform,
+]);

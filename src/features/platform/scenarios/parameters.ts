@@ -17,7 +17,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   { name: "learningRate", title: "Initial learning rate", initial: 0.01, ...LEARNING_RATE_RANGE },
   { name: "momentum", title: "Initial momentum", initial: 0.5, ...MOMENTUM_RANGE },
   { name: "batchSize", title: "Initial batch size", initial: 32, ...BATCH_SIZE_RANGE, isWhole: true },
-  { name: "taskEveryMs", title: "Task interval (ms)", initial: 750, ...TASK_INTERVAL_MS, isWhole: true },
+  { name: "taskEveryMs", title: "Task interval (ms)", initial: 750, ...TASK_INTERVAL_MS },
   {
     name: "trialEveryTasks",
     title: "Tasks between trials (0: no search)",
@@ -31,7 +31,6 @@ export const PARAMETERS: readonly ParameterSpec[] = [
     initial: 10_000,
     min: 200,
     max: 60_000,
-    isWhole: true,
   },
 ];
 

@@ -9,9 +9,12 @@ import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../platform/
 import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
 import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
+import { ACTIONS } from "../actions.ts";
 import { FOUNDATION_CHECKERS } from "../foundation/index.ts";
 import { manifest } from "../manifest.ts";
 import { resumesFromReplica } from "../model/checkers.ts";
+import { MAX_LEARNING_RATE } from "../model/hyperparameters.ts";
+import { agentName, MEMBERS_MAX } from "../model/roster.ts";
 import { takePlatformSample } from "../readings/sample.ts";
 import { summarizePlatform } from "../readings/summary.ts";
 import { clusterBoot, clusterCode } from "./cluster.ts";
@@ -32,7 +35,15 @@ export const platform: Scenario = {
   sample: takePlatformSample,
   summarize: summarizePlatform,
   invitation: "kill_leader",
-  actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS, ...ALERT_ACTIONS],
+  actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS, ...ALERT_ACTIONS, ...ACTIONS],
+  variables: [
+    { name: "learning_rate", example: 0.03 },
+    { name: "momentum", example: 0.9 },
+    { name: "batch_size", example: 128 },
+    { name: "weight_decay", example: 0.000_1 },
+    { name: MAX_LEARNING_RATE, example: 0.1 },
+  ],
+  laterProcesses: Array.from({ length: MEMBERS_MAX }, (_, index) => agentName(index)),
   checkers: [
     ...RAFT_CHECKERS,
     ...VARIABLE_CHECKERS,
