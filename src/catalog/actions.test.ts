@@ -83,6 +83,22 @@ describe("a scenario", () => {
     expect(proposalAt(scenarioNamed("two-halves"), 20)).toEqual({ target: "learning_rate", value: 0.02 });
   });
 
+  it("replays a released journal with unsupported actions to its hash", () => {
+    const plan = `
+      at 0.2 s: propose x = 1, 5 times within 300 ms
+      at 0.4 s: let n1:root bid 20 % below the truth
+      at 0.5 s: align the election timers
+      at 0.6 s: let n1:root call slow at 5
+      at 0.7 s: let n1:root sell by vcg
+      at 0.8 s: let n1:root trade by zip
+      at 0.9 s: let n1:root sleep 5 s over slow of n1`;
+    const parameters = { poisonPerMille: 4, bareWorkers: 0 };
+    const run = openRun("supervision-basics", 42, { parameters, inputs: scriptOf(plan, ALL_ACTIONS.specs) });
+    run.advance(1_000_000, ALL);
+    expect(run.skipped).toHaveLength(7);
+    expect(run.world.hash()).toBe("652db2fd312e206c");
+  });
+
   it("skips an action that it does not support, and can describe it", () => {
     const phrase = "let n1:root bid 20 % below the truth";
     const inputs = scriptOf(`at 1 s: ${phrase}`, ALL_ACTIONS.specs);

@@ -6,9 +6,11 @@
 import type { Action } from "./faults/action.ts";
 import type { Affected } from "./faults/action-spec.ts";
 import { actionsOf } from "./faults/core-actions.ts";
+import { deliverLegacy } from "./faults/legacy-delivery.ts";
 import { whyInvalid } from "./invalid-action.ts";
 
 export function applyInput(world: Affected, action: Action, inputSeq: number): void {
-  if (whyInvalid(world.scenario, action) === undefined)
-    actionsOf(world.scenario).get(action.kind).apply(world, action, inputSeq);
+  const spec = actionsOf(world.scenario).find(action.kind);
+  if (spec === undefined) deliverLegacy(world, action, inputSeq);
+  else if (whyInvalid(world.scenario, action) === undefined) spec.apply(world, action, inputSeq);
 }
