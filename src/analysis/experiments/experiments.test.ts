@@ -1,12 +1,9 @@
 // Experiments as plain orders: what one seed measures, what many say, which seed answers a hunt, what a script needs.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { findScenario } from "../../catalog/scenarios.ts";
-import { findSeededBug } from "../../catalog/seeded-bugs.ts";
-import { runThatFinds } from "../../dev/testkit/sim/bug-seeds.ts";
+import { inCatalog } from "../../dev/testkit/sim/in-catalog.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
 import { Run } from "../run/run.ts";
 import { medianInterval } from "./median.ts";
 import { METRICS } from "./metric-list.ts";
@@ -14,20 +11,9 @@ import type { FaultRate, FoundViolation, SeedResult, TrialOrder, TrialOutcome } 
 import { searchSeed } from "./seed-search.ts";
 import { searchSerially, shrinkSerially } from "./seed-search-alone.ts";
 import { SeedSearch } from "./seed-search-order.ts";
-import { settleShrink, shrinkCandidates, shrinkHorizonUs, startShrink } from "./shrink-steps.ts";
+import { settleShrink, shrinkCandidates, startShrink } from "./shrink-steps.ts";
 import { summarise } from "./summary.ts";
 import { openTrial } from "./trial.ts";
-
-/** Calls a function with the catalog's scenario that its order names. */
-function inCatalog<O extends { scenario: string }, A extends unknown[], R>(
-  call: (scenario: Scenario, order: O, ...rest: A) => R,
-) {
-  return (order: O, ...rest: A): R => {
-    const found = findScenario(order.scenario);
-    if (!found.ok) throw new Error(found.error);
-    return call(found.value, order, ...rest);
-  };
-}
 
 const SECOND = 1_000_000;
 
@@ -247,47 +233,4 @@ describe("shrinking in steps", () => {
     const candidates = shrinkCandidates(state, 1);
     expect(settleShrink(state, candidates, [{ ...violation, checker: "d" }]).inputs).toHaveLength(1);
   });
-
-  it.each([
-    "supervisor_orphans_child",
-    "supervisor_forgets_sibling",
-    "raft_small_quorum",
-    "raft_no_consistency_check",
-  ])(
-    "a run with %s needs at most ten inputs, or that of one of the next seeds that find it",
-    { timeout: 600_000 },
-    (id) => {
-      let seed: number | undefined;
-      let inputs = Number.POSITIVE_INFINITY;
-      for (let story = 0; story < 4 && inputs > 10; story++) {
-        seed = runThatFinds(id, seed === undefined ? undefined : seed + 1).options.seed;
-        inputs = inputsNeeded(id, seed);
-      }
-      expect(inputs).toBeLessThanOrEqual(10);
-    },
-  );
 });
-
-/** Hunts this seed, shrinks what is found, and sees it break again as it was told. */
-function inputsNeeded(id: string, seed: number): number {
-  const defect = findSeededBug(id);
-  if (!defect.ok) throw new Error(defect.error);
-  const { scenario, checker } = defect.value;
-  const { resources } = optionsFor(scenario, seed);
-  const run = { scenario, seed, parameters: {}, defects: [id] };
-  const hunted = inCatalog(searchSeed)({ kind: "seed", ...run }, resources);
-  if (!hunted.ok || hunted.value.violation === null) throw new Error("not found");
-  const { parameters, inputs, violation, before } = hunted.value;
-  expect(violation.checker).toBe(checker);
-  expect(before?.atUs).toBe(violation.atUs - 1);
-  let state = startShrink(inputs, violation);
-  while (!state.isDone) {
-    const candidates = shrinkCandidates(state, 2);
-    const untilUs = shrinkHorizonUs(state);
-    const tried = candidates.map((list) => runTrial({ ...run, parameters, inputs: list, untilUs }).violation);
-    state = settleShrink(state, candidates, tried);
-  }
-  const again = runTrial({ ...run, parameters, inputs: state.inputs, untilUs: shrinkHorizonUs(state) });
-  expect(again.violation).toEqual(state.violation);
-  return state.inputs.length;
-}

@@ -67,6 +67,10 @@ function momentsOf(run: Run): Moment[] {
     const text = `${isScripted ? "The script" : "Input"}: ${describeAction(action, world.actions)}.`;
     return [{ atUs, kind: "input", importance: 3, text, id: `input ${number}` }];
   });
+  for (const { number, atUs, action, reason } of run.skipped) {
+    const text = `Skipped: ${describeAction(action, world.actions)}, because ${reason}.`;
+    moments.push({ atUs, kind: "input", importance: 3, text, id: `input ${number}` });
+  }
   for (const event of run.domain.since(0)) {
     const told = narrate(event, nameOf, "operator", world.scenario.messages);
     if (told === undefined || told.importance < 2) continue;

@@ -70,3 +70,10 @@ describe.each(names)("released journal %s", (name) => {
     );
   });
 });
+
+it("tells an input that had no effect as skipped", async () => {
+  const journal = `${RELEASED}/journals/03-supervision-basics.journal.json`;
+  const { stdout } = await runCli("export", "--input", journal, "--format", "html");
+  expect(stdout).toMatch(/Skipped: suspend .*n1\.14.* is not alive/);
+  expect(stdout).not.toContain("Input: suspend");
+});

@@ -78,7 +78,7 @@ describe("alerts", () => {
   test("an order for a rule that does not exist is refused", () => {
     const order: Action = { kind: "set_threshold", target: "n1:alerts", rule: "loud", threshold: 1 };
     const reply = giveInput(openHealthy().world, order);
-    expect(reply.ok ? "" : reply.error).toMatch(/no rule "loud"; it has: light, fair, deep/);
+    expect(reply.ok ? "" : reply.error).toMatch(/no rule "loud"; the nearest is "(light|fair|deep)"/);
   });
 });
 
