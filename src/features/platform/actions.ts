@@ -5,7 +5,7 @@
  */
 
 import { type Node, sendFromOutside, type Term } from "../../engine/kernel/index.ts";
-import type { Action, ProposalValue } from "../../engine/world/faults/action.ts";
+import type { Action } from "../../engine/world/faults/action.ts";
 import {
   type ActionSpec,
   type Affected,

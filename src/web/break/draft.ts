@@ -121,6 +121,7 @@ export const EXAMPLE: Readonly<Record<FaultFacts["target"], string>> = {
   process: "<n3.17>, or n3:consensus by its name",
   module: "job_worker, or n3/job_worker",
   variable: "",
+  agent: "agent_03",
   world: "",
 };
 

@@ -57,7 +57,7 @@ export type Evaluation = {
 export type AgentState = LearnerState & {
   readonly spec: PlatformAgentSpec;
   readonly learnt: Checkpoint;
-  /** The checkpoint this process started from; null when it started from the initial model. */
+  /** The checkpoint this process started from; null when it had none. */
   readonly origin: { readonly incarnation: number; readonly tasks: number } | null;
   /** The rest of the running task's outcome, beside `training`. */
   readonly pending: { readonly examples: number; readonly control: Track } | null;

@@ -52,7 +52,7 @@ import { type Proposal, variableOf } from "../../../platform/mabeam/variables/in
 import { desiredStatus, ROSTER_CHANGED } from "./agent-manager.ts";
 import type { AgentState, Checkpoint, Evaluation, PlatformAgentSpec } from "./agent-state.ts";
 import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
-import { newestCheckpoint, replicate } from "./replicas.ts";
+import { bestReplicaHere, newestCheckpoint, replicate } from "./replicas.ts";
 import { type Candidate, proposeCandidate, runTrial, SEARCH_STEPS } from "./search.ts";
 import { refreshSettings } from "./settings.ts";
 import { finishTask, mergeModels, sendModels, startTask, validate } from "./training.ts";
@@ -98,9 +98,12 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
   return started(followRoster(ctx, announced));
 }
 
+/** A late joiner copies a teammate's models: averaging with an untrained one would set its peers back. */
 function firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: number): Checkpoint {
-  const learnt = newLearnt(ctx, spec, incarnation);
-  const control = { model: learnt.model, cursor: learnt.cursor, examples: 0 };
+  const fresh = newLearnt(ctx, spec, incarnation);
+  const teammate = bestReplicaHere(ctx);
+  const learnt = { ...fresh, model: teammate?.model ?? fresh.model };
+  const control = { model: teammate?.control.model ?? fresh.model, cursor: learnt.cursor, examples: 0 };
   return { ...learnt, examples: 0, control, controlAccuracy: null, validationLoss: null, restarts: 0 };
 }
 

@@ -52,6 +52,13 @@ export function* newestCheckpoint(
   return { ...newest, applied };
 }
 
+/** The most trained replica of any agent on this node. */
+export function bestReplicaHere(ctx: Context): Checkpoint | undefined {
+  if (!ctx.tableExists(AGENT_REPLICAS) || ctx.hasDefect(IGNORES_REPLICAS)) return undefined;
+  const replicas = ctx.tableEntries(AGENT_REPLICAS).map(([, replica]) => replica as Checkpoint);
+  return replicas.sort((a, b) => b.tasks - a.tasks)[0];
+}
+
 type Age = Pick<Checkpoint, "incarnation" | "tasks">;
 
 export function isNewer(a: Age, b: Age): boolean {

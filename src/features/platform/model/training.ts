@@ -62,7 +62,8 @@ export function finishTask(ctx: Context, state: AgentState): AgentState {
   });
   const { tasks } = next.learnt;
   if (tasks % next.settings.replicateEveryTasks === 0) replicate(ctx, next.learnt);
-  if (ctx.now() - next.validatedUs >= validationPauseUs(next.settings, next.spec.teamSize)) ctx.send(ctx.self, "validate");
+  if (ctx.now() - next.validatedUs >= validationPauseUs(next.settings, next.spec.teamSize))
+    ctx.send(ctx.self, "validate");
   return next;
 }
 

@@ -173,6 +173,12 @@ describe("lifecycle", () => {
     ]);
   });
 
+  test("an agent that joins late starts from a teammate's model", () => {
+    const { until, agent } = open("at 10 s: add an agent", { ...SMALL, learningRate: 0.1 });
+    until(10.5);
+    expect(agent("agent_04")?.accuracy).toBeGreaterThan(0.6);
+  });
+
   const NODE_LOSS = "at 6 s: crash n3";
   const PARTITION = "at 3 s: partition n3 for 6 s";
 
