@@ -43,8 +43,8 @@ export function isRunning({ node, process, raft }: RaftServer, nowUs: number): b
 
 /** A slow signal holds up those behind it, so a link is late for a while after its delay has been lifted. */
 function isPrompt(from: RaftServer, to: RaftServer, { network, nowUs }: Conditions): boolean {
-  const { cut, clog, model, weather, lastArrivalUs } = network.peek(from.node.index, to.node.index);
-  const { delayUs = 0, tailUs = 0, reorderUs = 0, lossPpm = 0 } = weather?.quality ?? {};
+  const { cut, clog, model, impairment, lastArrivalUs } = network.peek(from.node.index, to.node.index);
+  const { delayUs = 0, tailUs = 0, reorderUs = 0, lossPpm = 0 } = impairment?.quality ?? {};
   if (cut || clog !== undefined || model.lossPpm > 0 || lossPpm > 0) return false;
   const { electionTimeoutMinUs, heartbeatUs } = from.raft.config;
   const oneWayUs = from.node.disk.syncUs + meanOf(model.latencyUs) + delayUs + tailUs + reorderUs;
