@@ -13,6 +13,15 @@ export const ALGORITHMS = [
   { policy: "tokenBucket", title: "Token bucket", burstFactor: 2 },
 ] as const;
 
+export const GATEWAY_EVENTS = {
+  "gateway.limit_exceeded": {
+    description: "A gateway has allowed more than its limit within one window, for the first time.",
+    importance: 2,
+    measurements: ["limit"],
+    metadata: [],
+  },
+} as const;
+
 const WINDOW_US = 1_000_000;
 const BURST_US = 400_000;
 const PERIOD_US = 2 * WINDOW_US;
