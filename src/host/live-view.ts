@@ -32,7 +32,11 @@ export interface LiveView<V extends ViewName> {
 }
 
 /** Renders assigns that are added to those of a view. Like a view, it may keep caches between renders. */
-export type ViewExtension<V extends ViewName> = (run: Run, params: ViewParams) => Partial<AssignsByView[V]>;
+export type ViewExtension<V extends ViewName> = (
+  run: Run,
+  params: ViewParams,
+  context: { readonly driving: Driving; readonly timeline: Timeline | undefined },
+) => Partial<AssignsByView[V]>;
 
 export type ViewLoaders = { readonly [V in ViewName]?: () => Promise<() => LiveView<V>> };
 

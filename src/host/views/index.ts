@@ -48,7 +48,9 @@ export function createView(name: ViewName): LiveView<ViewName> | undefined {
     render(run, driving, params, timeline) {
       const assigns = view.render(run, driving, params, timeline);
       extend ??= extensions.get(run.world.scenario.id)?.get(name)?.();
-      return extend === undefined ? assigns : Object.assign({}, assigns, extend(run, params));
+      return extend === undefined
+        ? assigns
+        : Object.assign({}, assigns, extend(run, params, { driving, timeline }));
     },
   };
 }

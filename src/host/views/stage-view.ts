@@ -23,7 +23,7 @@ const PROCESSES_MAX = 40;
 /** A lost message is rarer and worth more than one that arrives: its cross stays this many times longer. */
 const LOST_TRAILS = 4;
 
-/** For a page that draws its own nodes: it gets no processes and no election timers, and classifies messages itself. */
+/** For a page that draws its own nodes: no processes, no election timers, short trails, its own message classes. */
 export interface StageOutline {
   /** A value of `FLIGHT_CLASS`. */
   readonly classOf: (flight: Flight) => number;
@@ -50,7 +50,7 @@ function render(run: Run, driving: Driving, hasConsensus: boolean, outline?: Sta
     stageNodes[node.name] = nodeOf(run, node, islands[node.index] ?? node.index, outline === undefined);
     for (const other of nodes) if (other.index > node.index) addLink(links, run, node, other);
   }
-  const trailUs = Math.round(TRAIL_WALL_US * Math.min(driving.speed, 20));
+  const trailUs = Math.round(TRAIL_WALL_US * Math.min(driving.speed, outline === undefined ? 20 : 1));
   return {
     order: nodes.map((node) => node.name),
     nodes: stageNodes,

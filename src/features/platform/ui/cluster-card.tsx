@@ -6,34 +6,37 @@ import { crossedLinks, cutActions, placesOf, segmentOf } from "../../../web/page
 import { FlightCanvas } from "../../../web/pages/stage/flight-canvas.tsx";
 import type { Point, Segment } from "../../../web/pages/stage/plane.ts";
 import type { Size } from "../../../web/pages/stage/ring-layout.ts";
-import { actionsFor, invitedAction } from "../../../web/pages/stage/stage-actions.ts";
+import { actionsFor } from "../../../web/pages/stage/stage-actions.ts";
 import { useCutDrag } from "../../../web/pages/stage/use-cut-drag.ts";
 import { useRoomSize } from "../../../web/pages/stage/use-room-size.ts";
 import { Card } from "../../../web/parts/page.tsx";
-import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { useMedia } from "../../../web/widgets/use-media.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
-import type { AgentFigure, OverviewData } from "../view/assigns.ts";
+import type { OverviewData } from "../view/assigns.ts";
 import { layoutCluster } from "./cluster-layout.ts";
 import { NodeCard } from "./node-card.tsx";
 import "./cluster.css";
 
-type ClusterProps = LensProps<"overview"> & Pick<OverviewData, "nodes">;
+type ClusterProps = LensProps<"overview"> & Pick<OverviewData, "nodes" | "leaderPid">;
 
 export function ClusterCard(props: ClusterProps): ReactNode {
-  const { assigns, act } = props;
+  const { assigns, act, leaderPid } = props;
   const room = useRef<HTMLDivElement>(null);
   const size = useRoomSize(room, true);
-  const invitation = useRun((run) => run.invitation);
-  const invited = invitation && invitedAction(invitation);
   const [heal] = actionsFor(null, assigns.stage, null);
   const buttons = (
     <>
       {heal && <Button onPress={() => act(heal.action)}>{heal.label}</Button>}
-      <Button variant="primary" disabled={invited === null} onPress={() => invited && act(invited)}>
-        {invitation?.label ?? "Kill the leader"}
-      </Button>
+      {/* Not `disabled` during the election that it causes: the button would lose the focus. */}
+      <button
+        type="button"
+        className="button button-primary"
+        aria-disabled={leaderPid === null}
+        onClick={() => leaderPid && act({ kind: "kill_process", target: leaderPid, reason: "kill" })}
+      >
+        Kill the leader
+      </button>
     </>
   );
   return (
@@ -48,12 +51,12 @@ export function ClusterCard(props: ClusterProps): ReactNode {
 
 const LEGEND = (
   <ul className="team-legend platform-quiet" aria-label="Legend">
-    <li data-mark="agent">agent with its accuracy</li>
+    <li data-mark="agent">agent, accuracy</li>
     <li data-mark="accept">for</li>
     <li data-mark="reject">against</li>
-    <li data-mark="vote">vote</li>
-    <li data-mark="model">model weights</li>
-    <li data-mark="other">other messages</li>
+    <li data-mark="vote">vote in flight</li>
+    <li data-mark="model">weights</li>
+    <li data-mark="other">other</li>
   </ul>
 );
 
@@ -82,9 +85,9 @@ function Picture({ size, nodes, ...props }: ClusterProps & { readonly size: Size
   });
   const push = usePush(props);
   const onAgent = useCallback(
-    ({ agent, pid }: AgentFigure) => {
+    (agent: string) => {
       push({ agent });
-      select(pid);
+      select(agent);
     },
     [push, select],
   );

@@ -5,5 +5,9 @@ import type { FeaturePages } from "../../../web/lens.ts";
 export const PAGES: FeaturePages = {
   pages: {
     overview: () => import("./overview-page.tsx"),
+    agents: () => import("./agents-page.tsx"),
+    registry: () => import("./registry-page.tsx"),
+    services: () => import("./services-page.tsx"),
+    alerts: () => import("./alerts-page.tsx"),
   },
 };

@@ -3,8 +3,8 @@ import { type CSSProperties, memo, type ReactNode } from "react";
 import type { StageNode } from "../../../host/assigns/views.ts";
 import type { Point } from "../../../web/pages/stage/plane.ts";
 import type { AgentFigure, ClusterNode } from "../view/assigns.ts";
+import { VOTE_WORDS } from "../view/words.ts";
 import type { ClusterLayout } from "./cluster-layout.ts";
-import { VOTE_WORDS } from "./vote-words.ts";
 
 /** Smaller agents are too small to press; the Agents page lists them. */
 const TARGET_MIN_PX = 24;
@@ -17,7 +17,7 @@ interface NodeCardProps extends Pick<StageNode, "id" | "status" | "role"> {
   readonly layout: ClusterLayout;
   readonly selection: string | null;
   readonly select: (target: string) => void;
-  readonly onAgent: (agent: AgentFigure) => void;
+  readonly onAgent: (agent: string) => void;
 }
 
 export const NodeCard = memo(function NodeCard(props: NodeCardProps): ReactNode {
@@ -36,7 +36,13 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps): ReactNode 
   };
   return (
     <div className="team-node" data-state={state} data-compact={isCompact} style={style as CSSProperties}>
-      <button type="button" className="team-title" aria-pressed={selection === id} onClick={() => select(id)}>
+      <button
+        type="button"
+        className="team-title"
+        data-entity={id}
+        aria-pressed={selection === id}
+        onClick={() => select(id)}
+      >
         <b>{id}</b> {stateText(state, isCompact)}
         {isCompact && isDegraded ? <span className="team-degraded"> {health}</span> : null}
       </button>
@@ -46,7 +52,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps): ReactNode 
             key={agent.agent}
             {...agent}
             sizePx={agentPx}
-            isSelected={selection !== null && selection === agent.pid}
+            isSelected={selection === agent.agent}
             onPress={onAgent}
           />
         ))}
@@ -54,7 +60,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps): ReactNode 
       {isCompact ? null : (
         <p className={isDegraded ? "team-degraded" : undefined}>
           {health}
-          {services === null ? "" : " up"}
+          {services === null ? "" : " OK"}
         </p>
       )}
     </div>
@@ -69,11 +75,11 @@ function stateText(state: StageNode["role"] | StageNode["status"], isCompact: bo
 interface AgentProps extends AgentFigure {
   readonly sizePx: number;
   readonly isSelected: boolean;
-  readonly onPress: (agent: AgentFigure) => void;
+  readonly onPress: (agent: string) => void;
 }
 
 const Agent = memo(function Agent({ sizePx, isSelected, onPress, ...figure }: AgentProps): ReactNode {
-  const { agent, status, accuracy, vote, pid } = figure;
+  const { agent, status, accuracy, vote } = figure;
   const label = [agent, status, accuracy !== null && `accuracy ${accuracy}%`, vote && VOTE_WORDS[vote]]
     .filter(Boolean)
     .join(", ");
@@ -97,9 +103,9 @@ const Agent = memo(function Agent({ sizePx, isSelected, onPress, ...figure }: Ag
       {...shared}
       type="button"
       aria-label={label}
+      data-entity={agent}
       aria-pressed={isSelected}
-      aria-disabled={pid === null}
-      onClick={() => onPress(figure)}
+      onClick={() => onPress(agent)}
     >
       {picture}
     </button>

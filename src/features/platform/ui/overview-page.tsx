@@ -7,8 +7,9 @@ import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
 import type { Figures, History, StoredEventRow } from "../view/assigns.ts";
+import { percent } from "../view/words.ts";
 import { ClusterCard } from "./cluster-card.tsx";
-import { counted, NoPlatform, openPage, percent, seconds } from "./common.tsx";
+import { counted, healthStat, NoPlatform, openPage, seconds } from "./common.tsx";
 import { PredictionsCard } from "./predictions-card.tsx";
 import { VariablesCard } from "./variables-card.tsx";
 import "./overview.css";
@@ -16,12 +17,12 @@ import "./overview.css";
 export function Lens(props: LensProps<"overview">): ReactNode {
   const { assigns, act, select } = props;
   if (assigns.data === null) return <NoPlatform />;
-  const { figures, history, nodes, variables, proposal, events, predictions } = assigns.data;
+  const { figures, history, nodes, leaderPid, variables, proposal, events, predictions } = assigns.data;
   return (
     <Page label="Overview">
       <div className="overview">
         <Summary figures={figures} trends={history.trends} />
-        <ClusterCard {...props} nodes={nodes} />
+        <ClusterCard {...props} {...{ nodes, leaderPid }} />
         <AccuracyChart history={history} />
         <VariablesCard {...{ variables, proposal, act, select }} />
         <RecentEvents events={events} />
@@ -43,12 +44,9 @@ function statsOf(figures: Figures, trends: History["trends"]): readonly Stat[] {
   const eventsPerSecond = trends.eventsPerSecond.at(-1) ?? null;
   return [
     {
-      label: "System health",
-      // Rounded down, so that one unhealthy service in a large cluster does not read as 100%.
-      value: percent(health === null ? null : Math.floor(100 * health) / 100, 0),
+      ...healthStat(health),
       detail: `${counted(alertsFiring, "alert")} firing`,
-      hint: "The health monitors' roll-up over all services and nodes",
-      tone: (health ?? 1) < 0.5 ? "bad" : (health ?? 1) < 1 || alertsFiring > 0 ? "warning" : undefined,
+      ...(health === 1 && alertsFiring > 0 && { tone: "warning" }),
     },
     {
       label: "Validation accuracy",
@@ -107,7 +105,11 @@ const RecentEvents = memo(function RecentEvents(props: {
   readonly events: readonly StoredEventRow[];
 }): ReactNode {
   const all = (
-    <button type="button" className="platform-link" onClick={() => openPage("events", { correlation: "" })}>
+    <button
+      type="button"
+      className="platform-link"
+      onClick={() => openPage("events", { tab: "store", correlation: "" })}
+    >
       All events
     </button>
   );

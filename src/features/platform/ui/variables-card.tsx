@@ -7,8 +7,8 @@ import { Card } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { ProposalReading, VariableReading } from "../readings/proposals.ts";
 import type { OverviewData } from "../view/assigns.ts";
+import { lossChangeText, STATE_WORDS, tallyText, voteKind, voteText } from "../view/words.ts";
 import { openPage } from "./common.tsx";
-import { lossChangeText, STATE_WORDS, tallyText, voteKind, voteText } from "./vote-words.ts";
 import "./variables-card.css";
 
 type VariablesCardProps = Pick<OverviewData, "variables" | "proposal"> &
@@ -131,6 +131,8 @@ function ProposeForm({ variables, act, onClose }: ProposeFormProps): ReactNode {
 
 /** With more voters than this, a vote is a segment of a bar without text. */
 const LABELLED_VOTES_MAX = 12;
+const VOTE_RULE =
+  "An agent trains with both values. It votes for the new one only if its validation loss is significantly lower.";
 const SIGNS = { accept: "✓", reject: "✕", abstain: "–", evaluating: "?", silent: "" };
 
 interface BallotProps extends Pick<VariablesCardProps, "select"> {
@@ -156,7 +158,7 @@ function Ballot({ proposal, select }: BallotProps): ReactNode {
         <button
           type="button"
           className="platform-link"
-          onClick={() => openPage("events", { correlation: id })}
+          onClick={() => openPage("events", { tab: "store", correlation: id })}
         >
           Follow events
         </button>
@@ -176,7 +178,7 @@ function Ballot({ proposal, select }: BallotProps): ReactNode {
       </ol>
       <p className="ballot-tally platform-quiet">
         {tallyText(proposal)}
-        {isLabelled ? <span>agent, vote, change of loss</span> : null}
+        {isLabelled ? <span title={VOTE_RULE}>Δ loss; ✓ if significant</span> : null}
       </p>
     </>
   );

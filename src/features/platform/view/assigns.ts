@@ -1,8 +1,16 @@
 /** The assigns of the platform's pages. Accuracies and health are from 0 to 1, except in charts, where they are percent. */
 
 import type { StageAssigns } from "../../../host/assigns/views.ts";
+import type {
+  AlertRecord,
+  ConfigReading,
+  EventTotals,
+  RegistryRow,
+  ServiceRow,
+} from "../foundation/index.ts";
 import type { AgentReading } from "../readings/agents.ts";
-import type { ProposalReading, VariableReading } from "../readings/proposals.ts";
+import type { ProposalReading, VariableReading, VoteReading } from "../readings/proposals.ts";
+import type { Verb } from "./lifecycle.ts";
 
 type Values = readonly (number | null)[];
 
@@ -19,6 +27,8 @@ export interface OverviewAssigns extends PageAssigns<OverviewData> {
 export interface OverviewData {
   readonly figures: Figures;
   readonly history: History;
+  /** The consensus server of the Raft leader; null during an election. */
+  readonly leaderPid: string | null;
   /** By node name. */
   readonly nodes: Readonly<Record<string, ClusterNode>>;
   /** Those that the agents optimise. */
@@ -62,7 +72,7 @@ export interface ClusterNode {
   readonly agents: readonly AgentFigure[];
 }
 
-export interface AgentFigure extends Pick<AgentReading, "agent" | "pid" | "status"> {
+export interface AgentFigure extends Pick<AgentReading, "agent" | "status"> {
   /** Whole percent. */
   readonly accuracy: number | null;
   /** On the proposal that the page shows, while that is recent. */
@@ -90,8 +100,69 @@ export interface Predictions {
   readonly confusion: readonly (readonly number[])[];
 }
 
+export interface AgentsData {
+  readonly agents: readonly AgentReading[];
+  readonly nodesUp: readonly string[];
+  readonly detail: AgentDetail | null;
+}
+
+export interface AgentDetail {
+  readonly agent: AgentReading;
+  /** The lifecycle requests that its status allows. */
+  readonly verbs: readonly Verb[];
+  readonly votes: readonly AgentVote[];
+  readonly predictions: Predictions | null;
+}
+
+export interface AgentVote extends Pick<ProposalReading, "id" | "state"> {
+  /** `batch_size = 128`. */
+  readonly change: string;
+  readonly vote: VoteReading;
+}
+
+export type RegistryEntry = Omit<RegistryRow, "metadata"> & { readonly metadata: string };
+
+export interface RegistryData {
+  readonly entries: readonly RegistryEntry[];
+}
+
+export interface ServicesData {
+  readonly health: number;
+  readonly services: readonly ServiceRow[];
+  readonly config: ConfigReading;
+  readonly fallback: Fallback;
+}
+
+/** Agents by where their last read of the settings was answered from, and the writes that wait for a config server. */
+export type Fallback = Readonly<Record<"live" | "cache" | "expired" | "waiting", number>>;
+
+export interface AlertsData {
+  readonly rules: readonly { readonly id: string; readonly title: string }[];
+  /** Newest first. */
+  readonly history: readonly AlertRecord[];
+}
+
+export interface StoreData {
+  readonly totals: EventTotals;
+  /** The id that is followed, or the empty string. */
+  readonly correlation: string;
+  readonly isProposal: boolean;
+  /** Newest first; oldest first while an id is followed. */
+  readonly rows: readonly StoredEventRow[];
+}
+
+declare module "../../../host/assigns/events.ts" {
+  interface EventsAssigns {
+    readonly store?: StoreData | null;
+  }
+}
+
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
     readonly overview: OverviewAssigns;
+    readonly agents: PageAssigns<AgentsData>;
+    readonly registry: PageAssigns<RegistryData>;
+    readonly services: PageAssigns<ServicesData>;
+    readonly alerts: PageAssigns<AlertsData>;
   }
 }

@@ -26,7 +26,7 @@ export function readHistory(run: Run, variables: readonly string[]): History {
   return {
     timeS: timeOf(shown),
     lines: { Agents: samples.map(({ accuracy }) => percent(accuracy?.mean)) },
-    baselines: { "Control (initial values)": samples.map(({ baseline }) => percent(baseline?.mean)) },
+    baselines: { Control: samples.map(({ baseline }) => percent(baseline?.mean)) },
     band: {
       label: "Range",
       low: samples.map(({ accuracy }) => percent(accuracy?.low)),

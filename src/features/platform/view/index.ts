@@ -5,5 +5,13 @@ import type { FeatureViews } from "../../../host/live-view.ts";
 export const VIEWS: FeatureViews = {
   views: {
     overview: async () => (await import("./overview-view.ts")).createOverviewView,
+    agents: async () => (await import("./agents-view.ts")).createAgentsView,
+    registry: async () => (await import("./foundation-views.ts")).createRegistryView,
+    services: async () => (await import("./foundation-views.ts")).createServicesView,
+    alerts: async () => (await import("./foundation-views.ts")).createAlertsView,
+  },
+  extensions: {
+    events: async () => (await import("./foundation-views.ts")).createEventsExtension,
+    inspector: async () => (await import("./inspect-agent.ts")).createInspectorExtension,
   },
 };

@@ -4,6 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import { createStageView } from "../../../host/views/stage-view.ts";
+import { readLeader } from "../../../platform/foundation/consensus/index.ts";
 import {
   type HealthReading,
   readAlertHistory,
@@ -58,6 +59,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   return {
     figures: figuresOf(run, agents, health),
     history: readHistory(run, OPTIMISED),
+    leaderPid: readLeader(nodes)?.process.pid.toString() ?? null,
     nodes: clusterNodes(agents, health, proposal !== null && isRecent(proposal, nowUs) ? proposal : null),
     variables: readVariableValues(nodes).filter(({ name }) => OPTIMISED.includes(name)),
     proposal,
@@ -105,10 +107,10 @@ function clusterNodes(
   proposal: ProposalReading | null,
 ): Record<string, ClusterNode> {
   const votes = new Map(proposal?.votes.map((vote) => [vote.agent, vote]));
-  const figureOf = ({ agent, pid, status, accuracy }: AgentReading): AgentFigure => {
+  const figureOf = ({ agent, status, accuracy }: AgentReading): AgentFigure => {
     const { stage, decision = null } = votes.get(agent) ?? {};
     const vote = stage === "evaluating" ? stage : decision;
-    return { agent, pid, status, accuracy: accuracy === null ? null : Math.round(100 * accuracy), vote };
+    return { agent, status, accuracy: accuracy === null ? null : Math.round(100 * accuracy), vote };
   };
   const entries = health.nodes.map(({ node, services }, index) => {
     const healthy = services.filter(({ status }) => status === "healthy").length;

@@ -1,5 +1,17 @@
-/** How proposals and votes are worded. */
+/** How figures, proposals and votes are worded, on the pages and in the inspector. */
 import type { ProposalReading, VoteReading } from "../readings/proposals.ts";
+
+export function percent(share: number | null, digits = 1): string {
+  return share === null ? "–" : `${(100 * share).toFixed(digits)}%`;
+}
+
+export function decimal(value: number | null): string {
+  return value === null ? "–" : value.toFixed(3);
+}
+
+export function capitalised(word: string): string {
+  return word.charAt(0).toUpperCase() + word.slice(1);
+}
 
 export const VOTE_WORDS = {
   evaluating: "evaluating",
@@ -25,13 +37,13 @@ export function voteKind({ stage, decision }: VoteReading): keyof typeof VOTE_WO
   return decision ?? (stage === "evaluating" ? stage : "silent");
 }
 
-/** "votes for (validation loss 0.210 → 0.190)". */
+/** "votes for (measured better: validation loss 0.210 → 0.190 ± 0.012)". */
 export function voteText(vote: VoteReading): string {
   const { evaluation, reason, stage } = vote;
   const why =
     evaluation === null
       ? reason
-      : `validation loss ${evaluation.currentLoss.toFixed(3)} → ${evaluation.proposedLoss.toFixed(3)}`;
+      : `${reason}: validation loss ${decimal(evaluation.currentLoss)} → ${decimal(evaluation.proposedLoss)} ± ${decimal(evaluation.margin)}`;
   const late = stage === "late" ? " after the decision" : "";
   return `${VOTE_WORDS[voteKind(vote)]}${late}${why ? ` (${why})` : ""}`;
 }

@@ -1,0 +1,149 @@
+/** The Agents page: a table of all agents, and for the chosen one its lifecycle, votes, predictions and confusion matrix. */
+import { type ReactNode, useState } from "react";
+import type { LensProps } from "../../../web/lens.ts";
+import { Card, Grid, Page, Section } from "../../../web/parts/page.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
+import type { AgentReading } from "../readings/agents.ts";
+import type { AgentDetail, AgentVote } from "../view/assigns.ts";
+import {
+  capitalised,
+  decimal,
+  lossChangeText,
+  percent,
+  STATE_WORDS,
+  VOTE_WORDS,
+  voteKind,
+} from "../view/words.ts";
+import { counted, NoPlatform, Status } from "./common.tsx";
+import { ConfusionMatrix } from "./confusion-matrix.tsx";
+import { PredictionsCard } from "./predictions-card.tsx";
+
+function figure(
+  title: string,
+  value: (agent: AgentReading) => number | null,
+  format: (value: number | null) => string = String,
+): Column<AgentReading> {
+  return { title, value, render: (agent) => format(value(agent)), numeric: true };
+}
+
+const AGENT_COLUMNS: readonly Column<AgentReading>[] = [
+  { title: "Agent", value: ({ agent }) => agent },
+  {
+    title: "Status",
+    value: ({ status }) => status,
+    render: ({ status }) => <Status tone={status === "failed" ? "bad" : undefined}>{status}</Status>,
+  },
+  { title: "Node", value: ({ node }) => `n${node + 1}`, widthPx: 72 },
+  figure("Accuracy", ({ accuracy }) => accuracy, percent),
+  figure("Control", ({ controlAccuracy }) => controlAccuracy, percent),
+  { ...figure("Validation loss", ({ validationLoss }) => validationLoss, decimal), widthPx: 130 },
+  { ...figure("Tasks", ({ tasks }) => tasks), widthPx: 80 },
+  { ...figure("Restarts", ({ restarts }) => restarts), widthPx: 96 },
+  { title: "Last vote", value: ({ vote }) => vote && VOTE_WORDS[voteKind(vote)] },
+];
+
+const VOTE_COLUMNS: readonly Column<AgentVote>[] = [
+  { title: "Proposal", value: ({ change }) => change, widthPx: 190 },
+  { title: "Vote", value: ({ vote }) => VOTE_WORDS[voteKind(vote)] },
+  {
+    title: "Loss change",
+    value: ({ vote: { evaluation } }) => evaluation && evaluation.proposedLoss - evaluation.currentLoss,
+    render: ({ vote }) => lossChangeText(vote) || "–",
+    numeric: true,
+  },
+  { title: "Outcome", value: ({ state }) => STATE_WORDS[state] },
+];
+
+export function Lens({ assigns, act, selection, select, params, setParams }: LensProps<"agents">): ReactNode {
+  if (assigns.data === null) return <NoPlatform />;
+  const { agents, nodesUp, detail } = assigns.data;
+  const running = agents.filter(({ status }) => status === "running").length;
+  return (
+    <Page label="Agents">
+      <Card
+        title="All agents"
+        hint={`${running} of ${counted(agents.length, "agent")} running`}
+        action={<Button onPress={() => act({ kind: "add_agent", target: "network" })}>Add an agent</Button>}
+      >
+        <Table
+          label="Agents"
+          columns={AGENT_COLUMNS}
+          rows={agents}
+          rowId={({ agent }) => agent}
+          selected={detail?.agent.agent ?? null}
+          onSelect={({ agent }) => setParams({ ...params, agent })}
+          visibleRowsMax={10}
+          empty="There is no agent."
+        />
+      </Card>
+      {detail === null ? null : (
+        <Section title={detail.agent.agent}>
+          <Lifecycle {...{ detail, nodesUp, act, select }} />
+          <Grid columnMinPx={340}>
+            <PredictionsCard predictions={detail.predictions} />
+            <ConfusionMatrix confusion={detail.predictions?.confusion ?? []} />
+          </Grid>
+          <Card
+            title="Recent votes"
+            hint="the agent trains with both values and compares its validation loss"
+          >
+            <Table
+              label="Recent votes"
+              columns={VOTE_COLUMNS}
+              rows={detail.votes}
+              rowId={({ id }) => id}
+              selected={selection}
+              onSelect={({ id }) => select(id)}
+              empty="The agent has not been asked yet."
+            />
+          </Card>
+        </Section>
+      )}
+    </Page>
+  );
+}
+
+interface LifecycleProps extends Pick<LensProps<"agents">, "act" | "select"> {
+  readonly detail: AgentDetail;
+  readonly nodesUp: readonly string[];
+}
+
+function Lifecycle({ detail: { agent, verbs }, nodesUp, act, select }: LifecycleProps): ReactNode {
+  const target = agent.agent;
+  const [wanted, setWanted] = useState("");
+  const others = nodesUp.filter((node) => node !== `n${agent.node + 1}`);
+  const to = others.find((node) => node === wanted) ?? others[0];
+  // Opposites share a button, so that the focus stays on it when the status changes.
+  const offered = [
+    verbs.includes("resume") ? "resume" : "suspend",
+    verbs.includes("start") ? "start" : "stop",
+    "retire",
+  ] as const;
+  return (
+    <fieldset className="platform-controls" aria-label={`Lifecycle of ${target}`}>
+      {offered.map((verb, index) => (
+        <Button
+          // biome-ignore lint/suspicious/noArrayIndexKey: the position is the button's identity.
+          key={index}
+          disabled={!verbs.includes(verb)}
+          onPress={() => act({ kind: `${verb}_agent`, target })}
+        >
+          {capitalised(verb)}
+        </Button>
+      ))}
+      <Button
+        disabled={to === undefined || !verbs.includes("migrate")}
+        onPress={() => to && act({ kind: "migrate_agent", target, to: [to] })}
+      >
+        Migrate to
+      </Button>
+      <select aria-label="Node to migrate to" value={to} onChange={(event) => setWanted(event.target.value)}>
+        {others.map((node) => (
+          <option key={node}>{node}</option>
+        ))}
+      </select>
+      <Button onPress={() => select(target)}>Inspect</Button>
+    </fieldset>
+  );
+}

@@ -1,0 +1,71 @@
+/** The Alerts page: the rules on coordination, and every alert that they have fired. */
+import type { ReactNode } from "react";
+import type { LensProps } from "../../../web/lens.ts";
+import { Card, Page } from "../../../web/parts/page.tsx";
+import { StatCards } from "../../../web/parts/stat-cards.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { formatDuration } from "../../../web/widgets/format.ts";
+import type { AlertRecord } from "../foundation/index.ts";
+import { counted, NoPlatform, Status, timeColumn } from "./common.tsx";
+
+const CONDITIONS: Readonly<Record<string, string>> = {
+  no_leader: "a node keeps reporting no leader",
+  proposal_stalled: "a proposal stays undecided",
+  service_unhealthy: "a service fails its health check",
+  agent_unresponsive: "an agent misses a health check",
+  restart_storm: "a node restarts processes often",
+};
+
+function isFiring({ resolvedAtUs }: AlertRecord): boolean {
+  return resolvedAtUs === null;
+}
+
+function durationUs({ firedAtUs, resolvedAtUs }: AlertRecord): number | null {
+  return resolvedAtUs === null ? null : resolvedAtUs - firedAtUs;
+}
+
+const COLUMNS: readonly Column<AlertRecord>[] = [
+  { title: "Alert", value: ({ title }) => title, widthPx: 170 },
+  {
+    title: "State",
+    value: (alert) => Number(isFiring(alert)),
+    render: (alert) => (isFiring(alert) ? <Status tone="bad">firing</Status> : "resolved"),
+    widthPx: 96,
+  },
+  { title: "Subject", value: ({ subject }) => subject },
+  timeColumn("Fired", ({ firedAtUs }) => firedAtUs),
+  {
+    title: "Lasted",
+    value: durationUs,
+    render: (alert) => formatDuration(durationUs(alert)),
+    numeric: true,
+    widthPx: 96,
+  },
+  { title: "Raised by", value: ({ nodes }) => nodes.join(", ") },
+];
+
+export function Lens({ assigns, select }: LensProps<"alerts">): ReactNode {
+  if (assigns.data === null) return <NoPlatform />;
+  const { rules, history } = assigns.data;
+  const stats = rules.map(({ id, title }) => {
+    const firing = history.filter((alert) => alert.rule === id && isFiring(alert)).length;
+    const value = firing === 0 ? "OK" : `${firing} firing`;
+    return { label: title, value, detail: CONDITIONS[id], tone: firing === 0 ? undefined : ("bad" as const) };
+  });
+  return (
+    <Page label="Alerts" lead="Each node evaluates these rules. An alert fires once and resolves by itself.">
+      <StatCards label="Rules" stats={stats} />
+      <Card title="History" hint={counted(history.length, "alert")}>
+        <Table
+          label="Alert history"
+          columns={COLUMNS}
+          rows={history.toSorted((a, b) => Number(isFiring(b)) - Number(isFiring(a)))}
+          rowId={({ rule, subject, firedAtUs }) => `${rule} ${subject} ${firedAtUs}`}
+          onSelect={({ subject, nodes }) => select(/^(n|agent_)\d+/.exec(subject)?.[0] ?? nodes[0] ?? null)}
+          visibleRowsMax={16}
+          empty="No alert has fired. To see one, suspend a service on the Services page."
+        />
+      </Card>
+    </Page>
+  );
+}

@@ -1,0 +1,55 @@
+/** The Agents page: all agents, and the votes and predictions of one. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
+import { readAgents } from "../readings/agents.ts";
+import { readVote } from "../readings/proposals.ts";
+import { readAgentStates, readTeam } from "../readings/team.ts";
+import type { AgentsData, AgentVote } from "./assigns.ts";
+import { verbsFor } from "./lifecycle.ts";
+import { createPacedReading } from "./paced-reading.ts";
+import { predictionsOf } from "./rows.ts";
+
+const PREDICTIONS_SHOWN = 30;
+const VOTES_SHOWN = 8;
+
+/** Parameter `agent`: the one shown in detail; by default the first. */
+export function createAgentsView(): LiveView<"agents"> {
+  const read = createPacedReading(readAgentsPage);
+  return { name: "agents", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
+}
+
+function readAgentsPage({ world: { nodes } }: Run, params: ViewParams): AgentsData {
+  const agents = readAgents(nodes);
+  const chosen = agents.find(({ agent }) => agent === textParam(params, "agent")) ?? agents[0];
+  return {
+    agents,
+    nodesUp: nodes.filter(({ up }) => up).map(({ name }) => name),
+    detail:
+      chosen === undefined
+        ? null
+        : {
+            agent: chosen,
+            verbs: verbsFor(chosen.status),
+            votes: recentVotes(nodes, chosen.agent),
+            predictions: predictionsOf(nodes, agents, chosen.agent, PREDICTIONS_SHOWN),
+          },
+  };
+}
+
+/** Newest first. */
+export function recentVotes(nodes: readonly Node[], agent: string): readonly AgentVote[] {
+  const team = readTeam(nodes);
+  const state = readAgentStates(nodes, team).get(agent);
+  return team.proposals
+    .filter(({ electorate }) => electorate.some((elector) => elector.agent === agent))
+    .slice(-VOTES_SHOWN)
+    .reverse()
+    .map((proposal) => ({
+      id: proposal.id,
+      change: proposal.changes.map(({ variable, value }) => `${variable} = ${value}`).join(", "),
+      state: proposal.state,
+      vote: readVote(proposal, agent, state),
+    }));
+}

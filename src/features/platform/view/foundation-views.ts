@@ -1,0 +1,92 @@
+/** The Registry, Services and Alerts pages, and the event store for the Events page. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import { formatTerm, type Node, type Term } from "../../../engine/kernel/index.ts";
+import { type LiveView, textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
+import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
+import {
+  ALERT_RULES,
+  readAlertHistory,
+  readConfig,
+  readEventTotals,
+  readHealth,
+  readRegistryEntries,
+  readServices,
+  readStoredEvents,
+} from "../foundation/index.ts";
+import type { ManagerState } from "../model/agent-manager.ts";
+import { AGENT_MANAGER } from "../model/requests.ts";
+import { readAgentStates, readServerState, readTeam } from "../readings/team.ts";
+import type { Fallback, RegistryData, ServicesData, StoreData } from "./assigns.ts";
+import { createPacedReading } from "./paced-reading.ts";
+import { storedEventRow } from "./rows.ts";
+
+const EVENTS_SHOWN = 200;
+/** A vote of the largest team leaves two events for each agent. */
+const CORRELATED_EVENTS_SHOWN = 600;
+
+export function createRegistryView(): LiveView<"registry"> {
+  const read = createPacedReading(readRegistry);
+  return { name: "registry", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
+}
+
+function readRegistry({ world }: Run): RegistryData {
+  const entries = readRegistryEntries(world.nodes).map(({ metadata, ...entry }) => {
+    const pairs = Object.entries(metadata).map(([key, value]) => `${key}: ${plainText(value as Term)}`);
+    return { ...entry, metadata: pairs.join("; ") };
+  });
+  return { entries };
+}
+
+function plainText(value: Term): string {
+  if (Array.isArray(value)) return value.map(plainText).join(", ") || "none";
+  return typeof value === "string" ? value : formatTerm(value);
+}
+
+export function createServicesView(): LiveView<"services"> {
+  const read = createPacedReading(({ world: { nodes } }): ServicesData => {
+    const [services, config] = [readServices(nodes), readConfig(nodes)];
+    return { health: readHealth(nodes).health, services, config, fallback: readFallback(nodes) };
+  });
+  return { name: "services", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
+}
+
+function readFallback(nodes: readonly Node[]): Fallback {
+  const agents = [...readAgentStates(nodes).values()].map(({ client }) => client);
+  const managers = nodes.flatMap((node) => readServerState<ManagerState>(node, AGENT_MANAGER)?.client ?? []);
+  const count = (wanted: ConfigClient["mode"]): number => agents.filter(({ mode }) => mode === wanted).length;
+  return {
+    live: count("live"),
+    cache: count("cache"),
+    expired: count("expired"),
+    waiting: [...agents, ...managers].flatMap(({ queue }) => queue).filter((one) => one.wasQueued).length,
+  };
+}
+
+export function createAlertsView(): LiveView<"alerts"> {
+  const rules = ALERT_RULES.map(({ id, title }) => ({ id, title }));
+  const read = createPacedReading(({ world }) => {
+    return { rules, history: readAlertHistory(world.nodes).toReversed() };
+  });
+  return { name: "alerts", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
+}
+
+/** Parameter `correlation`: the id to follow. */
+export function createEventsExtension(): ViewExtension<"events"> {
+  const read = createPacedReading(readStore);
+  return (run, params, { driving }) => ({ store: read(run, driving, params) });
+}
+
+function readStore({ world: { nodes } }: Run, params: ViewParams): StoreData {
+  const correlation = textParam(params, "correlation");
+  const newest = readStoredEvents(nodes, {
+    order: "descending",
+    ...(correlation === "" ? { limit: EVENTS_SHOWN } : { limit: CORRELATED_EVENTS_SHOWN, correlation }),
+  });
+  return {
+    totals: readEventTotals(nodes),
+    correlation,
+    isProposal: readTeam(nodes).proposals.some(({ id }) => id === correlation),
+    rows: (correlation === "" ? newest : newest.toReversed()).map(storedEventRow),
+  };
+}

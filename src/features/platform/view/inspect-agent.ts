@@ -1,0 +1,82 @@
+/**
+ * The inspector of an agent, selected by its name or its pid: status, metrics and votes in place of the process's state.
+ * A name outlasts restarts and moves. The target `NAME.state` shows the plain process.
+ */
+
+import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../host/assigns/views.ts";
+import { textParam, type ViewExtension } from "../../../host/live-view.ts";
+import { inspectProcess } from "../../../host/views/inspect-process.ts";
+import { type AgentReading, readAgents } from "../readings/agents.ts";
+import { recentVotes } from "./agents-view.ts";
+import type { AgentVote } from "./assigns.ts";
+import { verbsFor } from "./lifecycle.ts";
+import { capitalised, decimal, percent, voteText } from "./words.ts";
+
+const RAW = ".state";
+
+export function createInspectorExtension(): ViewExtension<"inspector"> {
+  return (run, params, { driving, timeline }) => {
+    const target = textParam(params, "target");
+    if (!/^(agent_|<)/.test(target)) return {};
+    const { nodes } = run.world;
+    const agent = readAgents(nodes).find((one) => [one.agent, one.agent + RAW, one.pid].includes(target));
+    if (agent === undefined) return {};
+    const process = agent.pid === null ? null : inspectProcess({ run, driving, params, timeline }, agent.pid);
+    if (process !== null && target.endsWith(RAW)) return { ...process, target };
+    return {
+      target,
+      kind: "process",
+      title: agent.agent,
+      subtitle: `agent, ${agent.status}`,
+      gone: null,
+      facts: factsOf(agent),
+      sections: [votesSection(recentVotes(nodes, agent.agent)), appliedSection(agent)],
+      actions: [...lifecycleActions(agent), ...faultActions(process)],
+      why: process?.why ?? null,
+    };
+  };
+}
+
+function factsOf(agent: AgentReading): InspectorAssigns["facts"] {
+  const node = `n${agent.node + 1}`;
+  const fact = (name: string, value: string, target: string | null = null) => ({ name, value, target });
+  return [
+    fact("Node", node, node),
+    fact("Validation accuracy", percent(agent.accuracy)),
+    fact("Control accuracy", percent(agent.controlAccuracy)),
+    fact("Validation loss", decimal(agent.validationLoss)),
+    fact("Training loss", decimal(agent.trainingLoss)),
+    fact("Tasks", String(agent.tasks)),
+    fact("Restarts", String(agent.restarts)),
+    ...(agent.pid === null ? [] : [fact("Process and raw state", agent.pid, agent.agent + RAW)]),
+  ];
+}
+
+function votesSection(votes: readonly AgentVote[]): InspectorSection {
+  const rows = votes.map(({ id, change, vote }) => ({ text: change, detail: voteText(vote), target: id }));
+  return { title: "Recent votes", rows, empty: "None yet." };
+}
+
+function appliedSection({ applied }: AgentReading): InspectorSection {
+  const rows = Object.entries(applied).map(([name, { value, version }]) => {
+    return { text: `${name} = ${value}`, detail: `version ${version}`, target: name };
+  });
+  return { title: "Variables in use", rows, empty: "None." };
+}
+
+/** Migration needs a node, which the Agents page asks for. */
+function lifecycleActions({ agent, status }: AgentReading): readonly InspectorAction[] {
+  return verbsFor(status)
+    .filter((verb) => verb !== "migrate")
+    .map((verb) => ({
+      label: capitalised(verb),
+      key: null,
+      danger: false,
+      action: { kind: `${verb}_agent`, target: agent },
+    }));
+}
+
+/** Suspending the process is a fault and suspending the agent is a request, so the labels must differ. */
+function faultActions(process: InspectorAssigns | null): readonly InspectorAction[] {
+  return (process?.actions ?? []).map((entry) => ({ ...entry, label: `${entry.label} process` }));
+}

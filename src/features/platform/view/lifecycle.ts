@@ -1,0 +1,11 @@
+/** The lifecycle requests that the cluster accepts for an agent in a given status. */
+
+import { type AgentStatus, nextStatus } from "../../../platform/mabeam/agents/index.ts";
+
+const VERBS = ["start", "suspend", "resume", "stop", "retire", "migrate"] as const;
+
+export type Verb = (typeof VERBS)[number];
+
+export function verbsFor(status: AgentStatus): readonly Verb[] {
+  return VERBS.filter((verb) => nextStatus(status, verb).ok);
+}

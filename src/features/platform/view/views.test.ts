@@ -1,0 +1,170 @@
+// What the platform's pages are given, compared with what the run's own summary and processes say.
+import { beforeAll, describe, expect, test } from "vitest";
+import { Run } from "../../../analysis/run/run.ts";
+import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import { FLIGHT_CLASS, FLIGHT_STRIDE } from "../../../host/assigns/views.ts";
+import type { LiveView, ViewParams } from "../../../host/live-view.ts";
+import { summarizePlatform } from "../readings/summary.ts";
+import { createAgentsView } from "./agents-view.ts";
+import {
+  createAlertsView,
+  createEventsExtension,
+  createRegistryView,
+  createServicesView,
+} from "./foundation-views.ts";
+import { createInspectorExtension } from "./inspect-agent.ts";
+import { createOverviewView } from "./overview-view.ts";
+import { createPacedReading } from "./paced-reading.ts";
+
+const driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
+const context = { driving, timeline: undefined };
+
+function openPlatform(parameters: Parameters): Run {
+  return new Run(optionsFor("platform", 42, parameters));
+}
+
+function advance(run: Run, toS: number): void {
+  run.advance(Math.round(toS * 1_000_000), Number.POSITIVE_INFINITY);
+}
+
+function show<V extends "overview" | "agents" | "registry" | "services" | "alerts">(
+  create: () => LiveView<V>,
+  run: Run,
+  params: ViewParams = {},
+) {
+  return create().render(run, driving, params);
+}
+
+describe("three seconds after the user's proposal", () => {
+  let run: Run;
+  const classes = new Set<number>();
+  beforeAll(() => {
+    run = openPlatform({});
+    run.world.flights.recording = true;
+    advance(run, 3);
+    giveInput(run.world, { kind: "propose", target: "batch_size", value: 128 });
+    for (let step = 1; step <= 15; step++) {
+      advance(run, 3 + step * 0.2);
+      const { flights } = show(createOverviewView, run).stage;
+      for (let at = 5; at < flights.length; at += FLIGHT_STRIDE) classes.add(flights[at] ?? -1);
+    }
+  });
+
+  test("the overview's figures are those of the summary", () => {
+    const { accuracy, baselineAccuracy, health, eventsStored } = summarizePlatform(run.world.nodes);
+    const { figures, history } = show(createOverviewView, run).data ?? {};
+    expect(figures).toMatchObject({
+      accuracy,
+      baseline: baselineAccuracy,
+      health,
+      eventsStored,
+      running: 10,
+    });
+    expect(history?.timeS).toEqual([0, 1, 2, 3, 4, 5, 6]);
+    expect(history?.lines["Agents"]?.[0]).toBe(history?.baselines["Control"]?.[0]);
+  });
+
+  test("every accepted change has a marker", () => {
+    const { history, variables = [] } = show(createOverviewView, run).data ?? {};
+    const changes = variables.reduce((sum, { version }) => sum + version - 1, 0);
+    expect(changes).toBeGreaterThan(0);
+    expect(history?.markers).toHaveLength(changes);
+  });
+
+  test("the user's proposal stays in view, with every agent's evaluation, although agents have proposed since", () => {
+    const { proposal, nodes = {}, figures } = show(createOverviewView, run).data ?? {};
+    expect(proposal).toMatchObject({ by: "user", changes: [{ variable: "batch_size", value: 128 }] });
+    expect(proposal?.number).toBeLessThan(figures?.proposals ?? 0);
+    expect(proposal?.votes.filter(({ evaluation }) => evaluation !== null)).toHaveLength(10);
+    const badges = Object.values(nodes).flatMap(({ agents }) => agents.map(({ vote }) => vote));
+    expect(badges).toEqual(proposal?.votes.map(({ decision }) => decision));
+  });
+
+  test("votes and model weights are told apart from other messages", () => {
+    expect(classes).toEqual(new Set([FLIGHT_CLASS.heartbeat, FLIGHT_CLASS.append, FLIGHT_CLASS.vote]));
+  });
+
+  test("the proposal's correlation id leads from its opening through all votes", () => {
+    const correlation = show(createOverviewView, run).data?.proposal?.id;
+    const { rows = [], isProposal } = createEventsExtension()(run, { correlation }, context).store ?? {};
+    expect(isProposal).toBe(true);
+    expect(rows[0]?.text).toBe("You proposed batch_size = 128");
+    expect(rows.filter(({ type }) => type === "agent.voted")).toHaveLength(10);
+  });
+
+  test("an agent's confusion matrix gives its accuracy", () => {
+    const { agent, predictions } = show(createAgentsView, run, { agent: "agent_04" }).data?.detail ?? {};
+    const matrix = predictions?.confusion ?? [];
+    const correct = matrix.reduce((sum, row, digit) => sum + (row[digit] ?? 0), 0);
+    expect(predictions?.agent).toBe("agent_04");
+    expect(correct / matrix.flat().reduce((a, b) => a + b)).toBeCloseTo(agent?.accuracy ?? -1, 9);
+    expect(predictions?.samples[0]?.pixels).toMatch(/^[0-9a-f]{64}$/);
+  });
+
+  test("the inspector shows an agent's raw state only when asked", () => {
+    const titles = (target: string) =>
+      createInspectorExtension()(run, { target }, context).sections?.map(({ title }) => title);
+    const pid = show(createAgentsView, run).data?.agents[0]?.pid ?? "";
+    expect(titles("agent_01")).toEqual(["Recent votes", "Variables in use"]);
+    expect(titles(pid)).toEqual(titles("agent_01"));
+    expect(titles("agent_01.state")).toContain("State");
+    expect(titles("n1")).toBeUndefined();
+  });
+
+  test("the registry lists the config server of every node", () => {
+    const { entries = [] } = show(createRegistryView, run).data ?? {};
+    const nodes = entries.filter(({ key }) => key === "config_server").map(({ node }) => node);
+    expect(nodes).toEqual(["n1", "n2", "n3", "n4", "n5"]);
+  });
+
+  test("while playing, a page reads ten times a second; at once after a pause or new parameters", () => {
+    let [nowMs, reads] = [0, 0];
+    const read = createPacedReading(
+      () => ++reads,
+      () => nowMs,
+    );
+    const params = {};
+    const at = (ms: number, playing: boolean, given = params) => {
+      nowMs = ms;
+      return read(run, { playing }, given);
+    };
+    expect([at(0, true), at(99, true), at(100, true), at(101, false), at(102, true, {})]).toEqual([
+      1, 1, 2, 3, 4,
+    ]);
+  });
+});
+
+test("a suspended config server shows in services, fallback and alerts", () => {
+  const run = openPlatform({ nodes: 3, agentsPerNode: 1 });
+  advance(run, 2);
+  const target = String(run.world.nodes[0]?.names.get("config_server"));
+  giveInput(run.world, { kind: "suspend_process", target });
+  advance(run, 5);
+  const { services = [], fallback, health } = show(createServicesView, run).data ?? {};
+  expect(services.filter(({ status }) => status === "unhealthy")).toMatchObject([{ pid: target }]);
+  expect(fallback).toMatchObject({ live: 2, cache: 1, expired: 0 });
+  expect(health).toBeLessThan(1);
+  expect(show(createAlertsView, run).data?.history).toMatchObject([
+    { subject: "n1:config_server", resolvedAtUs: null },
+  ]);
+});
+
+test("a stopped agent keeps its place, and can only be started or retired", () => {
+  const run = openPlatform({ nodes: 3, agentsPerNode: 1 });
+  advance(run, 2);
+  giveInput(run.world, { kind: "stop_agent", target: "agent_01" });
+  advance(run, 3);
+  expect(show(createAgentsView, run).data?.detail).toMatchObject({
+    verbs: ["start", "retire"],
+    predictions: null,
+  });
+  const { nodes, predictions } = show(createOverviewView, run).data ?? {};
+  expect(nodes?.["n1"]?.agents).toMatchObject([{ status: "stopped", accuracy: null }]);
+  expect(predictions?.agent).toBe("agent_02");
+});
+
+test("another scenario has no data for these pages", () => {
+  expect(show(createOverviewView, openRun("supervision-basics", 1)).data).toBeNull();
+});
