@@ -22,7 +22,7 @@ import { installed, root } from "./project.mjs";
 
 const INSTALL_TIMEOUT_MS = 600_000;
 const scratch = mkdtempSync(join(tmpdir(), "mabeam-package-"));
-afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+afterAll(() => rmSync(scratch, { recursive: true, force: true }), INSTALL_TIMEOUT_MS);
 
 /** As in a user's shell: without what npm and vitest set for this checkout. Registry settings stay. */
 const env = Object.fromEntries(
