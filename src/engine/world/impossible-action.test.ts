@@ -36,7 +36,6 @@ describe("a plan", () => {
     ["seven-trainers", "propose learning_rate = 0.01", 'the nearest is "batch_size"'],
     ["seven-trainers", "propose batch_size = -0.5", "must be a whole number from 1 to 65536; got -0.5"],
     ["seven-trainers", "propose batch_size = big", "must be a whole number"],
-    ["seven-trainers", "freeze batch_size", "takes only proposals"],
     ["seven-trainers", "propose batch_size = 128", "accepted"],
     ["two-halves", "kill <n1.9999>", "accepted"],
     ["two-halves", "restart n1", "accepted"],

@@ -57,6 +57,8 @@ export interface ScenarioVariable {
   readonly example: ProposalValue;
   /** True where the receiver ignores the name, so that every name means this variable. */
   readonly takesAnyName?: boolean;
+  /** True where it cannot be frozen, released or rolled back. */
+  readonly takesOnlyProposals?: boolean;
   /** Why an action on it is refused; absent where the simulated system validates and answers by itself. */
   readonly check?: (action: VariableAction) => string | undefined;
 }

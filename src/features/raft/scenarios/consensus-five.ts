@@ -130,7 +130,7 @@ export const consensusFive: Scenario = {
       name: "value",
       example: 7,
       takesAnyName: true,
-      check: (action) => ("value" in action ? undefined : "this scenario takes only proposals"),
+      takesOnlyProposals: true,
     },
   ],
   resources: [],

@@ -197,7 +197,7 @@ const MODULES: readonly Module[] = [
 ];
 
 function checkChange(action: VariableAction): string | undefined {
-  if (!("value" in action)) return `this scenario takes only proposals for ${VARIABLE}`;
+  if (!("value" in action)) return undefined;
   const { value } = action;
   if (typeof value === "number" && Number.isInteger(value) && value >= 1 && value <= SIZE_MAX)
     return undefined;
@@ -211,7 +211,7 @@ export const sevenTrainers: Scenario = {
   schedulers: 1,
   handlerCostUs: 20,
   parameters: [{ name: "agreed", title: "Changes are agreed upon, not just told", initial: true }],
-  variables: [{ name: VARIABLE, example: 2 * FIRST_SIZE, check: checkChange }],
+  variables: [{ name: VARIABLE, example: 2 * FIRST_SIZE, takesOnlyProposals: true, check: checkChange }],
   resources: [],
   actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],
   checkers: [...RAFT_CHECKERS, ...SUPERVISION_CHECKERS],

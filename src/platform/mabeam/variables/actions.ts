@@ -88,7 +88,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     fields: [],
     phrases: [{ words: "roll back {target}" }],
     aliases: [{ words: "rollback {target}" }, { words: "roll {target} back" }],
-    whySkipped: whyNoTaker,
+    whySkipped: whyNotManaged,
     apply: tellKind,
     canTake: takesProposals,
     narration: {
@@ -104,7 +104,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     fields: [],
     phrases: [{ words: "freeze {target}" }],
     end: ({ target }) => ({ kind: "release", target }),
-    whySkipped: whyNoTaker,
+    whySkipped: whyNotManaged,
     apply: tellKind,
     canTake: takesProposals,
     narration: {
@@ -120,7 +120,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     what: "Proposals on a frozen variable are taken again.",
     fields: [],
     phrases: [{ words: "release {target}" }],
-    whySkipped: whyNoTaker,
+    whySkipped: whyNotManaged,
     apply: tellKind,
     canTake: takesProposals,
     narration: {
@@ -182,6 +182,12 @@ function whyInvalid({ variables }: Scenario, action: VariableAction): string | u
     action.target,
     variables.map(({ name }) => name),
   );
+}
+
+/** The message is still delivered, and ignored there, so that recorded runs keep their hashes. */
+function whyNotManaged(world: Affected): string | undefined {
+  const isUnmanaged = world.scenario.variables?.some(({ takesOnlyProposals }) => takesOnlyProposals === true);
+  return isUnmanaged === true ? "this scenario takes only proposals" : whyNoTaker(world);
 }
 
 function whyNoTaker({ nodes }: Affected): string | undefined {
