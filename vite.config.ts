@@ -5,6 +5,8 @@
 import { fileURLToPath } from "node:url";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
+import { DEFAULT_SCENARIO } from "./src/catalog/summaries.ts";
+import { firstPageOf } from "./src/web/pages/index.ts";
 import { assembled } from "./tools/assembly-plugin.mjs";
 import { chunkFileName, pageChunks, workerChunks } from "./tools/chunks.mjs";
 import { contentSecurityPolicy, offline, styleInPage, workerAtOnce } from "./tools/page-plugins.mjs";
@@ -21,7 +23,14 @@ const checks = { bundlerTimings: false };
 
 export default defineConfig(({ isSsrBuild }) => ({
   base: "./",
-  plugins: [react(), assembled(), styleInPage(), workerAtOnce(), contentSecurityPolicy(), offline()],
+  plugins: [
+    react(),
+    assembled(),
+    styleInPage(),
+    workerAtOnce(firstPageOf(DEFAULT_SCENARIO.id)),
+    contentSecurityPolicy(),
+    offline(),
+  ],
   worker: {
     format: "es",
     plugins: () => [assembled()],

@@ -3,6 +3,7 @@
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { chooseFromMenu, closePopover, openPopover } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 import { LENS_PLACES, lookEverywhere, OTHER_PLACES, openAtRest } from "./places.ts";
 import { smallTargets } from "./targets.ts";
@@ -53,7 +54,7 @@ const PAGES = {
     /Who may write now/,
   ],
   "an embedded run": ["#/run/learning-cluster?t=2&embed=1", /Learning cluster/],
-  "a run on the wall": ["#/run/learning-cluster?t=2&present=1", /Break it/],
+  "a run on the wall": ["#/run/learning-cluster?t=2&present=1", /Kill the leader or cut the network/],
 } as const;
 
 for (const [name, [address, sign]] of Object.entries(PAGES))
@@ -71,10 +72,11 @@ test("axe finds nothing on the single node of supervision-basics, with the light
   await openPage(page, "#/run/supervision-basics?speed=max&until=6");
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 6_000_000);
   await page.getByRole("button", { name: /Invariants/ }).click();
+  await expect(page.getByRole("dialog", { name: /^Invariants/ })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
   await page.keyboard.press("Escape");
   await page.keyboard.press("?");
-  await expect(page.getByRole("dialog")).toBeVisible();
+  await expect(page.getByRole("dialog", { name: "Help" })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });
 
@@ -84,8 +86,7 @@ test("a run on paper: axe finds nothing", async ({ page }) => {
   });
   await openPage(page, "#/run/learning-cluster?seed=42&t=6&do=4:kill:n5");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 6_000_000);
-  await page.getByRole("button", { name: "Export this run" }).click();
-  await page.getByRole("button", { name: /One page to print/ }).click();
+  await chooseFromMenu(page, "Share", /One page to print/);
   await expect(page.locator("html[data-asked]")).toBeAttached();
   await page.emulateMedia({ media: "print" });
   await expect(page.getByRole("article")).toBeVisible();
@@ -94,7 +95,9 @@ test("a run on paper: axe finds nothing", async ({ page }) => {
 
 test("the words of a run that is told in German are German to a screen reader", async ({ page }) => {
   await openAtRest(page);
-  await page.getByRole("combobox", { name: "Words" }).first().selectOption({ label: "Deutsch, einfach" });
+  const details = await openPopover(page, "Run details");
+  await details.getByRole("combobox", { name: "Words" }).selectOption({ label: "Deutsch, einfach" });
+  await closePopover(details);
   await expect(page.getByText(/läuft ein fehlertoleranter Cluster/)).toHaveJSProperty("lang", "");
   await expect(page.locator("[lang=de]", { hasText: /läuft ein fehlertoleranter Cluster/ })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);

@@ -2,6 +2,7 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("hours are sold one by one, then together", async ({ page }) => {
@@ -13,8 +14,7 @@ test("hours are sold one by one, then together", async ({ page }) => {
   expect(await axeFindings(page)).toEqual([]);
 
   await market.getByRole("combobox", { name: "Rule" }).selectOption("Together (VCG)");
-  await page.getByRole("textbox", { name: "until" }).fill("15.5");
-  await page.keyboard.press("Enter");
+  await runUntil(page, "15.5");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 15_500_000 && !playing);
   await expect(market).toContainText(/Value made, of the best possible100\s%/);
   await expect(hours.getByText("for nothing", { exact: true })).toHaveCount(0);

@@ -9,7 +9,7 @@ test("a fault now, painted, and planned as sentences; the link brings all of it 
 }) => {
   await openPage(page, "#/run/learning-cluster?seed=42&t=3&sel=n1-n2");
   await page.keyboard.press("d");
-  const panel = page.getByRole("complementary", { name: "Break" });
+  const panel = page.getByRole("complementary", { name: "Inject fault" });
   await panel.getByRole("button", { name: /^Bad link/ }).click();
   await expect(panel.getByRole("status")).toHaveText("now: disturb n1 - n2, delay 50 ms");
   expect(await axeFindings(page)).toEqual([]);
@@ -47,7 +47,7 @@ test("an impossible action is skipped in a link and refused in a plan", async ({
   await openPage(page, "#/run/seven-trainers?seed=7&t=2&do=1:kill:n9");
   await expect(page.getByText(/Skipped “crash node n9”.*nodes are n1 to n7/)).toBeVisible();
   await page.keyboard.press("d");
-  const panel = page.getByRole("complementary", { name: "Break" });
+  const panel = page.getByRole("complementary", { name: "Inject fault" });
   await panel.getByRole("button", { name: "Load", exact: true }).click();
   await panel.getByRole("button", { name: /^Propose/ }).click();
   await expect(panel.getByRole("status")).toHaveText("now: propose batch_size = 128");

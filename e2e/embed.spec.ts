@@ -4,6 +4,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { closePopover, openPopover } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 
 let server: Server;
@@ -56,7 +57,11 @@ test("locks hold against keys and buttons, and say whose they are", async ({ pag
   await page.keyboard.press("3");
   await expect(page.getByText("Whoever made this link has locked the lens.")).toBeVisible();
   expect((await readRun(page))?.nowUs).toBe(2_000_000);
-  await expect(page.getByLabel("Seed")).toBeHidden();
+  const details = await openPopover(page, "Run details");
+  await expect(details.getByLabel("Seed")).toHaveCount(0);
+  await expect(details.getByText(/State hash|Branches/)).toHaveCount(0);
+  await closePopover(details);
+  await page.getByRole("main").focus();
   await page.keyboard.press("Space");
   await waitForRun(page, (run) => run.nowUs > 2_000_000);
 });

@@ -6,6 +6,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import Papa from "papaparse";
 import { type Download, expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
 
@@ -13,9 +14,8 @@ const root = fileURLToPath(new URL("..", import.meta.url));
 
 /** Presses an entry of the menu and saves what comes. */
 async function exportFrom(page: Page, entry: RegExp, path: string): Promise<Download> {
-  await page.getByRole("button", { name: "Export this run" }).click();
   const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: entry }).click();
+  await chooseFromMenu(page, "Share", entry);
   const file = await download;
   await file.saveAs(path);
   return file;
@@ -131,14 +131,14 @@ async function decode(address: string): Promise<{ width: number; height: number;
 
 test("the export menu is reachable by keyboard and closes with Escape", async ({ page }) => {
   await openPage(page, "#/run/supervision-basics");
-  const button = page.getByRole("button", { name: "Export this run" });
+  const button = page.getByRole("button", { name: "Share" });
   await button.focus();
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("button", { name: /^Journal/ })).toBeVisible();
-  await page.keyboard.press("Tab");
-  await expect(page.getByRole("button", { name: /^Journal/ })).toBeFocused();
+  await expect(page.getByRole("menuitem", { name: "Copy link" })).toBeFocused();
+  await page.keyboard.press("j");
+  await expect(page.getByRole("menuitem", { name: /^Journal/ })).toBeFocused();
   await page.keyboard.press("Escape");
-  await expect(page.getByRole("button", { name: /^Journal/ })).toHaveCount(0);
+  await expect(page.getByRole("menuitem", { name: /^Journal/ })).toHaveCount(0);
   await expect(button).toBeFocused();
 });
 

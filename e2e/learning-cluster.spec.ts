@@ -6,7 +6,7 @@ import { openPage, waitForRun } from "./page.ts";
 test("opens running, invites to kill the leader, and says what that did with the measured time", async ({
   page,
 }) => {
-  await openPage(page, "");
+  await openPage(page, "#/run/learning-cluster");
   const before = await waitForRun(page, (run) => run.leader !== null && run.playing);
   await page.getByRole("button", { name: "Kill the leader" }).click();
   await waitForRun(page, (run) => run.outcome?.pending === false && run.term > before.term);

@@ -2,6 +2,7 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { chooseFromMenu } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 const PATIENT = { timeout: 180_000 };
@@ -37,7 +38,7 @@ test("many seeds give a table with intervals, and each seed opens at the state t
 test("a hunt finds a planted defect, and shrinks its inputs to ten or fewer", async ({ page }) => {
   test.setTimeout(400_000);
   await openPage(page, "#/run/supervision-basics?seed=1&t=1");
-  await page.getByRole("button", { name: "Measure" }).click();
+  await chooseFromMenu(page, "Analyse", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
   await panel.getByRole("tab", { name: "Seed hunt" }).click();
   await panel.getByLabel("Planted defect").selectOption("supervisor_orphans_child");
@@ -59,7 +60,7 @@ test("a hunt finds a planted defect, and shrinks its inputs to ten or fewer", as
 test("a hunt can be stopped, and what it has seen stays", async ({ page }) => {
   test.setTimeout(400_000);
   await openPage(page, "#/run/supervision-basics?seed=1&t=1");
-  await page.getByRole("button", { name: "Measure" }).click();
+  await chooseFromMenu(page, "Analyse", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
   await panel.getByRole("tab", { name: "Seed hunt" }).click();
   await panel.getByLabel("At most").selectOption("10000");
@@ -84,7 +85,7 @@ test("a world is measured on one worker and on two, and the page says which serv
   );
   await openPage(page, "#/run/supervision-strategies?seed=7&t=1");
   expect(await page.evaluate(() => crossOriginIsolated)).toBe(false);
-  await page.getByRole("button", { name: "Measure" }).click();
+  await chooseFromMenu(page, "Analyse", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
   await panel.getByRole("tab", { name: "× N seeds" }).press("ArrowLeft");
   const tab = panel.getByRole("tabpanel", { name: "Workers" });

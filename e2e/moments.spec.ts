@@ -7,7 +7,7 @@ import { openPage, waitForRun } from "./page.ts";
 test("two leaders: found in the menu, opened at its instant, and still there after reloading", async ({
   page,
 }) => {
-  await openPage(page, "");
+  await openPage(page, "#/run/learning-cluster");
   await waitForRun(page, (run) => run.nowUs > 0);
   await page.getByRole("button", { name: /^Scenario:/ }).press("Enter");
   const link = page.getByRole("link", { name: /^Two leaders, one is wrong/ });

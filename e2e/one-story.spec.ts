@@ -2,6 +2,7 @@
 
 import { writeFileSync } from "node:fs";
 import { expect, test } from "playwright/test";
+import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
 
@@ -26,8 +27,7 @@ test("a journal exported from the page replays headless to the same hash", async
   await page.keyboard.press("Space");
   await waitForRun(page, (run) => !run.playing);
   const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: /^Export/ }).click();
-  await page.getByRole("button", { name: /^Journal/ }).click();
+  await chooseFromMenu(page, "Share", /^Journal/);
   const path = info.outputPath("journal.json");
   await (await download).saveAs(path);
   const report = headless("run", "--input", path);

@@ -2,6 +2,7 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("the exchange is killed, and no order is lost", async ({ page }) => {
@@ -16,8 +17,7 @@ test("the exchange is killed, and no order is lost", async ({ page }) => {
     .getByRole("combobox", { name: "How agent_1 finds its prices" })
     .selectOption("learns from trades");
   await market.getByRole("button", { name: "Kill the exchange" }).click();
-  await page.getByRole("textbox", { name: "until" }).fill("8");
-  await page.keyboard.press("Enter");
+  await runUntil(page, "8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
   await expect(page.getByRole("region", { name: "Narration" })).toContainText(
     /Another matching engine has taken over: \d+ orders waiting/,

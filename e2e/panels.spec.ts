@@ -19,7 +19,7 @@ test("panels open beside Compare, and Measure gives way to what is opened after 
   await page.keyboard.press("b");
   await expect(compare(page)).toBeVisible();
   for (const [key, name] of [
-    ["d", "Break"],
+    ["d", "Inject fault"],
     ["l", "Lessons"],
     ["e", "Teach"],
     ["m", /^Measure/],
@@ -31,7 +31,7 @@ test("panels open beside Compare, and Measure gives way to what is opened after 
   }
   await page.keyboard.press("d");
   await expect(panel(page, /^Measure/)).toHaveCount(0);
-  expect(await isInFront(panel(page, "Break"))).toBe(true);
+  expect(await isInFront(panel(page, "Inject fault"))).toBe(true);
 });
 
 test("on a phone the menu closes when a panel is chosen in it", async ({ page }) => {
@@ -39,7 +39,7 @@ test("on a phone the menu closes when a panel is chosen in it", async ({ page })
   await openAtRest(page);
   const more = page.getByRole("button", { name: "More about this run" });
   await more.click();
-  await page.getByRole("button", { name: "Compare", exact: true }).click();
+  await page.getByRole("menuitem", { name: "Compare" }).click();
   await expect(compare(page)).toBeVisible();
   await expect(more).toHaveAttribute("aria-expanded", "false");
   await page.keyboard.press("Escape");

@@ -54,16 +54,22 @@ const dialog = (name: string, key: string): Place => ({
   leaveKey: "Escape",
 });
 
-/** Opened by a button, which is in the menu of the run where the page is narrow. */
-const menu = (name: string | RegExp): Place => ({
+const popover = (name: string | RegExp): Place => ({
   name: String(name),
-  open: async (page) => {
-    const more = page.getByRole("button", { name: "More about this run" });
-    const button = page.getByRole("button", { name }).first();
-    if (!(await button.isVisible())) await more.click();
-    await button.click();
-  },
-  sign: (page) => page.getByRole("region", { name }),
+  open: (page) => page.getByRole("button", { name }).first().click(),
+  sign: (page) => page.getByRole("dialog", { name }),
+  leaveKey: "Escape",
+});
+
+/** A narrow page has one menu for all of them. */
+const menu = (name: string): Place => ({
+  name,
+  open: (page) =>
+    page
+      .getByRole("banner")
+      .getByRole("button", { name: new RegExp(`^(${name}|More about this run)$`) })
+      .click(),
+  sign: (page) => page.getByRole("menu"),
   leaveKey: "Escape",
 });
 
@@ -77,16 +83,14 @@ export const OTHER_PLACES: readonly Place[] = [
     sign: (page) => page.getByRole("region", { name: "The stage as tables" }),
     leaveKey: "2",
   },
-  panel("Break", "d"),
+  panel("Inject fault", "d"),
   panel("Lessons", "l"),
   panel("Teach", "e"),
   panel(/^Measure/, "m"),
   dialog("Help", "?"),
   dialog("Command palette", "Control+k"),
-  menu("Export this run"),
-  menu(/^Scenario/),
-  menu(/^Invariants/),
-  menu(/^Branch/),
+  ...["Analyse", "Learn", "Share"].map(menu),
+  ...[/^Scenario/, /^Parameters$/, /^Moments/, /^Invariants/, /^Run details$/].map(popover),
   {
     name: "Menu of the stage",
     open: async (page) => {

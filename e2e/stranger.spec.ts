@@ -2,21 +2,32 @@
 // it back, takes a lesson with a wrong idea, and hands the link to somebody else, who sees the same.
 
 import { expect, type Page, test } from "playwright/test";
+import { chooseFromMenu, closePopover, openPopover } from "./frame.ts";
 
 test.setTimeout(300_000);
 test.use({ permissions: ["clipboard-read", "clipboard-write"] });
 
 const lessons = (page: Page) => page.getByRole("complementary", { name: "Lessons" });
 
-/** What the transport says of the state: hash and time. */
-const hash = (page: Page) => page.getByRole("definition").filter({ hasText: /at t/ });
+/** The state hash with its time, from Run details, once the run rests at the end of the lesson. */
+async function hash(page: Page): Promise<string> {
+  await expect(page.getByRole("status", { name: "Virtual time" })).toHaveText("t 2.600 s", {
+    timeout: 60_000,
+  });
+  const details = await openPopover(page, "Run details");
+  const figure = details.getByRole("definition").filter({ hasText: /at t/ });
+  await expect(figure).toContainText("2.600");
+  const text = await figure.innerText();
+  await closePopover(details);
+  return text;
+}
 
 async function breakAndUndo(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Kill the leader" }).click();
   const outcome = page.getByRole("status").filter({ hasText: /became the leader of term/ });
   await expect(outcome).toContainText(/\([\d.]+\sm?s after the last heartbeat; expected [\d.]+\sm?s\)/);
   await page.getByRole("region", { name: "What next?" }).getByRole("button", { name: "Undo" }).click();
-  await expect(page.getByText(/running in this tab\. Break it\.$/)).toBeVisible();
+  await expect(page.getByText(/Kill the leader or cut the network\.$/)).toBeVisible();
 }
 
 async function predictWrongly(page: Page): Promise<void> {
@@ -33,10 +44,10 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   page,
   browser,
 }) => {
-  await page.goto("./");
+  await page.goto("./#/run/learning-cluster");
   await breakAndUndo(page);
 
-  await page.getByRole("button", { name: "Lessons", exact: true }).click();
+  await chooseFromMenu(page, "Learn", "Lessons");
   const lesson = lessons(page);
   await lesson
     .getByRole("button", { name: /Two halves of a cluster/ })
@@ -58,8 +69,7 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
 
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);
-  await expect(hash(other)).toContainText("2.600");
-  await expect(hash(other)).toHaveText((await hash(page).textContent()) ?? "");
+  expect(await hash(other)).toBe(await hash(page));
   await expect(other.getByRole("treeitem", { name: /^n3\b/, selected: true })).toBeVisible();
   const same = lessons(other).getByRole("region", { name: /On which servers/ });
   await expect(same).toHaveText((await writers.textContent()) ?? "");

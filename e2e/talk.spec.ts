@@ -2,6 +2,7 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { chooseFromMenu } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("moments are put in order, presented with arrow keys, and the address leads back into the talk", async ({
@@ -44,8 +45,7 @@ test("a run on one page: what was done, what came of it, and the link", async ({
   });
   await openPage(page, "#/run/learning-cluster?seed=42&t=6&do=4:kill:n5");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 6_000_000);
-  await page.getByRole("button", { name: "Export this run" }).click();
-  await page.getByRole("button", { name: /One page to print/ }).click();
+  await chooseFromMenu(page, "Share", /One page to print/);
   await expect(page.locator("html[data-asked]")).toBeAttached();
   await page.emulateMedia({ media: "print" });
   const sheet = page.getByRole("article");

@@ -2,6 +2,7 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("trials are ranked and picked, and the trial of a killed agent is tried again", async ({ page }) => {
@@ -21,8 +22,7 @@ test("trials are ranked and picked, and the trial of a killed agent is tried aga
   const inspector = page.getByRole("complementary").filter({ hasText: name });
   await inspector.getByRole("button", { name: /^Kill/ }).click();
 
-  await page.getByRole("textbox", { name: "until" }).fill("10");
-  await page.keyboard.press("Enter");
+  await runUntil(page, "10");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 10_000_000 && !playing);
   await expect(lens).toContainText(/failed\s*1/);
 });

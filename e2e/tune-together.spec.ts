@@ -2,6 +2,7 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("from the best trial to the proposal, its votes and the gain, and back", async ({ page }) => {
@@ -10,8 +11,7 @@ test("from the best trial to the proposal, its votes and the gain, and back", as
   const way = page.getByRole("region", { name: "From the best trial to its use" });
   await expect(way).toContainText("when all trials have ended");
 
-  await page.getByRole("textbox", { name: "until" }).fill("12");
-  await page.keyboard.press("Enter");
+  await runUntil(page, "12");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 12_000_000 && !playing);
   await expect(way).toContainText("by 10 of 10 agents");
   await expect(way).toContainText(/read rightly: [345]\d.* before, 9\d.* now/);

@@ -2,6 +2,7 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("an alert says why it called, and its rule is changed while the run goes on", async ({ page }) => {
@@ -18,8 +19,7 @@ test("an alert says why it called, and its rule is changed while the run goes on
   const threshold = alerts.getByRole("textbox", { name: "light calls above, in ms" });
   await threshold.fill("5000");
   await threshold.press("Enter");
-  await page.getByRole("textbox", { name: "until" }).fill("800");
-  await page.keyboard.press("Enter");
+  await runUntil(page, "800");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 800_000_000 && !playing);
   await expect(alerts.getByRole("listitem").filter({ hasText: "light since" })).toHaveCount(0);
   await expect(alerts.getByRole("button", { name: "Silenced : fair" })).toBeDisabled();

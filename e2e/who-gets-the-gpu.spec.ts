@@ -2,6 +2,7 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("the rule is changed and an agent lies while the market goes on", async ({ page }) => {
@@ -14,8 +15,7 @@ test("the rule is changed and an agent lies while the market goes on", async ({ 
   await market.getByRole("combobox", { name: "Rule" }).selectOption("Equal share");
   await market.getByRole("combobox", { name: "What agent_1 says its jobs are worth" }).selectOption("20");
   await expect(page.getByRole("region", { name: "Narration" })).toContainText(/agent_1 bids 20\s% below/);
-  await page.getByRole("textbox", { name: "until" }).fill("8");
-  await page.keyboard.press("Enter");
+  await runUntil(page, "8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
   await expect(market).toContainText("Round 7: 100 of 100 units given out for nothing.");
   await expect(market.getByRole("row", { name: /agent_1/ })).toContainText("20");

@@ -25,6 +25,7 @@ export const pageChunks = [
   { name: "charts", test: /\/src\/web\/charts\/(?!plots\/)/ },
   // Small packages that several libraries use. Inside one library's chunk they would make the others load it.
   { name: "vendor-shared", test: /\/node_modules\/(clsx|use-sync-external-store)\// },
+  { name: "vendor-aria", test: /\/node_modules\/react-aria-components\// },
   { name: "vendor-charts", test: /\/node_modules\/recharts\// },
   // Added as soon as the shell is drawn.
   { name: "strip", test: /\/src\/web\/shell\/(strip-|offers|trouble-)/ },

@@ -93,17 +93,17 @@ export function styleInPage() {
  *
  * @param {string} html
  * @param {readonly string[]} files of the build
+ * @param {readonly string[]} pageFiles those of the first page, fetched early when the link names nothing else
  * @returns {string}
  */
-export function withWorker(html, files) {
+export function withWorker(html, files, pageFiles) {
   const file = files.find((name) => /\bsim\.worker-[\w-]+\.js$/.test(name));
   const [script, entry] = /<script type="module"[^>]* src="([^"]+)"[^>]*><\/script>/.exec(html) ?? [];
   if (file === undefined || script === undefined)
     throw new Error("the page has no script, or no worker to start");
-  // Whoever comes by a link may want something else.
-  const landingFiles = [/\.bin$/, /\/stage-lens-.*\.js$/, /\/stage-lens-.*\.css$/, /\/glyph-shapes-/]
-    .flatMap((wanted) => files.filter((name) => wanted.test(name)))
-    .map((name) => `./${name}`);
+  const landingFiles = [...files.filter((name) => name.endsWith(".bin")), ...pageFiles].map(
+    (name) => `./${name}`,
+  );
   const lines = [
     "var earlyWorker;",
     "const whole = (response) => response.arrayBuffer();",
@@ -124,14 +124,47 @@ export function withWorker(html, files) {
   return html.replace(script, () => `<script>${lines.join("\n")}</script>`);
 }
 
-/** @returns {import("vite").Plugin} */
-export function workerAtOnce() {
+/**
+ * @typedef {{ fileName: string, name?: string | undefined, isEntry?: boolean, imports?: readonly string[], viteMetadata?: { importedCss: Set<string> } }} Output
+ */
+
+/**
+ * The scripts and style sheets of a page, without those of the first load. Its module is named `<id>-lens` or `<id>-page`.
+ *
+ * @param {string} page its id
+ * @param {readonly Output[]} outputs of the build
+ * @returns {string[]}
+ */
+export function filesOfPage(page, outputs) {
+  /** @type {(output: Output | undefined, found?: Set<string>) => Set<string>} */
+  const withImports = (output, found = new Set()) => {
+    if (output === undefined || found.has(output.fileName)) return found;
+    for (const file of [output.fileName, ...(output.viteMetadata?.importedCss ?? [])]) found.add(file);
+    for (const file of output.imports ?? [])
+      withImports(
+        outputs.find(({ fileName }) => fileName === file),
+        found,
+      );
+    return found;
+  };
+  const chunk = outputs.find(({ name }) => name === `${page}-lens` || name === `${page}-page`);
+  if (chunk === undefined) throw new Error(`no chunk is named ${page}-lens or ${page}-page`);
+  const firstLoad = withImports(outputs.find(({ isEntry }) => isEntry === true));
+  return [...withImports(chunk)].filter((file) => !firstLoad.has(file));
+}
+
+/**
+ * @param {string} firstPage the id of the page that the default scenario opens on
+ * @returns {import("vite").Plugin}
+ */
+export function workerAtOnce(firstPage) {
   return {
     name: "worker-at-once",
     apply: "build",
     transformIndexHtml: {
       order: "post",
-      handler: (html, { bundle }) => withWorker(html, Object.keys(bundle ?? {})),
+      handler: (html, { bundle = {} }) =>
+        withWorker(html, Object.keys(bundle), filesOfPage(firstPage, Object.values(bundle))),
     },
   };
 }

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { serviceWorkerFor, withPolicy, withStyle, withWorker } from "./page-plugins.mjs";
+import { filesOfPage, serviceWorkerFor, withPolicy, withStyle, withWorker } from "./page-plugins.mjs";
 
 describe("content security policy", () => {
   const page = (script: string) =>
@@ -45,7 +45,8 @@ describe("style in the page", () => {
 describe("the beginning of the page", () => {
   const page = '<head><script type="module" crossorigin src="./a.js"></script></head>';
   const files = ["assets/sim.worker-x_-1.js", "assets/stage-lens-1.js", "a.bin", "b.js"];
-  const [, code = ""] = /<script>([\s\S]*)<\/script>/.exec(withWorker(page, files)) ?? [];
+  const [, code = ""] =
+    /<script>([\s\S]*)<\/script>/.exec(withWorker(page, files, ["assets/stage-lens-1.js"])) ?? [];
 
   /** Runs the page's script; what it asks for is answered when the test says so. */
   function begin(hash: string) {
@@ -108,9 +109,21 @@ describe("the beginning of the page", () => {
     expect(log).toEqual(["fetch ./a.js", "worker ./assets/sim.worker-x_-1.js", "run ./a.js"]);
   });
 
+  test("the files of a page are its chunk, styles and imports, without the first load", () => {
+    const outputs = [
+      { fileName: "index.js", isEntry: true, imports: ["react.js"] },
+      { fileName: "react.js" },
+      { fileName: "parts.js", imports: ["react.js"], viteMetadata: { importedCss: new Set(["parts.css"]) } },
+      { fileName: "o.js", name: "overview-page", imports: ["react.js", "parts.js"] },
+      { fileName: "s.js", name: "stage-lens" },
+    ];
+    expect(filesOfPage("overview", outputs)).toEqual(["o.js", "parts.js", "parts.css"]);
+    expect(() => filesOfPage("market", outputs)).toThrow("market-lens");
+  });
+
   test("a page without script or worker is refused", () => {
-    expect(() => withWorker(page, ["a.js"])).toThrow("no worker");
-    expect(() => withWorker("<head></head>", files)).toThrow("no script");
+    expect(() => withWorker(page, ["a.js"], [])).toThrow("no worker");
+    expect(() => withWorker("<head></head>", files, [])).toThrow("no script");
   });
 });
 

@@ -1,12 +1,15 @@
 /** What there is to open, in menu order: known without loading the code of any scenario. */
 
 import type { FeatureManifest, ScenarioEntry } from "../analysis/catalog.ts";
+import { ensure } from "../engine/base/index.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 
-/** The first is the default scenario. */
 export const SUMMARIES: readonly ScenarioEntry[] = MANIFESTS.flatMap(({ scenarios }) => scenarios).sort(
   (a, b) => a.position - b.position,
 );
+
+/** What the page opens when the link names nothing. */
+export const DEFAULT_SCENARIO: ScenarioEntry = ensure(SUMMARIES[0], "the catalog has no scenario");
 
 /** The id of the feature that has this scenario. */
 export function featureOf(scenario: string): string | undefined {

@@ -9,6 +9,7 @@
  * - A missing fact is `null`, never an empty string or a zero that looks like a measurement.
  */
 
+import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import type { InputFacts } from "../input-facts.ts";
 import type { DensityAssigns } from "./density.ts";
 import type { EventsAssigns } from "./events.ts";
@@ -75,8 +76,11 @@ export type ConsensusRole = "leader" | "candidate" | "follower" | "unknown";
 export interface RunAssigns extends InputFacts {
   readonly scenario: string;
   readonly scenarioTitle: string;
-  /** What this scenario is and what to try; null where the page's own opening sentence says it. */
-  readonly headline: string | null;
+  /** What this scenario is and what to try. */
+  readonly headline: string;
+  readonly parameterSpecs: readonly ParameterSpec[];
+  /** The value of every parameter, defaults included. */
+  readonly parameters: Parameters;
   readonly seed: number;
   /** Planted defects that are switched on in the code that runs. */
   readonly defects: readonly string[];

@@ -5,9 +5,6 @@ import { readNamedLeader } from "../../platform/foundation/consensus/index.ts";
 import type { RunAssigns } from "../assigns/views.ts";
 import type { Driving } from "../live-view.ts";
 
-/** What the page opens with; its still first frame already says what this is. */
-const OPENING_SCENARIO = "learning-cluster";
-
 type Told = "narration" | "invariants" | "inputs" | "invitation" | "outcome";
 
 export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
@@ -16,7 +13,9 @@ export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
   return {
     scenario: world.scenario.id,
     scenarioTitle: world.scenario.title,
-    headline: world.scenario.id === OPENING_SCENARIO ? null : world.scenario.summary,
+    headline: world.scenario.summary,
+    parameterSpecs: world.scenario.parameters,
+    parameters: world.parameters,
     seed: world.seed,
     defects: world.defects,
     nowUs: world.nowUs,

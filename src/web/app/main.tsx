@@ -1,9 +1,7 @@
 /** Entry of the page: everything is put together in start.tsx, which tests can call too. */
 
-import { neutraliseStill } from "./placeholder.ts";
 import { startPage } from "./start.tsx";
 
-neutraliseStill(location.hash);
 startPage(document.getElementById("root")).catch((error: unknown) => {
   // The still first frame stands until the page is there, and must not stand for ever.
   const sentence = document.getElementById("still-sentence");

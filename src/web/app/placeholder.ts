@@ -1,16 +1,5 @@
-/**
- * Takes the still first frame of index.html away once the page behind it shows the living run, or a reason why not.
- * Until then the still stands, so that there is no spinner and no empty moment.
- */
+/** Removes the skeleton in index.html once the page behind it shows the run, or the reason why it cannot. */
 import type { RunStore } from "../state/run-store.ts";
-
-/** The still shows the default scenario. A link to anything else gets a neutral one. */
-export function neutraliseStill(hash: string): void {
-  if (/^#?\/?$|^#\/run\/learning-cluster(\?|$)/.test(hash)) return;
-  document.querySelector("#still .still-stage")?.remove();
-  const sentence = document.getElementById("still-sentence");
-  if (sentence !== null) sentence.textContent = "Loading…";
-}
 
 export function removePlaceholderWhenLive(runStore: RunStore): void {
   const still = document.getElementById("still");

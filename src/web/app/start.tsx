@@ -8,7 +8,6 @@ import { createRoot } from "react-dom/client";
 import { ensure } from "../../engine/base/index.ts";
 import { type Client, createClient } from "../../host/client.ts";
 import { startSimWorker } from "../../host/start-worker.ts";
-import { LENS_IDS } from "../pages/index.ts";
 import { prefetchLens } from "../pages/use-lens.tsx";
 import { Shell } from "../shell/shell.tsx";
 import { createDrawClock } from "../state/draw-clock.ts";
@@ -53,14 +52,15 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   window.mabeam = { client, session, runStore, uiStore };
   followPreferences(uiStore);
   markFirstLiveEvent(runStore, () => {
+    runStore.setState({ hasBeenLive: true });
     if (import.meta.env.PROD) setTimeout(startOffline, OFFLINE_AFTER_MS);
   });
   removePlaceholderWhenLive(runStore);
   await nextTask();
   void session.begin();
   await nextTask();
-  // Fetched while the worker starts: the lens of the link, or the stage.
-  prefetchLens(LENS_IDS.find((id) => location.hash.includes(`lens=${id}`)) ?? "stage");
+  // Fetched while the worker starts. `begin` has set the page of the link.
+  prefetchLens(uiStore.getState().lens);
   bar.onChange((isOwn) => void (isOwn ? session.navigate() : session.openAddressBar()));
   document.addEventListener("visibilitychange", () => session.setHidden(document.hidden));
   await nextTask();

@@ -7,11 +7,11 @@
 import { useEffect, useId, useState } from "react";
 import type { FaultFacade } from "../../host/fault-facade.ts";
 import { loadFaults } from "../../host/load-faults.ts";
+import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { usePanelFocus } from "../widgets/panel-focus.ts";
-import { TabList } from "../widgets/tab-list.tsx";
 import { PaletteTab } from "./palette-tab.tsx";
 import { PlanTab } from "./plan-tab.tsx";
 import "./break.css";
@@ -36,22 +36,29 @@ export function BreakPanel() {
   return (
     <aside className="break" ref={panel} tabIndex={-1} aria-labelledby={`${id}-title`}>
       <header className="break-header">
-        <h2 id={`${id}-title`}>Break</h2>
+        <h2 id={`${id}-title`}>Inject fault</h2>
         <p className="break-hint">
           Every fault is an input of the run: in its link, its journal, and undone by Ctrl/⌘ Z.
         </p>
-        <IconButton label="Close Break" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
+        <IconButton
+          label="Close the fault panel"
+          shortcut="Esc"
+          icon={<Icon name="close" />}
+          onPress={close}
+        />
       </header>
-      <TabList id={id} label="Break" tabs={TABS} tab={tab} onChoose={setTab} />
-      <div className="break-body" role="tabpanel" id={`${id}-panel`} aria-labelledby={`${id}-${tab}`}>
-        {facade === null ? (
-          <p className="break-hint">Fetching the palette…</p>
-        ) : tab === "palette" ? (
-          <PaletteTab facade={facade} />
-        ) : (
-          <PlanTab facade={facade} />
-        )}
-      </div>
+      <Tabs tab={tab} onChoose={setTab}>
+        <TabList label="Inject fault" tabs={TABS} />
+        <TabPanel key={tab} id={tab} className="break-body">
+          {facade === null ? (
+            <p className="break-hint">Fetching the palette…</p>
+          ) : tab === "palette" ? (
+            <PaletteTab facade={facade} />
+          ) : (
+            <PlanTab facade={facade} />
+          )}
+        </TabPanel>
+      </Tabs>
     </aside>
   );
 }

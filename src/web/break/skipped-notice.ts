@@ -8,7 +8,8 @@ export function useSkippedNotice(): void {
   const text = useRun(({ skipped, skippedCount = 0 }) => {
     const last = skipped?.at(-1);
     if (last === undefined) return null;
-    const others = skippedCount > 1 ? ` ${skippedCount} inputs were skipped in all; see Break → Plan.` : "";
+    const others =
+      skippedCount > 1 ? ` ${skippedCount} inputs were skipped in all; see Inject fault → Plan.` : "";
     return `Skipped “${last.text}” at ${formatTime(last.atUs)}: ${last.reason}.${others}`;
   });
   useEffect(() => {
@@ -18,7 +19,7 @@ export function useSkippedNotice(): void {
       const notice = uiStore.getState().notices.find((one) => one.text === text);
       if (notice !== undefined) dismissNotice(uiStore, notice.id);
     };
-    // The notice would cover the tabs of the Break panel, which lists skipped inputs itself.
+    // The notice would cover the tabs of the fault panel, which lists skipped inputs itself.
     const unsubscribe = uiStore.subscribe(({ breakOpen }, before) => {
       if (breakOpen && !before.breakOpen) dismiss();
     });

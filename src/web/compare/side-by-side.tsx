@@ -4,8 +4,9 @@
  *
  * Invariant: B is only looked at; whoever wants to act on it opens it as the run.
  */
-import { useCallback, useEffect, useId, useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import type { Action } from "../../host/protocol.ts";
+import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
 import type { LensId } from "../pages/index.ts";
 import { LENSES } from "../pages/index.ts";
 import { useSession } from "../shell/session-context.tsx";
@@ -14,7 +15,6 @@ import { followViewport } from "../state/compare-viewport.ts";
 import { runStore, uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { formatTime } from "../widgets/format.ts";
-import { TabList } from "../widgets/tab-list.tsx";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
 import { LensPane } from "./lens-pane.tsx";
 import type { ComparisonActions } from "./use-comparison.ts";
@@ -28,7 +28,6 @@ const nameOf = (side: Side): string => (side === "a" ? "A, the run on the screen
 export function SideBySide({ comparison }: { readonly comparison: ComparisonActions }) {
   const isPhone = useMedia(PHONE);
   const [shown, setShown] = useState<Side>("a");
-  const id = useId();
   useEffect(
     () => followViewport({ store: compareStore, runStore, uiStore, look: comparison.look }),
     [comparison],
@@ -45,10 +44,12 @@ export function SideBySide({ comparison }: { readonly comparison: ComparisonActi
     );
   return (
     <div className="compare-sides">
-      <TabList id={id} label="Run" tabs={TABS} tab={shown} onChoose={setShown} />
-      <section className="compare-side" role="tabpanel" id={`${id}-panel`} aria-labelledby={`${id}-${shown}`}>
-        <SideLens side={shown} />
-      </section>
+      <Tabs tab={shown} onChoose={setShown}>
+        <TabList label="Run" tabs={TABS} />
+        <TabPanel key={shown} id={shown} className="compare-side">
+          <SideLens side={shown} />
+        </TabPanel>
+      </Tabs>
     </div>
   );
 }

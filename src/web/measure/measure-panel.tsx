@@ -7,13 +7,13 @@
  */
 import { type ReactNode, useEffect, useId } from "react";
 import { useStore } from "zustand";
+import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
 import { compareStore } from "../state/compare-store.ts";
 import { type ExperimentTab, experimentStore } from "../state/experiment-store.ts";
 import { uiStore } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { usePanelFocus } from "../widgets/panel-focus.ts";
-import { TabList } from "../widgets/tab-list.tsx";
 import { SeedSearchTab } from "./seed-search-tab.tsx";
 import { SeedsTab } from "./seeds-tab.tsx";
 import { WorkersTab } from "./workers-tab.tsx";
@@ -53,18 +53,20 @@ export function MeasurePanel() {
         </p>
         <IconButton label="Close Measure" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
-      <TabList id={id} label="Experiments" tabs={TABS} tab={tab} onChoose={chooseTab} />
-      <div className="measure-body" role="tabpanel" id={`${id}-panel`} aria-labelledby={`${id}-${tab}`}>
-        {problem === null ? null : (
-          <p className="measure-problem" role="alert">
-            {problem}
+      <Tabs tab={tab} onChoose={chooseTab}>
+        <TabList label="Experiments" tabs={TABS} />
+        <TabPanel key={tab} id={tab} className="measure-body">
+          {problem === null ? null : (
+            <p className="measure-problem" role="alert">
+              {problem}
+            </p>
+          )}
+          <p className="measure-arrival" role="status" data-same={arrival?.isSame}>
+            {arrival?.text}
           </p>
-        )}
-        <p className="measure-arrival" role="status" data-same={arrival?.isSame}>
-          {arrival?.text}
-        </p>
-        <Body />
-      </div>
+          <Body />
+        </TabPanel>
+      </Tabs>
     </aside>
   );
 }

@@ -9,6 +9,7 @@
 import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
 import type { GlossaryTerm } from "../../analysis/glossary/term.ts";
 import type { Level } from "../../host/assigns/views.ts";
+import { copyEmbedCode, copyLink } from "../menus/copy-link.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
@@ -190,22 +191,19 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
     isWhole
       ? { id: "present", group: "Page", text: "Present: large, for a class", run: () => show("present") }
       : { id: "whole", group: "Page", text: "Show the whole page", run: () => show("page") },
-    { id: "embed", group: "Page", text: "Copy the code to embed this run in a page", run: copyEmbed },
+    {
+      id: "embed",
+      group: "Page",
+      text: "Copy the code to embed this run in a page",
+      run: ({ session }) => copyEmbedCode(session, uiStore),
+    },
+    {
+      id: "link",
+      group: "Page",
+      text: "Copy link to this moment",
+      run: ({ session }) => copyLink(session, uiStore),
+    },
   ];
-}
-
-async function copyEmbed({ session, uiStore }: CommandContext): Promise<void> {
-  const { display } = uiStore.getState();
-  uiStore.setState({ display: { ...WHOLE_PAGE, frame: "embed" } });
-  const address = new URL(session.linkHash(), location.href).href;
-  uiStore.setState({ display });
-  const code = `<iframe src="${address}" width="720" height="480" style="border:0" title="MABEAM Live"></iframe>`;
-  try {
-    await navigator.clipboard.writeText(code);
-    addNotice(uiStore, "info", "Copied. Paste it into the source of your page.");
-  } catch {
-    addNotice(uiStore, "problem", `This browser does not let a page copy; here is the code: ${code}`);
-  }
 }
 
 function levelCommand([level, text]: (typeof LEVELS)[number]): Command {

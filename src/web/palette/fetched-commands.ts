@@ -25,7 +25,7 @@ export function useFetchedCommands(): readonly Command[] {
 function faultCommand({ id, title }: FaultFacade["faults"][number]): Command {
   return {
     id: `fault ${id}`,
-    group: "Break",
+    group: "Fault",
     text: title,
     run: ({ uiStore }) =>
       uiStore.setState({ breakOpen: true, lesson: null, teachOpen: false, wantedFault: id }),

@@ -118,7 +118,7 @@ describe("by keys alone", () => {
   test("faults and lessons are found by their names", async () => {
     const field = open();
     fireEvent.change(field, { target: { value: "cut a link" } });
-    fireEvent.click(await screen.findByRole("option", { name: /^Break\s*Cut a link/ }));
+    fireEvent.click(await screen.findByRole("option", { name: /^Fault\s*Cut a link/ }));
     expect(uiStore.getState()).toMatchObject({ breakOpen: true, wantedFault: "cut_link" });
     cleanup();
     fireEvent.change(open(), { target: { value: "two halves" } });

@@ -1,7 +1,6 @@
 /** The sheet: what ran, what it looked like, what was done in it, what came of it, and the way back. */
 import type { ReactNode } from "react";
 import type { RunAssigns } from "../../host/assigns/views.ts";
-import { FRONT_SENTENCE } from "../shell/headline.tsx";
 import type { Address } from "../state/url-state.ts";
 import { writeSeconds } from "../state/virtual-time.ts";
 import { QrCode } from "../teach/qr-code.tsx";
@@ -29,7 +28,7 @@ export function SummarySheet({ run, address, figures, picture, link }: Props) {
       <header>
         <p>MABEAM Live · a simulated cluster</p>
         <h1>{run.scenarioTitle}</h1>
-        <p>{run.headline ?? FRONT_SENTENCE}</p>
+        <p>{run.headline}</p>
       </header>
       {picture === null ? null : <img src={picture.address} alt="What the open lens shows" />}
       <div className="print-columns">

@@ -5,14 +5,14 @@ import { afterEach, describe, expect, test } from "vitest";
 import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
+import { recordingWords } from "../menus/recording-note.tsx";
 import { runStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { BranchMenu } from "./branch-menu.tsx";
-import { recordingWords } from "./recording-note.tsx";
 import { SessionProvider } from "./session-context.tsx";
 
 // Fetched on demand by the page, known beforehand here.
-await import("./branch-menu-panel.tsx");
+await import("../menus/index.tsx");
 
 const PATIENT = { timeout: 60_000 };
 
@@ -100,7 +100,7 @@ describe("the recording", () => {
     const off = "This world is too large for checkpoints.";
     await open({ recording: { ...facts, off } });
     expect(screen.getByText(off)).toBeDefined();
-    expect(screen.getByRole("button", { name: /no checkpoints$/ })).toBeDefined();
+    expect(screen.getByRole("button", { name: /no checkpoints$/, hidden: true })).toBeDefined();
     act(() => runStore.setState({ assigns: { timeline: timelineFixture(10_000_000) } }));
     expect(screen.queryByText(off)).toBeNull();
   });

@@ -10,9 +10,6 @@ import { formatTime, unbroken } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
 import "./headline.css";
 
-/** As in the still first frame of index.html, so that nothing changes under the reader when the run takes over. */
-export const FRONT_SENTENCE = "A fault-tolerant cluster of learning agents is running in this tab. Break it.";
-
 /** What fits on one line of a usual window. */
 const LINE_CHARS = 80;
 
@@ -20,7 +17,7 @@ const Offers = lazy(async () => ({ default: (await import("./offers.tsx")).Offer
 
 export function Headline() {
   const outcome = useRun((run) => run.outcome);
-  const headline = useRun((run) => run.headline) ?? FRONT_SENTENCE;
+  const headline = useRun((run) => run.headline) ?? "";
   const language = languageOf(useUi((state) => state.level));
   const text = outcome?.text ?? headline;
   const [opened, setOpened] = useState("");

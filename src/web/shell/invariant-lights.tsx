@@ -1,93 +1,26 @@
-/**
- * The invariants, checked on every step: one light for all, and the list behind it.
- *
- * Green: all checked and holding. Amber: some not checked yet. Red: a violation, with the moment and the event.
- */
+/** The state of all invariants on one button: holding, not all checked yet, or violated. It opens their list. */
 import type { InvariantLight } from "../../host/assigns/views.ts";
 import { useRun } from "../state/hooks.ts";
-import { formatCount, formatTime } from "../widgets/format.ts";
-import { Icon, type IconName } from "../widgets/icon.tsx";
-import { Popover } from "../widgets/popover.tsx";
-import { EventLink } from "./narration-line.tsx";
-import { RunFigures } from "./run-figures.tsx";
-import { RunUntil } from "./run-until.tsx";
+import { Icon } from "../widgets/icon.tsx";
+import { LIGHT_ICONS, type Light, lightOf } from "./invariant-state.ts";
+import { PopoverButton } from "./popover-button.tsx";
 import "./invariant-lights.css";
-
-type Light = "holding" | "unchecked" | "violated";
-
-const ICONS: Readonly<Record<Light, IconName>> = { holding: "check", unchecked: "clock", violated: "alert" };
-
-/** What needs a look stands first. */
-const URGENCY: Readonly<Record<Light, number>> = { violated: 0, unchecked: 1, holding: 2 };
 
 export function InvariantLights() {
   // Strings, because the counts behind them change with every step.
   const overall = useRun((run) => overallLight(Object.values(run.invariants))) ?? "unchecked";
   const text = useRun((run) => summary(Object.values(run.invariants))) ?? "–";
-  // On the button only the figure and a word, so that it keeps its width; a phone shows the figure alone.
-  const [figure = "–", word = ""] = text.split(/[ ,]+/);
+  const figure = overall === "violated" ? text : text.split(" ")[0];
   return (
-    <div className="invariants">
-      <Popover
-        label={`Invariants: ${text}`}
-        side="above"
-        align="end"
-        buttonClass={`button invariants-button invariants-${overall}`}
-        face={
-          <>
-            <Icon name={ICONS[overall]} size={16} />
-            <span>{figure}</span> <span className="invariants-word">{word}</span>
-          </>
-        }
-      >
-        {() => <InvariantPanel />}
-      </Popover>
-    </div>
+    <PopoverButton
+      label={`Invariants: ${text}`}
+      overlay="invariants"
+      className={`button invariants-${overall}`}
+    >
+      <Icon name={LIGHT_ICONS[overall]} size={16} />
+      <span className="invariants-word">Invariants</span> <span className="number">{figure}</span>
+    </PopoverButton>
   );
-}
-
-function InvariantPanel() {
-  const lights = useRun((run) => run.invariants) ?? {};
-  const entries = Object.entries(lights).sort(([, a], [, b]) => URGENCY[lightOf(a)] - URGENCY[lightOf(b)]);
-  return (
-    <>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls, so the keyboard must reach it. */}
-      <ul className="invariants-list" tabIndex={0} aria-label="Invariants">
-        {entries.map(([id, light]) => (
-          <InvariantRow key={id} light={light} />
-        ))}
-        {entries.length === 0 ? <li>This scenario checks no invariant.</li> : null}
-      </ul>
-      <div className="invariants-figures">
-        <RunUntil />
-        <RunFigures />
-      </div>
-    </>
-  );
-}
-
-function InvariantRow({ light }: { readonly light: InvariantLight }) {
-  const state = lightOf(light);
-  const { violation } = light;
-  return (
-    <li className={`invariants-row invariants-${state}`}>
-      <Icon name={ICONS[state]} size={16} />
-      <span>
-        {light.title}
-        <span className="invariants-detail">
-          {violation !== null ? `${formatTime(violation.atUs)}: ${violation.text} ` : null}
-          {state === "holding" ? `checked ${formatCount(light.checked)} times` : null}
-          {state === "unchecked" ? "not checked yet" : null}
-          {violation?.event ? <EventLink event={violation.event} /> : null}
-        </span>
-      </span>
-    </li>
-  );
-}
-
-function lightOf(light: InvariantLight): Light {
-  if (light.violation !== null) return "violated";
-  return light.checked === 0 ? "unchecked" : "holding";
 }
 
 /** The worst of all lights. */

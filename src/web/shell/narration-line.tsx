@@ -47,7 +47,6 @@ export function NarrationLine() {
         )}
       </p>
       {isPhone ? null : <PastNote />}
-      {isPhone ? null : <LevelSwitch />}
       <button
         type="button"
         className="narration-toggle"
@@ -79,15 +78,12 @@ export function latestSentence(lines: readonly Line[]): Line | undefined {
 }
 
 function NarrationHistory({ lines }: { readonly lines: readonly Line[] }) {
-  const isPhone = useMedia(PHONE);
   const language = languageOf(useUi((state) => state.level));
   return (
     <ol className="narration-history" aria-label="Narration so far, newest first">
-      {isPhone ? (
-        <li>
-          <LevelSwitch />
-        </li>
-      ) : null}
+      <li>
+        <LevelSwitch />
+      </li>
       {lines.toReversed().map((line) => (
         <li key={line.id} data-importance={line.importance}>
           <span className="narration-time data">{formatTime(line.atUs)}</span>
@@ -106,14 +102,17 @@ function NarrationHistory({ lines }: { readonly lines: readonly Line[] }) {
 export function EventLink({
   event,
   text = "show event",
+  onShown,
 }: {
   readonly event: string;
   readonly text?: string;
+  readonly onShown?: () => void;
 }) {
   const show = () => {
     uiStore.setState({ narrationOpen: false });
     select(uiStore, event);
     setLens(uiStore, "events");
+    onShown?.();
   };
   return (
     <button type="button" className="event-link" aria-label={`${text} ${event}`} onClick={show}>

@@ -17,7 +17,7 @@ import { TransportBar } from "./transport-bar.tsx";
 import { useShortcuts } from "./use-shortcuts.ts";
 
 // Fetched on demand by the page, known beforehand here.
-await import("./strip-list.tsx");
+await import("../menus/index.tsx");
 await import("./strip-slider.tsx");
 
 const PATIENT = { timeout: 60_000 };

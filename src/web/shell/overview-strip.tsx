@@ -1,17 +1,13 @@
-/**
- * The overview strip and its list. The strip itself is fetched right after the first frame: a first visit begins at the
- * beginning, where there is nothing to see of it; its place is kept, so nothing shifts.
- */
-import { lazy, Suspense } from "react";
+/** The timeline and the button for its list of moments. The timeline is fetched after the first frame, into a reserved box. */
+import { lazy, type ReactNode, Suspense } from "react";
 import { useAssigns } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
-import { Popover } from "../widgets/popover.tsx";
+import { PopoverButton } from "./popover-button.tsx";
 import "./overview-strip.css";
 
 const StripSlider = lazy(async () => ({ default: (await import("./strip-slider.tsx")).StripSlider }));
-const MomentList = lazy(async () => ({ default: (await import("./strip-list.tsx")).MomentList }));
 
-export function OverviewStrip() {
+export function OverviewStrip(): ReactNode {
   return (
     <Suspense fallback={<div className="strip" />}>
       <StripSlider />
@@ -19,30 +15,16 @@ export function OverviewStrip() {
   );
 }
 
-/** The strip as a list: every mark a button that goes to its moment. Fetched when it is first opened. */
-export function Moments() {
-  const count = useAssigns("timeline", ({ marks }) => marks.length);
+export function Moments(): ReactNode {
+  const count = useAssigns("timeline", ({ marks }) => marks.length) ?? 0;
   return (
-    <div className="moments">
-      <Popover
-        label={`Moments: ${count ?? 0}`}
-        hint="The moments of the strip as a list"
-        side="above"
-        align="end"
-        buttonClass="button moments-button"
-        face={
-          <>
-            <Icon name="flag" size={16} />
-            <span className="moments-face number">Moments {count ?? "–"}</span>
-          </>
-        }
-      >
-        {() => (
-          <Suspense fallback={<p className="moments-waiting">Fetching the list…</p>}>
-            <MomentList />
-          </Suspense>
-        )}
-      </Popover>
-    </div>
+    <PopoverButton
+      label={`Moments: ${count}`}
+      hint="The moments of the timeline as a list"
+      overlay="moments"
+      className="icon-button"
+    >
+      <Icon name="flag" />
+    </PopoverButton>
   );
 }

@@ -10,8 +10,12 @@ import type { RunAssigns } from "../../host/assigns/views.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { INITIAL_UI, select } from "../state/ui-store.ts";
-import { FRONT_SENTENCE } from "./headline.tsx";
 import { Shell } from "./shell.tsx";
+
+// The page fetches them on demand; here they are loaded before the first test waits for one.
+await import("../menus/index.tsx");
+
+const FRONT_SENTENCE = runFixture().headline;
 
 afterEach(() => {
   cleanup();
@@ -42,6 +46,10 @@ const update = (run: Partial<RunAssigns>) =>
   });
 const pressKey = (key: string, target: Element | Window = window) =>
   act(() => fireEvent.keyDown(target, { key }));
+const openPopover = (name: string | RegExp) => {
+  fireEvent.click(screen.getByRole("button", { name }));
+  return screen.findByRole("dialog", { name });
+};
 const plain = (text: string | null) => (text ?? "").replaceAll("\u00a0", " ");
 
 describe("first contact", () => {
@@ -102,11 +110,13 @@ describe("first contact", () => {
     expect(screen.queryByText(FRONT_SENTENCE)).toBeNull();
   });
 
-  test("before the first frame the frame is there and nothing can be pressed that needs a run", () => {
+  test("before the first frame the frame is there and nothing can be pressed that needs a run", async () => {
     show(null);
-    expect(screen.getByText(FRONT_SENTENCE)).toBeDefined();
     expect(screen.getByRole("button", { name: "Play" }).hasAttribute("disabled")).toBe(true);
-    expect(screen.getByRole("button", { name: "Copy link" }).hasAttribute("disabled")).toBe(true);
+    fireEvent.click(screen.getByRole("button", { name: "Share" }));
+    expect((await screen.findByRole("menuitem", { name: "Copy link" })).getAttribute("aria-disabled")).toBe(
+      "true",
+    );
   });
 });
 
@@ -124,9 +134,9 @@ describe("transport", () => {
     ]);
   });
 
-  test("run until takes seconds and refuses anything else in words", () => {
+  test("run until takes seconds and refuses anything else in words", async () => {
     const calls = show({ untilUs: null });
-    const field = screen.getByLabelText("until");
+    const field = within(await openPopover("Run details")).getByLabelText("Run until");
     fireEvent.change(field, { target: { value: "soon" } });
     fireEvent.submit(field);
     expect(screen.getByRole("alert").textContent).toContain('"soon" is not a time');
@@ -137,25 +147,23 @@ describe("transport", () => {
 });
 
 describe("invariants", () => {
-  test("the light counts, and the list says what was checked and what broke", () => {
+  test("the light counts, and the list says what was checked and what broke", async () => {
     const { invariants } = runFixture();
     const violation = { atUs: 9_000_000, text: "n1 and n3 both lead term 4", event: "n1#2077" };
     const broken = { title: "At most one leader per term", checked: 99, violation };
     show({ invariants: { ...invariants, leaderPerTerm: broken } });
-    fireEvent.click(screen.getByRole("button", { name: "Invariants: 1 violated" }));
-    const panel = screen.getByRole("region", { name: "Invariants: 1 violated" });
+    const panel = await openPopover("Invariants: 1 violated");
     expect(plain(panel.textContent)).toContain("t 9.000 s: n1 and n3 both lead term 4");
     expect(plain(panel.textContent)).toContain("checked 1 204 times");
     fireEvent.click(within(panel).getByRole("button", { name: "show event n1#2077" }));
     expect(uiStore.getState()).toMatchObject({ lens: "events", selection: "n1#2077" });
   });
 
-  test("escape closes the list and leaves the selection alone", () => {
+  test("escape closes the list and leaves the selection alone", async () => {
     show();
     uiStore.setState({ selection: "n1" });
-    fireEvent.click(screen.getByRole("button", { name: /^Invariants/ }));
-    pressKey("Escape", document.body);
-    expect(screen.queryByRole("region", { name: /^Invariants/ })).toBeNull();
+    pressKey("Escape", await openPopover(/^Invariants/));
+    expect(screen.queryByRole("dialog")).toBeNull();
     expect(uiStore.getState().selection).toBe("n1");
   });
 });
@@ -168,9 +176,9 @@ describe("run", () => {
     expect(calls).toEqual([["openRun", { scenario: "unsupervised" }]]);
   });
 
-  test("the seed field opens another seed, and says what a seed is", () => {
+  test("the seed field opens another seed, and says what a seed is", async () => {
     const calls = show();
-    const field = screen.getByLabelText("Seed");
+    const field = within(await openPopover("Run details")).getByLabelText("Seed");
     fireEvent.change(field, { target: { value: "-3" } });
     fireEvent.submit(field);
     expect(screen.getByRole("alert").textContent).toContain("a whole number from 0 to 4294967295");
@@ -241,8 +249,9 @@ describe("narration", () => {
     show();
     fireEvent.click(screen.getByRole("button", { name: "History" }));
     const rows = within(screen.getByRole("list", { name: /newest first/ })).getAllByRole("listitem");
-    expect(rows).toHaveLength(runFixture().narration.length);
-    expect(rows[0]?.textContent).toContain("agent_05 moved");
+    expect(within(rows[0] as HTMLElement).getByLabelText("Words")).toBeDefined();
+    expect(rows).toHaveLength(1 + runFixture().narration.length);
+    expect(rows[1]?.textContent).toContain("agent_05 moved");
   });
 });
 

@@ -3,14 +3,15 @@
  * by the small parts that draw it.
  */
 import { lazy, Suspense, useEffect } from "react";
-import { BreakRoom } from "../break/break-button.tsx";
-import { CompareRoom } from "../compare/compare-button.tsx";
+import { BreakSlot } from "../break/break-slot.tsx";
+import { CompareSlot } from "../compare/compare-slot.tsx";
 import { GlossarySheet } from "../glossary/glossary-sheet.tsx";
-import { LessonRoom } from "../lessons/lesson-button.tsx";
+import { LessonSlot } from "../lessons/lesson-slot.tsx";
+import { MeasureSlot } from "../measure/measure-slot.tsx";
 import { partsOff } from "../state/display.ts";
 import { useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
-import { TeachRoom } from "../teach/teach-button.tsx";
+import { TeachSlot } from "../teach/teach-slot.tsx";
 import { Headline } from "./headline.tsx";
 import { HelpSheet } from "./help-sheet.tsx";
 import { Inspector } from "./inspector.tsx";
@@ -52,11 +53,12 @@ function Frame() {
       <Navigation />
       <Headline />
       <LensArea />
-      <CompareRoom />
+      <CompareSlot />
       <Inspector />
-      <BreakRoom />
-      <LessonRoom />
-      <TeachRoom />
+      <BreakSlot />
+      <LessonSlot />
+      <TeachSlot />
+      <MeasureSlot />
       <NarrationLine />
       <TransportBar />
       {display.frame === "page" ? null : (

@@ -8,7 +8,7 @@
  */
 
 import type { Transport } from "../../host/protocol.ts";
-import { toggleMeasure } from "../measure/measure-button.tsx";
+import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { LENS_IDS, LENSES, type LensId } from "../pages/index.ts";
 import { compareStore, toggleCompare, toggleGhosts } from "../state/compare-store.ts";
 import type { RunStore } from "../state/run-store.ts";
@@ -109,7 +109,7 @@ const PAGE: readonly Shortcut[] = [
     key: "d",
     face: "D",
     group: "Page",
-    text: "Break: every fault, and the plan",
+    text: "Inject fault: now or as a plan",
     run: ({ uiStore }) => toggleBreak(uiStore),
   },
   {

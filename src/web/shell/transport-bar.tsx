@@ -1,4 +1,4 @@
-/** Time under control: play, step and go back, speed, how far to run, branches; and what the run measures of itself. */
+/** The bottom bar: play, step, speed, the timeline, undo, invariants, and the button for the details of the run. */
 import type { Transport } from "../../host/protocol.ts";
 import { runStore, useAssigns, useRun, useRunState } from "../state/hooks.ts";
 import { SPEEDS } from "../state/url-state.ts";
@@ -10,37 +10,53 @@ import { BranchMenu } from "./branch-menu.tsx";
 import { InvariantLights } from "./invariant-lights.tsx";
 import { Moments, OverviewStrip } from "./overview-strip.tsx";
 import { PastNote } from "./past-note.tsx";
-import { RunFigures } from "./run-figures.tsx";
-import { RunUntil } from "./run-until.tsx";
+import { PopoverButton } from "./popover-button.tsx";
 import { useSession } from "./session-context.tsx";
 import { STEP_US, togglePlay } from "./shortcuts.ts";
 import "./transport-bar.css";
 
-/** Two rows; on a phone their parts are placed anew by the style sheet. */
 export function TransportBar() {
   const isPhone = useMedia(PHONE);
   return (
     <section className="transport" aria-label="Transport">
-      <div className="transport-row transport-row-strip">
-        <BranchMenu />
+      <div className="transport-controls">
+        <PlayControls />
+        <SpeedPicker />
+      </div>
+      <div className="transport-moment">
+        <VirtualTime />
+        <SeededBugNote />
+        {isPhone ? <PastNote isNarrow={true} /> : null}
+      </div>
+      <div className="transport-timeline">
         <OverviewStrip />
         <Moments />
+        <BranchMenu />
       </div>
-      <div className="transport-row">
-        <div className="transport-controls">
-          <PlayControls />
-          <SpeedPicker />
-          <UndoControls />
-        </div>
-        <div className="transport-moment">
-          <VirtualTime />
-          {isPhone ? <PastNote isNarrow={true} /> : null}
-        </div>
-        <RunUntil />
-        <RunFigures />
+      <div className="transport-status">
+        <UndoControls />
         <InvariantLights />
+        <PopoverButton
+          label="Run details"
+          hint="Run details: seed, stop time, hash, branches, wording and theme"
+          overlay="details"
+          className="icon-button details-button"
+        >
+          <Icon name="info" />
+        </PopoverButton>
       </div>
     </section>
+  );
+}
+
+/** A run with a seeded bug must not pass for one of the correct code. */
+function SeededBugNote() {
+  const names = useRun((run) => run.defects.join(", ")) ?? "";
+  if (names === "") return null;
+  return (
+    <span className="transport-seeded-bugs" title={names}>
+      Seeded bug
+    </span>
   );
 }
 

@@ -39,14 +39,20 @@ export function useShortcuts(): void {
 const isTool = ({ group, key }: Shortcut): boolean => group === "Page" && "ldembk".includes(key);
 
 const TYPING = "input, textarea, select, [contenteditable=true]";
-const PRESSABLE = "button, a[href], summary, [role=button], [role=menuitem], [role=option]";
+const PRESSABLE = "button, a[href], summary, [role=button], [role=menuitem], [role=option], [role=tab]";
 const USES_ARROWS =
   "[role=slider], [role=separator], [role=tablist], [role=menu], [role=listbox], [role=radiogroup]";
+
+/** The page behind a popover is inert, and a menu takes letters as type-ahead. */
+const actsInPopover = ({ group }: Shortcut, target: Element): boolean =>
+  group === "Time" && target.closest("[role=menu]") === null;
 
 /** Whether a shortcut may act while `target` has the focus. */
 export function mayRun(shortcut: Shortcut, target: EventTarget | null): boolean {
   const { helpOpen, paletteOpen, explained, keyboardEnabled } = uiStore.getState();
   if (paletteOpen || explained !== null) return false;
+  if (target instanceof Element && target.closest(".popover") !== null && !actsInPopover(shortcut, target))
+    return false;
   if (shortcut.key === "Escape") return !(target instanceof Element && target.matches(TYPING));
   if (!keyboardEnabled && shortcut.ctrl !== true) return false;
   if (helpOpen && shortcut.key !== "?") return false;

@@ -32,6 +32,8 @@ export interface RunState {
   /** Version of the engine that runs; null until the worker has said it. */
   readonly engineVersion: string | null;
   readonly assigns: Partial<AssignsByView>;
+  /** The first live event has been painted, so optional code may be fetched. */
+  readonly hasBeenLive: boolean;
 }
 
 export type RunStore = StoreApi<RunState>;
@@ -41,6 +43,7 @@ export const EMPTY_RUN: RunState = {
   scenarios: [],
   engineVersion: null,
   assigns: {},
+  hasBeenLive: false,
 };
 
 export function createRunStore(): RunStore {

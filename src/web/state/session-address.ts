@@ -4,9 +4,11 @@
  * Invariants
  * - It is written when lens, selection, pause, step, branch or intervention change, never per frame.
  * - It never says a moment that the run only passes on its way to another.
- * - Another lens, scenario or seed is a navigation and makes an entry in the browser's history; nothing else does.
+ * - Another lens, scenario, seed or parameter is a navigation and makes an entry in the browser's history; nothing else does.
  */
 
+import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
+import { firstPageOf } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { WHOLE_PAGE } from "./display.ts";
 import { INPUTS_MAX, TOO_MANY_INPUTS } from "./input-codec.ts";
@@ -16,8 +18,9 @@ import type { SessionOptions } from "./session.ts";
 import { addNotice } from "./ui-store.ts";
 import { type Address, type ParsedAddress, parseAddress, writeAddress } from "./url-state.ts";
 
-/** Opened when neither the address bar nor the worker says otherwise. */
-export const FIRST_SCENARIO = "learning-cluster";
+export const CATALOG_IDS: readonly string[] = SUMMARIES.map(({ id }) => id);
+/** What a link with fields but no scenario (`#/?seed=7`) means. Such links are out there, so it never changes. */
+const IMPLIED_SCENARIO = "learning-cluster";
 const DEFAULT_SEED = 42;
 /** Safari refuses more than a hundred address changes in thirty seconds. */
 const ADDRESS_DELAY_MS = 250;
@@ -25,7 +28,7 @@ const NOT_IN_ADDRESS = `${TOO_MANY_INPUTS} The address no longer follows this ru
 
 export function defaultAddress(scenarios: readonly string[]): Address {
   return {
-    scenario: scenarios[0] ?? FIRST_SCENARIO,
+    scenario: scenarios[0] ?? DEFAULT_SCENARIO.id,
     seed: DEFAULT_SEED,
     lens: "stage",
     selection: null,
@@ -81,7 +84,8 @@ export function isElsewhere(one: Address, other: Address): boolean {
 }
 
 export function isSameRun(one: Address, other: Address): boolean {
-  return one.scenario === other.scenario && one.seed === other.seed;
+  const set = ({ parameters = {} }: Address): string => JSON.stringify(parameters);
+  return one.scenario === other.scenario && one.seed === other.seed && set(one) === set(other);
 }
 
 function addressChanged({ assigns: { run } }: RunState, { assigns: { run: before } }: RunState): boolean {
@@ -92,6 +96,7 @@ function addressChanged({ assigns: { run } }: RunState, { assigns: { run: before
     run.inputs !== before.inputs ||
     run.scenario !== before.scenario ||
     run.seed !== before.seed ||
+    run.parameters !== before.parameters ||
     run.speed !== before.speed ||
     run.untilUs !== before.untilUs ||
     (!run.playing && run.nowUs !== before.nowUs)
@@ -109,7 +114,19 @@ export function readAddress(
   scenarios: readonly string[],
 ): ParsedAddress {
   const { engineVersion } = runStore.getState();
-  return parseAddress(readHash(), scenarios, defaultAddress(scenarios), engineVersion ?? undefined);
+  return resolveLink(readHash(), scenarios, engineVersion ?? undefined);
+}
+
+/** What a link opens. Without `lens` it opens on the scenario's first page. */
+export function resolveLink(
+  hash: string,
+  scenarios: readonly string[],
+  engineVersion?: string,
+): ParsedAddress {
+  const fallback = defaultAddress(/^#\/?\?./.test(hash) ? [IMPLIED_SCENARIO] : scenarios);
+  const { address, problems } = parseAddress(hash, scenarios, fallback, engineVersion);
+  const lens = /[?&]lens=/.test(hash) ? address.lens : firstPageOf(address.scenario);
+  return { address: { ...address, lens }, problems };
 }
 
 /** The link to this very moment, also of a run that plays. */

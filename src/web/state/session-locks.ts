@@ -35,8 +35,8 @@ export function withLocks(session: Session, uiStore: UiStore): Session {
       if (isFree(LOCK_OF[command.kind])) await session.transport(command);
     },
     async openRun(run) {
-      const isMeant =
-        (run.scenario === undefined || isFree("scenario")) && (run.seed === undefined || isFree("seed"));
+      const keepsScenario = run.scenario === undefined && run.parameters === undefined;
+      const isMeant = (keepsScenario || isFree("scenario")) && (run.seed === undefined || isFree("seed"));
       if (isMeant) await session.openRun(run);
     },
     async importJournal(text) {

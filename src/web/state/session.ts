@@ -26,8 +26,8 @@ import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
 import { dropAllViews, dropView, type RunStore } from "./run-store.ts";
 import {
+  CATALOG_IDS,
   currentAddress,
-  FIRST_SCENARIO,
   followAddress,
   isSameRun,
   linkToNow,
@@ -47,6 +47,9 @@ export interface SessionOptions {
   readonly writeHash: (hash: string, isNavigation: boolean) => void;
 }
 
+/** `parameters` replaces all that were set. */
+type RunChange = Partial<Pick<Address, "scenario" | "seed" | "parameters">>;
+
 export interface Session {
   /** Starts the worker and opens the run of the address bar. */
   begin(): Promise<void>;
@@ -56,8 +59,8 @@ export interface Session {
   navigate(): Promise<void>;
   /** Opens a run with all that a link can say of it, at its moment, and there plays on or rests; the page stands as before. */
   openLink(address: Omit<Address, "display" | "lesson" | "carried">, isPlaying: boolean): Promise<boolean>;
-  /** Opens another scenario or seed from its start. */
-  openRun(run: { readonly scenario?: string; readonly seed?: number }): Promise<void>;
+  /** Opens another scenario, seed or set of parameters from its start. */
+  openRun(run: RunChange): Promise<void>;
   /** `forUs`: what lasts ends by itself after so long. False when it was refused (a notice says why). */
   act(action: Action, forUs?: number): Promise<boolean>;
   /** Makes these the interventions that are to come. */
@@ -96,9 +99,7 @@ export function createSession(options: SessionOptions): Session {
   const openRunOfBar = async (): Promise<void> => {
     const { address, problems } = readBar(options);
     tellProblems(problems);
-    const isLensGiven = /[?&]lens=/.test(options.readHash());
-    const lens = isLensGiven ? address.lens : firstPageOf(address.scenario);
-    await open({ ...address, lens });
+    await open(address);
   };
 
   const session: Session = {
@@ -171,17 +172,17 @@ async function begin(
 ): Promise<void> {
   const { client, runStore, uiStore } = options;
   // What the link says of the page itself holds from the first frame on: nothing is drawn only to be replaced.
-  const { address, problems } = readAddress(options, [FIRST_SCENARIO]);
+  const { address, problems } = readAddress(options, CATALOG_IDS);
   uiStore.setState({ lens: address.lens, ...standing(address) });
   const starting = client.start();
-  // The run that most visits begin with is known without asking what others there are.
+  // A scenario of the catalog is opened without waiting for the worker to list it.
   const opening = problems.length === 0 ? open(address) : undefined;
   const hello = await starting;
   if (!hello.ok) return;
   const { scenarios, engineVersion } = hello.value;
   runStore.setState({ scenarios, engineVersion });
   if (opening === undefined) return openRunOfBar();
-  tellProblems(readAddress(options, [FIRST_SCENARIO]).problems);
+  tellProblems(readAddress(options, CATALOG_IDS).problems);
   await opening;
 }
 
@@ -202,10 +203,7 @@ async function importJournal(
 }
 
 /** Another scenario or seed from its start. Parameters and defects stay with their scenario, and so does the selection. */
-function addressOfFreshRun(
-  { parameters, defects, ...now }: Address,
-  run: { readonly scenario?: string; readonly seed?: number },
-): Address {
+function addressOfFreshRun({ parameters, defects, ...now }: Address, run: RunChange): Address {
   const isSame = run.scenario === undefined || run.scenario === now.scenario;
   const kept = isSame ? { ...(parameters && { parameters }), ...(defects && { defects }) } : {};
   const selection = isSame ? now.selection : null;

@@ -8,7 +8,9 @@ export function runFixture(nowUs: number = FIXTURE_NOW_US): RunAssigns {
   return {
     scenario: "learning-cluster",
     scenarioTitle: "Learning cluster",
-    headline: null,
+    headline: "Five nodes, ten agents.",
+    parameterSpecs: [],
+    parameters: {},
     seed: 42,
     defects: [],
     nowUs,

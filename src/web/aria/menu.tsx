@@ -1,0 +1,76 @@
+/** A menu of commands anchored to a `PopoverButton`, described as data. */
+import type { ReactNode } from "react";
+import {
+  Menu as AriaMenu,
+  Header,
+  Keyboard,
+  MenuItem,
+  MenuSection,
+  Popover,
+  Text,
+} from "react-aria-components";
+import { flushSync } from "react-dom";
+import type { OverlayProps } from "./popover.tsx";
+import "./popover.css";
+
+export interface MenuEntry {
+  readonly title: string;
+  readonly description: string;
+  /** The key that does the same outside the menu. */
+  readonly shortcut?: string;
+  readonly isDisabled?: boolean;
+  readonly run: () => unknown;
+}
+
+export interface MenuGroup {
+  readonly title: string;
+  readonly entries: readonly MenuEntry[];
+}
+
+interface MenuProps extends OverlayProps {
+  /** A single group is shown without its title. */
+  readonly groups: readonly MenuGroup[];
+}
+
+export function Menu({ label, groups, ...overlay }: MenuProps): ReactNode {
+  const choose = (entry: MenuEntry): void => {
+    // A panel that the entry opens gives the focus back to where it was, which must be the button and not the menu.
+    flushSync(() => overlay.onOpenChange(false));
+    overlay.triggerRef.current?.focus();
+    entry.run();
+  };
+  const items = ({ entries }: MenuGroup): ReactNode =>
+    entries.map((entry) => <Item key={entry.title} entry={entry} onAction={() => choose(entry)} />);
+  return (
+    <Popover
+      {...overlay}
+      aria-label={label}
+      className="popover"
+      placement="bottom end"
+      offset={4}
+      containerPadding={8}
+    >
+      <AriaMenu aria-label={label} className="popover-body menu" autoFocus="first" shouldFocusWrap={true}>
+        {groups.length === 1
+          ? groups.flatMap(items)
+          : groups.map((group) => (
+              <MenuSection key={group.title} className="menu-group">
+                <Header className="menu-group-title">{group.title}</Header>
+                {items(group)}
+              </MenuSection>
+            ))}
+      </AriaMenu>
+    </Popover>
+  );
+}
+
+function Item({ entry, onAction }: { readonly entry: MenuEntry; readonly onAction: () => void }): ReactNode {
+  const { title, description, shortcut, isDisabled = false } = entry;
+  return (
+    <MenuItem id={title} textValue={title} className="menu-item" isDisabled={isDisabled} onAction={onAction}>
+      <Text slot="label">{title}</Text>
+      <Text slot="description">{description}</Text>
+      {shortcut === undefined ? null : <Keyboard className="button-key">{shortcut}</Keyboard>}
+    </MenuItem>
+  );
+}

@@ -1,0 +1,39 @@
+/** Copies a link to the current moment of the run, or the code that embeds it. */
+import { WHOLE_PAGE } from "../state/display.ts";
+import type { Session } from "../state/session.ts";
+import { addNotice, type UiStore } from "../state/ui-store.ts";
+import { LINK_LENGTH_MAX } from "../state/url-state.ts";
+import { formatTime } from "../widgets/format.ts";
+
+const TOO_LONG =
+  "This run has too many interventions for a link that mail and chat programs keep whole. Download the journal instead.";
+
+export async function copyLink(session: Session, uiStore: UiStore): Promise<void> {
+  const hash = session.linkHash();
+  if (hash.length > LINK_LENGTH_MAX) return addNotice(uiStore, "problem", TOO_LONG);
+  const link = `${location.href.split("#")[0] ?? ""}${hash}`;
+  try {
+    await navigator.clipboard.writeText(link);
+    addNotice(
+      uiStore,
+      "info",
+      `Link copied. It opens this run at ${formatTime(session.drawTimeUs())}, paused.`,
+    );
+  } catch {
+    addNotice(uiStore, "problem", `This browser does not let the page copy. The link is ${link}`);
+  }
+}
+
+export async function copyEmbedCode(session: Session, uiStore: UiStore): Promise<void> {
+  const { display } = uiStore.getState();
+  uiStore.setState({ display: { ...WHOLE_PAGE, frame: "embed" } });
+  const address = new URL(session.linkHash(), location.href).href;
+  uiStore.setState({ display });
+  const code = `<iframe src="${address}" width="720" height="480" style="border:0" title="MABEAM Live"></iframe>`;
+  try {
+    await navigator.clipboard.writeText(code);
+    addNotice(uiStore, "info", "Copied. Paste it into the source of your page.");
+  } catch {
+    addNotice(uiStore, "problem", `This browser does not let a page copy; here is the code: ${code}`);
+  }
+}

@@ -1,0 +1,46 @@
+/** Every popover and menu of the frame, by name. They are fetched together, with React Aria. */
+import type { ReactNode } from "react";
+import { type OverlayProps, Popover } from "../aria/popover.tsx";
+import { BranchPanel } from "./branch-panel.tsx";
+import { DetailsPopover } from "./details-popover.tsx";
+import { InvariantList } from "./invariant-list.tsx";
+import { MomentList } from "./moment-list.tsx";
+import { ParametersPopover } from "./parameters-popover.tsx";
+import { ScenarioMenu } from "./scenario-menu.tsx";
+import { AllToolsMenu, AnalyseMenu, LearnMenu, ShareMenu } from "./tool-menus.tsx";
+
+const OVERLAYS = {
+  scenarios: (overlay) => (
+    <Popover {...overlay} placement="bottom start">
+      <ScenarioMenu close={() => overlay.onOpenChange(false)} />
+    </Popover>
+  ),
+  parameters: ParametersPopover,
+  analyse: AnalyseMenu,
+  learn: LearnMenu,
+  share: ShareMenu,
+  allTools: AllToolsMenu,
+  moments: (overlay) => (
+    <Popover {...overlay} placement="top end">
+      <MomentList />
+    </Popover>
+  ),
+  branches: (overlay) => (
+    <Popover {...overlay} placement="top end">
+      <BranchPanel />
+    </Popover>
+  ),
+  invariants: (overlay) => (
+    <Popover {...overlay} placement="top end">
+      <InvariantList close={() => overlay.onOpenChange(false)} />
+    </Popover>
+  ),
+  details: DetailsPopover,
+} satisfies Record<string, (overlay: OverlayProps) => ReactNode>;
+
+export type OverlayName = keyof typeof OVERLAYS;
+
+export function Overlay({ name, ...overlay }: OverlayProps & { readonly name: OverlayName }): ReactNode {
+  const Named = OVERLAYS[name];
+  return <Named {...overlay} />;
+}

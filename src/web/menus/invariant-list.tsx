@@ -1,0 +1,51 @@
+/** Every invariant of the run: how often it was checked, or when and how it was violated. */
+import type { ReactNode } from "react";
+import type { InvariantLight } from "../../host/assigns/views.ts";
+import { LIGHT_ICONS, type Light, lightOf } from "../shell/invariant-state.ts";
+import { EventLink } from "../shell/narration-line.tsx";
+import { useRun } from "../state/hooks.ts";
+import { formatCount, formatTime } from "../widgets/format.ts";
+import { Icon } from "../widgets/icon.tsx";
+import "./invariant-list.css";
+
+/** Violations come first. */
+const URGENCY: Readonly<Record<Light, number>> = { violated: 0, unchecked: 1, holding: 2 };
+
+export function InvariantList({ close }: { readonly close: () => void }): ReactNode {
+  const lights = useRun((run) => run.invariants) ?? {};
+  const entries = Object.entries(lights).sort(([, a], [, b]) => URGENCY[lightOf(a)] - URGENCY[lightOf(b)]);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls, so the keyboard must reach it.
+    <ul className="invariants-list" tabIndex={0} aria-label="Invariants">
+      {entries.map(([id, light]) => (
+        <InvariantRow key={id} light={light} close={close} />
+      ))}
+      {entries.length === 0 ? <li>This scenario checks no invariant.</li> : null}
+    </ul>
+  );
+}
+
+function InvariantRow({
+  light,
+  close,
+}: {
+  readonly light: InvariantLight;
+  readonly close: () => void;
+}): ReactNode {
+  const state = lightOf(light);
+  const { violation } = light;
+  return (
+    <li className={`invariants-row invariants-${state}`}>
+      <Icon name={LIGHT_ICONS[state]} size={16} />
+      <span>
+        {light.title}
+        <span className="invariants-detail">
+          {violation !== null ? `${formatTime(violation.atUs)}: ${violation.text} ` : null}
+          {state === "holding" ? `checked ${formatCount(light.checked)} times` : null}
+          {state === "unchecked" ? "not checked yet" : null}
+          {violation?.event ? <EventLink event={violation.event} onShown={close} /> : null}
+        </span>
+      </span>
+    </li>
+  );
+}

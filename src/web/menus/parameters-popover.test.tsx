@@ -1,0 +1,90 @@
+// The Parameters panel: typed controls from the scenario's specs, validation, and reset.
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, render, screen } from "@testing-library/react";
+import { afterEach, expect, test } from "vitest";
+import { SCENARIOS } from "../../catalog/scenarios.ts";
+import { runFixture } from "../../dev/testkit/assigns/run.ts";
+import { recordingSession } from "../../dev/testkit/session-fixture.ts";
+import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import { SessionProvider } from "../shell/session-context.tsx";
+import { runStore } from "../state/hooks.ts";
+import { EMPTY_RUN } from "../state/run-store.ts";
+import { ParametersPopover } from "./parameters-popover.tsx";
+
+const SPECS: readonly ParameterSpec[] = [
+  { name: "nodes", title: "Nodes", initial: 5, min: 1, max: 20, isWhole: true },
+  { name: "sampler", title: "Sampler", initial: "tpe", choices: ["random", "tpe"] },
+  { name: "adopted", title: "Supervised", initial: false },
+];
+
+afterEach(() => {
+  cleanup();
+  runStore.setState(EMPTY_RUN, true);
+});
+
+function show(parameterSpecs: readonly ParameterSpec[], set: Parameters = {}) {
+  const defaults = Object.fromEntries(parameterSpecs.map(({ name, initial }) => [name, initial]));
+  runStore.setState({
+    assigns: { run: { ...runFixture(), parameterSpecs, parameters: { ...defaults, ...set } } },
+  });
+  const { subject, calls } = recordingSession();
+  render(
+    <SessionProvider session={subject}>
+      <ParametersPopover
+        label="Parameters"
+        triggerRef={{ current: document.body as never }}
+        isOpen={true}
+        onOpenChange={() => undefined}
+      />
+    </SessionProvider>,
+  );
+  return calls;
+}
+
+const type = (label: string, value: string) =>
+  fireEvent.change(screen.getByLabelText(label), { target: { value } });
+const submit = () => fireEvent.submit(screen.getByRole("form", { name: "Scenario parameters" }));
+const reset = () => fireEvent.click(screen.getByRole("button", { name: "Reset to defaults" }));
+
+test("restarts the run with the typed values that differ from the defaults", () => {
+  const calls = show(SPECS, { nodes: 7, sampler: "random" });
+  type("Sampler", "tpe");
+  fireEvent.click(screen.getByRole("checkbox", { name: "Supervised" }));
+  submit();
+  expect(calls).toEqual([["openRun", { parameters: { nodes: 7, adopted: true } }]]);
+});
+
+test.each(["0", "21", "2.5", ""])("refuses %j nodes and says what is allowed", (text) => {
+  const calls = show(SPECS);
+  type("Nodes", text);
+  submit();
+  expect(screen.getByRole("alert").textContent).toBe("Enter a whole number, 1 to 20.");
+  expect(calls).toEqual([]);
+});
+
+test("reset restarts a run that has other values", () => {
+  const calls = show(SPECS, { nodes: 7 });
+  reset();
+  expect(calls).toEqual([["openRun", { parameters: {} }]]);
+});
+
+test("reset only drops the edits when the run has the defaults", () => {
+  const calls = show(SPECS);
+  type("Nodes", "9");
+  reset();
+  expect(screen.getByLabelText<HTMLInputElement>("Nodes").value).toBe("5");
+  expect(calls).toEqual([]);
+});
+
+test("every parameter of every scenario has a control that shows its default", () => {
+  for (const { id, parameters } of SCENARIOS) {
+    show(parameters);
+    for (const { title, initial } of parameters) {
+      const control = screen.getByLabelText<HTMLInputElement>(title);
+      expect(typeof initial === "boolean" ? control.checked : control.value, `${id}: ${title}`).toBe(
+        typeof initial === "boolean" ? initial : String(initial),
+      );
+    }
+    cleanup();
+  }
+});

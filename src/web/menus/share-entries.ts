@@ -1,0 +1,86 @@
+/** The entries of the Share menu: links, exports, and opening a journal. Each reports its result in a notice. */
+import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
+import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
+import { chooseJournalFile } from "../shell/journal-input.tsx";
+import { saveFile } from "../shell/save-file.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { uiStore, useRun } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { copyEmbedCode, copyLink } from "./copy-link.ts";
+
+/** Resolves to the name of the saved file, or to null when there is none to report. */
+type Save = () => Promise<string | null>;
+
+export function useShareGroups(): readonly MenuGroup[] {
+  const session = useSession();
+  const isDisabled = useRun(() => false) ?? true;
+  const saving = (title: string, description: string, save: Save): MenuEntry => ({
+    title,
+    description,
+    isDisabled,
+    run: () => saveAndReport(title, save),
+  });
+  return [
+    {
+      title: "Share",
+      entries: [
+        {
+          title: "Copy link",
+          description: "Opens this run at this moment",
+          isDisabled,
+          run: () => copyLink(session, uiStore),
+        },
+        {
+          title: "Copy embed code",
+          description: "An iframe for your own page",
+          isDisabled,
+          run: () => copyEmbedCode(session, uiStore),
+        },
+        { title: "Open a journal file", description: "Replays an exported run", run: chooseJournalFile },
+      ],
+    },
+    {
+      title: "Export this page",
+      entries: [
+        saving("Picture, PNG", "At twice the size, for slides and documents", () => savePicture("png")),
+        saving("Picture, SVG", "As text and shapes, for any browser", () => savePicture("svg")),
+        saving("One page to print", "Picture, interventions, outcome, link and QR code: paper or PDF", () =>
+          print(session),
+        ),
+      ],
+    },
+    {
+      title: "Export the run so far",
+      entries: EXPORT_FORMATS.map(({ id, title, opensIn }) =>
+        saving(title, opensIn, () => saveRun(session, id)),
+      ),
+    },
+  ];
+}
+
+async function saveAndReport(title: string, save: Save): Promise<void> {
+  try {
+    const name = await save();
+    if (name !== null) addNotice(uiStore, "info", `Saved ${name}.`);
+  } catch (error) {
+    const why = error instanceof Error ? error.message.replace(/\.$/, "") : String(error);
+    addNotice(uiStore, "problem", `${title} could not be written: ${why}.`);
+  }
+}
+
+async function saveRun(session: Session, format: string): Promise<string | null> {
+  const file = await session.exportRun(format);
+  if (file === null) return null;
+  saveFile(file.fileName, new Blob([file.text], { type: file.mime }));
+  return file.fileName;
+}
+
+async function savePicture(format: "png" | "svg"): Promise<string | null> {
+  return (await import("../shell/export-picture.ts")).savePicture(format);
+}
+
+async function print(session: Session): Promise<null> {
+  await (await import("../print/print-summary.tsx")).printSummary(session);
+  return null;
+}

@@ -1,0 +1,80 @@
+// The Share menu as a person uses it: what it offers, what it asks of the session, what it says when that fails.
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
+import { runFixture } from "../../dev/testkit/assigns/run.ts";
+import { recordingSession } from "../../dev/testkit/session-fixture.ts";
+import { PopoverButton } from "../shell/popover-button.tsx";
+import { SessionProvider } from "../shell/session-context.tsx";
+import { runStore, uiStore } from "../state/hooks.ts";
+import { EMPTY_RUN } from "../state/run-store.ts";
+import type { Session } from "../state/session.ts";
+import { INITIAL_UI } from "../state/ui-store.ts";
+
+await import("./index.tsx");
+
+const saved: string[] = [];
+
+beforeEach(() => {
+  vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(function (this: HTMLAnchorElement) {
+    saved.push(this.download);
+  });
+});
+
+afterEach(() => {
+  cleanup();
+  vi.restoreAllMocks();
+  saved.length = 0;
+  runStore.setState(EMPTY_RUN, true);
+  uiStore.setState(INITIAL_UI, true);
+});
+
+async function open(session: Session): Promise<void> {
+  runStore.setState({ assigns: { run: runFixture() } });
+  render(
+    <SessionProvider session={session}>
+      <PopoverButton label="Share" overlay="share" isMenu={true}>
+        Share
+      </PopoverButton>
+    </SessionProvider>,
+  );
+  fireEvent.click(screen.getByRole("button", { name: "Share" }));
+  await screen.findByRole("menuitem", { name: /^Journal/ });
+}
+
+describe("the Share menu", () => {
+  test("offers every format and two pictures, each with the programs that open it", async () => {
+    await open(recordingSession().subject);
+    for (const { title, opensIn } of EXPORT_FORMATS)
+      expect(screen.getByRole("menuitem", { name: title, description: opensIn })).toBeDefined();
+    expect(screen.getByRole("menuitem", { name: /^Picture, PNG/ })).toBeDefined();
+    expect(screen.getByRole("menuitem", { name: /^Picture, SVG/ })).toBeDefined();
+  });
+
+  test("saves the file, says its name, closes, and gives the focus back to its button", async () => {
+    const { subject, calls } = recordingSession();
+    await open(subject);
+    fireEvent.click(screen.getByRole("menuitem", { name: /^Samples, CSV/ }));
+    await waitFor(() => expect(screen.queryByRole("menuitem", { name: /^Samples, CSV/ })).toBeNull());
+    await waitFor(() => expect(saved).toHaveLength(1));
+    expect(calls).toEqual([["exportRun", "samples-csv"]]);
+    expect(saved).toEqual(["run.samples-csv"]);
+    expect(uiStore.getState().notices.map(({ text }) => text)).toEqual(["Saved run.samples-csv."]);
+    expect(document.activeElement).toBe(screen.getByRole("button", { name: "Share" }));
+  });
+
+  test("saves nothing when the worker has refused, and says so when something else went wrong", async () => {
+    const { subject } = recordingSession();
+    await open({ ...subject, exportRun: async () => null });
+    fireEvent.click(screen.getByRole("menuitem", { name: /^Journal/ }));
+    await waitFor(() => expect(screen.queryByRole("menuitem", { name: /^Journal/ })).toBeNull());
+    expect(saved).toEqual([]);
+    expect(uiStore.getState().notices).toEqual([]);
+    cleanup();
+    await open({ ...subject, exportRun: () => Promise.reject(new Error("the disk is full.")) });
+    fireEvent.click(screen.getByRole("menuitem", { name: /^Journal/ }));
+    await waitFor(() => expect(uiStore.getState().notices.length).toBe(1));
+    expect(uiStore.getState().notices[0]?.text).toBe("Journal could not be written: the disk is full.");
+  });
+});

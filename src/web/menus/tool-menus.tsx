@@ -1,0 +1,91 @@
+/** The menus of the top bar. A narrow window has all their entries in one. */
+import type { ReactNode } from "react";
+import { Menu, type MenuGroup } from "../aria/menu.tsx";
+import type { OverlayProps } from "../aria/popover.tsx";
+import { toggleMeasure } from "../measure/measure-slot.tsx";
+import { compareStore, toggleCompare } from "../state/compare-store.ts";
+import { uiStore } from "../state/hooks.ts";
+import { toggleBreak, toggleLessons, toggleTeach } from "../state/ui-store.ts";
+import { useShareGroups } from "./share-entries.ts";
+
+const RUN: MenuGroup = {
+  title: "Run",
+  entries: [
+    {
+      title: "Inject fault",
+      description: "Crashes, partitions and delays, now or as a plan",
+      shortcut: "D",
+      run: () => toggleBreak(uiStore),
+    },
+    {
+      title: "Search",
+      description: "Every command, scenario and term by name",
+      shortcut: "Ctrl K",
+      run: () => uiStore.setState({ paletteOpen: true }),
+    },
+  ],
+};
+
+const ANALYSE: MenuGroup = {
+  title: "Analyse",
+  entries: [
+    {
+      title: "Measure",
+      description: "Statistics over many seeds, and seed search",
+      shortcut: "M",
+      run: toggleMeasure,
+    },
+    {
+      title: "Compare",
+      description: "This run beside one that differs in one thing",
+      shortcut: "B",
+      run: () => toggleCompare(compareStore),
+    },
+  ],
+};
+
+const LEARN: MenuGroup = {
+  title: "Learn",
+  entries: [
+    {
+      title: "Lessons",
+      description: "Predict, run, explain",
+      shortcut: "L",
+      run: () => toggleLessons(uiStore),
+    },
+    {
+      title: "Teach",
+      description: "Questions for a class, their answers, and talks",
+      shortcut: "E",
+      run: () => toggleTeach(uiStore),
+    },
+    {
+      title: "Present",
+      description: "Large text and no tools, for a projector",
+      // What a link has locked stays locked.
+      run: () => uiStore.setState(({ display }) => ({ display: { ...display, frame: "present" } })),
+    },
+    {
+      title: "Help and keyboard",
+      description: "Shortcuts, shapes and pages",
+      shortcut: "?",
+      run: () => uiStore.setState({ helpOpen: true }),
+    },
+  ],
+};
+
+export function AnalyseMenu(overlay: OverlayProps): ReactNode {
+  return <Menu {...overlay} groups={[ANALYSE]} />;
+}
+
+export function LearnMenu(overlay: OverlayProps): ReactNode {
+  return <Menu {...overlay} groups={[LEARN]} />;
+}
+
+export function ShareMenu(overlay: OverlayProps): ReactNode {
+  return <Menu {...overlay} groups={useShareGroups()} />;
+}
+
+export function AllToolsMenu(overlay: OverlayProps): ReactNode {
+  return <Menu {...overlay} groups={[RUN, ANALYSE, LEARN, ...useShareGroups()]} />;
+}
