@@ -15,7 +15,7 @@ const toOtp = ["base", "numeric", "kernel", "otp"];
 const engine = [...toOtp, "world"];
 const platform = [...engine, "foundation", "mabeam"];
 const analysis = [...platform, "analysis"];
-const screen = ["qr", "react", "react-dom", "recharts", "zustand"];
+const screen = ["qr", "react", "react-aria-components", "react-dom", "recharts", "zustand"];
 
 /** A layer without a list of packages is pure. */
 const architecture: Architecture = {

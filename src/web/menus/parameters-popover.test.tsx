@@ -54,6 +54,14 @@ test("restarts the run with the typed values that differ from the defaults", () 
   expect(calls).toEqual([["openRun", { parameters: { nodes: 7, adopted: true } }]]);
 });
 
+test("a new seed is applied together with the parameters", () => {
+  const calls = show(SPECS);
+  type("Nodes", "3");
+  type("Seed", "7");
+  submit();
+  expect(calls).toEqual([["openRun", { parameters: { nodes: 3 }, seed: 7 }]]);
+});
+
 test.each(["0", "21", "2.5", ""])("refuses %j nodes and says what is allowed", (text) => {
   const calls = show(SPECS);
   type("Nodes", text);

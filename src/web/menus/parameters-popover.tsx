@@ -1,4 +1,4 @@
-/** The parameters of the open scenario as a form. Applying them restarts the run and puts them into the link. */
+/** The parameters and the seed of the open scenario as a form. Applying them restarts the run and puts them into the link. */
 import { type ReactNode, useState } from "react";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
@@ -6,16 +6,19 @@ import { Form } from "../parts/form.tsx";
 import type { Field } from "../parts/form-fields.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { useRun } from "../state/hooks.ts";
+import { SEED_MAX } from "../state/url-state.ts";
 import { Button } from "../widgets/button.tsx";
-import { SeedField } from "./seed-field.tsx";
+import { useIsSeedHidden } from "./seed-field.tsx";
 import "./panels.css";
+
+/** Its name has a space, so that it cannot be that of a parameter. */
+const SEED: Field = { name: "run seed", label: "Seed", type: "integer", min: 0, max: SEED_MAX };
 
 export function ParametersPopover(overlay: OverlayProps): ReactNode {
   return (
     <Popover {...overlay} placement="bottom start">
       <div className="menu-panel">
         <ParametersForm close={() => overlay.onOpenChange(false)} />
-        <SeedField />
       </div>
     </Popover>
   );
@@ -25,28 +28,31 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   const session = useSession();
   const specs = useRun((run) => run.parameterSpecs) ?? [];
   const values = useRun((run) => run.parameters) ?? {};
+  const seed = useRun((run) => run.seed) ?? 0;
+  const isSeedHidden = useIsSeedHidden();
   const [resets, setResets] = useState(0);
-  if (specs.length === 0)
-    return <p>This scenario has no parameters. Another seed gives another run of it.</p>;
-  const restart = (parameters: Parameters): void => {
+  const restart = (parameters: Parameters, newSeed?: unknown): void => {
     close();
-    void session.openRun({ parameters });
+    void session.openRun({ parameters, ...(typeof newSeed === "number" && { seed: newSeed }) });
   };
   const reset = (): void => {
     if (Object.keys(withoutDefaults(specs, values)).length > 0) restart({});
     else setResets(resets + 1);
   };
   return (
-    <Form
-      key={resets}
-      label="Scenario parameters"
-      fields={specs.map(fieldOf)}
-      values={values}
-      submitLabel="Apply and restart"
-      onSubmit={(chosen) => restart(withoutDefaults(specs, chosen))}
-    >
-      <Button onPress={reset}>Reset to defaults</Button>
-    </Form>
+    <>
+      {specs.length === 0 ? <p>This scenario has no parameters of its own.</p> : null}
+      <Form
+        key={resets}
+        label="Scenario parameters"
+        fields={[...specs.map(fieldOf), ...(isSeedHidden ? [] : [SEED])]}
+        values={{ ...values, [SEED.name]: seed }}
+        submitLabel="Apply and restart"
+        onSubmit={(chosen, changed) => restart(withoutDefaults(specs, chosen), changed[SEED.name])}
+      >
+        {specs.length === 0 ? null : <Button onPress={reset}>Reset to defaults</Button>}
+      </Form>
+    </>
   );
 }
 

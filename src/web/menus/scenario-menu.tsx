@@ -1,5 +1,5 @@
 /**
- * Everything there is to open: moments worth seeing, each a link into a run, and the scenarios by subject.
+ * Everything there is to open: the scenarios by subject, and moments worth seeing, each a link into a run.
  *
  * Invariant: a moment is an ordinary link: it opens through the address, and can be copied or opened in another tab.
  */
@@ -16,7 +16,6 @@ export function ScenarioMenu({ close }: { readonly close: () => void }) {
   const groups = [...new Set(scenarios.map(({ group }) => group))];
   return (
     <div className="scenario-menu">
-      <Moments close={close} />
       {groups.map((group) => (
         <Group
           key={group}
@@ -25,6 +24,7 @@ export function ScenarioMenu({ close }: { readonly close: () => void }) {
           close={close}
         />
       ))}
+      <Moments close={close} />
     </div>
   );
 }

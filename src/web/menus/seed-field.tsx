@@ -8,6 +8,10 @@ import { useDraft } from "./use-draft.ts";
 
 const HIDDEN_BY = ["seed", "lock-seed", "tools", "lock-tools"];
 
+export function useIsSeedHidden(): boolean {
+  return useUi(({ display }) => partsOff(display).some((part) => HIDDEN_BY.includes(part)));
+}
+
 export function SeedField() {
   const session = useSession();
   const seed = useRun((run) => run.seed);
@@ -15,8 +19,7 @@ export function SeedField() {
     parse: parseSeed,
     take: (typed) => typed !== seed && void session.openRun({ seed: typed }),
   });
-  const off = partsOff(useUi((state) => state.display));
-  if (HIDDEN_BY.some((part) => off.includes(part))) return null;
+  if (useIsSeedHidden()) return null;
   return (
     <form className="menu-field" onSubmit={submit}>
       <label htmlFor={inputId}>Seed</label>

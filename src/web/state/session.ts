@@ -9,6 +9,7 @@
  * - The address bar is written when lens, selection, pause, step or intervention change, never per frame.
  */
 
+import { SUMMARIES } from "../../catalog/summaries.ts";
 import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
 import type {
@@ -242,13 +243,12 @@ function waitWhileHidden({ client, runStore, uiStore }: SessionOptions): (hidden
 }
 
 async function openAddress(
-  { client, runStore, uiStore }: SessionOptions,
+  { client, uiStore }: SessionOptions,
   address: Address,
   report: (reply: Reply<unknown>) => boolean,
   playing = address.atUs === null,
 ): Promise<boolean> {
-  const { scenarios } = runStore.getState();
-  const speed = address.speed ?? scenarios.find((entry) => entry.id === address.scenario)?.defaultSpeed;
+  const speed = address.speed ?? SUMMARIES.find((entry) => entry.id === address.scenario)?.defaultSpeed;
   const request: OpenRequest = {
     scenario: address.scenario,
     seed: address.seed,
