@@ -1,14 +1,6 @@
 /** A menu of commands anchored to a `PopoverButton`, described as data. */
 import type { ReactNode } from "react";
-import {
-  Menu as AriaMenu,
-  Header,
-  Keyboard,
-  MenuItem,
-  MenuSection,
-  Popover,
-  Text,
-} from "react-aria-components";
+import { Menu as AriaMenu, Header, MenuItem, MenuSection, Popover } from "react-aria-components";
 import { flushSync } from "react-dom";
 import type { OverlayProps } from "./popover.tsx";
 import "./popover.css";
@@ -68,9 +60,10 @@ function Item({ entry, onAction }: { readonly entry: MenuEntry; readonly onActio
   const { title, description, shortcut, isDisabled = false } = entry;
   return (
     <MenuItem id={title} textValue={title} className="menu-item" isDisabled={isDisabled} onAction={onAction}>
-      <Text slot="label">{title}</Text>
-      <Text slot="description">{description}</Text>
-      {shortcut === undefined ? null : <Keyboard className="button-key">{shortcut}</Keyboard>}
+      {/* Not React Aria's slots, which would leave visible text out of the accessible name (WCAG 2.5.3). */}
+      <span className="menu-item-title">{title}</span>{" "}
+      <span className="menu-item-description">{description}</span>{" "}
+      {shortcut === undefined ? null : <kbd className="button-key">{shortcut}</kbd>}
     </MenuItem>
   );
 }

@@ -47,7 +47,7 @@ describe("the Share menu", () => {
   test("offers every format and two pictures, each with the programs that open it", async () => {
     await open(recordingSession().subject);
     for (const { title, opensIn } of EXPORT_FORMATS)
-      expect(screen.getByRole("menuitem", { name: title, description: opensIn })).toBeDefined();
+      expect(screen.getByRole("menuitem", { name: `${title} ${opensIn}` })).toBeDefined();
     expect(screen.getByRole("menuitem", { name: /^Picture, PNG/ })).toBeDefined();
     expect(screen.getByRole("menuitem", { name: /^Picture, SVG/ })).toBeDefined();
   });

@@ -114,7 +114,7 @@ describe("first contact", () => {
     show(null);
     expect(screen.getByRole("button", { name: "Play" }).hasAttribute("disabled")).toBe(true);
     fireEvent.click(screen.getByRole("button", { name: "Share" }));
-    expect((await screen.findByRole("menuitem", { name: "Copy link" })).getAttribute("aria-disabled")).toBe(
+    expect((await screen.findByRole("menuitem", { name: /^Copy link/ })).getAttribute("aria-disabled")).toBe(
       "true",
     );
   });
