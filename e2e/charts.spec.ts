@@ -1,6 +1,7 @@
 // Charts: recharts stays off the critical path, Telemetry opens on them, and they share one cursor.
 
 import { expect, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
 import { openPage } from "./page.ts";
 
 test("recharts is fetched once, after the first live event", async ({ page }) => {
@@ -29,6 +30,7 @@ test("Telemetry opens on a chart, and the pointer moves the cursor of all charts
   await page.mouse.move(0, 0);
   await expect(other).toContainText("latest");
   await expect(other.locator(".recharts-tooltip-cursor")).toHaveCount(0);
+  expect(await axeFindings(page)).toEqual([]);
 });
 
 test("without recharts a chart says so, and its table still works", async ({ page }) => {

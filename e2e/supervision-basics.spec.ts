@@ -15,9 +15,8 @@ test("crashing a worker shows who restarted it, when, and how much of the budget
     /b was restarted by its supervisor .* \(restart \d+ of 4 allowed in 10 s\)/,
   );
   await page.keyboard.press("2");
-  const group = page.getByRole("treeitem", { name: /^one_for_all,/ });
-  await group.getByText("b", { exact: true }).click();
-  await expect(group.getByRole("treeitem", { name: /would restart/ })).toHaveCount(3);
+  await page.locator('[data-node$="/one_for_all/b"]').click();
+  await expect(page.getByRole("treeitem", { name: /would restart/ })).toHaveText([/^a/, /^b/, /^c/]);
 });
 
 test("the inspector of a supervisor leads to its children", async ({ page }) => {

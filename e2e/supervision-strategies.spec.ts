@@ -113,6 +113,8 @@ for (const theme of ["light", "dark"] as const) {
       if (room === "phone") await page.locator(".detail-toggle").click();
       await expect(page.getByRole("radio", { name: "killed" })).toBeVisible();
       expect(await axeFindings(page)).toEqual([]);
+      await page.getByRole("button", { name: "Show as table" }).click();
+      expect(await axeFindings(page)).toEqual([]);
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
       expect(overflow).toBeLessThanOrEqual(0);
     });

@@ -52,36 +52,36 @@ export function TreeDiagram(props: TreeDiagramProps): ReactNode {
     const target = neighbour(event.key, active, order);
     if (target !== null) {
       move(target.id);
-      document.getElementById(elementId(target.id))?.firstElementChild?.scrollIntoView({ block: "nearest" });
+      document.getElementById(elementId(target.id))?.scrollIntoView({ block: "nearest" });
     } else if (event.key === "Enter" || event.key === " ") onSelect?.(active.id);
     else if (onKey?.(event.key, active.id) !== true) return;
     event.preventDefault();
     event.stopPropagation();
   };
-  const branch = (node: TreeNode): ReactNode => {
-    const below = children.get(node.id);
-    return (
-      // biome-ignore lint/a11y/useFocusableInteractive: the tree keeps the focus and names its active descendant.
-      <div
-        key={node.id}
-        id={elementId(node.id)}
-        role="treeitem"
-        aria-label={node.note === undefined ? node.label : `${node.label}, ${node.note}`}
-        aria-selected={node.id === selected}
-        aria-expanded={below === undefined ? undefined : true}
-      >
-        <div className="diagram-node" data-node={node.id} data-tone={node.tone} data-active={node === active}>
-          <span className="diagram-box">
-            {node.icon}
-            {node.label}
-          </span>
-          <span className="diagram-note">{node.note}</span>
+  const branches = (parent: string | null, level: number): ReactNode =>
+    children.get(parent)?.map((node, index, siblings) => (
+      <div key={node.id} className="diagram-branch">
+        {/* biome-ignore lint/a11y/useFocusableInteractive: the tree keeps the focus and names its active descendant. */}
+        <div
+          id={elementId(node.id)}
+          className="diagram-node"
+          role="treeitem"
+          aria-level={level}
+          aria-posinset={index + 1}
+          aria-setsize={siblings.length}
+          aria-selected={node.id === selected}
+          aria-expanded={children.has(node.id) || undefined}
+          data-node={node.id}
+          data-tone={node.tone}
+          data-active={node === active}
+        >
+          <NodeContent node={node} />
         </div>
-        {/* biome-ignore lint/a11y/useSemanticElements: the children of a tree item are no form controls. */}
-        {below === undefined ? null : <div role="group">{below.map(branch)}</div>}
+        {children.has(node.id) ? (
+          <div className="diagram-children">{branches(node.id, level + 1)}</div>
+        ) : null}
       </div>
-    );
-  };
+    ));
   return (
     <div
       className="diagram"
@@ -99,8 +99,20 @@ export function TreeDiagram(props: TreeDiagramProps): ReactNode {
       onPointerOver={(event) => event.pointerType !== "touch" && onHover?.(nodeIdOf(event.target))}
       onPointerLeave={() => onHover?.(null)}
     >
-      {children.get(null)?.map(branch)}
+      {branches(null, 1)}
     </div>
+  );
+}
+
+function NodeContent({ node }: { readonly node: TreeNode }): ReactNode {
+  return (
+    <>
+      <span className="diagram-box">
+        {node.icon}
+        {node.label}
+      </span>{" "}
+      <span className="diagram-note">{node.note}</span>
+    </>
   );
 }
 

@@ -66,7 +66,7 @@ describe("the diagram", () => {
     const given = props({ assigns: { ...fixture, preview } });
     render(<Lens {...given} />);
     expect(screen.getAllByRole("treeitem")).toHaveLength(fixture.order.length);
-    const item = screen.getByRole("treeitem", { name: "agent_02, would restart" });
+    const item = screen.getByRole("treeitem", { name: "agent_02 would restart" });
     fireEvent.click(within(item).getByText("agent_02"));
     const pid = fixture.rows[id]?.pid;
     expect(given.select).toHaveBeenCalledWith(pid);
