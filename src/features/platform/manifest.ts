@@ -12,7 +12,7 @@ export const manifest = {
       group: "Learning agents",
       summary:
         "Supervised agents on a simulated Elixir/OTP cluster train a digit classifier and vote on its hyperparameters through Raft.",
-      position: 15,
+      position: 5,
       defaultSpeed: 1,
       opensWith: "overview",
       pages: ["variables", "consensus", "cluster"],
