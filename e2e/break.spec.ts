@@ -2,6 +2,7 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { runUntil } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 
 test("a fault now, painted, and planned as sentences; the link brings all of it back to the same state", async ({
@@ -34,8 +35,7 @@ test("a fault now, painted, and planned as sentences; the link brings all of it 
   await page.keyboard.press("Escape");
   await expect(panel).toHaveCount(0);
 
-  await page.getByRole("spinbutton").or(page.getByLabel(/until/i)).first().fill("6");
-  await page.keyboard.press("Enter");
+  await runUntil(page, "6");
   await waitForRun(page, (run) => run.nowUs === 6_000_000 && !run.playing && run.hashAtUs === 6_000_000);
   const { hash } = (await readRun(page)) ?? {};
   await page.reload();

@@ -40,7 +40,7 @@ test("a damaged journal is refused in words, and the run goes on", async ({ page
   const path = info.outputPath("broken.json");
   writeFileSync(path, '{"journal": 1, "scenario": "supervision-basics", "seed": -4}');
   const chooser = page.waitForEvent("filechooser");
-  await page.getByRole("button", { name: /open a journal file/i }).click();
+  await chooseFromMenu(page, "Share", "Open a journal file");
   await (await chooser).setFiles(path);
   await expect(page.getByText(/The file was not opened: journal.seed/).first()).toBeVisible();
   await waitForRun(page, (run) => run.playing);
@@ -63,7 +63,7 @@ test("a journal with parameters of its own opens in the page to the headless has
   writeFileSync(path, JSON.stringify({ ...journal, parameters: { poisonPerMille: 50 } }));
   await openPage(page, "#/run/learning-cluster");
   const chooser = page.waitForEvent("filechooser");
-  await page.getByRole("button", { name: /open a journal file/i }).click();
+  await chooseFromMenu(page, "Share", "Open a journal file");
   await (await chooser).setFiles(path);
   const run = await waitForRun(page, (now) => now.nowUs === 2_000_000 && !now.playing);
   expect(run.hash).toBe(hash);

@@ -1,5 +1,5 @@
 /** A menu of commands anchored to a `PopoverButton`, described as data. */
-import type { ReactNode } from "react";
+import type { FocusEvent, ReactNode } from "react";
 import { Menu as AriaMenu, Header, MenuItem, MenuSection, Popover } from "react-aria-components";
 import { flushSync } from "react-dom";
 import type { OverlayProps } from "./popover.tsx";
@@ -41,6 +41,7 @@ export function Menu({ label, groups, ...overlay }: MenuProps): ReactNode {
       placement="bottom end"
       offset={4}
       containerPadding={8}
+      onFocusWithin={focusEntry}
     >
       <AriaMenu aria-label={label} className="popover-body menu" autoFocus="first" shouldFocusWrap={true}>
         {groups.length === 1
@@ -54,6 +55,11 @@ export function Menu({ label, groups, ...overlay }: MenuProps): ReactNode {
       </AriaMenu>
     </Popover>
   );
+}
+
+/** After a click without a pointer (Enter, a screen reader), React Aria focuses the popover instead of the first entry. */
+function focusEntry({ target }: FocusEvent): void {
+  if (target.matches(".popover")) target.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
 }
 
 function Item({ entry, onAction }: { readonly entry: MenuEntry; readonly onAction: () => void }): ReactNode {

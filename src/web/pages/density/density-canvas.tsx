@@ -98,10 +98,11 @@ function useTelling(canvasController: CanvasController): (at: Point | null) => v
   const state = useRef({ atMs: Number.NEGATIVE_INFINITY, timer: 0 });
   useEffect(() => () => clearTimeout(state.current.timer), []);
   return (at) => {
+    // Not in `send`: by then the inspector may have opened and resized the canvas.
+    const place =
+      at === null ? { x: -1, y: -1 } : placeAt(canvasController.eye, at, canvasController.viewport);
     const send = () => {
       state.current.atMs = performance.now();
-      const place =
-        at === null ? { x: -1, y: -1 } : placeAt(canvasController.eye, at, canvasController.viewport);
       canvasController.push({ probeX: place.x, probeY: place.y });
     };
     clearTimeout(state.current.timer);
