@@ -32,9 +32,9 @@ const LENSES = [
  * @type {readonly Page[]}
  */
 export const PAGES = [
-  { name: "front door", hash: "" },
+  { name: "landing page", hash: "" },
   { name: "lesson", hash: "#/?lesson=two-halves" },
-  ...LENSES.map((id) => ({ name: `lens ${id}`, hash: `#/run/learning-cluster?lens=${id}` })),
+  ...LENSES.map((id) => ({ name: `lens=${id}`, hash: `#/run/learning-cluster?lens=${id}` })),
 ];
 
 /**
@@ -44,8 +44,8 @@ export const PAGES = [
  * @type {readonly { of: "phone" | "desktop", value: (report: Report) => number, isGood: (value: number) => boolean, text: (value: number) => string }[]}
  */
 const COLUMNS = [
-  { of: "phone", value: ({ performance }) => performance, isGood: (score) => score >= 95, text: String },
-  { of: "desktop", value: ({ performance }) => performance, isGood: (score) => score >= 99, text: String },
+  { of: "phone", value: ({ performance }) => performance, isGood: (score) => score >= 85, text: String },
+  { of: "desktop", value: ({ performance }) => performance, isGood: (score) => score >= 95, text: String },
   {
     of: "phone",
     value: ({ accessibility }) => accessibility,

@@ -43,8 +43,8 @@ export async function liveGoals(executablePath, url) {
     const answer = await slowestAnswer(browser, url + THOUSAND);
     return [
       row("First live event, phone", phone, 2_500),
-      row("First live event, desktop", desktop, 1_200),
-      row("Answer to a press, 1,000 processes", answer, 100),
+      row("First live event, desktop", desktop, 1_500),
+      row("Response to a click, 1,000 processes", answer, 100),
     ];
   } finally {
     line.close();

@@ -49,7 +49,7 @@ const USAGE = `usage: npm run -s cli -- workers [options]
   --json            one JSON object
 
 Windows are as long as the smallest delay between nodes. Shards exchange messages, no shared memory. Exit code 0 when all
-hashes are equal, 1 when not, 2 for a wrong command. docs/decisions/0007-many-workers.md has the figures.`;
+hashes are equal, 1 when not, 2 for a wrong command. docs/benchmarks.md has the figures.`;
 
 const OPTIONS = {
   values: ["seeds", "first", "scenario", "faults", "shards", "nodes", "until"],

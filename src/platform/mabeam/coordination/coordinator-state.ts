@@ -138,7 +138,7 @@ export function initialCoordinator(ctx: Context, args: VariablesArgs): Coordinat
 
 /**
  * The state with some fields changed. Written out field by field: what spreads make has, in V8 up to version 12, a hidden class
- * for every place in the code, and this state is copied at each tick (`docs/decisions/0011`).
+ * for every place in the code, and this state is copied at each tick (see docs/internals.md).
  */
 export function revised(state: CoordinatorState, change: Partial<CoordinatorState>): CoordinatorState {
   const next: CoordinatorState = {
