@@ -16,5 +16,10 @@ export async function axeGoal() {
   const { passed, failed } = countPlaywright(readReport(file), code);
   rmSync(folder, { recursive: true });
   const measured = failed === 0 ? `none, ${passed} tests` : `in ${failed} of ${passed + failed} tests`;
-  return { table: "Goals", name: "Accessibility violations (axe)", cells: ["0", measured], holds: failed === 0 };
+  return {
+    table: "Goals",
+    name: "Accessibility violations (axe)",
+    cells: ["0", measured],
+    holds: failed === 0,
+  };
 }
