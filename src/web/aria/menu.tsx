@@ -57,9 +57,9 @@ export function Menu({ label, groups, ...overlay }: MenuProps): ReactNode {
   );
 }
 
-/** After a click without a pointer (Enter, a screen reader), React Aria focuses the popover instead of the first entry. */
+/** After a click without a pointer (Enter, a screen reader), React Aria focuses the menu instead of its first entry. */
 function focusEntry({ target }: FocusEvent): void {
-  if (target.matches(".popover")) target.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
+  if (target.matches(".menu")) target.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
 }
 
 function Item({ entry, onAction }: { readonly entry: MenuEntry; readonly onAction: () => void }): ReactNode {
