@@ -1,6 +1,6 @@
 /**
- * `travel --every-kind`: the timeline's promise over as many random moves as one likes. Seed after seed a run is opened and
- * moved about in every way there is; a moment must have one hash, whichever way and in whichever branch one comes there.
+ * `travel --every-kind`: makes random timeline moves of every kind, seed after seed, and checks that each moment always has the
+ * same hash.
  */
 
 import { WANDER_KINDS, type WanderKind, type WanderReport, wander } from "../analysis/timeline/wander.ts";

@@ -1,7 +1,6 @@
 /**
- * `travel`: the time machine measured. A scenario is run to its end, then moved about at random: seeks over the whole
- * run and single steps back, each timed. At the end the hash must be the one of before, and so it must be after every
- * seek to a moment that was seen before. With `--every-kind` nothing is timed and every kind of move is made.
+ * `travel`: benchmarks time travel. It runs a scenario to its end, then times random seeks and single steps back, and checks that
+ * every revisited moment has the same hash. With `--every-kind` it makes every kind of move and times nothing.
  */
 
 import { Run } from "../analysis/run/run.ts";

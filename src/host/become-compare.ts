@@ -1,4 +1,4 @@
-/** A worker that compares: a compare host on the worker's clock, spoken to through comlink. */
+/** Turns a worker into a comparison host, exposed through Comlink. */
 
 import { expose } from "comlink";
 import { CompareHost } from "./compare-host.ts";

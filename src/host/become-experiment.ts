@@ -1,4 +1,4 @@
-/** A spare worker: computes the orders of experiments, one after another. */
+/** Turns a worker into a pool worker, which computes experiment requests one at a time. */
 
 import { type ExperimentCall, serveExperiments } from "./experiment-host.ts";
 import { loadResource } from "./resources.ts";

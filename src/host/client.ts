@@ -1,12 +1,11 @@
 /**
- * The page's end of the bridge: opens runs, acts on them, receives their frames, and reopens a run whose worker died.
+ * The page's client of the simulation worker: opens runs, sends inputs, receives frames, and reopens a run whose worker died.
  *
  * Invariants
- * - Every request ends in a `Reply`; nothing rejects, nothing hangs (worker-link.ts).
- * - A frame is acknowledged after the page has painted it, so the worker never runs ahead of the page.
- * - The client mirrors the inputs of the open branch, from its timeline and from every act it saw accepted, and the
- *   other branches from its timeline: with scenario, seed and the last known time enough to reopen the run in a new
- *   worker. One that fails while it makes branches again does not lose them.
+ * - Every request ends in a `Reply`; nothing rejects or hangs (worker-link.ts).
+ * - A frame is acknowledged after it is painted, so the worker never runs ahead of the page.
+ * - The client mirrors the inputs of all branches. With the scenario, seed and last known time, that is enough to reopen the run
+ *   in a new worker. A worker that fails while rebuilding branches does not lose them.
  */
 
 import type { InputRecord } from "../engine/world/input.ts";

@@ -1,7 +1,7 @@
 /**
- * The page's end of comparing: a worker of its own, started with the first request and ended with the comparison.
+ * The page's client of the comparison worker, which starts on the first request and ends with the comparison.
  *
- * Invariant: every request ends in a `Reply`; a worker that dies or does not start answers with a sentence.
+ * Invariant: every request ends in a `Reply`; a worker that dies or fails to start gives an error message.
  */
 
 import { type Endpoint, type Remote, releaseProxy, wrap } from "comlink";

@@ -1,6 +1,6 @@
 /**
- * A spare worker's end of the experiments: takes one order at a time, computes it, and says how far it is. It holds
- * nothing between two orders but data files and code made of them, so any worker may get any order, and a dead one loses only its own.
+ * The host inside a pool worker: computes one request at a time and reports progress. Between requests it caches only data files
+ * and code, so any worker can take any request, and a dead worker loses only its own.
  */
 
 import type { ExperimentOrder, ExperimentOutcome } from "../analysis/experiments/order.ts";

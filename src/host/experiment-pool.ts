@@ -1,11 +1,11 @@
 /**
- * A pool of spare workers: orders go in, answers come out, each by whichever worker is free.
+ * A pool of workers for experiment requests.
  *
  * Invariants
- * - Orders are started in the order in which they came; every one ends in a `Reply`.
- * - A worker that dies is replaced and its order given to another once; an order that kills two is at fault itself.
- * - After `cancel` nothing of the orders before it is heard any more: their workers are ended, not asked.
- * - A worker that rests is kept: starting one costs as much as a short run.
+ * - Requests start in arrival order, and each ends in a `Reply`.
+ * - A dead worker is replaced and its request retried once; a request that kills two workers fails.
+ * - After `cancel`, earlier requests report nothing more: their workers are terminated.
+ * - Idle workers are kept, because starting one costs as much as a short run.
  */
 
 import type { ExperimentOrder, ExperimentOutcome } from "../analysis/experiments/order.ts";

@@ -1,4 +1,4 @@
-// Spare workers: the result of an experiment is that of its plan, whatever their number, their speed and their deaths.
+// An experiment's result depends only on its plan, whatever the number, speed and crashes of the pool workers.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { summarise } from "../analysis/experiments/summary.ts";

@@ -1,9 +1,8 @@
 /**
- * Whole experiments over a pool: the same scenario with many seeds, a hunt for a seed that breaks an invariant, and the
- * shrinking of what it found.
+ * Experiments on a worker pool: one scenario over many seeds, a seed search, and shrinking of its failure.
  *
- * Invariant: what comes out is a function of the plan alone. Outcomes stand in the order of their seeds; the hunt's
- * answer is the lowest failing seed; shrinking reads the answers of a step in order.
+ * Invariant: the result depends only on the plan. Outcomes are in seed order, a search returns the lowest failing seed, and
+ * shrinking reads each step's results in order.
  */
 
 import type {

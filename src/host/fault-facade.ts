@@ -1,4 +1,4 @@
-/** The palette of faults and the language of plans, for the page; only to be fetched on demand. */
+/** The fault palette and the plan language, for the page. Load it on demand. */
 
 import { ALL_ACTIONS } from "../catalog/actions.ts";
 import { decodeText, err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";

@@ -1,4 +1,4 @@
-/** Figures as words, for texts made in the worker: three significant digits, always a unit. */
+/** Formats numbers for text made in the worker: three significant digits, always with a unit. */
 
 export function formatUs(us: number): string {
   if (us < 1_000) return `${round3(us)} µs`;

@@ -1,4 +1,4 @@
-/** How a worker introduces itself, and when it refuses a page. */
+/** The worker's handshake, which refuses a page with another protocol version. */
 
 import { SUMMARIES } from "../catalog/summaries.ts";
 import { ENGINE_VERSION } from "../engine/world/engine.ts";

@@ -1,4 +1,4 @@
-/** Fetches comparing: its code and its worker are no part of what a page opens with. */
+/** Loads the comparison code and its worker on demand. */
 
 import type { CompareClient } from "./compare-client.ts";
 

@@ -1,4 +1,4 @@
-/** Fetches the experiments: their code and their workers are no part of what a page opens with. */
+/** Loads the experiment code and its workers on demand. */
 
 import type { Experiments } from "./open-experiments.ts";
 

@@ -1,4 +1,4 @@
-/** Fetches the palette of faults: no part of what a page opens with. */
+/** Loads the fault palette on demand. */
 
 import type { FaultFacade } from "./fault-facade.ts";
 

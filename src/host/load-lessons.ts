@@ -1,4 +1,4 @@
-/** Fetches the lessons: no part of what a page opens with. */
+/** Loads the lessons on demand. */
 
 import type { LessonFacade } from "./lesson-facade.ts";
 

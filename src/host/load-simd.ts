@@ -1,7 +1,7 @@
 /**
- * Fetches the quick arithmetic of training, and lets this thread compute with it: no part of what a page opens with.
+ * Loads the SIMD training arithmetic on demand and installs it for this thread.
  *
- * Invariant: never rejects. Who cannot have it goes on without, and the next one who asks tries again.
+ * Invariant: never rejects. On failure the plain version stays in use, and the next call tries again.
  */
 
 /** Does it for the first one who asks; all others wait for the same. Once it has failed, it is tried anew. */

@@ -1,4 +1,4 @@
-/** Opens a run from what it is a function of, or says in a sentence what is wrong with that. */
+/** Opens a run from its specification, or reports what is invalid in it. */
 
 import { Run } from "../analysis/run/run.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";

@@ -1,8 +1,8 @@
 /**
- * The language of the two threads: what the page may ask of the worker and what comes back.
+ * The protocol between the page and the simulation worker.
  *
- * Requests go through comlink as the methods of `WorkerApi`; live data comes back as `FrameMessage`s on a plain
- * message port, at most one per animation frame, so that big fields can be transferred instead of copied.
+ * Requests go through Comlink as the methods of `WorkerApi`. Live data returns as `FrameMessage`s on a plain message port, at
+ * most one per animation frame, so that large fields can be transferred instead of copied.
  *
  * Invariants
  * - Every type here is plain, structured-cloneable data.

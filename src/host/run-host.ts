@@ -1,5 +1,5 @@
 /**
- * The worker's end of the bridge: opens runs, drives them, and posts the frames of the mounted views.
+ * The host inside the simulation worker: opens runs, drives them, and posts the frames of the mounted views.
  *
  * Message sequence: hello → connect(port) → open with views → mount … ; then a frame on the port whenever a mounted view has
  * changed and the page has acknowledged the frame before.

@@ -1,4 +1,4 @@
-/** Transport commands that lead to another moment or branch, as journeys along the timeline. */
+/** Playback commands that seek to another time or branch of the timeline. */
 
 import { parseEventId } from "../analysis/narration/why.ts";
 import { regrow } from "../analysis/timeline/regrow.ts";

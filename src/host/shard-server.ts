@@ -1,8 +1,8 @@
 /**
- * A worker's end of a spread world: becomes the shard it is told to be, exchanges buffers with the other shards over
- * message ports, and answers its host. The same in a browser and in Node; only the entries differ.
+ * The worker side of a sharded world: runs one shard, exchanges buffers with the others over message ports, and answers its
+ * coordinator. It is the same in browsers and Node.
  *
- * Needs no shared memory, so it works on a page that is not cross-origin isolated.
+ * It needs no shared memory, so it works on a page that is not cross-origin isolated.
  */
 
 import { loadScenario } from "../catalog/load-scenario.ts";

@@ -1,7 +1,7 @@
 /**
- * The host of a spread world: starts one worker per shard, gives each pair a channel, and asks all of them the same.
+ * The coordinator of a sharded world: starts one worker per shard, connects each pair, and broadcasts requests.
  *
- * Invariant: a shard that fails ends the whole run with the reason; nothing is left pending.
+ * Invariant: a failing shard ends the whole run with its reason; nothing is left pending.
  */
 
 import { createLanes, lanesToHex } from "../engine/base/index.ts";

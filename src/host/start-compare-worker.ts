@@ -1,4 +1,4 @@
-/** Starts the worker that compares. Apart from the door, so that the page fetches it only when somebody compares. */
+/** Starts the comparison worker. In its own file, so that the page loads it only on demand. */
 
 import { type CompareClient, createCompareClient } from "./compare-client.ts";
 

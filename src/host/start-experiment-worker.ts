@@ -1,4 +1,4 @@
-/** Starts a spare worker. Apart from the door, so that the page fetches it only when somebody measures something. */
+/** Starts a pool worker. In its own file, so that the page loads it only on demand. */
 
 import type { ExperimentAnswer } from "./experiment-host.ts";
 import type { ExperimentWorker } from "./experiment-pool.ts";

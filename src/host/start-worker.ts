@@ -1,6 +1,6 @@
 /**
- * Starts the worker that runs what is in the picture. Only the bridge names its file; the page asks for it here. The built page
- * has started a first one before any of this was fetched (tools/page-plugins.mjs).
+ * Starts the simulation worker, so that only this layer names its file. The built page starts the first one earlier
+ * (tools/page-plugins.mjs).
  */
 
 declare global {

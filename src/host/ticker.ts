@@ -1,4 +1,4 @@
-/** Work in slices, one a frame, for as long as there is more to do: the worker can answer in between. */
+/** Runs work in slices, one per frame, so that the worker can answer requests in between. */
 
 export interface HostOptions {
   /** Wall clock in milliseconds; only budgets and rates read it. */

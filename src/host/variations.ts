@@ -1,4 +1,4 @@
-/** What a comparison may change in a scenario, and whether a planted defect is known. */
+/** What a comparison may change in a scenario, and whether a seeded bug is known. */
 
 import { loadScenario } from "../catalog/load-scenario.ts";
 import { findSeededBug, SEEDED_BUGS } from "../catalog/seeded-bugs.ts";

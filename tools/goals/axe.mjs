@@ -1,4 +1,4 @@
-// What axe finds, in both themes, on every route and open dialog: the browser test that holds it knows the places.
+// Accessibility violations found by axe, in both themes, on every route and dialog that its browser test visits.
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

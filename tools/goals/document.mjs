@@ -1,4 +1,4 @@
-// docs/goals.md: the tables are the memory of what was measured. A row that is measured again takes the place of the old one.
+// Updates the tables of docs/goals.md. A new measurement replaces the old row.
 
 const NO = "**no**";
 

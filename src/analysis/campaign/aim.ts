@@ -1,8 +1,8 @@
 /**
- * What a fault of the palette hits: nodes, links and processes that are there, the leader more often than chance would
- * have it, because that is the most productive single target.
+ * Picks the target of a fault among existing nodes, links and processes, with a bias towards the leader, which finds the most
+ * bugs.
  *
- * Invariants: draws only from the given stream; the world is read, never touched.
+ * Invariants: it draws only from the given stream, and only reads the world.
  */
 
 import type { Prng } from "../../engine/base/index.ts";

@@ -1,11 +1,9 @@
 /**
- * What must become true in a healthy phase, and how long it may take: a leader, logs that catch up, proposals that come
- * to an end, agents that use the newest version, children that run.
+ * Liveness checks for the healthy phase, with their deadlines: a leader exists, logs catch up, proposals end, agents use the
+ * newest version, and children run.
  *
- * A complaint has a key that names what is stuck (not merely that something is open: there is always something open).
- * It counts when the same key was there at every look for longer than it may be.
- *
- * What has to hold at any time but is too dear to be looked at after every event is looked at here, too.
+ * A complaint has a key that names what is stuck, and counts once that key persists beyond its deadline. Safety properties too
+ * expensive to check after every event are also checked here.
  *
  * Source: invariants R23, V12, N11, S2, S3 and Z4.
  */

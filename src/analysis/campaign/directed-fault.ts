@@ -1,8 +1,8 @@
 /**
- * Directed faults: the few sequences that single random faults hardly ever hit upon, because they need the right
- * victim within milliseconds. Each is a story that Raft is made to survive.
+ * Directed faults: sequences that random faults almost never produce, because they must hit the right node within milliseconds.
+ * Raft is designed to survive each of them.
  *
- * Invariant: all draws are made when the strike is planned; while it waits, it only looks.
+ * Invariant: all random draws are made when the injection is planned; while it waits, it only reads.
  */
 
 import type { Prng } from "../../engine/base/index.ts";

@@ -1,8 +1,8 @@
 /**
- * The atlas of a campaign: which disks may be damaged now. A replicated log survives the loss of durable records on a
- * minority of its servers at a time, and promises nothing beyond; a nemesis that goes further proves nothing.
+ * The disk-fault budget of a campaign: which disks may be damaged now. Raft tolerates data loss only on a minority of servers at
+ * a time, so exceeding that proves nothing.
  *
- * A damaged server counts until it knows everything again that was committed when its disk was hurt.
+ * A damaged server counts against the budget until it has recovered everything committed at the time of the damage.
  */
 
 import type { Node, StorageFate } from "../../engine/kernel/index.ts";

@@ -1,7 +1,6 @@
 /**
- * A fault of the palette with everything left open drawn: its target, its parameters, and how long it lasts.
- *
- * Strengths lie around what the palette begins with, up to four times weaker or stronger, within what is allowed.
+ * Draws the target, parameters and duration of a random fault. Strengths range from a quarter to four times the palette's
+ * default, within the allowed bounds.
  */
 
 import type { Prng } from "../../engine/base/index.ts";

@@ -1,4 +1,4 @@
-/** The cure: everything that makes a world healthy again, in an order that works. */
+/** Heals all faults of a world, in an order that works. */
 
 import type { Node, Process } from "../../engine/kernel/index.ts";
 import type { Action } from "../../engine/world/input.ts";

@@ -1,8 +1,6 @@
 /**
- * A strike: what the nemesis does at one moment, in steps. A single fault is one step at once; a directed one waits in
- * between for what it needs, e.g. that somebody has voted.
- *
- * What a strike does are ordinary inputs at their own times, so it is replayed without the nemesis.
+ * An injection: one move of the nemesis, in steps. A simple fault has one step; a directed fault waits between steps for a
+ * condition, such as a vote. Steps are ordinary timed inputs, so they replay without the nemesis.
  */
 
 import { giveInput } from "../../engine/world/give-input.ts";

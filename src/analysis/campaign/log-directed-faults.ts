@@ -1,4 +1,4 @@
-/** Directed faults that bring the logs of a cluster apart, each in the way that one rule of Raft is there for. */
+/** Directed faults that make Raft logs diverge, each aimed at one rule of the protocol. */
 
 import type { Prng } from "../../engine/base/index.ts";
 import { deafOrMute } from "../../engine/world/faults/partition-shapes.ts";

@@ -1,4 +1,4 @@
-/** Campaigns interrupt removals, demotions and joint changes; only the planted defect leaves the cluster without a leader. */
+/** Campaigns interrupt removals, demotions and joint changes; only the seeded bug leaves the cluster without a leader. */
 
 import { expect, test } from "vitest";
 import { PHASES } from "../../dev/testkit/sim/bug-seeds.ts";

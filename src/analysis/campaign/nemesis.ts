@@ -1,9 +1,10 @@
 /**
- * The nemesis: random faults from a seed, drawn from the whole palette and aimed at whatever is there when they strike.
+ * The nemesis: injects seeded random faults from the whole palette.
  *
- * Swarm settings: each seed first draws which families and which faults of them it uses at all, then how rough they are,
- * because mixes of few faults find more than everything at once. Faults and calms last a minimum time. What it does
- * are ordinary inputs, so a run under faults is replayed from its journal without the nemesis.
+ * It uses swarm testing: each seed first picks a subset of fault kinds and their severity, because small mixes find more bugs
+ * than everything at once. Faults and quiet periods have a minimum duration.
+ *
+ * Its faults are ordinary inputs, so a run replays from its journal without the nemesis.
  */
 
 import { createPrng, type Prng } from "../../engine/base/index.ts";

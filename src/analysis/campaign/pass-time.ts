@@ -1,7 +1,4 @@
-/**
- * Letting time pass in a run that may be caught in a loop: servers that keep each other busy without any time going by would
- * hold a campaign for ever. A million events at one instant are such a loop, and a violation like any other.
- */
+/** Advances a run while guarding against livelock: a million events at one virtual instant count as a violation. */
 
 import type { FirstViolation } from "../../engine/world/checks.ts";
 import type { Run } from "../run/run.ts";

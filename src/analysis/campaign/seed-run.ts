@@ -1,7 +1,4 @@
-/**
- * One seed of a campaign: a phase with faults in which nothing bad may happen, then a healthy phase in which something
- * good must. Faults that heal hide livelocks, so the second phase is part of every seed.
- */
+/** Runs one seed of a campaign: a fault phase that checks safety, then a healthy phase that checks liveness. */
 
 import type { FirstViolation } from "../../engine/world/checks.ts";
 import { giveInput } from "../../engine/world/give-input.ts";

@@ -1,4 +1,4 @@
-/** Worlds of one scenario that share their code: it holds no state, and making it costs more than a short run. */
+/** Shares one scenario's code between its worlds: it is stateless, and building it costs more than a short run. */
 
 import type { Scenario } from "../../engine/world/scenario.ts";
 

@@ -1,4 +1,4 @@
-/** Steps that directed faults are made of: waiting for somebody to lead, waiting a while, and who is hit. */
+/** Building blocks of directed faults: wait for a leader, wait for a duration, pick a target. */
 
 import type { Prng } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";

@@ -1,13 +1,11 @@
 /**
- * Who could have known of whom: the newest events of a run on their lines, each with its vector clock (Mattern 1989,
- * Fidge 1988).
+ * The causal log: a run's newest events, each on a line (a node or process) and with its vector clock (Mattern 1989, Fidge 1988).
  *
- * An event has at most two direct predecessors: the one before it on its line (program order) and its cause when that
- * lies on another line (a message). Happened-before is the transitive closure of these two.
+ * An event has at most two direct predecessors: the previous one on its line, and its cause if that is on another line.
+ * Happened-before is their transitive closure.
  *
- * The stamp of an event on its line is its sequence in the trace of its node: it grows strictly along a line, which is
- * all a vector clock needs. The entry of a clock for a line is the stamp of the newest event there that happened before
- * or at this event; 0 means that none is known.
+ * An event's stamp is its sequence number in its node's trace, which increases along a line. A clock's entry for a line is the
+ * stamp of the newest event there that happened before or at this event, or 0 if none is known.
  *
  * Invariants
  * - Events are appended in an order that extends happened-before, and all events of a line belong to one node.

@@ -1,8 +1,7 @@
 /**
- * Two runs in figures: what each has come to by the moment both stand at, and by how much they differ. Built from what
- * the kernel counts, what the agents have reported, and the metrics that the telemetry of the platform keeps.
+ * Compares the metrics of two runs at the same virtual time, from kernel counters, agents' reports and telemetry.
  *
- * Invariant: a row is there when at least one of the runs has a figure; a missing figure is null and never zero.
+ * Invariant: a row exists if at least one run has a value; a missing value is null, never zero.
  */
 
 import { quantilesOf } from "../../platform/foundation/telemetry/index.ts";

@@ -1,15 +1,12 @@
 /**
- * Where two runs of one scenario part: both are run side by side in short stretches of virtual time, and the events of
- * every node are compared one by one.
+ * Finds where two runs of one scenario diverge, by running both in short slices and comparing each node's events.
  *
- * Two questions are answered apart. *Content*: the first event that differs in anything, what it carries included.
- * *Course*: the first event that differs in time, kind, process, peer or cause; a run may carry other numbers for long
- * before anything happens otherwise.
+ * *Content* is the first event that differs in anything, payload included. *Course* is the first that differs in time, kind,
+ * process, peer or cause, which may be much later.
  *
  * Invariants
- * - The answer is a function of the two runs: neither the sizes of the pieces nor the end of the pieces change it. At
- *   the end of a stretch everything up to its last instant has happened in both, so nothing earlier can be found later.
- * - Of events at one instant that of the node with the smaller index is first, as in the order of the world.
+ * - The result does not depend on slicing: both runs complete each slice, so nothing earlier can be found later.
+ * - Among simultaneous events the lower node index comes first, as in the world's order.
  */
 
 import type { TraceRecord } from "../../engine/kernel/index.ts";

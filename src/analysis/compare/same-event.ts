@@ -1,7 +1,4 @@
-/**
- * Whether an event of one world is that of another. Pids and references are objects of their world, so they are
- * compared by what they name.
- */
+/** Compares events of two worlds. Pids and references are per-world objects, so they are compared by value. */
 
 import { Pid, Ref, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
 

@@ -1,4 +1,4 @@
-// Experiments as plain orders: what one seed measures, what many say, which seed answers a hunt, what a script needs.
+// Experiments as work requests: measuring one seed, summarising many, seed search and shrinking.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { inCatalog } from "../../dev/testkit/sim/in-catalog.ts";

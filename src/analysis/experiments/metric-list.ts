@@ -1,7 +1,4 @@
-/**
- * What a run is measured by: names and units only, so that a page can list them without the simulation behind them.
- * How each is read stands in figures.ts.
- */
+/** The names and units of a run's metrics, so that a page can list them without loading the simulation. `metrics.ts` reads them. */
 
 interface MetricEntry {
   readonly id: string;

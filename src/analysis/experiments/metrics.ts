@@ -1,8 +1,8 @@
 /**
- * Reads the figures of a run. Counts of what happened come from the domain events, which survive the crash of a node
- * (its own metrics do not); everything else is read from the world as it stands.
+ * Reads the metrics of a run. Counts come from domain events, which survive a node crash; the rest is read from the current
+ * world.
  *
- * Invariant: a reader is created with its run, and hears every event: in a storm the log forgets them quickly.
+ * Invariant: a reader is created with its run and sees every event, because the event log drops old ones.
  */
 
 import { assert } from "../../engine/base/index.ts";

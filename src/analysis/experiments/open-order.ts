@@ -1,4 +1,4 @@
-/** Turns an order into the options of a run, or says what is wrong with its parameters. */
+/** Turns a work request into run options, or reports its invalid parameters. */
 
 import { ok, type Result } from "../../engine/base/index.ts";
 import { type Resources, resolveParameters, type Scenario } from "../../engine/world/scenario.ts";

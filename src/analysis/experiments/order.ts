@@ -1,6 +1,7 @@
 /**
- * Orders: what one worker is asked to compute, as plain data that crosses a thread boundary, and what it answers.
- * An answer is a function of its order alone, so it does not matter who computes it or when.
+ * Work requests ("orders") for pool workers and their results, as plain data that can cross threads.
+ *
+ * A result depends only on its request, so it does not matter which worker computes it or when.
  */
 
 import type { FirstViolation } from "../../engine/world/checks.ts";

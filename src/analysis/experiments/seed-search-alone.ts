@@ -1,8 +1,8 @@
 /**
- * A whole hunt on one thread: seed after seed until one breaks the wanted invariant, then its inputs made few. The same answers
- * as from many workers, for whoever has no others to ask.
+ * A single-threaded seed search: tries seeds until one violates the target invariant, then shrinks its inputs. It gives the same
+ * results as the worker pool.
  *
- * Invariant: a hunt is a function of its order; what it has found breaks again when it is run again.
+ * Invariant: the result depends only on the request, and the failure that it finds is reproducible.
  */
 
 import { assert, ensure } from "../../engine/base/index.ts";

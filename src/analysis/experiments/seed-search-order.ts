@@ -1,9 +1,8 @@
 /**
- * The order of a hunt: which seed is looked at next, and which of the failing ones is the answer.
+ * Schedules the seeds of a seed search and picks its result.
  *
- * Seeds are handed out in ascending order to whoever is free and may come back in any order. The answer is the lowest
- * seed that breaks the wanted invariant, and the figures count exactly the seeds up to it: both are independent of how
- * many workers there were and of who was faster.
+ * Seeds are dispatched in ascending order and may finish in any order. The result is the lowest seed that violates the target
+ * invariant, and the statistics cover exactly the seeds up to it, whatever the number and speed of the workers.
  */
 
 import { assert } from "../../engine/base/index.ts";

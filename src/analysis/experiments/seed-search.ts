@@ -1,4 +1,4 @@
-/** One seed of a hunt, and the moment before its invariant broke. */
+/** Runs one seed of a seed search, and finds the moment before its violation. */
 
 import { assert, ok, type Result } from "../../engine/base/index.ts";
 import type { Resources, Scenario } from "../../engine/world/scenario.ts";

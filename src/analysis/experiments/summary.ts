@@ -1,4 +1,4 @@
-/** What many seeds say about one figure. Values stand in the order of their seeds, whoever finished first. */
+/** Summarises one metric over many seeds. Values are in seed order, whichever finished first. */
 
 import { type MedianInterval, medianInterval } from "./median.ts";
 import type { MetricId } from "./metric-list.ts";

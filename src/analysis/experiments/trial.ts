@@ -1,6 +1,6 @@
 /**
- * One trial: a run with given inputs up to a moment, measured there. It goes in slices, so that its host can say how
- * far it is; slices change nothing in the result.
+ * One trial: runs given inputs up to a time and measures the result. It runs in slices to report progress; slicing never changes
+ * the result.
  */
 
 import { ok, type Result } from "../../engine/base/index.ts";

@@ -1,6 +1,6 @@
 /**
- * The catalogue of exports as facts: what each holds and what opens it. Apart from the writers, so that a menu can list
- * them without carrying the code that writes them.
+ * The list of export formats, with what each contains and what opens it. Separate from the writers, so that a menu need not load
+ * them.
  */
 
 export interface FormatFacts {

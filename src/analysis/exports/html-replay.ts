@@ -1,6 +1,5 @@
 /**
- * A run as one page that needs nothing else: opened from a mail or a memory stick, it tells what happened, lets the
- * reader move through time, and holds the journal with which the run can be had again.
+ * Exports a run as one self-contained HTML page, with its narration, a time slider and the journal to reproduce it.
  *
  * Invariants
  * - Its content security policy allows nothing from anywhere: no request leaves the page.

@@ -1,6 +1,6 @@
 /**
- * The small program inside the one-file replay, as text: it moves a cursor through what the file holds and computes
- * nothing of the run. Plain language of every current browser; everything the reader sees is set as text, never as markup.
+ * The script of the HTML replay, as text. It moves a cursor through the recorded data and simulates nothing. It needs no
+ * transpiling, and sets all visible content as text, never as markup.
  */
 
 export const REPLAY_SCRIPT = `

@@ -1,15 +1,11 @@
 /**
- * The decider: is there one order of all operations, each at one instant between its call and its return, that a
- * sequential model allows?
+ * The linearizability checker: is there a total order of the operations, each between its call and return, that the sequential
+ * model allows? Keys are checked independently (Herlihy and Wing 1990; P-compositionality: Horn and Kroening 2015).
  *
- * Independent keys are decided apart: a history is linearizable exactly when that of each key is (Herlihy and Wing
- * 1990; P-compositionality: Horn and Kroening 2015).
+ * Stale reads are checked against a weaker guarantee (R20): they may lag by up to `lagUs`, but within one session and key never
+ * go behind an earlier read or the session's own operations.
  *
- * Reads that may be stale are held against a weaker promise (R20): a stale read may show what was the case up to
- * `lagUs` before it was called, but within one session and key nothing may go back, neither behind an earlier read nor
- * behind an operation of one's own.
- *
- * Invariant: deterministic, and bounded by the budget over all keys together; when it runs out the answer says so.
+ * Invariant: deterministic, and bounded by one budget for all keys; the verdict says when it runs out.
  */
 
 import type { Completed, Operation } from "./operation.ts";

@@ -1,6 +1,6 @@
 /**
- * What becomes of a lock without its client: it is freed when the lease is over or the client has died. To the model that is
- * an operation too, `expire`, of nobody in particular; it happened before the first server told of it.
+ * Adds lock expiries to a history. A lock freed by lease expiry or client death is an `expire` operation without a client, which
+ * happened before the first server reported it.
  */
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";

@@ -1,6 +1,6 @@
 /**
- * Operations: what clients asked a service for and what they were told, with the times between which it must have
- * happened. A history is a list of them; every decider of this room works on nothing else.
+ * An operation of a history: a client's request and result, with its call and return times. The checkers here work on nothing
+ * else.
  *
  * Invariants
  * - Times are µs of true virtual time, `call` ≤ `return`. Two operations at one instant count as concurrent: only

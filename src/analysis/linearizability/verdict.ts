@@ -1,4 +1,4 @@
-/** What a decider answers, and how it reads. */
+/** The result of a linearizability check, and its wording. */
 
 import { type Completed, type Operation, operationText } from "./operation.ts";
 

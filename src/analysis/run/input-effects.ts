@@ -1,8 +1,8 @@
 /**
- * What came of the newest input: the events after it that its outcome speaks of. The log of all events forgets the oldest, and
- * a busy cluster fills it within seconds; who reads the sentence a minute later is told the same.
+ * The events that followed the newest input, kept for describing its outcome, because a busy cluster overwrites the event log
+ * within seconds.
  *
- * Invariant: bounded; what came first stays, because an outcome is about what came first.
+ * Invariant: bounded; the earliest events are kept, since the outcome depends on them.
  */
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";

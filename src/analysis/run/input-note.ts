@@ -1,4 +1,4 @@
-/** What was the case at the moment an input took effect: enough to tell afterwards what it did. */
+/** The state at the moment an input took effect, recorded to describe its outcome later. */
 
 import type { Process } from "../../engine/kernel/index.ts";
 import { findProcess } from "../../engine/world/find-process.ts";

@@ -1,9 +1,8 @@
 /**
- * Keeps the newest runs that were only measured, for nobody to look at.
+ * Retains the newest finished runs, to keep their hidden classes alive.
  *
- * Engines compile code for the shapes of the objects they see, and throw it away when the last object of a shape is
- * collected. Where one run follows another that happens in between, most of all while a worker rests, and the next run
- * begins with slow code. As long as an older world is there, so are its shapes.
+ * A JavaScript engine discards optimised code when the last object of a hidden class is collected. That can happen between runs,
+ * especially in an idle worker, and the next run would start slow.
  */
 
 const kept: object[] = [];

@@ -1,7 +1,4 @@
-/**
- * The process that a supervisor has started in the place of one that has ended. For whoever looks at the screen the two are
- * one: the inspector leads from one to the other, and a press that comes a moment late means the one that lives.
- */
+/** Finds the process that a supervisor started in place of a dead one, so that the inspector and late clicks follow the restart. */
 
 import type { Pid, Term } from "../../engine/kernel/index.ts";
 import { parsePid } from "../../engine/world/faults/targets.ts";

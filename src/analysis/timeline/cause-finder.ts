@@ -1,10 +1,8 @@
 /**
- * Finds the causes of any event of the branch that is shown, also those the traces no longer hold: it runs that part of
- * the past again, in a second world that nobody sees.
+ * Finds the causes of events that have left the trace buffers, by replaying that part of the branch in a hidden second world.
  *
- * The second world is made when it is first needed. It is put to the last checkpoint before the wanted event and runs
- * on until the event has happened again; then everything of the chain that its traces hold is kept. Work comes in
- * slices, so that whoever drives the shown run can always answer.
+ * That world is created on demand, restored to the last checkpoint before the event, and run until the event recurs. It works in
+ * slices, so the host stays responsive.
  *
  * Invariants
  * - The shown run is only read.

@@ -1,4 +1,4 @@
-/** A checkpoint: a run at one moment, with what is needed to find it and to know what it weighs. */
+/** A checkpoint: a run's state at one moment, with its position and size. */
 
 import type { Run, RunCapture } from "../run/run.ts";
 import { captureBytes } from "./capture-bytes.ts";

@@ -1,10 +1,9 @@
 /**
- * The checkpoints of one branch, in order of time, and which of them to give up when there is no room.
+ * The checkpoints of one branch in time order, and their eviction policy.
  *
  * Invariants
- * - The first one is never given up: from it everything can be had again.
- * - Of two neighbours the one goes whose absence makes the smallest gap, so what remains is spread evenly over the
- *   work of the run, and going back costs about the same everywhere.
+ * - The first is never evicted, since everything can be replayed from it.
+ * - The one whose removal leaves the smallest gap goes first, so seeking back costs about the same everywhere.
  */
 
 import { type Checkpoint, isBefore, type Moment, weighAgainst } from "./checkpoint.ts";

@@ -1,4 +1,4 @@
-/** What a branch learns when it is run further than ever before: how many events, and which marks. */
+/** Records event counts and marks when a branch runs past its furthest point. */
 
 import type { Pid } from "../../engine/kernel/index.ts";
 import type { Run } from "../run/run.ts";

@@ -1,8 +1,8 @@
 /**
- * Checkpoints just behind the present moment, left on the way when known ground is run over again. The kept ones may lie
- * far apart when there is no room for more; with these a step back after a seek is short all the same.
+ * Temporary checkpoints just behind the current time, taken during replay. They keep a step back cheap after a seek, even when
+ * the regular checkpoints are sparse.
  *
- * Invariant: there are at most `NEAR_MAX`, of one branch, in order of time; they come and go outside of the budget.
+ * Invariant: at most `NEAR_MAX`, of one branch, in time order; they do not count against the budget.
  */
 
 import type { Run } from "../run/run.ts";

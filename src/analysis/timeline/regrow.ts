@@ -1,8 +1,8 @@
 /**
- * Branches made again from what they are a function of: in a new worker, for a page that still knows them.
+ * Rebuilds a timeline's branches from their inputs, in a new worker, from what the page remembers.
  *
- * Each branch is led out to where it was known, then the next one leaves its parent at the very event it left it before.
- * Who drives the run asks for one move after the other, so it can be done in slices.
+ * Each branch is replayed to its known end, and the next forks from its parent at the original event. The caller requests one
+ * move at a time, so it can work in slices.
  *
  * Invariants
  * - The branches come to be in the order given, parents before children, with the same ids.

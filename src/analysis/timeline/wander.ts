@@ -1,11 +1,9 @@
 /**
- * The promise of the timeline put to the test: moves of every kind at random, and at every stop the hash must be the one
- * this moment has always had, whichever way and in whichever branch one has come there.
+ * A randomised test of the timeline: it makes moves of every kind, and checks that each moment always has the same hash.
  *
- * A moment is named by what it is a function of: the inputs that have taken effect, the events handled, the time. Some are
- * made once more from the very beginning, in a run that never went back.
+ * A moment is identified by its applied inputs, event count and time. Some are also replayed from the start in a fresh run.
  *
- * Invariant: the moves are a function of the plan's seed.
+ * Invariant: the moves depend only on the plan's seed.
  */
 
 import { createPrng, type Prng } from "../../engine/base/index.ts";

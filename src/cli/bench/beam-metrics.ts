@@ -1,4 +1,4 @@
-/** What the BEAM's shapes print, and what becomes of it: one value per metric over all whole runs. */
+/** Parses the output of the BEAM benchmarks into one value per metric over all rounds. */
 
 import { BEAM_PROCESS_BYTES, BEAM_SHAPES, type BeamShape } from "./beam-shapes.ts";
 import type { Reading } from "./goals.ts";

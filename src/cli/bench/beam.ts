@@ -1,6 +1,6 @@
 /**
- * The real BEAM as a partner of comparison: compiles the shapes in tools/beam, starts one node with one scheduler, and
- * asks it for one shape at a time, so that its figures and ours are taken close together.
+ * Runs the benchmarks in tools/beam on a real BEAM with one scheduler, one case at a time, so that its measurements and ours are
+ * taken close together.
  */
 
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";

@@ -1,4 +1,4 @@
-/** `bench`: operations per second of the shapes in Node and in browsers, beside the BEAM on the same machine. */
+/** `bench`: operations per second of each benchmark case in Node and browsers, beside the BEAM on the same machine. */
 
 import { fail, type Subcommand } from "../subcommand.ts";
 import { type Beam, startBeam } from "./beam.ts";

@@ -1,4 +1,4 @@
-/** An engine that carries out orders: Node, Chromium, Firefox. */
+/** A JavaScript engine that runs benchmark requests: Node, Chromium or Firefox. */
 
 import type { Order, Sample } from "./measure.ts";
 

@@ -1,4 +1,4 @@
-/** From the samples of several whole runs to one figure per shape. */
+/** Reduces the samples of several rounds to one result per benchmark case. */
 
 import type { Pass, Sample, Slices } from "./measure.ts";
 import { quantileOf, type Spread, spreadOf } from "./statistics.ts";

@@ -1,7 +1,7 @@
 /**
- * What is to be reached: floors and targets, from section 7 of the performance reference, "Proposed goals". They were
- * set for a Chromium worker, all shapes in one isolate, the trace on, and are held against the BEAM at one scheduler
- * in the same session. Floors leave room for the product's checks and for noise; targets are what prototypes reached.
+ * Performance goals: minimums ("floors") and targets. They apply to a Chromium worker with all cases in one isolate and tracing
+ * on, relative to a one-scheduler BEAM in the same session. Minimums allow for the product's checks and for noise; targets are
+ * what prototypes reached.
  */
 
 /** What a figure is about. Of all but the rate, less is better. */

@@ -1,9 +1,9 @@
 /**
- * Measures shapes in whatever engine this runs in: Node, or a worker of a browser.
+ * Measures benchmark cases in the current engine: warm-up passes, then measured ones, each on a fresh world whose setup is not
+ * timed.
  *
- * Method: passes that warm up, then measured ones, each on a world prepared afresh and not measured. Every pass is told
- * by the clock on the wall and, where the host can tell, by processor time: on a busy machine the first says what a
- * neighbour did, the second still says what the code costs (all threads of the engine, its collector included).
+ * Each pass records wall time and, where available, CPU time (all threads, including the garbage collector), which stays
+ * meaningful on a busy machine.
  */
 
 import { BENCH_CASES, type BenchCase, type PreparedCase } from "../../dev/bench/index.ts";

@@ -1,7 +1,6 @@
 /**
- * How much of the machine other programs used while something was measured. A time taken beside neighbours says more of
- * them than of us; so a measurement asks, and takes again what was disturbed. Read from Linux's /proc; elsewhere nobody
- * can tell, and everything counts.
+ * Measures the CPU use of other programs during a benchmark, so that disturbed measurements can be repeated. It reads Linux's
+ * /proc; elsewhere every measurement counts.
  */
 
 import { readFileSync } from "node:fs";

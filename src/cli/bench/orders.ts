@@ -1,4 +1,4 @@
-/** What is asked of each engine in one whole run. */
+/** The benchmark requests for each engine in one round. */
 
 import type { BenchCase } from "../../dev/bench/index.ts";
 import type { Order } from "./measure.ts";

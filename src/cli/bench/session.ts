@@ -1,8 +1,6 @@
 /**
- * A session: whole runs of all orders in all engines, interleaved, so that a slow minute of the machine hits everybody.
- *
- * Within a whole run each shape is measured by the BEAM, then by each engine in turn, before the next shape begins. A
- * whole run has isolates of its own.
+ * A benchmark session: several rounds, interleaved so that a slow period affects all engines alike. In each round, with fresh
+ * isolates, every case is measured on the BEAM and then on each engine before the next case starts.
  */
 
 import type { Beam } from "./beam.ts";

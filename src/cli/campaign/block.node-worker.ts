@@ -1,4 +1,4 @@
-/** A thread of Node that carries out blocks of seeds. */
+/** A Node worker thread that runs blocks of seeds. */
 
 import { parentPort } from "node:worker_threads";
 import { loadSimd } from "../../host/load-simd.ts";

@@ -1,7 +1,8 @@
 /**
- * `campaign --plant all`: is every planted defect found, and how fast? Each is looked for from the first seed on in its own
- * scenario, without help from the catalogue. A canary goes first: a world that breaks a rule without any defect. If it
- * is not found, nothing that follows means anything.
+ * `campaign --plant all`: checks that every seeded bug is found, and how fast. Each search starts from the first seed, without
+ * the recorded ones.
+ *
+ * A canary runs first: a world that violates an invariant without a seeded bug. If it is missed, the other results mean nothing.
  */
 
 import { writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** docs/planted-defects.md: every planted defect with the seed that finds it. */
+/** Generates docs/planted-defects.md: every seeded bug with the seed that finds it. */
 
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 

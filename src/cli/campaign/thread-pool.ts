@@ -1,8 +1,8 @@
 /**
- * A crew of threads that carries out blocks of seeds.
+ * A thread pool that runs blocks of seeds.
  *
- * Invariant: reports come in the order of the blocks, whoever was faster, so a campaign says the same on one thread and
- * on many; only how far it got within a time differs.
+ * Invariant: reports come in block order, so a campaign gives the same results on any number of threads; only its progress within
+ * a time limit differs.
  */
 
 import { Worker } from "node:worker_threads";

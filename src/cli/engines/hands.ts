@@ -1,6 +1,6 @@
 /**
- * What a person does to a world: one of each kind, at fixed shares of the run. Nodes and links that a world does not
- * have are refused by the world, which is part of the comparison.
+ * A script of user actions, one of each kind at fixed fractions of the run. A world refuses those that name missing nodes or
+ * links, which is part of the comparison.
  */
 
 import { proposalAt } from "../../analysis/campaign/proposal.ts";

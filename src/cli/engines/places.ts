@@ -1,4 +1,4 @@
-/** The engines as places where runs are performed: this Node itself, and browsers. */
+/** The engines that runs are compared in: this Node process, and browsers. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { readResources } from "../../api/resources.ts";

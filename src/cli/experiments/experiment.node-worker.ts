@@ -1,4 +1,4 @@
-/** A thread of Node as a spare worker: the page's own host of experiments behind another door. */
+/** A Node worker thread as a pool worker, running the same experiment host as the page. */
 
 import { parentPort } from "node:worker_threads";
 import { readResource } from "../../api/resources.ts";

@@ -1,4 +1,4 @@
-/** `experiments`: the page's spare workers, measured: what a second one gains, and how small and how fast scripts get. */
+/** `experiments`: benchmarks the page's worker pool: the speed-up from a second worker, and the size and speed of shrinking. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import { unknownDefect } from "../../api/run-setup.ts";

@@ -1,7 +1,6 @@
 /**
- * How much faster a pool of several spare workers is than one of one: the same seeds by both, in turns, so that a slow
- * minute of the machine hits both. Workers are kept between experiments, as in the page; what their start costs is told
- * apart.
+ * Measures the speed-up of a multi-worker pool over a single worker, alternating the same seeds between them so that noise
+ * affects both. Workers are reused, as in the page; start-up time is reported separately.
  */
 
 import {

@@ -1,7 +1,6 @@
 /**
- * Planted defects as the page finds them: hunt from the first seed on, then leave out inputs for as long as the same
- * invariant breaks. When the script stays long, the next failing seed may tell a shorter story. Told for each defect: how
- * small its script became, and how long that took.
+ * Finds and shrinks each seeded bug as the page does, and reports the script's size and the time taken. If a script stays long,
+ * it tries the next failing seed.
  */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";

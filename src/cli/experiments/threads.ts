@@ -1,4 +1,4 @@
-/** Threads of Node as the spare workers of the page's pool, and what they take of the machine. */
+/** Node worker threads for the experiment pool, and their resource use. */
 
 import { Worker } from "node:worker_threads";
 import type { ExperimentAnswer } from "../../host/experiment-host.ts";

@@ -1,4 +1,4 @@
-/** Threads of Node as the workers of a spread world. */
+/** Node worker threads for a sharded world. */
 
 import { type TransferListItem, Worker } from "node:worker_threads";
 import type { ModeHost } from "../../host/mode-choice.ts";

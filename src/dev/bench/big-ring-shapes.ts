@@ -1,4 +1,4 @@
-/** A ring of very many living processes with a thousand tokens on their way: what distance in memory costs, and pauses. */
+/** Benchmark: a very large process ring with a thousand tokens, for the cost of cache misses and pauses. */
 
 import { type Context, enterLoop, type Module, type Pid, type Term } from "../../engine/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";

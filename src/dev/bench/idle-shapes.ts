@@ -1,4 +1,4 @@
-/** Shapes of many idle processes: handlers, gen_servers and generators that wait. What a process costs to have. */
+/** Benchmarks of the cost of idle processes: handlers, gen_servers and blocked generators. */
 
 import {
   type Blocking,

@@ -1,4 +1,4 @@
-/** Door of the benchmark shapes. */
+/** The kernel benchmark cases. */
 
 export type { BenchCase, PreparedCase } from "./shape.ts";
 export { BENCH_CASES } from "./shapes.ts";

@@ -1,4 +1,4 @@
-/** Shapes of bare message passing between two processes and round a ring of a thousand. */
+/** Benchmarks of message passing: between two processes, and round a ring of a thousand. */
 
 import {
   type Context,

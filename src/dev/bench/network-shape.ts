@@ -1,5 +1,5 @@
 /**
- * The shape of a simulated network: a thousand processes on ten nodes in pairs that write to each other. Every message
+ * Benchmark of a simulated network: a thousand processes on ten nodes in pairs that write to each other. Every message
  * draws its delay, passes the checks for loss and cuts, waits in the queue of its node, and leaves two records.
  */
 

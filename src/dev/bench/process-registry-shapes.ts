@@ -1,4 +1,4 @@
-/** Shapes of the platform's process registry: a supervised service on kernel tables, with namespaces and metadata. */
+/** Benchmarks of the platform's process registry: a supervised service on kernel tables, with namespaces and metadata. */
 
 import {
   type Blocking,

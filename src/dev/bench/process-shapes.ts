@@ -1,4 +1,4 @@
-/** Shapes of birth and death: processes that come, say a word or nothing, and go. */
+/** Benchmarks of process spawn and exit. */
 
 import {
   type Context,

@@ -1,4 +1,4 @@
-/** Shapes of mailboxes: very many messages to one receiver, and a receiver that looks past those it does not want. */
+/** Benchmarks of mailboxes: many messages to one receiver, and selective receive. */
 
 import {
   type Context,

@@ -1,4 +1,4 @@
-/** Shapes of the registry of processes by key (Elixir's Registry): one owner of many names, and many owners that die. */
+/** Benchmarks of the registry of processes by key (Elixir's Registry): one owner of many names, and many owners that die. */
 
 import {
   type Blocking,

@@ -1,4 +1,4 @@
-/** Shapes of gen_servers: calls by one and by a hundred clients, through a server in between, and casts. */
+/** Benchmarks of gen_servers: calls by one and by a hundred clients, through a server in between, and casts. */
 
 import { type Blocking, type Context, type Module, type Pid, receive } from "../../engine/kernel/index.ts";
 import { call, cast, defineServer, noreply, reply, started, startLink } from "../../engine/otp/index.ts";

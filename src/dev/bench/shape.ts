@@ -1,5 +1,5 @@
 /**
- * A benchmark shape: a small world that does one thing very often. No clock inside: whoever measures brings one.
+ * A benchmark case ("shape"): a small world that repeats one operation. The caller brings the clock.
  *
  * Invariants
  * - `prepare` builds everything up to the moment of measuring; `run` does the work and answers with the operations

@@ -1,4 +1,4 @@
-/** All shapes, in the order in which they are measured. */
+/** All benchmark cases, in the order in which they are measured. */
 
 import { ringMillion, slices } from "./big-ring-shapes.ts";
 import { idleGenerators, idleHandlers, idleServers } from "./idle-shapes.ts";

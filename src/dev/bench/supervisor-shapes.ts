@@ -1,4 +1,4 @@
-/** Shapes of supervisors: restarts one at a time and of a whole group, children by id, and the start and shutdown of a hundred thousand children. */
+/** Benchmarks of supervisors: restarts one at a time and of a whole group, children by id, and the start and shutdown of a hundred thousand children. */
 
 import {
   type Blocking,

@@ -1,5 +1,5 @@
 /**
- * Shapes of kernel tables by the kind of key. All work of a shape is done in one turn of one process.
+ * Benchmarks of kernel tables by the kind of key. All work of a case is done in one turn of one process.
  *
  * Keys of a lookup are other objects than those that were put: tuples must be found by what is in them.
  */

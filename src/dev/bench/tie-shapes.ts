@@ -1,4 +1,4 @@
-/** Shapes of links and monitors: very many processes tied to one, and its death that takes them all. */
+/** Benchmarks of links and monitors: many processes tied to one, and its exit. */
 
 import {
   type Context,

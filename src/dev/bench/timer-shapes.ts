@@ -1,4 +1,4 @@
-/** Shapes of timers: many that fire, and many that are cancelled before. */
+/** Benchmarks of timers: many that fire, and many that are cancelled before. */
 
 import { type Context, enterLoop, type Module, type Term } from "../../engine/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";

@@ -1,4 +1,4 @@
-/** The shape of the trace alone: what one record costs, its part of the running hash included. */
+/** Benchmark of the trace alone: what one record costs, its part of the running hash included. */
 
 import { lanesToHex } from "../../engine/base/index.ts";
 import { createCode, EVENT_KIND, Node } from "../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** Door of the Raft scripts: the pure core, driven command by command. */
+/** Raft scripts: drives the pure core one command at a time. */
 
 export type { ScriptAnswer } from "./answer-line.ts";
 export { ScriptRun } from "./answer-line.ts";

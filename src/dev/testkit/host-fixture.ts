@@ -1,4 +1,4 @@
-/** A worker's end of the bridge on a clock and a timer that only the test moves, and the page's end of its port. */
+/** A test fixture: a run host on a manual clock and timer, and the page's end of its port. */
 
 import { readFileSync } from "node:fs";
 import type { RunAssigns, ViewName } from "../../host/assigns/views.ts";

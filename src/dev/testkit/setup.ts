@@ -1,7 +1,7 @@
 // Runs before every test file (vite.config.ts, test.setupFiles).
 //
 // Why: a property test that picks a new seed each time is red on one machine and green on the next. The seed is
-// pinned, so that a failure is the same failure everywhere; FAST_CHECK_SEED and FAST_CHECK_RUNS widen the hunt.
+// pinned, so that a failure is the same failure everywhere; FAST_CHECK_SEED and FAST_CHECK_RUNS widen the search.
 // A test that asked for a DOM (`// @vitest-environment happy-dom` on its first line) gets an empty page each time.
 import fc from "fast-check";
 import { afterEach } from "vitest";

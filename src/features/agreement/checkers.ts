@@ -1,4 +1,4 @@
-/** S1: offices that agree before they sell have one list of who got a unit, and it is never longer than the stock. */
+/** O1: replicas that agree before selling have the same list of buyers, never longer than the stock. */
 
 import type { Checker } from "../../engine/world/checkers/checker.ts";
 import { Cell } from "../../engine/world/checkers/memory/memory.ts";

@@ -1,4 +1,4 @@
-/** Planted defects of the replicated log. */
+/** Seeded bugs of Raft. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
 

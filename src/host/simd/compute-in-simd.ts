@@ -1,6 +1,6 @@
 /**
- * Lets this thread train and measure its models with SIMD. To be fetched when nothing more urgent is to be done: until
- * then, and where an engine has no WebAssembly, everything is computed in plain code, with the same bits.
+ * Installs SIMD training and evaluation for this thread. Load it when idle: until then, and without WebAssembly, the plain code
+ * gives the same bits.
  */
 
 import { computeIn } from "../../platform/mabeam/learning/index.ts";

@@ -1,6 +1,6 @@
 /**
- * What every lens says about a process, said once; and the only place of the bridge that looks into a node's processes
- * one by one. A node may have a million of them: what is asked for per frame must not make a million objects.
+ * The facts that every lens shows about a process, and the only host code that iterates over a node's processes. A node may have
+ * a million, so per-frame reads must not allocate per process.
  */
 
 import type { Node, Process } from "../../engine/kernel/index.ts";

@@ -1,6 +1,5 @@
 /**
- * Readings whose cost grows with the number of processes, kept from eating the run: while the run plays, such a
- * reading is taken anew only when the ones before have cost at most one part in eight of the time.
+ * Throttles readings whose cost grows with the number of processes: during playback they may take at most an eighth of the time.
  *
  * Invariants
  * - Nodes of ordinary size are read anew every time.

@@ -1,4 +1,4 @@
-/** Rows of a log in words, at the level the page asks for. Kept with the record, like the rows they are made of. */
+/** Log rows as sentences at the requested narration level, cached with the record. */
 
 import type { Level } from "../../analysis/narration/language.ts";
 import { tellRecord } from "../../analysis/narration/tell-record.ts";

@@ -1,4 +1,4 @@
-/** The events of the foundation as one catalogue: those of its rooms and of the behaviours below it. */
+/** The combined event catalogue of the foundation's modules and the OTP behaviours. */
 
 import { OTP_EVENTS } from "../../engine/otp/index.ts";
 import { RAFT_EVENTS } from "./consensus/index.ts";

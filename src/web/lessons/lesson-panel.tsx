@@ -1,5 +1,5 @@
 /**
- * The lessons, beside the run: the catalogue, or an open lesson. Not modal: the run stays in sight and in reach.
+ * The lessons, beside the run: the catalogue, or an open lesson. Not modal: the run stays visible and usable.
  *
  * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. Where
  * one is in a lesson stands in the address and, until the lesson is finished, in this browser.

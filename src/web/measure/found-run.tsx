@@ -1,4 +1,4 @@
-/** What a hunt has found, in a sentence, and what can be done with it: open it, make it small, open that. */
+/** The result of a seed search, with buttons to open it, shrink it and open the shrunk run. */
 import { useStore } from "zustand";
 import type { SeedResult } from "../../analysis/experiments/order.ts";
 import { experimentStore, type ShrinkRun } from "../state/experiment-store.ts";

@@ -1,6 +1,5 @@
 /**
- * The panel of experiments, beside the run: many seeds, the seed hunt, and how many workers a world needs. Not modal: the run stays in sight and in
- * reach, because every result is opened in it.
+ * The panel of experiments, beside the run: many seeds, the seed search, and how many workers a world needs. Not modal: the run stays visible and usable, because every result is opened in it.
  *
  * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. Other
  * panels would lie under it, so they take turns.

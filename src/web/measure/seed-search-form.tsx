@@ -1,4 +1,4 @@
-/** What to hunt for: the invariant, a planted defect to see a hunt succeed, how often faults strike, and through which seeds. */
+/** The form of a seed search: the invariant, an optional seeded bug, the fault rate and the seed range. */
 import { type FormEvent, useId, useState } from "react";
 import { useStore } from "zustand";
 import { experimentStore } from "../state/experiment-store.ts";

@@ -1,4 +1,4 @@
-/** The choices of a hunt, each with its label. */
+/** The labelled select fields of the seed search form. */
 import { type ReactNode, useId } from "react";
 import type { FaultRate } from "../../analysis/experiments/order.ts";
 import type { SeededBug } from "../../analysis/seeded-bug.ts";

@@ -1,4 +1,4 @@
-/** Seed hunt: looks for a seed whose random faults break an invariant, and makes what it finds small. */
+/** Seed search: finds a seed whose random faults violate an invariant, and shrinks the failure. */
 import { useStore } from "zustand";
 import { experimentStore, type SeedSearchRun } from "../state/experiment-store.ts";
 import { formatCount, formatNumber } from "../widgets/format.ts";

@@ -1,4 +1,4 @@
-/** Figures and inputs in words, and what a press that opens a run does besides. */
+/** Formats metrics and inputs, and handles the side effects of opening a run. */
 import { experimentStore } from "../state/experiment-store.ts";
 import { formatDuration, formatNumber } from "../widgets/format.ts";
 

@@ -1,8 +1,7 @@
 /**
- * The bench of a teacher, beside the run: questions on its moments, one link for the class, and what came back. Not modal:
- * the run stays in sight and in reach.
+ * The teacher's panel: questions placed on moments of the run, a link for the class, and the answers. It is not modal.
  *
- * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it.
+ * Invariants: focus moves to the panel when it opens and returns when it closes; Escape closes it.
  */
 import { useStore } from "zustand";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";

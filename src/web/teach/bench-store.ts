@@ -1,6 +1,5 @@
 /**
- * The bench of a teacher: questions as they are being written, what students may not touch, and what they have sent back.
- * Kept in this browser and nowhere else.
+ * The teacher's state, stored only in this browser: draft questions, locked controls and students' answers.
  *
  * Invariants
  * - Rubbish in the storage, or none at all, is an empty bench; nothing here throws.

@@ -1,8 +1,7 @@
 /**
- * Lists that only grow, each content under one number, so that states with long lists have short keys and are
- * compared exactly. A content is the one it was made from and one item more.
+ * Interns append-only lists as numbers, so that states with long lists have short, exact keys.
  *
- * Invariant: two contents have the same number exactly when they hold the same items. 0 is the empty list.
+ * Invariant: two lists have the same number exactly when they hold the same items. 0 is the empty list.
  */
 
 import type { Json } from "../../../engine/world/client-events.ts";

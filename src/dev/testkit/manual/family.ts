@@ -1,6 +1,6 @@
 /**
- * A supervisor and its children for tests of single rules: the supervisor is called `sup`, workers are known by their
- * ids, and the process that started the supervisor traps exits and keeps the reason of its end.
+ * A test fixture with a supervisor `sup` and workers known by id. The process that starts it traps exits and records its exit
+ * reason.
  */
 
 import {

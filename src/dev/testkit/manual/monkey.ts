@@ -1,6 +1,6 @@
 /**
- * One process of every behaviour, and a monkey that sends them whatever it likes, in any order: sense, system messages, exit
- * signals and nonsense. They may die of it; their node must not.
+ * A fuzz fixture: one process of every behaviour receives valid, system, exit and malformed messages in any order. The processes
+ * may die; their node must not.
  */
 
 import fc from "fast-check";

@@ -1,6 +1,6 @@
 /**
- * A play on several nodes: each node has the same code and runs the role of its index (`main` on the first), messages
- * between nodes take 10 µs, and connections can be cut.
+ * A multi-node test fixture: each node runs the function for its index (`main` on the first). Messages between nodes take 10 µs,
+ * and connections can be cut.
  */
 
 import {

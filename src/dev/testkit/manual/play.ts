@@ -1,7 +1,4 @@
-/**
- * A play for tests of single rules: the functions of a module are the roles, `main` begins, and everything that
- * happens by itself happens. Roles say what they see with `tell`.
- */
+/** A single-node test fixture: runs a module's `main` and whatever follows from it. Processes report what they see with `tell`. */
 
 import {
   type Blocking,

@@ -1,6 +1,6 @@
 /**
- * Seeds that find planted defects. The page that lists them is where to look first; when the runs have changed since it was
- * written, the next seeds are tried, so that a change elsewhere is no failure here as long as campaigns find the defect.
+ * Seeds that expose seeded bugs. The documented seed is tried first, then the following ones, so that an unrelated change does
+ * not fail a test while campaigns still find the bug.
  */
 
 import { readFileSync } from "node:fs";

@@ -1,7 +1,7 @@
 /**
- * An acceptor of Paxos for one decision: what it has promised, and what it has accepted last.
+ * A Paxos acceptor for one decision: its promise and its last accepted value.
  *
- * Invariant: it accepts nothing in a ballot below one it has promised. That is all that keeps two values from being chosen.
+ * Invariant: it accepts nothing in a ballot below its promise, which is what prevents two values from being chosen.
  */
 
 import type { Book } from "./ledger.ts";

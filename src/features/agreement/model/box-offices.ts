@@ -1,6 +1,6 @@
 /**
- * People who want a seat: each asks the offices of all protocols at once, so all protocols have the same people. Who has waited too
- * long leaves, and is perhaps sold a seat all the same.
+ * The buyers. Each asks the replicas of all protocols at once, so all see the same demand. A buyer that times out leaves, and may
+ * still be sold a seat.
  */
 
 import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";

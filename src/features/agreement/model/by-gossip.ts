@@ -1,6 +1,6 @@
 /**
- * Sells at once from what is known here, and tells the others later: available on every side of a cut, and wrong near the end of the
- * stock. What is lost on top of that depends on how two versions become one.
+ * Sells from local state and gossips later: available on every side of a partition, but oversells near the end of the stock.
+ * Further losses depend on the merge function.
  */
 
 import type { Term } from "../../../engine/kernel/index.ts";

@@ -1,6 +1,6 @@
 /**
- * A replicated log with a leader (Raft): who sells hands the request to the leader, which brings it to a majority in one round. While
- * there is no leader nobody sells, and without a majority there is none.
+ * Sells through Raft: a replica forwards the request to the leader, which replicates it to a majority in one round. Nothing is
+ * sold without a leader.
  */
 
 import { type Draft, unreachable } from "../../../engine/base/index.ts";

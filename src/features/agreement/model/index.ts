@@ -1,4 +1,4 @@
-/** Door of agreement: one stock sold at several places, by protocols that promise more or less. */
+/** One stock sold by several replicas, under protocols with different guarantees. */
 
 export type { AgreementDefect } from "./protocol.ts";
 export { AGREEMENT_DEFECTS } from "./protocol.ts";

@@ -1,7 +1,4 @@
-/**
- * A number of which the last write wins: the simplest way to make two versions one, and it forgets whatever the other one had.
- * What was last is told by clocks, and by names where they show the same.
- */
+/** A last-writer-wins number: merging discards the older version. Timestamps decide, and names break ties. */
 
 import { err, ok } from "../../../engine/base/index.ts";
 import type { Mergeable } from "../../../platform/foundation/shared-data/index.ts";

@@ -1,4 +1,4 @@
-/** What strict protocols agree on: who got a unit, in one order. */
+/** The ledger that strict protocols agree on: the buyers, in order. */
 
 import type { Answer } from "./protocol.ts";
 

@@ -1,10 +1,10 @@
 /**
  * Paxos without a leader (Lamport, "The Part-Time Parliament", 1998; "Paxos Made Simple", 2001): sales are agreed on one after the
- * other, and for each any office may make a proposal. A majority is enough; two that propose at once are in each other's way.
+ * other, and for each any replica may make a proposal. A majority is enough; two that propose at once are in each other's way.
  *
  * Invariants
  * - An acceptor breaks no promise, also not across restarts: so what is chosen stays chosen.
- * - An office proposes for the first sale it does not know; so all books have the same order.
+ * - A replica proposes for the first sale it does not know; so all ledgers have the same order.
  */
 
 import { type Draft, unreachable } from "../../../engine/base/index.ts";

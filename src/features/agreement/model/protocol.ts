@@ -2,12 +2,12 @@
  * The contract of selling one stock at several places: what every protocol takes, gives and promises. One conformance suite holds
  * all to it (`agreement.conformance.test.ts`).
  *
- * A protocol is pure: state, input, moment in; next state, messages and answers out. The office around it owns clock, disk and
+ * A protocol is pure: state, input, moment in; next state, messages and answers out. The replica around it owns clock, disk and
  * network.
  *
  * Promised by every protocol
- * - A request is answered at most once, at the office where it was made.
- * - While all offices reach each other, every request is answered, and in the end all offices know the same number of units sold.
+ * - A request is answered at most once, at the replica where it was made.
+ * - While all replicas reach each other, every request is answered, and in the end all replicas know the same number of units sold.
  *
  * Promised by those that are `strict`: never are more units sold than there are, whatever crashes, gets lost or is cut off. The
  * others always answer at once, and may be wrong.

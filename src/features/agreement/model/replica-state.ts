@@ -1,4 +1,4 @@
-/** What an office keeps beside its protocol, and what observers read of it. */
+/** A replica's state beside its protocol, and its read-only view. */
 
 import type { Process, Ref, Term } from "../../../engine/kernel/index.ts";
 import { type From, serverStateOf } from "../../../engine/otp/index.ts";

@@ -1,9 +1,8 @@
 /**
- * An office that sells by one of the protocols: a gen_server around it, registered under the protocol's name. Several can run on one
- * node side by side.
+ * A replica: a gen_server around one of the protocols, registered under the protocol's name. Several can share a node.
  *
- * A call `["sell", request]` is answered `sold` or `sold_out` when the protocol knows; until then the caller waits, for ever if need
- * be. Who gives up casts `["withdraw", request]`, and may be sold a unit all the same.
+ * A call `["sell", request]` gets `sold` or `sold_out` once the protocol decides, which may be never. A caller that gives up
+ * casts `["withdraw", request]`, and may still be sold a unit.
  *
  * Invariants
  * - Handlers never wait.

@@ -1,7 +1,4 @@
-/**
- * What became of the people at the box offices of a node, by protocol. It lies on the node's disk, so a crash does not make people
- * forget that they have bought a seat.
- */
+/** The outcomes of a node's buyers, by protocol. They are on disk, so a crash does not erase a purchase. */
 
 import { type Context, getDoubleWritten, putDoubleWritten, type Term } from "../../../engine/kernel/index.ts";
 import { EMPTY_HISTOGRAM, type Histogram } from "../../../engine/numeric/index.ts";

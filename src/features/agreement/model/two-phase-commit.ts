@@ -1,10 +1,10 @@
 /**
- * Two-phase commit (Gray 1978) with presumed abort (Mohan and Lindsay 1983): the office that sells asks all others, and only the yes
- * of every single one is enough. So one that is silent stops all; and who has said yes is bound until it hears what became of it.
+ * Two-phase commit (Gray 1978) with presumed abort (Mohan and Lindsay 1983). The selling replica needs a yes from all others, so
+ * one unresponsive replica blocks all, and a prepared replica is locked until it learns the outcome.
  *
  * Invariants
- * - An office is bound to one sale at a time, also across restarts; so two sales never share a unit.
- * - Sales of one office are numbered without gaps, and over one after the other.
+ * - A replica is prepared for one sale at a time, even across restarts, so two sales never share a unit.
+ * - A replica's sales are numbered without gaps and complete in order.
  */
 
 import { type Draft, unreachable } from "../../../engine/base/index.ts";

@@ -1,4 +1,4 @@
-/** Box offices as observers see them: what each knows, what it has said to the others, and what became of the people. */
+/** Reads each replica's state, its messages to the others, and its buyers' outcomes. */
 
 import { isDamaged, type Node } from "../../../engine/kernel/index.ts";
 import { mergeHistograms, quantileOfHistogram } from "../../../engine/numeric/index.ts";

@@ -1,7 +1,6 @@
 /**
- * last-seats: five box offices sell the seats of one hall, by five protocols at once and to the same people. In the middle two of
- * them are cut off. One protocol stops selling, two go on where the majority is, two go on everywhere: and sell seats that are
- * not there.
+ * last-seats: five box offices sell one hall's seats to the same buyers under five protocols at once. Midway, two are partitioned
+ * away. One protocol stops, two continue on the majority side, and two continue everywhere and oversell.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

@@ -1,6 +1,6 @@
 /**
- * One stock, sold by several protocols at once: what each has sold, whom it has turned away, what it costs, and what every office
- * believes. The bars share one scale; what is beyond the stock is sold twice.
+ * Compares the protocols: units sold, buyers refused, cost, and each replica's count. The bars share one scale; anything beyond
+ * the stock is oversold.
  */
 
 import { ChartGroup } from "../../../web/charts/chart-group.tsx";

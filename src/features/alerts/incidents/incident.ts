@@ -1,9 +1,9 @@
 /**
- * An incident: somebody is called, time stands still, and a few looks must do to find out why.
+ * An incident exercise: an alert fires, the run pauses, and the player diagnoses it with a few inspections ("looks").
  *
  * Invariants
- * - The right answer is read from the run: whichever fault had struck by the time of the call and was not over.
- * - Everything is a function of the run as it stands, the looks and the answer. What was not looked at is not told.
+ * - The correct answer is read from the run: the fault that was active when the alert fired.
+ * - Everything depends only on the run, the inspections and the answer. Uninspected data is not revealed.
  */
 
 import { eventIdText } from "../../../analysis/narration/why.ts";

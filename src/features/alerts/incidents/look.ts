@@ -1,4 +1,4 @@
-/** A look at the run as it stands: figures, as somebody on call could measure them, and what they are a sign of. */
+/** One inspection of an incident: the metrics that an on-call engineer could measure, and the symptom that they show. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { median } from "../../../engine/numeric/index.ts";

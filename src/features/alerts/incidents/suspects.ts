@@ -1,7 +1,7 @@
 /**
- * What may be wrong, and what each look would then show. Deduction is all there is to it: whatever does not fit what was seen is out.
+ * The possible faults, and the symptom that each inspection would show for them. Diagnosis eliminates those that do not fit.
  *
- * Invariant: nothing here knows the run. `look.ts` reads figures and says what they are a sign of, in the words of this file.
+ * Invariant: nothing here reads the run; `look.ts` maps its metrics to these symptoms.
  */
 
 import type { Action } from "../../../engine/world/faults/action.ts";

@@ -1,8 +1,8 @@
 /**
- * The shop of `on-call`: a desk on n1 sends calls to a server on each other node, and a probe beside it asks the node itself whether it
- * is there. Both are the same asker, and both are answered by the same kind of process; only the work differs.
+ * The service of `on-call`: a front end on n1 calls a server on each other node, and a probe checks each node itself. Both use
+ * the same client and server code with different work.
  *
- * Invariant: an asker knows only what came back to it. What is wrong with a server stands in no state of this file.
+ * Invariant: a client knows only its replies. No state here reveals the fault.
  */
 
 import type { Context, Module, Node, Term } from "../../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** What happens to whom in `on-call`, and when: drawn from the seed, and put into the world as faults like those a person gives. */
+/** The hidden fault of `on-call`: its kind, target and time are drawn from the seed and injected as ordinary inputs. */
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Action, InputRecord } from "../../../engine/world/faults/action.ts";

@@ -1,10 +1,9 @@
 /**
- * The drill of `wake-me`: it makes servers ill at hours nobody knows, is called by the alerts, and keeps the score of each rule.
+ * The drill of `wake-me`: degrades servers at random times, receives the alerts, and scores each rule.
  *
  * Invariants
- * - Illnesses depend on the seed alone, never on the rules: the same ones test every threshold.
- * - A call counts for the illness that is on, or was until a moment ago; the second one for the same illness counts nothing; any other
- *   was for nothing.
+ * - Degradations depend only on the seed, so every threshold faces the same ones.
+ * - The first alert during or just after a degradation is a detection, a repeat is ignored, and any other is a false alarm.
  */
 
 import {

@@ -1,6 +1,6 @@
 /**
- * The shop of `wake-me`: callers, and servers that work on any number of calls side by side. Now and then a server tidies up and lets
- * everybody wait for a moment; that is harmless. When it is ill, some of its calls take very long.
+ * The service of `wake-me`: clients and concurrent servers. A server pauses briefly now and then, which is harmless. When
+ * degraded, some of its calls are very slow.
  */
 
 import type { Context, Module, Term } from "../../../engine/kernel/index.ts";

@@ -1,6 +1,6 @@
 /**
- * on-call: a desk and four servers. At a moment nobody knows something happens to one of them, and all the desk sees is that answers
- * get slow. What, and to whom? The run behind the incidents (`../incidents`).
+ * on-call: a front end and four servers. At a random time a fault hits one, and the front end sees only slow replies. Used by
+ * `../incidents`.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

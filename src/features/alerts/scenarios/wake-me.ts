@@ -1,6 +1,6 @@
 /**
- * wake-me: four servers answer twenty calls a second, and one of them falls ill twenty times an hour without a word. Three rules watch
- * the slowest answers with three thresholds, a fourth watches the mean. Who is woken in time, and who for nothing?
+ * wake-me: four servers handle twenty calls a second, and twenty times an hour one silently degrades. Three rules watch tail
+ * latency at different thresholds, and a fourth watches the mean.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

@@ -1,6 +1,6 @@
 /**
- * The jobs of a cluster: servers that it does not matter where they run, as long as each runs once. Every node describes
- * them all to the cluster when it starts; who comes later is told that they are known.
+ * The cluster's singleton jobs: servers that may run on any node. Every node declares them all at start; repeated declarations
+ * are harmless.
  */
 
 import { type Context, type Module, receiveWithin } from "../../../engine/kernel/index.ts";

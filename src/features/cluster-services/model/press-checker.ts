@@ -1,4 +1,4 @@
-/** N4, at the resource: the press prints for no token that is smaller than one before, across its restarts. */
+/** N4 at the resource: the press never accepts a fencing token lower than an earlier one, even across restarts. */
 
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { Cell } from "../../../engine/world/checkers/memory/memory.ts";

@@ -1,4 +1,4 @@
-/** Door of data-parallel training: one model, many workers, and three ways to wait for them. */
+/** Data-parallel training: one model, many workers, and three synchronisation modes. */
 
 export { TRAINING_EVENTS } from "./events.ts";
 export { expectedStepUs, type Gathering } from "./gathering.ts";

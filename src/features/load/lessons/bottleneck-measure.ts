@@ -1,4 +1,4 @@
-/** Measures lesson 3: one server under more and more load, and what becomes of the calls that came too late. */
+/** Measures lesson 3: one server under rising load, and the fate of calls that time out. */
 
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";

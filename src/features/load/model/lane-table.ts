@@ -1,4 +1,4 @@
-/** Where lanes note what happened: a public table, so that observers and both ends of a lane find it. */
+/** The public table of the lanes' measurements, shared by observers and both ends of a lane. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import type { Lane } from "./lane.ts";

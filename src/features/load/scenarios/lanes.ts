@@ -1,4 +1,4 @@
-/** What the scenarios about queues share: one node, and on it a supervisor for each lane of calls. */
+/** Shared by the queueing scenarios: one node, with a supervisor for each lane. */
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Module, Term } from "../../../engine/kernel/index.ts";

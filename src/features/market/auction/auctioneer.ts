@@ -1,11 +1,10 @@
 /**
- * The auctioneer: every second it sells the units of that second. It calls for bids, waits, clears, has the ledger book the
- * round, and tells everybody how it went.
+ * The auctioneer: each second it calls for bids, clears the round, has the ledger record it, and announces the result.
  *
  * Invariants
- * - Nobody is told of units before they are paid for; a round that the ledger has not booked in time is void.
- * - Who comes too late, or not at all, has not bid: the others do not wait.
- * - What comes from outside is looked at before it counts.
+ * - Units are awarded only after payment; a round that the ledger does not record in time is void.
+ * - Late and missing bids are ignored.
+ * - Incoming messages are validated.
  */
 
 import {

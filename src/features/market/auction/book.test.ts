@@ -1,4 +1,4 @@
-// The book under everything that can be sent to it: money is moved, never made, lost or moved twice.
+// Under any sequence of postings, money is conserved and never moved twice.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { TREASURY, transfersOf } from "./allowance.ts";

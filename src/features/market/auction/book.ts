@@ -1,12 +1,10 @@
 /**
- * The book of a market: accounts of credits or of goods, and postings that move them. Double entry: whatever leaves one
- * account arrives in another in the same posting.
+ * Double-entry accounts of credits or goods, and the postings that transfer between them.
  *
  * Invariants
  * - The sum of all accounts never changes.
- * - Nobody is overdrawn; a posting is booked as a whole or not at all.
- * - A posting is booked once, however often it is sent. Ids rise, so the newest one says which have had their turn: one
- *   that was left out cannot come later.
+ * - No account is overdrawn, and a posting is atomic.
+ * - Postings are idempotent. Ids increase, so one with an id at or below the newest is not applied.
  */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";

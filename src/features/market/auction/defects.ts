@@ -1,4 +1,4 @@
-/** Mistakes that can be planted in a market, so that the checkers can be shown to find them. */
+/** Seeded bugs of the auction. */
 
 /** A payment leaves the account of its agent and never reaches the treasury. */
 export const LOSES_PAYMENTS = "ledger_loses_payments";

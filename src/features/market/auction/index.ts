@@ -1,4 +1,4 @@
-/** Door of the market: who gets the units of the next second, and what they cost. */
+/** Auctions for GPU time: mechanisms, accounts and processes. */
 
 export type { AuctioneerPlan, AuctioneerState } from "./auctioneer.ts";
 export { readAuctioneer } from "./auctioneer.ts";

@@ -1,8 +1,8 @@
 /**
- * The ledger: a server that keeps the book of a market. A round is booked with all its payments and allowances, or not at all.
+ * The ledger server, which keeps a market's accounts. A round's payments and allowances are posted atomically.
  *
- * The book is on disk before the answer leaves, in two copies, so that it outlives the process and the node. With it stands
- * the receipt of the newest round: an auctioneer that has crashed between booking and telling finds there what to tell.
+ * The accounts are on disk, in two copies, before it replies. The newest round's receipt is stored with them, so an auctioneer
+ * that crashed after posting can still announce the result.
  */
 
 import type { Context, Process } from "../../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** The names of the rules a market can be run by, apart from the code behind them: whoever offers a choice needs no more. */
+/** The names of the auction mechanisms, separate from their code so that a menu need not load it. */
 
 /** In the order in which they are offered. */
 export const RULES = [

@@ -1,7 +1,7 @@
 /**
- * How a round is settled: cleared, booked by the ledger, and told.
+ * Settles a round: clears it, posts it to the ledger and announces it.
  *
- * Invariant: what is told is what stands in the book. The ledger may be asked more than once, and books a round once.
+ * Invariant: the announcement matches the ledger, which posts a round once however often it is asked.
  */
 
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** M5–M8: an exchange neither makes nor loses anything, carries each letter out once, and serves the best and the first. */
+/** M5–M8: an exchange conserves credits and units, executes each request once, and matches in price-time priority. */
 
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { Cell } from "../../../engine/world/checkers/memory/memory.ts";

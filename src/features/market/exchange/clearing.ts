@@ -1,8 +1,6 @@
 /**
- * Clearing: what an exchange holds for its traders, and what becomes of it with each of their letters.
- *
- * The exchange keeps the credits and the units of all, so that a trade is delivered and paid for in one step. A letter is
- * carried out as a whole: first what is to be cancelled, then the new order.
+ * Clearing: the traders' accounts, and the effect of each request on them. The exchange holds all credits and units, so delivery
+ * and payment are one step. A request is atomic: its cancellations first, then its new order.
  *
  * Invariants
  * - Credits and units move, and are never made or lost; nobody is overdrawn.

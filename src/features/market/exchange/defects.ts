@@ -1,4 +1,4 @@
-/** Mistakes that can be planted in an exchange, so that the checkers can be shown to find them. */
+/** Seeded bugs of the exchange. */
 
 /** Of every trade one credit vanishes on its way to the seller. */
 export const SHORTS_SELLER = "exchange_shorts_seller";

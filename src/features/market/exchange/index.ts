@@ -1,4 +1,4 @@
-/** Door of the exchange: agents trade GPU hours for later among themselves, at any moment. */
+/** A continuous double auction for future GPU hours. */
 
 export type { Clearing, Trade } from "./clearing.ts";
 export { EXCHANGE_DEFECTS } from "./defects.ts";

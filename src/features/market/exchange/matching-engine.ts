@@ -1,10 +1,10 @@
 /**
- * The matching engine: takes letters with orders at any moment, carries each out, and tells every trader what there is now.
+ * The matching engine: executes traders' requests and publishes the new state to all of them.
  *
- * Book, accounts and the numbers of the letters are one record, on disk before anybody hears of it. So whoever takes over after a
- * crash knows every order that was answered, and one that was not is sent again by its trader.
+ * The order book, accounts and request numbers are one disk record, written before any reply. So after a crash every acknowledged
+ * order is known, and traders resend the others.
  *
- * Invariant: a letter is carried out once, however often it is sent.
+ * Invariant: a request executes once, however often it is sent.
  */
 
 import {

@@ -1,4 +1,4 @@
-/** What traders and their exchange write to each other. */
+/** Messages between traders and the exchange. */
 
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { Order, Side } from "./order-book.ts";

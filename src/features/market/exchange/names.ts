@@ -1,4 +1,4 @@
-/** What the processes of an exchange are called, apart from the code behind them. */
+/** The registered names of the exchange's processes, separate from their code. */
 
 /** Name of the module, of the registered process and of its record on disk. */
 export const MATCHING_ENGINE = "matching_engine";

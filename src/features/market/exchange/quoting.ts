@@ -1,8 +1,7 @@
 /**
- * What a trader has waiting on the exchange, thought over: one side of it, to buy or to sell, is put right for its jobs and for
- * the price it hopes for, and whatever has become a loss is cancelled.
+ * Revises one side of a trader's resting orders to fit its jobs and target price, and cancels any that would now lose money.
  *
- * Invariant: no limit order is a loss when it is written. A market order may be, when the price has gone meanwhile.
+ * Invariant: no limit order is a loss when placed. A market order may be, if the price has moved.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";

@@ -1,9 +1,6 @@
 /**
- * A trader: holds GPU hours for later, and buys or sells some whenever it thinks about it, because its jobs have changed or a
- * price has.
- *
- * It writes one letter at a time, and sends it again until it is answered: so no order is lost with the engine, or on the way.
- * What it owns stands on the exchange; of its own it remembers its jobs and what it has gained.
+ * A trader: buys or sells future GPU hours when its jobs or the prices change. It has one request outstanding and resends it
+ * until answered, so no order is lost. The exchange holds its assets; it keeps only its jobs and gains.
  */
 
 import { type Context, isDamaged, isTagged, type Process, type Term } from "../../../engine/kernel/index.ts";

@@ -1,7 +1,6 @@
 /**
- * What a trader needs its units for. In each period it has other jobs, each worth some credits to it and taking one unit, and
- * with them the value of what it holds changes: what was scarce to it yesterday may be spare today. Units are kept from
- * period to period.
+ * A trader's jobs, each worth some credits and needing one unit. They change every period, and with them the value of its units,
+ * which carry over.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";

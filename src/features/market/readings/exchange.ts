@@ -1,6 +1,6 @@
 /**
- * An exchange as observers see it: its book and its traders, with what their jobs are truly worth to them. From that follow the
- * price at which as much is wanted as there is, and how much there was to gain by trade. Nobody on the exchange knows either.
+ * Reads an exchange: its order book and its traders' true values. From those it derives the equilibrium price and the available
+ * surplus, which no trader knows.
  */
 
 import type { Node } from "../../../engine/kernel/index.ts";

@@ -1,7 +1,4 @@
-/**
- * A market as observers see it: its auctioneer, its book and its agents, with what their jobs are truly worth to them. That no
- * process of the market knows of another.
- */
+/** Reads a market: its auctioneer, accounts and agents, including the true values that its processes hide from each other. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { processAt } from "../../../engine/world/process-at.ts";

@@ -1,4 +1,4 @@
-/** Door of the search room: a team of agents looks for the best value of one variable. */
+/** A team of agents searches for the best value of one variable. */
 
 export { SEARCH_EVENTS } from "./events.ts";
 export { NOTEBOOK, type Notebook, notebookModule, notebookName, readNotebook } from "./notebook.ts";

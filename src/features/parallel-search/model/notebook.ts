@@ -1,4 +1,4 @@
-/** The notebook of a team: it keeps every trial, says where to look next, and knows how good the best place is. */
+/** A team's notebook: the server that records its trials, suggests the next point and tracks the best. */
 
 import type { Context, Process, Term } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, reply, serverStateOf, started } from "../../../engine/otp/index.ts";

@@ -2,7 +2,7 @@
  * Where the nodes' cards stand, and how large their agents are: on a ring while the agents stay readable there, and
  * otherwise in a grid.
  *
- * Invariant: every card lies inside the room, and no two overlap.
+ * Invariant: every card lies inside the container, and no two overlap.
  */
 import type { Point } from "../../../web/pages/stage/plane.ts";
 import type { Size } from "../../../web/pages/stage/ring-layout.ts";

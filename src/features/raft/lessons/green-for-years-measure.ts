@@ -1,4 +1,4 @@
-/** Measures lesson 16: a hunt in the weather of the test, one with a few faults, one with many, and how little is needed. */
+/** Measures lesson 16: seed searches under the test's own conditions, with few faults and with many, and the shrunk failure. */
 
 import type { LessonMeasure, Measured, OpenRun, SearchSeeds } from "../../../analysis/lessons/lesson.ts";
 import { whyChain } from "../../../analysis/narration/why.ts";

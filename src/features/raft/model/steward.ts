@@ -1,4 +1,4 @@
-/** The steward: a process that changes, step by step and then from the beginning, who belongs to the cluster. */
+/** The steward: a process that cycles through a list of membership changes. */
 
 import { become, type Context, type Module, receiveWithin } from "../../../engine/kernel/index.ts";
 import type { ChildSpec } from "../../../engine/otp/index.ts";

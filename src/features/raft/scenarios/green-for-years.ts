@@ -1,7 +1,6 @@
 /**
- * green-for-years: the test that a replicated log has always passed. Five servers on an even network, and three of them crash
- * one after another and come back. A mistake can be planted in the log and the test stays green: the leader always hears
- * the first yes after everybody who runs has written the entry down.
+ * green-for-years: a Raft test that always passes. Five servers have uniform latency, and three crash and restart in turn. A
+ * seeded bug goes unnoticed, because every live server has written an entry before the leader gets the first acknowledgement.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

@@ -1,6 +1,6 @@
 /**
- * Registers under fire: the world of `registers` in which one knows who leads, for scenarios that hurt the leader by
- * name. n1 waits least for a leader and n5 longest, so n1 leads first, and whoever is next takes over.
+ * The `registers` world with a predictable leader, for scenarios that target it by name. Election timeouts rise from n1 to n5, so
+ * n1 leads first and the next node takes over.
  */
 
 import type { Scenario } from "../../../engine/world/scenario.ts";

@@ -1,4 +1,4 @@
-/** The orders of this lens to the servers of the replicated log, and why they may have nobody to go to. */
+/** The page's commands to the Raft servers, and why one may have no recipient. */
 import type { Action } from "../../../host/protocol.ts";
 
 export const NO_ORDERS = "No consensus server runs that could take orders";

@@ -1,5 +1,5 @@
 /**
- * Hand and keyboard on the lanes. Wheel and drag move the window, the bar below is pressed or dragged; arrows walk the
+ * Pointer and keyboard input on the lanes. Wheel and drag move the window, the bar below is pressed or dragged; arrows walk the
  * cells, Enter tells about one.
  *
  * A pointer means the window that is shown. Keys mean the one that was asked for: they may be quicker than the worker.

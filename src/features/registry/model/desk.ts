@@ -1,6 +1,6 @@
 /**
- * A desk that somebody has to mind: on every node one candidate for it. Who gets the name works; the others wait for the
- * holder's end and try again. Who loses the name to another hands over the work and waits again.
+ * A singleton role, with one candidate per node. The candidate that gets the name works, and the others wait for its exit and
+ * retry. One that loses the name hands its work over.
  */
 
 import { type Blocking, type Context, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** Mistakes that can be planted in a study, so that the checkers can be shown to find them. */
+/** Seeded bugs of studies. */
 
 /** What is reported of a trial that has ended counts all the same. */
 export const COUNTS_LATE_REPORTS = "study_counts_late_reports";

@@ -1,4 +1,4 @@
-/** Door of the studies: agents that look for good settings of a training, and the server that keeps their trials. */
+/** Hyperparameter studies: the tuning agents, and the server that keeps their trials. */
 
 export { STUDY_DEFECTS } from "./defects.ts";
 export { DIGITS_SPACE, spaceOf } from "./digits-space.ts";

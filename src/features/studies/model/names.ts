@@ -1,4 +1,4 @@
-/** What the processes of a study are called, apart from the code behind them. */
+/** The registered names of a study's processes, separate from their code. */
 
 /** Name of the module, and of the registered process. */
 export const STUDY = "study";

@@ -1,8 +1,8 @@
 /**
- * The study: it knows every trial, says what to try next, stops what does not pay, and remembers.
+ * The study server: suggests parameters, prunes trials and records them.
  *
- * The sampler is a function of the log, so the log is all there is to remember. It is on disk before an agent hears of a trial
- * or of its end; what is under way is taken up again by a server that begins after a crash.
+ * The sampler is a function of the trial log, so the log is the only state. It is on disk before an agent learns of a trial or
+ * its end, and a restarted server resumes the running trials.
  *
  * Invariants
  * - An agent runs one trial at a time. Whoever asks twice is told the same; a new process of that name begins anew.

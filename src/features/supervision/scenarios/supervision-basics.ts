@@ -1,7 +1,7 @@
 /**
  * supervision-basics: three supervisors with the three strategies, side by side on one node, each over the same three
  * workers a, b, c under the same load. A worker that meets a poisonous job crashes; what happens to its siblings is
- * the strategy. Parameters make the weather rougher, or start workers nobody supervises, to see what that costs.
+ * the strategy. Parameters raise the failure rate, or start workers nobody supervises, to see what that costs.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

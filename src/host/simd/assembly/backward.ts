@@ -1,6 +1,6 @@
 /**
- * Backwards, from the loss of one row: its part of the gradients of the output layer and of the hidden biases, and its deltas, which
- * the gradient of the first layer is made of when the whole batch is through.
+ * The backward pass for one row: its gradients for the output layer and hidden biases, and the deltas from which the first
+ * layer's gradient is computed after the batch.
  */
 
 import { activeCount } from "./forward";

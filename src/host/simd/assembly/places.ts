@@ -1,8 +1,6 @@
 /**
- * Where everything lies: addresses in bytes, in the one memory of the module. Arrays of doubles come first, so that each
- * begins at a multiple of eight.
- *
- * The model has the layout of `src/platform/mabeam/learning/model.ts`.
+ * The memory layout of the WebAssembly module, as byte addresses. Arrays of doubles come first, for 8-byte alignment. The model
+ * has the layout of `src/platform/mabeam/learning/model.ts`.
  */
 
 /** Bytes of a double and of an integer, as shifts. */

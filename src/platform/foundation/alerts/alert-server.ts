@@ -1,13 +1,11 @@
 /**
- * The gen_server "alerts": looks at the metrics of its node every now and then, and calls somebody when a rule says so. A value
- * beyond a threshold rings a bell and makes it look at once: then that value is what the call was caused by.
- *
- * Whoever is to be called gets `["alert_raised", alert]` and `["alert_resolved", alert]` as plain messages; nobody is waited for.
+ * The gen_server "alerts": evaluates rules over its node's metrics periodically, and at once when `ring` reports a threshold
+ * crossing. It sends `["alert_raised", alert]` and `["alert_resolved", alert]` to the pager without waiting.
  *
  * Invariants
- * - The measured never wait for it: it reads the table that they feed.
- * - Its end calls nobody twice: book and thresholds are also kept by its source, where its successor finds them.
- * - A changed threshold changes one rule, and holds from the next look on.
+ * - Measured processes never block on it: it reads the table that they write.
+ * - A restart pages nobody twice: its source also stores the alerts and thresholds.
+ * - A threshold change affects one rule, from the next evaluation on.
  */
 
 import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** What the server of alerts is called and what it holds, apart from the code behind it. */
+/** The alert server's name and state, separate from its code. */
 
 import type { Process } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";

@@ -1,8 +1,8 @@
 /**
- * The bell: whoever measures a value calls `ring`, and when that value lies beyond a threshold the alerts look at once instead of
- * at their next regular time. A call then has a cause that can be followed: the value that rang.
+ * Immediate evaluation: code that records a value calls `ring`, and a value beyond a threshold makes the alert server evaluate at
+ * once. The alert can then be traced to that value.
  *
- * Nobody waits for the one who is told, nor minds when it is down. A metric for which nobody rings is seen at the next regular look.
+ * The caller never blocks, even if the server is down. Other metrics are seen at the next periodic evaluation.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";

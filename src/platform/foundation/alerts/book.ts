@@ -1,12 +1,11 @@
 /**
- * The book of alerts: which are open, which were lately, and who wants to hear nothing of what. Pure: the book before and what
- * the watches say give the book after, and what there is to tell.
+ * Alert state as pure data: open alerts, recent history and silences.
  *
  * Invariants
- * - There is at most one open alert of a rule and a subject, however often its trouble is seen.
- * - Every alert that was raised is open, or was resolved once: `raised = resolved + open`.
- * - No value is no good news: an open alert stays open. It closes when the value is back, or its subject is gone.
- * - A silence holds back new alerts until its time is over; trouble that lasts longer is told then.
+ * - A rule has at most one open alert per subject.
+ * - Every raised alert is open or was resolved once: `raised = resolved + open`.
+ * - Missing data does not resolve an alert. It closes when the value recovers or its subject is gone.
+ * - A silence suppresses new alerts until it expires; a condition that lasts longer fires then.
  */
 
 import { type AlertRule, isTrouble } from "./rule.ts";

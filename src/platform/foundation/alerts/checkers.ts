@@ -1,4 +1,4 @@
-/** A1, A2: nobody is called twice for the same trouble, and no alert gets lost. */
+/** A1, A2: no duplicate alerts, and no lost ones. */
 
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { serverRule, serviceChanges } from "../checkers/index.ts";

@@ -1,4 +1,4 @@
-/** Mistakes that can be planted in the alerts of a node, so that the checkers can be shown to find them. */
+/** Seeded bugs of the alert server. */
 
 /** Trouble that goes on is called again each time it is seen. */
 export const CALLS_AGAIN = "alerts_call_again";

@@ -1,4 +1,4 @@
-/** Door of alerts: rules over the metrics of a node, and the process that calls somebody. */
+/** Threshold alerts over a node's metrics: rules and the alert server. */
 
 export { ALERT_ACTIONS } from "./actions.ts";
 export { alertsChild, alertsModule, createAlertsModule } from "./alert-server.ts";

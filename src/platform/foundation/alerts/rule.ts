@@ -1,9 +1,9 @@
 /**
- * A rule as data: which metric is watched, how it is read over a window, and from when on somebody is to be called.
+ * An alert rule as data: the metric, its aggregation over a window, and the threshold.
  *
  * Invariants
- * - What opens an alert and what closes it lie apart (`slackPercent`), so that a value at the edge does not ring all night.
- * - An alert is known by its rule and its subject: the same trouble is never called twice.
+ * - Hysteresis (`slackPercent`) separates firing from resolving, so a value near the threshold does not flap.
+ * - An alert is identified by its rule and subject, which deduplicates it.
  */
 
 import { assert } from "../../../engine/base/index.ts";

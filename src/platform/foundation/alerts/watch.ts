@@ -1,4 +1,4 @@
-/** Watches: each rule with each of its subjects, what was counted within the window, and the value that comes of it. */
+/** A watch is one rule applied to one subject: its window of readings and the resulting value. */
 
 import type { Series } from "../telemetry/index.ts";
 import { type AlertRule, subjectOf } from "./rule.ts";

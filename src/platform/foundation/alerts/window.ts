@@ -1,12 +1,10 @@
 /**
- * What a metric did within a window: the difference between what it has counted by now and what it had counted then.
- *
- * Metrics only ever add up, so nothing has to be kept of the values themselves. Histograms are subtracted bucket by bucket: the
- * p99 of a window is that of its values, never a mean of older p99s.
+ * A metric over a sliding window, as the difference of two cumulative readings, so no individual values are kept. Histograms are
+ * subtracted bucket by bucket: a window's p99 is that of its values, never a mean of older p99s.
  *
  * Invariants
- * - A window that is not full yet says nothing, nor does one without a value: too few values would ring at anything.
- * - A metric that began again at zero is counted from there.
+ * - An incomplete or empty window has no value, since too few samples would cause false alarms.
+ * - A metric that was reset is counted from zero.
  */
 
 import {

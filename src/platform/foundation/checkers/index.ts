@@ -1,4 +1,4 @@
-/** What other modules may use of checkers. */
+/** Invariant checkers for the foundation's services. */
 
 export type { ServicesReading } from "./read-services.ts";
 export { readElectionOn, readServices } from "./read-services.ts";

@@ -1,4 +1,4 @@
-/** What the services of a node that keep a cluster together know, read from their processes without asking them. */
+/** Reads the state of a node's cluster services without sending a message. */
 
 import type { Node, Process } from "../../../engine/kernel/index.ts";
 import { type DetectorView, FAILURE_DETECTOR, readDetector } from "../detectors/index.ts";

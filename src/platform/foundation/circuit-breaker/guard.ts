@@ -1,8 +1,8 @@
 /**
- * Calls through a circuit breaker, and answers kept for the time in which there are none.
+ * Calls through a circuit breaker, with the last good answer as a fallback.
  *
- * The state of all breakers and the last good answers are rows of public tables: a caller looks and notes by itself, so that no
- * process is in the way of every call. When the owner of the tables is away, calls go through unguarded.
+ * Breaker states and cached answers are rows of public tables that callers update directly, so no process is a bottleneck. While
+ * the tables' owner is down, calls go through unguarded.
  *
  * A call fails when its body returns `err`, raises or exits. A refusal is `err("circuit_open")`.
  */

@@ -1,4 +1,4 @@
-/** Door of the circuit breakers: guarded calls, and the last good answer while there is none. */
+/** Circuit breakers, with a cached fallback. */
 
 export type { Breaker, BreakerConfig } from "./breaker.ts";
 export { BREAKER_DEFAULTS } from "./breaker.ts";

@@ -1,8 +1,8 @@
 /**
- * Carrying out one step of the protocol inside the consensus server: write, send, apply, tell.
+ * Executes the effects of one Raft step in the server: write, send, apply, notify.
  *
- * Order matters and is the core's contract: what was written is durable before a message leaves, and clients and
- * subscribers hear of an entry only when it is committed.
+ * The core relies on this order: writes are durable before any message is sent, and clients and subscribers learn of an entry
+ * only once it is committed.
  */
 
 import type { Draft } from "../../../engine/base/index.ts";

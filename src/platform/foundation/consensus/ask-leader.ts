@@ -1,4 +1,4 @@
-/** Asking the leader up to where the log has to be applied before waiting reads may be answered. */
+/** Asks the leader for a read index: how far the log must be applied before pending reads are answered. */
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";

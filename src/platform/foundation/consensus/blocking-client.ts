@@ -1,7 +1,4 @@
-/**
- * Client calls that wait for their answer, and what is asked by hand. Apart from those that do not wait, which are all that the
- * services of a node need.
- */
+/** Blocking client calls and operator requests. Separate from the non-blocking calls, which are all that a node's services need. */
 
 import { type Blocking, type Context, receiveWithin } from "../../../engine/kernel/index.ts";
 import { cast, tryCall } from "../../../engine/otp/index.ts";

@@ -1,8 +1,8 @@
 /**
- * What processes of a node may ask of the replicated log, through the consensus server of their own node.
+ * The client API of the replicated log, through the local consensus server.
  *
- * A client names each command by (session, sequence) and keeps the name when it asks again: the command is performed
- * once, and the answer is the same each time. `timeout` means that the outcome is not known.
+ * A client identifies each command by (session, sequence) and keeps that id on retry, so the command executes once and always
+ * returns the same result. `timeout` means that the outcome is unknown.
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";

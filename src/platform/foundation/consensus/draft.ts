@@ -1,9 +1,8 @@
 /**
- * Drafts: copies of states whose fields may be assigned while a step is taken. The values in them stay immutable.
+ * Drafts: mutable shallow copies of a state, used during one step.
  *
- * They are written out field by field. What `{ ...state }` makes has, in V8 up to version 12, a hidden class of its own for every
- * place in the code where that stands: a state that is copied at each event soon has hundreds, and all that reads one is
- * slow. The replicated log takes half the time this way.
+ * They are copied field by field. Up to V8 12, `{ ...state }` creates a new hidden class at each call site, so a state copied on
+ * every event soon has hundreds and reads become slow. Explicit copies halve the time that Raft takes.
  */
 
 import type { Draft } from "../../../engine/base/index.ts";

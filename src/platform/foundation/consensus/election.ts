@@ -1,10 +1,9 @@
 /**
- * Becoming a leader: pre-vote, votes, and who gets one.
+ * Raft leader election: pre-vote, and the rules for granting votes.
  *
- * A server that stops hearing a leader first asks whether it could win (pre-vote, dissertation §9.6) and only then
- * starts a term, so a server that comes back from isolation disturbs nobody. Whoever has heard a leader within the
- * shortest election timeout ignores both questions (§6, last paragraph), unless it has to learn the term by itself.
- * A server whose disk has lost entries it had answered for has no say until it has them again.
+ * A server that loses the leader first asks whether it could win (pre-vote, dissertation §9.6), so a server returning from
+ * isolation disrupts nobody. A server that heard a leader within the minimum election timeout ignores both requests (§6, last
+ * paragraph), unless it has to learn the term. A server that lost acknowledged entries abstains until it has them again.
  */
 
 import { unreachable } from "../../../engine/base/index.ts";

@@ -1,6 +1,4 @@
-/**
- * Getting waiting requests into the log: proposed here while this server leads, handed to the leader otherwise.
- */
+/** Gets pending requests into the log: proposes them on the leader, and forwards them to it elsewhere. */
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";

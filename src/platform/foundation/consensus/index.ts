@@ -1,4 +1,4 @@
-/** Door of the replicated log: a consensus server per node, its client calls, and what observers may read. */
+/** The Raft replicated log: a consensus server per node, its client API, and read-only views. */
 
 export { CONSENSUS_ACTIONS } from "./actions.ts";
 export {

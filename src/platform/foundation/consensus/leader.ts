@@ -1,4 +1,4 @@
-/** Leading: the first entry of a term, proposals, heartbeats, and giving up without a quorum. */
+/** The leader role: the first entry of a term, proposals, heartbeats, and stepping down without a quorum. */
 
 import type { LogEntry, Proposal } from "./entry.ts";
 import { lastIndexOf } from "./log.ts";

@@ -1,14 +1,12 @@
 /**
- * The lease of a leader (dissertation §6.4.1): whoever has answered it votes for nobody else for the shortest election timeout.
- * So once a quorum has answered, no other leader can have been elected for that long, counted from when it was asked.
+ * The leader lease (dissertation §6.4.1). A follower that has replied votes for nobody else for the minimum election timeout, so
+ * after a quorum replies no other leader can exist for that long, counted from the request.
  *
- * That holds as long as clocks run at nearly the same rate. A leader cannot see how a clock runs, but every reply tells what
- * the other one shows, and between two replies both must have advanced by about the same.
+ * This needs clocks that run at nearly the same rate. Each reply carries the follower's clock, so the leader can detect drift.
  *
  * Invariants
- * - A follower counts for the lease only while nothing speaks against its clock. What speaks against it is certain: however
- *   long the messages were under way, the clocks differ by more than `clockDriftMaxPpm` allows for.
- * - Once a leader has offered to hand over there is no lease for the rest of its term: the offer lets others vote earlier.
+ * - A follower is excluded from the lease when its drift provably exceeds `clockDriftMaxPpm`, whatever the message delays.
+ * - After starting a leadership transfer, a leader has no lease for the rest of its term: the transfer lets others vote early.
  */
 
 import type { Draft } from "../../../engine/base/index.ts";

@@ -1,4 +1,4 @@
-/** What a leader knows of its followers, inside the draft of its role: found by the number of the server. */
+/** The leader's replication progress for each follower, by server number, in the draft of its role. */
 
 import type { Draft } from "../../../engine/base/index.ts";
 import type { LeaderDraft } from "./draft.ts";

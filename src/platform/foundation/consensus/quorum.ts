@@ -1,7 +1,7 @@
 /**
- * Quorums: pure counting over a configuration. In a joint configuration every question is asked of both groups (§6).
+ * Quorum arithmetic. A joint configuration needs a majority of both groups (§6).
  *
- * `shortBy` takes that many members off a majority. It is 0 except under the planted defect `raft_small_quorum`.
+ * `shortBy` shrinks a majority by that many members. It is 0 except under the seeded bug `raft_small_quorum`.
  */
 
 import type { Configuration, ConfigurationAt, LogEntry } from "./entry.ts";

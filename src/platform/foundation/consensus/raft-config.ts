@@ -1,8 +1,4 @@
-/**
- * What one server is told when it is made. Checked once, field by field, where it enters.
- *
- * Times are microseconds of virtual time.
- */
+/** The configuration of one Raft server, validated once on entry. Times are virtual microseconds. */
 
 /** Mistakes that can be planted in the protocol, so that the checkers can be shown to find them. */
 export const RAFT_DEFECTS = [

@@ -1,4 +1,4 @@
-/** What observers read of a consensus server without asking it: views, narration and checkers. */
+/** A read-only view of a consensus server, for pages, narration and checkers. */
 
 import type { Process } from "../../../engine/kernel/index.ts";
 import { entryAt, lastIndexOf } from "./log.ts";

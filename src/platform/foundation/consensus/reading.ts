@@ -1,15 +1,12 @@
 /**
- * Reads that do not go through the log (dissertation §6.4): the leader notes how far the log is committed, makes sure that it
- * still leads, and then every server that has applied so much may answer.
- *
- * It still leads when a quorum has followed it since the read arrived, or, for reads that ask for no more, as long as its
- * lease runs.
+ * Reads that bypass the log (dissertation §6.4). The leader records its commit index and confirms its leadership, by a quorum's
+ * replies since the read arrived or by its lease. Any server that has applied up to that index may then answer.
  *
  * Invariants
- * - The index of a read covers everything that was committed anywhere when the read arrived. A new leader cannot know how
- *   much that is, so its first entry counts, too: whoever has applied that has applied all before it.
- * - Between servers messages take time: what was sent at the instant at which a read arrived is answered after it.
- * - A leader that steps down forgets its reads; whoever waits for one asks again.
+ * - The read index covers everything committed before the read arrived. A new leader cannot know how much that is, so the index
+ *   includes the first entry of its term.
+ * - Messages take time, so a message sent at the instant a read arrives is answered after it.
+ * - A leader that steps down drops its pending reads, and the readers retry.
  */
 
 import { leaseEndUs } from "./lease.ts";

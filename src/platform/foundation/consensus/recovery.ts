@@ -1,9 +1,9 @@
 /**
- * What a server finds on its disk when it starts: all of nothing the first time, and after a crash what the crash has left.
+ * Crash recovery: rebuilds a server's state from its disk, which is empty on the first start.
  *
- * The log is what lies without a gap around the end of the newest snapshot that can be read. Whatever else there is comes
- * from a write that a crash has cut short, and is cleared away, so that it can never be taken for part of a later log.
- * An entry that is missing although it had been durable may be one that this server has answered for: that is a loss.
+ * The log is the contiguous run of entries around the end of the newest readable snapshot. Anything else comes from an
+ * interrupted write and is deleted, so that it cannot be mistaken for part of a later log. A missing entry that was once durable
+ * may have been acknowledged, and counts as data loss.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";

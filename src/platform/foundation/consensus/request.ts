@@ -1,9 +1,8 @@
 /**
- * Requests of local clients that wait for their command to be applied here.
+ * Pending requests of local clients. The local server replies once it has applied the command itself; the leader only has to
+ * append it.
  *
- * Every server applies every entry, so the server next to the client answers as soon as it has applied the command
- * itself; the leader only has to get the command into the log. A request is handed to the leader again when a new
- * leader is known or nothing has come of it for a while: the session makes the repetition harmless.
+ * A request is forwarded again after a leader change or a timeout. Sessions make the retry idempotent.
  */
 
 import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";

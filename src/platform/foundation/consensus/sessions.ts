@@ -1,17 +1,15 @@
 /**
- * Client sessions: part of the replicated state, so that a command that is retried is performed once (Raft paper §8,
- * dissertation §6.3).
+ * Client sessions, part of the replicated state, which make retried commands execute once (Raft paper §8, dissertation §6.3).
  *
- * A session numbers its commands; the table keeps the answers of its newest ones. A client may have several commands
- * outstanding and they may reach the log in any order, so a window of numbers is remembered, not just the last one.
+ * Commands may be outstanding together and reach the log in any order, so a session keeps the results of a window of sequence
+ * numbers.
  *
- * A session that has performed nothing for `SESSION_TTL_US` has expired: its answers are forgotten. So that a late retry is not
- * taken for something new, every command says since when it has had its name. One that is older than the answers that are kept
- * may have been performed, and is refused; a younger one that is not known cannot have been.
+ * A session idle for `SESSION_TTL_US` expires and its results are dropped. Each command carries the time its id was assigned. One
+ * older than the retained results may have executed and is rejected; a newer unknown one cannot have.
  *
  * Invariants
- * - Whether a command is performed depends on the log alone, and so does time: it is the largest that any entry bears.
- * - A number below the window is refused: it may have been performed, and its answer is forgotten.
+ * - Whether a command executes depends only on the log. Time is the largest timestamp of any entry.
+ * - A sequence number below the window is rejected: it may have executed, and its result is gone.
  */
 
 import type { Term } from "../../../engine/kernel/index.ts";

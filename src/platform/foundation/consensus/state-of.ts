@@ -1,4 +1,4 @@
-/** From a process to the consensus server in it, for observers. */
+/** Extracts the consensus server's state from its process, for observers. */
 
 import type { Process } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";

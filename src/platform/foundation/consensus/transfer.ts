@@ -1,8 +1,8 @@
 /**
- * Handing leadership over (dissertation §3.10): the leader takes no more proposals, brings the chosen server up to date
- * and tells it to campaign at once. Nobody holds this campaign for a disturbance.
+ * Leadership transfer (dissertation §3.10): the leader stops accepting proposals, brings the target up to date and tells it to
+ * campaign at once, bypassing leader stickiness.
  *
- * Invariant: a transfer that has not succeeded within an election timeout is given up, and the leader goes on.
+ * Invariant: a transfer is aborted after one election timeout, and the leader continues.
  */
 
 import { lastIndexOf } from "./log.ts";

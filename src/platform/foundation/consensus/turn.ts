@@ -1,8 +1,7 @@
 /**
- * One step being taken: a draft of the next state and what has to be done with it.
+ * One Raft step in progress: a mutable draft of the next state, and its effects.
  *
- * The draft's fields may be assigned; the values in them stay immutable. What has to be written is found by
- * comparing the durable part before and after, so no rule of the protocol can forget to write.
+ * Disk writes are derived by comparing the durable state before and after, so no protocol rule can forget to persist.
  */
 
 import { draftOf, type RaftDraft } from "./draft.ts";

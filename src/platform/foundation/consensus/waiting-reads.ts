@@ -1,8 +1,6 @@
 /**
- * Reads of local clients that wait: first for the leader to say up to where the log has to be applied, then for this server
- * to have applied it.
- *
- * Nothing is written for a read, so it is simply asked for again when no answer comes.
+ * Pending reads of local clients. Each waits for a read index from the leader, then for this server to apply up to it. Reads
+ * write nothing, so they are simply retried.
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";

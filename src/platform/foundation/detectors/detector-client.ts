@@ -1,4 +1,4 @@
-/** What processes of a node ask its failure detector, and what observers read of it. */
+/** The client API and read-only view of a node's failure detector. */
 
 import type { Blocking, Context, Process } from "../../../engine/kernel/index.ts";
 import { cast, serverStateOf, tryCall } from "../../../engine/otp/index.ts";

@@ -1,12 +1,10 @@
 /**
- * The failure detector of a node: a gen_server that sends heartbeats to its peers and judges their silence.
- *
- * One beat does both: every `heartbeatUs` a heartbeat goes to all peers and all peers are judged. So a peer that stops
- * is suspected at the first beat after its level has reached 1; one that is heard is trusted at once.
+ * The failure detector of a node: a gen_server that sends heartbeats and evaluates its peers every `heartbeatUs`. A peer is
+ * suspected at the first tick after its level reaches 1, and trusted again as soon as it is heard.
  *
  * Invariants
- * - Handlers never wait.
- * - Subscribers hear of a change after it has happened, in order, and first of all how things stand.
+ * - Handlers never block.
+ * - Subscribers get the current state, then every change in order.
  */
 
 import {

@@ -1,15 +1,12 @@
 /**
- * The contract of failure detectors: from the times at which heartbeats of one peer arrived to how much the silence
- * since then speaks for its death.
- *
- * A detector is pure: it knows neither clock nor peer, so the same code can be asked about the past and about now.
+ * The failure detector interface: maps one peer's heartbeat arrival times to a suspicion level. Detectors are pure, so they can
+ * be evaluated for any time.
  *
  * Contract
- * - Between two heartbeats the level never falls as time passes (N10), and a heartbeat sets it back below 1.
- * - The level is at least 0 and finite; 1 or more means "suspected".
- * - Silence that goes on for ever is suspected at some point (completeness). Nothing is promised about mistakes
- *   (accuracy): they are counted, not excluded.
- * - A heartbeat that ends a suspicion teaches nothing about the rhythm: an absence is not an interval.
+ * - The level never falls between heartbeats (N10), and a heartbeat resets it below 1.
+ * - The level is finite and at least 0; 1 or more means suspected.
+ * - Permanent silence is eventually suspected (completeness). Accuracy is not guaranteed; false suspicions are counted.
+ * - A heartbeat that ends a suspicion is not used as an interval sample.
  */
 
 import type { Term } from "../../../engine/kernel/index.ts";

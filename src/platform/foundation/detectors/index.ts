@@ -1,4 +1,4 @@
-/** Door of the failure detectors: how silence is judged, the detector of a node, and what checkers hold it to. */
+/** Failure detectors: the policies, the per-node server, and their invariants. */
 
 export type { Detector, DetectorPolicy, FixedPolicy, PhiPolicy } from "./detector.ts";
 export { PHI_MAX, phiPolicy, policyRefusal } from "./detector.ts";

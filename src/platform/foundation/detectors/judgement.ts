@@ -1,4 +1,4 @@
-/** The detectors by the kind of their policy: what the server and its checkers ask, without knowing which one it is. */
+/** Dispatches to a failure detector by policy kind, for the server and its checkers. */
 
 import { unreachable } from "../../../engine/base/index.ts";
 import type { DetectorPolicy } from "./detector.ts";

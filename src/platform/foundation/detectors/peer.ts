@@ -1,9 +1,8 @@
 /**
- * One watched peer: which heartbeats of it count, and whether it is suspected.
+ * One monitored peer: its last heartbeat, and whether it is suspected.
  *
- * A heartbeat names the incarnation of its sender (its node's, and its server's) and its number within it. It counts
- * once and only if it is newer than all before: a duplicate, or one that was overtaken, says nothing about life now
- * and would spoil the rhythm.
+ * A heartbeat carries its sender's incarnation (node and server) and a sequence number. Duplicate and reordered heartbeats are
+ * ignored, since they would distort the interval estimate.
  */
 
 import type { DetectorPolicy } from "./detector.ts";

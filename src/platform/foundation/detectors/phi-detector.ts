@@ -1,9 +1,8 @@
 /**
- * Phi accrual: learns the rhythm of a peer and says how unlikely its present silence is.
+ * Phi accrual: learns a peer's heartbeat intervals and says how unlikely its present silence is.
  *
  * φ(t) = −log₁₀ P(interval > t), with the intervals normal (Hayashibara 2004, §IV) or exponential, as Cassandra has it
- * (heavier tail, no deviation to estimate). The distribution function and the logarithm are those of the numeric
- * floor, so every engine suspects at the same microsecond.
+ * (heavier tail, no deviation to estimate). The distribution function and the logarithm are those of the numeric layer, so every engine suspects at the same microsecond.
  *
  * Invariants
  * - Mean and deviation change only with a heartbeat, so between heartbeats φ is a monotone function of time.

@@ -1,9 +1,9 @@
 /**
- * The copies of a node: made to agree with what the cluster has decided.
+ * Reconciles a node's running copies of children with the agreed placement.
  *
  * Invariants
- * - There is one copy per child, and it stays in the list until its end is known: the next epoch waits for it.
- * - Without a lease nothing is started and what runs is killed, at the very instant (but see `failoverUs`).
+ * - A child has one copy, listed until its exit is confirmed; the next epoch waits for that.
+ * - Without a lease nothing starts, and running copies are killed at once (but see `failoverUs`).
  */
 
 import type { Context, Pid, Ref, Term } from "../../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** Door of distributed supervision: children described once for the cluster, run once somewhere. */
+/** Distributed supervision: children that run exactly once somewhere in the cluster. */
 
 export type { ClusterChild } from "./cluster-child.ts";
 export { childRefusal, EPOCH_PLACEHOLDER } from "./cluster-child.ts";

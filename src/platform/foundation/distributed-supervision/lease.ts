@@ -1,8 +1,8 @@
 /**
- * The lease of a node, and the watch over the others': the time side of "one copy at most".
+ * A node's lease, and the monitoring of other nodes' leases.
  *
- * A node counts its lease from when it asked for the renewal; whoever watches it counts from when it saw the renewal
- * applied, which is later, and waits `graceUs` longer. So a node has killed its copies before anybody may start them.
+ * A node counts its lease from when it requested the renewal. The monitor counts from when it saw the renewal applied, which is
+ * later, and adds `graceUs`. So a node kills its copies before they can be started elsewhere.
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** What processes ask of distributed supervision, and what observers read of it. */
+/** The client API and read-only view of distributed supervision. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Blocking, Context, Pid, Process, Term } from "../../../engine/kernel/index.ts";

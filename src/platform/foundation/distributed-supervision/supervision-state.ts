@@ -1,4 +1,4 @@
-/** What the distributed supervisor of a node knows and does: plain data, with its configuration. */
+/** The state and configuration of a node's distributed supervisor. */
 
 import type { Pid, Ref } from "../../../engine/kernel/index.ts";
 import type { ClusterChild } from "./cluster-child.ts";

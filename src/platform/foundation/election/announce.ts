@@ -1,4 +1,4 @@
-/** Telling a change of leadership to whoever wants to know: observers, subscribers, and callers that wait for a leader. */
+/** Announces a leader change to observers, subscribers and callers waiting for a leader. */
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { replyTo } from "../../../engine/otp/index.ts";

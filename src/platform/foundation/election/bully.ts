@@ -1,13 +1,12 @@
 /**
- * The bully algorithm (Garcia-Molina, "Elections in a distributed computing system", 1982): the member with the highest
- * number that lives leads. It takes over from a lower one as soon as it is there.
+ * The bully algorithm (Garcia-Molina, "Elections in a distributed computing system", 1982): the highest-numbered live member
+ * leads, and takes over as soon as it appears.
  *
- * Whoever misses the leader asks all others at once. A higher one answers and goes on by itself; without such an answer
- * in `answerUs` the asker leads and tells everybody, again and again. Lower ones answer too, with the newest term they
- * know, so that the new term is larger than all that can be heard of.
+ * A member that loses the leader asks all others. A higher one replies and continues the election; without such a reply in
+ * `answerUs`, the asker leads and announces it repeatedly. Lower ones reply with their newest term, so the new term exceeds them.
  *
- * Terms: node number r of n uses only terms that are r modulo n, and none below or at its last one, which is on disk. So
- * no two nodes ever use one term, without any agreement. That is all that a cut leaves: two leaders, two terms.
+ * Node r of n uses only terms equal to r modulo n and above its last one, which is on disk. So terms are unique without
+ * agreement, and a partition yields two leaders with different terms.
  */
 
 import type { Draft } from "../../../engine/base/index.ts";

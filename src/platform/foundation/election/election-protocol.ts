@@ -1,21 +1,16 @@
 /**
- * The contract of leader election: what every way of electing takes, gives and promises. One conformance suite holds all
- * ways to it (`election.conformance.test.ts`).
+ * The interface of leader election protocols, tested by `election.conformance.test.ts`. A protocol is a pure step function; the
+ * server around it owns the clock, disk, network and failure detector.
  *
- * A protocol is pure: state, input, moment in; next state and messages out. The server around it owns clock, disk,
- * network and detector.
+ * Every protocol guarantees
+ * - A term has at most one leader, even across restarts, and a node's term increases with every leader change. So a term is a
+ *   fencing token.
+ * - A stable network has exactly one leader, known to every member.
+ * - When the leader dies or resigns, the connected members (for `terms`: a majority) elect another within `electionBoundUs`.
  *
- * Promised by every protocol
- * - A term names at most one leader, ever, also across restarts; the terms that one node announces or follows rise with
- *   every change of leader. So a term can serve as fencing token.
- * - In a settled network there is exactly one leader and every member knows it.
- * - When the leader dies or resigns, the members that can still reach each other (for `terms`: a majority) have another
- *   within `electionBoundUs`.
- *
- * Where they differ: under a cut `bully` has one leader on each side, each with a term of its own, and `terms` has none
- * on a side without a majority. With `terms` no two leaders lead at one instant, as long as clocks run at one rate and
- * nobody is paused; with `bully` only the fencing makes the second leader harmless, and only at resources that have seen
- * the larger term.
+ * During a partition, `bully` has a leader on each side, and `terms` has none on a minority side. `terms` never has two leaders
+ * at once while clocks run at one rate and no node is paused. With `bully`, a second leader is harmless only at resources that
+ * have seen the higher term.
  */
 
 import type { Term } from "../../../engine/kernel/index.ts";

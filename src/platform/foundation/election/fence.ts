@@ -1,9 +1,8 @@
 /**
- * Fencing: what a resource does so that a leader that has been replaced does no harm (N4).
+ * Fencing (N4): a resource remembers the highest token it has accepted and rejects lower ones.
  *
- * A resource remembers the largest token it has accepted and refuses smaller ones. This makes a deposed leader harmless
- * from the first action of its successor on, and not before; a resource that only the deposed leader can reach never
- * hears of the successor, and no token helps there.
+ * This stops a deposed leader only after its successor's first action there. It does not protect a resource that only the deposed
+ * leader can reach.
  */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";

@@ -1,4 +1,4 @@
-/** Door of leader election: one contract, two protocols, fencing, and what checkers hold them to. */
+/** Leader election: one interface, two protocols, fencing, and their invariants. */
 
 export type { BullyState } from "./bully.ts";
 export { BULLY } from "./bully.ts";

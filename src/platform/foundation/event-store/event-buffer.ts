@@ -1,10 +1,8 @@
 /**
- * The boundary between a source of events and the store: a bounded buffer for the time when the store is not there.
+ * A bounded buffer for events while the store is down, kept in the producer's own state.
  *
- * Kept in the state of the source, as plain data. While the store is there every event goes on at once by cast, so the
- * source never waits; when it is back, what was kept goes first, in order.
- *
- * Delivery is at most once: events under way to a store that dies are lost.
+ * While the store is up, events are cast straight through, so the producer never blocks. When it returns, buffered events go
+ * first, in order. Delivery is at most once: events in flight to a store that dies are lost.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";

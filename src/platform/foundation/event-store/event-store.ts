@@ -1,8 +1,8 @@
 /**
- * The gen_server "event_store": the newest events of a node, in one order, within a limit.
+ * The gen_server "event_store": a node's most recent events, in order.
  *
- * Policy: the store keeps the newest `hotLimit` events; when one more comes, the oldest leaves. Nothing is refused for
- * want of room, and nobody waits: storing is a cast unless the caller wants the answer.
+ * It keeps the newest `hotLimit` events and evicts the oldest, so it never refuses a write for lack of space. Storing is a cast
+ * unless the caller wants a reply.
  *
  * Invariants
  * - Sequences have no gaps; the rows are exactly those from the oldest to the newest.

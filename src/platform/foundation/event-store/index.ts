@@ -1,4 +1,4 @@
-/** Door of the event store: the newest events of a node in one order, and the buffer in front of it. */
+/** The event store: a node's recent events in order, and the client-side buffer. */
 
 export type { EventFacts, EventProblem, StoredEvent, StoreEvent } from "./event.ts";
 export { createEvent, DATA_WEIGHT_MAX } from "./event.ts";

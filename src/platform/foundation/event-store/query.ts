@@ -1,7 +1,6 @@
 /**
- * Questions to the store, answered from its table: stable order, and a cursor to go on from.
- *
- * Pure over a function that reads a row, so that processes and observers ask alike.
+ * Queries over the store's table, with a stable order and a pagination cursor. Pure over a row reader, so processes and observers
+ * share it.
  */
 
 import type { Term } from "../../../engine/kernel/index.ts";

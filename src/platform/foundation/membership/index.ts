@@ -1,4 +1,4 @@
-/** Door of membership: who is in the cluster as each node sees it (SWIM), and what checkers hold it to. */
+/** SWIM cluster membership and its invariants. */
 
 export { MEMBERSHIP_EVENTS } from "./events.ts";
 export type { Member, MemberStatus, Saying } from "./member.ts";

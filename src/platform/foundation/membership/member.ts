@@ -1,13 +1,11 @@
 /**
- * What is said of a member, and which of two sayings stands.
+ * Membership updates, and which of two wins.
  *
- * Sayings about one member are totally ordered by (incarnation, rank of the status), and a view keeps the greatest it
- * has heard. So the order in which sayings arrive does not matter, two views that have heard the same are equal, and
- * every view is one that some order of the delivered messages explains (N11).
+ * Updates about one member are totally ordered by (incarnation, status rank), and a view keeps the greatest. So arrival order
+ * does not matter, and views that received the same updates are equal (N11).
  *
- * The order is SWIM's (Das, Gupta, Motivala 2002, §4.2): alive beats suspect only with a larger incarnation, which only
- * the member itself can give out; dead is final for an incarnation (N8). A member that left has said so itself, which
- * weighs more than others calling it dead.
+ * The order is SWIM's (Das, Gupta, Motivala 2002, §4.2): alive overrides suspect only with a higher incarnation, which only the
+ * member itself can issue, and dead is final for an incarnation (N8). A member's own "left" outranks "dead".
  */
 
 export const STATUS_RANK = { alive: 0, suspect: 1, dead: 2, left: 3 } as const;

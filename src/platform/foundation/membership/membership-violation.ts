@@ -1,7 +1,7 @@
 /**
  * What must hold of membership views: pure functions for checkers.
  *
- * M1  Of one member a view only ever believes greater sayings: dead is final for an incarnation, alive beats suspect
+ * M1  Of one member a view only ever accepts greater updates: dead is final for an incarnation, alive beats suspect
  *     only with a larger incarnation, and no member is forgotten (N8).
  * M2  Nobody believes in an incarnation that the member itself has not taken (N8).
  * M3  A member that has been down for longer than the bound is not taken for present (N9).

@@ -1,8 +1,8 @@
 /**
- * Probing: the ping of a period, the help of others, and what its failure means.
+ * SWIM probing: the direct ping, indirect pings, and suspicion on failure.
  *
- * Lifeguard's local health: a member whose own probes fail without even the helpers' "nothing so far" (nack), or that
- * is accused itself, takes longer for everything. A sick observer then accuses fewer healthy members.
+ * With Lifeguard's local health, a member slows down when its probes fail without even a nack, or when it is suspected itself. An
+ * unhealthy member then suspects fewer healthy ones.
  */
 
 import { isPresent, memberOf } from "./member.ts";

@@ -1,4 +1,4 @@
-/** What a member is told when it is made, checked once where it enters. Times are µs of virtual time. */
+/** The configuration of a SWIM member, validated once on entry. Times are virtual microseconds. */
 
 /** Mistakes that can be planted in the protocol, so that the checkers can be shown to find them. */
 export const SWIM_DEFECTS = [

@@ -1,4 +1,4 @@
-/** What a member knows and is doing: plain data, moved on by `swimStep`. */
+/** The state of a SWIM member: plain data, advanced by `swimStep`. */
 
 import type { Member, Saying } from "./member.ts";
 import type { SwimConfig } from "./swim-config.ts";

@@ -1,8 +1,6 @@
 /**
- * One step being taken: a draft of the next state, what is to be sent, and what has changed; and the two things every
- * rule of the protocol does, hearing a saying and sending a message.
- *
- * The draft's fields may be assigned; the values in them stay immutable.
+ * One SWIM step in progress: a mutable draft of the next state, outgoing messages and changes, with helpers to merge an update
+ * and to send a message.
  */
 
 import type { Draft } from "../../../engine/base/index.ts";

@@ -1,13 +1,13 @@
 /**
- * SWIM as a pure step: a state, an input, the time and draws in; the next state, messages and changes out (Das, Gupta,
- * Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol", 2002).
+ * SWIM as a pure step function (Das, Gupta, Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership
+ * Protocol", 2002).
  *
- * Each period one member is pinged, in a random order that reaches everybody once a round. Without an answer `relays`
- * others are asked to ping it. Without an answer by the end of the period it is suspected; a suspect that does not
- * refute in time is dead. What is learnt rides on the messages there are anyway, each saying a bounded number of times.
+ * Each period one member is pinged, in a shuffled round-robin order. Without a reply, `relays` others ping it; without one by the
+ * end of the period it is suspected, and declared dead unless it refutes in time. Updates are piggybacked a bounded number of
+ * times.
  *
- * Beyond the paper: every few periods the whole list is exchanged with one other member, also a dead one. Without it a
- * healed cut would stay, since nobody pings the dead; and it is how a newcomer joins.
+ * Beyond the paper, the full list is periodically exchanged with one other member, even a dead one. That is how partitions heal,
+ * since nobody pings the dead, and how new members join.
  */
 
 import { assert } from "../../../engine/base/index.ts";

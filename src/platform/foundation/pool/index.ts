@@ -1,4 +1,4 @@
-/** Door of the pool: so many slots, lent to those who do the work themselves. */
+/** A resource pool that lends a limited number of slots. */
 
 export type { PoolReading } from "./pool.ts";
 export { poolChild, poolModule, readPool, withSlot } from "./pool.ts";

@@ -1,8 +1,6 @@
 /**
- * Barriers on the log: some wait until so many have come, then all go on.
- *
- * All or nobody: when one who waits gives up, dies, or is not heard of for some ticks, the barrier is broken, and the others
- * are told by whom instead of waiting for ever. The next to come begins a new one.
+ * Distributed barriers as a replicated state machine. If a waiter gives up, dies or stops renewing, the barrier breaks and the
+ * others are told who broke it. The next arrival starts a new one.
  *
  * Invariants: who comes first makes the barrier and who comes later joins it, in the same step; a barrier opens once, for
  * exactly as many as it is for; one that is over takes no room.

@@ -1,6 +1,6 @@
 /**
- * What a process of this node wants of the log, a lock or that a barrier opens, from its request until the log knows that it
- * is over: pure reactions to what the log says. The server around them sends and answers.
+ * A local process's claim on a lock or barrier, from its request until the log records its end. Pure reactions to the log's
+ * replies; the server does the sending.
  *
  * Invariants
  * - A claim asks the log for one thing at a time and under one number, however often it has to ask; so nothing happens twice,

@@ -1,4 +1,4 @@
-/** Door of the coordination primitives: locks with leases and fencing tokens, barriers, and one log for several machines. */
+/** Coordination primitives: locks with leases and fencing tokens, barriers, and several state machines on one log. */
 
 import type { Module } from "../../../engine/kernel/index.ts";
 import { BARRIER_MACHINE } from "./barrier-machine.ts";

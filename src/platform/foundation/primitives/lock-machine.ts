@@ -1,8 +1,8 @@
 /**
- * Locks on the log: who holds which, under which token, and who waits.
+ * Distributed locks as a replicated state machine: holders, fencing tokens and wait queues.
  *
- * A lock is held for some ticks and taken away unless it is renewed. Ticks are entries of the log, so every server takes it
- * away at the same place; they are at least `TICK_US` apart, so whoever counts in µs from before the renewal is done first.
+ * A lock expires after some ticks unless renewed. Ticks are log entries, so every server expires it at the same index. They are
+ * at least `TICK_US` apart, so a holder that counts from before its renewal always gives up first.
  *
  * Invariants: the token is the index of the entry that granted the lock, so it grows with every holder; who waits longest is
  * next; a lock that nobody holds takes no room.

@@ -1,4 +1,4 @@
-/** What processes of a node ask of locks and barriers, and what observers read of them. */
+/** The client API and read-only view of locks and barriers. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Blocking, Context, Process, Term } from "../../../engine/kernel/index.ts";

@@ -1,12 +1,10 @@
 /**
- * The server of locks and barriers on a node: it speaks to the log for the processes of its node, renews what they hold as
- * long as they live, and answers them in time.
- *
- * The node that leads the log also makes its machines tick.
+ * A node's server for locks and barriers. It submits requests to the log for local processes and renews their leases while they
+ * live. On the leader's node it also appends the ticks.
  *
  * Invariants
- * - Handlers never wait; whoever asks is answered by the time it has given, whatever becomes of the log.
- * - A process that dies, or that has not been answered in time, keeps nothing: the log is told until it has heard.
+ * - Handlers never block, and every caller is answered by its deadline, whatever happens to the log.
+ * - A process that dies or times out keeps nothing: its release is retried until the log has it.
  */
 
 import {

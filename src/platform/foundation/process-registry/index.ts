@@ -1,4 +1,4 @@
-/** Door of the process registry: names of processes by namespace, with metadata, behind a backend contract. */
+/** The process registry: namespaced process names with metadata, on a pluggable backend. */
 
 export type { LostName, Place, RegistryBackend, RegistryReads, Replication } from "./backend.ts";
 export type { BackendName } from "./backends/backend-module.ts";

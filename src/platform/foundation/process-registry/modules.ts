@@ -1,6 +1,6 @@
 /**
- * Code a node needs to run a registry with its usual backend. Apart from the door: a door with code of its own brings everything it
- * names into the first load.
+ * The code that a node needs for a registry with the default backend. Separate from `index.ts`, because an entry point with code
+ * of its own pulls all its exports into the first load.
  */
 
 import type { Module } from "../../../engine/kernel/index.ts";

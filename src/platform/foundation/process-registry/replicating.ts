@@ -1,4 +1,4 @@
-/** What the registry server does when its backend spans nodes: beats, news of the other servers, and names that are lost. */
+/** The registry server's work for a replicated backend: heartbeats, peer updates and lost names. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { recorder } from "../telemetry/index.ts";

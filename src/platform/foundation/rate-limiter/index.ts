@@ -1,4 +1,4 @@
-/** Door of the rate limiter. */
+/** Rate limiters: sliding log, fixed window and token bucket. */
 
 export type { Limit } from "./limiter.ts";
 export type { RateCheck } from "./rate-limiter.ts";

@@ -1,6 +1,6 @@
 /**
- * Three ways to limit a rate. The log is exact and remembers every call; it is the reference. The window is cheapest and lets
- * twice the limit pass across its boundary. The bucket forgets evenly: it allows a burst and then a steady rate.
+ * Three rate-limiting algorithms. The sliding log is exact and is the reference. The fixed window is cheapest, but lets twice the
+ * limit through across a boundary. The token bucket allows a burst, then a steady rate.
  */
 
 import { checkLimit, type LimiterPolicy } from "./limiter.ts";

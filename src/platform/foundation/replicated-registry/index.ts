@@ -1,4 +1,4 @@
-/** Door of the replicated registry: the backend of the process registry that shares names between nodes, and what must hold of it. */
+/** The registry backend that shares names between nodes, and its invariants. */
 
 export {
   KEEPS_LOST_NAME,

@@ -1,11 +1,10 @@
 /**
- * The backend of a registry that spans nodes: every node knows all names, and writes without asking anybody.
+ * An eventually consistent registry backend: every node holds all names and writes without coordination.
  *
- * Changes are told to the peers at once. A beat names the version of the own replica; who has missed something asks for
- * the whole. A peer that is silent for `AWAY_US` is away: its names are free here. When it is back, names that were given
- * twice are settled by both sides alike, each giving up the claims of its own that are not the best.
+ * Changes are broadcast at once. Heartbeats carry the replica's version, and a peer that is behind requests all of it. A peer
+ * silent for `AWAY_US` counts as away, and its names become free. When it returns, each side gives up its losing claims.
  *
- * A server that is restarted asks the others for what its predecessor had; without peers the names end with the server.
+ * A restarted server recovers its entries from its peers; without peers they are lost.
  */
 
 import type { Context, Module, Term } from "../../../engine/kernel/index.ts";

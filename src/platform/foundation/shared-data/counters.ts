@@ -1,6 +1,6 @@
 /**
- * Counters that nobody has to lock: each actor counts for itself, the value is the sum. Merging takes the larger count of
- * each actor; adding them would count twice what was heard twice.
+ * CRDT counters: each actor counts separately, and the value is the sum. Merging takes each actor's maximum, so duplicate
+ * messages do not count twice.
  */
 
 import { err, ok } from "../../../engine/base/index.ts";

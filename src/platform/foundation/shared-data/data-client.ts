@@ -1,4 +1,4 @@
-/** What processes of a node ask of its shared data, and what observers read of it. */
+/** The client API and read-only view of a node's shared data. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Blocking, Context, Process, Term } from "../../../engine/kernel/index.ts";

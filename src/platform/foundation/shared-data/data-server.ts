@@ -1,12 +1,11 @@
 /**
- * The server of shared data on a node: counters and registers that are read and changed here, at once, also under a cut,
- * and that come to the same everywhere.
+ * A node's server for CRDT counters and registers. Reads and writes are local, even during a partition. Every `gossipUs` it
+ * exchanges its full state with one other node.
  *
- * Every `gossipUs` everything known goes to one other node, which answers with what it knows. Own changes are on disk before
- * they are told, under the name of the actor that made them: a restart goes on counting where the node was. A node whose
- * disk is empty is a new actor.
+ * Local changes are on disk, under the actor's id, before they are gossiped, so a restart continues the count. A node with an
+ * empty disk is a new actor.
  *
- * Invariant: handlers never wait.
+ * Invariant: handlers never block.
  */
 
 import { type Context, isDamaged, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** Door of shared data: clocks that tell what came first, counters and registers that need no lock. */
+/** Shared data: vector clocks, and CRDT counters and registers. */
 
 export { GROWING_COUNTER } from "./counters.ts";
 export type { RegisterValue, SharedDataError, SharedDataView } from "./data-client.ts";

@@ -1,13 +1,12 @@
 /**
- * The catalogue of domain events: every name that may be emitted, with its meaning, its numbers and its words.
+ * The catalogue of domain events: each name with its description, measurements and metadata.
  *
- * Why: an emitter and a listener that spell a name differently do not fail, they just never meet. Here a room declares
- * its events once, in its own `events.ts`; the compiler checks what the room emits, and a test checks that no name in
- * the sources is undeclared.
+ * A misspelt event name fails silently, so each module declares its events once, in `events.ts`. The compiler checks what it
+ * emits, and a test checks that no name in the sources is undeclared.
  *
  * Invariants
- * - A name belongs to one room: `room.something_happened`, lower case, past tense.
- * - A measurement's unit is the end of its name: `latencyMs`, `waitedUs`, `sizeBytes`; no ending is a plain number.
+ * - A name belongs to one module: `module.something_happened`, lower case, past tense.
+ * - A measurement's name ends in its unit: `latencyMs`, `waitedUs`, `sizeBytes`; without one it is a plain number.
  * - Importance: 1 background, 2 notable, 3 a person should see it.
  */
 

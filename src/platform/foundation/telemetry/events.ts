@@ -1,4 +1,4 @@
-/** Domain events of the telemetry room. */
+/** Domain events of telemetry itself. */
 
 import type { Catalogue } from "./catalogue.ts";
 

@@ -1,4 +1,4 @@
-/** Door of telemetry: the catalogue of events, recording them, and the metrics they feed. */
+/** Telemetry: the event catalogue, recording, and the metrics that events feed. */
 
 export type { Catalogue, EventData, EventName, EventSpec } from "./catalogue.ts";
 export { composeCatalogue, unitOf } from "./catalogue.ts";

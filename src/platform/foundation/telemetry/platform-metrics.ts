@@ -1,8 +1,8 @@
 /**
  * The metrics of the platform above: agents, tasks, proposals and votes. Data only, and given to the telemetry server by
- * whoever composes a node; this floor knows the names of those events, not who emits them.
+ * whoever composes a node; this layer knows the names of those events, not who emits them.
  *
- * `foundation.test.ts` compares names and fields with the catalogues of the rooms that declare them.
+ * `foundation.test.ts` compares names and fields with the catalogues of the modules that declare them.
  */
 
 import type { MetricDefinition } from "./metric.ts";

@@ -1,7 +1,7 @@
 /**
- * Metrics as observers read them: from the tables and processes of nodes, without a message and without a trace.
+ * Reads metrics from the nodes' tables and processes, without sending a message or affecting the trace.
  *
- * Restarts are not fed by events but read from the supervisors themselves: that floor knows nothing of telemetry.
+ * Restart counts come from the supervisors directly, because the OTP layer does not depend on telemetry.
  */
 
 import type { Node } from "../../../engine/kernel/index.ts";

@@ -1,8 +1,7 @@
 /**
- * Telling the world that something happened: one call emits the domain event and feeds the node's metrics.
+ * `record` emits a domain event and updates the node's metrics. It has the signature of `ctx.emit` and replaces it.
  *
- * `record` has the signature of `ctx.emit` and takes its place. Nothing here raises and nothing here waits, whether
- * the telemetry server is there or not.
+ * It never raises or blocks, even while the telemetry server is down.
  */
 
 import { type Blocking, type Context, exitReasonOf, Raise, type Term } from "../../../engine/kernel/index.ts";

@@ -1,7 +1,4 @@
-/**
- * The metrics of the foundation: what its own rooms' events feed. The layers above bring theirs and hand both lists to
- * the telemetry server.
- */
+/** The foundation's own metrics. Higher layers pass theirs to the telemetry server together with these. */
 
 import type { MetricDefinition } from "./metric.ts";
 

@@ -1,8 +1,7 @@
 /**
- * The gen_server "telemetry": owns the table of metrics of its node.
+ * The gen_server "telemetry": owns its node's metric table, which other processes update directly.
  *
- * It hardly does anything, so that there is little to die of: processes feed the table themselves. Its end empties
- * the metrics and stops nobody; its restart begins again at zero.
+ * It does little, so it rarely crashes. A crash resets the metrics and affects no other process.
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** The agents of a node whose processes have changed, looked for once after every event for all checkers of a world. */
+/** Finds the agents whose processes changed, once per event, for all checkers to share. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { serverModuleOf } from "../../../engine/otp/index.ts";

@@ -1,4 +1,4 @@
-/** Door of the checkers of variables. */
+/** Invariant checkers for variables. */
 
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { tokensNeverGoBack } from "./fencing.ts";

@@ -1,4 +1,4 @@
-/** How the replicated variables of each server change from event to event, found once for all checkers of a world. */
+/** Detects changes to each server's replicated variables once per event, for all checkers to share. */
 
 import type { Node, Pid, Process } from "../../../engine/kernel/index.ts";
 import { type Seen, sharedReaders } from "../../../engine/world/checkers/shared-reader.ts";

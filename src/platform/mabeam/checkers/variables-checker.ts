@@ -1,4 +1,4 @@
-/** What the checkers of variables share: a description, a memory of their own, and a look at each change. */
+/** Base for the checkers of variables: a description, private state, and a callback for each change. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { Checker, WorldView } from "../../../engine/world/checkers/checker.ts";

@@ -1,8 +1,7 @@
 /**
- * Reads bits that were written with arithmetic coding: a bit that was expected costs next to nothing, so a file is as long
- * as it is surprising. Who reads must expect the same as who wrote.
+ * An arithmetic decoder for bits. It must use the same probability model as the encoder.
  *
- * Invariant: whole numbers below 2⁵³ only, so every engine reads the same bits.
+ * Invariant: it uses only integers below 2⁵³, so every engine decodes the same bits.
  */
 
 /** Expectations are counted in this many parts. */

@@ -1,8 +1,8 @@
 /**
- * The digits one after the other, as `tools/pack-digits.mjs` has written them: the label, then 64 pixels, all as bits whose
- * likelihood is learned on the way, from the same pixel of this digit before and from the pixels above and to the left.
+ * Decodes the digits written by `tools/pack-digits.mjs`: a label, then 64 pixels, under an adaptive model conditioned on the same
+ * pixel in the previous sample of that digit and on the pixels above and to the left.
  *
- * Before a first visit can begin, this runs once, cold: so without objects in the inner loop.
+ * It runs once, unoptimised, before the first render, so the inner loop allocates no objects.
  */
 
 import { BitDecoder, CERTAIN } from "./bit-decoder.ts";

@@ -1,4 +1,4 @@
-/** One worker's share of a step of data-parallel training: what its rows would change, without changing anything. */
+/** Computes one worker's gradient for a step of data-parallel training, without changing the model. */
 
 import type { Dataset } from "./dataset.ts";
 import { areWeightsOf, type PackedModel } from "./model.ts";

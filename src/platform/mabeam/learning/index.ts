@@ -1,4 +1,4 @@
-/** Door of the learning room: a small network, its data, its training, and how agents judge a proposed setting. */
+/** A small neural network: its dataset, training, and the evaluation of proposed hyperparameters. */
 
 export type { BatchCursor } from "./batches.ts";
 export { drawRows, startBatches } from "./batches.ts";

@@ -1,11 +1,10 @@
 /**
- * The arithmetic of the network, forwards and backwards, as one would write it down: the reference for whoever does the same quicker.
- * Everything works in place on a `Scratch`.
+ * The reference forward and backward pass, in place on a `Scratch`.
  *
- * Inputs and hidden units that are zero are skipped: half of the pixels are black and about half of the rectifiers are off.
+ * Zero inputs and hidden units are skipped: about half of the pixels and ReLUs are zero.
  *
- * Invariant: every sum begins with the same term and runs over inputs, hidden units, or rows of the batch in ascending order. Who
- * keeps to that finds the same bits.
+ * Invariant: every sum starts with the same term and runs over inputs, hidden units or batch rows in ascending order. Any
+ * implementation that keeps this order is bit-identical.
  */
 
 import { exp, ln } from "../../../engine/numeric/index.ts";

@@ -1,4 +1,4 @@
-/** The arrays in which the plain workspace computes: the model in double precision, and what the network leaves on its way. */
+/** The working buffers of the plain workspace: the model in double precision, and intermediate results. */
 
 import { layoutOf, type ModelShape } from "./model.ts";
 

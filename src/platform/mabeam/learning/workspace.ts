@@ -1,13 +1,11 @@
 /**
- * Where a task computes: a model in double precision and the arithmetic on it, borrowed for one call of training, evaluation
- * or comparison and never part of a state.
+ * A workspace: a double-precision model and the arithmetic on it, borrowed for one training, evaluation or comparison call and
+ * never part of a state.
  *
- * There is one, kept for the next task of the same shape: to create its arrays anew took a tenth of a task's time.
- * Nothing can leak from one task to the next: `borrowWorkspace` overwrites the model, and everything else is written
- * before it is read, row by row or step by step. A task runs to its end without being interrupted, so two never share it.
+ * One instance is reused, because allocating its arrays took a tenth of a task's time. Nothing leaks between tasks:
+ * `borrowWorkspace` overwrites the model, everything else is written before it is read, and tasks are never interrupted.
  *
- * The interface is the specification, `PlainWorkspace` the reference. A host that has a quicker one may put it in its place at
- * any time, also in the middle of a run: all give the same bits.
+ * `PlainWorkspace` is the reference. A host may swap in a faster one at any time, even mid-run, since all are bit-identical.
  */
 
 import { assert } from "../../../engine/base/index.ts";

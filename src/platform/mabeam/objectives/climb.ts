@@ -1,6 +1,6 @@
 /**
- * Uphill by the signs of the slope alone (iRprop−, Igel and Hüsken 2003): each coordinate has a step of its own, which grows while
- * its slope keeps its sign and shrinks when that changes. No scale has to be known.
+ * Gradient ascent by sign (iRprop−, Igel and Hüsken 2003). Each coordinate's step grows while its gradient keeps its sign and
+ * shrinks when it flips, so no scale has to be known.
  */
 
 const GROWTH = 1.2;

@@ -1,9 +1,8 @@
 /**
- * The cloud of `cmaes`: a normal distribution that learns from the places it was drawn from. Constants are those of Hansen's
- * tutorial ("The CMA evolution strategy", 2016).
+ * The search distribution of CMA-ES, with the constants of Hansen's tutorial ("The CMA evolution strategy", 2016).
  *
- * Instead of the matrix's root it keeps the Cholesky factor; its inverse measures steps just as well (Krause, Arbonès and Igel
- * 2016) and costs a fraction, so the whole past can be gone through at each question.
+ * It keeps the Cholesky factor instead of the matrix square root (Krause, Arbonès and Igel 2016), which is cheap enough to replay
+ * all generations on each call.
  */
 
 import { choleskyFactor, euclideanNorm, exp, ln, solveLowerInPlace } from "../../../engine/numeric/index.ts";

@@ -1,11 +1,8 @@
 /**
- * `cmaes`, the covariance matrix adaptation evolution strategy (Hansen and Ostermeier 2001): a cloud of places moves to where trials
- * do well, stretches along the directions that pay, and grows or shrinks with its progress.
+ * `cmaes`: the covariance matrix adaptation evolution strategy (Hansen and Ostermeier 2001).
  *
- * The cloud is found again from the trials at each question, a generation at a time. So nothing has to be kept, and a trial counts
- * whoever has run it.
- *
- * Only numbers that always exist are in the cloud; choices, and what exists under a condition, are left to chance, as Optuna does.
+ * The distribution is rebuilt from the trials on each call, generation by generation, so the sampler is stateless. It covers only
+ * unconditional numeric parameters; categorical and conditional ones are sampled at random, as in Optuna.
  */
 
 import {

@@ -1,6 +1,6 @@
 /**
- * How much a trial at a place can be expected to better the best one (Jones, Schonlau and Welch 1998), as a logarithm: far from
- * everything good the value itself is no longer a number one can climb by (Ament et al. 2023).
+ * Expected improvement (Jones, Schonlau and Welch 1998), as a logarithm: far from good points the plain value underflows and
+ * cannot be optimised (Ament et al. 2023).
  */
 
 import { ln, normalCdf, normalDensity } from "../../../engine/numeric/index.ts";

@@ -1,9 +1,8 @@
 /**
- * Is a sampler as good as it should be? Distributions over seeds are compared, never single runs.
- *
- * - Gate A, not broken: it beats chance wherever Optuna's sampler of that name does, and that is everywhere but on `cond9`.
- * - Gate B, as good: its median is no worse than the 75 % point of Optuna's seeds, after 100 and after 300 trials, on all but two of
- *   eleven objectives; on those two it is within three times the median. Objectives with the optimum in the centre do not count.
+ * Quality gates for samplers. They compare distributions over seeds, never single runs.
+ * - Gate A, not broken: it beats random search wherever Optuna's sampler of that name does, which is everywhere but `cond9`.
+ * - Gate B, as good: after 100 and 300 trials its median is no worse than Optuna's 75th percentile on all but two of eleven
+ *   objectives, and within three times Optuna's median on those two. Objectives with a central optimum do not count.
  */
 
 import { median, rankTestP } from "../../../engine/numeric/index.ts";

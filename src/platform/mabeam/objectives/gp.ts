@@ -1,10 +1,10 @@
 /**
- * `gp`, Bayesian optimisation with a Gaussian process: from few trials it learns the whole landscape, and goes where the most
- * improvement can be expected. Best where trials are few and dear; each costs more thought than the one before.
+ * `gp`: Bayesian optimisation with a Gaussian process and expected improvement. It suits few, expensive trials; its own cost
+ * grows with each trial.
  *
- * Trials that run count as if they had come out as expected ("kriging believer", Ginsbourger et al. 2010): who asks at the same
- * time is sent elsewhere. Failed trials count as the worst value seen, so the search leaves a region that fails. The model alone
- * does not rule out a repeat, because it allows for noise, so the surroundings of both kinds are also excluded outright.
+ * Running trials take their predicted value ("kriging believer", Ginsbourger et al. 2010), so parallel workers get different
+ * points. Failed trials take the worst value seen. The noise model would still allow repeats, so the neighbourhoods of both are
+ * excluded.
  */
 
 import { nextOpenUnit, sample, type UniformSource } from "../../../engine/numeric/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Parameters that exist under the same condition are a group, and are sought together. Groups are decided in the order of the space,
- * so a branch is chosen before what it owns, and what it owns is learnt only from trials that had it.
+ * Groups parameters that share a condition, to be sampled together. A branch is sampled before its dependent parameters, which
+ * are modelled only from trials that took that branch.
  */
 
 import type { UniformSource } from "../../../engine/numeric/index.ts";

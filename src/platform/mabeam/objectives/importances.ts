@@ -1,9 +1,6 @@
 /**
- * How much does each parameter matter? Where it matters, good trials lie elsewhere than trials do on the whole; where it does not,
- * they lie as all do. Measured is how far the two densities are apart (Pearson's divergence), parameter by parameter, as a share of
- * the sum: PED-ANOVA (Watanabe, Bansal and Hutter 2023), as Optuna has it.
- *
- * It tells of each parameter by itself, not of two that only matter together.
+ * Parameter importances by PED-ANOVA (Watanabe, Bansal and Hutter 2023), as in Optuna: the Pearson divergence between the
+ * densities of good trials and of all trials, per parameter, normalised to sum to 1. It ignores interactions.
  */
 
 import { exp } from "../../../engine/numeric/index.ts";

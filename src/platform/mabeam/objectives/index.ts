@@ -1,4 +1,4 @@
-/** Door of the objectives: functions with a known optimum, and the samplers that look for it. */
+/** Hyperparameter samplers, and benchmark functions with known optima. */
 
 export { OBJECTIVES } from "./functions.ts";
 export type { Standing } from "./gates.ts";

@@ -1,7 +1,6 @@
 /**
- * How alike two places are: the Matérn 5/2 kernel, with a length for each axis. Choices have no distance: they are the same or not.
- *
- * Places lie row by row in a flat array, a choice as the number of its cell.
+ * The Matérn 5/2 kernel with one length scale per axis. Categorical values are either equal or not. Points are rows of a flat
+ * array, with a categorical value as its index.
  */
 
 import { exp } from "../../../engine/numeric/index.ts";

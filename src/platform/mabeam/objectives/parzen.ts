@@ -1,11 +1,9 @@
 /**
- * Where trials lie, as a density: a joint kernel around each of them and a wide one for all that was never tried (Parzen 1962).
+ * A multivariate Parzen density estimate (Parzen 1962): one kernel per trial, plus a wide prior kernel.
  *
- * Numbers have normal kernels cut off at the ends of their range. Each axis of each kernel has a width of its own, the distance to
- * the farther of the two neighbours on that axis: a parameter on which good trials agree is searched finely while another one is
- * still open. With one width for all, a joint model is hardly better than chance in the end.
- *
- * Choices have a share for each value: most for that of the trial, a little for the others.
+ * Numeric kernels are truncated normals. Each has its own bandwidth per axis, the distance to the farther neighbour, so settled
+ * parameters are searched finely while others stay open; a shared bandwidth ends up little better than random search. Categorical
+ * kernels put most weight on the trial's value.
  */
 
 import {

@@ -1,8 +1,6 @@
 /**
- * What makes some values likeliest under a Gaussian process: the length of each axis, and the share of noise (Rasmussen and
- * Williams, "Gaussian Processes for Machine Learning", 2006, section 5.4). What they usually are counts, too: a few trials say little.
- *
- * How far the values swing is not looked for: given the rest, the likeliest swing has a formula.
+ * Fits a Gaussian process's length scales and noise by maximum a posteriori (Rasmussen and Williams, "Gaussian Processes for
+ * Machine Learning", 2006, section 5.4). Priors matter with few trials. The signal variance has a closed form.
  */
 
 import { ensure } from "../../../engine/base/index.ts";

@@ -1,10 +1,9 @@
 /**
- * The contract of a sampler: where to try next, as a function of what may be tuned, of the trials so far, and of chance.
+ * The sampler interface: the next point as a function of the search space, the trials so far and a random stream.
  *
  * Invariants
- * - Nothing is kept from one question to the next. Who is asked again with the same trials and the same stream answers the same;
- *   a sampler that has crashed goes on as if nothing had been.
- * - The answer has a coordinate from 0 to 1 for each parameter, also for those that do not apply there.
+ * - Samplers are stateless: the same trials and stream give the same point, so a crash loses nothing.
+ * - The result has a coordinate from 0 to 1 for every parameter, including inactive ones.
  */
 
 import type { UniformSource } from "../../../engine/numeric/index.ts";

@@ -1,11 +1,9 @@
 /**
- * Three simple ways to search, to be understood and to be beaten: chance, climbing, and a team that halves.
- *
- * - `random` is the reference: no method is worth its name that does not beat it.
- * - `hill_climb` changes what it has a little and keeps what is better (the (1+1) evolution strategy with the one-fifth rule,
- *   Rechenberg 1973): steps grow with success and shrink without; a climb that is stuck begins elsewhere.
- * - `halving` is a team of eight that share what they know: after each round the worse half is forgotten, and the next eight
- *   places lie where the better half stands, spread as it is (the cross-entropy method, Rubinstein 1999).
+ * Three baseline samplers.
+ * - `random`: the reference that every other sampler must beat.
+ * - `hill_climb`: the (1+1) evolution strategy with the one-fifth rule (Rechenberg 1973), restarted when stuck.
+ * - `halving`: the cross-entropy method (Rubinstein 1999). Each round of eight points is drawn from the mean and spread of the
+ *   better half of the previous round.
  */
 
 import {

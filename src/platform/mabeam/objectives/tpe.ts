@@ -1,10 +1,8 @@
 /**
- * `tpe`, the tree-structured Parzen estimator (Bergstra et al. 2011): where do good trials lie, and the others not? Of some places
- * drawn from the density of the good ones it takes the one that the density of the others makes least of.
+ * `tpe`: the tree-structured Parzen estimator (Bergstra et al. 2011). It draws candidates from the density of good trials and
+ * picks the one with the best ratio to the density of the rest. Parameters are modelled jointly, as in Optuna 5.
  *
- * All parameters that exist together are modelled together, as Optuna does from version 5 on.
- *
- * Trials that run count as bad ones (the "constant liar"): agents that ask at the same time are not sent to the same place.
+ * Running trials count as bad ("constant liar"), so parallel workers get different points.
  */
 
 import type { UniformSource } from "../../../engine/numeric/index.ts";

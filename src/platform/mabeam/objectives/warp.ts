@@ -1,6 +1,6 @@
 /**
- * Values made tame for a Gaussian process: the better half keeps its distances, in units of its own spread; of the worse half only
- * the order counts (half-rank warping, Song et al. 2024). How terrible a terrible trial was says nothing about the good ones.
+ * Half-rank output warping for a Gaussian process (Song et al. 2024): the better half of the values is standardised, and the
+ * worse half keeps only its ranks, so that outliers do not distort the fit.
  */
 
 import { euclideanNorm, normalQuantile } from "../../../engine/numeric/index.ts";

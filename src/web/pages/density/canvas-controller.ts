@@ -1,6 +1,6 @@
 /**
- * What the picture needs between two drawings, outside React: camera, sight, pointer, palette and the last image. Moving
- * the camera renders nothing; the next animation frame draws, and the worker is asked for what is missing.
+ * The density canvas's state outside React: camera, viewport, pointer, palette and the last image. Moving the camera causes no
+ * React render; the next animation frame draws, and missing data is requested from the worker.
  */
 import type { DensityAssigns } from "../../../host/assigns/views.ts";
 import type { Params } from "../../state/ui-store.ts";

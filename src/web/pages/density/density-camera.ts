@@ -1,7 +1,7 @@
 /**
- * The camera over the picture, as arithmetic: what is in the middle, in places, and how many CSS pixels a place has.
+ * Camera arithmetic for the density view: the centre in process slots, and CSS pixels per slot.
  *
- * Invariants: the picture never leaves the sight; at the deepest zoom a few processes fill it, at the widest all do.
+ * Invariants: the picture never leaves the viewport; zoom ranges from a few processes to all of them.
  */
 
 export interface Camera {

@@ -1,8 +1,8 @@
 /**
- * All living processes as one picture: every process keeps its place for life, colour is what one asks about, strength
- * is how many live there. One zooms from everything down to a single process and opens it.
+ * All live processes as a zoomable heat map. A process keeps its position for life; colour shows the chosen metric, and intensity
+ * the number of processes.
  *
- * The worker adds up at the resolution of the sight; the page draws what it was given wherever the camera is.
+ * The worker aggregates at the viewport's resolution, and the page draws the last raster under the current camera.
  */
 import { useCallback, useEffect, useId, useState } from "react";
 import {

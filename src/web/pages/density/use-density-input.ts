@@ -1,5 +1,5 @@
 /**
- * Hand and keyboard on the picture. Drag or arrows move it, wheel, pinch, + and − zoom, Home shows everything; a press
+ * Pointer and keyboard input on the picture. Drag or arrows move it, wheel, pinch, + and − zoom, Home shows everything; a press
  * or Enter opens the process there, or goes nearer where one cannot tell processes apart yet.
  */
 import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useRef } from "react";

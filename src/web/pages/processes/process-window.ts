@@ -1,8 +1,8 @@
 /**
- * Which rows the worker is asked for while the table scrolls. A little more than is in sight, in steps, so that most
- * scrolling needs no new request and the rows are there before they are seen.
+ * The window of rows requested from the worker while the table scrolls. It overscans in steps, so most scrolling needs no
+ * request.
  *
- * Invariant: the window asked for always covers the rows in sight.
+ * Invariant: the window always covers the visible rows.
  */
 
 export interface RowWindow {

@@ -1,8 +1,8 @@
 /**
- * The camera along the lines, as arithmetic: where the sight begins, in units of the axis, and how many CSS pixels a
- * unit has. The axis is virtual time in microseconds, or order in layers of marks.
+ * Camera arithmetic for the space-time view: the viewport's start in axis units, and CSS pixels per unit. The axis is virtual
+ * microseconds, or causal layers.
  *
- * Invariants: at the widest everything is in sight; the sight never leaves what there is by more than half of itself.
+ * Invariants: fully zoomed out, everything is visible; the viewport never overshoots the content by more than half its size.
  */
 import type { Scene } from "./scene.ts";
 

@@ -1,6 +1,6 @@
 /**
- * What the picture needs between two drawings, outside React: scene, camera, what is pointed at. Moving the camera
- * renders nothing; the next animation frame draws.
+ * The space-time canvas's state outside React: scene, camera and pointer target. Moving the camera causes no React render; the
+ * next animation frame draws.
  *
  * Invariants
  * - While it follows, the newest end stays in sight. Whoever pans, steps or selects stops that, and in a playing run

@@ -1,4 +1,4 @@
-/** All that a drawing depends on, and the small questions its parts ask of it. */
+/** The inputs of one drawing, and helpers that query them. */
 import type { SpacetimeLine } from "../../../host/assigns/spacetime.ts";
 import type { Axis, Camera } from "./camera.ts";
 import { type Layout, laneAt, type Size } from "./layout.ts";

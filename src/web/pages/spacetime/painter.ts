@@ -1,11 +1,10 @@
 /**
- * Paints the picture: a ground of lanes, messages and marks, and over it rings, names and scale.
+ * Paints the space-time diagram: a background of lanes, messages and marks, with rings, names and the scale on top.
  *
- * The ground is kept as an image. While only the camera moves along, what stays in sight is moved and only the stretch
- * that comes into sight is painted: panning over ten thousand events costs as much as the step is wide.
+ * The background is cached as an image. Panning shifts it and paints only the newly exposed strip.
  *
- * Invariant: a moved ground looks like one that was painted whole; so the camera stands on whole pixels, and how crowded
- * the sight is, is judged by the zoom, not by the stretch.
+ * Invariant: a shifted background equals a fully painted one, so the camera snaps to whole pixels and the level of detail depends
+ * only on the zoom.
  */
 import { extentOf } from "./camera.ts";
 import type { Look } from "./look.ts";

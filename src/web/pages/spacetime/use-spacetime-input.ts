@@ -1,5 +1,5 @@
 /**
- * Hand and keyboard on the picture. Drag and wheel pan along the lines, wheel with control, pinch, + and − zoom; arrows
+ * Pointer and keyboard input on the picture. Drag and wheel pan along the lines, wheel with control, pinch, + and − zoom; arrows
  * go from mark to mark, Enter selects, with Shift the second of two.
  */
 import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useRef } from "react";

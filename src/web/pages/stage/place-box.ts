@@ -1,8 +1,7 @@
 /**
- * Finds room for a small box (the invitation, a hover text) beside a round thing on the stage: near it, inside the
- * room, over as little else as possible.
+ * Positions a small box, such as a tooltip, near a round shape on the stage with as little overlap as possible.
  *
- * Invariant: the result lies inside the room whenever the room is large enough for it.
+ * Invariant: the box lies inside the container whenever it fits.
  */
 import { type Box, distance, type Point } from "./plane.ts";
 import type { Size } from "./ring-layout.ts";

@@ -1,7 +1,7 @@
 /**
  * Where the nodes stand: on an ellipse that fits the container, first node on top, equal steps along the line.
  *
- * Why an ellipse and not a circle: a phone is tall and a lens is wide; the ring follows the room it gets, so that
+ * Why an ellipse and not a circle: a phone is tall and a lens is wide; the ring follows the space it gets, so that
  * nodes stay as large as possible. Positions depend only on the size and the number of nodes, never on the state of
  * the run: a node that crashes or changes role stays where the eye left it.
  *

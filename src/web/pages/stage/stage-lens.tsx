@@ -1,7 +1,7 @@
 /**
  * The stage: nodes on a ring, their processes, the links and the messages between them; and the same as a list.
  *
- * This file holds what the parts share: the size of the room, the open menu, picture or list. What is drawn comes
+ * This file holds what the parts share: the container size, the open menu, picture or list. What is drawn comes
  * from the assigns alone; what a person does leaves through `select` and `act`.
  */
 import { useRef, useState } from "react";

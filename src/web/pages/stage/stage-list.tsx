@@ -1,5 +1,5 @@
 /**
- * The list twin of the picture: the same facts as tables, for screen readers, small screens and exact reading.
+ * The list view of the stage: the same facts as tables, for screen readers, small screens and exact reading.
  *
  * Every row selects its thing; its menu holds the same actions as in the picture.
  */

@@ -1,5 +1,5 @@
 /**
- * All that the picture is composed of, worked out from the assigns and the room: one pure step between data and
+ * All that the picture is composed of, worked out from the assigns and the container size: one pure step between data and
  * elements. Parts that do not depend on the ever-changing fields keep their identity between frames.
  */
 import { useMemo } from "react";

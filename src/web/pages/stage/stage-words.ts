@@ -1,7 +1,7 @@
 /**
- * The stage in words: accessible names, hover texts and the cells of the list twin.
+ * The stage's text: accessible names, tooltips and the cells of the list view.
  *
- * Why one file: the picture and its twin must tell the same facts; here each fact is worded once.
+ * Each fact is worded once here, so that the picture and the list agree.
  */
 import type {
   NodeStatus,

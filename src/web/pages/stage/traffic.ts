@@ -1,6 +1,6 @@
 /**
  * Messages counted per direction of a link: what is drawn when single messages cannot be (too many of them, or the
- * person asked for less motion), and what the list twin tells.
+ * person asked for less motion), and what the list view shows.
  *
  * Invariant: sent = under way + arrived + lost for every direction; the sum over all directions is the number of
  * messages in the assigns.

@@ -1,4 +1,4 @@
-/** What happened the last time something ended here, step by step; each step is a door to its event. */
+/** The steps that followed the last exit here, each linked to its event. */
 import { useId } from "react";
 import type { StoryStep, SupervisionFocus } from "../../../host/assigns/views.ts";
 import { formatTime } from "../../widgets/format.ts";

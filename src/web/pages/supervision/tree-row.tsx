@@ -1,5 +1,5 @@
 /**
- * One row of the tree grid. Columns are cells of one line in a wide room and two lines on a phone (tree-row.css).
+ * One row of the tree grid. Columns are cells of one line on a wide screen and two lines on a phone (tree-row.css).
  *
  * Invariant: a row re-renders only when its own data or place changes; the whole tree may change around it.
  */

@@ -1,6 +1,4 @@
-/**
- * The rules that ask for no money, and so learn nothing of what a unit is worth to whom: only how many are wanted counts.
- */
+/** Mechanisms without payments. They use only the quantities demanded, not the values. */
 
 import type { Mechanism, Outcome } from "../mechanism.ts";
 

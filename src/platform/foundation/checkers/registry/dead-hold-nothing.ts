@@ -1,9 +1,8 @@
 /**
- * N2: when a registered process dies, its entry is gone before the clock of its node moves on.
+ * N2: when a registered process dies, its entry is removed before its node's clock advances.
  *
- * The news of a death is a message like any other, so the entry may stay while messages sent earlier are handled; it
- * must be gone when nothing is left to do at that instant. A server that is busy, suspended or down cannot have heard
- * yet; it is asked again later. Holders on other nodes are reported by the failure detector and are not looked at.
+ * The DOWN message queues like any other, so the entry need only be gone when the node is idle at that instant. A busy, suspended
+ * or dead server is checked again later. Remote holders are left to the failure detector.
  */
 
 import type { Node, Process } from "../../../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** Door of the registry checkers: one name has one living holder, and the dead hold none. */
+/** Registry checkers: a name has one live holder, and dead processes hold none. */
 
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { deadHoldNothing } from "./dead-hold-nothing.ts";

@@ -1,4 +1,4 @@
-/** D1–D4 and M1–M4: failure detectors and membership, as their rooms word the rules. */
+/** Checkers for D1–D4 (failure detectors) and M1–M4 (membership). */
 
 import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
 import { detectorViolationOf, FAILURE_DETECTOR, readDetector } from "../../detectors/index.ts";

@@ -1,4 +1,4 @@
-/** E1–E4: elections, as their room words the rules. */
+/** Checkers for E1–E4 (leader election). */
 
 import type { Node } from "../../../../engine/kernel/index.ts";
 import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";

@@ -1,4 +1,4 @@
-/** Door of the service checkers: who is alive, who leads, what runs where, who holds a lock, and what all share. */
+/** Checkers for failure detection, membership, election, placement, locks and shared data. */
 
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { deadIsFinal, detectorRules, ownIncarnation } from "./alive.ts";

@@ -1,9 +1,8 @@
 /**
- * What a server had to do by a certain time and has not done, although nothing keeps it from doing so.
+ * Detects a deadline that a server has missed although nothing blocks it.
  *
- * A node that was paused does what is overdue at the instant at which it goes on, after other events of that instant; a
- * server that is behind finds it in its mailbox. So only what is seen undone again at a later instant, with an empty mailbox,
- * is left undone.
+ * A resumed node or a backlogged server catches up within the same instant. So work counts as missed only if it is still undone
+ * at a later instant, with an empty mailbox.
  */
 
 import type { Node } from "../../../../engine/kernel/index.ts";

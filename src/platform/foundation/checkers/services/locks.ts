@@ -1,4 +1,4 @@
-/** L1–L3: locks, as their room words the rules. */
+/** Checkers for L1–L3 (locks). */
 
 import type { Process } from "../../../../engine/kernel/index.ts";
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";

@@ -1,8 +1,7 @@
 /**
- * What the checkers of services share: they look at a server of each node, by its registered name, whenever its state has
- * changed, as the room's own view of it.
+ * Base for service checkers: reads a view of a named server on each node whenever its state changes.
  *
- * A service has a room of its own, which says there what must hold (`…ViolationOf`); the checkers here bring the views.
+ * The invariants themselves are pure functions (`…ViolationOf`) in each service's module.
  */
 
 import type { Node, Pid, Process } from "../../../../engine/kernel/index.ts";

@@ -1,4 +1,4 @@
-/** K1 and K2: counters and registers that nobody locks, as their room words the rules. */
+/** Checkers for K1 and K2 (CRDT counters and registers). */
 
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";

@@ -1,4 +1,4 @@
-/** R25: what a server keeps is bounded by its settings, however long the cluster runs and whoever is out of reach. */
+/** R25: a server's memory is bounded by its settings, however long it runs and whichever peers are unreachable. */
 
 import { lastIndexOf } from "../log.ts";
 import { CHANGE } from "./change-bits.ts";

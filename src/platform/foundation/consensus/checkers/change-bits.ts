@@ -1,8 +1,8 @@
 /**
- * What can be new about a consensus server after an event. Most events are heartbeats, which change nothing but times.
+ * Dirty bits for what an event changed in a consensus server. Most events are heartbeats, which change only times.
  *
- * Invariant: a checker names the news of everything it reads, so that it would say the same as before after any event that it is
- * not told of. A server that is seen for the first time is news of every kind.
+ * Invariant: a checker subscribes to the bits of everything it reads, so skipping other events cannot change its verdict. A
+ * server seen for the first time has all bits set.
  */
 
 import { firstDifference, lastIndexOf } from "../log.ts";

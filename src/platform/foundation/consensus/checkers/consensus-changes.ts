@@ -1,4 +1,4 @@
-/** How the consensus servers of a world change from event to event, found once for all checkers that want to know. */
+/** Detects changes to the consensus servers once per event, for all checkers to share. */
 
 import type { Node, Pid, Process } from "../../../../engine/kernel/index.ts";
 import type { WorldView } from "../../../../engine/world/checkers/checker.ts";

@@ -1,8 +1,8 @@
 /**
- * R18 and R19: a read that does not go through the log shows everything that was committed anywhere when it was asked for.
+ * R18 and R19: a read that bypasses the log reflects everything committed before it was requested.
  *
- * Reads by lease rely on clocks. While one runs further off than the servers allow for, and for an election timeout after
- * that, a stale one is what has to be expected, and nobody is blamed for it.
+ * Lease reads rely on clocks. While drift exceeds the allowed bound, and for one election timeout after, a stale read is not a
+ * violation.
  */
 
 import type { Node } from "../../../../engine/kernel/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Planted defects of the consensus protocol: what each breaks, which checker finds it, and the seed of a short storm
- * (random crashes, cuts and losses) in which it does. A defect that no checker finds would be a hole in the checkers.
+ * Seeded bugs of Raft: what each breaks, which checker finds it, and the seed of a short run with random crashes, partitions and
+ * message loss that exposes it.
  */
 
 import type { RaftDefect } from "../raft-config.ts";

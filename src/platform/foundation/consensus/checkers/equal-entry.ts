@@ -1,4 +1,4 @@
-/** Whether two entries say the same. Servers of one world mostly hold the same object; what came from a disk is a copy. */
+/** Entry equality. Servers mostly share the same object, but an entry read from disk is a copy. */
 
 import { createLanes } from "../../../../engine/base/index.ts";
 import { mixTerm, type Term } from "../../../../engine/kernel/index.ts";

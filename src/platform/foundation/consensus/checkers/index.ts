@@ -1,4 +1,4 @@
-/** Door of the Raft checkers. */
+/** Invariant checkers for Raft. */
 
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { boundedMemory } from "./bounded-memory.ts";

@@ -1,4 +1,4 @@
-/** Equality of two large terms that were equal a while ago: what neither has replaced since then is not looked at again. */
+/** Incremental equality of two large terms: parts that neither has replaced since the last comparison are skipped. */
 
 import type { Term } from "../../../../engine/kernel/index.ts";
 import { sameTerm } from "../../../../engine/otp/index.ts";

@@ -1,9 +1,8 @@
 /**
- * R24: with pre-vote nobody deposes a leader that a majority follows. Whoever has followed within the shortest election timeout
- * has granted no vote since, so a new term needs another reason: the leader has offered to hand over, or clocks run apart.
+ * R24: with pre-vote, a leader that a majority follows is never deposed. Its followers grant no votes within the minimum election
+ * timeout, so a new term needs another cause: a leadership transfer, or clock drift.
  *
- * A candidate may have asked its question before this leader was elected, and hear the answers late: a new leader is left
- * out for as long as a question and its answers can be under way.
+ * A new leader is exempt for one round trip, because replies to an earlier pre-vote may still be in flight.
  */
 
 import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";

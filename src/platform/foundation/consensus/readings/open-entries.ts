@@ -1,6 +1,6 @@
 /**
- * Entries that servers hold without knowing them to be committed: what a later leader may still replace. Of a node that is down
- * its disk is read, because it brings them along when it comes back.
+ * Entries not known to be committed, which a later leader may still overwrite. For a node that is down they are read from its
+ * disk.
  */
 
 import type { Node } from "../../../../engine/kernel/index.ts";

@@ -1,7 +1,4 @@
-/**
- * Who can still decide. A leader commits with the servers it reaches itself, both ways: that somebody in between reaches the
- * others does not help it.
- */
+/** Which servers can still form a quorum. A leader needs a direct two-way link to each; an indirect path does not help. */
 
 import type { Node } from "../../../../engine/kernel/index.ts";
 import { isQuorum } from "../quorum.ts";

@@ -1,4 +1,4 @@
-/** Backends as modules of a node's code, where a registry server finds its own by name: a world carries only those it uses. */
+/** Registry backends as code modules that the server looks up by name, so a scenario loads only those it uses. */
 
 import { mistake } from "../../../../engine/base/index.ts";
 import type { Code, Module, Term } from "../../../../engine/kernel/index.ts";

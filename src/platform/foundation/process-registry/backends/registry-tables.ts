@@ -1,8 +1,7 @@
 /**
- * The process "registry_tables": owner of the tables of the table backend, and nothing else.
+ * The process "registry_tables", which only owns the table backend's tables and creates them per namespace on request.
  *
- * A table ends with its owner. If the first one to write owned it, its end would erase every registration; a process
- * that only holds has nothing to die of. It opens a namespace when the registry asks for it.
+ * A table dies with its owner, so the owner is a process that does nothing that could crash it.
  */
 
 import type { Context, Term } from "../../../../engine/kernel/index.ts";
