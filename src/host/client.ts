@@ -61,7 +61,7 @@ export interface Client {
   exportRun(format: string): Promise<Reply<ExportFile>>;
   /** Inputs of the open branch, oldest first, those still to come included. */
   inputs(): readonly InputRecord[];
-  /** What the open run was given beside scenario, seed and inputs: parameters and planted defects, where there are any. */
+  /** What the open run was given beside scenario, seed and inputs: parameters and seeded bugs, where there are any. */
   settings(): RunSettings;
   /** Replaces the worker and replays the run, paused, up to `untilUs` (the last known time when left out). */
   reopen(untilUs?: number): Promise<Reply>;

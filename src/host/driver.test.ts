@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { openRun } from "../dev/testkit/sim/open-run.ts";
 import { Driver } from "./driver.ts";
 
-/** A driver over a run with a planted mistake that a checker sees within the first second. */
+/** A driver over a run with a seeded bug that a checker sees within the first second. */
 function brokenRun(): Driver {
   let nowMs = 0;
   const run = openRun("learning-cluster", 1, { defects: ["raft_commit_without_quorum"] });

@@ -39,7 +39,7 @@ export interface DriverOptions {
 const ON_THE_WAY = "The moment is still being reached; act when it is shown.";
 const REGROWING = "The run is being made again with its branches; it can be moved when it is there.";
 
-/** A journey under way. */
+/** A seek in progress. */
 interface Going extends Seek {
   readonly fromUs: number;
 }

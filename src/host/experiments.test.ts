@@ -159,7 +159,7 @@ describe("a hunt", () => {
     );
     expect(results[1]).toEqual(results[0]);
     const { hunted, small } = results[0] as (typeof results)[number];
-    // The first seed that breaks it ends the hunt.
+    // The first seed that breaks it ends the seed search.
     const { seeds, others, found } = hunted.ok ? hunted.value : {};
     expect([others, found?.seed]).toEqual([0, seeds]);
     if (!small.ok) throw new Error(small.error);

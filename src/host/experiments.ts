@@ -120,11 +120,11 @@ export interface ShrinkProgress {
 }
 
 export interface Shrunken extends ShrinkProgress {
-  /** The same kind of answer as the hunt's, with fewer inputs. */
+  /** The same kind of answer as the seed search's, with fewer inputs. */
   readonly result: SeedResult;
 }
 
-/** Leaves out inputs for as long as the same invariant breaks. What the campaign has found is shrunk as whole seeds: the cure stays. */
+/** Leaves out inputs for as long as the same invariant breaks. What the campaign has found is shrunk as whole seeds: the healing inputs stay. */
 export async function shrinkFound(
   pool: ExperimentPool,
   { scenario, defects, found }: Pick<RunOrder, "scenario" | "defects"> & { readonly found: SeedResult },

@@ -20,7 +20,7 @@ export interface VariableSuggestion {
   readonly example: number | string | boolean;
 }
 
-/** Absent from the first picture of a visit, which takes no inputs. */
+/** Absent from the first render of a visit, which takes no inputs. */
 export interface InputFacts {
   /** The newest of the user's inputs that had no effect, oldest first. */
   readonly skipped?: readonly SkippedRow[];

@@ -37,7 +37,7 @@ export interface Hello {
 export interface RunSettings {
   /** Parameters that differ from the scenario's defaults. */
   readonly parameters?: Parameters;
-  /** Planted defects to switch on, by their names in the catalogue. */
+  /** Seeded bugs to switch on, by their names in the catalogue. */
   readonly defects?: readonly string[];
 }
 

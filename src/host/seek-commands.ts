@@ -59,7 +59,7 @@ export function seekOf(timeline: Timeline, transport: Transport): Answer {
   }
 }
 
-/** The journeys that make branches again, one after the other, and lead to a moment of the open one. */
+/** The seeks that rebuild branches, one after the other, and lead to a moment of the open one. */
 export function* regrowth(
   timeline: Timeline,
   { plans, open }: BranchesRequest,

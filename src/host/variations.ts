@@ -5,7 +5,7 @@ import { findSeededBug, SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
 import type { Variations } from "./compare-protocol.ts";
 import type { Reply } from "./protocol.ts";
 
-/** The first planted defect that is not in the catalogue, as a sentence; undefined when all are. */
+/** The first seeded bug that is not in the catalogue, as a sentence; undefined when all are. */
 export function defectProblem(defects: readonly string[]): string | undefined {
   for (const id of defects) {
     const defect = findSeededBug(id);
@@ -14,7 +14,7 @@ export function defectProblem(defects: readonly string[]): string | undefined {
   return undefined;
 }
 
-/** Parameters of the scenario, and the planted defects that one of its checkers finds. */
+/** Parameters of the scenario, and the seeded bugs that one of its checkers finds. */
 export async function variationsOf(id: string): Promise<Reply<Variations>> {
   const found = await loadScenario(id);
   if (!found.ok) return found;

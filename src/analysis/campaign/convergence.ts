@@ -61,7 +61,7 @@ export class Convergence {
 
 /** Everything that is not as it should be in a world without faults. */
 export function complaintsOf(world: World): readonly Complaint[] {
-  // A world of one node may lose it by the scenario's own weather; nobody would start it again.
+  // A world of one node may lose it by the scenario's own faults; nobody would start it again.
   if (world.nodes.length === 1 && world.nodes[0]?.up === false) return [];
   return [
     ...aboutTraffic(world),

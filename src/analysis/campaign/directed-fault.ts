@@ -31,7 +31,7 @@ export const DIRECTED_FAULTS = [
 ] as const;
 export type DirectedFault = (typeof DIRECTED_FAULTS)[number];
 
-/** How long after one vote the next one may come for which another strike is worth while. */
+/** How long after one vote the next one may come for which another injection is worth while. */
 const NEXT_VOTE_US = 100_000;
 
 const OF_LEADER: Readonly<

@@ -26,7 +26,7 @@ export function atOnce(aim: (world: World) => readonly Action[]): Step {
   return { arm: (world) => () => aim(world), patienceUs: 0 };
 }
 
-/** Carries a strike out in a run, at the latest until `untilUs`. */
+/** Carries out an injection in a run, at the latest until `untilUs`. */
 export function carryOut(run: Run, injection: Injection, untilUs: number): void {
   const { world } = run;
   for (const { arm, patienceUs } of injection) {

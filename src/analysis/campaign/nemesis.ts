@@ -41,7 +41,7 @@ const FAULT_SHARE = 40;
 /** Directed faults take their time, so fewer seeds use them. */
 const DIRECTED_SHARE = 20;
 
-/** How much more often the faults strike that change who can do what than those that merely annoy. */
+/** How much more often the faults occur that change who can do what than those that merely annoy. */
 const WEIGHTS: Partial<Record<FaultFacts["id"], number>> = {
   kill_process: 3,
   crash_node: 3,

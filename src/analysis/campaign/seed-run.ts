@@ -29,7 +29,7 @@ export interface SeedOutcome {
   readonly events: number;
   /** What the nemesis did. */
   readonly faults: readonly InputRecord[];
-  /** The same and the cure: what a journal needs. */
+  /** The same and the healing inputs: what a journal needs. */
   readonly inputs: readonly InputRecord[];
   readonly untilUs: number;
   readonly violation: FirstViolation | undefined;
@@ -51,7 +51,7 @@ export function runSeed(options: SeedOptions): SeedOutcome {
   carryOut(run, membershipFault(world, faultsUs), faultsUs - 2);
   while (nemesis.nextUs < faultsUs && !run.stopped) {
     if (!passTime(run, nemesis.nextUs) || run.stopped) break;
-    // The last fault has taken effect before the first cure.
+    // The last fault has taken effect before healing begins.
     carryOut(run, nemesis.injection(world), faultsUs - 2);
   }
   return finish(run, options);
@@ -62,7 +62,7 @@ export function replaySeed(options: SeedOptions, faults: readonly InputRecord[])
   return finish(createRun(options, faults), options);
 }
 
-/** Up to the end of the faulty phase, then the healthy one. The cure belongs to the phase, not to the faults. */
+/** Up to the end of the faulty phase, then the healthy one. Healing belongs to the phase, not to the faults. */
 function finish(run: Run, options: SeedOptions): SeedOutcome {
   const { world } = run;
   const { seed, healthyUs } = options;

@@ -17,7 +17,7 @@ export interface RunOrder {
   readonly seed: number;
   /** Parameters that differ from the scenario's own. */
   readonly parameters: Parameters;
-  /** Planted defects to switch on. */
+  /** Seeded bugs to switch on. */
   readonly defects: readonly string[];
 }
 
@@ -28,10 +28,10 @@ export interface TrialOrder extends RunOrder {
   readonly untilUs: number;
 }
 
-/** How often random faults strike: a few times a second, once every few seconds, or never. */
+/** How often random faults occur: a few times a second, once every few seconds, or never. */
 export type FaultRate = "many" | "few" | "none";
 
-/** One seed of a hunt: random faults, then a healthy phase (see the campaign room). */
+/** One seed of a seed search: random faults, then a healthy phase (see ../campaign). */
 export interface SeedOrder extends RunOrder {
   readonly kind: "seed";
   /** Many, unless said. */
@@ -80,9 +80,9 @@ export interface SeedResult {
   /** Parameters the run had: those of the order over the cheaper ones that campaigns of its scenario use. */
   readonly parameters: Parameters;
   readonly events: number;
-  /** What the faults were; without the cure. */
+  /** What the faults were; without the healing inputs. */
   readonly faults: readonly InputRecord[];
-  /** The faults and the cure: what a journal needs. Empty when nothing broke. */
+  /** The faults and the healing inputs: what a journal needs. Empty when nothing broke. */
   readonly inputs: readonly InputRecord[];
   readonly violation: FoundViolation | null;
   /** The moment before the violation, and the hash there; null when nothing broke. */

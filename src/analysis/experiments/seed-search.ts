@@ -9,7 +9,7 @@ import { foundOf, type Moment, type SeedOrder, type SeedResult } from "./order.t
 
 /** The usual phases of a campaign. */
 const PHASES = { faultsUs: 8_000_000, healthyUs: 4_000_000 } as const;
-/** Mean time between many faults and between few; the seeds of the catalogue of planted defects hold for many. */
+/** Mean time between many faults and between few; the seeds of the catalogue of seeded bugs hold for many. */
 const GAP_US = 250_000;
 const LONG_GAP_US = 3_000_000;
 

@@ -27,7 +27,7 @@ describe("shrinking", () => {
   );
 });
 
-/** Hunts this seed, shrinks what is found, and sees it break again as it was told. */
+/** Searches this seed, shrinks what is found, and sees it break again as it was told. */
 function inputsNeeded(id: string, seed: number): number {
   const defect = findSeededBug(id);
   if (!defect.ok) throw new Error(defect.error);

@@ -75,7 +75,7 @@ export const GOALS: readonly Goal[] = [
   goal("slices", 40, 20, "worst_ms"),
 ];
 
-/** What an engine is asked for: Firefox half of each floor, and each floor as its target. */
+/** What an engine is asked for: Firefox half of each minimum, and each minimum as its target. */
 export function goalFor(engine: string, goal: Goal): Goal {
   if (!engine.startsWith("Firefox")) return goal;
   const ease = goal.reading === "rate" ? 0.5 : 2;

@@ -122,7 +122,7 @@ export function meanRatio(
   return { mean: geometricMean(ratios), shapes: ratios.length };
 }
 
-/** What a record of the trace costs in a shape whose twin does not keep payloads, in ns; by shape. */
+/** What a record of the trace costs in a case whose counterpart does not keep payloads, in ns; by case. */
 export function payloadCost({ figures }: EngineFigures): readonly (readonly [shape: string, ns: number])[] {
   return figures.flatMap((untraced): (readonly [string, number])[] => {
     const traced = figures.find(({ id }) => `${id}_untraced` === untraced.id);

@@ -40,7 +40,7 @@ export const HANDS: readonly Deed[] = [
   ...aimed(0.85, "kill_process"),
 ].sort((a, b) => a.share - b.share);
 
-/** The deeds that need no look at the world, as the inputs of a journal; fit for worlds of five nodes or more. */
+/** The actions that need no look at the world, as the inputs of a journal; fit for worlds of five nodes or more. */
 export function inputsOf(untilUs: number, nodes: number): readonly InputRecord[] {
   if (nodes < 5) return [];
   return BLIND.map(([share, action]) => ({

@@ -23,7 +23,7 @@ export interface RunAnswer {
   /** At every moment that was looked at, in the order of looking; the last one is the run's. */
   readonly hashes: readonly string[];
   readonly events: number;
-  /** What else was seen, in words: faults that struck, interventions that made no sense in the world as it was. */
+  /** What else was seen, in words: faults injected, interventions that made no sense in the world as it was. */
   readonly notes: readonly string[];
   readonly problems: readonly string[];
 }

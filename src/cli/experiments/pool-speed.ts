@@ -32,7 +32,7 @@ export interface PoolPlan {
   readonly scenario: string;
   readonly seeds: number;
   readonly untilUs: number;
-  /** A hunt that finds nothing instead of the same run with many seeds. */
+  /** A seed search that finds nothing instead of the same run with many seeds. */
   readonly isHunt: boolean;
   readonly workers: number;
   readonly rounds: number;

@@ -17,7 +17,7 @@ export interface SeedVerdict {
   readonly differing: readonly number[];
 }
 
-/** Lets the nemesis of campaigns strike, then replays what it did in one piece and in shards. */
+/** Lets the nemesis of campaigns inject faults, then replays what it did in one piece and in shards. */
 export function compareSeed(options: SeedOptions): SeedVerdict {
   const { inputs, untilUs } = runSeed(options);
   const { hash, events } = runWhole(options, inputs, untilUs);

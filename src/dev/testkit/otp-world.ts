@@ -96,7 +96,7 @@ function scriptModule(scripts: readonly Script[], results: Term[]): Module {
   };
 }
 
-/** `modules` are the ones under test, `defects` planted ones. */
+/** `modules` are the ones under test, `defects` the seeded bugs. */
 export function otpWorld(
   modules: readonly Module[],
   options: { readonly defects?: readonly string[]; readonly handlerCostUs?: number } = {},

@@ -1,4 +1,4 @@
-/** Assigns of the alerts in the telemetry lens. Conventions as in `assigns.ts`. */
+/** Assigns of the alerts in the telemetry lens. Conventions: host/assigns/views.ts. */
 
 /** The rules of all nodes, and what they have called for. */
 export interface AlertsAssigns {

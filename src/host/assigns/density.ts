@@ -1,4 +1,4 @@
-/** Assigns of the density lens. Conventions as in `assigns.ts`. */
+/** Assigns of the density lens. Conventions: host/assigns/views.ts. */
 
 import type { ProcessStatus } from "./views.ts";
 

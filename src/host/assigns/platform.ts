@@ -1,4 +1,4 @@
-/** Assigns of the lenses that show the platform: variables and telemetry. Conventions as in `assigns.ts`. */
+/** Assigns of the lenses that show the platform: variables and telemetry. Conventions: host/assigns/views.ts. */
 
 import type { AlertsAssigns } from "./alerts.ts";
 

@@ -1,4 +1,4 @@
-/** Assigns of the supervision lens. Conventions as in `assigns.ts`. */
+/** Assigns of the supervision lens. Conventions: host/assigns/views.ts. */
 
 /**
  * Supervision: every node's tree, flattened for a tree grid, plus orphans; and in full the row that is looked at.

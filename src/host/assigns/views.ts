@@ -82,7 +82,7 @@ export interface RunAssigns extends InputFacts {
   /** The value of every parameter, defaults included. */
   readonly parameters: Parameters;
   readonly seed: number;
-  /** Planted defects that are switched on in the code that runs. */
+  /** Seeded bugs that are switched on in the code that runs. */
   readonly defects: readonly string[];
   readonly nowUs: number;
   readonly playing: boolean;

@@ -12,7 +12,7 @@ import { REGISTRY_EVENTS } from "./process-registry/index.ts";
 import { SHARED_DATA_EVENTS } from "./shared-data/index.ts";
 import { type Catalogue, composeCatalogue, TELEMETRY_EVENTS } from "./telemetry/index.ts";
 
-/** What the services of every node emit, and the behaviours below them. The floors above compose theirs with it. */
+/** What the services of every node emit, and the behaviours below them. The layers above compose theirs with it. */
 export const FOUNDATION_EVENTS: Catalogue = composeCatalogue(
   OTP_EVENTS,
   RAFT_EVENTS,

@@ -22,7 +22,7 @@ import {
 export type FoundationConfig = {
   readonly registry?: RegistryConfig;
   readonly eventStore?: EventStoreConfig;
-  /** Events and metrics of the floors above, beside the foundation's own. */
+  /** Events and metrics of the layers above, beside the foundation's own. */
   readonly catalogue?: Catalogue;
   readonly metrics?: readonly MetricDefinition[];
 };

@@ -102,7 +102,7 @@ function Running({ measurement: { done, of, error, figures } }: { readonly measu
   const nowUs = useRun((run) => run.nowUs) ?? 0;
   const isOver = useRun((run) => run.seekPercent === null && run.nowUs >= lesson.run.untilUs) ?? false;
   const isAway = useIsAway();
-  // Whoever has to hunt says when it is enough, and keeps the run that was found.
+  // Whoever runs a seed search says when it is enough, and keeps the run that was found.
   const isHunter = lesson.hunts !== undefined;
   useEffect(() => {
     if (isOver && !isAway && !isHunter) go({ step: "explain" });

@@ -32,7 +32,7 @@ export function LessonSeedSearches() {
   );
 }
 
-/** The run that a hunt has found, once it is open. */
+/** The run that a seed search has found, once it is open. */
 function FoundRun() {
   const { messages } = useLesson();
   const session = useSession();
@@ -65,7 +65,7 @@ function FoundRun() {
   );
 }
 
-/** Opens the panel of experiments over the lesson, ready to hunt through the seeds of its run. */
+/** Opens the panel of experiments over the lesson, ready to search through the seeds of its run. */
 async function proposeSeedSearch(
   { scenario, seed: first }: LessonRun,
   hunt: LessonSeedSearch,

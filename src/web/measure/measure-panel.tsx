@@ -70,7 +70,7 @@ export function MeasurePanel() {
   );
 }
 
-/** Takes the place of Break and Teach, and gives way to whatever is opened next. A lesson stays: it may have sent for a hunt. */
+/** Takes the place of Break and Teach, and gives way to whatever is opened next. A lesson stays: it may have sent for a seed search. */
 function takeTurns(): () => void {
   uiStore.setState({ breakOpen: false, teachOpen: false });
   const leaveUi = uiStore.subscribe(({ breakOpen, teachOpen, lesson }, before) => {

@@ -4,7 +4,7 @@ import type { FaultRate } from "../../analysis/experiments/order.ts";
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import { useRun } from "../state/hooks.ts";
 
-/** Any invariant; no planted defect. */
+/** Any invariant; no seeded bug. */
 export const ANY = "";
 export const NONE = "";
 
@@ -19,7 +19,7 @@ interface ChoiceProps<T extends string> {
   readonly onChange: (value: T) => void;
 }
 
-/** The invariants of the open run; that of a planted defect is there even when the open scenario lacks it. */
+/** The invariants of the open run; that of a seeded bug is there even when the open scenario lacks it. */
 export function CheckerSelect(props: ChoiceProps<string>) {
   const invariants = useRun((run) => run.invariants) ?? {};
   const { value } = props;

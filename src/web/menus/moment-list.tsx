@@ -1,5 +1,5 @@
 /**
- * The moments of the run as a list, the twin of the overview strip: a button for each goes there; kinds can be left
+ * The moments of the run as a list, the text alternative to the overview strip: a button for each goes there; kinds can be left
  * out. Opens where one is in time.
  */
 import { useEffect, useRef, useState } from "react";

@@ -143,7 +143,7 @@ const TAKER: Module = {
   },
 };
 
-/** `haltPerMille`: how many of a thousand strikes end the first process of a node. */
+/** `haltPerMille`: how many of a thousand faults end the first process of a node. */
 export const STORM: Scenario = {
   id: "storm",
   title: "Storm",

@@ -6,7 +6,7 @@
 
 import type { Book } from "./ledger.ts";
 
-/** Greater ballots are newer; each belongs to one office. 0: none. */
+/** Greater ballots are newer; each belongs to one replica. 0: none. */
 export type Ballot = number;
 
 export type Acceptor = {

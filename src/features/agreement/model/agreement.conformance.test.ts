@@ -37,7 +37,7 @@ class Offices extends ServiceCluster {
     this.pass(2 * SECOND_US);
   }
 
-  /** Somebody comes to each of these offices, again and again. */
+  /** Somebody comes to each of these replicas, again and again. */
   sell(at: readonly number[], times: number, everyUs: number): void {
     for (let i = 0; i < times; i++) {
       for (const id of at) this.ask(id, "buy", this.protocol, `${id}.${++this.#requests}`);

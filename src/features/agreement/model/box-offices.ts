@@ -11,7 +11,7 @@ import { NO_STUBS, type Stubs, type StubsByProtocol, storedStubs, storeStubs } f
 
 export type PeopleArgs = { readonly meanGapUs: number; readonly patienceUs: number };
 
-/** What somebody has asked an office, and since when. */
+/** What somebody has asked a replica, and since when. */
 type Wish = {
   readonly ref: Ref;
   readonly person: number;
@@ -38,7 +38,7 @@ const people = defineServer<People>(PEOPLE, {
   handleInfo(ctx, message, state) {
     if (message === "next") return noreply(come(ctx, state));
     if (isTagged(message, "leave")) return noreply(leave(ctx, state, Number(message[1])));
-    // Where the office has died with the request, there is nothing to do but to wait and to leave.
+    // Where the replica has died with the request, there is nothing to do but to wait and to leave.
     if (isTagged(message, "DOWN")) return noreply(state);
     if (!Array.isArray(message)) return noreply(state);
     const [ref, answer] = message as readonly Term[];
@@ -114,7 +114,7 @@ function noted(
 
 export const PEOPLE_MODULES: readonly Module[] = [people];
 
-/** The people at one node; to be started after the offices. */
+/** The people at one node; to be started after the replicas. */
 export function peopleChild(args: PeopleArgs): ChildSpec {
   return { id: PEOPLE, start: ["gen_server", "start_link", [PEOPLE, args, { name: PEOPLE }]] };
 }

@@ -18,7 +18,7 @@ import { anyOther, backOffUs, isMajority, type Turn, takeTurn, tellOthers } from
 type Ledger = {
   /** The requests of each sale that is chosen. */
   readonly sales: readonly Book[];
-  /** What this office has promised and accepted for the next one. */
+  /** What this replica has promised and accepted for the next one. */
   readonly acceptor: Acceptor;
 };
 
@@ -127,7 +127,7 @@ function prepare(turn: PaxosTurn): void {
   askAll(turn, "prepare", next.attempt);
 }
 
-/** Asks everybody, oneself first: an office is an acceptor like the others. */
+/** Asks everybody, oneself first: a replica is an acceptor like the others. */
 function askAll(turn: PaxosTurn, phase: Attempt["phase"], { ballot, value }: Attempt): void {
   const { next } = turn;
   const body = [phase, next.ledger.sales.length, ballot, phase === "accept" ? value : []] as const;

@@ -17,7 +17,7 @@ import type { Term } from "../../../engine/kernel/index.ts";
 import type { Book } from "./ledger.ts";
 import type { ProtocolName } from "./protocol-names.ts";
 
-/** Mistakes that can be planted in this room, so that the checkers can be shown to find them. */
+/** Seeded bugs of this module, to show that the checkers find them. */
 export const AGREEMENT_DEFECTS = [
   "agreement_silence_is_consent",
   "agreement_promise_forgotten",
@@ -29,11 +29,11 @@ export type AgreementDefect = (typeof AGREEMENT_DEFECTS)[number];
 /** Times are µs of virtual time. */
 export type AgreementConfig = {
   readonly node: number;
-  /** Indexes of all nodes with an office, in order; the own one among them. */
+  /** Indexes of all nodes with a replica, in order; the own one among them. */
   readonly members: readonly number[];
   /** Units there are to sell. */
   readonly stock: number;
-  /** How often offices tell each other what they know. */
+  /** How often replicas tell each other what they know. */
   readonly beatUs: number;
   /** How long answers of the others are waited for. */
   readonly answerUs: number;
@@ -67,13 +67,13 @@ export type AgreementStep<S extends Term> = {
 };
 
 export interface AgreementProtocol<S extends Term> {
-  /** Also the name its offices are registered under. */
+  /** Also the name its replicas are registered under. */
   readonly name: ProtocolName;
   readonly isStrict: boolean;
   /** `durable` is what `durableOf` gave last time; `undefined` the first time. */
   readonly create: (config: AgreementConfig, durable: Term, nowUs: number) => S;
   readonly step: (state: S, input: AgreementInput, moment: AgreementMoment) => AgreementStep<S>;
-  /** Units sold, as far as this office knows. */
+  /** Units sold, as far as this replica knows. */
   readonly soldOf: (state: S) => number;
   /** Who got the units, in the order that was agreed on; empty where none is. */
   readonly bookOf: (state: S) => Book;

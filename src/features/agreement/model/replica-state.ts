@@ -12,13 +12,13 @@ export type ReplicaState<S extends Term = Term> = {
   readonly book: Book;
   /** Who waits for an answer. */
   readonly callers: readonly (readonly [request: string, from: From])[];
-  /** Messages to other offices since it was opened. */
+  /** Messages to other replicas since it was opened. */
   readonly sent: number;
   readonly timer: Ref | null;
   readonly timerDueUs: number;
 };
 
-/** An office as data; undefined for any process that is none. Does not touch the run. */
+/** A replica as data; undefined for any process that is none. Does not touch the run. */
 export type ReplicaView = Pick<ReplicaState, "stock" | "sold" | "book" | "sent">;
 
 export function readReplica(process: Process, protocol: string): ReplicaView | undefined {

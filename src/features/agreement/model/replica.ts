@@ -135,7 +135,7 @@ export const REPLICA_MODULES: readonly Module[] = [
   officeBy(MERGED_COUNTERS),
 ];
 
-/** The office of a node that follows this protocol. */
+/** The replica of a node that follows this protocol. */
 export function replicaChild(protocol: string, options: ReplicaOptions): ChildSpec {
   return { id: protocol, start: ["gen_server", "start_link", [protocol, options, { name: protocol }]] };
 }

@@ -18,7 +18,7 @@ type Sale = { readonly seller: number; readonly number: number; readonly request
 /** What survives a crash. */
 type Ledger = {
   readonly book: Book;
-  /** The sale this office has said yes to, and does not know the end of. */
+  /** The sale this replica has said yes to, and does not know the end of. */
   readonly bound: Sale | null;
   /** By member: number of its newest sale that is over. */
   readonly over: readonly number[];

@@ -8,11 +8,11 @@ import { NO_STUBS, STUBS, type Stubs, type StubsByProtocol } from "../model/tick
 export interface SaleReading extends Stubs {
   readonly protocol: ProtocolName;
   readonly stock: number;
-  /** Seats sold as far as each office knows, by node; null where it is down. */
+  /** Seats sold as far as each replica knows, by node; null where it is down. */
   readonly known: readonly (number | null)[];
   /** Of all who were answered. */
   readonly medianWaitUs: number | null;
-  /** Messages between the offices. */
+  /** Messages between the replicas. */
   readonly sent: number;
 }
 

@@ -1,4 +1,4 @@
-/** Assigns of a run in which one stock is sold by several protocols at once. Conventions as in `assigns.ts`. */
+/** Assigns of a run in which one stock is sold by several protocols at once. Conventions: host/assigns/views.ts. */
 
 import type { MetricSeries } from "../../../host/assigns/platform.ts";
 
@@ -7,7 +7,7 @@ export interface SalesAssigns {
   readonly stock: number;
   readonly order: readonly string[];
   readonly protocols: Readonly<Record<string, SaleRow>>;
-  /** Nodes with an office, as the columns of `known`. */
+  /** Nodes with a replica, as the columns of `known`. */
   readonly offices: readonly string[];
   /** Shared time axis of all series, in virtual seconds. */
   readonly timeS: readonly number[];
@@ -23,9 +23,9 @@ export interface SaleRow {
   readonly left: number;
   /** The median of all who were answered; null before there is one. */
   readonly waitedMs: number | null;
-  /** Messages between the offices; null before a unit is sold. */
+  /** Messages between the replicas; null before a unit is sold. */
   readonly messagesPerSale: number | null;
-  /** Units sold, as each office knows it; null where it is down. */
+  /** Units sold, as each replica knows it; null where it is down. */
   readonly known: readonly (number | null)[];
 }
 

@@ -41,7 +41,7 @@ export type Answer = { readonly suspect: Suspect; readonly lostS: number };
 export type Verdict = {
   readonly truth: Suspect;
   readonly isRight: boolean;
-  /** When the fault behind it struck; of a stall, when that began. */
+  /** When the fault behind it began; of a stall, when that began. */
   readonly struckUs: number;
   /** When the first call was given up after that; null where the desk has forgotten. */
   readonly firstLostUs: number | null;

@@ -1,9 +1,9 @@
-/** Assigns of an incident in the telemetry lens. Conventions as in `assigns.ts`. */
+/** Assigns of an incident in the telemetry lens. Conventions: host/assigns/views.ts. */
 
 import type { Call as IncidentCall, Verdict as IncidentVerdict } from "../incidents/incident.ts";
 import type { Finding as IncidentFinding } from "../incidents/look.ts";
 
-/** Ids of looks and suspects are those of `sim/incidents/suspects.ts`; the page has the words for them. */
+/** Ids of looks and suspects are those of `../incidents/suspects.ts`; the page has the words for them. */
 export interface IncidentAssigns {
   /** Null until somebody is called. */
   readonly call: IncidentCall | null;

@@ -42,7 +42,7 @@ export const PRESS = "press";
 const PRESS_NODE = 0;
 const DISK_KEY = "press/token";
 
-/** Planted defect: the press prints for any token. */
+/** Seeded bug: the press prints for any token. */
 export const PRESS_TAKES_ANY_TOKEN = "press_takes_any_token";
 
 export const PRESS_EVENTS = {

@@ -90,7 +90,7 @@ export const sharedPress: Scenario = {
     { name: "thinkMs", title: "Pause between two sheets in ms", initial: 200, min: 1, max: 60_000 },
     { name: "printMs", title: "A sheet takes … ms", initial: 100, min: 1, max: 60_000 },
   ],
-  // Long turns, so that faults strike in the middle of one.
+  // Long turns, so that faults occur in the middle of one.
   campaignParameters: { thinkMs: 50, printMs: 1_500 },
   laterProcesses: JOBS,
   resources: [],

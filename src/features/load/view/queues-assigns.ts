@@ -1,4 +1,4 @@
-/** Assigns of the queues lens. Conventions as in `assigns.ts`. */
+/** Assigns of the queues lens. Conventions: host/assigns/views.ts. */
 
 import type { MetricSeries } from "../../../host/assigns/platform.ts";
 

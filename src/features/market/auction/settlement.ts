@@ -16,7 +16,7 @@ import { LEDGER_PATIENCE_US, LEDGER_QUESTIONS, VALID_US } from "./timetable.ts";
 /** An agent and the node it runs on. */
 export type Seat = { readonly name: string; readonly node: number };
 
-/** Who gets what and pays what, unless the auctioneer has a planted defect. */
+/** Who gets what and pays what, unless the auctioneer has a seeded bug. */
 export function clear(ctx: Context, open: OpenRound, lot: Lot, accounts: Accounts): ClosedRound {
   const { supply, reserve } = lot;
   const counted = ctx.hasDefect(OVERSELLS) ? supply + 1 : supply;

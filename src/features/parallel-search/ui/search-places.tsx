@@ -20,7 +20,7 @@ interface PlacesProps {
 export function SearchPlaces({ team, search, isRevealed, colour, select }: PlacesProps) {
   const title = TEAM_TITLES[team] ?? team;
   const data = useMemo(() => placesData(search, colour, isRevealed), [search, colour, isRevealed]);
-  // On a phone the teams stand below each other, and all three are to be in sight.
+  // On a phone the teams stand below each other, and all three are to be in view.
   const height = useMedia(PHONE) ? 140 : 220;
   return (
     <figure className="chart" aria-label={title}>

@@ -37,7 +37,7 @@ export type Track = {
 /** What is saved and replicated. */
 export type Checkpoint = SavedAgent & {
   readonly examples: number;
-  /** The twin of the agent's model that keeps the initial hyperparameters. */
+  /** The control copy of the agent's model that keeps the initial hyperparameters. */
   readonly control: Track;
   readonly controlAccuracy: number | null;
   readonly validationLoss: number | null;

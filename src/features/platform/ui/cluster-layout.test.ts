@@ -1,4 +1,4 @@
-// Every agent has a place, in any room and for any size of the cluster.
+// Every agent has a place, in any container and for any size of the cluster.
 import { expect, test } from "vitest";
 import { boxesOverlap, boxInside } from "../../../web/pages/stage/plane.ts";
 import { layoutCluster } from "./cluster-layout.ts";

@@ -56,7 +56,7 @@ function cardSize(agents: number, columns: number, agentPx: number, isCompact: b
   };
 }
 
-/** A regular polygon with the first node on top, stretched to fill the room. */
+/** A regular polygon with the first node on top, stretched to fill the container. */
 function onRing(room: Size, card: Size, nodes: number): readonly Point[] | undefined {
   if (card.width > room.width || card.height > room.height) return undefined;
   const angles = Array.from({ length: nodes }, (_, index) => (2 * Math.PI * index) / nodes);

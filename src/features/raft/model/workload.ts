@@ -144,7 +144,7 @@ function* readPast(ctx: Context, key: string, options: ReadOptions): Blocking<En
   return { outcome: "ok", result: registerIn(read.state as Registers, key) as Json, index: read.index };
 }
 
-/** What the server next door believes, unless it has fallen behind what this session has seen. */
+/** What the local server believes, unless it has fallen behind what this session has seen. */
 function* readStale(ctx: Context, key: string, { index: floor }: Session): Blocking<Ended> {
   const read = yield* readLocal(ctx);
   if (read === undefined || read.index < floor) return { outcome: "failed", result: null, index: 0 };

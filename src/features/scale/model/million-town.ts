@@ -45,7 +45,7 @@ export type KeeperState = {
   readonly leaving: readonly (readonly [Pid, number])[];
 };
 
-/** The domain events of the town; `importance` as in the catalogues of the other rooms. */
+/** The domain events of the town; `importance` as in the catalogues of the other modules. */
 export const TOWN_EVENTS = {
   "town.built": {
     description: "every district of the town is open",

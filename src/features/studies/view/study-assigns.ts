@@ -1,4 +1,4 @@
-/** Assigns of a study: every trial, and what its settings have to do with its result. Conventions as in `assigns.ts`. */
+/** Assigns of a study: every trial, and what its settings have to do with its result. Conventions: host/assigns/views.ts. */
 
 export interface StudyRow {
   /** Process that keeps the study; null while it is down: then this is what it knew last. */

@@ -97,7 +97,7 @@ function page(ctx: Context, pager: string | null, message: Term): void {
   if (pid !== undefined) ctx.send(pid, message);
 }
 
-/** What a planted defect makes of it; without one, nothing. */
+/** What a seeded bug makes of it; without one, nothing. */
 function spoilt(ctx: Context, before: AlertBook, judged: Judged): Judged {
   const { book } = judged;
   if (ctx.hasDefect(CALLS_AGAIN)) {

@@ -14,7 +14,7 @@ import type { Configuration } from "./entry.ts";
 import { isAsWanted, type MembershipChange } from "./membership.ts";
 import { CONSENSUS } from "./server-state.ts";
 
-/** How long the answer to a request whose time is up may take from the server next door. */
+/** How long the answer to a request whose time is up may take from the local server. */
 const GRACE_US = 10_000;
 
 /** How long to wait for a consensus server that is being restarted before asking for it again. */

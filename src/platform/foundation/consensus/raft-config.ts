@@ -1,6 +1,6 @@
 /** The configuration of one Raft server, validated once on entry. Times are virtual microseconds. */
 
-/** Mistakes that can be planted in the protocol, so that the checkers can be shown to find them. */
+/** Seeded bugs of this module, to show that the checkers find them. */
 export const RAFT_DEFECTS = [
   "raft_small_quorum",
   "raft_vote_lost_on_restart",

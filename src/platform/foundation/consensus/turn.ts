@@ -167,7 +167,7 @@ export function writeEntries(turn: Turn, entries: readonly LogEntry[]): void {
   }
 }
 
-/** Takes away the entries from `index` on. Only planted defects do that without putting others in their place. */
+/** Takes away the entries from `index` on. Only seeded bugs do that without putting others in their place. */
 export function cutLog(turn: Turn, index: number): void {
   const { durable } = turn.next;
   turn.next.durable = { ...durable, log: truncateFrom(durable.log, index) };

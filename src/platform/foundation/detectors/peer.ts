@@ -25,7 +25,7 @@ export type Peer = {
   readonly isSuspected: boolean;
 };
 
-/** Mistakes that can be planted in this room, so that the checkers can be shown to find them. */
+/** Seeded bugs of this module, to show that the checkers find them. */
 export const DETECTOR_DEFECTS = [
   "detector_counts_old_heartbeats",
   "detector_never_trusts_again",
@@ -53,7 +53,7 @@ export function isNewer(a: HeartbeatNumber, b: HeartbeatNumber): boolean {
   return a[1] !== b[1] ? a[1] > b[1] : a[2] > b[2];
 }
 
-/** What is used to judge: the policy, the time, and the planted defects. */
+/** What is used to judge: the policy, the time, and the seeded bugs. */
 export type Judging = {
   readonly policy: DetectorPolicy;
   readonly nowUs: number;

@@ -7,7 +7,7 @@ import { type NodeRecord, nodeOf, type PlacementState } from "./placement.ts";
 /** Name of the server's module, and the name it is registered under on its node. */
 export const DISTRIBUTED_SUPERVISOR = "distributed_supervisor";
 
-/** Mistakes that can be planted in this room, so that the checkers can be shown to find them. */
+/** Seeded bugs of this module, to show that the checkers find them. */
 export const PLACEMENT_DEFECTS = [
   "placement_ignores_lease",
   "placement_takes_over_early",

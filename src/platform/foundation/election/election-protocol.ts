@@ -15,7 +15,7 @@
 
 import type { Term } from "../../../engine/kernel/index.ts";
 
-/** Mistakes that can be planted in this room, so that the checkers can be shown to find them. */
+/** Seeded bugs of this module, to show that the checkers find them. */
 export const ELECTION_DEFECTS = [
   "election_term_reused",
   "election_vote_lost_on_restart",

@@ -12,21 +12,21 @@ export const STATUS_RANK = { alive: 0, suspect: 1, dead: 2, left: 3 } as const;
 
 export type MemberStatus = keyof typeof STATUS_RANK;
 
-/** A saying about a member, as it travels. */
+/** An update about a member, as it travels. */
 export type Saying = {
   readonly node: number;
   readonly status: MemberStatus;
   readonly incarnation: number;
 };
 
-/** A member as a view keeps it: the saying that stands, since when, and when a suspect will be declared dead. */
+/** A member as a view keeps it: the update that stands, since when, and when a suspect will be declared dead. */
 export type Member = Saying & {
   readonly sinceUs: number;
   /** Infinity unless it is suspected. */
   readonly suspectUntilUs: number;
 };
 
-/** Whether saying `a` stands against `b`, both about one member. */
+/** Whether update `a` stands against `b`, both about one member. */
 export function supersedes(a: Saying, b: Saying): boolean {
   if (a.incarnation !== b.incarnation) return a.incarnation > b.incarnation;
   return STATUS_RANK[a.status] > STATUS_RANK[b.status];

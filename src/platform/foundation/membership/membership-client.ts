@@ -40,7 +40,7 @@ export interface MembershipView {
   readonly members: readonly Member[];
   /** Whom it probes in this period; null when nobody. */
   readonly probing: number | null;
-  /** Sayings it still passes on. */
+  /** Updates it still passes on. */
   readonly rumours: number;
   readonly localHealth: number;
 }

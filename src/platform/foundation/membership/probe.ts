@@ -99,7 +99,7 @@ export function onNack({ next }: Turn, sequence: number): void {
   if (probe?.sequence === sequence) next.probe = { ...probe, nacks: probe.nacks + 1 };
 }
 
-/** The planted mistake: a suspect that answers is cleared by the prober, in an incarnation that is not its to give. */
+/** The seeded bug: a suspect that answers is cleared by the prober, in an incarnation that is not its to give. */
 function clearForeign(turn: Turn, node: number): void {
   const member = memberOf(turn.next.members, node);
   if (member === undefined || !isPresent(member) || member.status === "alive") return;

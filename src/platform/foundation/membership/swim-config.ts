@@ -1,6 +1,6 @@
 /** The configuration of a SWIM member, validated once on entry. Times are virtual microseconds. */
 
-/** Mistakes that can be planted in the protocol, so that the checkers can be shown to find them. */
+/** Seeded bugs of this module, to show that the checkers find them. */
 export const SWIM_DEFECTS = [
   "swim_dead_not_final",
   "swim_raises_foreign_incarnation",
@@ -23,11 +23,11 @@ export type SwimConfig = {
   readonly relays: number;
   /** Periods that a suspect has to refute. */
   readonly suspicionPeriods: number;
-  /** A saying is passed on this many times ⌈log₂(members + 1)⌉ (SWIM's λ). */
+  /** An update is passed on this many times ⌈log₂(members + 1)⌉ (SWIM's λ). */
   readonly retransmitFactor: number;
-  /** Sayings that ride on one message. */
+  /** Updates that ride on one message. */
   readonly sayingsMax: number;
-  /** Every so many periods the whole list is exchanged with one other, dead ones included: it mends healed cuts. */
+  /** Every so many periods the whole list is exchanged with one other, dead ones included: it repairs healed partitions. */
   readonly syncPeriods: number;
   /** Lifeguard's local health (Dadgar et al. 2017): how much a member may slow down while it doubts itself; 0 is off. */
   readonly localHealthMax: number;

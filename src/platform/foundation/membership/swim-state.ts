@@ -3,7 +3,7 @@
 import type { Member, Saying } from "./member.ts";
 import type { SwimConfig } from "./swim-config.ts";
 
-/** A saying on its way through the cluster, and how often it was passed on. */
+/** An update on its way through the cluster, and how often it was passed on. */
 export type Rumour = { readonly saying: Saying; readonly sent: number };
 
 /** The probe of the running period. */

@@ -31,7 +31,7 @@ type Body = SwimMessage extends infer M
     : never
   : never;
 
-/** Hears a saying: it stands if it is greater than what was known. */
+/** Hears an update: it stands if it is greater than what was known. */
 export function hear(turn: Turn, saying: Saying): void {
   const { next } = turn;
   if (saying.node === next.config.node) hearOfSelf(turn, saying);
@@ -62,7 +62,7 @@ function hearOfSelf(turn: Turn, { status, incarnation }: Saying): void {
   settle(turn, { node: next.config.node, status: "alive", incarnation: next.incarnation });
 }
 
-/** Takes a saying for true and passes it on. */
+/** Takes an update for true and passes it on. */
 export function settle(turn: Turn, saying: Saying): void {
   const { next, nowUs } = turn;
   const { periodUs, suspicionPeriods, defects } = next.config;
@@ -75,7 +75,7 @@ export function settle(turn: Turn, saying: Saying): void {
   next.rumours = [...others, { saying: sayingOf(saying), sent: 0 }];
 }
 
-/** Sends a message with as many sayings as fit; the receiver always learns what is thought of it. */
+/** Sends a message with as many updates as fit; the receiver always learns what is thought of it. */
 export function send(turn: Turn, to: number, body: Body): void {
   const sayings = body.kind === "sync" ? turn.next.members.map(sayingOf) : takeSayings(turn, to);
   turn.messages.push({ to, message: { ...body, from: turn.next.config.node, sayings } as SwimMessage });

@@ -21,7 +21,7 @@ export type LockError = "held" | "timeout" | "not_holder" | "no_server";
 export type BarrierError = "timeout" | "broken" | readonly ["parties", number] | "no_server";
 
 const TIMEOUT_US = 5_000_000;
-/** How long the answer to a request whose time is up may take from the server next door. */
+/** How long the answer to a request whose time is up may take from the local server. */
 const GRACE_US = 10_000;
 
 /**

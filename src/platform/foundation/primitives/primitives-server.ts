@@ -37,7 +37,7 @@ import { LOCK } from "./lock-machine.ts";
 /** Name of the module, and the name every such server is registered under on its node. */
 export const PRIMITIVES = "primitives";
 
-/** Planted defect: who holds a lock is not told when its lease is over. */
+/** Seeded bug: who holds a lock is not told when its lease is over. */
 export const LOCK_IGNORES_LEASE = "lock_ignores_lease";
 
 /** How far a machine has ticked, and when this node has heard of it. */

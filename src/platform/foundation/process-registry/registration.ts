@@ -14,7 +14,7 @@ import { REGISTRY_EVENTS } from "./events.ts";
 import { addPlace, dropPlace } from "./holders.ts";
 import type { RegistryState } from "./registry-state.ts";
 
-/** Planted defect: a registration overwrites a living holder, and both are told that the name is theirs. */
+/** Seeded bug: a registration overwrites a living holder, and both are told that the name is theirs. */
 export const TWO_HOLDERS = "registry_two_holders";
 
 /** Why a registration was refused; of a name that is taken, who has it. */
@@ -131,7 +131,7 @@ function updateOwn(
   return [{ ...state, data }, ok("updated")];
 }
 
-/** The planted defect at work: the entry changes hands, and the old holder is neither asked nor told. */
+/** The seeded bug at work: the entry changes hands, and the old holder is neither asked nor told. */
 function overwritten(ctx: Context, state: RegistryState, entry: RegistryEntry): RegistryState {
   const backend = backendNamed(ctx.code, state.backend);
   const [emptied] = backend.remove(ctx, state.data, [entry.namespace, entry.key]);

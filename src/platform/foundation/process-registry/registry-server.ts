@@ -28,7 +28,7 @@ import { freeName, register, unregister, updateMetadata } from "./registration.t
 import { PROCESS_REGISTRY, type RegistryState } from "./registry-state.ts";
 import { beat, hearReplica, homeOf, join } from "./replicating.ts";
 
-/** Planted defect: nobody takes note when a holder dies (N2). */
+/** Seeded bug: nobody takes note when a holder dies (N2). */
 export const DEAD_HOLDERS = "registry_dead_holders";
 
 /** What the server is asked. */

@@ -30,10 +30,10 @@ import {
   type Version,
 } from "./replicas.ts";
 
-/** Planted defect: a holder that has lost its name keeps it. */
+/** Seeded bug: a holder that has lost its name keeps it. */
 export const KEEPS_LOST_NAME = "registry_keeps_lost_name";
 
-/** Planted defect: whoever has missed a change takes the next one all the same. */
+/** Seeded bug: whoever has missed a change takes the next one all the same. */
 export const MISSES_CHANGE = "registry_misses_change";
 
 /** How often a version is told, and after which silence a peer is away, in µs. */

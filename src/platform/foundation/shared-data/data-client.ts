@@ -7,7 +7,7 @@ import { SHARED_DATA, type SharedDataState } from "./data-server.ts";
 import type { Item, Kind } from "./kinds.ts";
 import type { VectorClock } from "./vector-clock.ts";
 
-/** `unavailable`: the server next door did not answer; the operation may or may not have happened. */
+/** `unavailable`: the local server did not answer; the operation may or may not have happened. */
 export type SharedDataError =
   | "not_found"
   | readonly ["bad_operation", string]

@@ -31,7 +31,7 @@ export const SHARED_DATA = "shared_data";
 /** Where a node keeps its actor and what it knew when it changed something last. */
 const DISK_KEY = "shared_data/own";
 
-/** Mistakes that can be planted in this room, so that the checkers can be shown to find them. */
+/** Seeded bugs of this module, to show that the checkers find them. */
 export const SHARED_DATA_DEFECTS = ["counter_merges_by_adding", "counter_forgets_on_restart"] as const;
 
 /** `nodes`: indexes of all that share the data, the own one among them. */

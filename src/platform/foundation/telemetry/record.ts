@@ -24,7 +24,7 @@ export function execute(
   record(ctx, event, { ...metadata, ...measurements });
 }
 
-/** `record` for the events of one room: the compiler knows the names and the fields. */
+/** `record` for the events of one module: the compiler knows the names and the fields. */
 export type Recorder<C extends Catalogue> = <N extends EventName<C>>(
   ctx: Context,
   event: N,

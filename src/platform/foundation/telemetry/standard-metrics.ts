@@ -61,7 +61,7 @@ const EVENT_STORE_METRICS: readonly MetricDefinition[] = [
   }),
 ];
 
-/** Metrics fed by the events of the foundation's rooms. */
+/** Metrics fed by the events of the foundation's modules. */
 export const STANDARD_METRICS: readonly MetricDefinition[] = [
   ...RAFT_METRICS,
   ...REGISTRY_METRICS,

@@ -9,7 +9,7 @@ export type Capability = "model_training" | "hyperparameter_optimization" | "coo
 export type AgentSpec = {
   /** Also the registered name of its process: lower-case letters, digits, - and _. Unique in the cluster. */
   readonly id: string;
-  /** Module of its behaviour; the room has one, `learner`. */
+  /** Module of its behaviour; this module has one, `learner`. */
   readonly module: string;
   readonly config: LearnerConfig;
   readonly capabilities: readonly Capability[];

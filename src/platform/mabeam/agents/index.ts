@@ -1,4 +1,4 @@
-/** Door of the agents room: supervised learning agents, their directory, their saved state, and the tree they live in. */
+/** Supervised learning agents, their directory, their saved state, and the tree they live in. */
 
 export {
   registerAgent,

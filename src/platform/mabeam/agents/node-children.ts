@@ -33,7 +33,7 @@ export const AGENTS = "agents";
 const AGENT_LAYER = "agent_layer";
 const VARIABLES_LOG = "variables_log";
 
-/** Start arguments of the log. `machine` is for tests: the one that belongs to the planted defect otherwise. */
+/** Start arguments of the log. `machine` is for tests: the one that belongs to the seeded bug otherwise. */
 export type LogOptions = Omit<ConsensusArgs, "machine"> & { readonly machine?: string };
 
 /** What runs on one node. */

@@ -1,5 +1,5 @@
 /**
- * Data of the learning room as terms. Its interfaces describe plain records; TypeScript lets only anonymous types count as
+ * Data of the learning module as terms. Its interfaces describe plain records; TypeScript lets only anonymous types count as
  * records with any key, so this names the same data anonymously, all the way down.
  */
 

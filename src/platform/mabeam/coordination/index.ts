@@ -1,4 +1,4 @@
-/** Door of the coordination room: the variables server of a node, and what its agents and observers use of it. */
+/** The variables server of a node, and what its agents and observers use of it. */
 
 export type { CurrentValue, ProposeResult } from "./client.ts";
 export { current, localView, propose, proposeAsync, rollBack } from "./client.ts";

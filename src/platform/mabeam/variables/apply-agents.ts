@@ -49,7 +49,7 @@ function entered(state: VariablesState, agent: AgentRecord, place: Place): Outco
   return place.defect === "electorate_not_frozen" ? thawed(outcome) : outcome;
 }
 
-/** The planted mistake: open proposals get whoever is up now as their electorate. */
+/** The seeded bug: open proposals get whoever is up now as their electorate. */
 function thawed(outcome: Outcome): Outcome {
   let { state } = outcome;
   const electorate = agentsUp(state).map(({ agent, incarnation, weight, node }) => ({

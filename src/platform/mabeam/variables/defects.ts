@@ -1,5 +1,5 @@
 /**
- * Mistakes that can be planted in the agreement on variables, so that the checkers can be shown to find them and a
+ * Seeded bugs in the agreement on variables, so that the checkers can be shown to find them and a
  * person can see what each rule is for.
  *
  * Those of the state machine must be the same on every server: they are part of the name of the machine that the
@@ -41,7 +41,7 @@ export const VARIABLE_DEFECTS = [
 
 const MACHINE = "variables_machine";
 
-/** Name of the machine module with one planted defect, or of the sound one. */
+/** Name of the machine module with one seeded bug, or of the sound one. */
 export function machineNameOf(defect: MachineDefect | undefined): string {
   return defect === undefined ? MACHINE : `${MACHINE}!${defect}`;
 }

@@ -1,4 +1,4 @@
-/** Door of the variables room: universal variables and the state machine by which agents agree on them. */
+/** Universal variables and the state machine by which agents agree on them. */
 
 export { takesProposals, VARIABLE_ACTIONS } from "./actions.ts";
 export type {

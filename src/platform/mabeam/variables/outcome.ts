@@ -68,7 +68,7 @@ export type Outcome = {
   readonly notices: readonly Notice[];
 };
 
-/** Where and under which planted defect a command is applied. */
+/** Where and under which seeded bug a command is applied. */
 export type Place = { readonly index: number; readonly defect: MachineDefect | undefined };
 
 export function done(state: VariablesState, notices: readonly Notice[], answer: Answer = ["ok"]): Outcome {

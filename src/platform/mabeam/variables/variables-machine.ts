@@ -86,7 +86,7 @@ function applyBatch(before: VariablesState, { commands }: BatchCommand, place: P
   return done(state, notices);
 }
 
-/** The machine, sound or with one planted defect. */
+/** The machine, sound or with one seeded bug. */
 export function createVariablesMachine(defect?: MachineDefect): StateMachine<VariablesState> {
   return {
     name: machineNameOf(defect),

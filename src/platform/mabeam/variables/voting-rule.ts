@@ -50,7 +50,7 @@ export const VOTING_RULES: Readonly<Record<RuleName, Rule>> = {
   weighted_majority: (tally) => 2 * tally.accept.weight > totalOf(tally).weight,
   /** At least two thirds of all agents, and nobody against: every reject is a veto, an abstention is none. */
   two_thirds_veto: (tally) => tally.reject.agents === 0 && VOTING_RULES.two_thirds(tally),
-  /** More for than against, as long as more than half of all agents have answered: a floor under the silence. */
+  /** More for than against, as long as more than half of all agents have answered: a participation quorum. */
   quorum_majority: (tally) => {
     const { accept, reject, abstain } = tally;
     const answered = accept.agents + reject.agents + abstain.agents;

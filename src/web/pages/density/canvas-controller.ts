@@ -25,7 +25,7 @@ export interface Point {
 /** Two requests to the worker are at least so far apart. */
 const ASK_EVERY_MS = 90;
 const PIXEL_RATIO_MAX = 2;
-/** Cells per side the worker is asked for, on a large and on a small sight. */
+/** Cells per side the worker is asked for, on a large and on a small viewport. */
 const CELLS_LARGE = 512;
 const CELLS_SMALL = 256;
 const LARGE_PX = 640;
@@ -35,7 +35,7 @@ export class CanvasController {
   viewport: Size = { width: 0, height: 0 };
   /** Null: everything is fitted in, also while it grows. */
   camera: Camera | null = null;
-  /** The place the keyboard is on is in the middle of the sight while the keyboard is in use. */
+  /** The place the keyboard is on is in the middle of the viewport while the keyboard is in use. */
   byKeyboard = false;
   /** Changes parameters of the view. */
   readonly push: (params: Params) => void;
@@ -135,7 +135,7 @@ export class CanvasController {
     this.#ask();
   }
 
-  /** Asks the worker for the part in sight, at most so often, and only when the last one no longer serves. */
+  /** Asks the worker for the part in view, at most so often, and only when the last one no longer serves. */
   #ask(): void {
     const { camera, viewport } = this;
     if (viewport.width === 0) return;

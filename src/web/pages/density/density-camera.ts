@@ -5,7 +5,7 @@
  */
 
 export interface Camera {
-  /** Place in the middle of the sight. */
+  /** Place in the middle of the viewport. */
   readonly x: number;
   readonly y: number;
   /** CSS pixels per place. */
@@ -30,7 +30,7 @@ const MARGIN_PX = 20;
 /** At the deepest zoom about so many processes lie side by side. */
 const NEAREST = 3;
 const SCALE_MAX_PX = 220;
-/** The worker is asked for so much around the sight, so that a small pan needs nothing new. */
+/** The worker is asked for so much around the viewport, so that a small pan needs nothing new. */
 const AROUND = 0.25;
 
 export function fitAll(world: Size, viewport: Size): Camera {
@@ -43,7 +43,7 @@ function deepest(viewport: Size): number {
   return Math.min(SCALE_MAX_PX, Math.min(viewport.width, viewport.height) / NEAREST);
 }
 
-/** Zooms by a factor so that the point of the sight under the pointer stays where it is. */
+/** Zooms by a factor so that the point of the viewport under the pointer stays where it is. */
 export function zoomAt(
   camera: Camera,
   factor: number,
@@ -75,13 +75,13 @@ function keepIn(camera: Camera, world: Size, viewport: Size): Camera {
   return { ...camera, x, y };
 }
 
-/** A picture smaller than the sight stands in its middle; a larger one shows no more than half a sight of nothing. */
+/** A picture smaller than the viewport stands in its middle; a larger one shows no more than half a viewport of nothing. */
 function keepAxis(middle: number, length: number, seen: number): number {
   if (length <= seen) return length / 2;
   return Math.min(Math.max(middle, 0), length);
 }
 
-/** The place under a point of the sight. */
+/** The place under a point of the viewport. */
 export function placeAt(
   camera: Camera,
   at: { readonly x: number; readonly y: number },
@@ -93,7 +93,7 @@ export function placeAt(
   };
 }
 
-/** Where a place lies in the sight, in CSS pixels. */
+/** Where a place lies in the viewport, in CSS pixels. */
 export function pointOf(
   camera: Camera,
   place: { readonly x: number; readonly y: number },

@@ -6,7 +6,7 @@ import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useRe
 import type { CanvasController, Point } from "./canvas-controller.ts";
 import { APART_PX, placeAt } from "./density-camera.ts";
 
-/** What the picture does with what the hand points at. Points are in CSS pixels of the sight. */
+/** What the picture does with what the hand points at. Points are in CSS pixels of the viewport. */
 export interface DensityGestures {
   readonly onPoint: (at: Point | null) => void;
   readonly onPick: (place: Point) => void;
@@ -150,7 +150,7 @@ function isPictureKey(key: string): boolean {
   return Object.hasOwn(ARROWS, key) || Object.hasOwn(ZOOMS, key) || key === "Home" || key === "Enter";
 }
 
-/** An arrow goes an eighth of the sight, or to the next process where they are large. */
+/** An arrow goes an eighth of the viewport, or to the next process where they are large. */
 function press(canvasController: CanvasController, key: string): void {
   const arrow = ARROWS[key];
   const zoom = ZOOMS[key];

@@ -38,7 +38,7 @@ export function toggleKind(kinds: readonly string[], kind: string): readonly str
   return kinds.includes(kind) ? kinds.filter((other) => other !== kind) : [...kinds, kind];
 }
 
-/** Rows left below the sight when more are asked for. */
+/** Rows left below the viewport when more are asked for. */
 const ROWS_LEFT_MIN = 50;
 
 export interface LoadedRows {

@@ -13,7 +13,7 @@ export interface ProcessCursor {
 export interface RowsInView {
   readonly from: number;
   readonly rows: readonly ProcessRow[];
-  /** Where the worker says the followed process is, also far from the rows in sight. */
+  /** Where the worker says the followed process is, also far from the rows in view. */
   readonly followed: { readonly pid: string; readonly index: number } | null;
 }
 

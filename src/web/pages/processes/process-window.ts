@@ -10,7 +10,7 @@ export interface RowWindow {
   readonly count: number;
 }
 
-/** Rows asked for above and below the rows in sight. */
+/** Rows asked for above and below the rows in view. */
 const AHEAD = 40;
 /** A new window is asked for when fewer than this many rows are left ahead. */
 const LEFT_MIN = 15;

@@ -23,7 +23,7 @@ export interface Extent {
 export const END_PX = 18;
 /** The deepest zoom: a microsecond, a layer. */
 const SCALE_MAX: Readonly<Record<Axis, number>> = { time: 8, order: 72 };
-/** At first a layer has so many pixels, and about so many marks are in sight. */
+/** At first a layer has so many pixels, and about so many marks are in view. */
 const LAYER_PX = 20;
 const MARKS_AT_FIRST = 140;
 const SPAN_MIN_US = 5_000;
@@ -61,7 +61,7 @@ export function atEnd({ max }: Extent, scale: number, length: number): Camera {
   return { start: max - (length - END_PX) / scale, scale };
 }
 
-/** Whether the newest end is in sight. */
+/** Whether the newest end is in view. */
 export function isAtEnd(camera: Camera, { max }: Extent, length: number): boolean {
   return (max - camera.start) * camera.scale <= length;
 }
@@ -89,7 +89,7 @@ function keepIn(camera: Camera, { min, max }: Extent, length: number): Camera {
   return { ...camera, start: Math.min(high, Math.max(low, camera.start)) };
 }
 
-/** Moves as little as needed to have a place in sight, with some room around it. */
+/** Moves as little as needed to have a place in view, with some room around it. */
 export function show(camera: Camera, place: number, length: number): Camera {
   const px = (place - camera.start) * camera.scale;
   const room = Math.min(80, length / 4);

@@ -3,7 +3,7 @@
  * next animation frame draws.
  *
  * Invariants
- * - While it follows, the newest end stays in sight. Whoever pans, steps or selects stops that, and in a playing run
+ * - While it follows, the newest end stays in view. Whoever pans, steps or selects stops that, and in a playing run
  *   asks the worker to hold what is being read.
  * - Cursor and pointer are kept as ordinals, so that they stay on their event when older ones leave.
  */
@@ -140,7 +140,7 @@ export class CanvasController {
     this.#setFollowing(true);
   }
 
-  /** Has an event in sight, and stays there. */
+  /** Has an event in view, and stays there. */
   goTo(at: number): void {
     if (at < 0) return;
     this.#camera = show(this.camera, placeOf(this.scene, this.axis, at), this.layout.along);
@@ -270,7 +270,7 @@ export class CanvasController {
     return at >= 0 && at < this.scene.count ? at : NONE;
   }
 
-  /** A mark about in the middle of the sight. */
+  /** A mark about in the middle of the viewport. */
   #middleMark(): number {
     const { camera, scene } = this;
     const place = camera.start + this.layout.along / 2 / camera.scale;

@@ -22,7 +22,7 @@ export interface Look {
   readonly palette: Palette;
   /** The stretch of the plot to paint, in pixels along. */
   readonly viewport: { readonly from: number; readonly to: number };
-  /** About so many marks and messages are in the whole sight at this zoom. */
+  /** About so many marks and messages are in the whole viewport at this zoom. */
   readonly crowd: { readonly marks: number; readonly messages: number };
   readonly cones: Cones | null;
   /** Events of the shortest path between the two selected ones. */

@@ -12,7 +12,7 @@ const AROUND_PX = 14;
 const RADIUS_DENSE_PX = 2.6;
 /** Marks of the same kind nearer than this are drawn once. */
 const APART_PX = 0.9;
-/** With more marks in sight than this they are drawn small. */
+/** With more marks in view than this they are drawn small. */
 const DENSE_MARKS = 700;
 const BAR_PX = 6;
 const COUNT_MIN_PX = 15;
@@ -72,7 +72,7 @@ function marksInView(look: Look): Drawn[] {
   return found;
 }
 
-/** Index of the first mark of a line that reaches into sight. */
+/** Index of the first mark of a line that reaches into view. */
 function firstInView(look: Look, marks: Int32Array): number {
   const { scene, axis } = look;
   let low = 0;

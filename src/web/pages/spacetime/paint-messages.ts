@@ -16,7 +16,7 @@ import { FATE } from "./scene.ts";
 
 type Context = CanvasRenderingContext2D;
 
-/** With more messages in sight than this, they have no heads. */
+/** With more messages in view than this, they have no heads. */
 const HEADS_MAX = 260;
 const HEAD_PX = 6;
 /** With more than this, messages that begin and end within two pixels of each other are drawn once. */
@@ -49,7 +49,7 @@ export function paintMessages(context: Context, look: Look): void {
   paintUnreceived(context, look);
 }
 
-/** The messages in sight; those that would be drawn over each other once. */
+/** The messages in view; those that would be drawn over each other once. */
 function gather(look: Look): void {
   for (const batch of batches) batch.length = 0;
   const { scene, axis, viewport } = look;

@@ -133,7 +133,7 @@ function useTelling(canvasController: CanvasController): (id: string) => void {
   };
 }
 
-/** Keeps the easel as large as its frame, and the worker informed of how many lines fit. */
+/** Keeps the canvas controller as large as its frame, and the worker informed of how many lines fit. */
 function useSize(canvasController: CanvasController, frame: RefObject<HTMLDivElement | null>): void {
   useLayoutEffect(() => {
     const element = frame.current;

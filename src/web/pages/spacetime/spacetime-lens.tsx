@@ -95,7 +95,7 @@ export function Lens(props: LensProps<"spacetime">) {
   );
 }
 
-/** The easel of this lens; it follows a run that begins to play. */
+/** The canvas controller of this lens; it follows a run that begins to play. */
 function useCanvasController(props: LensProps<"spacetime">, push: (change: Params) => void, axis: Axis) {
   const [canvasController] = useState(() => new CanvasController(props.assigns, push));
   const [isFollowing, setFollowing] = useState(true);
@@ -111,7 +111,7 @@ function useCanvasController(props: LensProps<"spacetime">, push: (change: Param
   return { canvasController, isFollowing };
 }
 
-/** What is selected anywhere is asked about, and an event is brought into sight when the worker has found it. */
+/** What is selected anywhere is asked about, and an event is brought into view when the worker has found it. */
 function useSelection(
   { selection, assigns }: LensProps<"spacetime">,
   canvasController: CanvasController,

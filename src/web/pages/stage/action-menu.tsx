@@ -14,7 +14,7 @@ export interface ActionMenuProps {
   /** What the menu acts on: "node n3". */
   readonly title: string;
   readonly actions: readonly StageAction[];
-  /** Top left corner inside the stage's room. */
+  /** Top left corner inside the stage's container. */
   readonly at: Point;
   readonly onAct: (action: Action) => void;
   readonly onClose: () => void;

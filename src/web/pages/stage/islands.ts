@@ -120,7 +120,7 @@ function captionBox(caption: string, at: Point): Box {
   return { x: at.x - width / 2, y: at.y - CAPTION_HEIGHT / 2, width, height: CAPTION_HEIGHT };
 }
 
-/** Long lists are cut: the list twin names every member. */
+/** Long lists are cut: the list view names every member. */
 function listed(members: readonly string[]): string {
   return members.length <= 6 ? members.join(" ") : `${members.slice(0, 5).join(" ")} +${members.length - 5}`;
 }

@@ -24,7 +24,7 @@ const UNUSUAL = 40;
 /** Clear space between a thing's halo and the box. */
 const GAP = 17;
 const DIRECTIONS = 24;
-/** Kept free at the edge of the room where there is space. */
+/** Kept free at the edge of the container where there is space. */
 const EDGE = 3;
 
 /** Top left corner for a box of `size` beside `anchor`. */

@@ -30,7 +30,7 @@ export interface RingLayout {
   readonly points: readonly Point[];
   /** Side of each node on which its text stands: away from the middle, where the messages fly. */
   readonly labelSides: readonly LabelSide[];
-  /** How far the text stands aside from its node: in a tall room, away from the steep links above. */
+  /** How far the text stands aside from its node: in a tall container, away from the steep links above. */
   readonly labelShifts: readonly number[];
   /** Unit vector of each node away from the ring's middle. */
   readonly outwards: readonly Point[];
@@ -73,7 +73,7 @@ export function layoutRing(size: Size, count: number): RingLayout {
   let low = NODE_RADIUS_MIN;
   let high = NODE_RADIUS_MAX;
   if (fits(size, count, high)) return ringWith(size, count, high);
-  // Before the room has been measured, not even the smallest do.
+  // Before the container has been measured, not even the smallest do.
   if (!fits(size, count, low)) return ringWith(size, count, low);
   while (high - low > 0.5) {
     const middle = (low + high) / 2;
@@ -83,7 +83,7 @@ export function layoutRing(size: Size, count: number): RingLayout {
   return ringWith(size, count, Math.floor(low * 2) / 2);
 }
 
-/** A node without others takes the whole room; its text stands above it. */
+/** A node without others takes the whole container; its text stands above it. */
 function aloneIn(size: Size): RingLayout {
   const across = size.width / 2 - 2 * MARGIN;
   const down = (size.height - labelHeight("processes")) / 2 - 2 * MARGIN;
@@ -115,7 +115,7 @@ export function detailOf(nodeRadius: number): NodeDetail {
 interface Ring {
   readonly radiusX: number;
   readonly radiusY: number;
-  /** Ellipse's centre relative to the room's centre. */
+  /** Ellipse's centre relative to the container's centre. */
   readonly shiftY: number;
   /** Node centres relative to the ellipse's centre. */
   readonly offsets: readonly Point[];
@@ -168,7 +168,7 @@ function ringWith(size: Size, count: number, nodeRadius: number): RingLayout {
   };
 }
 
-/** The ellipse whose points, not whose outline, fill the room: a pentagon does not reach its circle's bottom. */
+/** The ellipse whose points, not whose outline, fill the container: a pentagon does not reach its circle's bottom. */
 function ringFor(size: Size, count: number, nodeRadius: number): Ring {
   const half = roomFor(size, nodeRadius);
   const start = startAngle(size, count);
@@ -227,7 +227,7 @@ function round(value: number): number {
   return Math.round(value * 1e6) / 1e6;
 }
 
-/** Two nodes stand beside each other in a wide room; all other rings start on top. */
+/** Two nodes stand beside each other in a wide container; all other rings start on top. */
 function startAngle(size: Size, count: number): number {
   return count === 2 && size.width > size.height ? -Math.PI : -Math.PI / 2;
 }

@@ -25,7 +25,7 @@ import { useRoomSize } from "./use-room-size.ts";
 import { useStageMenu } from "./use-stage-menu.ts";
 import "./stage-lens.css";
 
-/** Rooms at least this wide show the key from the start, */
+/** Containers at least this wide show the key from the start, */
 const KEY_WIDTH_MIN = 720;
 /** and where the page is so high that the nodes still show their processes above it. */
 const KEY_HEIGHT = "(min-height: 800px)";
@@ -107,7 +107,7 @@ function menuTitle(target: string | null, stage: StageAssigns): string {
   return process === null ? target : `${process.label} ${target}`;
 }
 
-/** Keeps the menu inside the room. */
+/** Keeps the menu inside the container. */
 function menuPlace(at: Point, entries: number, size: { width: number; height: number }): Point {
   return {
     x: Math.max(4, Math.min(at.x, size.width - MENU_WIDTH - 4)),

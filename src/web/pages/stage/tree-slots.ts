@@ -2,7 +2,7 @@
  * Processes laid out by their supervisor, for a node that has the stage to itself: the root on top, under each
  * supervisor its children, and at the bottom, without a stem, those that nobody supervises.
  *
- * Why only there: a tree needs three times the room of plain rows (process-slots.ts), which many nodes must share.
+ * Why only there: a tree needs three times the container of plain rows (process-slots.ts), which many nodes must share.
  *
  * Of all that fits, the plan with the widest spacing is taken: pitch along a level times pitch between levels.
  *

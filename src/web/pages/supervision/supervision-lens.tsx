@@ -18,7 +18,7 @@ import { useLow } from "./use-low.ts";
 import { matches, parentIds } from "./visible-rows.ts";
 import "./supervision-lens.css";
 
-/** Narrower rooms get two lines per row. */
+/** Narrower containers get two lines per row. */
 const ONE_LINE_PX = 844;
 /** Below this shutdown times are left out. */
 const TIGHT_PX = 1_000;

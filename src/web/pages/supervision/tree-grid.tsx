@@ -1,5 +1,5 @@
 /**
- * The tree grid: one tab stop, rows in flat form, only those in sight drawn when there are many.
+ * The tree grid: one tab stop, rows in flat form, only those in view drawn when there are many.
  *
  * The header is part of the grid and stays in place; the body has the height of all rows, so the scrollbar tells the
  * truth. The focused row is always drawn, so that scrolling never takes the keyboard away.
@@ -114,7 +114,7 @@ export function TreeGrid(props: TreeGridProps) {
   );
 }
 
-/** What of the rows is in sight; `look` after scrolling. */
+/** What of the rows is in view; `look` after scrolling. */
 function useViewport(grid: RefObject<HTMLDivElement | null>) {
   const [viewport, setViewport] = useState({ top: 0, height: 600 });
   const look = useCallback(() => {

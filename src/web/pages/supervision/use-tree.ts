@@ -18,7 +18,7 @@ export interface TreeOptions {
   readonly setCollapsed: (collapsed: ReadonlySet<string>) => void;
   readonly select: (target: string | null) => void;
   readonly act: (action: Action) => void;
-  /** Brings a row into sight before it gets the focus. */
+  /** Brings a row into view before it gets the focus. */
   readonly reveal: (index: number) => void;
   readonly grid: RefObject<HTMLElement | null>;
   readonly onMove: (id: string) => void;

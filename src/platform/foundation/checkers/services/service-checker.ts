@@ -77,7 +77,7 @@ export function serviceChecker<V>(
   };
 }
 
-/** The rule of a room about one server, from one look to the next; it remembers nothing. */
+/** The invariant of a module about one server, from one look to the next; it remembers nothing. */
 export function serverRule<V>(
   description: Description,
   join: JoinChanges<V>,

@@ -14,7 +14,7 @@ export interface DefectCase {
   readonly description: string;
 }
 
-/** Every defect of the room, in the order in which the protocol would meet them. */
+/** Every seeded bug of the module, in the order in which the protocol would meet them. */
 export const RAFT_DEFECT_CASES: readonly DefectCase[] = [
   {
     defect: "raft_small_quorum",
