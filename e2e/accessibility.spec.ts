@@ -5,7 +5,14 @@ import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu, closePopover, openPopover } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
-import { LENS_PLACES, lookEverywhere, OTHER_PLACES, openAtRest } from "./places.ts";
+import {
+  LENS_PLACES,
+  lookEverywhere,
+  OTHER_PLACES,
+  openAtRest,
+  openPlatformAtRest,
+  PLATFORM_PLACES,
+} from "./places.ts";
 import { smallTargets } from "./targets.ts";
 
 test.setTimeout(300_000);
@@ -31,14 +38,17 @@ async function findingsInThemes(
   return found;
 }
 
-for (const [name, places] of [
-  ["lens", LENS_PLACES],
-  ["panel, menu and dialog", OTHER_PLACES],
-] as const)
+const SWEEPS = [
+  ["lens", LENS_PLACES, openAtRest],
+  ["panel, menu and dialog", OTHER_PLACES, openAtRest],
+  ["page of the platform", PLATFORM_PLACES, openPlatformAtRest],
+] as const;
+
+for (const [name, places, open] of SWEEPS)
   test(`every ${name}: axe finds nothing in either theme, and targets are 24 px and more`, async ({
     page,
   }) => {
-    await openAtRest(page);
+    await open(page);
     const look = async () => [
       ...(await findingsInThemes(page)),
       ...(await smallTargets(page, TARGET_PX, LINE)),
@@ -107,12 +117,9 @@ test.describe("on a phone", () => {
   // What is drawn in the picture of the stage can be pressed in its list as well, which is one of the places.
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  for (const [name, places] of [
-    ["lens", LENS_PLACES],
-    ["panel, menu and dialog", OTHER_PLACES],
-  ] as const)
+  for (const [name, places, open] of SWEEPS)
     test(`every ${name} fits, and targets are 44 px and more`, async ({ page }) => {
-      await openAtRest(page);
+      await open(page);
       const look = async () => {
         const overflowPx = await page.evaluate(
           () => document.documentElement.scrollWidth - window.innerWidth,

@@ -40,6 +40,31 @@ export const LENS_PLACES: readonly Place[] = LENSES.map(([key, name]) => ({
   leaveKey: "Shift",
 }));
 
+/** The platform's pages have no keys, so they are opened from the navigation. */
+export const platformPage = (name: string): Place => ({
+  name,
+  open: (page) => page.getByRole("navigation").getByText(name, { exact: true }).click(),
+  sign: (page) =>
+    page.getByRole("main").getByRole("region", { name: name === "Events" ? "Event store" : name }),
+  leaveKey: "Shift",
+});
+
+export const PLATFORM_PLACES: readonly Place[] = [
+  ...["Agents", "Registry", "Services", "Alerts", "Events", "Overview"].map(platformPage),
+  {
+    name: "Propose a value",
+    open: (page) => page.getByRole("button", { name: "Propose a value" }).click(),
+    sign: (page) => page.getByRole("form", { name: "Propose a value" }),
+    leaveKey: "Shift",
+  },
+  {
+    name: "Inspector of an agent",
+    open: (page) => page.getByRole("button", { name: /^agent_01,/ }).click(),
+    sign: (page) => page.getByText("Process and raw state"),
+    leaveKey: "Escape",
+  },
+];
+
 const panel = (name: string | RegExp, key: string): Place => ({
   name: String(name),
   open: byKey(key),
@@ -112,6 +137,12 @@ export const OTHER_PLACES: readonly Place[] = [
 /** A run that rests at its sixth second, with a node selected. */
 export async function openAtRest(page: Page): Promise<void> {
   await openPage(page, "#/run/learning-cluster?sel=n1&speed=max&until=6");
+  await waitForRun(page, (run) => !run.playing && run.nowUs >= 6_000_000);
+}
+
+/** The platform after a vote, with a node down. */
+export async function openPlatformAtRest(page: Page): Promise<void> {
+  await openPage(page, "#/run/platform?seed=42&speed=max&until=6&do=3:set:batch_size=128,4:crash:n5");
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 6_000_000);
 }
 

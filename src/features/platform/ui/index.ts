@@ -10,4 +10,5 @@ export const PAGES: FeaturePages = {
     services: () => import("./services-page.tsx"),
     alerts: () => import("./alerts-page.tsx"),
   },
+  extensions: { events: () => import("./events-extension.tsx") },
 };

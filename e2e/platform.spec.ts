@@ -1,0 +1,127 @@
+// The platform as a user meets it: the overview, and the flows of variables, events, service discovery and agents.
+
+import { expect, type Page, test } from "playwright/test";
+import { openPage, readRun, waitForRun } from "./page.ts";
+import { platformPage } from "./places.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+test.setTimeout(180_000);
+
+const agentsOn = (page: Page) =>
+  page.getByRole("region", { name: "Agent coordination" }).locator(".team-agent");
+const stat = (page: Page, label: string) => page.getByRole("listitem").filter({ hasText: label });
+
+/** Plays slowly enough that a state of a few virtual seconds cannot be missed. */
+async function openPlaying(page: Page, settings = ""): Promise<void> {
+  await openPage(page, `#/run/platform?seed=42&speed=0.5${settings}`);
+  await waitForRun(page, (run) => run.nowUs > 1_500_000 && run.leader !== null);
+}
+
+test("the overview needs no scrolling, and its agents stay in view on smaller screens", async ({ page }) => {
+  await openPlaying(page);
+  await expect(page.getByRole("region", { name: "Predictions" })).toBeInViewport({ ratio: 1 });
+  await expect(stat(page, "System health")).toContainText("100%");
+  for (const [width, height] of [
+    [1440, 900],
+    [1280, 720],
+    [390, 844],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect(agentsOn(page)).toHaveCount(10);
+    for (const agent of await agentsOn(page).all()) await expect(agent).toBeInViewport({ ratio: 0.99 });
+  }
+});
+
+test("batch_size = 128 is proposed in two clicks, every agent votes, and the store tells the story", async ({
+  page,
+}) => {
+  await openPlaying(page);
+  await page.getByRole("button", { name: "Propose a value" }).click();
+  await page.getByRole("button", { name: "Propose", exact: true }).click();
+  const variables = page.getByRole("region", { name: "Variables" });
+  await expect(variables).toContainText(/batch_size \d+ → 128 by you/);
+  await expect(variables.getByText(/^agent_\d+ votes (for|against).*validation loss/)).toHaveCount(10);
+
+  await variables.getByRole("button", { name: "Follow events" }).click();
+  await expect(page.getByRole("heading", { name: /^Correlation id/ })).toBeVisible();
+  await expect(page.getByRole("main").getByText("You proposed batch_size = 128")).toBeVisible();
+  await expect(page.getByRole("main").getByText(/votes (for|against) batch_size = 128/)).toHaveCount(10);
+  await page.getByRole("tab", { name: "Trace" }).click();
+  await expect(page.getByRole("region", { name: "Events", exact: true })).toBeVisible();
+});
+
+test("a value out of bounds is refused in the form", async ({ page }) => {
+  await openPlaying(page);
+  await page.getByRole("button", { name: "Propose a value" }).click();
+  await page.getByRole("textbox", { name: "New value" }).fill("0.01");
+  await page.keyboard.press("Enter");
+  await expect(page.getByText("Enter a whole number, 4 to 256.")).toBeVisible();
+  expect((await readRun(page))?.outcome).toBeNull();
+});
+
+test("Kill the leader gives a measured result, and can be pressed again", async ({ page }) => {
+  await openPlaying(page);
+  const kill = page.getByRole("button", { name: "Kill the leader" });
+  for (let round = 0; round < 2; round++) {
+    const term = (await readRun(page))?.term ?? 0;
+    await kill.click();
+    const after = await waitForRun(page, (run) => run.term > term && run.outcome?.pending === false);
+    expect(after.outcome?.text).toMatch(/became the leader of term \d+, [\d.]+\sm?s after/);
+    await expect(page.getByRole("button", { name: `${after.leader} Raft leader` })).toBeVisible();
+  }
+});
+
+test("a line across the links of n1 cuts it off", async ({ page }) => {
+  await openPlaying(page);
+  const box = await page.locator(".team-node").first().boundingBox();
+  if (box === null) throw new Error("n1 is not drawn");
+  await page.mouse.move(box.x - 100, box.y + box.height - 25);
+  await page.mouse.down();
+  await page.mouse.move(box.x + box.width + 100, box.y + box.height - 25, { steps: 4 });
+  await page.mouse.up();
+  await expect(page.getByRole("img", { name: "4 of 10 links cut" })).toBeVisible();
+  await page.getByRole("button", { name: "Heal all links" }).click();
+  await expect(page.getByRole("img", { name: "0 of 10 links cut" })).toBeVisible();
+});
+
+test("without their config server agents use the cache, a change waits, and an alert comes and goes", async ({
+  page,
+}) => {
+  await openPlaying(page);
+  await platformPage("Services").open(page);
+  await page
+    .getByRole("region", { name: "Instances of config_server" })
+    .getByText("n1", { exact: true })
+    .click();
+  await page.getByRole("button", { name: "Suspend" }).click();
+  await expect(stat(page, "Agents on live settings")).toContainText("2 on their cache");
+  const interval = page.getByLabel("Time between training tasks");
+  await interval.fill("500");
+  await interval.press("Enter");
+  await expect(stat(page, "Writes waiting")).toContainText(/[1-9] queued, [1-9] drained/, {
+    timeout: 90_000,
+  });
+  await expect(interval).toHaveValue("500");
+  await expect(stat(page, "System health")).toContainText("100%");
+  await platformPage("Alerts").open(page);
+  await expect(page.getByRole("row").filter({ hasText: "n1:config_server" })).toContainText("resolved");
+});
+
+test("an agent is added, suspended, resumed, migrated, stopped and retired", async ({ page }) => {
+  await openPlaying(page, "&lens=agents");
+  const row = page.getByRole("row").filter({ hasText: "agent_01" });
+  const press = (name: string) => page.getByRole("main").getByRole("button", { name, exact: true }).click();
+  await press("Add an agent");
+  await expect(page.getByText("11 of 11 agents running")).toBeVisible();
+  for (const [button, text] of [
+    ["Suspend", /suspended/],
+    ["Resume", /running/],
+    ["Migrate to", /running\s*n2/],
+    ["Stop", /stopped/],
+  ] as const) {
+    await press(button);
+    await expect(row).toContainText(text);
+  }
+  await press("Retire");
+  await expect(row).toHaveCount(0);
+});
