@@ -43,7 +43,7 @@ export const LENS_PLACES: readonly Place[] = LENSES.map(([key, name]) => ({
 /** The platform's pages have no keys, so they are opened from the navigation. */
 export const platformPage = (name: string): Place => ({
   name,
-  open: (page) => page.getByRole("navigation").getByText(name, { exact: true }).click(),
+  open: (page) => page.getByRole("navigation").getByRole("button", { name, exact: true }).click(),
   sign: (page) =>
     page.getByRole("main").getByRole("region", { name: name === "Events" ? "Event store" : name }),
   leaveKey: "Shift",
@@ -142,7 +142,7 @@ export async function openAtRest(page: Page): Promise<void> {
 
 /** The platform after a vote, with a node down. */
 export async function openPlatformAtRest(page: Page): Promise<void> {
-  await openPage(page, "#/run/platform?seed=42&speed=max&until=6&do=3:set:batch_size=128,4:crash:n5");
+  await openPage(page, "#/run/platform?seed=42&speed=max&until=6&do=3:set:batch_size=128;4:kill:n5");
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 6_000_000);
 }
 

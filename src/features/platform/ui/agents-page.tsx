@@ -46,11 +46,13 @@ const AGENT_COLUMNS: readonly Column<AgentReading>[] = [
 const VOTE_COLUMNS: readonly Column<AgentVote>[] = [
   { title: "Proposal", value: ({ change }) => change, widthPx: 190 },
   { title: "Vote", value: ({ vote }) => VOTE_WORDS[voteKind(vote)] },
+  { title: "Reason", value: ({ vote }) => vote.reason },
   {
     title: "Loss change",
     value: ({ vote: { evaluation } }) => evaluation && evaluation.proposedLoss - evaluation.currentLoss,
     render: ({ vote }) => lossChangeText(vote) || "–",
     numeric: true,
+    widthPx: 120,
   },
   { title: "Outcome", value: ({ state }) => STATE_WORDS[state] },
 ];

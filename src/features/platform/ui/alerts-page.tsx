@@ -50,7 +50,12 @@ export function Lens({ assigns, select }: LensProps<"alerts">): ReactNode {
   const stats = rules.map(({ id, title }) => {
     const firing = history.filter((alert) => alert.rule === id && isFiring(alert)).length;
     const value = firing === 0 ? "OK" : `${firing} firing`;
-    return { label: title, value, detail: CONDITIONS[id], tone: firing === 0 ? undefined : ("bad" as const) };
+    return {
+      label: title,
+      value,
+      detail: `fires if ${CONDITIONS[id]}`,
+      tone: firing === 0 ? undefined : ("bad" as const),
+    };
   });
   return (
     <Page label="Alerts" lead="Each node evaluates these rules. An alert fires once and resolves by itself.">

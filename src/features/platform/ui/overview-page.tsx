@@ -92,7 +92,7 @@ const AccuracyChart = memo(function AccuracyChart({ history }: { readonly histor
         <TimeSeries
           {...{ timeS, lines, baselines, band, markers }}
           title="Validation accuracy"
-          hint="accepted changes are marked"
+          hint="accepted changes marked"
           unit="%"
           height={size.height - CHART_FRAME_PX}
         />

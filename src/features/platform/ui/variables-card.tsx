@@ -43,7 +43,7 @@ export const VariablesCard = memo(function VariablesCard(props: VariablesCardPro
           variables.map(({ name, value, version, appliedBy, agents }) => (
             <button key={name} type="button" className="tuned-variable" onClick={() => select(name)}>
               <span className="data">{name}</span> <b className="number">{valueText(value)}</b>{" "}
-              <span className="platform-quiet">{`v${version} · applied by ${appliedBy}/${agents}`}</span>
+              <span className="platform-quiet">{`v${version} · used by ${appliedBy}/${agents}`}</span>
             </button>
           ))
         )}
@@ -152,16 +152,18 @@ function Ballot({ proposal, select }: BallotProps): ReactNode {
           <b>{STATE_WORDS[state]}:</b> <span className="data">{wanted.join(", ")}</span>{" "}
           <span className="platform-quiet">by {by === "user" ? "you" : by}</span>
         </p>
-        <button type="button" className="platform-link" onClick={() => select(id)}>
-          Why?
-        </button>
-        <button
-          type="button"
-          className="platform-link"
-          onClick={() => openPage("events", { tab: "store", correlation: id })}
-        >
-          Follow events
-        </button>
+        <span className="ballot-links">
+          <button type="button" className="platform-link" onClick={() => select(id)}>
+            Why?
+          </button>
+          <button
+            type="button"
+            className="platform-link"
+            onClick={() => openPage("events", { tab: "store", correlation: id })}
+          >
+            Follow events
+          </button>
+        </span>
       </div>
       <ol className="ballot-votes" aria-label="Votes" data-labelled={isLabelled}>
         {votes.map((vote) => (
@@ -170,7 +172,7 @@ function Ballot({ proposal, select }: BallotProps): ReactNode {
             {isLabelled ? (
               <span aria-hidden="true">
                 <b>{`${vote.agent.replace("agent_", "")} ${SIGNS[voteKind(vote)]}`}</b>
-                {lossChangeText(vote)}
+                <span className="ballot-change">{lossChangeText(vote)}</span>
               </span>
             ) : null}
           </li>
@@ -178,7 +180,11 @@ function Ballot({ proposal, select }: BallotProps): ReactNode {
       </ol>
       <p className="ballot-tally platform-quiet">
         {tallyText(proposal)}
-        {isLabelled ? <span title={VOTE_RULE}>Δ loss; ✓ if significant</span> : null}
+        {isLabelled ? (
+          <span className="ballot-change" title={VOTE_RULE}>
+            Δ loss; ✓ if significant
+          </span>
+        ) : null}
       </p>
     </>
   );
