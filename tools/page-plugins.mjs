@@ -84,10 +84,9 @@ export function styleInPage() {
 }
 
 /**
- * The page with a script that puts its beginning in order, for a slow line and a slow machine: first comes the page's own
- * script, which has most to do before anything lives; behind it on the line, while it does that, the worker and what the front
- * door shows. It runs once the still first frame has been painted, which it would hold up otherwise; when it does not arrive, the
- * still says so.
+ * Adds a script that orders the first load for slow connections and machines: first the page's own script, which has the most
+ * start-up work, then the worker and the landing page's code. The page's script runs only after the static placeholder is
+ * painted, which it would otherwise delay; if it fails to load, the placeholder says so.
  *
  * `src/host/start-worker.ts` takes the worker over; one that failed before that is started again there, where somebody listens.
  *
