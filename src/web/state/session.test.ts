@@ -1,5 +1,6 @@
 // The verbs of a person: what the worker is asked, what the address bar says, what is told when something is refused.
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { FIXTURE_SCENARIOS } from "../../dev/testkit/assigns/facts.ts";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingClient } from "../../dev/testkit/session-fixture.ts";
@@ -76,7 +77,7 @@ describe("begin", () => {
     const { session, calls } = setUp();
     void session.begin();
     expect(calls.map(([name]) => name)).toEqual(["start", "open"]);
-    expect(named(calls, "open")).toMatchObject([{ scenario: "learning-cluster", seed: 42, playing: true }]);
+    expect(named(calls, "open")).toMatchObject([{ scenario: "platform", seed: 42, playing: true }]);
   });
 
   test("so does a link to another view of it, and what is odd about the link is told once", async () => {
@@ -390,7 +391,8 @@ describe("the browser's history", () => {
   });
 
   test("going back within a run changes lens and selection and leaves the moment alone", async () => {
-    const { session, uiStore, show, calls, bar } = setUp();
+    const { session, runStore, uiStore, show, calls, bar } = setUp();
+    runStore.setState({ scenarios: FIXTURE_SCENARIOS });
     show({ playing: false });
     setLens(uiStore, "events");
     bar.hash = "#/run/learning-cluster?seed=42&lens=supervision&sel=n3&t=1";
