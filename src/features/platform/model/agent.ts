@@ -49,10 +49,10 @@ import {
   VARIABLES,
 } from "../../../platform/mabeam/coordination/index.ts";
 import { type Proposal, variableOf } from "../../../platform/mabeam/variables/index.ts";
-import { desiredStatus, ROSTER_CHANGED } from "./agent-manager.ts";
 import type { AgentState, Checkpoint, Evaluation, PlatformAgentSpec } from "./agent-state.ts";
 import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
 import { bestReplicaHere, newestCheckpoint, replicate } from "./replicas.ts";
+import { desiredStatus, ROSTER_CHANGED } from "./roster-server.ts";
 import { type Candidate, proposeCandidate, runTrial, SEARCH_STEPS } from "./search.ts";
 import { refreshSettings } from "./settings.ts";
 import { finishTask, mergeModels, sendModels, startTask, validate } from "./training.ts";

@@ -21,7 +21,7 @@ export const TRIAL_EVERY_TASKS = { min: 0, max: 1_000 } as const;
 /** Accuracy changes less and less, so the agents lengthen the validation interval step by step. */
 const VALIDATION_SCHEDULE = { firstMs: 1_000, stepMs: 500, stepEveryTasks: 6, lastMs: 10_000 } as const;
 
-/** In larger teams each agent pauses longer, so that the team as a whole runs no more trials or validations. */
+/** In larger teams each agent pauses longer, to bound the cost of trials and validations. */
 const FULL_PACE_AGENTS = { trials: 10, validations: 40 } as const;
 
 export function initialSettings(taskEveryMs: number, trialEveryTasks: number): AgentSettings {
@@ -57,7 +57,8 @@ export function trialPauseTasks({ trialEveryTasks }: AgentSettings, teamSize: nu
 }
 
 export function validationPauseUs({ validateEveryMs }: AgentSettings, teamSize: number): number {
-  return validateEveryMs * 1_000 * Math.ceil(teamSize / FULL_PACE_AGENTS.validations);
+  const stretchedMs = validateEveryMs * Math.ceil(teamSize / FULL_PACE_AGENTS.validations);
+  return 1_000 * Math.max(validateEveryMs, Math.min(stretchedMs, VALIDATION_SCHEDULE.lastMs));
 }
 
 export function refreshSettings(ctx: Context, state: AgentState): AgentState {

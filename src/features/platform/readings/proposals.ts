@@ -9,9 +9,9 @@ import type {
   VariableSpec,
   VariableValue,
 } from "../../../platform/mabeam/variables/index.ts";
-import type { ManagerState, Timing } from "../model/agent-manager.ts";
 import type { AgentState, Evaluation } from "../model/agent-state.ts";
 import { AGENT_MANAGER } from "../model/requests.ts";
+import type { ManagerState, Timing } from "../model/roster-server.ts";
 import { readAgentStates, readServerState, readTeam } from "./team.ts";
 
 export interface VariableReading {

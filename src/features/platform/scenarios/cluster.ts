@@ -36,13 +36,13 @@ import {
   withServiceBehaviour,
 } from "../foundation/index.ts";
 import { agentModule } from "../model/agent.ts";
-import { agentManagerModule } from "../model/agent-manager.ts";
 import type { PlatformAgentSpec } from "../model/agent-state.ts";
 import { PLATFORM_EVENTS } from "../model/events.ts";
 import { variableSpecs } from "../model/hyperparameters.ts";
 import { AGENT_REPLICAS, replicasModule } from "../model/replicas.ts";
 import { AGENT_MANAGER } from "../model/requests.ts";
 import type { Member } from "../model/roster.ts";
+import { agentManagerModule } from "../model/roster-server.ts";
 import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";

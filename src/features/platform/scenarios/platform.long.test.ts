@@ -56,7 +56,7 @@ test("the outages cover every service", () => {
 });
 
 test.each(outages)(
-  "%s, on every node: training keeps 80%% of its rate, and health returns",
+  "%s, on every node: training keeps four fifths of its rate, and health returns",
   (outage) => {
     const lines = undisturbed.world.nodes.map(({ name }) => `at 3 s: ${outage.replace("NODE", name)}`);
     const run = open(lines.join("\n"));

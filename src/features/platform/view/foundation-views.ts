@@ -14,8 +14,8 @@ import {
   readServices,
   readStoredEvents,
 } from "../foundation/index.ts";
-import type { ManagerState } from "../model/agent-manager.ts";
 import { AGENT_MANAGER } from "../model/requests.ts";
+import type { ManagerState } from "../model/roster-server.ts";
 import { readAgentStates, readServerState, readTeam } from "../readings/team.ts";
 import type { Fallback, RegistryData, ServicesData, StoreData } from "./assigns.ts";
 import { createPacedReading } from "./paced-reading.ts";
