@@ -15,8 +15,8 @@ import {
   VOTE_WORDS,
   voteKind,
 } from "../view/words.ts";
-import { counted, NoPlatform, Status } from "./common.tsx";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
+import { counted, NoPlatform, Status } from "./page-elements.tsx";
 import { PredictionsCard } from "./predictions-card.tsx";
 
 function figure(

@@ -6,7 +6,7 @@ import { StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import type { AlertRecord } from "../foundation/index.ts";
-import { counted, NoPlatform, Status, timeColumn } from "./common.tsx";
+import { counted, NoPlatform, Status, timeColumn } from "./page-elements.tsx";
 
 const CONDITIONS: Readonly<Record<string, string>> = {
   no_leader: "a node keeps reporting no leader",

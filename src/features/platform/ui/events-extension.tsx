@@ -10,7 +10,7 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import type { StoreData, StoredEventRow } from "../view/assigns.ts";
-import { counted, timeColumn } from "./common.tsx";
+import { counted, timeColumn } from "./page-elements.tsx";
 
 const TABS = [
   ["store", "Event store"],

@@ -9,7 +9,7 @@ import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
 import type { Figures, History, StoredEventRow } from "../view/assigns.ts";
 import { percent } from "../view/words.ts";
 import { ClusterCard } from "./cluster-card.tsx";
-import { counted, healthStat, NoPlatform, openPage, seconds } from "./common.tsx";
+import { counted, healthStat, NoPlatform, openPage, seconds } from "./page-elements.tsx";
 import { PredictionsCard } from "./predictions-card.tsx";
 import { VariablesCard } from "./variables-card.tsx";
 import "./overview.css";

@@ -5,7 +5,7 @@ import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { FilterBox } from "../../../web/widgets/filter-box.tsx";
 import type { RegistryEntry } from "../view/assigns.ts";
-import { NoPlatform, timeColumn } from "./common.tsx";
+import { NoPlatform, timeColumn } from "./page-elements.tsx";
 
 const COLUMNS: readonly Column<RegistryEntry>[] = [
   { title: "Name", value: ({ key }) => key, widthPx: 210 },

@@ -9,7 +9,7 @@ import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import type { ConfigReading, ServiceRow } from "../foundation/index.ts";
 import type { ServicesData } from "../view/assigns.ts";
-import { healthStat, NoPlatform, Status } from "./common.tsx";
+import { healthStat, NoPlatform, Status } from "./page-elements.tsx";
 
 /** The instances of one service on all nodes. */
 interface Service {

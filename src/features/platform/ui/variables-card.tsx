@@ -8,7 +8,7 @@ import { Button } from "../../../web/widgets/button.tsx";
 import type { ProposalReading, VariableReading } from "../readings/proposals.ts";
 import type { OverviewData } from "../view/assigns.ts";
 import { lossChangeText, STATE_WORDS, tallyText, voteKind, voteText } from "../view/words.ts";
-import { openPage } from "./common.tsx";
+import { openPage } from "./page-elements.tsx";
 import "./variables-card.css";
 
 type VariablesCardProps = Pick<OverviewData, "variables" | "proposal"> &

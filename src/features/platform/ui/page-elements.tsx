@@ -7,7 +7,7 @@ import { uiStore } from "../../../web/state/hooks.ts";
 import { type Params, setLens, setParams } from "../../../web/state/ui-store.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { percent } from "../view/words.ts";
-import "./common.css";
+import "./page-elements.css";
 
 export function seconds(us: number): string {
   return `${(us / 1_000_000).toFixed(2)}\u00a0s`;
