@@ -12,7 +12,7 @@ import { openSpreadWorld, type ShardWorker, type SpreadWorld } from "./shards.ts
 
 export type ModeOrder = Omit<WorldOrder, "shards">;
 
-export interface ModeFigures {
+export interface ModeMetrics {
   /** Workers that serve this world best, by the figures below. */
   readonly workers: number;
   /** Events of the whole world in a window, which is as long as the smallest delay between nodes. */
@@ -43,7 +43,7 @@ const LEGS_MAX = 16;
 /** No new leg after so much wall time: a world may be heavy. */
 const PATIENCE_MS = 6_000;
 
-export async function measureModes(order: ModeOrder, host: ModeHost): Promise<ModeFigures> {
+export async function measureModes(order: ModeOrder, host: ModeHost): Promise<ModeMetrics> {
   const exchangeUs = await measureExchangeUs(2, host);
   const worlds: SpreadWorld[] = [];
   try {

@@ -6,7 +6,7 @@ import type { SeededBug } from "../analysis/seeded-bug.ts";
 import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
 import { createExperimentPool, type ExperimentPool, poolSizeFor } from "./experiment-pool.ts";
 import { measureSeeds, searchSeeds, shrinkFound } from "./experiments.ts";
-import { type ModeFigures, type ModeOrder, measureModes } from "./mode-choice.ts";
+import { type ModeMetrics, type ModeOrder, measureModes } from "./mode-choice.ts";
 import { loadEveryResource } from "./resources.ts";
 import { startExperimentWorker } from "./start-experiment-worker.ts";
 import { startShardWorker } from "./start-shard-worker.ts";
@@ -21,7 +21,7 @@ export interface Experiments {
   readonly shrinkFound: typeof shrinkFound;
   readonly summarise: typeof summarise;
   /** One worker against two on this world; rejects when a worker fails. */
-  readonly measureModes: (order: Omit<ModeOrder, "resources">) => Promise<ModeFigures>;
+  readonly measureModes: (order: Omit<ModeOrder, "resources">) => Promise<ModeMetrics>;
 }
 
 export function experimentsOver(pool: ExperimentPool): Experiments {
@@ -37,7 +37,7 @@ export function experimentsOver(pool: ExperimentPool): Experiments {
   };
 }
 
-async function modesHere(order: Omit<ModeOrder, "resources">): Promise<ModeFigures> {
+async function modesHere(order: Omit<ModeOrder, "resources">): Promise<ModeMetrics> {
   const host = { startWorker: startShardWorker, nowMs: () => performance.now() };
   return measureModes({ ...order, resources: await loadEveryResource() }, host);
 }

@@ -7,7 +7,7 @@
 
 import { loadScenario } from "../catalog/load-scenario.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
-import type { Member, MemberFigures } from "../engine/world/shards/member.ts";
+import type { Member, MemberMetrics } from "../engine/world/shards/member.ts";
 import { openMember, type ShardOrder } from "../engine/world/shards/order.ts";
 import { PortPolling } from "./port-polling.ts";
 
@@ -25,7 +25,7 @@ export type ShardCommand =
   | { readonly kind: "advance"; readonly untilUs: number }
   | { readonly kind: "hash"; readonly part: "nodes" | "links"; readonly lanes: Int32Array };
 
-export interface ShardFigures extends MemberFigures {
+export interface ShardMetrics extends MemberMetrics {
   /** Time this shard has worked in the last advance; the rest it waited for others. */
   readonly busyMs: number;
   /** Processor time of its thread in the last advance, carrying included and looking out left out, where the host can tell. */
@@ -34,7 +34,7 @@ export interface ShardFigures extends MemberFigures {
 
 export type ShardAnswer =
   | { readonly kind: "opened" }
-  | { readonly kind: "reached"; readonly figures: ShardFigures }
+  | { readonly kind: "reached"; readonly figures: ShardMetrics }
   | { readonly kind: "lanes"; readonly lanes: Int32Array }
   | { readonly kind: "failed"; readonly message: string };
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { findScenario } from "../catalog/scenarios.ts";
-import { type WorldOrder } from "../engine/world/shards/order.ts";
+import type { WorldOrder } from "../engine/world/shards/order.ts";
 import { World } from "../engine/world/world.ts";
 import { serveShard, type Wire } from "./shard-server.ts";
 import { openSpreadWorld, type ShardWorker } from "./shards.ts";

@@ -6,7 +6,7 @@
 
 import { createLanes, lanesToHex } from "../engine/base/index.ts";
 import type { WorldOrder } from "../engine/world/shards/order.ts";
-import type { ShardAnswer, ShardCommand, ShardFigures, Wire } from "./shard-server.ts";
+import type { ShardAnswer, ShardCommand, ShardMetrics, Wire } from "./shard-server.ts";
 
 /** A worker as the host sees it. */
 export interface ShardWorker extends Wire {
@@ -17,7 +17,7 @@ export interface ShardWorker extends Wire {
 
 export interface SpreadWorld {
   /** Handles every event up to this virtual time; what each shard has done so far. */
-  advance(untilUs: number): Promise<readonly ShardFigures[]>;
+  advance(untilUs: number): Promise<readonly ShardMetrics[]>;
   /** The hash of the whole world: the same as on one worker. */
   hash(): Promise<string>;
   end(): void;

@@ -1,6 +1,6 @@
 /** Parses the output of the BEAM benchmarks into one value per metric over all rounds. */
 
-import { BEAM_PROCESS_BYTES, BEAM_SHAPES, type BeamShape } from "./beam-shapes.ts";
+import { BEAM_PROCESS_BYTES, BEAM_SHAPES, type BeamShape } from "./beam-cases.ts";
 import type { Reading } from "./goals.ts";
 import { quantileOf } from "./statistics.ts";
 import type { BeamValue } from "./verdict.ts";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { BENCH_CASES } from "../../dev/bench/index.ts";
+import { BEAM_SHAPES } from "./beam-cases.ts";
 import { beamNamesFor, beamValue, parseMetric } from "./beam-metrics.ts";
-import { BEAM_SHAPES } from "./beam-shapes.ts";
 import { titleOf } from "./browser-engine.ts";
 import type { Engine } from "./engine.ts";
 import { differingShapes, type Figure, figureOf } from "./figures.ts";

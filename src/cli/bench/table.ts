@@ -1,7 +1,7 @@
 /** Rows as a table for people, and the sentences below it. */
 
+import { BEAM_SHAPES } from "./beam-cases.ts";
 import type { BeamRuns, ClockName } from "./beam-metrics.ts";
-import { BEAM_SHAPES } from "./beam-shapes.ts";
 import type { EngineFigures } from "./figures.ts";
 import type { Level, Reading } from "./goals.ts";
 import { meanRatio, payloadCost, type Row } from "./rows.ts";

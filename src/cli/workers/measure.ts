@@ -1,7 +1,7 @@
 /** How long a world takes on so many threads, leg by leg, in wall and processor time. */
 
 import type { WorldOrder } from "../../engine/world/shards/order.ts";
-import type { ShardFigures } from "../../host/shard-server.ts";
+import type { ShardMetrics } from "../../host/shard-server.ts";
 import { openSpreadWorld } from "../../host/shards.ts";
 import { watchNeighbours } from "../bench/neighbours.ts";
 import { startThread } from "./threads.ts";
@@ -29,7 +29,7 @@ export interface TimedWorld {
 
 export async function openTimedWorld(order: WorldOrder): Promise<TimedWorld> {
   const world = await openSpreadWorld(order, startThread);
-  let before: readonly ShardFigures[] = [];
+  let before: readonly ShardMetrics[] = [];
   return {
     async advance(untilUs) {
       const othersShare = watchNeighbours();
@@ -37,7 +37,7 @@ export async function openTimedWorld(order: WorldOrder): Promise<TimedWorld> {
       const after = await world.advance(untilUs);
       const wallMs = performance.now() - startedMs;
       const others = othersShare();
-      const gained = (pick: (figures: ShardFigures) => number): number =>
+      const gained = (pick: (figures: ShardMetrics) => number): number =>
         sum(after, pick) - sum(before, pick);
       const sample = {
         wallMs,
@@ -57,7 +57,7 @@ export async function openTimedWorld(order: WorldOrder): Promise<TimedWorld> {
   };
 }
 
-function sum(shards: readonly ShardFigures[], pick: (figures: ShardFigures) => number): number {
+function sum(shards: readonly ShardMetrics[], pick: (figures: ShardMetrics) => number): number {
   return shards.reduce((total, figures) => total + pick(figures), 0);
 }
 

@@ -1,14 +1,14 @@
 /** How busy a world is and what an event costs, measured on one worker over the beginning of a run. */
 
 import { findScenario } from "../../catalog/scenarios.ts";
-import type { WindowFigures } from "../../engine/world/shards/mode.ts";
+import type { WindowMetrics } from "../../engine/world/shards/mode.ts";
 import { openMember, type WorldOrder } from "../../engine/world/shards/order.ts";
 
 /** Half of the prefix warms the code up. Time is processor time: how busy the machine is changes no choice. */
 export function measurePrefix(
   order: Omit<WorldOrder, "shards">,
   prefixUs: number,
-): Pick<WindowFigures, "eventsPerWindow" | "eventUs"> {
+): Pick<WindowMetrics, "eventsPerWindow" | "eventUs"> {
   const ignore = (): void => undefined;
   const scenario = findScenario(order.scenario);
   if (!scenario.ok) throw new Error(scenario.error);

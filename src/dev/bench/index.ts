@@ -1,4 +1,4 @@
 /** The kernel benchmark cases. */
 
-export type { BenchCase, PreparedCase } from "./shape.ts";
-export { BENCH_CASES } from "./shapes.ts";
+export type { BenchCase, PreparedCase } from "./case.ts";
+export { BENCH_CASES } from "./cases.ts";

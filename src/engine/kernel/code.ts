@@ -204,7 +204,7 @@ export function untilAnswered(ref: Ref, timeoutUs: number): Receive {
  * To be yielded: the wait for a message about something that began in this turn, a process just spawned for example. Nothing
  * that waits already can match, so the mailbox is not searched.
  */
-export function untilNews(match: (message: Term) => boolean, timeoutUs: number | undefined): Receive {
+export function untilEvent(match: (message: Term) => boolean, timeoutUs: number | undefined): Receive {
   if (timeoutUs !== undefined && !(timeoutUs >= 0)) error("timeout_value");
   return { match, tag: undefined, ref: undefined, isFresh: true, timeoutUs };
 }

@@ -28,7 +28,7 @@ export {
   Steps,
   TIMEOUT,
   untilAnswered,
-  untilNews,
+  untilEvent,
   work,
 } from "./code.ts";
 export type { Context, SpawnOptions, TableOptions } from "./context.ts";

@@ -64,7 +64,7 @@ export function parseJournal(
     value = JSON.parse(text.replace(/^\uFEFF/, ""));
   } catch {
     return err(
-      "this is not a journal: the file is not JSON. Export one with “Export journal” and use it unchanged",
+      "this is not a journal: the file is not JSON. Export one with Share → Journal and use it unchanged",
     );
   }
   if (typeof value !== "object" || value === null) return err("this is not a journal: expected an object");

@@ -17,7 +17,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     id: "agent_ignores_replicas",
     component: "agents",
     description: "An agent that is restarted on another node ignores its replicas and starts untrained.",
-    invariant: "A1",
+    invariant: "No lost training",
     checker: "agent_resumes_from_replica",
     scenario: "platform",
   },

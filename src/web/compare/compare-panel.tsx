@@ -9,6 +9,7 @@
 import { useEffect, useMemo } from "react";
 import type { DivergenceFacts } from "../../host/compare-protocol.ts";
 import { useSession } from "../shell/session-context.tsx";
+import { specDifferences } from "../state/compare-messages.ts";
 import {
   type CompareStage,
   compareStore,
@@ -16,7 +17,6 @@ import {
   toggleSideBySide,
   useCompare,
 } from "../state/compare-store.ts";
-import { specDifferences } from "../state/compare-words.ts";
 import { uiStore, useRun } from "../state/hooks.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { EmptyState } from "../widgets/empty-state.tsx";

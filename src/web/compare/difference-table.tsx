@@ -1,6 +1,6 @@
 /** Both runs in figures at the moment up to which they are compared: A, B, and by how much B differs. */
 import type { DifferenceRow } from "../../host/compare-protocol.ts";
-import type { SpecDifference } from "../state/compare-words.ts";
+import type { SpecDifference } from "../state/compare-messages.ts";
 import { formatCount, formatNumber, formatTime } from "../widgets/format.ts";
 
 const COUNT_MAX = 10_000_000;

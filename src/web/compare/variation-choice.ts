@@ -2,8 +2,8 @@
 
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
+import { inputTitle } from "../state/compare-messages.ts";
 import type { Variation } from "../state/compare-store.ts";
-import { inputTitle } from "../state/compare-words.ts";
 import { parseSeed } from "../state/url-state.ts";
 
 export interface ChoiceGroup {

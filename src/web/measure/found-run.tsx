@@ -4,8 +4,8 @@ import type { SeedResult } from "../../analysis/experiments/order.ts";
 import { experimentStore, type ShrinkRun } from "../state/experiment-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
+import { closeOnPhone, writeInputs } from "./messages.ts";
 import { ProgressRow } from "./progress-row.tsx";
-import { closeOnPhone, writeInputs } from "./words.ts";
 
 const open = (form: "whole" | "shrunk") => {
   void experimentStore.getState().verbs?.openFound(form);

@@ -5,7 +5,7 @@ import type { TrialOutcome } from "../../analysis/experiments/order.ts";
 import type { MetricSummary } from "../../analysis/experiments/summary.ts";
 import { experimentStore } from "../state/experiment-store.ts";
 import { DotStrip } from "./dot-strip.tsx";
-import { writeValue } from "./words.ts";
+import { writeValue } from "./messages.ts";
 
 export interface OutcomesProps {
   readonly outcomes: readonly TrialOutcome[];

@@ -4,8 +4,8 @@ import type { MetricFacts } from "../../analysis/experiments/metric-list.ts";
 import type { TrialOutcome } from "../../analysis/experiments/order.ts";
 import { experimentStore } from "../state/experiment-store.ts";
 import { formatNumber, formatTime } from "../widgets/format.ts";
+import { writeValue } from "./messages.ts";
 import type { OutcomesProps } from "./metrics-table.tsx";
-import { writeValue } from "./words.ts";
 
 export function RunsTable({ outcomes, figure, onOpen }: OutcomesProps) {
   const facts = useStore(experimentStore, (state) => state.facade?.figures.find(({ id }) => id === figure));

@@ -7,10 +7,10 @@ import { parseTime } from "../state/url-state.ts";
 import { writeSeconds } from "../state/virtual-time.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatCount, formatNumber } from "../widgets/format.ts";
+import { closeOnPhone, writeInputs } from "./messages.ts";
 import { MetricsTable } from "./metrics-table.tsx";
 import { ProgressRow } from "./progress-row.tsx";
 import { RunsTable } from "./runs-table.tsx";
-import { closeOnPhone, writeInputs } from "./words.ts";
 
 const COUNTS = [10, 30, 100] as const;
 const EVERY = "every";

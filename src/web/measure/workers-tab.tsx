@@ -1,6 +1,6 @@
 /** Would this world be faster on two workers? Says how it runs and why, and measures it here on request. */
 import { useStore } from "zustand";
-import type { ModeFigures } from "../../host/mode-choice.ts";
+import type { ModeMetrics } from "../../host/mode-choice.ts";
 import { experimentStore } from "../state/experiment-store.ts";
 import { useRun } from "../state/hooks.ts";
 import { Button } from "../widgets/button.tsx";
@@ -41,7 +41,7 @@ export function WorkersTab() {
   );
 }
 
-function Verdict({ scenario, figures }: { readonly scenario: string; readonly figures: ModeFigures }) {
+function Verdict({ scenario, figures }: { readonly scenario: string; readonly figures: ModeMetrics }) {
   const { workers, eventsPerWindow, breakEven, aloneMs, spreadMs, virtualUs, isEqual } = figures;
   const { eventUs, exchangeUs } = figures;
   const rows = [
@@ -79,7 +79,7 @@ function Verdict({ scenario, figures }: { readonly scenario: string; readonly fi
 }
 
 /** Why so many: what a window holds, beside what it must hold. */
-function reasonOf({ workers, eventsPerWindow, breakEven }: ModeFigures): string {
+function reasonOf({ workers, eventsPerWindow, breakEven }: ModeMetrics): string {
   const holds = `a window holds ${writeCount(eventsPerWindow)} events`;
   const needs = `two workers pay from ${Math.ceil(breakEven)}`;
   if (workers > 1) return `${holds}, and ${needs}.`;

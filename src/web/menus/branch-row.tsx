@@ -2,7 +2,7 @@
 import { type FormEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import type { BranchAssigns } from "../../host/assigns/views.ts";
 import { useSession } from "../shell/session-context.tsx";
-import { branchWords } from "../shell/strip-words.ts";
+import { branchWords } from "../shell/strip-messages.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 

@@ -6,7 +6,7 @@
 import { runStore, useAssigns } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { useSession } from "./session-context.tsx";
-import { pastWords, pastWordsShort } from "./strip-words.ts";
+import { pastWords, pastWordsShort } from "./strip-messages.ts";
 import "./past-note.css";
 
 export function PastNote({ isNarrow = false }: { readonly isNarrow?: boolean }) {

@@ -15,8 +15,8 @@ import { formatTime } from "../widgets/format.ts";
 import { type Axis, axisEndUs, timeAt, xOf } from "./strip-axis.ts";
 import { type Lane, type Lanes, laneY, layLanes, STRIP } from "./strip-lanes.ts";
 import { type DrawnMark, layMarks, nearestMark } from "./strip-marks.ts";
+import { markWords, valueWords } from "./strip-messages.ts";
 import type { paintStrip } from "./strip-painter.ts";
-import { markWords, valueWords } from "./strip-words.ts";
 
 export interface StripElements {
   readonly slider: HTMLElement;

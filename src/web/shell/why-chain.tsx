@@ -4,7 +4,7 @@ import type { WhyAssigns } from "../../host/assigns/views.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { select, setParams } from "../state/ui-store.ts";
 import { WhyList } from "../widgets/why-list.tsx";
-import { sayWhy } from "../widgets/why-words.ts";
+import { sayWhy } from "../widgets/why-messages.ts";
 import { useSession } from "./session-context.tsx";
 
 export function WhyChain({ rows: why }: { readonly rows: WhyAssigns | null }) {

@@ -9,7 +9,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { FaultRate, SeedResult, TrialOutcome } from "../../analysis/experiments/order.ts";
 import type { MeasurePlan, SeedSearchProgress, ShrinkProgress } from "../../host/experiments.ts";
-import type { ModeFigures } from "../../host/mode-choice.ts";
+import type { ModeMetrics } from "../../host/mode-choice.ts";
 import type { Experiments } from "../../host/open-experiments.ts";
 import type { Arrival } from "./open-moment.ts";
 
@@ -55,7 +55,7 @@ export interface ShrinkRun {
 export interface ModeRun {
   readonly status: Progressing;
   readonly scenario: string;
-  readonly figures: ModeFigures | null;
+  readonly figures: ModeMetrics | null;
 }
 
 export type ExperimentTab = "seeds" | "hunt" | "workers";

@@ -7,7 +7,7 @@ import { type Answer, writeCode } from "../state/teach/result-code.ts";
 import type { Question, Sheet } from "../state/teach/sheet.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
-import type { ClassWords } from "./class-words.ts";
+import type { ClassWords } from "./class-messages.ts";
 import { changeWork, NO_WORK, type Work } from "./class-work.ts";
 import { answerOf } from "./question-lesson.ts";
 

@@ -13,7 +13,7 @@ import { type Sheet, sheetSeal } from "../state/teach/sheet.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
 import { ClassCode } from "./class-code.tsx";
-import { CLASS_WORDS } from "./class-words.ts";
+import { CLASS_WORDS } from "./class-messages.ts";
 import { changeWork, NO_WORK, workStore } from "./class-work.ts";
 import { answerOf, figureOf, lessonOf } from "./question-lesson.ts";
 

@@ -19,7 +19,7 @@ import {
   sayWhy,
   summaryOf,
   whySteps,
-} from "./why-words.ts";
+} from "./why-messages.ts";
 
 export interface WhyListProps {
   readonly why: WhyAssigns;

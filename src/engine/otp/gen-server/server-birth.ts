@@ -22,7 +22,7 @@ import {
   Steps,
   type Term,
   TIMEOUT,
-  untilNews,
+  untilEvent,
 } from "../../kernel/index.ts";
 import { isVia } from "../registry/registry-names.ts";
 import { holderOf, nameText, type OwnName } from "./server-name.ts";
@@ -91,7 +91,7 @@ function begin(start: Start): Receive {
   }
   const pid = ctx.spawn(birthOf(ctx, behaviour, what, ctx.self), optionsOf(what, true));
   start.pid = pid;
-  return untilNews(
+  return untilEvent(
     (message) =>
       Array.isArray(message) && message[1] === pid && (message[0] === "ack" || message[0] === "EXIT"),
     what.options.timeoutUs,
@@ -120,7 +120,7 @@ export function isAck(news: News): news is readonly Term[] {
 }
 
 export function untilBorn(pid: Pid, ref: Ref, { timeoutUs }: StartOptions): Receive {
-  return untilNews(
+  return untilEvent(
     (message) =>
       Array.isArray(message) &&
       ((message[0] === "ack" && message[1] === pid) || (message[0] === "DOWN" && message[1] === ref)),

@@ -15,7 +15,7 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-  untilNews,
+  untilEvent,
 } from "../../kernel/index.ts";
 import type { Child } from "./child-spec.ts";
 import { isRunning, stopped } from "./children.ts";
@@ -52,7 +52,7 @@ export function* stopAll(ctx: Context, children: readonly Child[], left?: Child[
     const { id, pid, shutdown } = child;
     const isDown = about("DOWN", ctx.monitor(pid));
     ctx.exit(pid, shutdown === "brutal_kill" ? "kill" : "shutdown");
-    let down = yield untilNews(isDown, typeof shutdown === "number" ? shutdown * MS_US : undefined);
+    let down = yield untilEvent(isDown, typeof shutdown === "number" ? shutdown * MS_US : undefined);
     if (down === TIMEOUT) {
       ctx.exit(pid, "kill");
       down = yield* receive(isDown);

@@ -20,11 +20,11 @@ import type { ServerName } from "../gen-server/server-name.ts";
 import type { Task } from "./task.ts";
 import { type TaskOptions, taskSupervisor } from "./task-supervisor.ts";
 
-/** Tag of the messages to the caller: `[STREAM_NEWS, tag, news]`. */
-export const STREAM_NEWS = "$stream";
+/** Tag of the messages to the caller: `[STREAM_EVENT, tag, news]`. */
+export const STREAM_EVENT = "$stream";
 
 /** How a task has ended, or that the supervisor takes no more. */
-export type StreamNews = readonly [
+export type StreamEvent = readonly [
   kind: "down" | "timed_out" | "max_children",
   position: number,
   result: readonly ["ok", Term] | readonly ["exit", Term],
@@ -44,7 +44,7 @@ function* watchStream(ctx: Context, caller: Pid, sup: ServerName, how: How): Blo
   const callerWatch = ctx.monitor(caller);
   const begin = yield* receive((message) => isTagged(message, "begin"));
   const tag = (begin as readonly Term[])[1] as Ref;
-  const tell = (news: StreamNews) => ctx.send(caller, [STREAM_NEWS, tag, news]);
+  const tell = (news: StreamEvent) => ctx.send(caller, [STREAM_EVENT, tag, news]);
   const running = new Map<Ref, Running>();
   for (;;) {
     const message = (yield* receive(Array.isArray)) as readonly Term[];
@@ -65,7 +65,7 @@ type Stream = {
   readonly sup: ServerName;
   readonly how: How;
   readonly running: Map<Ref, Running>;
-  readonly tell: (news: StreamNews) => void;
+  readonly tell: (news: StreamEvent) => void;
 };
 
 function* spawnOne(ctx: Context, stream: Stream, order: readonly Term[]): Blocking<void> {

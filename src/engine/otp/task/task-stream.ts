@@ -23,7 +23,7 @@ import {
 import { CALL_TIMEOUT_US } from "../gen-server/server-call.ts";
 import type { ServerName } from "../gen-server/server-name.ts";
 import { checkWork, TASK } from "./task.ts";
-import { STREAM_NEWS, type StreamNews, taskStreamModule } from "./task-stream-watch.ts";
+import { STREAM_EVENT, type StreamEvent, taskStreamModule } from "./task-stream-watch.ts";
 import type { TaskOptions } from "./task-supervisor.ts";
 
 export type StreamOptions = {
@@ -69,7 +69,7 @@ export function* taskStream(
       places--;
       continue;
     }
-    const [kind, position, result] = yield* nextNews(ctx, watch);
+    const [kind, position, result] = yield* nextEvent(ctx, watch);
     if (kind === "max_children") {
       yield* close(ctx, watch);
       error(["runtime_error", "max_children"]);
@@ -105,12 +105,12 @@ function startWatch(ctx: Context, sup: ServerName, options: StreamOptions): Watc
 }
 
 /** What the stream's process has to tell; its own end is the end of the call. */
-function* nextNews(ctx: Context, watch: Watch): Blocking<StreamNews> {
+function* nextEvent(ctx: Context, watch: Watch): Blocking<StreamEvent> {
   const news = (yield* receive(
-    (message) => (isTagged(message, STREAM_NEWS) || isTagged(message, "DOWN")) && message[1] === watch.tag,
+    (message) => (isTagged(message, STREAM_EVENT) || isTagged(message, "DOWN")) && message[1] === watch.tag,
   )) as readonly Term[];
   if (news[0] === "DOWN") yield* leave(ctx, watch, news[4]);
-  return news[2] as StreamNews;
+  return news[2] as StreamEvent;
 }
 
 /** Ends the stream's process, and with it all tasks that still run. */
@@ -131,6 +131,6 @@ function* tidy(ctx: Context, { pid, tag }: Watch): Blocking<void> {
   ctx.unlink(pid);
   const isLeft = (message: Term) =>
     (isTagged(message, "EXIT") && message[1] === pid) ||
-    (isTagged(message, STREAM_NEWS) && message[1] === tag);
+    (isTagged(message, STREAM_EVENT) && message[1] === tag);
   while (Array.isArray(yield* receiveWithin(0, isLeft)));
 }

@@ -167,7 +167,7 @@ function postsOf(subscriptions: readonly Subscription[]): readonly Post[] {
   return Array.from(wanted, ([detector, changeBits]) => {
     const shift = bits;
     bits += 32 - Math.clz32(changeBits);
-    assert(bits <= BITS_MAX, `checkers of one scenario wait for at most ${BITS_MAX} kinds of news`);
+    assert(bits <= BITS_MAX, `checkers of one scenario wait for at most ${BITS_MAX} change bits`);
     return { detector, changeBits, shift };
   });
 }

@@ -4,7 +4,7 @@
  */
 
 import { createLanes, lanesToHex } from "../../base/index.ts";
-import { Member, type MemberFigures } from "./member.ts";
+import { Member, type MemberMetrics } from "./member.ts";
 import type { ShardOptions } from "./shard.ts";
 
 export type ShardedOptions = Omit<ShardOptions, "shard">;
@@ -12,7 +12,7 @@ export type ShardedOptions = Omit<ShardOptions, "shard">;
 export interface ShardedOutcome {
   /** Hash of the world, as `World.hash` gives it. */
   readonly hash: string;
-  readonly figures: readonly MemberFigures[];
+  readonly figures: readonly MemberMetrics[];
 }
 
 /** Runs the whole world up to a virtual time, or in legs up to several, spread over as many shards as the options say. */

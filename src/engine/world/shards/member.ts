@@ -29,7 +29,7 @@ export interface MemberOptions extends ShardOptions {
 }
 
 /** What a member has done so far. */
-export interface MemberFigures {
+export interface MemberMetrics {
   readonly events: number;
   readonly rounds: number;
   /** Exchanges with all others: one a round, two when a node stopped by itself. */
@@ -94,7 +94,7 @@ export class Member {
     return this.#untilUs >= 0 && (this.#phase === "first" || this.#phase === "again");
   }
 
-  figures(): MemberFigures {
+  figures(): MemberMetrics {
     return {
       events: this.#shard.events,
       rounds: this.#rounds,

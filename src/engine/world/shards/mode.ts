@@ -3,7 +3,7 @@
  * there is a break-even number of events per window below which a single worker is faster.
  */
 
-export interface WindowFigures {
+export interface WindowMetrics {
   /** Events of the whole world in a window, on average. */
   readonly eventsPerWindow: number;
   /** Time of an event on one worker, in µs. */
@@ -16,7 +16,7 @@ export interface WindowFigures {
 const WORTH_WHILE = 1.2;
 
 /** How many times faster `shards` workers would be than one; below 1 they are slower. */
-export function expectedSpeedUp(shards: number, figures: WindowFigures): number {
+export function expectedSpeedUp(shards: number, figures: WindowMetrics): number {
   const aloneUs = figures.eventsPerWindow * figures.eventUs;
   return shards === 1 ? 1 : aloneUs / (aloneUs / shards + figures.exchangeUs);
 }
@@ -24,13 +24,13 @@ export function expectedSpeedUp(shards: number, figures: WindowFigures): number 
 /** Events per window from which so many workers are faster than one. */
 export function breakEvenEvents(
   shards: number,
-  { eventUs, exchangeUs }: Omit<WindowFigures, "eventsPerWindow">,
+  { eventUs, exchangeUs }: Omit<WindowMetrics, "eventsPerWindow">,
 ): number {
   return exchangeUs / eventUs / (1 - 1 / shards);
 }
 
 /** The number of workers, from 1 to `most`, that promises most. */
-export function chooseShards(most: number, figures: WindowFigures): number {
+export function chooseShards(most: number, figures: WindowMetrics): number {
   let best = 1;
   for (let shards = 2; shards <= most; shards++) {
     const gain = expectedSpeedUp(shards, figures) / expectedSpeedUp(best, figures);

@@ -11,8 +11,8 @@ import type {
   ClusterNode,
   ClusterOpinion,
 } from "./cluster-assigns.ts";
+import { standingOf } from "./cluster-messages.ts";
 import { sectionsOf } from "./cluster-sections.ts";
-import { standingOf } from "./cluster-words.ts";
 
 /** Before this nobody can tell what will run. */
 const EARLY_US = 100_000;

@@ -5,7 +5,7 @@
 import type { CSSProperties } from "react";
 import { formatCount, formatDuration, formatNumber } from "../../../web/widgets/format.ts";
 import type { QueueLane } from "../view/queues-assigns.ts";
-import { ageShare, isOverloaded, POLICY_WORDS } from "./queue-words.ts";
+import { ageShare, isOverloaded, POLICY_WORDS } from "./queue-messages.ts";
 
 export interface LaneCardProps {
   readonly lane: QueueLane;

@@ -11,7 +11,7 @@ import type { LensProps } from "../../../web/lens.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import type { QueueSeries } from "../view/queues-assigns.ts";
 import { LaneCard } from "./lane-card.tsx";
-import { scaleOf } from "./queue-words.ts";
+import { scaleOf } from "./queue-messages.ts";
 import "./queues.css";
 
 export function Lens({ assigns, selection, select }: LensProps<"queues">) {

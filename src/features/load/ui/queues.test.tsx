@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
 import type { QueueLane, QueuesAssigns } from "../view/queues-assigns.ts";
-import { ageShare, isOverloaded, scaleOf } from "./queue-words.ts";
+import { ageShare, isOverloaded, scaleOf } from "./queue-messages.ts";
 import { Lens } from "./queues-lens.tsx";
 
 afterEach(cleanup);

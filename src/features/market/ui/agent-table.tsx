@@ -2,7 +2,7 @@
 import type { Action } from "../../../host/protocol.ts";
 import { formatCount } from "../../../web/widgets/format.ts";
 import type { MarketAgentRow } from "../view/market-assigns.ts";
-import { shadesWith, shadeText } from "./market-words.ts";
+import { shadesWith, shadeText } from "./market-messages.ts";
 
 export interface AgentTableProps {
   readonly agents: readonly MarketAgentRow[];

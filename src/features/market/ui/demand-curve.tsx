@@ -11,7 +11,7 @@ import { XyChart } from "../../../web/charts/xy-chart.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatCount, formatNumber } from "../../../web/widgets/format.ts";
 import type { MarketRound, UnitBid } from "../view/market-assigns.ts";
-import { bidBands } from "./market-words.ts";
+import { bidBands } from "./market-messages.ts";
 
 const TITLE = "What was bid, and who got it";
 /** Bids end at round numbers, so that the scale does not jump. */

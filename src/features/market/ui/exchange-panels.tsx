@@ -4,7 +4,7 @@ import type { LensProps } from "../../../web/lens.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount, formatNumber } from "../../../web/widgets/format.ts";
 import type { ExchangeAssigns, TradeRow } from "../view/market-assigns.ts";
-import { percentText } from "./market-words.ts";
+import { percentText } from "./market-messages.ts";
 import { OrderBook } from "./order-book.tsx";
 import { TraderTable } from "./trader-table.tsx";
 import "./exchange.css";

@@ -14,7 +14,7 @@ import { AgentTable } from "./agent-table.tsx";
 import { DemandCurve } from "./demand-curve.tsx";
 import { ExchangePanels } from "./exchange-panels.tsx";
 import { HoursGrid } from "./hours-grid.tsx";
-import { percentText, roundSentence, ruleWords } from "./market-words.ts";
+import { percentText, roundSentence, ruleWords } from "./market-messages.ts";
 import "../../../web/charts/chart.css";
 import "./market.css";
 

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen, within } from "@testing-library/rea
 import { afterEach, expect, test, vi } from "vitest";
 import type { MarketAgentRow, MarketAssigns, MarketRound } from "../view/market-assigns.ts";
 import { Lens } from "./market-lens.tsx";
-import { bidBands, roundSentence, shadesWith } from "./market-words.ts";
+import { bidBands, roundSentence, shadesWith } from "./market-messages.ts";
 
 afterEach(cleanup);
 

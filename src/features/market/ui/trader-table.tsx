@@ -2,7 +2,7 @@
 import { formatCount } from "../../../web/widgets/format.ts";
 import { AgentButton } from "./agent-table.tsx";
 import type { ExchangeProps } from "./exchange-panels.tsx";
-import { strategyText } from "./market-words.ts";
+import { strategyText } from "./market-messages.ts";
 
 export function TraderTable({ exchange, selection, select, act }: ExchangeProps) {
   const traders = exchange.order.flatMap((name) => exchange.traders[name] ?? []);

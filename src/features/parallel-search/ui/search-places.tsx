@@ -7,7 +7,7 @@ import type { XyData } from "../../../web/charts/chart-types.ts";
 import { XyChart } from "../../../web/charts/xy-chart.tsx";
 import { PHONE, useMedia } from "../../../web/widgets/use-media.ts";
 import type { SearchRow } from "../view/search-assigns.ts";
-import { standingText, TEAM_TITLES } from "./search-words.ts";
+import { standingText, TEAM_TITLES } from "./search-messages.ts";
 
 interface PlacesProps {
   readonly team: string;

@@ -8,7 +8,7 @@ import type { XyData } from "../../../web/charts/chart-types.ts";
 import { ValueTable } from "../../../web/charts/value-table.tsx";
 import { XyChart } from "../../../web/charts/xy-chart.tsx";
 import type { SearchRow } from "../view/search-assigns.ts";
-import { CLOSE_ENOUGH, percentText, TEAM_TITLES, trialsNeeded } from "./search-words.ts";
+import { CLOSE_ENOUGH, percentText, TEAM_TITLES, trialsNeeded } from "./search-messages.ts";
 
 type Teams = readonly (readonly [team: string, search: SearchRow])[];
 

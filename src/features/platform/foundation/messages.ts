@@ -1,5 +1,6 @@
 /** Sentences for the events of the Foundation's services. */
 
+import { field } from "../../../analysis/narration/facts.ts";
 import type { EventMessage, EventMessages, MessagesFor } from "../../../engine/world/messages.ts";
 import type { CONFIG_EVENTS } from "../../../platform/foundation/config/index.ts";
 import type { HEALTH_EVENTS } from "../../../platform/foundation/health/index.ts";
@@ -10,7 +11,7 @@ const SERVICE_MESSAGES = {
   "service.dependency_ready": { operator: "{service} on {node} can use {dependency}." },
   "service.dependency_lost": { operator: "{service} on {node} lost its dependency {dependency}." },
   "config.updated": {
-    importance: 3,
+    importance: (event) => (field(event, "previous") === field(event, "value") ? undefined : 2),
     operator: "{node} changed the setting {path} from {previous} to {value}.",
   },
   "config.rejected": {

@@ -36,10 +36,11 @@ const SENTENCES: Readonly<Record<string, (source: string, data: Data) => string>
     `${agent} tried ${variable} = ${value}: ${String(verdict).replace("_", " ")}`,
   "agent.voted": (agent, data) => {
     const { decision, reason, currentLoss, proposedLoss } = data;
+    const isWithinNoise = decision === "reject" && Number(proposedLoss) < Number(currentLoss);
     const why =
       currentLoss === undefined
         ? reason
-        : `validation loss ${fixed(currentLoss, 2)} → ${fixed(proposedLoss, 2)}`;
+        : `validation loss ${fixed(currentLoss, 2)} → ${fixed(proposedLoss, 2)}${isWithinNoise ? ", no measurable gain" : ""}`;
     return `${agent} ${DECISIONS[String(decision)]} ${changesOf(data)} (${why})`;
   },
   "agent.applied": (agent, { variable, value, version }) =>

@@ -3,6 +3,7 @@
 import type { Node } from "../../../engine/kernel/index.ts";
 import { getDataset, initialModelOf } from "../../../platform/mabeam/agents/index.ts";
 import { DIGITS_SHAPE, evaluate } from "../../../platform/mabeam/learning/index.ts";
+import { readHealth } from "../foundation/index.ts";
 import { MODEL_NAME, VALIDATION_SET } from "../scenarios/cluster.ts";
 import { readDecisionTimesUs } from "./proposals.ts";
 import { readAgentStates, readTeam } from "./team.ts";
@@ -18,6 +19,8 @@ export interface PlatformSample {
   readonly accuracy: AccuracyRange | null;
   /** The same for their control models, which keep the initial hyperparameters. */
   readonly baseline: AccuracyRange | null;
+  /** Of the cluster, from 0 to 1. */
+  readonly health: number;
   /** Agents that have a process and are not suspended. */
   readonly running: number;
   /** All agents that have not retired. */
@@ -38,6 +41,7 @@ export function takePlatformSample(nodes: readonly Node[]): PlatformSample {
   return {
     accuracy: rangeOf(checkpoints.flatMap(({ lastAccuracy }) => lastAccuracy ?? [])) ?? untrained,
     baseline: rangeOf(checkpoints.flatMap(({ controlAccuracy }) => controlAccuracy ?? [])) ?? untrained,
+    health: readHealth(nodes).health,
     running: states.filter(({ isSuspended }) => !isSuspended).length,
     agents: team.roster.filter(({ desired }) => desired !== "retired").length,
     restarts: checkpoints.reduce((sum, { restarts }) => sum + restarts, 0),

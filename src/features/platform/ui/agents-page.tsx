@@ -1,6 +1,8 @@
 /** The Agents page: a table of all agents, and for the chosen one its lifecycle, votes, predictions and confusion matrix. */
+
 import { type ReactNode, useState } from "react";
 import type { LensProps } from "../../../web/lens.ts";
+import { BarChart } from "../../../web/parts/bar-chart.tsx";
 import { Card, Grid, Page, Section } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -14,7 +16,7 @@ import {
   STATE_WORDS,
   VOTE_WORDS,
   voteKind,
-} from "../view/words.ts";
+} from "../view/messages.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
 import { counted, NoPlatform, Status } from "./page-elements.tsx";
 import { PredictionsCard } from "./predictions-card.tsx";
@@ -102,6 +104,15 @@ export function Lens({ assigns, act, selection, select, params, setParams }: Len
           </Card>
         </Section>
       )}
+      <BarChart
+        title="Validation accuracy by agent"
+        category="agent"
+        unit="%"
+        bars={agents.map(({ agent, accuracy }) => ({
+          label: agent,
+          value: accuracy === null ? null : 100 * accuracy,
+        }))}
+      />
     </Page>
   );
 }

@@ -3,7 +3,7 @@ import { type CSSProperties, memo, type ReactNode } from "react";
 import type { StageNode } from "../../../host/assigns/views.ts";
 import type { Point } from "../../../web/pages/stage/plane.ts";
 import type { AgentFigure, ClusterNode } from "../view/assigns.ts";
-import { VOTE_WORDS } from "../view/words.ts";
+import { VOTE_WORDS } from "../view/messages.ts";
 import type { ClusterLayout } from "./cluster-layout.ts";
 
 /** Smaller agents are too small to press; the Agents page lists them. */

@@ -7,7 +7,7 @@ import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
 import type { Figures, History, StoredEventRow } from "../view/assigns.ts";
-import { percent } from "../view/words.ts";
+import { percent } from "../view/messages.ts";
 import { ClusterCard } from "./cluster-card.tsx";
 import { counted, healthStat, NoPlatform, openPage, seconds } from "./page-elements.tsx";
 import { PredictionsCard } from "./predictions-card.tsx";
@@ -46,6 +46,7 @@ function statsOf(figures: Figures, trends: History["trends"]): readonly Stat[] {
     {
       ...healthStat(health),
       detail: `${counted(alertsFiring, "alert")} firing`,
+      trend: trends.health,
       ...(health === 1 && alertsFiring > 0 && { tone: "warning" }),
     },
     {

@@ -6,7 +6,7 @@ import type { Column } from "../../../web/parts/table.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { type Params, setLens, setParams } from "../../../web/state/ui-store.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import { percent } from "../view/words.ts";
+import { percent } from "../view/messages.ts";
 import "./page-elements.css";
 
 export function seconds(us: number): string {

@@ -7,7 +7,7 @@ import { Card } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { ProposalReading, VariableReading } from "../readings/proposals.ts";
 import type { OverviewData } from "../view/assigns.ts";
-import { lossChangeText, STATE_WORDS, tallyText, voteKind, voteText } from "../view/words.ts";
+import { lossChangeText, STATE_WORDS, tallyText, voteKind, voteText } from "../view/messages.ts";
 import { openPage } from "./page-elements.tsx";
 import "./variables-card.css";
 

@@ -34,6 +34,8 @@ export function readHistory(run: Run, variables: readonly string[]): History {
     },
     markers: changeMarkers(run, variables),
     trends: {
+      // At t = 0 no service has reported yet.
+      health: recent.map((sample) => (sample.atUs === 0 ? null : percent(platformOf(sample).health))),
       accuracy: recent.map((sample) => percent(platformOf(sample).accuracy?.mean)),
       running: recent.map((sample) => platformOf(sample).running),
       decisionUs: recent.map((sample) => platformOf(sample).decisionUs),

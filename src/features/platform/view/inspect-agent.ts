@@ -10,7 +10,7 @@ import { type AgentReading, readAgents } from "../readings/agents.ts";
 import { recentVotes } from "./agents-view.ts";
 import type { AgentVote } from "./assigns.ts";
 import { verbsFor } from "./lifecycle.ts";
-import { capitalised, decimal, percent, voteText } from "./words.ts";
+import { capitalised, decimal, percent, voteText } from "./messages.ts";
 
 const RAW = ".state";
 

@@ -1,6 +1,6 @@
 /** The picture as tables: the servers, and the entries in the window, newest first. */
 import type { ConsensusAssigns } from "../view/consensus-assigns.ts";
-import { KIND_WORDS, progressLine, roleWord } from "./consensus-words.ts";
+import { KIND_WORDS, progressLine, roleWord } from "./consensus-messages.ts";
 import { committedWords } from "./panels.tsx";
 
 export interface ConsensusTablesProps {

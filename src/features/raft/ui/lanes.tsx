@@ -8,7 +8,7 @@ import type { Params } from "../../../web/state/ui-store.ts";
 import { StateGlyph } from "../../../web/widgets/state-glyph.tsx";
 import { useAnimationFrame } from "../../../web/widgets/use-animation-frame.ts";
 import type { ConsensusAssigns } from "../view/consensus-assigns.ts";
-import { ballotLine, glyphState, placeWords, progressLine, roleWord } from "./consensus-words.ts";
+import { ballotLine, glyphState, placeWords, progressLine, roleWord } from "./consensus-messages.ts";
 import { highestTerm } from "./lane-cells.ts";
 import { type LaneLayout, layoutOf, type Place } from "./lane-layout.ts";
 import { type LaneScene, paintLanes } from "./paint-lanes.ts";

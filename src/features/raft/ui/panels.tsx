@@ -8,7 +8,7 @@ import type {
   ConsensusEntry,
   ConsensusRound,
 } from "../view/consensus-assigns.ts";
-import { KIND_WORDS } from "./consensus-words.ts";
+import { KIND_WORDS } from "./consensus-messages.ts";
 
 export function SidesPanel({ assigns }: { readonly assigns: ConsensusAssigns }) {
   const { sides, configuration } = assigns;

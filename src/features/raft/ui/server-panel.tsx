@@ -2,7 +2,7 @@
 import type { Action } from "../../../host/protocol.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { ConsensusAssigns, ConsensusServer } from "../view/consensus-assigns.ts";
-import { changeWord, progressLine, roleWord } from "./consensus-words.ts";
+import { changeWord, progressLine, roleWord } from "./consensus-messages.ts";
 import { campaignOrder, linkOf, NO_ORDERS, transferOrder } from "./orders.ts";
 
 export interface ServerPanelProps {

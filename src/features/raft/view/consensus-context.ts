@@ -3,8 +3,8 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { readLeader } from "../../../platform/foundation/consensus/index.ts";
 import type { History } from "./consensus-history.ts";
+import type { Situation } from "./consensus-messages.ts";
 import type { ConfigurationReading, Lane } from "./consensus-reading.ts";
-import type { Situation } from "./consensus-words.ts";
 
 /** What all parts of a rendering need. */
 export interface Context {

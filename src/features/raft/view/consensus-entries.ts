@@ -3,7 +3,7 @@
 import type { ConsensusAssigns, ConsensusEntry, ConsensusEntryKind } from "./consensus-assigns.ts";
 import { CONSENSUS_LETTER } from "./consensus-assigns.ts";
 import type { Context } from "./consensus-context.ts";
-import { entryText } from "./consensus-entry-words.ts";
+import { entryText } from "./consensus-entry-messages.ts";
 import { committedUsOf } from "./consensus-history.ts";
 import type { EntryReading } from "./consensus-reading.ts";
 

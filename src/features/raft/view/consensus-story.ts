@@ -7,7 +7,7 @@ import type { ConsensusElection, ConsensusNews, ConsensusTerm } from "./consensu
 import { electionOf, preElectionOf } from "./consensus-ballots.ts";
 import type { Context } from "./consensus-context.ts";
 import type { Attempt } from "./consensus-history.ts";
-import { nameOf, newsText, votersOf } from "./consensus-words.ts";
+import { nameOf, newsText, votersOf } from "./consensus-messages.ts";
 
 const TERMS_MAX = 60;
 /** Answers that come after the decision are waited for so long. */

@@ -19,6 +19,7 @@ import {
 import { type Context, contextOf } from "./consensus-context.ts";
 import { askedEntry, kindOf, rowsIn } from "./consensus-entries.ts";
 import { historyOf } from "./consensus-history.ts";
+import { configurationAssigns, nameOf, sidesOf, standingOf, whyOf } from "./consensus-messages.ts";
 import {
   type ConfigurationReading,
   type DiskMemory,
@@ -28,7 +29,6 @@ import {
   timerOf,
 } from "./consensus-reading.ts";
 import { lastElection, newsOf, type SettledElection, termsOf } from "./consensus-story.ts";
-import { configurationAssigns, nameOf, sidesOf, standingOf, whyOf } from "./consensus-words.ts";
 
 const COUNT = { min: 8, initial: 60, max: 240 } as const;
 /** Before that nobody has started, which says nothing. */

@@ -1,8 +1,8 @@
 /** Each trial as a dot, in the order in which they were begun, and the best result so far as a line. */
 import { useMemo } from "react";
 import type { XySeries } from "../../../web/charts/chart-types.ts";
+import type { Told } from "./study-messages.ts";
 import { BEST_LINE, type StudyPartProps, StudyPlot } from "./study-plot.tsx";
-import type { Told } from "./study-words.ts";
 
 const trialNumber = ({ number }: Told): number => number;
 

@@ -2,7 +2,7 @@
 
 import { formatNumber } from "../../../web/widgets/format.ts";
 import type { StudyRow } from "../view/study-assigns.ts";
-import { parameterText } from "./study-words.ts";
+import { parameterText } from "./study-messages.ts";
 
 const TITLE = "What matters most";
 

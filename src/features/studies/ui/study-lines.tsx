@@ -5,8 +5,8 @@
  * A press picks the nearest line; arrow keys go from the best trial to the next best and back.
  */
 import { type KeyboardEvent, type PointerEvent, useMemo } from "react";
+import { errorPlace, errorText, parameterText, type Told } from "./study-messages.ts";
 import type { StudyPartProps } from "./study-plot.tsx";
-import { errorPlace, errorText, parameterText, type Told } from "./study-words.ts";
 
 const TITLE = "Settings and results together";
 /** Steps through the ranking that keys make. */

@@ -4,11 +4,15 @@
  */
 
 import type { VariablesAssigns } from "../../../host/assigns/views.ts";
-import { appliedCount, proposalStages, votesSentence } from "../../../web/pages/variables/proposal-words.ts";
+import {
+  appliedCount,
+  proposalStages,
+  votesSentence,
+} from "../../../web/pages/variables/proposal-messages.ts";
 import { Stage } from "../../../web/pages/variables/stage.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { StudyRow } from "../view/study-assigns.ts";
-import { accuracyText, errorText, parameterText, rankedTrials, valueText } from "./study-words.ts";
+import { accuracyText, errorText, parameterText, rankedTrials, valueText } from "./study-messages.ts";
 
 interface StudyPathProps {
   readonly assigns: VariablesAssigns;

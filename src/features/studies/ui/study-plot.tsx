@@ -4,7 +4,7 @@ import { ChartFigure } from "../../../web/charts/chart-figure.tsx";
 import type { XyAxis, XyData, XySeries } from "../../../web/charts/chart-types.ts";
 import { XyChart } from "../../../web/charts/xy-chart.tsx";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";
-import { ERROR_MIN, errorText, type Told } from "./study-words.ts";
+import { ERROR_MIN, errorText, type Told } from "./study-messages.ts";
 
 export interface StudyPartProps {
   readonly study: StudyRow;

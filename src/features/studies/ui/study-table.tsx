@@ -1,8 +1,8 @@
 /** The best trials as a table: what they were trained with, how well that reads, and which agent did it. */
 import { useState } from "react";
 import { Button } from "../../../web/widgets/button.tsx";
+import { errorText, parameterText, STATE_WORDS, valueText } from "./study-messages.ts";
 import type { StudyPartProps } from "./study-plot.tsx";
-import { errorText, parameterText, STATE_WORDS, valueText } from "./study-words.ts";
 
 const SHOWN = 8;
 

@@ -9,7 +9,6 @@ import { StudyCurves } from "./study-curves.tsx";
 import { StudyHistory } from "./study-history.tsx";
 import { StudyImportances } from "./study-importances.tsx";
 import { StudyLines } from "./study-lines.tsx";
-import { StudyTable } from "./study-table.tsx";
 import {
   errorText,
   parameterText,
@@ -17,7 +16,8 @@ import {
   rankedTrials,
   STATE_WORDS,
   valueText,
-} from "./study-words.ts";
+} from "./study-messages.ts";
+import { StudyTable } from "./study-table.tsx";
 import "../../../web/charts/chart.css";
 import "./study.css";
 

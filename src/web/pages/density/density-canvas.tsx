@@ -7,7 +7,7 @@ import type { DensityAssigns, DensityProbe } from "../../../host/assigns/views.t
 import { useAnimationFrame } from "../../widgets/use-animation-frame.ts";
 import type { CanvasController, Point } from "./canvas-controller.ts";
 import { placeAt } from "./density-camera.ts";
-import { probeLines } from "./density-words.ts";
+import { probeLines } from "./density-messages.ts";
 import { useDensityInput } from "./use-density-input.ts";
 
 export interface DensityCanvasProps {

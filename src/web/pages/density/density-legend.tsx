@@ -1,7 +1,7 @@
 /** What the colours mean, with the unit: a scale with its ends, or the states with their counts. */
 import type { DensityAssigns, ProcessStatus } from "../../../host/assigns/views.ts";
 import { formatCount, formatDuration } from "../../widgets/format.ts";
-import { MEASURE_TITLE, STATES, valueAt, valueText } from "./density-words.ts";
+import { MEASURE_TITLE, STATES, valueAt, valueText } from "./density-messages.ts";
 
 const TICKS = [0, 0.5, 1];
 

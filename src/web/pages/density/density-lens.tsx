@@ -24,8 +24,8 @@ import { CanvasController } from "./canvas-controller.ts";
 import { DensityCanvas } from "./density-canvas.tsx";
 import { DensityFigures } from "./density-figures.tsx";
 import { DensityLegend } from "./density-legend.tsx";
+import { MEASURE_HINT, MEASURE_TITLE } from "./density-messages.ts";
 import { DensityTable } from "./density-table.tsx";
-import { MEASURE_HINT, MEASURE_TITLE } from "./density-words.ts";
 import "./density.css";
 import "./density-parts.css";
 

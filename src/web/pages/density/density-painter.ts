@@ -7,8 +7,8 @@
  */
 import type { DensityAssigns, DensityProcess } from "../../../host/assigns/views.ts";
 import { APART_PX, type Camera, pointOf, type Size } from "./density-camera.ts";
+import { valueText } from "./density-messages.ts";
 import type { DensityPalette } from "./density-palette.ts";
-import { valueText } from "./density-words.ts";
 
 type Context = CanvasRenderingContext2D;
 

@@ -1,7 +1,7 @@
 /** The picture as tables: how the values are spread, and the cells that stand out. */
 import type { DensityAssigns, DensityProbe } from "../../../host/assigns/views.ts";
 import { formatCount } from "../../widgets/format.ts";
-import { MEASURE_TITLE, STATES, statesText, valueText } from "./density-words.ts";
+import { MEASURE_TITLE, STATES, statesText, valueText } from "./density-messages.ts";
 
 export interface DensityTableProps {
   readonly density: DensityAssigns;

@@ -12,7 +12,7 @@ import {
   wantedFor,
   zoomAt,
 } from "./density-camera.ts";
-import { probeLines, valueAt, valueText } from "./density-words.ts";
+import { probeLines, valueAt, valueText } from "./density-messages.ts";
 import { workerBytes } from "./use-worker-memory.ts";
 
 const world = { width: 1_024, height: 1_024 };

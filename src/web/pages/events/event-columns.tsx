@@ -2,7 +2,7 @@
 import type { EventRow } from "../../../host/assigns/views.ts";
 import type { GridColumn } from "../../widgets/data-grid.tsx";
 import { formatTime } from "../../widgets/format.ts";
-import { partiesText } from "../../widgets/why-words.ts";
+import { partiesText } from "../../widgets/why-messages.ts";
 
 export const WIDE_COLUMNS: readonly GridColumn<EventRow>[] = [
   column("time", "Time", "7.6rem", (row) => <span className="event-time">{formatTime(row.atUs)}</span>),

@@ -10,7 +10,7 @@ import type { LensProps } from "../../lens.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { useUi } from "../../state/hooks.ts";
 import { usePush } from "../../widgets/use-push.ts";
-import { isFold } from "../../widgets/why-words.ts";
+import { isFold } from "../../widgets/why-messages.ts";
 import { EventFilters } from "./event-filters.tsx";
 import { EventLog } from "./event-log.tsx";
 import { type EventParams, isEventId, LIMIT_STEP, nextLimit, readEventParams } from "./event-params.ts";

@@ -9,7 +9,7 @@ import {
   summaryOf,
   whySteps,
   whyText,
-} from "../../widgets/why-words.ts";
+} from "../../widgets/why-messages.ts";
 import { LIMIT_MAX, LIMIT_STEP, nextLimit, readEventParams, toggleKind } from "./event-params.ts";
 import { holdLog, newerCount, shownRows } from "./follow.ts";
 

@@ -10,7 +10,7 @@ import { Button, IconButton } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { LevelSwitch } from "../../widgets/level-switch.tsx";
 import { WhyList, type WhyListProps } from "../../widgets/why-list.tsx";
-import { sayWhy, whyText } from "../../widgets/why-words.ts";
+import { sayWhy, whyText } from "../../widgets/why-messages.ts";
 import "./why-panel.css";
 
 export interface WhyPanelProps extends Omit<WhyListProps, "why"> {

@@ -8,7 +8,7 @@ import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { formatTime } from "../../widgets/format.ts";
 import { MarkKey } from "./mark-key.tsx";
-import { clockParts, countWords, lineName, pairSentence } from "./spacetime-words.ts";
+import { clockParts, countWords, lineName, pairSentence } from "./spacetime-messages.ts";
 
 export interface FocusPanelProps {
   readonly assigns: SpacetimeAssigns;

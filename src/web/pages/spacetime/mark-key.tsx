@@ -1,6 +1,6 @@
 /** The key to the picture: each mark with its name, drawn from the same shapes. */
 import { OUTLINED, type Tracer, traceMark } from "./glyph.ts";
-import { MARK_WORDS } from "./spacetime-words.ts";
+import { MARK_WORDS } from "./spacetime-messages.ts";
 
 const SIZE = 14;
 

@@ -7,7 +7,7 @@ import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
 import { useAnimationFrame } from "../../widgets/use-animation-frame.ts";
 import type { CanvasController } from "./canvas-controller.ts";
 import { isVertical, roomFor } from "./layout.ts";
-import { pointLines } from "./spacetime-words.ts";
+import { pointLines } from "./spacetime-messages.ts";
 import { useSpacetimeInput } from "./use-spacetime-input.ts";
 
 export interface SpacetimeCanvasProps {

@@ -4,7 +4,7 @@ import type { SpacetimeRow } from "../../../host/assigns/spacetime.ts";
 import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
 import { DataGrid, type GridColumn } from "../../widgets/data-grid.tsx";
 import { formatTime } from "../../widgets/format.ts";
-import { RELATION_WORDS } from "./spacetime-words.ts";
+import { RELATION_WORDS } from "./spacetime-messages.ts";
 
 const ROW_PX = 28;
 const ROW_NARROW_PX = 48;

@@ -7,7 +7,7 @@ import { formatCount } from "../../widgets/format.ts";
 import { Icon } from "../../widgets/icon.tsx";
 import type { Axis } from "./camera.ts";
 import type { CanvasController } from "./canvas-controller.ts";
-import { keptWords } from "./spacetime-words.ts";
+import { keptWords } from "./spacetime-messages.ts";
 
 export interface SpacetimeToolbarProps {
   readonly assigns: SpacetimeAssigns;

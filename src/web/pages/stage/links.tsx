@@ -7,8 +7,8 @@ import type { StageAssigns, StageLink } from "../../../host/assigns/views.ts";
 import { segmentOf } from "./cutting.ts";
 import { LinkFigure } from "./link-figure.tsx";
 import type { Point } from "./plane.ts";
+import { linkWords } from "./stage-messages.ts";
 import type { StageScene } from "./stage-scene.ts";
-import { linkWords } from "./stage-words.ts";
 import "./link-figure.css";
 
 export interface LinksProps {

@@ -12,7 +12,7 @@ import type { Point } from "./plane.ts";
 import { ProcessFigure } from "./process-figure.tsx";
 import { detailOf, type LabelSide } from "./ring-layout.ts";
 import { placeShortLabel } from "./short-label.ts";
-import { progressWords, roleWord } from "./stage-words.ts";
+import { progressWords, roleWord } from "./stage-messages.ts";
 import type { TreePlan } from "./tree-slots.ts";
 import "./node-figure.css";
 

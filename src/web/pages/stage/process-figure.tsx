@@ -7,7 +7,7 @@
 import { memo } from "react";
 import type { StageProcess } from "../../../host/assigns/views.ts";
 import { glyphOutline } from "../../widgets/glyph-shapes.ts";
-import { processWords } from "./stage-words.ts";
+import { processWords } from "./stage-messages.ts";
 
 export interface ProcessFigureProps {
   readonly pid: string;

@@ -4,7 +4,7 @@ import type { StageAssigns } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { Button } from "../../widgets/button.tsx";
 import { actionsFor } from "./stage-actions.ts";
-import { stageSummary } from "./stage-words.ts";
+import { stageSummary } from "./stage-messages.ts";
 
 export interface StageBarProps {
   readonly stage: StageAssigns;

@@ -7,7 +7,7 @@ import { Fragment, type ReactNode, useMemo } from "react";
 import type { StageAssigns, StageNode } from "../../../host/assigns/views.ts";
 import { formatCount, formatNumber } from "../../widgets/format.ts";
 import { findIslands } from "./islands.ts";
-import { percent, roleWord } from "./stage-words.ts";
+import { percent, roleWord } from "./stage-messages.ts";
 import { countTraffic } from "./traffic.ts";
 import "./stage-list.css";
 

@@ -12,9 +12,9 @@ import { Links } from "./links.tsx";
 import { NodeFigure } from "./node-figure.tsx";
 import type { Point } from "./plane.ts";
 import { nodeOf } from "./stage-actions.ts";
+import { nodeWords } from "./stage-messages.ts";
 import type { StageScene } from "./stage-scene.ts";
 import { StageTip } from "./stage-tip.tsx";
-import { nodeWords } from "./stage-words.ts";
 import { useStageEvents } from "./use-stage-events.ts";
 import { useStageFocus } from "./use-stage-focus.ts";
 

@@ -6,8 +6,8 @@
 import type { StageAssigns } from "../../../host/assigns/views.ts";
 import type { Point } from "./plane.ts";
 import { findProcess } from "./stage-actions.ts";
+import { linkWords, nodeWords, plural } from "./stage-messages.ts";
 import { discOf, type StageScene } from "./stage-scene.ts";
-import { linkWords, nodeWords, plural } from "./stage-words.ts";
 import "./stage-overlay.css";
 
 export interface StageTipProps {

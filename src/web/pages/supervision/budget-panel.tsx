@@ -4,7 +4,7 @@ import type { SupervisionFocus, SupervisionRow } from "../../../host/assigns/vie
 import { formatTime } from "../../widgets/format.ts";
 import { BudgetStrip } from "./budget-strip.tsx";
 import { counting, countsUntilUs } from "./budget-window.ts";
-import { budgetWords, nextRestartWords } from "./row-words.ts";
+import { budgetWords, nextRestartWords } from "./row-messages.ts";
 
 export interface BudgetPanelProps {
   readonly supervisor: SupervisionRow;

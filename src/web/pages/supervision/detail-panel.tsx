@@ -8,7 +8,7 @@ import type { Action } from "../../../host/protocol.ts";
 import { BudgetPanel } from "./budget-panel.tsx";
 import { ExitPanel } from "./exit-panel.tsx";
 import { LivesPanel } from "./lives-panel.tsx";
-import { roleWords } from "./row-words.ts";
+import { roleWords } from "./row-messages.ts";
 import { StoryPanel } from "./story-panel.tsx";
 import "./detail-panel.css";
 

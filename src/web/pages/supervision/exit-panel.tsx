@@ -7,7 +7,7 @@ import type { ExitPreview, SupervisionRow } from "../../../host/assigns/views.ts
 import type { Action } from "../../../host/protocol.ts";
 import { Button } from "../../widgets/button.tsx";
 import { exitAction } from "./row-actions.ts";
-import { exitWords } from "./row-words.ts";
+import { exitWords } from "./row-messages.ts";
 import "./exit-panel.css";
 
 export interface ExitPanelProps {

@@ -5,7 +5,7 @@ import type { LensProps } from "../../lens.ts";
 import { TreeDiagram, type TreeNode } from "../../parts/tree-diagram.tsx";
 import { StateGlyph } from "../../widgets/state-glyph.tsx";
 import { rowAction, rowTarget } from "./row-actions.ts";
-import { MARK_WORDS, restartsWords } from "./row-words.ts";
+import { MARK_WORDS, restartsWords } from "./row-messages.ts";
 import { HOVER_REST_MS } from "./tree-grid.tsx";
 import { glyphKind, glyphState } from "./tree-row.tsx";
 import { visibleRows } from "./visible-rows.ts";

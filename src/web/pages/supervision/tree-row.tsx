@@ -19,7 +19,7 @@ import {
   shutdownHint,
   shutdownShort,
   strategyHint,
-} from "./row-words.ts";
+} from "./row-messages.ts";
 import { StrategyGlyph } from "./strategy-glyph.tsx";
 import "./tree-row.css";
 

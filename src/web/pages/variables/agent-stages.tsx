@@ -5,7 +5,7 @@
 import { type KeyboardEvent, useId, useState } from "react";
 import type { AgentStage, ProposalRow } from "../../../host/assigns/views.ts";
 import { glyphCross, glyphOutline } from "../../widgets/glyph-shapes.ts";
-import { scoreText, stageWords } from "./proposal-words.ts";
+import { scoreText, stageWords } from "./proposal-messages.ts";
 import "./agent-stages.css";
 
 const RADIUS = 8;

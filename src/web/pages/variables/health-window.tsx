@@ -3,7 +3,7 @@
  * so the cells are for the eye only.
  */
 import type { WatchRow } from "../../../host/assigns/views.ts";
-import { watchSentence } from "./proposal-words.ts";
+import { watchSentence } from "./proposal-messages.ts";
 import "./rollout.css";
 
 export function HealthWindow({ watch }: { readonly watch: WatchRow }) {

@@ -16,7 +16,7 @@ import {
   stageWords,
   statusSentence,
   votesSentence,
-} from "./proposal-words.ts";
+} from "./proposal-messages.ts";
 import { Stage } from "./stage.tsx";
 import { valueText } from "./variable-values.ts";
 import { VoteBar } from "./vote-bar.tsx";

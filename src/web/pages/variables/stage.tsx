@@ -1,6 +1,6 @@
 /** One stage of a way from left to right: its mark says whether it was reached, its text what happened there. */
 import type { ReactNode } from "react";
-import type { StageProgress } from "./proposal-words.ts";
+import type { StageProgress } from "./proposal-messages.ts";
 
 interface StageProps {
   readonly title: string;

@@ -8,7 +8,7 @@ import {
   scoreText,
   statusSentence,
   votesSentence,
-} from "./proposal-words.ts";
+} from "./proposal-messages.ts";
 import { accuracyData, historyData } from "./variable-charts-data.ts";
 import { isLogarithmic, parseProposal, valueText } from "./variable-values.ts";
 

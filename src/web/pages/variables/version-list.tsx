@@ -8,7 +8,7 @@ import type { LensProps } from "../../lens.ts";
 import { Button } from "../../widgets/button.tsx";
 import { formatTime } from "../../widgets/format.ts";
 import { useGlide } from "../../widgets/use-glide.ts";
-import { skewSentence } from "./proposal-words.ts";
+import { skewSentence } from "./proposal-messages.ts";
 import { valueText } from "./variable-values.ts";
 import "./rollout.css";
 

@@ -3,7 +3,7 @@
  * abstained differ by fill, not only by colour; the numbers stand below it.
  */
 import type { ProposalRow } from "../../../host/assigns/views.ts";
-import { majorityOf } from "./proposal-words.ts";
+import { majorityOf } from "./proposal-messages.ts";
 
 export function VoteBar({ proposal }: { readonly proposal: ProposalRow }) {
   const { accept, reject, abstain, electorate } = proposal;

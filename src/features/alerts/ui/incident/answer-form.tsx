@@ -2,7 +2,7 @@
 import { useId, useState } from "react";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { useIncident } from "./incident-context.ts";
-import { filled, type Words } from "./words.ts";
+import { filled, type Words } from "./messages.ts";
 
 const TROUBLES = ["slow_node", "suspend_process", "flood_process", "cut_link", "loss"] as const;
 const NOTHING = "nothing";

@@ -16,9 +16,9 @@ import type { IncidentAssigns } from "../../view/incident-assigns.ts";
 import { AnswerForm } from "./answer-form.tsx";
 import { goOnIn, IncidentContext, leaveIncident, useIncident } from "./incident-context.ts";
 import { LookCards } from "./look-cards.tsx";
+import { filled, WORDS } from "./messages.ts";
 import { copyText, linkTo } from "./share.ts";
 import { VerdictPanel } from "./verdict-panel.tsx";
-import { filled, WORDS } from "./words.ts";
 import "./incident.css";
 
 const WAIT_US = 10_000_000;

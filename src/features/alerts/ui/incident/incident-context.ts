@@ -3,7 +3,7 @@ import { createContext, use } from "react";
 import { WHOLE_PAGE } from "../../../../web/state/display.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";
 import { type IncidentPlace, writeIncident } from "../../../../web/state/incident-place.ts";
-import type { Words } from "./words.ts";
+import type { Words } from "./messages.ts";
 
 export interface IncidentContextValue {
   readonly place: IncidentPlace;

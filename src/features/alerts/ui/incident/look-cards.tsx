@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import { Button } from "../../../../web/widgets/button.tsx";
 import type { IncidentAssigns } from "../../view/incident-assigns.ts";
 import { goOnIn, useIncident } from "./incident-context.ts";
-import { filled, type Words } from "./words.ts";
+import { filled, type Words } from "./messages.ts";
 
 const SIDES = ["mail", "work", "line"] as const;
 export type Side = "calls" | (typeof SIDES)[number];

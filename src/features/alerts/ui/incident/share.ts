@@ -3,7 +3,7 @@
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";
 import { incidentHash } from "../../../../web/state/incident-place.ts";
 import { addNotice } from "../../../../web/state/ui-store.ts";
-import type { Words } from "./words.ts";
+import type { Words } from "./messages.ts";
 
 export function linkTo(seed: number): string {
   return new URL(incidentHash(runStore.getState().engineVersion, seed), location.href).href;

@@ -10,8 +10,8 @@ import type { IncidentAssigns } from "../../view/incident-assigns.ts";
 import { GIVEN_UP, suspectText } from "./answer-form.tsx";
 import { leaveIncident, useIncident } from "./incident-context.ts";
 import { foundText, type Side } from "./look-cards.tsx";
+import { filled, type Words } from "./messages.ts";
 import { copyText, linkTo } from "./share.ts";
-import { filled, type Words } from "./words.ts";
 
 type IncidentVerdict = NonNullable<IncidentAssigns["verdict"]>;
 type IncidentFinding = IncidentAssigns["findings"][number];

@@ -13,7 +13,7 @@ import {
 } from "../../engine/kernel/index.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { World } from "../../engine/world/world.ts";
-import type { BenchCase, PreparedCase } from "./shape.ts";
+import type { BenchCase, PreparedCase } from "./case.ts";
 
 const NODES = 10;
 const PROCESSES_PER_NODE = 100;

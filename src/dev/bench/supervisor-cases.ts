@@ -19,7 +19,7 @@ import {
   started,
   supervisor,
 } from "../../engine/otp/index.ts";
-import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";
+import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const FEW = 100;
 const MANY = 10_000;

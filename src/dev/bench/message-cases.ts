@@ -8,7 +8,7 @@ import {
   type Pid,
   type Term,
 } from "../../engine/kernel/index.ts";
-import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";
+import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const RING = 1_000;
 

@@ -9,7 +9,7 @@ import {
   receive,
   type Term,
 } from "../../engine/kernel/index.ts";
-import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";
+import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const BIRTHS_PER_TURN = 100;
 

@@ -16,7 +16,7 @@ import {
   register,
   registryChild,
 } from "../../platform/foundation/process-registry/index.ts";
-import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";
+import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const NAMES = 1_000;
 const REGISTRATIONS_PER_TURN = 20;

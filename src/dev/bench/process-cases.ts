@@ -8,7 +8,7 @@ import {
   receive,
   type Term,
 } from "../../engine/kernel/index.ts";
-import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";
+import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 /** Spawns in one turn: the BEAM, too, lets others run in between. */
 const BIRTHS_PER_TURN = 100;

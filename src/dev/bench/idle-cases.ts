@@ -9,7 +9,7 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import { defineServer, start, started } from "../../engine/otp/index.ts";
-import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";
+import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const MILLION = 1_000_000;
 const BIRTHS_PER_TURN = 1_000;

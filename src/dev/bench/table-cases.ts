@@ -5,7 +5,7 @@
  */
 
 import { type Context, enterLoop, type Module, type TableKey, type Term } from "../../engine/kernel/index.ts";
-import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";
+import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const ROWS = 100_000;
 /** Numbers go in these steps wherever they do in the BEAM's program. */

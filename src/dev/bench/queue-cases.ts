@@ -9,7 +9,7 @@ import {
   receiveTagged,
   type Term,
 } from "../../engine/kernel/index.ts";
-import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";
+import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const SENDERS = 1_000;
 const NOISE = 1_000;

@@ -2,7 +2,7 @@
 
 import { lanesToHex } from "../../engine/base/index.ts";
 import { createCode, EVENT_KIND, Node } from "../../engine/kernel/index.ts";
-import type { BenchCase, PreparedCase } from "./shape.ts";
+import type { BenchCase, PreparedCase } from "./case.ts";
 
 /** Peers and payloads of records that differ from one to the next. */
 const PEERS = 1_000;

@@ -2,7 +2,7 @@
 
 import { type Blocking, type Context, type Module, type Pid, receive } from "../../engine/kernel/index.ts";
 import { call, cast, defineServer, noreply, reply, started, startLink } from "../../engine/otp/index.ts";
-import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";
+import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 /** Calls a client makes before it hands over to itself: what it was answered meanwhile is kept for a restore. */
 const CALLS_PER_TURN = 50;

@@ -1,8 +1,8 @@
 /** What an entry of the replicated log says, in one sentence. */
 
 import { formatTerm } from "../../../engine/kernel/index.ts";
+import { configurationText, nameOf } from "./consensus-messages.ts";
 import type { ConfigurationReading, EntryReading } from "./consensus-reading.ts";
-import { configurationText, nameOf } from "./consensus-words.ts";
 
 type Facts = Readonly<Record<string, unknown>>;
 

@@ -1,12 +1,13 @@
 /** All benchmark cases, in the order in which they are measured. */
 
-import { ringMillion, slices } from "./big-ring-shapes.ts";
-import { idleGenerators, idleHandlers, idleServers } from "./idle-shapes.ts";
-import { pingPong, pingPongPayload, ring, ringUntraced } from "./message-shapes.ts";
-import { network } from "./network-shape.ts";
-import { processRegistryLookup, processRegistryRegister } from "./process-registry-shapes.ts";
-import { spawnExit, spawnMonitorDown, spawnMonitorDownUntraced } from "./process-shapes.ts";
-import { fanIn, selectiveReceive } from "./queue-shapes.ts";
+import { ringMillion, slices } from "./big-ring-cases.ts";
+import type { BenchCase } from "./case.ts";
+import { idleGenerators, idleHandlers, idleServers } from "./idle-cases.ts";
+import { pingPong, pingPongPayload, ring, ringUntraced } from "./message-cases.ts";
+import { network } from "./network-case.ts";
+import { spawnExit, spawnMonitorDown, spawnMonitorDownUntraced } from "./process-cases.ts";
+import { processRegistryLookup, processRegistryRegister } from "./process-registry-cases.ts";
+import { fanIn, selectiveReceive } from "./queue-cases.ts";
 import {
   registryCleanUp,
   registryLookup,
@@ -14,9 +15,8 @@ import {
   registryRegister,
   registrySubscribe,
   registryWhereis,
-} from "./registry-shapes.ts";
-import { call1, call100, callThrough, castBurst, castYielding } from "./server-shapes.ts";
-import type { BenchCase } from "./shape.ts";
+} from "./registry-cases.ts";
+import { call1, call100, callThrough, castBurst, castYielding } from "./server-cases.ts";
 import {
   restarts,
   restartsAll,
@@ -24,7 +24,7 @@ import {
   supervisedById,
   supervisedStart,
   supervisedStop,
-} from "./supervisor-shapes.ts";
+} from "./supervisor-cases.ts";
 import {
   tableInsert,
   tableInsertTuple,
@@ -32,10 +32,10 @@ import {
   tableLookupString,
   tableLookupTuple,
   tableOverwrite,
-} from "./table-shapes.ts";
-import { linkDeaths, linkSetUp } from "./tie-shapes.ts";
-import { timersCancelled, timersMillion } from "./timer-shapes.ts";
-import { traceRecord } from "./trace-shape.ts";
+} from "./table-cases.ts";
+import { linkDeaths, linkSetUp } from "./tie-cases.ts";
+import { timersCancelled, timersMillion } from "./timer-cases.ts";
+import { traceRecord } from "./trace-case.ts";
 
 export const BENCH_CASES: readonly BenchCase[] = [
   pingPong,

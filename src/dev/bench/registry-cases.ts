@@ -10,7 +10,7 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import { lookupKey, registerKey, startRegistry, type Via, whereisName } from "../../engine/otp/index.ts";
-import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./shape.ts";
+import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const NAMES = 100_000;
 const NAMES_PER_OWNER = 10;
