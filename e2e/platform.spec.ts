@@ -125,3 +125,12 @@ test("an agent is added, suspended, resumed, migrated, stopped and retired", asy
   await press("Retire");
   await expect(row).toHaveCount(0);
 });
+
+test("the search finds the platform's pages", async ({ page }) => {
+  await page.goto("./");
+  await expect(page.getByRole("button", { name: "Propose a value" })).toBeEnabled();
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox", { name: "Command" }).fill("agents");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("button", { name: "Add an agent" })).toBeVisible();
+});

@@ -72,10 +72,10 @@ describe("campaign", () => {
     expect(out).toMatch(/supervisor_ignores_intensity found by restart_intensity$/m);
   });
 
-  it("refuses an unknown defect by naming the known ones", async () => {
-    expect(await campaignCommand.run(["--plant", "raft_typo"])).toBe(2);
+  it("refuses an unknown defect by naming the nearest one and the page that lists them", async () => {
+    expect(await campaignCommand.run(["--plant", "raft_small_qourum"])).toBe(2);
     expect(complaints).toMatch(
-      /no planted defect "raft_typo"; known: raft_small_quorum, .*registry_two_holders/,
+      /no planted defect "raft_small_qourum"; did you mean raft_small_quorum\? docs/,
     );
   });
 });

@@ -93,10 +93,10 @@ function changeText({ baseValue, value }: Change): string {
 
 function votesOf(proposal: Proposal): InspectorSection {
   return {
-    title: "Votes, in log order",
+    title: "Votes counted before the decision, in log order",
     rows: proposal.votes.map((vote) => ({
       text: `${vote.agent}: ${vote.decision}`,
-      detail: `measured ${round3(vote.score * 1e-6)} nats better, log entry ${vote.index}`,
+      detail: `loss ${vote.score < 0 ? "higher" : "lower"} by ${round3(Math.abs(vote.score) * 1e-6)} nats, log entry ${vote.index}`,
       target: null,
     })),
     empty: "None yet: the agents are measuring.",

@@ -4,11 +4,13 @@
  *
  * Invariant: the text follows the run until somebody edits it; from then on it is theirs until applied or dropped.
  */
+
 import { useId, useMemo, useRef, useState } from "react";
 import type { FaultFacade } from "../../host/fault-facade.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { useSession } from "../shell/session-context.tsx";
-import { runStore, useAssigns, useRun } from "../state/hooks.ts";
+import { runStore, uiStore, useAssigns, useRun } from "../state/hooks.ts";
+import { dismissNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
 
@@ -31,9 +33,12 @@ export function PlanTab({ facade }: { readonly facade: FaultFacade }) {
     const late = plan.value.find(({ atUs }) => atUs <= nowUs);
     if (late !== undefined)
       return setProblem(
-        `line ${late.line}: “${facade.sentence(late)}”: that has passed, it is ${formatTime(nowUs)}.`,
+        `line ${late.line}: “${facade.sentence(late)}”: that has passed, it is ${formatTime(nowUs)}. Choose a later time, or go back on the timeline first.`,
       );
     setProblem(null);
+    // The refusal of an earlier attempt no longer applies.
+    for (const notice of uiStore.getState().notices)
+      if (/^line \d+:/i.test(notice.text)) dismissNotice(uiStore, notice.id);
     if (await session.plan(plan.value)) setEdited(null);
   };
   const load = async (file: File) => {

@@ -10,13 +10,14 @@ import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
 import type { GlossaryTerm } from "../../analysis/glossary/term.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { copyEmbedCode, copyLink } from "../menus/copy-link.ts";
+import { LENSES, pagesOf } from "../pages/index.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
 import { incidentHash } from "../state/incident-place.ts";
 import type { RunStore } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
-import { addNotice, select, type UiStore } from "../state/ui-store.ts";
+import { addNotice, select, setLens, type UiStore } from "../state/ui-store.ts";
 import { parseSeed, parseTime, SPEEDS } from "../state/url-state.ts";
 import { formatTime } from "../widgets/format.ts";
 
@@ -54,6 +55,7 @@ export function commandsOf(context: CommandContext): readonly Command[] {
   return [
     ...selectionCommands(context),
     ...SHORTCUTS.filter(isCommand).map(shortcutCommand),
+    ...pageCommands(context),
     ...speedCommands(),
     ...branchCommands(context),
     ...openCommands(context),
@@ -96,6 +98,18 @@ export function typedCommands(text: string): readonly Command[] {
 /** K, P, X and C are there by the names of what they do to the selected thing; Escape closes the palette itself. */
 function isCommand({ key, group }: Shortcut): boolean {
   return key !== "Escape" && key !== "/" && (group !== "Selection" || key === "u");
+}
+
+/** The open scenario's pages that have no key; the others are among the shortcuts. */
+function pageCommands({ runStore }: CommandContext): readonly Command[] {
+  return pagesOf(runStore.getState().assigns.run?.scenario ?? "")
+    .filter((id) => LENSES[id].key === undefined)
+    .map((id) => ({
+      id: `page ${id}`,
+      group: "Lens",
+      text: LENSES[id].title,
+      run: ({ uiStore }) => setLens(uiStore, id),
+    }));
 }
 
 function shortcutCommand({ face, group, text, run }: Shortcut): Command {

@@ -11,7 +11,11 @@ const SERVICE_MESSAGES = {
   "service.dependency_ready": { operator: "{service} on {node} can use {dependency}." },
   "service.dependency_lost": { operator: "{service} on {node} lost its dependency {dependency}." },
   "config.updated": {
-    importance: (event) => (field(event, "previous") === field(event, "value") ? undefined : 2),
+    // The agents adjust the validation interval themselves as training goes on, which is no news.
+    importance: (event) =>
+      field(event, "path") === "validation.interval_ms" || field(event, "previous") === field(event, "value")
+        ? undefined
+        : 3,
     operator: "{node} changed the setting {path} from {previous} to {value}.",
   },
   "config.rejected": {

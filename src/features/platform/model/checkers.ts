@@ -20,7 +20,7 @@ export const resumesFromReplica: Checker = variablesChecker(
   {
     id: "agent_resumes_from_replica",
     title: "A restarted agent resumes from a state at least as new as the replica on its node.",
-    source: "Agent lifecycle, invariant A1",
+    source: "Agent lifecycle",
   },
   () => {
     const offers = new SmallMap<string, Offered | undefined>();

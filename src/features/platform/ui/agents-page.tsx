@@ -77,7 +77,7 @@ export function Lens({ assigns, act, selection, select, params, setParams }: Len
           rowId={({ agent }) => agent}
           selected={detail?.agent.agent ?? null}
           onSelect={({ agent }) => setParams({ ...params, agent })}
-          visibleRowsMax={10}
+          visibleRowsMax={14}
           empty="There is no agent."
         />
       </Card>

@@ -74,6 +74,12 @@ function fieldOf({ name, spec }: VariableReading): Field {
   };
 }
 
+/** Typing replaces the suggested value, and Enter proposes it. */
+function selectOnMount(input: HTMLInputElement | null): void {
+  input?.focus();
+  input?.select();
+}
+
 /** It opens on a proposal that can be sent as it is. */
 function ProposeForm({ variables, act, onClose }: ProposeFormProps): ReactNode {
   const textFor = (wanted: string): string => {
@@ -112,6 +118,7 @@ function ProposeForm({ variables, act, onClose }: ProposeFormProps): ReactNode {
         ))}
       </select>
       <input
+        ref={selectOnMount}
         aria-label="New value"
         aria-invalid={draft.error !== ""}
         inputMode="decimal"
