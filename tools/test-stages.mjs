@@ -1,7 +1,7 @@
 // The stages of the three test commands: `npm test`, `npm run test:long` and `npm test -- FEATURE`.
 //
-// A test belongs to the long suite when its file is named `*.long.test.*`, or, in a browser spec, when it has the tag
-// `@long`. Every test is in exactly one of the two suites.
+// The long suite has the files named `*.long.test.*`, and every browser spec that `shortSpecs` does not name. Each test is
+// in exactly one of the two suites.
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { build, checkBudget, isBuilt } from "./build.mjs";
@@ -24,6 +24,12 @@ const perScenarioTests = ["golden", "random-faults", "strange-messages"].map(
   (name) => `src/catalog/${name}.test.ts`,
 );
 
+/** The browser specs of `npm test`: the default scenario, the shell, links and journals. */
+const shortSpecs = ["platform", "frame", "bad-input", "one-story"].map((name) => `${name}.spec.ts`);
+const longSpecs = readdirSync(join(root, "e2e")).filter(
+  (file) => file.endsWith(".spec.ts") && !shortSpecs.includes(file),
+);
+
 const withoutLong = ["--exclude", "**/*.long.test.*"];
 
 /** Biome ignores NO_COLOR. */
@@ -35,7 +41,7 @@ export const shortStages = [
   ["types", async () => countStage(await run(installed("tsc", ["-b"])))],
   ["unit, property, golden, conformance", (file) => vitest(file, withoutLong)],
   ["build and bundle budget", async () => countStage((await build()) || checkBudget())],
-  ["browser", (file) => browser(file, ["--grep-invert", "@long"])],
+  ["browser", (file) => browser(file, shortSpecs)],
 ];
 
 /** @type {readonly Stage[]} */
@@ -45,7 +51,7 @@ export const longStages = [
     async (file) => vitest(file, [".long.test."], { PATH: pathWithPromtool() }),
   ],
   ["campaign", () => cli("campaign", "--seeds", String(campaignSeeds))],
-  ["browser", (file) => browser(file, ["--grep", "@long"])],
+  ["browser", (file) => browser(file, longSpecs)],
   ["engines", () => cli("engines", "--engine", "chromium,all", "--runs", String(engineRuns))],
 ];
 
@@ -70,11 +76,13 @@ async function vitest(file, args, env = {}) {
   return countVitest(readReport(file), code);
 }
 
-/** @type {(file: string, args: readonly string[]) => Promise<Count>} */
-async function browser(file, args) {
+/** @type {(file: string, specs: readonly string[]) => Promise<Count>} */
+async function browser(file, specs) {
   if (!isBuilt() && (await build()) !== 0)
     throw new Error("The page was not built, so the browser tests could not run.");
-  const code = await runSpecs(["--reporter=list,json", ...args], { PLAYWRIGHT_JSON_OUTPUT_FILE: file });
+  const code = await runSpecs(["--reporter=list,json", ...specs.map((spec) => `e2e/${spec}`)], {
+    PLAYWRIGHT_JSON_OUTPUT_FILE: file,
+  });
   return countPlaywright(readReport(file), code);
 }
 
