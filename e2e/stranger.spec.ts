@@ -2,7 +2,10 @@
 // it back, takes a lesson with a wrong idea, and hands the link to somebody else, who sees the same.
 
 import { expect, type Page, test } from "playwright/test";
+import { anotherPerson, closeOthers } from "./another-person.ts";
 import { chooseFromMenu, closePopover, openPopover } from "./frame.ts";
+
+test.afterEach(closeOthers);
 
 test.setTimeout(300_000);
 test.use({ permissions: ["clipboard-read", "clipboard-write"] });
@@ -67,7 +70,7 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   await expect(page.getByText(/^Copied: whoever opens it/)).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
-  const other = await (await browser.newContext()).newPage();
+  const other = await anotherPerson(browser);
   await other.goto(link);
   expect(await hash(other)).toBe(await hash(page));
   await expect(other.getByRole("treeitem", { name: /^n3\b/, selected: true })).toBeVisible();

@@ -1,9 +1,12 @@
 // A talk made of moments, from the gallery to the wall; and a run on one sheet of paper.
 
 import { expect, test } from "playwright/test";
+import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
+
+test.afterEach(closeOthers);
 
 test("moments are put in order, presented with arrow keys, and the address leads back into the talk", async ({
   page,
@@ -30,7 +33,7 @@ test("moments are put in order, presented with arrow keys, and the address leads
   await page.keyboard.press("PageUp");
   await expect(page).toHaveURL(/gc-pause-leader.*&slide=1$/);
   expect(await axeFindings(page)).toEqual([]);
-  const other = await (await browser.newContext()).newPage();
+  const other = await anotherPerson(browser);
   await openPage(other, page.url());
   expect((await waitForRun(other, (run) => run.nowUs === 5_000_300)).hash).toBe(hash);
   await expect(other.getByRole("region", { name: "Talk" })).toContainText("1 / 2");

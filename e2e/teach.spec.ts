@@ -3,8 +3,11 @@
 
 import { type Browser, expect, type Page, test } from "playwright/test";
 import decodeQr from "qr/decode.js";
+import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
+
+test.afterEach(closeOthers);
 
 test.setTimeout(180_000);
 
@@ -54,7 +57,7 @@ async function readQr(page: Page): Promise<string> {
 }
 
 async function answer(browser: Browser, link: string, name: string, option: string, votes: string) {
-  const page = await (await browser.newContext()).newPage();
+  const page = await anotherPerson(browser);
   await openPage(page, link);
   const panel = questions(page);
   await panel.getByRole("radio", { name: option }).check({ timeout: 60_000 });

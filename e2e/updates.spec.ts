@@ -99,6 +99,8 @@ test("a new version comes when asked for and outlasts the HTTP cache; another ta
   deploy("new");
   expect(await update(page)).toBe("installed");
   await expectRunning(page, "old");
+  // A tab looks for updates some seconds after it has started, and offers only one that is still waiting.
+  await expect(other.getByRole("button", { name: "Use it" })).toBeVisible({ timeout: 60_000 });
   await useIt(page);
   await expectRunning(page, "new");
   await expireHttpCache(page);
