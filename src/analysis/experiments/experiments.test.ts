@@ -1,13 +1,13 @@
 // Experiments as work requests: measuring one seed, summarising many, seed search and shrinking.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { inCatalog } from "../../dev/testkit/sim/in-catalog.ts";
+import { inCatalog, runTrial } from "../../dev/testkit/sim/in-catalog.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import { Run } from "../run/run.ts";
 import { medianInterval } from "./median.ts";
 import { METRICS } from "./metric-list.ts";
-import type { FaultRate, FoundViolation, SeedResult, TrialOrder, TrialOutcome } from "./order.ts";
+import type { FaultRate, FoundViolation, SeedResult, TrialOutcome } from "./order.ts";
 import { searchSeed } from "./seed-search.ts";
 import { searchSerially, shrinkSerially } from "./seed-search-alone.ts";
 import { SeedSearch } from "./seed-search-order.ts";
@@ -16,15 +16,6 @@ import { summarise } from "./summary.ts";
 import { openTrial } from "./trial.ts";
 
 const SECOND = 1_000_000;
-
-function runTrial(order: Partial<TrialOrder> & Pick<TrialOrder, "scenario" | "seed">): TrialOutcome {
-  const { resources } = optionsFor(order.scenario, 1);
-  const empty = { kind: "trial", parameters: {}, defects: [], inputs: [], untilUs: 3 * SECOND } as const;
-  const opened = inCatalog(openTrial)({ ...empty, ...order }, resources);
-  if (!opened.ok) throw new Error(opened.error);
-  while (opened.value.advance());
-  return opened.value.outcome();
-}
 
 describe("a trial", () => {
   const parameters = { agentsPerNode: 1, taskEveryMs: 2000 };

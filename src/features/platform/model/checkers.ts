@@ -39,8 +39,9 @@ export const resumesFromReplica: Checker = variablesChecker(
         const process = node.find(pid);
         const state = process && (serverStateOf(process)?.state as AgentState | undefined);
         const { replica } = offered;
-        if (state === undefined || replica === undefined || offered.store !== store) return undefined;
+        if (state === undefined || offered.store !== store) return undefined;
         compared();
+        if (replica === undefined) return undefined;
         const { origin, learnt } = state;
         if (origin !== null && !isNewer(replica, origin) && learnt.tasks >= origin.tasks) return undefined;
         return `${id} started on ${node.name} from task ${origin?.tasks ?? 0} although the node had a newer replica, of task ${replica.tasks}`;
