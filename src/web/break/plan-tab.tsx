@@ -31,14 +31,9 @@ export function PlanTab({ facade }: { readonly facade: FaultFacade }) {
     if (!plan.ok) return setProblem(plan.error);
     const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
     const late = plan.value.find(({ atUs }) => atUs <= nowUs);
-    if (late !== undefined)
-      return setProblem(
-        `line ${late.line}: “${facade.sentence(late)}”: that has passed, it is ${formatTime(nowUs)}. Choose a later time, or go back on the timeline first.`,
-      );
+    if (late !== undefined) return setProblem(lateText(late.line, facade.sentence(late), nowUs));
     setProblem(null);
-    // The refusal of an earlier attempt no longer applies.
-    for (const notice of uiStore.getState().notices)
-      if (/^line \d+:/i.test(notice.text)) dismissNotice(uiStore, notice.id);
+    dismissRefusals();
     if (await session.plan(plan.value)) setEdited(null);
   };
   const load = async (file: File) => {
@@ -152,4 +147,14 @@ function LoadButton({ onFile }: { readonly onFile: (file: File) => void }) {
       />
     </>
   );
+}
+
+/** The worker's refusal of an earlier attempt no longer applies. */
+function dismissRefusals(): void {
+  for (const { id, text } of uiStore.getState().notices)
+    if (/^line \d+:/i.test(text)) dismissNotice(uiStore, id);
+}
+
+function lateText(line: number | undefined, sentence: string, nowUs: number): string {
+  return `line ${line}: “${sentence}”: that has passed, it is ${formatTime(nowUs)}. Choose a later time, or go back on the timeline first.`;
 }
