@@ -63,7 +63,7 @@ const PAGES = {
     "#/run/partition-3-2?t=5&ask=1.3;Two_halves~8V;5:one:Who_may_write_now?:the_side_with_three/*n1/nobody~RJ",
     /Who may write now/,
   ],
-  "an embedded run": ["#/run/learning-cluster?t=2&embed=1", /Learning cluster/],
+  "an embedded run": ["#/run/learning-cluster?t=2&embed=1", /Distributed training with Raft voting/],
   "a run on the wall": ["#/run/learning-cluster?t=2&present=1", /Kill the leader or cut the network/],
 } as const;
 

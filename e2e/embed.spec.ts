@@ -70,7 +70,9 @@ for (const frameName of ["embed", "present"]) {
   test(`axe finds nothing in ${frameName}=1`, async ({ page }) => {
     await openPage(page, `#/run/learning-cluster?seed=42&t=2&${frameName}=1`);
     await waitForRun(page, (run) => !run.playing && run.nowUs === 2_000_000);
-    await expect(page.getByRole("heading", { level: 1, name: "Learning cluster" })).toBeAttached();
+    await expect(
+      page.getByRole("heading", { level: 1, name: "Distributed training with Raft voting" }),
+    ).toBeAttached();
     expect(await axeFindings(page)).toEqual([]);
   });
 }

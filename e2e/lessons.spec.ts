@@ -20,7 +20,7 @@ test("a lesson by keys only, left and taken up again", async ({ page }) => {
   await expect(panel(page)).toBeHidden();
   await page.keyboard.press("l");
   await panel(page)
-    .getByRole("button", { name: /^Go on: Let it crash/ })
+    .getByRole("button", { name: /^Go on: Restart strategies/ })
     .press("Enter");
   await expect(panel(page).getByRole("checkbox", { name: "a" }).first()).toBeChecked();
   await page.getByRole("combobox", { name: "Language" }).selectOption("de");

@@ -24,7 +24,7 @@ const LENSES = [
   ["6", "Events"],
   ["7", "Process map"],
   ["8", "Space-time"],
-  ["9", "Raft log"],
+  ["9", "Replication"],
   ["0", "Queues"],
   ["a", "Market"],
   ["w", "Cluster"],

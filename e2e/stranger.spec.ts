@@ -53,7 +53,7 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   await chooseFromMenu(page, "Learn", "Lessons");
   const lesson = lessons(page);
   await lesson
-    .getByRole("button", { name: /Two halves of a cluster/ })
+    .getByRole("button", { name: /Raft under a network partition/ })
     .first()
     .click();
   await predictWrongly(page);

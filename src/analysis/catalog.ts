@@ -23,6 +23,8 @@ export interface PageEntry {
   readonly title: string;
   /** One line, shown in the help and as a tooltip. */
   readonly hint: string;
+  /** Search terms and synonyms, the most defining first. */
+  readonly keywords?: readonly string[];
   /** The key that opens it. */
   readonly key?: string;
   /** SVG path of a 20 × 20 outline. */

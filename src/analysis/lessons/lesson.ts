@@ -171,7 +171,11 @@ export interface Lesson {
   readonly minutes: number;
   /** Interventions after which it is offered first. */
   readonly after: readonly Action["kind"][];
+  /** Names the topic in the field's terms. */
   readonly title: Text;
+  readonly subtitle?: Text;
+  /** English search terms and synonyms, the most defining first. */
+  readonly keywords?: readonly string[];
   readonly question: Text;
   /** What one needs to know to make a prediction: two or three sentences. */
   readonly setting: Text;

@@ -8,10 +8,20 @@ export const manifest = {
   scenarios: [
     {
       id: "last-seats",
-      title: "The last seats",
-      group: "Agreement",
+      title: "CAP: 2PC, Paxos, Raft, CRDT and LWW",
+      subtitle: "The last seats",
+      group: "Distributed systems",
       summary:
-        "One hall, five box offices, five protocols. At 12 s two offices are cut off. Who sells on, and who sells too much?",
+        "Five box offices sell the same seats under five replication protocols. A partition at 12 s shows which stay available and which oversell.",
+      keywords: [
+        "CRDT",
+        "two-phase commit",
+        "CAP theorem",
+        "Paxos",
+        "last-writer-wins",
+        "eventual consistency",
+        "availability",
+      ],
       position: 290,
       defaultSpeed: 1,
       opensWith: "consensus",

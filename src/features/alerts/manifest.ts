@@ -8,19 +8,24 @@ export const manifest = {
   scenarios: [
     {
       id: "wake-me",
-      title: "Wake me when it matters",
-      group: "Load",
-      summary: "Servers fall ill and say nothing. Which rule wakes you in time, and which for nothing?",
+      title: "Alert rules and false alarms",
+      subtitle: "Wake me when it matters",
+      group: "Monitoring and alerts",
+      summary:
+        "Servers slow down without reporting errors. Compare alert rules by detection time and false alarms.",
+      keywords: ["alert", "threshold", "p99", "tail latency", "monitoring", "false positive"],
       position: 120,
       defaultSpeed: 20,
       opensWith: "telemetry",
     },
     {
       id: "on-call",
-      title: "On call",
-      group: "Load",
+      title: "Incident diagnosis",
+      subtitle: "On call",
+      group: "Monitoring and alerts",
       summary:
-        "Four servers answer one desk, until answers become slow. What has happened, and to which of them?",
+        "A dispatcher and four servers run normally until latency rises. Use the telemetry to find the fault and the affected server.",
+      keywords: ["incident", "root cause", "on-call", "troubleshooting", "SRE"],
       position: 130,
       defaultSpeed: 5,
       opensWith: "telemetry",

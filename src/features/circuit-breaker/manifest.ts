@@ -8,10 +8,12 @@ export const manifest = {
   scenarios: [
     {
       id: "fail-fast",
-      title: "Fail fast",
-      group: "Load",
+      title: "Circuit breaker, timeout and retry",
+      subtitle: "Fail fast",
+      group: "Load and resilience",
       summary:
-        "Three shops ask a healthy stock and reviews that fall silent after 5 s. One waits, one tries again, one fails fast. Who can still sell?",
+        "Three shops depend on a review service that hangs at 5 s. One waits for the timeout, one retries and one uses a circuit breaker.",
+      keywords: ["circuit breaker", "fallback", "retry storm", "cascading failure", "graceful degradation"],
       position: 110,
       defaultSpeed: 1,
       opensWith: "telemetry",

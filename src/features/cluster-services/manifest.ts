@@ -8,10 +8,19 @@ export const manifest = {
   scenarios: [
     {
       id: "cluster-services",
-      title: "Cluster services",
-      group: "Network and nodes under fire",
+      title: "Failure detection and job failover",
+      group: "Distributed systems",
       summary:
-        "Who is alive, who leads, what runs where? At 4 s n3 stops for a moment; at 8 s n4 and n5 are cut off with the jobs they run.",
+        "Nodes detect failures, elect a leader and reassign jobs. At 4 s n3 pauses briefly; at 8 s n4 and n5 are partitioned off.",
+      keywords: [
+        "failure detector",
+        "gossip",
+        "SWIM",
+        "phi accrual",
+        "membership",
+        "heartbeat",
+        "distributed supervisor",
+      ],
       position: 300,
       defaultSpeed: 0.5,
       opensWith: "cluster",
@@ -19,10 +28,11 @@ export const manifest = {
     },
     {
       id: "bully-election",
-      title: "Bully election",
-      group: "Agreement",
+      title: "Bully leader election",
+      group: "Distributed systems",
       summary:
-        "The highest node that lives leads. At 3 s n5 crashes, at 8 s it is back and takes over again; at 13 s a cut makes two leaders.",
+        "The highest-ranked live node leads. n5 crashes at 3 s and takes over again at 8 s; a partition at 13 s produces two leaders.",
+      keywords: ["bully algorithm", "leader election", "split brain"],
       position: 310,
       defaultSpeed: 0.5,
       opensWith: "cluster",
@@ -30,10 +40,12 @@ export const manifest = {
     },
     {
       id: "shared-press",
-      title: "One press for five",
-      group: "Agreement",
+      title: "Distributed lock with fencing tokens",
+      subtitle: "One press for five",
+      group: "Distributed systems",
       summary:
-        "Five printers start each sheet together and take turns at one press. At 3 s n3 stops for five seconds, with the lock or without it.",
+        "Five printers meet at a barrier and share one press through a lock. At 3 s n3 pauses for five seconds, possibly while holding the lock.",
+      keywords: ["distributed lock", "fencing token", "barrier", "lease", "mutual exclusion", "mutex"],
       position: 350,
       defaultSpeed: 0.5,
       opensWith: "cluster",
@@ -44,7 +56,8 @@ export const manifest = {
     {
       id: "cluster",
       title: "Cluster",
-      hint: "Who is alive, who leads, and what runs where",
+      hint: "Failure detection, leader election, job placement and locks",
+      keywords: ["membership", "failure detector", "lock", "placement"],
       key: "w",
       icon: "M10 8.2a1.8 1.8 0 1 0 0 3.6 1.8 1.8 0 0 0 0-3.6zM4.5 3.5v3M15.5 3.5v3M4.5 13.5v3M15.5 13.5v3M5 6.5l3.5 2.4M15 6.5l-3.5 2.4M5 13.5l3.5-2.4M15 13.5l-3.5-2.4",
       group: "Consensus",

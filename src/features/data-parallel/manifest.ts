@@ -8,10 +8,12 @@ export const manifest = {
   scenarios: [
     {
       id: "straggler",
-      title: "The slowest of eight",
-      group: "Learning agents",
+      title: "Stragglers in data-parallel SGD",
+      subtitle: "The slowest of eight",
+      group: "Multi-agent ML",
       summary:
-        "Eight workers train one model, and one of them is four times slower. Wait for it, do without it, or wait for nobody?",
+        "One of eight workers is four times slower. Compare synchronous SGD, backup workers and asynchronous SGD.",
+      keywords: ["straggler", "parameter server", "data parallelism", "stale gradient", "asynchronous SGD"],
       position: 140,
       defaultSpeed: 1,
       opensWith: "telemetry",

@@ -8,10 +8,11 @@ export const manifest = {
   scenarios: [
     {
       id: "true-tests",
-      title: "Tests that tell the truth",
-      group: "Load",
+      title: "Flaky tests: sleep or assert_receive",
+      group: "OTP and supervision",
       summary:
-        "The same test over and over. One sleeps and hopes, one waits to be told, one measures a slower service, one leaves things behind. Whom do you believe?",
+        "One test runs repeatedly in four variants: with a fixed sleep, with assert_receive, against a slower service and with a process leak.",
+      keywords: ["flaky test", "ExUnit", "race condition", "test isolation", "process leak"],
       position: 380,
       defaultSpeed: 1,
       opensWith: "telemetry",

@@ -8,29 +8,33 @@ export const manifest = {
   scenarios: [
     {
       id: "learning-cluster",
-      title: "Learning cluster",
-      group: "Learning agents",
+      title: "Distributed training with Raft voting",
+      group: "Multi-agent ML",
       summary:
-        "Five nodes, ten agents that learn to read digits and agree on a better learning rate. Kill the leader or cut the network.",
+        "Ten agents on five nodes train a digit classifier and vote on the learning rate. Kill the leader or partition the network.",
+      keywords: ["learning rate", "agent", "proposal", "consensus", "leader election"],
       position: 10,
       defaultSpeed: 0.5,
       pages: ["variables", "consensus"],
     },
     {
       id: "partition-3-2",
-      title: "Partition 3–2",
-      group: "Agreement",
-      summary: "At 6 s the network is cut: n1, n2 here, n3, n4, n5 there. At 14 s it heals. Who may decide?",
+      title: "Network partition during training",
+      group: "Raft consensus",
+      summary:
+        "At 6 s a partition separates n1 and n2 from n3, n4 and n5; it heals at 14 s. Only the majority can commit proposals.",
+      keywords: ["netsplit", "quorum", "majority", "minority"],
       position: 200,
       defaultSpeed: 0.5,
       pages: ["variables", "consensus"],
     },
     {
       id: "variable-rollback",
-      title: "Variable rollback",
-      group: "Agreement",
+      title: "Automatic rollback of a bad hyperparameter",
+      group: "Multi-agent ML",
       summary:
-        "At 2 s somebody proposes to learn in far larger steps. The agents measure that it helps and agree, and then it does harm. Who takes it back?",
+        "At 2 s a much larger learning rate is proposed. It wins the vote, then degrades training, and the rollback guard reverts it.",
+      keywords: ["rollback", "guard", "regression", "learning rate"],
       position: 210,
       defaultSpeed: 0.5,
       opensWith: "variables",

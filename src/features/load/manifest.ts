@@ -8,30 +8,34 @@ export const manifest = {
   scenarios: [
     {
       id: "bottleneck",
-      title: "Bottleneck",
-      group: "Load",
+      title: "GenServer bottleneck",
+      group: "Load and resilience",
       summary:
-        "One server can answer 500 calls a second, and 600 come. When does the first caller give up, and when was its call lost?",
+        "One GenServer can handle 500 calls/s and receives 600. Its mailbox grows until callers time out.",
+      keywords: ["GenServer", "mailbox", "call timeout", "queueing", "throughput", "Little's law"],
       position: 80,
       defaultSpeed: 2,
       opensWith: "queues",
     },
     {
       id: "read-elsewhere",
-      title: "Read somewhere else",
-      group: "Load",
+      title: "ETS reads and CQRS",
+      group: "OTP and supervision",
       summary:
-        "One server keeps a price, and 600 people a second want to know it. Let them ask it, or read a table that it keeps: what is the price of that?",
+        "Clients read a price 600 times a second, through GenServer calls or from an ETS table. Table reads are fast but can be stale.",
+      keywords: ["ETS", "CQRS", "read-your-writes", "cache", "stale read"],
       position: 90,
       defaultSpeed: 1,
       opensWith: "telemetry",
     },
     {
       id: "overload",
-      title: "Overload",
-      group: "Load",
+      title: "Backpressure and load shedding",
+      subtitle: "Say no early",
+      group: "Load and resilience",
       summary:
-        "Four servers get more than they can do: one keeps everything, two throw something away, one makes its source wait. Who pays?",
+        "Four overloaded servers: one has an unbounded mailbox, two shed load and one applies backpressure to its producer.",
+      keywords: ["backpressure", "load shedding", "overload", "bounded queue", "GenStage", "demand"],
       position: 100,
       defaultSpeed: 1,
       opensWith: "queues",
@@ -41,7 +45,8 @@ export const manifest = {
     {
       id: "queues",
       title: "Queues",
-      hint: "Who waits for whom, how long, and what becomes of those without room",
+      hint: "Mailbox length, waiting time, timeouts and dropped messages",
+      keywords: ["mailbox", "queue length", "latency", "load shedding"],
       key: "0",
       icon: "M3 6v8M6 6v8M9 6v8M12.5 10a2.5 2.5 0 1 0 5 0 2.5 2.5 0 1 0-5 0z",
       group: "Runtime",

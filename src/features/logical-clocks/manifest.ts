@@ -8,10 +8,11 @@ export const manifest = {
   scenarios: [
     {
       id: "letters",
-      title: "Letters",
-      group: "Network and nodes under fire",
+      title: "Logical clocks and clock skew",
+      group: "Distributed systems",
       summary:
-        "Three nodes write to each other, and each puts its own time of day on its letters. Which came first? Set a clock wrong and look again.",
+        "Three nodes exchange messages stamped with their local time. Skew a clock and compare timestamp order with causal order.",
+      keywords: ["Lamport clock", "vector clock", "happens-before", "causality", "concurrent events"],
       position: 370,
       defaultSpeed: 0.05,
       opensWith: "spacetime",

@@ -8,10 +8,12 @@ export const manifest = {
   scenarios: [
     {
       id: "eight-agents",
-      title: "Eight agents, one learning rate",
-      group: "Learning agents",
+      title: "Parallel learning-rate search",
+      subtitle: "Eight agents, one learning rate",
+      group: "Multi-agent ML",
       summary:
-        "Three teams look for the same learning rate: at random, each agent alone, and all together. Who finds it with the fewest trials?",
+        "Three teams search for the best learning rate: at random, independently, or by sharing results. Which needs the fewest trials?",
+      keywords: ["random search", "hill climbing", "cooperative search", "learning rate"],
       position: 20,
       defaultSpeed: 0.05,
       opensWith: "variables",

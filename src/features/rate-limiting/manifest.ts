@@ -9,9 +9,10 @@ export const manifest = {
     {
       id: "rate-limiting",
       title: "Rate limiting algorithms",
-      group: "Load",
+      group: "Load and resilience",
       summary:
         "Fixed window, sliding log and token bucket enforce the same limit on the same bursts. Which one lets twice the limit through?",
+      keywords: ["rate limiter", "token bucket", "sliding window", "fixed window", "throttling"],
       position: 95,
       defaultSpeed: 1,
       opensWith: "rate-limits",
@@ -22,6 +23,7 @@ export const manifest = {
       id: "rate-limits",
       title: "Rate limits",
       hint: "Requests that each algorithm allowed and refused",
+      keywords: ["throttling", "token bucket"],
       icon: "M3 5h14M5 16v-5M10 16V8M15 16v-3",
       group: "Runtime",
       position: 105,

@@ -8,20 +8,24 @@ export const manifest = {
   scenarios: [
     {
       id: "unused-setting",
-      title: "The unused setting",
-      group: "Load",
+      title: "Registry backend: GenServer or ETS",
+      subtitle: "The unused setting",
+      group: "OTP and supervision",
       summary:
-        "Looking up a name is slow on two nodes. At 5 s both are told to keep their names in a faster place. Both say that they do: which one does?",
+        "Name lookups are slow on two nodes. At 5 s both are configured to use the ETS backend, but only one registry honours the setting.",
+      keywords: ["ProcessRegistry", "backend", "lookup", "configuration", "dead code"],
       position: 70,
       defaultSpeed: 1,
       opensWith: "telemetry",
     },
     {
       id: "split-heal-registry",
-      title: "One name, two holders",
-      group: "Agreement",
+      title: "Registry conflict after a netsplit",
+      subtitle: "One name, two holders",
+      group: "Distributed systems",
       summary:
-        "Five nodes share their names. At 4 s a cut leaves each side to fill the desks of the other; at 10 s it heals: who gives way?",
+        "Five nodes share a global registry. After a netsplit at 4 s both sides register the same names; the conflicts are resolved at 10 s.",
+      keywords: ["global registry", "name conflict", "split brain", "netsplit", "Horde"],
       position: 340,
       defaultSpeed: 0.5,
       opensWith: "cluster",

@@ -9,8 +9,9 @@ export const manifest = {
     {
       id: "million",
       title: "A million processes",
-      group: "Load",
-      summary: "One node grows to a million processes. Zoom down to a single one, or kill a district.",
+      group: "OTP and supervision",
+      summary: "One node spawns a million processes. Zoom in to a single process, or kill a whole subtree.",
+      keywords: ["scale", "BEAM", "lightweight processes", "process map"],
       position: 390,
       defaultSpeed: 1,
       opensWith: "density",

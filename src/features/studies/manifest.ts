@@ -8,20 +8,31 @@ export const manifest = {
   scenarios: [
     {
       id: "tune-digits",
-      title: "Tuning a reader of digits",
-      group: "Learning agents",
+      title: "Hyperparameter optimisation (TPE, pruning)",
+      group: "Multi-agent ML",
       summary:
-        "Six agents train small networks with different settings, and a study says what to try next. How soon is a good one found, and what if an agent dies?",
+        "Six agents run the trials of a study on a digit classifier. A sampler suggests hyperparameters and a pruner stops poor trials early.",
+      keywords: [
+        "hyperparameter",
+        "TPE",
+        "Optuna",
+        "tuning",
+        "pruner",
+        "sampler",
+        "Bayesian optimisation",
+        "HPO",
+      ],
       position: 180,
       defaultSpeed: 1,
       opensWith: "variables",
     },
     {
       id: "tune-together",
-      title: "Found by some, used by all",
-      group: "Learning agents",
+      title: "Tune, then roll out by vote",
+      group: "Multi-agent ML",
       summary:
-        "Ten agents learn in steps that are too small, and four others look for better settings. Do the ten vote for the best that is found, and does it help?",
+        "Ten agents train with too small a learning rate while four others run a study. The best trial's hyperparameters go to a vote.",
+      keywords: ["rollout", "tuning", "study", "proposal", "voting"],
       position: 190,
       defaultSpeed: 0.5,
       opensWith: "variables",

@@ -31,7 +31,7 @@ test("a scenario has the generic pages and those that it names", () => {
   show("learning-cluster");
   expect(pagesIn("Agents")).toEqual(["Variables"]);
   expect(pagesIn("Runtime")).toEqual(["Topology", "Supervision", "Processes", "Process map"]);
-  expect(pagesIn("Consensus")).toEqual(["Raft log"]);
+  expect(pagesIn("Consensus")).toEqual(["Replication"]);
 });
 
 test("a scenario has the pages of its feature, and no empty group", () => {
@@ -43,5 +43,5 @@ test("a scenario has the pages of its feature, and no empty group", () => {
 test("a page that does not apply is listed while it is open", () => {
   show("who-gets-the-gpu");
   act(() => uiStore.setState({ lens: "consensus" }));
-  expect(screen.getByRole("button", { current: "page" }).textContent).toBe("Raft log");
+  expect(screen.getByRole("button", { current: "page" }).textContent).toBe("Replication");
 });

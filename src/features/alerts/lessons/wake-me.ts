@@ -21,7 +21,9 @@ export const wakeMeLesson: Lesson = {
   paths: [OPERATIONS_PATH, ONE_CLASS_PATH],
   minutes: 8,
   after: ["set_threshold", "silence_alert"],
-  title: { en: "Wake me when it matters", de: "Weck mich, wenn es zählt" },
+  title: { en: "Alert thresholds and false alarms", de: "Alarmschwellen und Fehlalarme" },
+  subtitle: { en: "Wake me when it matters", de: "Weck mich, wenn es zählt" },
+  keywords: ["alert", "threshold", "p99", "tail latency", "false positive", "monitoring"],
   question: {
     en: "Which rule wakes you soonest without crying wolf?",
     de: "Welche Regel weckt dich am frühesten, ohne blinden Alarm zu schlagen?",

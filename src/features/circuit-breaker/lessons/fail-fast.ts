@@ -19,7 +19,9 @@ export const failFastLesson: Lesson = {
   paths: [OTP_PATH, OPERATIONS_PATH],
   minutes: 8,
   after: ["hang_process"],
-  title: { en: "Fail fast, fall back", de: "Schnell scheitern, Ersatz haben" },
+  title: { en: "Circuit breakers and fallbacks", de: "Circuit Breaker und Fallbacks" },
+  subtitle: { en: "Fail fast, fall back", de: "Schnell scheitern, Ersatz haben" },
+  keywords: ["circuit breaker", "timeout", "retry", "fallback", "cascading failure"],
   question: {
     en: "The reviews of a shop no longer answer. Why can it no longer sell either?",
     de: "Die Bewertungen eines Ladens antworten nicht mehr. Warum kann er nun auch nichts mehr verkaufen?",

@@ -18,7 +18,9 @@ export const stragglerLesson: Lesson = {
   paths: [LEARNING_AGENTS_PATH],
   minutes: 7,
   after: ["slow_node"],
-  title: { en: "The slowest of eight", de: "Der Langsamste von acht" },
+  title: { en: "Stragglers in data-parallel SGD", de: "Straggler bei datenparallelem SGD" },
+  subtitle: { en: "The slowest of eight", de: "Der Langsamste von acht" },
+  keywords: ["straggler", "synchronous SGD", "asynchronous SGD", "backup workers", "stale gradient"],
   question: {
     en: "Eight workers train one model together, and one of them is four times slower. What does that cost?",
     de: "Acht Worker trainieren gemeinsam ein Modell, und einer ist viermal langsamer. Was kostet das?",

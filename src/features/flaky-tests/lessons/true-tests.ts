@@ -19,7 +19,9 @@ export const trueTestsLesson: Lesson = {
   paths: [OTP_PATH],
   minutes: 7,
   after: [],
-  title: { en: "Tests that tell the truth", de: "Tests, die die Wahrheit sagen" },
+  title: { en: "Flaky tests", de: "Flaky Tests" },
+  subtitle: { en: "Tests that tell the truth", de: "Tests, die die Wahrheit sagen" },
+  keywords: ["flaky test", "assert_receive", "ExUnit", "race condition", "process leak"],
   question: {
     en: "A test starts a service, waits until it is ready, and looks. Nothing is wrong with the service. How often does the test say so?",
     de: "Ein Test startet einen Dienst, wartet, bis er bereit ist, und sieht nach. Dem Dienst fehlt nichts. Wie oft sagt der Test das?",

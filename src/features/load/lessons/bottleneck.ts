@@ -19,7 +19,9 @@ export const bottleneckLesson: Lesson = {
   paths: [OTP_PATH, OPERATIONS_PATH, ONE_CLASS_PATH],
   minutes: 7,
   after: ["flood_process", "slow_node", "suspend_process"],
-  title: { en: "One process to serve them all", de: "Ein Prozess für alle" },
+  title: { en: "The GenServer bottleneck", de: "Der GenServer als Engpass" },
+  subtitle: { en: "One process to serve them all", de: "Ein Prozess für alle" },
+  keywords: ["GenServer", "mailbox", "call timeout", "queueing", "throughput"],
   question: {
     en: "Every call goes through one server. How much can it take, and how do you notice that it is too much?",
     de: "Jeder Aufruf geht durch einen einzigen Server. Wie viel hält er aus, und woran merkt man, dass es zu viel ist?",

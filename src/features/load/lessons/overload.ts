@@ -22,7 +22,9 @@ export const overloadLesson: Lesson = {
   paths: [OTP_PATH, OPERATIONS_PATH],
   minutes: 7,
   after: ["limit_process", "flood_process"],
-  title: { en: "Say no early", de: "Früh Nein sagen" },
+  title: { en: "Backpressure and load shedding", de: "Backpressure und Lastabwurf" },
+  subtitle: { en: "Say no early", de: "Früh Nein sagen" },
+  keywords: ["backpressure", "load shedding", "overload", "bounded queue", "GenStage"],
   question: {
     en: "More comes in than can be done. Somebody has to pay: who, and with what?",
     de: "Es kommt mehr, als zu schaffen ist. Jemand muss zahlen: wer, und womit?",

@@ -20,7 +20,8 @@ export const readElsewhereLesson: Lesson = {
   paths: [OTP_PATH],
   minutes: 7,
   after: [],
-  title: { en: "Read somewhere else", de: "Woanders lesen" },
+  title: { en: "ETS reads and CQRS", de: "Lesen aus ETS und CQRS" },
+  keywords: ["ETS", "CQRS", "read-your-writes", "stale read", "cache"],
   question: {
     en: "A server drowns in questions, and nearly all of them only want to know something. How much is left for it when nobody has to ask?",
     de: "Ein Server ertrinkt in Fragen, und fast alle wollen nur etwas wissen. Wie viel bleibt ihm, wenn niemand mehr fragen muss?",

@@ -32,7 +32,9 @@ export const lettersLesson: Lesson = {
   paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 7,
   after: ["clock"],
-  title: { en: "Before, after, or neither", de: "Davor, danach oder weder noch" },
+  title: { en: "Logical clocks and causality", de: "Logische Uhren und Kausalität" },
+  subtitle: { en: "Before, after, or neither", de: "Davor, danach oder weder noch" },
+  keywords: ["happens-before", "Lamport clock", "vector clock", "clock skew", "concurrent events"],
   question: {
     en: "n2 has just sent a letter to n3. Which of the other events could neither have influenced it nor been influenced by it?",
     de: "n2 hat gerade einen Brief an n3 geschickt. Welche anderen Ereignisse konnten ihn weder beeinflussen noch von ihm beeinflusst werden?",

@@ -19,7 +19,9 @@ export const whoGetsTheGpuLesson: Lesson = {
   paths: [LEARNING_AGENTS_PATH],
   minutes: 8,
   after: ["set_rule", "shade_bids"],
-  title: { en: "Who gets the GPU?", de: "Wer bekommt die GPU?" },
+  title: { en: "Auctions and truthful bidding", de: "Auktionen und wahrheitsgemäßes Bieten" },
+  subtitle: { en: "Who gets the GPU?", de: "Wer bekommt die GPU?" },
+  keywords: ["auction", "Vickrey", "second-price", "bid shading", "incentive compatibility", "efficiency"],
   question: {
     en: "Six agents want about twice the GPU time there is. Which rule wastes least, and under which does it pay to lie?",
     de: "Sechs Agenten wollen etwa doppelt so viel GPU-Zeit, wie es gibt. Welche Regel verschwendet am wenigsten, und unter welcher lohnt es sich zu lügen?",

@@ -34,7 +34,9 @@ export const eightAgentsLesson: Lesson = {
   paths: [LEARNING_AGENTS_PATH, ONE_CLASS_PATH],
   minutes: 7,
   after: ["propose", "burst"],
-  title: { en: "Eight agents, one learning rate", de: "Acht Agenten, eine Lernrate" },
+  title: { en: "Parallel learning-rate search", de: "Parallele Suche nach der Lernrate" },
+  subtitle: { en: "Eight agents, one learning rate", de: "Acht Agenten, eine Lernrate" },
+  keywords: ["random search", "hill climbing", "cooperative search", "learning rate"],
   question: {
     en: "Three teams look for the same learning rate. Does sharing what one knows beat luck?",
     de: "Drei Teams suchen dieselbe Lernrate. Schlägt geteiltes Wissen das Glück?",

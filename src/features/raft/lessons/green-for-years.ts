@@ -30,7 +30,9 @@ export const greenForYearsLesson: Lesson = {
   paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 10,
   after: [],
-  title: { en: "Find the seed that breaks it", de: "Finde den Seed, der es zerbricht" },
+  title: { en: "Deterministic simulation testing", de: "Deterministische Simulationstests" },
+  subtitle: { en: "Find the seed that breaks it", de: "Finde den Seed, der es zerbricht" },
+  keywords: ["fault injection", "DST", "seed search", "shrinking", "invariant", "fuzzing"],
   question: {
     en: "This Raft commits with one vote too few, and its test has been green for years. Can you prove that it is wrong?",
     de: "Dieses Raft schreibt mit einer Stimme zu wenig fest, und sein Test ist seit Jahren grün. Kannst du beweisen, dass es falsch ist?",

@@ -20,7 +20,9 @@ export const sevenTrainersLesson: Lesson = {
   paths: [DISTRIBUTED_SYSTEMS_PATH, LEARNING_AGENTS_PATH],
   minutes: 8,
   after: ["propose", "pause_node", "slow_node"],
-  title: { en: "Nobody moves alone", de: "Niemand geht allein" },
+  title: { en: "Quorums and fault tolerance", de: "Quoren und Fehlertoleranz" },
+  subtitle: { en: "Nobody moves alone", de: "Niemand geht allein" },
+  keywords: ["quorum", "consensus", "majority", "batch_size", "Raft"],
   question: {
     en: "Seven nodes train one model together and want to change the batch size from 64 to 128. Is it enough to tell everybody?",
     de: "Sieben Knoten trainieren gemeinsam ein Modell und wollen die Batch-Größe von 64 auf 128 ändern. Reicht es, es allen zu sagen?",

@@ -33,7 +33,9 @@ export const twoHalvesLesson: Lesson = {
   paths: [DISTRIBUTED_SYSTEMS_PATH, ONE_CLASS_PATH],
   minutes: 7,
   after: ["partition", "split", "cut_link", "cut_links", "crash_node"],
-  title: { en: "Two halves of a cluster", de: "Zwei Hälften eines Clusters" },
+  title: { en: "Raft under a network partition", de: "Raft bei einer Netzwerkpartition" },
+  subtitle: { en: "Two halves of a cluster", de: "Zwei Hälften eines Clusters" },
+  keywords: ["raft", "split brain", "quorum", "netsplit", "leader election"],
   question: {
     en: "The network is about to split: the leader n1 with n2 on one side, n3, n4 and n5 on the other. Who may still write?",
     de: "Gleich zerfällt das Netz: der Anführer n1 mit n2 auf der einen Seite, n3, n4 und n5 auf der anderen. Wer darf noch schreiben?",

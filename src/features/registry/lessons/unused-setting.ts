@@ -19,7 +19,9 @@ export const unusedSettingLesson: Lesson = {
   paths: [OTP_PATH],
   minutes: 7,
   after: [],
-  title: { en: "The abstraction nobody calls", de: "Die Abstraktion, die niemand ruft" },
+  title: { en: "Registry backends: GenServer or ETS", de: "Registry-Backends: GenServer oder ETS" },
+  subtitle: { en: "The abstraction nobody calls", de: "Die Abstraktion, die niemand ruft" },
+  keywords: ["ProcessRegistry", "backend", "lookup", "configuration", "dead code"],
   question: {
     en: "Looking up names was slow, so we changed the setting to the fast way. What has changed?",
     de: "Namen nachzuschlagen war langsam, also haben wir die Einstellung auf den schnellen Weg geändert. Was hat sich geändert?",

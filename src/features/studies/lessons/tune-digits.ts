@@ -22,7 +22,9 @@ export const tuneDigitsLesson: Lesson = {
   paths: [LEARNING_AGENTS_PATH],
   minutes: 7,
   after: [],
-  title: { en: "When to give up", de: "Wann aufgeben?" },
+  title: { en: "Pruning hyperparameter trials", de: "Pruning in der Hyperparametersuche" },
+  subtitle: { en: "When to give up", de: "Wann aufgeben?" },
+  keywords: ["pruning", "early stopping", "median pruner", "hyperparameter", "Optuna"],
   question: {
     en: "Twenty networks learn, and only the best is kept. When may one give up on the others?",
     de: "Zwanzig Netze lernen, und nur das beste wird behalten. Wann darf man die anderen aufgeben?",

@@ -37,7 +37,9 @@ export const letItCrashLesson: Lesson = {
   paths: [OTP_PATH],
   minutes: 6,
   after: ["kill_process", "exit_process", "fail_next"],
-  title: { en: "Let it crash, but how often?", de: "Lass es abstürzen, aber wie oft?" },
+  title: { en: "Restart strategies and restart intensity", de: "Neustartstrategien und Neustartintensität" },
+  subtitle: { en: "Let it crash, but how often?", de: "Lass es abstürzen, aber wie oft?" },
+  keywords: ["supervisor", "one_for_one", "one_for_all", "rest_for_one", "max_restarts", "escalation"],
   question: {
     en: "A supervisor starts again what has crashed. Who else has to go, and when does it give up?",
     de: "Ein Supervisor startet neu, was abgestürzt ist. Wer muss noch gehen, und wann gibt er auf?",

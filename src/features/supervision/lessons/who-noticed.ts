@@ -18,7 +18,9 @@ export const whoNoticedLesson: Lesson = {
   paths: [OTP_PATH, ONE_CLASS_PATH],
   minutes: 6,
   after: ["kill_process", "exit_process"],
-  title: { en: "Who noticed?", de: "Wem ist es aufgefallen?" },
+  title: { en: "Why processes need supervisors", de: "Warum Prozesse Supervisoren brauchen" },
+  subtitle: { en: "Who noticed?", de: "Wem ist es aufgefallen?" },
+  keywords: ["supervisor", "spawn", "link", "silent failure"],
   question: {
     en: "Nineteen workers do their duty in the background. Now and then one crashes. Who notices?",
     de: "Neunzehn Worker tun im Hintergrund ihre Pflicht. Ab und zu stürzt einer ab. Wem fällt es auf?",
