@@ -121,8 +121,8 @@ describe("by keys alone", () => {
     fireEvent.click(await screen.findByRole("option", { name: /^Fault\s*Cut a link/ }));
     expect(uiStore.getState()).toMatchObject({ breakOpen: true, wantedFault: "cut_link" });
     cleanup();
-    fireEvent.change(open(), { target: { value: "two halves" } });
-    fireEvent.click(await screen.findByRole("option", { name: /^Lesson\s*Two halves/ }));
+    fireEvent.change(open(), { target: { value: "raft under a network" } });
+    fireEvent.click(await screen.findByRole("option", { name: /^Lesson\s*Raft under a network partition/ }));
     expect(uiStore.getState()).toMatchObject({ breakOpen: false, lesson: { id: "two-halves" } });
   });
 
