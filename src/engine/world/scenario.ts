@@ -27,6 +27,8 @@ export interface ParameterSpec {
   readonly isWhole?: boolean;
   /** The words there are to choose from, where it is one of several. */
   readonly choices?: readonly string[];
+  /** Parameters with the same group are folded away under this heading in forms. */
+  readonly group?: string;
 }
 
 /** A chart of what this scenario is about, drawn before those that every run has. */

@@ -61,8 +61,8 @@ function withoutDefaults(specs: readonly ParameterSpec[], values: Parameters): P
   return Object.fromEntries(changed.map(({ name, initial }) => [name, values[name] ?? initial]));
 }
 
-function fieldOf({ name, title, initial, min, max, isWhole, choices }: ParameterSpec): Field {
-  const base = { name, label: title, hint: `${name} · default ${initial}` };
+function fieldOf({ name, title, initial, min, max, isWhole, choices, group }: ParameterSpec): Field {
+  const base = { name, label: title, hint: `${name} · default ${initial}`, group };
   if (choices !== undefined) return { ...base, type: "choice", choices };
   if (typeof initial === "number")
     return { ...base, type: isWhole === true ? "integer" : "number", min, max };

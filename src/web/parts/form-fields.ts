@@ -5,6 +5,8 @@ export type FieldValue = string | number | boolean;
 interface FieldBase {
   readonly name: string;
   readonly label: string;
+  /** Fields with the same group are folded away under this heading, after the others. */
+  readonly group?: string | undefined;
   readonly hint?: string | undefined;
   readonly disabled?: boolean | undefined;
 }

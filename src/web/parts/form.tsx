@@ -26,6 +26,8 @@ export function Form({ label, fields, values, submitLabel, onSubmit, children }:
   const [drafts, setDrafts] = useState<Readonly<Record<string, string>>>({});
   const [errors, setErrors] = useState<Readonly<Record<string, string>>>({});
   const [refusal, setRefusal] = useState<string | null>(null);
+  const groups = [...new Set([undefined, ...fields.map(({ group }) => group)])];
+  const fieldsIn = (group: string | undefined) => fields.filter((field) => field.group === group);
   const submit = (event: SyntheticEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const changed: Record<string, FieldValue> = {};
@@ -38,25 +40,34 @@ export function Form({ label, fields, values, submitLabel, onSubmit, children }:
       else if (parsed.value !== values[field.name]) changed[field.name] = parsed.value;
     }
     setErrors(invalid);
-    const firstInvalid = fields.findIndex(({ name }) => name in invalid);
+    const firstInvalid = groups.flatMap(fieldsIn).findIndex(({ name }) => name in invalid);
     if (firstInvalid >= 0) {
-      event.currentTarget.querySelectorAll<HTMLElement>("input, select")[firstInvalid]?.focus();
+      const control = event.currentTarget.querySelectorAll<HTMLElement>("input, select")[firstInvalid];
+      control?.closest("details")?.setAttribute("open", "");
+      control?.focus();
       return;
     }
     const answer = onSubmit({ ...values, ...changed }, changed);
     setRefusal(typeof answer === "string" ? answer : null);
     if (typeof answer !== "string") setDrafts({});
   };
+  const row = (field: Field): ReactNode => (
+    <FieldRow
+      key={field.name}
+      field={field}
+      text={drafts[field.name] ?? String(values[field.name] ?? "")}
+      error={errors[field.name]}
+      onEdit={(text) => setDrafts({ ...drafts, [field.name]: text })}
+    />
+  );
   return (
     <form className="part-form" aria-label={label} noValidate onSubmit={submit}>
-      {fields.map((field) => (
-        <FieldRow
-          key={field.name}
-          field={field}
-          text={drafts[field.name] ?? String(values[field.name] ?? "")}
-          error={errors[field.name]}
-          onEdit={(text) => setDrafts({ ...drafts, [field.name]: text })}
-        />
+      {fieldsIn(undefined).map(row)}
+      {groups.slice(1).map((group) => (
+        <details key={group} className="part-form-group">
+          <summary>{group}</summary>
+          <div className="part-form">{fieldsIn(group).map(row)}</div>
+        </details>
       ))}
       {refusal === null ? null : (
         <p className="part-form-error" role="alert">

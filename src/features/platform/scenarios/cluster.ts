@@ -14,6 +14,11 @@ import {
   PLACEMENT_EVENTS,
   type SupervisionConfig,
 } from "../../../platform/foundation/distributed-supervision/index.ts";
+import {
+  flagServerChild,
+  flagServerModule,
+  installFlags,
+} from "../../../platform/foundation/feature-flags/index.ts";
 import type { ServiceSpec } from "../../../platform/foundation/service/index.ts";
 import { PLATFORM_METRICS } from "../../../platform/foundation/telemetry/index.ts";
 import {
@@ -45,6 +50,7 @@ import type { Member } from "../model/roster.ts";
 import { agentManagerModule } from "../model/roster-server.ts";
 import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
+import { flagsAtBoot } from "../stages/parameters.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
 
 export const VALIDATION_SET = "digits_held_out";
@@ -81,10 +87,10 @@ const SERVICES: readonly ServiceSpec[] = [
   { name: DISTRIBUTED_SUPERVISOR, dependsOn: [CONSENSUS] },
 ];
 
-const platformRoot = defineSupervisor("platform_root", (_ctx, parameters: Parameters) => [
-  "ok",
-  [{ strategy: "one_for_one", intensity: 12, period: 30 }, rootChildren(typed(parameters))],
-]);
+const platformRoot = defineSupervisor("platform_root", (ctx, parameters: Parameters) => {
+  installFlags(ctx, flagsAtBoot(parameters));
+  return ["ok", [{ strategy: "one_for_one", intensity: 12, period: 30 }, rootChildren(typed(parameters))]];
+});
 
 function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
   const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
@@ -100,6 +106,7 @@ function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
     supervisor: distributedSupervisionChild(SUPERVISION),
   }) as readonly [ChildSpec, ChildSpec];
   return [
+    flagServerChild(),
     ...platformFoundationChildren({
       nodes: nodes.length,
       catalogue,
@@ -169,6 +176,7 @@ export function clusterCode(given: Parameters, resources: Resources): readonly M
     ...PLATFORM_MODULES,
     ROOT,
     platformRoot,
+    flagServerModule,
     ...PLATFORM_FOUNDATION_MODULES,
     ...DISTRIBUTED_SUPERVISION_MODULES,
     ...AGENT_MODULES.filter(({ name }) => !extended.some((module) => module.name === name)),

@@ -8,6 +8,7 @@ import {
   MOMENTUM_RANGE,
 } from "../model/hyperparameters.ts";
 import { TASK_INTERVAL_MS, TRIAL_EVERY_TASKS } from "../model/settings.ts";
+import { STAGE_PARAMETERS } from "../stages/parameters.ts";
 
 export const DEFAULT_NODES = 5;
 
@@ -32,6 +33,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
     min: 200,
     max: 60_000,
   },
+  ...STAGE_PARAMETERS,
 ];
 
 export interface PlatformParameters extends Hyperparameters {

@@ -44,12 +44,17 @@ export const STAGE_ACTIONS: readonly ActionSpec[] = [
     title: "Switch a flag",
     what: "One feature flag is switched on or off, until the next stage is applied.",
     fields: [
-      choiceField("flag", "Flag", FLAGS.map(({ id }) => id)),
+      choiceField(
+        "flag",
+        "Flag",
+        FLAGS.map(({ id }) => id),
+      ),
       choiceField("to", "To", ["on", "off"]),
     ],
     phrases: [{ words: "switch {flag} {to}" }],
     end: ({ target, flag, to }) => ({ kind: "switch_flag", target, flag, to: to === "on" ? "off" : "on" }),
-    apply: ({ nodes, nowUs }, { flag, to }, inputSeq) => deployFlags(nodes, { [flag]: to === "on" }, nowUs, inputSeq),
+    apply: ({ nodes, nowUs }, { flag, to }, inputSeq) =>
+      deployFlags(nodes, { [flag]: to === "on" }, nowUs, inputSeq),
     narration: { en: ({ flag, to }, who) => `${who} switched ${flag} ${to}` },
   }),
 ];

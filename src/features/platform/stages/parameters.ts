@@ -9,7 +9,14 @@ import { FLAGS, flagsAtStage, STAGE } from "./flags.ts";
 const AUTO = "auto";
 
 export const STAGE_PARAMETERS: readonly ParameterSpec[] = [
-  { name: STAGE, title: "Roadmap stage (0: all debt)", initial: LAST_STAGE, min: 0, max: LAST_STAGE, isWhole: true },
+  {
+    name: STAGE,
+    title: "Roadmap stage (0: all debt)",
+    initial: LAST_STAGE,
+    min: 0,
+    max: LAST_STAGE,
+    isWhole: true,
+  },
   ...FLAGS.map(({ id, title, phase }) => ({
     name: id,
     title,

@@ -6,7 +6,7 @@
 
 import {
   type Context,
-  isDamaged,
+  getDoubleWritten,
   isTagged,
   type Module,
   type Node,
@@ -14,7 +14,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { persist } from "../service/index.ts";
+import { tryPersist } from "../service/index.ts";
 import { FEATURE_FLAGS, type FlagValue, type FlagValues, writeFlags } from "./flag-table.ts";
 
 type Change = readonly [value: FlagValue, atUs: number, inputSeq: number];
@@ -29,8 +29,7 @@ const GOSSIP_EVERY_US = 2_000_000;
 export function installFlags(ctx: Context, initial: FlagValues): void {
   ctx.tableNew(FEATURE_FLAGS, { access: "public" });
   writeFlags(ctx, initial);
-  const stored = ctx.diskGet(FEATURE_FLAGS);
-  const changes = stored === undefined || isDamaged(stored) ? {} : (stored as Changes);
+  const changes = (getDoubleWritten(ctx, FEATURE_FLAGS) ?? {}) as Changes;
   ctx.tablePut(FEATURE_FLAGS, CHANGES, changes);
   writeFlags(ctx, valuesOf(changes));
 }
@@ -45,9 +44,17 @@ export function takesFlags(node: Node): boolean {
 }
 
 /** The operator's side: gives the values to every running node. The others get them from their peers. */
-export function deployFlags(nodes: readonly Node[], values: FlagValues, atUs: number, inputSeq: number): void {
-  const changes = Object.fromEntries(Object.entries(values).map(([id, value]) => [id, [value, atUs, inputSeq]]));
-  for (const node of nodes.filter(takesFlags)) sendFromOutside(node, FEATURE_FLAGS, ["merge", changes], inputSeq);
+export function deployFlags(
+  nodes: readonly Node[],
+  values: FlagValues,
+  atUs: number,
+  inputSeq: number,
+): void {
+  const changes = Object.fromEntries(
+    Object.entries(values).map(([id, value]) => [id, [value, atUs, inputSeq]]),
+  );
+  for (const node of nodes.filter(takesFlags))
+    sendFromOutside(node, FEATURE_FLAGS, ["merge", changes], inputSeq);
 }
 
 function valuesOf(changes: Changes): FlagValues {
@@ -64,18 +71,20 @@ function isLater([, atUs, inputSeq]: Change, other: Change | undefined): boolean
 
 function merge(ctx: Context, offered: Changes): void {
   const before = known(ctx);
-  const news = Object.fromEntries(Object.entries(offered).filter(([id, change]) => isLater(change, before[id])));
+  const news = Object.fromEntries(
+    Object.entries(offered).filter(([id, change]) => isLater(change, before[id])),
+  );
   if (Object.keys(news).length === 0) return;
   const changes = { ...before, ...news };
   ctx.tablePut(FEATURE_FLAGS, CHANGES, changes);
-  persist(ctx, FEATURE_FLAGS, changes);
+  tryPersist(ctx, FEATURE_FLAGS, changes);
   writeFlags(ctx, valuesOf(news));
 }
 
 function offer(ctx: Context, nodes: readonly number[]): void {
   const changes = known(ctx);
   if (Object.keys(changes).length === 0) return;
-  for (const node of nodes) ctx.send([FEATURE_FLAGS, node], ["merge", changes]);
+  for (const node of nodes) ctx.send({ name: FEATURE_FLAGS, node }, ["merge", changes]);
 }
 
 function handle(ctx: Context, message: Term): void {
@@ -92,7 +101,7 @@ export const flagServerModule: Module = defineServer<null>(FEATURE_FLAGS, {
   init(ctx) {
     ctx.monitorNodes(true);
     ctx.sendAfter(GOSSIP_EVERY_US, ctx.self, "gossip");
-    for (const node of ctx.connectedNodes()) ctx.send([FEATURE_FLAGS, node], ["hello", ctx.node]);
+    for (const node of ctx.connectedNodes()) ctx.send({ name: FEATURE_FLAGS, node }, ["hello", ctx.node]);
     return started(null);
   },
   handleInfo(ctx, message, state) {
