@@ -32,7 +32,7 @@ test("a node that was down gets the changes from its peers, and keeps them over 
   const plan = `at 1 s: crash n3 for 1 s
     at 1.2 s: apply stage 3
     at 1.4 s: switch distributed_supervision on
-    at 3 s: cut n3 from n1, n2
+    at 3 s: split n3 | n1 n2
     at 3.1 s: crash n3 for 100 ms`;
   const { world } = runFor(3.5, plan, { stage: 2 });
   const flags = { ...flagsAtStage(3), distributed_supervision: true };
