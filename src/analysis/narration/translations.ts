@@ -7,7 +7,7 @@ import type { GERMAN } from "./german/index.ts";
 
 let german: typeof GERMAN | undefined;
 
-export function installGerman(text: typeof GERMAN): void {
+export function installGerman(text: typeof GERMAN | undefined): void {
   german = text;
 }
 

@@ -5,6 +5,7 @@
 // A test that asked for a DOM (`// @vitest-environment happy-dom` on its first line) gets an empty page each time.
 import fc from "fast-check";
 import { afterEach } from "vitest";
+import { installGerman } from "../../analysis/narration/translations.ts";
 
 const PINNED_SEED = 20_261_123;
 
@@ -21,6 +22,9 @@ fc.configureGlobal({
   seed: integerFrom("FAST_CHECK_SEED", PINNED_SEED),
   numRuns: integerFrom("FAST_CHECK_RUNS", 100),
 });
+
+// Test files share their modules, so without this a file would depend on which one ran before it.
+installGerman(undefined);
 
 if (typeof document !== "undefined") {
   const { cleanup, configure } = await import("@testing-library/react");
