@@ -70,7 +70,7 @@ export async function findFailingSeed(
   const defects = defectsOf(options.defects);
   const order = { scenario: opened.id, parameters: options.parameters ?? {}, defects };
   orThrow(resolveParameters(opened, order.parameters));
-  const resources = readResources(opened);
+  const resources = readResources(opened, order.parameters);
   const { found } = searchSerially(opened, { ...order, first, count, checker: null }, resources);
   if (found === null) return null;
   const original = ensure(found.violation, "a failing seed has a violation");

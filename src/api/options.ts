@@ -70,7 +70,7 @@ export function settingsOf(scenario: Scenario, options: RunOptions): Settings {
     untilUs: orThrow(parseDuration(String(until)), "until: "),
     inputs: orThrow(inputsOfPlan(lines.join("\n"), setup, INPUT_LIMITS), "faults, "),
     defects: defectsOf(options.defects),
-    resources: readResources(scenario),
+    resources: readResources(scenario, setup.parameters),
     knownActions: ALL_ACTIONS,
     isLean: true,
   };

@@ -1,7 +1,13 @@
-/** Reads the data files of scenarios in Node, whatever the working directory. */
+/**
+ * The data files of runs in Node: shipped ones, whatever the working directory, and users' files. Those are kept as
+ * environment data, which every thread that starts later inherits.
+ */
 
 import { readFileSync } from "node:fs";
-import type { Resources, Scenario } from "../engine/world/scenario.ts";
+import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
+import { contentHashOf, isReference, resourceNamesOf } from "../engine/world/attachments.ts";
+import type { Parameters, Resources, Scenario } from "../engine/world/scenario.ts";
+import { attachmentOf } from "../host/attachments/reference.ts";
 
 /** Paths below src/. */
 const FILES: Readonly<Record<string, string>> = { digits: "platform/mabeam/learning/data/digits.bin" };
@@ -9,11 +15,29 @@ const FILES: Readonly<Record<string, string>> = { digits: "platform/mabeam/learn
 /** A bundle has copies of the files beside it (tools/node-bundle.mjs). */
 const FOLDER = import.meta.url.endsWith(".ts") ? "../" : "./files/";
 
-export function readResources(scenario: Scenario): Resources {
-  return Object.fromEntries(scenario.resources.map((name) => [name, readResource(name)]));
+export function readResources(scenario: Scenario, parameters: Parameters = {}): Resources {
+  return Object.fromEntries(resourceNamesOf(scenario, parameters).map((name) => [name, readResource(name)]));
+}
+
+/** Returns the value for the file parameter. */
+export function attachText(fileName: string, text: string): string {
+  const { reference, bytes } = attachmentOf(fileName, text);
+  setEnvironmentData(`mabeam:${contentHashOf(reference)}`, bytes);
+  return reference;
+}
+
+export function hasResource(name: string): boolean {
+  return Object.hasOwn(FILES, name) || attachedBytes(name) !== undefined;
+}
+
+function attachedBytes(name: string): Uint8Array | undefined {
+  const bytes = isReference(name) ? getEnvironmentData(`mabeam:${contentHashOf(name)}`) : undefined;
+  return bytes as Uint8Array | undefined;
 }
 
 export function readResource(name: string): Uint8Array {
+  const attached = attachedBytes(name);
+  if (attached !== undefined) return attached;
   const file = FILES[name];
   if (file === undefined) throw new Error(`no file is known for the data "${name}"`);
   return new Uint8Array(readFileSync(new URL(FOLDER + file, import.meta.url)));

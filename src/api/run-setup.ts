@@ -48,7 +48,13 @@ export function targetCheck({
 }: RunSetup): (action: Action) => string | undefined {
   let world: World | undefined;
   return (action) => {
-    world ??= new World({ scenario, seed, parameters, resources: readResources(scenario), isLean: true });
+    world ??= new World({
+      scenario,
+      seed,
+      parameters,
+      resources: readResources(scenario, parameters),
+      isLean: true,
+    });
     return whyImpossible(world, action);
   };
 }

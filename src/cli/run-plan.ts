@@ -25,6 +25,7 @@ import {
 import { describeAction, type InputRecord } from "../engine/world/input.ts";
 import { type Journal, otherEngineNote, parseJournal, parseSeed } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { attachEmbedded, attachSettings, missingFile } from "./file-parameters.ts";
 import { readBytes } from "./files.ts";
 import { startProgress } from "./progress.ts";
 import { durationOption, type ParsedOptions, parseNumber } from "./subcommand.ts";
@@ -73,7 +74,7 @@ export function planOf(
   if (!untilUs.ok) return untilUs;
   const settings = parseSettings(values.get("set"));
   if (!settings.ok) return settings;
-  const parameters = resolveParameters(scenario.value, { ...recorded?.parameters, ...settings.value });
+  const parameters = parametersOf(scenario.value, settings.value, recorded);
   if (!parameters.ok) return parameters;
   const defects = checkDefects(values.get("defect")?.split(",") ?? recorded?.defects ?? []);
   if (!defects.ok) return defects;
@@ -96,6 +97,20 @@ export function planOf(
   });
 }
 
+/** The journal's parameters, overridden by the user's settings, with all their files at hand. */
+export function parametersOf(
+  scenario: Scenario,
+  settings: Parameters,
+  recorded?: Journal,
+): Result<Parameters> {
+  attachEmbedded(recorded?.attachments);
+  const attached = attachSettings(scenario, settings);
+  if (!attached.ok) return attached;
+  const parameters = resolveParameters(scenario, { ...recorded?.parameters, ...attached.value });
+  const missing = parameters.ok ? missingFile(scenario, parameters.value) : undefined;
+  return missing === undefined ? parameters : err(missing);
+}
+
 /** The run at its beginning. */
 export function openPlan(plan: RunPlan, how: Pick<RunOptions, "checks" | "isLean">): Run {
   const { scenario, seed, parameters, inputs, defects } = plan;
@@ -103,7 +118,7 @@ export function openPlan(plan: RunPlan, how: Pick<RunOptions, "checks" | "isLean
     scenario,
     seed,
     parameters,
-    resources: readResources(scenario),
+    resources: readResources(scenario, parameters),
     inputs,
     defects,
     knownActions: ALL_ACTIONS,

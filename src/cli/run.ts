@@ -109,7 +109,7 @@ function print(report: string | object, notes: readonly string[]): void {
 /** A run on several threads. Nobody sees the whole world, so nothing is checked but the hash. */
 async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<number> {
   const { scenario, parameters, seed, inputs, defects, untilUs } = plan;
-  const resources = readResources(scenario);
+  const resources = readResources(scenario, parameters);
   const order = { scenario: scenario.id, seed, parameters, resources, defects, inputs };
   const choice =
     plan.workers === "auto"

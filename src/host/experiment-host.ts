@@ -7,7 +7,8 @@ import type { ExperimentOrder, ExperimentOutcome } from "../analysis/experiments
 import { searchSeed } from "../analysis/experiments/seed-search.ts";
 import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
-import type { Resources, Scenario } from "../engine/world/scenario.ts";
+import { resourceNamesOf } from "../engine/world/attachments.ts";
+import type { Resources } from "../engine/world/scenario.ts";
 import { defectProblem } from "./variations.ts";
 
 /** To the worker; `id` comes back with everything that is said about this order. */
@@ -35,7 +36,7 @@ type Refused = { readonly ok: false; readonly error: string };
 /** The data files a worker has fetched. */
 interface Data {
   readonly load: (name: string) => Promise<Uint8Array>;
-  readonly resourcesOf: (scenario: Scenario) => Promise<Resources>;
+  readonly resourcesOf: (names: readonly string[]) => Promise<Resources>;
 }
 
 const PROGRESS_EVERY_MS = 100;
@@ -51,8 +52,9 @@ export function serveExperiments(options: ExperimentHostOptions): (call: Experim
     loaded.set(name, loading);
     return loading;
   };
-  /** One object for each scenario: by it the simulation knows code that it has made already. */
-  const resourcesOf = async ({ id, resources: names }: Scenario): Promise<Resources> => {
+  /** One object for each set of files: by it the simulation knows code that it has made already. */
+  const resourcesOf = async (names: readonly string[]): Promise<Resources> => {
+    const id = names.join();
     const known = prepared.get(id);
     if (known !== undefined) return known;
     const files = await Promise.all(names.map(async (name) => [name, await load(name)] as const));
@@ -82,7 +84,7 @@ async function compute(
   if (!scenario.ok) return scenario;
   const unknown = defectProblem(order.defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
-  const resources = await resourcesOf(scenario.value);
+  const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters));
   if (order.kind === "seed") return searchSeed(scenario.value, order, resources);
   const trial = openTrial(scenario.value, order, resources);
   return trial.ok ? runTrial(id, trial.value, options) : trial;

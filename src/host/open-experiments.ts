@@ -39,7 +39,7 @@ export function experimentsOver(pool: ExperimentPool): Experiments {
 
 async function modesHere(order: Omit<ModeOrder, "resources">): Promise<ModeMetrics> {
   const host = { startWorker: startShardWorker, nowMs: () => performance.now() };
-  return measureModes({ ...order, resources: await loadEveryResource() }, host);
+  return measureModes({ ...order, resources: await loadEveryResource(order.parameters) }, host);
 }
 
 export function experimentsHere(): Experiments {

@@ -2,9 +2,10 @@
 
 import { Run } from "../analysis/run/run.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
+import { resourceNamesOf } from "../engine/world/attachments.ts";
 import { actionsOf } from "../engine/world/faults/core-actions.ts";
 import { parseInputs, parseSeed } from "../engine/world/journal.ts";
-import { resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { resolveParameters } from "../engine/world/scenario.ts";
 import type { RunSpec } from "./compare-protocol.ts";
 import type { Reply } from "./protocol.ts";
 import { loadViewExtensions } from "./views/index.ts";
@@ -30,7 +31,7 @@ export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promi
   const defects = spec.defects ?? [];
   const unknown = defects.length === 0 ? undefined : (await import("./variations.ts")).defectProblem(defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
-  const resources = await resourcesOf(scenario, loadResource);
+  const resources = await resourcesOf(resourceNamesOf(scenario, parameters.value), loadResource);
   if (!resources.ok) return resources;
   const { value } = parameters;
   const options = {
@@ -45,11 +46,11 @@ export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promi
 }
 
 async function resourcesOf(
-  scenario: Scenario,
+  names: readonly string[],
   loadResource: LoadResource,
 ): Promise<Reply<Readonly<Record<string, Uint8Array>>>> {
   const resources: Record<string, Uint8Array> = {};
-  for (const name of scenario.resources) {
+  for (const name of names) {
     try {
       resources[name] = await loadResource(name);
     } catch (error) {

@@ -3,6 +3,11 @@
  * so the page works from any folder of a static host.
  */
 
+import { isReference, referencesIn } from "../engine/world/attachments.ts";
+import type { Parameters } from "../engine/world/scenario.ts";
+import { requestAttachment } from "./attachments/request.ts";
+import { storedBytes } from "./attachments/store.ts";
+
 const ADDRESSES: Readonly<Record<string, URL>> = {
   digits: new URL("../platform/mabeam/learning/data/digits.bin", import.meta.url),
 };
@@ -23,7 +28,8 @@ export function loadResource(name: string): Promise<Uint8Array> {
 }
 
 async function fetchResource(name: string): Promise<Uint8Array> {
-  const address = ADDRESSES[name];
+  if (isReference(name)) return storedBytes(name) ?? requestAttachment(name);
+  const address = Object.hasOwn(ADDRESSES, name) ? ADDRESSES[name] : undefined;
   if (address === undefined) throw new Error(`there is no data file "${name}"`);
   const response = await fetch(address);
   if (!response.ok) throw new Error(`the server answered ${response.status}`);
@@ -31,8 +37,10 @@ async function fetchResource(name: string): Promise<Uint8Array> {
 }
 
 /** For those who do not know which ones a scenario needs. */
-export async function loadEveryResource(): Promise<Readonly<Record<string, Uint8Array>>> {
-  const names = Object.keys(ADDRESSES);
+export async function loadEveryResource(
+  parameters: Parameters,
+): Promise<Readonly<Record<string, Uint8Array>>> {
+  const names = [...Object.keys(ADDRESSES), ...referencesIn(parameters)];
   return Object.fromEntries(
     await Promise.all(names.map(async (name) => [name, await loadResource(name)] as const)),
   );

@@ -1,5 +1,6 @@
 /** Starts a pool worker. In its own file, so that the page loads it only on demand. */
 
+import { serveAttachments } from "./attachments/serve.ts";
 import type { ExperimentAnswer } from "./experiment-host.ts";
 import type { ExperimentWorker } from "./experiment-pool.ts";
 
@@ -8,6 +9,7 @@ export function startExperimentWorker(): ExperimentWorker {
     type: "module",
     name: "experiment",
   });
+  serveAttachments(worker);
   return {
     post: (call) => worker.postMessage(call),
     listen: (hear) => {

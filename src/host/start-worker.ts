@@ -3,6 +3,8 @@
  * (tools/page-plugins.mjs).
  */
 
+import { serveAttachments } from "./attachments/serve.ts";
+
 declare global {
   var earlyWorker: Worker | undefined;
 }
@@ -11,7 +13,9 @@ export function startSimWorker(): Worker {
   const early = globalThis.earlyWorker;
   globalThis.earlyWorker = undefined;
   if (early === undefined)
-    return new Worker(new URL("./sim.worker.ts", import.meta.url), { type: "module", name: "simulation" });
+    return serveAttachments(
+      new Worker(new URL("./sim.worker.ts", import.meta.url), { type: "module", name: "simulation" }),
+    );
   early.onerror = null;
-  return early;
+  return serveAttachments(early);
 }

@@ -22,5 +22,8 @@ export async function variationsOf(id: string): Promise<Reply<Variations>> {
   const watched = new Set(checkers.map((checker) => checker.id));
   const defects = SEEDED_BUGS.filter(({ checker }) => watched.has(checker));
   const named = defects.map(({ id, description }) => ({ id, description }));
-  return { ok: true, value: { parameters, defects: named } };
+  return {
+    ok: true,
+    value: { parameters: parameters.filter(({ file }) => file === undefined), defects: named },
+  };
 }

@@ -72,7 +72,7 @@ export function optionsOf(block: Block): Result<SeedOptions> {
   const parameters = resolveParameters(scenario, { ...scenario.campaignParameters, ...block.parameters });
   if (!parameters.ok) return err(parameters.error);
   const { defects, faultsUs, healthyUs, first: seed } = block;
-  const resources = readResources(scenario);
+  const resources = readResources(scenario, parameters.value);
   const phases = { faultsUs, healthyUs, meanGapUs: MEAN_GAP_US };
   return ok({ scenario, parameters: parameters.value, resources, seed, defects, ...phases });
 }

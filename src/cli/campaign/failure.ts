@@ -3,7 +3,7 @@
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { describeAction } from "../../engine/world/input.ts";
-import { JOURNAL_VERSION } from "../../engine/world/journal.ts";
+import { embeddedFiles, JOURNAL_VERSION } from "../../engine/world/journal.ts";
 import { commandName } from "../checkout.ts";
 import { type Block, optionsOf, type SeedReport } from "./block.ts";
 import type { Plan } from "./plan.ts";
@@ -15,7 +15,7 @@ export function journalText(block: Block, { outcome, small }: SeedReport): strin
   const planted = block.defects.length === 0 ? {} : { defects: block.defects };
   const run = { scenario: block.scenario, seed, parameters: options.value.parameters, ...planted };
   const head = { journal: JOURNAL_VERSION, engine: ENGINE_VERSION, ...run };
-  return `${JSON.stringify({ ...head, inputs, untilUs, hash }, null, 2)}\n`;
+  return `${JSON.stringify({ ...head, inputs, untilUs, hash, ...embeddedFiles(options.value, inputs) }, null, 2)}\n`;
 }
 
 export function failureText(

@@ -3,7 +3,13 @@
 export { AssertionError, assert, ensure, mistake, unreachable } from "./assert.ts";
 export { decodeBytes, decodeText, normaliseText, utf16Of } from "./decode-text.ts";
 export type { Draft } from "./draft.ts";
-export { INPUT_LIMITS, type InputLimits, NO_LIMITS, tooManyBytes } from "./input-limits.ts";
+export {
+  ATTACHMENT_BYTES_MAX,
+  INPUT_LIMITS,
+  type InputLimits,
+  NO_LIMITS,
+  tooManyBytes,
+} from "./input-limits.ts";
 export { KeyHeap } from "./key-heap.ts";
 export type { Lanes } from "./lanes.ts";
 export { createLanes, lanesToHex, mix, mixNumber, mixString } from "./lanes.ts";

@@ -9,6 +9,9 @@ export interface InputLimits {
 
 export const INPUT_LIMITS: InputLimits = { inputs: 10_000, bytes: 5_000_000 };
 
+/** Size of a file that a user gives to a run, such as a data set. */
+export const ATTACHMENT_BYTES_MAX = 200_000_000;
+
 /** What `--no-limits` selects. */
 export const NO_LIMITS: InputLimits = { inputs: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
 

@@ -4,6 +4,7 @@
  */
 
 import { err, INPUT_LIMITS, type InputLimits, ok, type Result, tooManyBytes } from "../base/index.ts";
+import { type Attachments, attachmentsOf, isReference } from "./attachments.ts";
 import { ENGINE_VERSION } from "./engine.ts";
 import type { ActionSet } from "./faults/action-set.ts";
 import { type InputRecord, parseAction } from "./input.ts";
@@ -26,10 +27,13 @@ export interface Journal {
   /** Events handled until then: a run may be paused in the middle of an instant. */
   readonly events?: number;
   readonly hash: string;
+  /** The texts of file parameters, as far as they fit; absent when there are none. */
+  readonly attachments?: Attachments;
 }
 
 /** The journal of a world as it stands. */
 export function journalOf(world: World): Journal {
+  const inputs = world.givenInputs();
   return {
     journal: JOURNAL_VERSION,
     engine: ENGINE_VERSION,
@@ -37,11 +41,26 @@ export function journalOf(world: World): Journal {
     seed: world.seed,
     parameters: world.parameters,
     ...(world.defects.length === 0 ? {} : { defects: world.defects }),
-    inputs: world.givenInputs(),
+    inputs,
     untilUs: world.nowUs,
     events: world.events,
     hash: world.hash(),
+    ...embeddedFiles(world, inputs),
   };
+}
+
+/** Room for all but the inputs and the files. */
+const HEAD_BYTES = 20_000;
+
+/** The `attachments` field of a journal that is still within the size limit when written with indentation. */
+export function embeddedFiles(
+  { parameters, resources }: Pick<World, "parameters" | "resources">,
+  inputs: readonly InputRecord[],
+): Pick<Journal, "attachments"> {
+  if (!Object.values(parameters).some(isReference)) return {};
+  const bytesLeft = INPUT_LIMITS.bytes - HEAD_BYTES - JSON.stringify({ inputs }, null, 2).length;
+  const attachments = attachmentsOf(parameters, resources, bytesLeft);
+  return Object.keys(attachments).length === 0 ? {} : { attachments };
 }
 
 export const SEED_MAX = 0xffff_ffff;
@@ -94,6 +113,9 @@ export function parseJournal(
   if (!isNames(defects)) return err("journal.defects must be a list of names");
   const inputs = parseInputs(listed, actions);
   if (!inputs.ok) return inputs;
+  const attachments = fields["attachments"];
+  if (attachments !== undefined && !isAttachments(attachments))
+    return err("journal.attachments must map references of files to their texts");
   return ok({
     journal: JOURNAL_VERSION,
     engine: String(fields["engine"] ?? ""),
@@ -105,6 +127,7 @@ export function parseJournal(
     untilUs,
     ...(events === undefined ? {} : { events }),
     hash: String(fields["hash"] ?? ""),
+    ...(attachments === undefined ? {} : { attachments }),
   });
 }
 
@@ -141,6 +164,13 @@ function parseParameters(value: unknown): Result<Parameters> {
 
 function isNames(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((item) => typeof item === "string");
+}
+
+function isAttachments(value: unknown): value is Attachments {
+  if (typeof value !== "object" || value === null) return false;
+  return Object.entries(value).every(
+    ([reference, text]) => isReference(reference) && typeof text === "string",
+  );
 }
 
 function isTime(value: unknown): value is number {

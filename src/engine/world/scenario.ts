@@ -29,6 +29,8 @@ export interface ParameterSpec {
   readonly choices?: readonly string[];
   /** Parameters with the same group are folded away under this heading in forms. */
   readonly group?: string;
+  /** Makes it a file parameter (see attachments.ts); `accept` lists the file name extensions. */
+  readonly file?: { readonly accept: string };
 }
 
 /** A chart of what this scenario is about, drawn before those that every run has. */

@@ -66,6 +66,7 @@ export class World {
   readonly parameters: Parameters;
   /** Seeded bugs that are switched on. */
   readonly defects: readonly string[];
+  readonly resources: Resources;
   /** The scenario's actions and `knownActions`. */
   readonly actions: ActionSet;
   readonly code: Code;
@@ -93,7 +94,8 @@ export class World {
     this.seed = seed;
     this.parameters = parameters;
     this.actions = options.knownActions?.with(scenario.actions) ?? actionsOf(scenario);
-    this.code = createCode(scenario.code(parameters, options.resources));
+    this.resources = options.resources;
+    this.code = createCode(scenario.code(parameters, this.resources));
     this.network = new Network(scenario.nodes, seed, scenario.link);
     this.order = new KeyHeap(scenario.nodes);
     this.transport = new LinkTransport(this, scenario.nodes);

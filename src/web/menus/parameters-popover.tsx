@@ -26,14 +26,23 @@ export function ParametersPopover(overlay: OverlayProps): ReactNode {
 
 function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   const session = useSession();
-  const specs = useRun((run) => run.parameterSpecs) ?? [];
+  const allSpecs = useRun((run) => run.parameterSpecs) ?? [];
+  const specs = allSpecs.filter(({ file }) => file === undefined);
   const values = useRun((run) => run.parameters) ?? {};
   const seed = useRun((run) => run.seed) ?? 0;
   const isSeedHidden = useIsSeedHidden();
   const [resets, setResets] = useState(0);
   const restart = (parameters: Parameters, newSeed?: unknown): void => {
     close();
-    void session.openRun({ parameters, ...(typeof newSeed === "number" && { seed: newSeed }) });
+    // Files are chosen on the scenario's own page, and stay.
+    const files = withoutDefaults(
+      allSpecs.filter(({ file }) => file !== undefined),
+      values,
+    );
+    void session.openRun({
+      parameters: { ...files, ...parameters },
+      ...(typeof newSeed === "number" && { seed: newSeed }),
+    });
   };
   const reset = (): void => {
     if (Object.keys(withoutDefaults(specs, values)).length > 0) restart({});

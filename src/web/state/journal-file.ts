@@ -1,6 +1,8 @@
 /** Opens a journal file in the page, with the decoder, limits and parser of the command line. */
 
 import { decodeBytes, INPUT_LIMITS, tooManyBytes } from "../../engine/base/index.ts";
+import { fileNameOf } from "../../engine/world/attachments.ts";
+import { attach } from "../../host/attachments/attach.ts";
 import * as format from "../../host/journal-format.ts";
 import type { RunSettings } from "../../host/protocol.ts";
 import type { Parsed, TimedAction } from "./input-codec.ts";
@@ -20,6 +22,8 @@ export function parseJournal(text: string): Parsed<JournalRun> {
   const journal = format.parseJournal(text);
   if (!journal.ok) return { ok: false, error: refusal(journal.error) };
   const { scenario, seed, inputs, untilUs, hash, parameters, defects } = journal.value;
+  for (const [reference, embedded] of Object.entries(journal.value.attachments ?? {}))
+    attach(fileNameOf(reference), embedded);
   const settings: RunSettings = {
     ...(Object.keys(parameters).length === 0 ? {} : { parameters }),
     ...(defects === undefined ? {} : { defects }),

@@ -9,22 +9,14 @@
  * - The address bar is written when lens, selection, pause, step or intervention change, never per frame.
  */
 
-import { SUMMARIES } from "../../catalog/summaries.ts";
 import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
-import type {
-  Action,
-  ExportFile,
-  InputRecord,
-  MountRequest,
-  OpenRequest,
-  Reply,
-  Transport,
-} from "../../host/protocol.ts";
+import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
 import { firstPageOf, type LensId, pagesOf } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
+import { openAddress } from "./open-address.ts";
 import { dropAllViews, dropView, type RunStore } from "./run-store.ts";
 import {
   CATALOG_IDS,
@@ -240,37 +232,6 @@ function waitWhileHidden({ client, runStore, uiStore }: SessionOptions): (hidden
       addNotice(uiStore, "info", "The run waited while this tab was hidden.");
     }
   };
-}
-
-async function openAddress(
-  { client, uiStore }: SessionOptions,
-  address: Address,
-  report: (reply: Reply<unknown>) => boolean,
-  playing = address.atUs === null,
-): Promise<boolean> {
-  const speed = address.speed ?? SUMMARIES.find((entry) => entry.id === address.scenario)?.defaultSpeed;
-  const request: OpenRequest = {
-    scenario: address.scenario,
-    seed: address.seed,
-    inputs: address.inputs,
-    ...(address.parameters && { parameters: address.parameters }),
-    ...(address.defects && { defects: address.defects }),
-    seekUs: address.atUs ?? 0,
-    playing,
-    ...(speed === undefined ? {} : { speed }),
-    ...(address.untilUs === null ? {} : { untilUs: address.untilUs }),
-  };
-  const { lens, selection } = address;
-  const { params, level } = uiStore.getState();
-  const views: readonly MountRequest[] = [
-    { view: "run", params: { level } },
-    { view: lens, params: params[lens] ?? {} },
-    { view: "timeline", params: {} },
-    { view: "inspector", params: { target: selection, level } },
-  ];
-  if (!report(await client.open(request, views))) return false;
-  uiStore.setState({ lens, selection });
-  return true;
 }
 
 /** Keeps the mounted views equal to what the ui store shows. Returns how to stop. */

@@ -30,6 +30,7 @@ import {
 import { parseInputs, type TimedAction, writeInputs } from "./input-codec.ts";
 import { LESSON_KEYS, LESSON_STEPS, type LessonPlace, parseLesson, writeLesson } from "./lesson-place.ts";
 import { readLinkFields } from "./link-fields.ts";
+import { writeLinkFiles } from "./link-files.ts";
 import { guardEnd, splitLink } from "./link-repair.ts";
 import { packInputs, unpackInputs } from "./packed-inputs.ts";
 import { parseSeconds, TIME_MAX_S, writeSeconds } from "./virtual-time.ts";
@@ -49,6 +50,8 @@ export interface Address {
   readonly parameters?: Parameters;
   /** Planted defects of the code, by their names in the catalogue; left out when there are none. */
   readonly defects?: readonly string[];
+  /** The texts of file parameters as a link brought them, not yet checked; left out when it had none. */
+  readonly files?: readonly string[];
   /** Left out for the whole page. */
   readonly display?: Display;
   /** Left out where no lesson is open. */
@@ -71,7 +74,7 @@ const SPEED_MAX = 100;
 export const LINK_LENGTH_MAX = 2_000;
 
 const KEYS: readonly string[] = [
-  ...["v", "seed", "lens", "sel", "t", "until", "speed", "set", "plant", "do", "x"],
+  ...["v", "seed", "lens", "sel", "t", "until", "speed", "set", "plant", "do", "x", "file"],
   ...DISPLAY_KEYS,
   ...LESSON_KEYS,
   ...CARRIED_KEYS,
@@ -94,6 +97,9 @@ export function writeAddress(address: Address, engineVersion?: string): string {
   if (defects.length > 0) parts.push(`plant=${defects.map(encodeURIComponent).join(";")}`);
   if (inputs.length > READABLE_MAX) parts.push(`x=${packInputs(inputs)}`);
   else if (inputs.length > 0) parts.push(`do=${writeInputs(inputs)}`);
+  const stored = writeLinkFiles(address.parameters);
+  const files = stored.length > 0 ? stored : (address.files ?? []);
+  if (files.length > 0) parts.push(`file=${files.join(".")}`);
   parts.push(...writeCarried(address.carried ?? NOTHING_CARRIED));
   return guardEnd(`#/run/${encodeURIComponent(address.scenario)}?${parts.join("&")}`);
 }
@@ -135,6 +141,7 @@ export function parseAddress(
     inputs: readInputs(fields, problems),
     ...readSettings(fields.get("set"), problems),
     ...readDefects(fields.get("plant")),
+    ...(fields.has("file") && { files: fields.get("file")?.split(".") ?? [] }),
     ...readDisplay(fields, problems),
     ...parseCarried(fields),
   };

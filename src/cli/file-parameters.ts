@@ -1,0 +1,41 @@
+/** File parameters on the command line: paths become references, and a journal's embedded files are unpacked. */
+
+import { attachText, hasResource } from "../api/resources.ts";
+import { ATTACHMENT_BYTES_MAX, decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
+import { type Attachments, fileNameOf, isReference } from "../engine/world/attachments.ts";
+import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { readBytes } from "./files.ts";
+
+export function attachFile(path: string): Result<string> {
+  const bytes = readBytes(path, ATTACHMENT_BYTES_MAX);
+  if (!bytes.ok) return err(`${path}: ${bytes.error.replace(/ \(--no-limits.*/, "")}`);
+  return ok(attachText(path, decodeBytes(bytes.value)));
+}
+
+/** The user's settings with each path replaced by a reference. A path that does not exist may name a shipped file. */
+export function attachSettings(scenario: Scenario, settings: Parameters): Result<Parameters> {
+  const attached = { ...settings };
+  for (const { name, file } of scenario.parameters) {
+    const path = String(settings[name] ?? "");
+    if (file === undefined || path === "") continue;
+    const reference = attachFile(path);
+    if (reference.ok) attached[name] = reference.value;
+    else if (!hasResource(path)) return reference;
+  }
+  return ok(attached);
+}
+
+export function attachEmbedded(attachments: Attachments = {}): void {
+  for (const [reference, text] of Object.entries(attachments)) attachText(fileNameOf(reference), text);
+}
+
+/** A journal names files by content, never by path, so it cannot make the command read a file. */
+export function missingFile(scenario: Scenario, parameters: Parameters): string | undefined {
+  for (const { name, file } of scenario.parameters) {
+    const value = String(parameters[name] ?? "");
+    if (file === undefined || value === "" || hasResource(value)) continue;
+    const fileName = isReference(value) ? fileNameOf(value) : value;
+    return `the run needs the file ${fileName}, which the journal does not hold unchanged; give it with --set ${name}=FILE`;
+  }
+  return undefined;
+}

@@ -1,0 +1,54 @@
+/**
+ * Users' files in a run. A file parameter holds a reference, `name@hash`, so the file's identity goes wherever
+ * parameters go; its text reaches the scenario as the resource of that name, in UTF-8.
+ *
+ * Invariant: the hash alone identifies the text. A scenario must not let the name change its run.
+ */
+
+import { decodeBytes } from "../base/index.ts";
+import type { Parameters, ParameterValue, Resources, Scenario } from "./scenario.ts";
+
+/** Texts by their references. */
+export type Attachments = Readonly<Record<string, string>>;
+
+const REFERENCE = /^[\w.-]{1,80}@[0-9a-f]{32}$/;
+
+export function isReference(value: ParameterValue | undefined): value is string {
+  return typeof value === "string" && REFERENCE.test(value);
+}
+
+export function referencesIn(parameters: Parameters = {}): readonly string[] {
+  return Object.values(parameters).filter(isReference);
+}
+
+export function fileNameOf(reference: string): string {
+  return reference.split("@")[0] as string;
+}
+
+export function contentHashOf(reference: string): string {
+  return reference.slice(reference.indexOf("@") + 1);
+}
+
+/** All that a run reads: the scenario's own data files, and the users' or shipped files that its parameters name. */
+export function resourceNamesOf(scenario: Scenario, parameters: Parameters = {}): readonly string[] {
+  const files = scenario.parameters
+    .filter(({ file }) => file !== undefined)
+    .map(({ name, initial }) => String(parameters[name] ?? initial));
+  return [...scenario.resources, ...files.filter((name) => name !== "")];
+}
+
+/** The users' files of a run, leaving out each that would take the total above `bytesMax` as JSON. */
+export function attachmentsOf(parameters: Parameters, resources: Resources, bytesMax: number): Attachments {
+  const attachments: Record<string, string> = {};
+  let bytesLeft = bytesMax;
+  for (const reference of referencesIn(parameters)) {
+    const bytes = resources[reference];
+    if (bytes === undefined || bytes.length > bytesLeft) continue;
+    const text = decodeBytes(bytes);
+    const escapedBytes = bytes.length + JSON.stringify(text).length - text.length;
+    if (escapedBytes > bytesLeft) continue;
+    attachments[reference] = text;
+    bytesLeft -= escapedBytes;
+  }
+  return attachments;
+}

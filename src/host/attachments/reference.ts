@@ -1,0 +1,19 @@
+/** Names a user's text by its content. The hash is cryptographic, so a link cannot pass off one text as another. */
+
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
+
+export interface Attachment {
+  readonly reference: string;
+  /** The text as UTF-8. */
+  readonly bytes: Uint8Array;
+}
+
+const HASH_BYTES = 16;
+const NAME_LENGTH_MAX = 80;
+
+export function attachmentOf(fileName: string, text: string): Attachment {
+  const bytes = new TextEncoder().encode(text.replace(/^\uFEFF+/, ""));
+  const name = (fileName.split(/[/\\]/).at(-1) ?? "").replace(/[^\w.-]+/g, "_").slice(-NAME_LENGTH_MAX);
+  return { reference: `${name || "file"}@${bytesToHex(sha256(bytes).subarray(0, HASH_BYTES))}`, bytes };
+}

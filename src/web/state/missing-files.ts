@@ -1,0 +1,45 @@
+/** Gets the users' files that a link or journal names and this tab lacks: from the link itself, or from the user. */
+
+import { ATTACHMENT_BYTES_MAX, decodeBytes } from "../../engine/base/index.ts";
+import { contentHashOf, fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
+import { attach } from "../../host/attachments/attach.ts";
+import { attachmentOf } from "../../host/attachments/reference.ts";
+import { storeAttachment, storedBytes } from "../../host/attachments/store.ts";
+import { readLinkFile } from "./link-files.ts";
+import { addNotice, type UiStore } from "./ui-store.ts";
+import type { Address } from "./url-state.ts";
+
+/** True when all files are here now. Otherwise a notice asks for the first one, and `retry` follows once it is given. */
+export function obtainFiles(address: Address, uiStore: UiStore, retry: () => void): boolean {
+  for (const packed of address.files ?? []) attach("file", readLinkFile(packed) ?? "");
+  const missing = referencesIn(address.parameters).find((reference) => storedBytes(reference) === undefined);
+  if (missing === undefined) return true;
+  const name = fileNameOf(missing);
+  const ask = (text: string): void => {
+    const press = (): void => chooseFile((file) => void take(file));
+    addNotice(uiStore, "problem", text, { label: `Choose ${name}…`, press });
+  };
+  const take = async (file: File | undefined): Promise<void> => {
+    if (file === undefined) return ask(`The run was not opened: it needs the file ${name}.`);
+    if (await storeIfSame(file, missing)) return retry();
+    ask(`${file.name} does not have the content of ${name} that this run was made with.`);
+  };
+  ask(`This run was made with the file ${name}, which is not included. Choose it to open the run.`);
+  return false;
+}
+
+async function storeIfSame(file: File, reference: string): Promise<boolean> {
+  if (file.size > ATTACHMENT_BYTES_MAX) return false;
+  const bytes = await file.arrayBuffer().catch(() => new ArrayBuffer(0));
+  const attachment = attachmentOf(file.name, decodeBytes(new Uint8Array(bytes)));
+  const isSame = contentHashOf(attachment.reference) === contentHashOf(reference);
+  if (isSame) storeAttachment(attachment);
+  return isSame;
+}
+
+function chooseFile(then: (file: File | undefined) => void): void {
+  const input = Object.assign(document.createElement("input"), { type: "file" });
+  input.addEventListener("change", () => then(input.files?.[0]));
+  input.addEventListener("cancel", () => then(undefined));
+  input.click();
+}
