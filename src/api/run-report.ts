@@ -1,6 +1,7 @@
 /** Builds the result of a run, as `runScenario` returns it and `mabeam run --json` prints it. */
 
 import type { Run } from "../analysis/run/run.ts";
+import { describeExpectedFailure } from "../engine/world/checks.ts";
 import type { RunReport } from "./run-scenario.ts";
 
 export function reportOf(
@@ -17,7 +18,12 @@ export function reportOf(
     skipped: skipped.map(({ atUs, action, reason }) => ({ atUs, action, reason })),
     invariants: checks
       .states()
-      .map(({ id, checked, violation }) => ({ id, checked, violation: violation?.text ?? null })),
+      .map(({ id, checked, violation, expectedFailure }) => ({
+        id,
+        checked,
+        violation: violation?.text ?? null,
+        ...(expectedFailure && { expectedFailure: describeExpectedFailure(expectedFailure) }),
+      })),
     hash: world.hash(),
   };
 }

@@ -57,6 +57,8 @@ export interface RunReport {
     readonly id: string;
     readonly checked: number;
     readonly violation: string | null;
+    /** A violation that the parameters ask for, such as an early stage of `platform`. `violation` is then null. */
+    readonly expectedFailure?: string;
   }[];
   /** A digest of the final state. Equal settings give an equal hash, within one engine version. */
   readonly hash: string;

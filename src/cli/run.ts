@@ -2,6 +2,7 @@
 
 import { readResources } from "../api/resources.ts";
 import { reportOf } from "../api/run-report.ts";
+import type { RunReport } from "../api/run-scenario.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { withElapsedTime } from "./progress.ts";
 import {
@@ -147,17 +148,21 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
   return isHashWrong(plan, hashMatches) ? 1 : 0;
 }
 
+function invariantLine({ id, checked, violation, expectedFailure }: RunReport["invariants"][number]): string {
+  const name = `${id} (${checked} checks)`;
+  if (violation !== null) return `  BROKEN  ${name}: ${violation}`;
+  return expectedFailure === undefined
+    ? `  holds  ${name}`
+    : `  expected failure  ${name}: ${expectedFailure}`;
+}
+
 function asText(
   report: {
     readonly scenario: string;
     readonly seed: number;
     readonly virtualUs: number;
     readonly events: number;
-    readonly invariants: readonly {
-      readonly id: string;
-      readonly checked: number;
-      readonly violation: string | null;
-    }[];
+    readonly invariants: RunReport["invariants"];
     readonly hash: string;
     readonly hashMatchesJournal?: boolean;
   },
@@ -165,10 +170,7 @@ function asText(
 ): string {
   const lines = [
     `${report.scenario}, seed ${report.seed}: ${report.events} events in ${report.virtualUs / 1e6} virtual s (${Math.round(wallMs)} ms of wall time)`,
-    ...report.invariants.map(
-      ({ id, checked, violation }) =>
-        `  ${violation === null ? "holds" : "BROKEN"}  ${id} (${checked} checks)${violation === null ? "" : `: ${violation}`}`,
-    ),
+    ...report.invariants.map(invariantLine),
     `hash ${report.hash}`,
   ];
   if (report.hashMatchesJournal !== undefined)

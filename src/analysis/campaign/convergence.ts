@@ -41,6 +41,8 @@ const MEETING_US = 3_000_000;
 
 /** Remembers since when each complaint has been there. */
 export class Convergence {
+  /** Checkers that were overdue, but that the scenario is configured to break. */
+  readonly expectedFailures = new Set<string>();
   #sinceUs = new Map<string, number>();
 
   /** Looks at the world; the first complaint that has lasted too long. */
@@ -53,7 +55,9 @@ export class Convergence {
       const key = `${complaint.checker} ${complaint.key}`;
       const sinceUs = before.get(key) ?? nowUs;
       this.#sinceUs.set(key, sinceUs);
-      if (nowUs - sinceUs > complaint.graceUs) worst ??= complaint;
+      if (nowUs - sinceUs <= complaint.graceUs) continue;
+      if (world.scenario.whyExpected?.(complaint.checker, world.nodes) === undefined) worst ??= complaint;
+      else this.expectedFailures.add(complaint.checker);
     }
     return worst;
   }

@@ -33,6 +33,8 @@ export interface SeedOutcome {
   readonly inputs: readonly InputRecord[];
   readonly untilUs: number;
   readonly violation: FirstViolation | undefined;
+  /** Ids of the checkers that failed as the parameters meant them to; absent if none did. */
+  readonly expectedFailures?: readonly string[];
   readonly hash: string;
 }
 
@@ -75,10 +77,24 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
   }
   const quietUs = calmUs + longestReplayUs(faults);
   isPassing &&= passTime(run, quietUs);
-  const stuck = isPassing ? watchHealth(run, quietUs + healthyUs) : standstillOf(run);
+  const convergence = new Convergence();
+  const stuck = isPassing ? watchHealth(run, convergence, quietUs + healthyUs) : standstillOf(run);
   const violation = run.checks.firstViolation ?? stuck;
   const { events, nowUs: untilUs } = world;
-  return { seed, events, faults, inputs: world.givenInputs(), untilUs, violation, hash: world.hash() };
+  const outcome = {
+    seed,
+    events,
+    faults,
+    inputs: world.givenInputs(),
+    untilUs,
+    violation,
+    hash: world.hash(),
+  };
+  const expectedFailures = [
+    ...run.checks.states().flatMap(({ id, expectedFailure }) => (expectedFailure === undefined ? [] : [id])),
+    ...convergence.expectedFailures,
+  ];
+  return expectedFailures.length === 0 ? outcome : { ...outcome, expectedFailures };
 }
 
 /** When the scenario itself harms nothing any more: health begins no sooner. */
@@ -97,9 +113,8 @@ function longestReplayUs(faults: readonly InputRecord[]): number {
 }
 
 /** Runs the healthy phase; what has not become true in time. */
-function watchHealth(run: Run, untilUs: number): FirstViolation | undefined {
+function watchHealth(run: Run, convergence: Convergence, untilUs: number): FirstViolation | undefined {
   const { world } = run;
-  const convergence = new Convergence();
   while (world.nowUs < untilUs && !run.stopped) {
     if (!passTime(run, Math.min(untilUs, world.nowUs + LOOK_EVERY_US))) return standstillOf(run);
     if (run.stopped) break;

@@ -1,6 +1,7 @@
 /** What the one-file replay of a run holds: its story, its states and curves over time, and the journal to run it again. */
 
 import type { Pid } from "../../engine/kernel/index.ts";
+import { describeExpectedFailure } from "../../engine/world/checks.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { type Journal, journalOf } from "../../engine/world/journal.ts";
 import { narrate } from "../narration/narrate.ts";
@@ -53,7 +54,10 @@ export function replayData(run: Run): ReplayData {
     curves: curvesOf(run),
     invariants: run.checks
       .states()
-      .map(({ title: name, violation }) => ({ title: name, broken: violation?.text ?? null })),
+      .map(({ title: name, violation, expectedFailure }) => ({
+        title: name,
+        broken: expectedFailure ? describeExpectedFailure(expectedFailure) : (violation?.text ?? null),
+      })),
     journal: journalOf(world),
   };
 }

@@ -14,6 +14,7 @@ const USAGE = `usage: npm run -s cli -- campaign [options]
   --scenario ID   which scenario (default: every one; with --plant: the defect's)
   --seeds N       how many seeds of each (default 200)
   --first N       first seed (default 1)
+  --set K=V,...   parameters of the scenario; needs --scenario
   --minutes M     stop after M minutes of wall time
   --faults TIME   length of the phase with faults (default 8s)
   --healthy TIME  length of the healthy phase (default 4s)
@@ -53,6 +54,7 @@ async function campaign(plan: Plan): Promise<number> {
   let events = 0;
   let failures = 0;
   let isFound = false;
+  const expected = new Map<string, number>();
   const progress = startProgress(plan.count * plan.scenarios.length, "seeds");
   await employ(plan.threads, blocksOf(plan), (report, block) => {
     progress.clear();
@@ -61,6 +63,7 @@ async function campaign(plan: Plan): Promise<number> {
       seeds++;
       events += seed.outcome.events;
       if (isJson) process.stdout.write(`${JSON.stringify(lineOf(seed))}\n`);
+      for (const id of seed.outcome.expectedFailures ?? []) expected.set(id, (expected.get(id) ?? 0) + 1);
       if (violation === undefined) continue;
       failures++;
       isFound = violation.checker === plant?.checker;
@@ -75,6 +78,8 @@ async function campaign(plan: Plan): Promise<number> {
   const found = plant === undefined ? {} : { plant: plant.id, found: isFound };
   if (isJson) process.stdout.write(`${JSON.stringify({ seeds, failures, events, perMinute, ...found })}\n`);
   else {
+    for (const [id, count] of expected)
+      process.stdout.write(`expected failure: ${id} on ${count} of ${seeds} seeds\n`);
     const verdict = verdictOf(plan, failures, isFound);
     process.stdout.write(`${seeds} seeds, ${perMinute} a minute, ${events} events: ${verdict}\n`);
   }
@@ -86,7 +91,7 @@ async function campaign(plan: Plan): Promise<number> {
  * it is done only for somebody who will see it.
  */
 function* blocksOf(plan: Plan): Iterable<Block> {
-  const { plant, first, phases, isJson, save } = plan;
+  const { plant, parameters, first, phases, isJson, save } = plan;
   const shrinkMax = isJson ? (save === undefined ? 0 : 1) : REPORTS_MAX;
   const end = first + plan.count;
   for (let seed = first; seed < end; seed += BLOCK_SEEDS) {
@@ -95,7 +100,7 @@ function* blocksOf(plan: Plan): Iterable<Block> {
       const defects = plant === undefined ? [] : [plant.id];
       const until = plant?.checker ?? null;
       const count = Math.min(BLOCK_SEEDS, end - seed);
-      yield { scenario, defects, first: seed, count, ...phases, until, shrinkMax };
+      yield { scenario, parameters, defects, first: seed, count, ...phases, until, shrinkMax };
     }
   }
 }
@@ -106,7 +111,7 @@ function verdictOf({ plant }: Plan, failures: number, isFound: boolean): string 
 }
 
 function lineOf({ scenario, outcome }: SeedReport): object {
-  const { seed, events, faults, inputs, violation, hash } = outcome;
+  const { seed, events, faults, inputs, violation, expectedFailures, hash } = outcome;
   const counts = { events, faults: faults.length, inputs: inputs.length };
-  return { scenario, seed, ...counts, violation: violation ?? null, hash };
+  return { scenario, seed, ...counts, violation: violation ?? null, expectedFailures, hash };
 }

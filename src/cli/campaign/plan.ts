@@ -7,12 +7,15 @@ import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
 import { findSeededBug } from "../../catalog/seeded-bugs.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
+import { type Parameters, resolveParameters } from "../../engine/world/scenario.ts";
 import { outputPath } from "../files.ts";
+import { parseSettings } from "../run-plan.ts";
 import { durationOption, type ParsedOptions, wholeNumbers } from "../subcommand.ts";
 import type { Block } from "./block.ts";
 
 export interface Plan {
   readonly scenarios: readonly string[];
+  readonly parameters: Parameters;
   readonly plant: SeededBug | undefined;
   /** Every defect of the catalogue in its turn. */
   readonly isCatalogue: boolean;
@@ -20,7 +23,7 @@ export interface Plan {
   readonly count: number;
   readonly endMs: number;
   readonly phases: Pick<Block, "faultsUs" | "healthyUs">;
-  /** How to ask for these phases again; empty for the usual ones. */
+  /** How to ask for these phases and parameters again; empty for the usual ones. */
   readonly phaseOptions: string;
   readonly threads: number;
   readonly save: string | undefined;
@@ -30,7 +33,19 @@ export interface Plan {
 }
 
 export const OPTIONS = {
-  values: ["scenario", "seeds", "first", "minutes", "faults", "healthy", "plant", "page", "save", "threads"],
+  values: [
+    "scenario",
+    "seeds",
+    "first",
+    "minutes",
+    "faults",
+    "healthy",
+    "plant",
+    "page",
+    "save",
+    "threads",
+    "set",
+  ],
   flags: ["json"],
 };
 
@@ -45,6 +60,8 @@ export function planOf({ values, flags }: ParsedOptions): Result<Plan> {
   if (plant?.ok === false) return err(unknownDefect(name ?? ""));
   const scenarios = scenariosOf(values.get("scenario") ?? plant?.value.scenario);
   if (!scenarios.ok) return scenarios;
+  const parameters = parametersOf(values, name === ALL ? [] : scenarios.value);
+  if (!parameters.ok) return parameters;
   const counts = wholeNumbers(values, {
     seeds: { initial: 200, min: 1, max: SEED_MAX },
     first: { initial: 1, min: 0, max: SEED_MAX },
@@ -63,9 +80,10 @@ export function planOf({ values, flags }: ParsedOptions): Result<Plan> {
   if (!page.ok) return page;
   if (!faults.ok) return faults;
   if (!healthy.ok) return healthy;
-  const given = ["faults", "healthy"].filter((option) => values.has(option));
+  const given = ["faults", "healthy", "set"].filter((option) => values.has(option));
   return ok({
     scenarios: scenarios.value,
+    parameters: parameters.value,
     plant: plant?.value,
     isCatalogue: name === ALL,
     first,
@@ -78,6 +96,16 @@ export function planOf({ values, flags }: ParsedOptions): Result<Plan> {
     page: page.value,
     isJson: flags.has("json"),
   });
+}
+
+function parametersOf(values: ParsedOptions["values"], scenarios: readonly string[]): Result<Parameters> {
+  const text = values.get("set");
+  if (text === undefined) return ok({});
+  const scenario = SCENARIOS.find(({ id }) => scenarios.length === 1 && id === scenarios[0]);
+  if (scenario === undefined) return err("--set needs one --scenario, and does not go with --plant all");
+  const given = parseSettings(text);
+  const resolved = given.ok ? resolveParameters(scenario, given.value) : given;
+  return resolved.ok ? given : resolved;
 }
 
 function scenariosOf(id: string | undefined): Result<readonly string[]> {

@@ -5,6 +5,7 @@ import type { Node } from "../kernel/index.ts";
 import type { Checker, RunningChecker, Violation, WorldView } from "./checkers/checker.ts";
 import { type Captured, captureAll, restoreAll } from "./checkers/memory/memory.ts";
 import { Subscriptions } from "./checkers/subscriptions.ts";
+import type { Scenario } from "./scenario.ts";
 
 export interface CheckState {
   readonly id: string;
@@ -12,6 +13,20 @@ export interface CheckState {
   readonly source: string;
   readonly checked: number;
   readonly violation: Violation | undefined;
+  /** A violation that the scenario is configured to show. It takes the place of `violation`, and stops nothing. */
+  readonly expectedFailure?: ExpectedFailure;
+}
+
+export type ExpectedFailure = Violation & { readonly because: string };
+
+/** By checker id. */
+type Reasons = Readonly<Record<string, string>>;
+
+export function describeExpectedFailure({
+  text,
+  because,
+}: Pick<ExpectedFailure, "text" | "because">): string {
+  return `${text} (expected: ${because})`;
 }
 
 export type FirstViolation = Violation & { readonly checker: string };
@@ -19,6 +34,7 @@ export type FirstViolation = Violation & { readonly checker: string };
 /** Everything the checkers knew at one moment. Belongs to a snapshot of the world of the same moment. */
 export interface ChecksCapture {
   readonly firstViolation: FirstViolation | undefined;
+  readonly expected: Reasons;
   readonly checkers: readonly Captured[];
 }
 
@@ -32,25 +48,37 @@ export interface Checks {
   restore(captured: ChecksCapture): void;
 }
 
-export function createChecks(checkers: readonly Checker[], world: WorldView): Checks {
+export function createChecks(
+  checkers: readonly Checker[],
+  world: WorldView,
+  whyExpected?: Scenario["whyExpected"],
+): Checks {
   // A view of their own: checkers share their readers with all who have the same.
-  return new SideBySide(checkers, {
+  const view: WorldView = {
     nodes: world.nodes,
     network: world.network,
     // A restore replaces the list.
     get inputs() {
       return world.inputs;
     },
-  });
+  };
+  return new SideBySide(checkers, view, (id) => whyExpected?.(id, view.nodes));
 }
 
 class SideBySide implements Checks {
   firstViolation: FirstViolation | undefined = undefined;
+  private expected: Reasons = {};
+  private readonly whyExpected: (id: string) => string | undefined;
   private readonly checkers: readonly Checker[];
   private readonly running: readonly RunningChecker[];
   private readonly subscriptions: Subscriptions;
 
-  constructor(checkers: readonly Checker[], world: WorldView) {
+  constructor(
+    checkers: readonly Checker[],
+    world: WorldView,
+    whyExpected: (id: string) => string | undefined,
+  ) {
+    this.whyExpected = whyExpected;
     this.checkers = checkers;
     this.running = checkers.map((checker) => checker.create(world));
     this.subscriptions = new Subscriptions(
@@ -67,12 +95,18 @@ class SideBySide implements Checks {
   states(): readonly CheckState[] {
     return this.running.map(({ checked, violation }, i) => {
       const { id, title, source } = this.checkers[i] as Checker;
-      return { id, title, source, checked, violation };
+      const because = Object.hasOwn(this.expected, id) ? this.expected[id] : undefined;
+      if (violation === undefined || because === undefined) return { id, title, source, checked, violation };
+      return { id, title, source, checked, violation: undefined, expectedFailure: { ...violation, because } };
     });
   }
 
   capture(): ChecksCapture {
-    return { firstViolation: this.firstViolation, checkers: captureAll(this.running) };
+    return {
+      firstViolation: this.firstViolation,
+      expected: this.expected,
+      checkers: captureAll(this.running),
+    };
   }
 
   restore(captured: ChecksCapture): void {
@@ -83,17 +117,19 @@ class SideBySide implements Checks {
     this.subscriptions.reset();
     restoreAll(this.running, captured.checkers);
     this.firstViolation = captured.firstViolation;
+    this.expected = captured.expected;
   }
 
   private tell(place: number, node: Node): void {
     const check = this.running[place] as RunningChecker;
     if (check.violation !== undefined) return;
     check.afterEvent(node);
-    if (check.violation !== undefined)
-      this.firstViolation ??= foundBy(this.checkers[place] as Checker, check.violation);
+    if (check.violation !== undefined) this.note(this.checkers[place] as Checker, check.violation);
   }
-}
 
-function foundBy(checker: Checker, violation: Violation): FirstViolation {
-  return { ...violation, checker: checker.id };
+  private note({ id }: Checker, violation: Violation): void {
+    const because = this.whyExpected(id);
+    if (because === undefined) this.firstViolation ??= { ...violation, checker: id };
+    else this.expected = { ...this.expected, [id]: because };
+  }
 }

@@ -85,6 +85,8 @@ export interface Scenario extends ScenarioSummary {
   /** Sentences for its own events, and translations. */
   readonly messages?: Messages;
   readonly checkers: readonly Checker[];
+  /** Why the system as it is configured now is meant to break this checker, if it is. Must not touch the nodes. */
+  readonly whyExpected?: (checker: string, nodes: readonly Node[]) => string | undefined;
   readonly code: (parameters: Parameters, resources: Resources) => readonly Module[];
   /** What a node starts as its first process. */
   readonly boot: (node: number, parameters: Parameters) => Mfa;

@@ -119,6 +119,8 @@ export interface InvariantLight {
   readonly title: string;
   readonly checked: number;
   readonly violation: { readonly atUs: number; readonly text: string; readonly event: string | null } | null;
+  /** A violation that the run's configuration is meant to show; `violation` is then null. */
+  readonly expectedFailure?: NonNullable<InvariantLight["violation"]>;
 }
 
 export interface Invitation {

@@ -6,6 +6,8 @@ import { outcomeOf } from "../../analysis/narration/outcome.ts";
 import { type Say, sayIn } from "../../analysis/narration/say-outcome.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
+import type { Violation } from "../../engine/world/checkers/checker.ts";
+import { describeExpectedFailure } from "../../engine/world/checks.ts";
 import { findProcess } from "../../engine/world/find-process.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { readTree } from "../../engine/world/read-tree.ts";
@@ -51,19 +53,16 @@ function render(
 
 function lightsOf(run: Run): Record<string, InvariantLight> {
   const lights: Record<string, InvariantLight> = {};
-  for (const { id, title, checked, violation } of run.checks.states()) {
-    const found =
-      violation === undefined
-        ? null
-        : {
-            atUs: violation.atUs,
-            text: violation.text,
-            event:
-              violation.event === undefined ? null : eventIdText(violation.event.node, violation.event.seq),
-          };
-    lights[id] = { title, checked, violation: found };
+  for (const { id, title, checked, violation, expectedFailure } of run.checks.states()) {
+    const expected = expectedFailure && shown(expectedFailure, describeExpectedFailure(expectedFailure));
+    const found = violation === undefined ? null : shown(violation, violation.text);
+    lights[id] = { title, checked, violation: found, ...(expected && { expectedFailure: expected }) };
   }
   return lights;
+}
+
+function shown({ atUs, event }: Violation, text: string): NonNullable<InvariantLight["violation"]> {
+  return { atUs, text, event: event === undefined ? null : eventIdText(event.node, event.seq) };
 }
 
 /** Those that have taken effect: what is still to come is the timeline's to tell. */

@@ -9,7 +9,7 @@ import { Icon } from "../widgets/icon.tsx";
 import "./invariant-list.css";
 
 /** Violations come first. */
-const URGENCY: Readonly<Record<Light, number>> = { violated: 0, unchecked: 1, holding: 2 };
+const URGENCY: Readonly<Record<Light, number>> = { violated: 0, expected: 1, unchecked: 2, holding: 3 };
 
 export function InvariantList({ close }: { readonly close: () => void }): ReactNode {
   const lights = useRun((run) => run.invariants) ?? {};
@@ -33,11 +33,12 @@ function InvariantRow({
   readonly close: () => void;
 }): ReactNode {
   const state = lightOf(light);
-  const { violation } = light;
+  const violation = light.expectedFailure ?? light.violation;
   return (
     <li className={`invariants-row invariants-${state}`}>
       <Icon name={LIGHT_ICONS[state]} size={16} />
       <span>
+        {state === "expected" ? <strong>Expected failure: </strong> : null}
         {light.title}
         <span className="invariants-detail">
           {violation !== null ? `${formatTime(violation.atUs)}: ${violation.text} ` : null}

@@ -21,7 +21,7 @@ interface Props {
 
 export function SummarySheet({ run, address, figures, picture, link }: Props) {
   const lights = Object.values(run.invariants);
-  const broken = lights.flatMap(({ violation }) => violation?.text ?? []);
+  const broken = lights.flatMap((light) => (light.violation ?? light.expectedFailure)?.text ?? []);
   const told = run.narration.filter(({ importance }) => importance >= 2).slice(-LINES_MAX);
   return (
     <article className="print-sheet" lang="en">

@@ -1,4 +1,4 @@
-/** The state of all invariants on one button: holding, not all checked yet, or violated. It opens their list. */
+/** The state of all invariants on one button: holding, not all checked yet, failing as expected, or violated. It opens their list. */
 import type { InvariantLight } from "../../host/assigns/views.ts";
 import { useRun } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
@@ -27,6 +27,7 @@ export function InvariantLights() {
 export function overallLight(lights: readonly InvariantLight[]): Light {
   const states = lights.map(lightOf);
   if (states.includes("violated")) return "violated";
+  if (states.includes("expected")) return "expected";
   return states.length === 0 || states.includes("unchecked") ? "unchecked" : "holding";
 }
 
@@ -36,7 +37,9 @@ function summary(lights: readonly InvariantLight[]): string {
   if (violated > 0) return `${violated} violated`;
   const unchecked = countOf(lights, "unchecked");
   const holding = `${countOf(lights, "holding")}/${lights.length} hold`;
-  return unchecked === 0 ? holding : `${holding}, ${unchecked} unchecked`;
+  const expected = countOf(lights, "expected");
+  const failures = expected === 0 ? "" : `, ${expected} expected failure${expected === 1 ? "" : "s"}`;
+  return `${holding}${failures}${unchecked === 0 ? "" : `, ${unchecked} unchecked`}`;
 }
 
 function countOf(lights: readonly InvariantLight[], wanted: Light): number {

@@ -17,6 +17,7 @@ import { MAX_LEARNING_RATE } from "../model/hyperparameters.ts";
 import { agentName, MEMBERS_MAX } from "../model/roster.ts";
 import { takePlatformSample } from "../readings/sample.ts";
 import { summarizePlatform } from "../readings/summary.ts";
+import { whyExpected } from "../stages/read-stage.ts";
 import { clusterBoot, clusterCode } from "./cluster.ts";
 import { DEFAULT_NODES, PARAMETERS } from "./parameters.ts";
 
@@ -44,6 +45,7 @@ export const platform: Scenario = {
     { name: MAX_LEARNING_RATE, example: 0.1 },
   ],
   laterProcesses: Array.from({ length: MEMBERS_MAX }, (_, index) => agentName(index)),
+  whyExpected,
   checkers: [
     ...RAFT_CHECKERS,
     ...VARIABLE_CHECKERS,
