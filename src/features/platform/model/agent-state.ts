@@ -1,9 +1,11 @@
 /** The state of a platform agent: a learner's, plus the control model and what it needs of the Foundation services. */
 
+import type { Term } from "../../../engine/kernel/index.ts";
 import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
 import type { EventBuffer } from "../../../platform/foundation/event-store/index.ts";
 import type { AgentSpec, LearnerState, Plain, SavedAgent } from "../../../platform/mabeam/agents/index.ts";
-import type { BatchCursor, PackedModel } from "../../../platform/mabeam/learning/index.ts";
+import type { BatchCursor, Comparison, PackedModel } from "../../../platform/mabeam/learning/index.ts";
+import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";
 
 /** See `settings.ts`. */
@@ -41,8 +43,10 @@ export type Checkpoint = SavedAgent & {
   readonly control: Track;
   readonly controlAccuracy: number | null;
   readonly validationLoss: number | null;
-  /** How often the agent has been started from a checkpoint: after a crash, a stop or a move. */
+  /** How often the agent has been started from a checkpoint: after a crash or a stop, but not a migration. */
   readonly restarts: number;
+  /** In the final checkpoint of an agent that was shut down in order: its node. */
+  readonly stoppedOn: number | null;
 };
 
 /** What an agent measured for its vote: mean validation loss in nats after training with each value. */
@@ -54,6 +58,25 @@ export type Evaluation = {
   readonly margin: number;
 };
 
+export type Candidate = { readonly variable: string; readonly value: number; readonly baseVersion: number };
+
+export type TrialResult = {
+  readonly kind: "trial";
+  readonly candidate: Candidate;
+  readonly comparison: Comparison;
+  readonly raisesLearningRate: boolean;
+  /** How many proposals had been opened when the trial began. */
+  readonly opened: number;
+};
+
+/** What takes effect when a job is over; see `jobs.ts`. */
+export type JobResult =
+  | { readonly kind: "task" }
+  | { readonly kind: "validation"; readonly report: { readonly [field: string]: Term } }
+  | { readonly kind: "vote"; readonly proposal: Proposal; readonly comparison: Comparison | string }
+  | TrialResult
+  | { readonly kind: "turn"; readonly holder: Term };
+
 export type AgentState = LearnerState & {
   readonly spec: PlatformAgentSpec;
   readonly learnt: Checkpoint;
@@ -61,6 +84,8 @@ export type AgentState = LearnerState & {
   readonly origin: { readonly incarnation: number; readonly tasks: number } | null;
   /** The rest of the running task's outcome, beside `training`. */
   readonly pending: { readonly examples: number; readonly control: Track } | null;
+  /** The running job first. */
+  readonly jobs: readonly { readonly leftUs: number; readonly result: JobResult }[];
   readonly validatedUs: number;
   /** The class predicted for each validation row at the last validation. */
   readonly predictions: Uint8Array | null;

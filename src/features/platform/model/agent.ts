@@ -37,7 +37,6 @@ import {
   LEARNER,
   measureProposal,
   newLearnt,
-  postponed,
   saveAgent,
   stayEnrolled,
   VOTES_KEPT,
@@ -49,11 +48,12 @@ import {
   VARIABLES,
 } from "../../../platform/mabeam/coordination/index.ts";
 import { type Proposal, variableOf } from "../../../platform/mabeam/variables/index.ts";
-import type { AgentState, Checkpoint, Evaluation, PlatformAgentSpec } from "./agent-state.ts";
+import type { AgentState, Checkpoint, Evaluation, JobResult, PlatformAgentSpec } from "./agent-state.ts";
+import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
 import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
 import { bestReplicaHere, newestCheckpoint, replicate } from "./replicas.ts";
 import { desiredStatus, ROSTER_CHANGED } from "./roster-server.ts";
-import { type Candidate, proposeCandidate, runTrial, SEARCH_STEPS } from "./search.ts";
+import { finishTrial, retryLater, SEARCH_STEPS, startTrial } from "./search.ts";
 import { refreshSettings } from "./settings.ts";
 import { finishTask, mergeModels, sendModels, startTask, validate } from "./training.ts";
 
@@ -66,10 +66,11 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
   const local = restored?.saved as Checkpoint | undefined;
   // In its first placement an agent has never run on another node.
   const found = spec.epoch === 0 && incarnation === 1 ? local : yield* newestCheckpoint(ctx, spec.id, local);
+  const isMigration = found !== undefined && found.stoppedOn !== null && found.stoppedOn !== ctx.node;
   const learnt: Checkpoint =
     found === undefined
       ? firstCheckpoint(ctx, spec, incarnation)
-      : { ...found, incarnation, restarts: found.restarts + 1 };
+      : { ...found, incarnation, restarts: found.restarts + (isMigration ? 0 : 1), stoppedOn: null };
   const { tasks, steps, restarts } = learnt;
   const from = found === undefined ? null : found.model === local?.model ? restored?.from : "replica";
   if (from !== null) record(ctx, "agent.restored", { agent: spec.id, tasks, steps, incarnation, from });
@@ -81,6 +82,7 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     trials: { ...learner.trials, factor: spec.index % SEARCH_STEPS.length },
     origin: found === undefined ? null : { incarnation: found.incarnation, tasks: found.tasks },
     pending: null,
+    jobs: [],
     validatedUs: ctx.now(),
     predictions: null,
     evaluations: [],
@@ -95,7 +97,7 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     tasks,
     restarts,
   });
-  return started(followRoster(ctx, announced));
+  return started(followRoster(ctx, retryLater(ctx, announced)));
 }
 
 /** A late joiner copies a teammate's models: averaging with an untrained one would set its peers back. */
@@ -104,13 +106,21 @@ function firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: num
   const teammate = bestReplicaHere(ctx);
   const learnt = { ...fresh, model: teammate?.model ?? fresh.model };
   const control = { model: teammate?.control.model ?? fresh.model, cursor: learnt.cursor, examples: 0 };
-  return { ...learnt, examples: 0, control, controlAccuracy: null, validationLoss: null, restarts: 0 };
+  return {
+    ...learnt,
+    examples: 0,
+    control,
+    controlAccuracy: null,
+    validationLoss: null,
+    restarts: 0,
+    stoppedOn: null,
+  };
 }
 
 function handle(ctx: Context, message: Term, state: AgentState): AgentState {
   switch (message) {
-    case "task_done":
-      return finishTask(ctx, state);
+    case SLICE_OVER:
+      return continueJobs(ctx, state, finishJob);
     case "validate":
       return validate(ctx, state);
     case "trial":
@@ -123,10 +133,8 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
   if (client !== undefined) return { ...state, client };
   if (isTagged(message, "timeout")) return tick(ctx, state);
   if (isTagged(message, "trial")) return onTurn(ctx, state, message);
-  if (isTagged(message, "propose"))
-    proposeCandidate(ctx, state, message[1] as Candidate, message[2] as number);
   if (isTagged(message, VARIABLES)) {
-    if (message[1] === "evaluate") return vote(ctx, state, message[2] as Proposal);
+    if (message[1] === "evaluate") return startVote(ctx, state, message[2] as Proposal);
     if (message[1] === "apply") return apply(ctx, state, message[2] as readonly AppliedValue[]);
   }
   if (isTagged(message, "gossip")) {
@@ -135,6 +143,22 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
     sendModels(ctx, state, body[0] as Pid, body[1]);
   }
   return state;
+}
+
+function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentState {
+  switch (result.kind) {
+    case "task":
+      return finishTask(ctx, state);
+    case "validation":
+      return publishAsAgent(ctx, state, "agent.evaluated", result.report);
+    case "vote":
+      return finishVote(ctx, state, result);
+    case "trial":
+      return finishTrial(ctx, state, result);
+    case "turn":
+      endTurn(ctx, result.holder);
+      return state;
+  }
 }
 
 function tick(ctx: Context, before: AgentState): AgentState {
@@ -163,25 +187,34 @@ function followRoster(ctx: Context, state: AgentState): AgentState {
 
 /** One agent of a node runs a trial at a time. The turn is a name in the process registry. */
 function requestTrial(ctx: Context, state: AgentState): AgentState {
-  if (!askForTurn(ctx, state.spec.id, "hyperparameters")) return runTrial(ctx, state);
-  return postponed(ctx, state, state.trials);
+  if (!askForTurn(ctx, state.spec.id, "hyperparameters")) return startTrial(ctx, state);
+  return retryLater(ctx, state);
 }
 
 function onTurn(ctx: Context, state: AgentState, [, kind, holder]: readonly Term[]): AgentState {
-  if (kind === "over") endTurn(ctx, holder);
-  if (kind !== "granted") return state;
-  ctx.send(ctx.self, ["trial", "over", holder]);
-  return runTrial(ctx, state);
+  return kind === "granted" ? queueJob(ctx, startTrial(ctx, state), 0, { kind: "turn", holder }) : state;
 }
 
-function vote(ctx: Context, state: AgentState, proposal: Proposal): AgentState {
+function startVote(ctx: Context, state: AgentState, proposal: Proposal): AgentState {
+  const { id } = proposal;
+  const isMeasuring = state.jobs.some(({ result }) => result.kind === "vote" && result.proposal.id === id);
+  if (state.isSuspended || isMeasuring) return state;
+  if (state.votes.some((cast) => cast.proposal === id))
+    return castVote(ctx, state, proposal, () => judgementOf("already voted"));
+  const comparison = measureProposal(ctx, state, proposal);
+  const flops = typeof comparison === "string" ? 0 : comparison.flops;
+  return queueJob(ctx, state, flops, { kind: "vote", proposal, comparison });
+}
+
+function finishVote(
+  ctx: Context,
+  state: AgentState,
+  { proposal, comparison }: JobResult & { kind: "vote" },
+): AgentState {
   if (state.isSuspended) return state;
   const { id, number, changes } = proposal;
-  const isRepeat = state.votes.some((cast) => cast.proposal === id);
-  const comparison = isRepeat ? "already voted" : measureProposal(ctx, state, proposal);
   const judgement = judgementOf(comparison);
   const voted = castVote(ctx, state, proposal, () => judgement);
-  if (isRepeat) return voted;
   const measured = evaluationOf(id, comparison);
   const next = { ...voted, evaluations: [...state.evaluations, ...measured].slice(-VOTES_KEPT) };
   const wanted = changes.map(({ variable, value }) => ({ variable, value }));
@@ -213,9 +246,9 @@ function apply(ctx: Context, state: AgentState, values: readonly AppliedValue[])
   return next;
 }
 
-function terminate(ctx: Context, _reason: Term, state: AgentState): void {
+function terminate(ctx: Context, reason: Term, state: AgentState): void {
   saveAgent(ctx, state.learnt, true);
-  replicate(ctx, state.learnt, true);
+  replicate(ctx, { ...state.learnt, stoppedOn: reason === "shutdown" ? ctx.node : null }, true);
   publishAsAgent(ctx, state, "agent.stopped", { node: ctx.nodeName, tasks: state.learnt.tasks });
 }
 

@@ -34,7 +34,7 @@ export function replicate(ctx: Context, checkpoint: Checkpoint, isFinal = false)
     cast(ctx, { name: AGENT_REPLICAS, node }, ["put", checkpoint]);
 }
 
-/** The newest checkpoint among the local one and all replicas that can be reached. */
+/** The newest checkpoint among the local one and all replicas that can be reached; of equals, a final one. */
 export function* newestCheckpoint(
   ctx: Context,
   agent: string,
@@ -46,7 +46,10 @@ export function* newestCheckpoint(
   const found = [local, replicaHere(ctx, agent), ...replies.map(([, one]) => one as Checkpoint | undefined)];
   const checkpoints = found.filter((one) => one !== undefined);
   if (checkpoints.length === 0) return undefined;
-  const newest = checkpoints.reduce((best, one) => (isNewer(one, best) ? one : best));
+  const newest = checkpoints.reduce((best, one) => {
+    const isPreferred = one.stoppedOn === null ? isNewer(one, best) : !isNewer(best, one);
+    return isPreferred ? one : best;
+  });
   // The local store refuses a state whose fencing tokens are older than those it has seen.
   const { applied } = checkpoints.reduce((best, one) => (newestToken(one) > newestToken(best) ? one : best));
   return { ...newest, applied };

@@ -8,7 +8,7 @@
 import type { Context } from "../../../engine/kernel/index.ts";
 import { record } from "../../../platform/foundation/telemetry/index.ts";
 import {
-  compare,
+  compareUntimed,
   optionsOf,
   optionsWith,
   postponed,
@@ -24,8 +24,9 @@ import {
   variableOf,
   variablesOf,
 } from "../../../platform/mabeam/variables/index.ts";
-import type { AgentState } from "./agent-state.ts";
+import type { AgentState, Candidate, TrialResult } from "./agent-state.ts";
 import { MAX_LEARNING_RATE } from "./hyperparameters.ts";
+import { queueJob } from "./jobs.ts";
 import { publishAsAgent } from "./publish.ts";
 
 /** Momentum m averages over 1 / (1 − m) steps; this multiplies that horizon. */
@@ -45,47 +46,56 @@ export const SEARCH_STEPS: readonly (readonly [variable: string, step: (value: n
 /** A trial that raises the loss by this many millionths of a nat is unstable. */
 const UNSTABLE_SCORE = -500_000;
 
+const EAGER_AGENTS = 3;
+const EAGER_TASKS = 4;
+
 /** Of many trials some look better by luck, so a proposer needs more evidence than a voter. */
 const PROPOSAL_MARGINS = 1.5;
 
-export type Candidate = { readonly variable: string; readonly value: number; readonly baseVersion: number };
-
-/** Runs one trial. If it succeeds, `["propose", Candidate]` reaches the agent when the trial's virtual time is over. */
-export function runTrial(ctx: Context, state: AgentState): AgentState {
+/** Begins a trial, if this is a good moment for one. */
+export function startTrial(ctx: Context, state: AgentState): AgentState {
   const view = localView(ctx);
   const options = optionsOf(state);
-  if (state.isSuspended || options === undefined || !isQuiet(view, state))
-    return postponed(ctx, state, state.trials);
+  if (state.isSuspended || options === undefined || !isQuiet(view, state)) return retryLater(ctx, state);
   const candidate = candidateOf(view, state.trials.factor);
   const proposed = candidate && optionsWith(options, candidate.variable, candidate.value);
   if (candidate === undefined || proposed === undefined) return failed(ctx, state);
+  const comparison = compareUntimed(ctx, state, options, proposed);
+  const raisesLearningRate = proposed.learningRate > options.learningRate;
+  const result = { kind: "trial", candidate, comparison, raisesLearningRate, opened: view.opened } as const;
+  return queueJob(ctx, state, comparison.flops, result);
+}
+
+export function finishTrial(ctx: Context, state: AgentState, result: TrialResult): AgentState {
+  const { candidate, comparison } = result;
   const { variable, value } = candidate;
-  const comparison = compare(ctx, state, options, proposed);
+  const proposer = state.spec.id;
   const verdict = verdictOf(comparison);
   const score = comparison.kind === "scored" ? comparison.score : 0;
-  record(ctx, "agent.trial_finished", { agent: state.spec.id, variable, value, score, verdict });
+  record(ctx, "agent.trial_finished", { agent: proposer, variable, value, score, verdict });
   const next = publishAsAgent(ctx, state, "agent.trial_finished", { variable, value, score, verdict });
-  if (score <= UNSTABLE_SCORE && proposed.learningRate > options.learningRate) {
+  if (state.isSuspended) return postponed(ctx, next, next.trials);
+  if (score <= UNSTABLE_SCORE && result.raisesLearningRate) {
     const changes = [{ variable: MAX_LEARNING_RATE, value: roundTo2Digits(value / 2) }];
-    proposeAsync(ctx, { changes, proposer: state.spec.id });
+    proposeAsync(ctx, { changes, proposer });
   }
   if (comparison.kind !== "scored" || score <= PROPOSAL_MARGINS * comparison.margin) return failed(ctx, next);
-  ctx.send(ctx.self, ["propose", candidate, view.opened]);
-  return postponed(ctx, next, { ...next.trials, failures: 0 });
+  // Not if another proposal was opened meanwhile: two steps at once may overshoot.
+  if (localView(ctx).opened === result.opened) proposeAsync(ctx, { changes: [candidate], proposer });
+  return retryLater(ctx, { ...next, trials: { ...next.trials, failures: 0 } });
 }
 
-/** Proposes the result of a trial, unless another proposal was opened meanwhile: two steps at once may overshoot. */
-export function proposeCandidate(
-  ctx: Context,
-  state: AgentState,
-  candidate: Candidate,
-  opened: number,
-): void {
-  if (localView(ctx).opened === opened) proposeAsync(ctx, { changes: [candidate], proposer: state.spec.id });
+/** The initial values are a guess, so the first agents try again after every task until a step fails. */
+export function retryLater(ctx: Context, state: AgentState): AgentState {
+  const { spec, learnt, trials } = state;
+  const isEager = spec.index < EAGER_AGENTS && learnt.tasks < EAGER_TASKS && trials.failures === 0;
+  if (!isEager) return postponed(ctx, state, trials);
+  return { ...state, trials: { ...trials, dueTask: learnt.tasks + 1 } };
 }
 
-/** No vote is under way, and the agent trains with the newest versions. */
-function isQuiet(view: VariablesState, { learnt }: AgentState): boolean {
+/** No vote or trial is under way, and the agent trains with the newest versions. */
+function isQuiet(view: VariablesState, { learnt, jobs }: AgentState): boolean {
+  if (jobs.some(({ result }) => result.kind === "trial")) return false;
   if (view.proposals.some(({ state }) => isUndecidedOrPending(state))) return false;
   return variablesOf(view).every(({ spec, version }) => learnt.applied[spec.name]?.version === version);
 }

@@ -19,7 +19,7 @@ export const TASK_INTERVAL_MS = { min: 100, max: 60_000 } as const;
 export const TRIAL_EVERY_TASKS = { min: 0, max: 1_000 } as const;
 
 /** Accuracy changes less and less, so the agents lengthen the validation interval step by step. */
-const VALIDATION_SCHEDULE = { firstMs: 1_000, stepMs: 500, stepEveryTasks: 6, lastMs: 10_000 } as const;
+const VALIDATION_SCHEDULE = { firstMs: 500, stepMs: 500, stepEveryTasks: 6, lastMs: 10_000 } as const;
 
 /** In larger teams each agent pauses longer, to bound the cost of trials and validations. */
 const FULL_PACE_AGENTS = { trials: 10, validations: 40 } as const;

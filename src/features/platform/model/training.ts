@@ -15,10 +15,9 @@ import {
   flopsOfForward,
   type StepOptions,
   trainSteps,
-  virtualDurationUs,
 } from "../../../platform/mabeam/learning/index.ts";
 import type { AgentState, Track } from "./agent-state.ts";
-import { publishAsAgent } from "./publish.ts";
+import { queueJob } from "./jobs.ts";
 import { replicate } from "./replicas.ts";
 import { validationPauseUs } from "./settings.ts";
 
@@ -41,16 +40,15 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
   };
   const own = train(learnt, options);
   const twin = train(learnt.control, spec.initial);
-  ctx.spend(virtualDurationUs(own.outcome.flops + twin.outcome.flops, spec.config.flopsPerSecond));
-  ctx.send(ctx.self, "task_done");
   const control = { model: twin.outcome.model, cursor: twin.outcome.cursor, examples: twin.examples };
-  return {
+  const next: AgentState = {
     ...state,
     spec: { ...spec, config: { ...spec.config, stepsPerTask: own.steps } },
     training: own.outcome,
     pending: { examples: own.examples, control },
     gossip: null,
   };
+  return queueJob(ctx, next, own.outcome.flops + twin.outcome.flops, { kind: "task" });
 }
 
 export function finishTask(ctx: Context, state: AgentState): AgentState {
@@ -89,7 +87,6 @@ export function validate(ctx: Context, state: AgentState): AgentState {
   const predictions = new Uint8Array(heldOut.rows);
   const { accuracy, loss, rows } = evaluate(learnt.model, heldOut, predictions);
   const controlAccuracy = evaluate(learnt.control.model, heldOut).accuracy;
-  ctx.spend(virtualDurationUs(2 * flopsOfForward(learnt.model.shape, rows), spec.config.flopsPerSecond));
   record(ctx, "agent.evaluated", { agent: spec.id, accuracy, loss, tasks, rows });
   const next: AgentState = {
     ...state,
@@ -97,5 +94,6 @@ export function validate(ctx: Context, state: AgentState): AgentState {
     predictions,
     validatedUs: ctx.now(),
   };
-  return publishAsAgent(ctx, next, "agent.evaluated", { accuracy, loss, controlAccuracy, tasks });
+  const report = { accuracy, loss, controlAccuracy, tasks };
+  return queueJob(ctx, next, 2 * flopsOfForward(learnt.model.shape, rows), { kind: "validation", report });
 }

@@ -34,4 +34,4 @@ export type { AgentView } from "./read-agent.ts";
 export { readAgent, readDirectory } from "./read-agent.ts";
 export { endTask } from "./training-task.ts";
 export { postponed, roundTo2Digits } from "./trials.ts";
-export { castVote, compare, judgementOf, measureProposal } from "./voting.ts";
+export { castVote, compareUntimed, judgementOf, measureProposal } from "./voting.ts";

@@ -21,7 +21,11 @@ import { type LearnerState, optionsOf, optionsWith, VOTES_KEPT } from "./learner
 /** Evaluates the proposal and votes; asked again, it repeats its vote. */
 export function evaluateProposal(ctx: Context, state: LearnerState, proposal: Proposal): LearnerState {
   if (state.isSuspended) return state;
-  return castVote(ctx, state, proposal, () => judgementOf(measureProposal(ctx, state, proposal)));
+  return castVote(ctx, state, proposal, () => {
+    const comparison = measureProposal(ctx, state, proposal);
+    if (typeof comparison !== "string") spendOn(ctx, state, comparison);
+    return judgementOf(comparison);
+  });
 }
 
 /** Sends the agent's vote. `judge` is called only the first time: a vote never changes. */
@@ -44,10 +48,26 @@ export function compare(
   current: StepOptions,
   proposed: StepOptions,
 ): Comparison {
+  const comparison = compareUntimed(ctx, state, current, proposed);
+  spendOn(ctx, state, comparison);
+  return comparison;
+}
+
+function spendOn(ctx: Context, { spec }: LearnerState, { flops }: Comparison): void {
+  ctx.spend(virtualDurationUs(flops, spec.config.flopsPerSecond));
+}
+
+/** Like `compare`, but the caller spends the time. */
+export function compareUntimed(
+  ctx: Context,
+  state: LearnerState,
+  current: StepOptions,
+  proposed: StepOptions,
+): Comparison {
   const { spec, learnt } = state;
   const { config } = spec;
   const { model, cursor } = learnt;
-  const comparison = compareValues(
+  return compareValues(
     {
       model,
       cursor,
@@ -58,13 +78,11 @@ export function compare(
     },
     createPrng("comparison", ctx.draw(`agent:${spec.id}`)),
   );
-  ctx.spend(virtualDurationUs(comparison.flops, config.flopsPerSecond));
-  return comparison;
 }
 
 type Judgement = Pick<AgentVote, "decision" | "score" | "reason">;
 
-/** Compares the proposed values with the current ones, or says why that cannot be done. */
+/** Compares the proposed values with the current ones, or says why that cannot be done. The caller spends the time. */
 export function measureProposal(ctx: Context, state: LearnerState, proposal: Proposal): Comparison | string {
   const options = optionsOf(state);
   if (options === undefined) return "no learning rate yet";
@@ -75,7 +93,7 @@ export function measureProposal(ctx: Context, state: LearnerState, proposal: Pro
     proposed = proposed && optionsWith(proposed, variable, value as Term);
   }
   if (current === undefined || proposed === undefined) return "not measurable by training";
-  return compare(ctx, state, current, proposed);
+  return compareUntimed(ctx, state, current, proposed);
 }
 
 /** What a measurement means as a vote. */
