@@ -7,6 +7,7 @@
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { submitAsync } from "../consensus/index.ts";
+import { isFlagOff } from "../feature-flags/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { PLACEMENT_EVENTS } from "./events.ts";
 import { PLACEMENT } from "./placement-machine.ts";
@@ -79,7 +80,7 @@ export function reportSilent(ctx: Context, state: SupervisionState): Supervision
   const patienceUs = isHasty ? Math.floor(leaseUs / 3) : leaseUs + graceUs;
   let next: SupervisionState = { ...state, watched: watchedOf(state, nowUs) };
   if (failoverUs !== undefined) next = { ...next, unreachable: unreachableNodes(ctx, state) };
-  if (!state.isLogLeader) return next;
+  if (!state.isLogLeader || isFlagOff(ctx, "distributed_supervision")) return next;
   for (const { record: seen, sinceUs } of next.watched) {
     const isUnreachable = nowUs - (next.unreachable?.[seen.node] ?? nowUs) >= (failoverUs ?? Infinity);
     if (!seen.isUp || (nowUs - sinceUs < patienceUs && !isUnreachable)) continue;

@@ -11,6 +11,7 @@ import {
   type KeptAlerts,
   readAlertServers,
 } from "../alerts/index.ts";
+import { isFlagOff } from "../feature-flags/index.ts";
 import { type Condition, tryPersist } from "../service/index.ts";
 import { CONDITIONS_ROW, HEALTH_MONITOR, type PublishedConditions } from "./health-state.ts";
 
@@ -46,6 +47,7 @@ export const healthAlertsSource: AlertsSource = {
 };
 
 function currentConditions(ctx: Context, open: readonly Alert[]): readonly Condition[] {
+  if (isFlagOff(ctx, "alerting")) return [];
   const published = ctx.tableExists(HEALTH_MONITOR)
     ? (ctx.tableGet(HEALTH_MONITOR, CONDITIONS_ROW) as PublishedConditions | undefined)
     : undefined;

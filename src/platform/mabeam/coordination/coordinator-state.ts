@@ -78,6 +78,8 @@ export type Outstanding = {
   readonly sinceTick: number;
   readonly sinceUs: number;
   readonly sentTick: number;
+  /** The kind of helper that it was first handed to, if any. */
+  readonly carrier?: string;
   /** Who waits for the answer of a proposal. */
   readonly from: From | null;
 };

@@ -20,3 +20,6 @@ export { read } from "./reads.ts";
 export type { VariableClientState } from "./variable-client.ts";
 export { VARIABLE_CLIENT, VARIABLE_CLIENT_MODULE, variableClientChild } from "./variable-client.ts";
 export { variablesModule } from "./variables-server.ts";
+export { COORDINATION_HELPERS } from "./helpers.ts";
+export type { MonitorState, ProposalHealth } from "./participant-monitor.ts";
+export { COORDINATION_HEALTH_EVENTS, COORDINATION_MONITOR, coordinationMonitorModule } from "./participant-monitor.ts";

@@ -1,7 +1,8 @@
 /** Turns notices of the log into domain events; called only where the node leads, so that each is told once. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { isFlagOff } from "../../foundation/feature-flags/index.ts";
+import { feedEvent } from "../../foundation/telemetry/index.ts";
 import {
   complainersOf,
   type Notice,
@@ -9,6 +10,11 @@ import {
   type Variable,
   type WantedChange,
 } from "../variables/index.ts";
+
+function record(ctx: Context, event: string, data: Term): void {
+  ctx.emit(event, data);
+  if (!isFlagOff(ctx, "workflow_metrics")) feedEvent(ctx, event, data);
+}
 
 export function narrate(ctx: Context, notice: Notice, index: number): void {
   const { event, proposal, variable, variables = [] } = notice;

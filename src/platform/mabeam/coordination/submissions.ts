@@ -5,7 +5,7 @@
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { type From, replyTo } from "../../../engine/otp/index.ts";
-import { logTimeUs, submitAsync } from "../../foundation/consensus/index.ts";
+import { logTimeUs } from "../../foundation/consensus/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import type { OpenCommand } from "../variables/index.ts";
 import {
@@ -14,9 +14,10 @@ import {
   type Outstanding,
   RESUBMIT_TICKS,
   revised,
-  TICK_US,
 } from "./coordinator-state.ts";
 import { type Duty, named } from "./duties.ts";
+import { isUnsupervised } from "../../foundation/helpers/index.ts";
+import { isFinal, startCarrier, submit } from "./helpers.ts";
 import { namesAndValues } from "./narrate.ts";
 
 /** Beginning of the key of an operator's order: `order:KIND:VARIABLE:…`. */
@@ -24,6 +25,9 @@ export const ORDER = "order:";
 
 /** Commands of one session that may be under way at once; the log remembers twice as many. */
 const PER_SESSION_MAX = 8;
+
+/** The server takes over from a supervised carrier that has not answered by then: its supervisor may be gone. */
+const CARRIER_TICKS = 5;
 
 /** Submits the duties that are not under way already. */
 export function pursue(ctx: Context, state: CoordinatorState, duties: readonly Duty[]): CoordinatorState {
@@ -57,8 +61,10 @@ export function begin(
     issuedUs: logTimeUs(ctx),
     sentTick: tick,
   };
-  send(ctx, outstanding);
-  return revised(state, { outstanding: [...state.outstanding, outstanding] });
+  const carrier = startCarrier(ctx, outstanding);
+  if (carrier === undefined) submit(ctx, outstanding);
+  const noted = carrier === undefined ? outstanding : { ...outstanding, carrier };
+  return revised(state, { outstanding: [...state.outstanding, noted] });
 }
 
 /** Submits again what was not answered in time, and gives up proposals that could not be brought in. */
@@ -66,7 +72,10 @@ export function resubmit(ctx: Context, state: CoordinatorState): CoordinatorStat
   const { tick } = state;
   const isAsked = (one: Outstanding): boolean => isProposal(one) || one.from !== null;
   const isGivenUp = (one: Outstanding): boolean => isAsked(one) && tick - one.sinceTick >= GIVE_UP_TICKS;
-  const isLate = ({ sentTick }: Outstanding): boolean => tick - sentTick >= RESUBMIT_TICKS;
+  const isLate = ({ sinceTick, sentTick, carrier }: Outstanding): boolean => {
+    if (carrier === undefined || sentTick > sinceTick) return tick - sentTick >= RESUBMIT_TICKS;
+    return tick - sentTick >= CARRIER_TICKS && !isUnsupervised(ctx, carrier);
+  };
   if (!state.outstanding.some((one) => isGivenUp(one) || isLate(one))) return state;
   const outstanding: Outstanding[] = [];
   for (const one of state.outstanding) {
@@ -74,7 +83,7 @@ export function resubmit(ctx: Context, state: CoordinatorState): CoordinatorStat
       tell(ctx, one.from, ["unknown", { session: one.session, sequence: one.sequence }]);
       continue;
     }
-    if (isLate(one)) send(ctx, one);
+    if (isLate(one)) submit(ctx, one);
     outstanding.push(isLate(one) ? { ...one, sentTick: tick } : one);
   }
   return revised(state, { outstanding });
@@ -86,9 +95,8 @@ export function resubmit(ctx: Context, state: CoordinatorState): CoordinatorStat
  */
 export function answered(ctx: Context, state: CoordinatorState, key: Term, result: Term): CoordinatorState {
   const one = state.outstanding.find((outstanding) => outstanding.key === key);
-  if (one === undefined) return state;
+  if (one === undefined || !isFinal(result)) return state;
   const [kind, said] = result as readonly Term[];
-  if (kind !== "ok" && said !== "stale_sequence" && said !== "session_expired") return state;
   const isRefused = Array.isArray(said) && said[0] === "refused";
   if (isRefused) tellRefusal(ctx, one, said[2]);
   tell(ctx, one.from, kind === "ok" ? said : ["unknown", { session: one.session, sequence: one.sequence }]);
@@ -112,10 +120,4 @@ function isProposal({ key }: Outstanding): boolean {
 
 function tell(ctx: Context, from: From | null, answer: Term): void {
   if (from !== null) replyTo(ctx, from, answer);
-}
-
-function send(ctx: Context, { key, session, sequence, command, issuedUs }: Outstanding): void {
-  // The consensus server lets go of it a tick before it would be submitted again.
-  const timeoutUs = (RESUBMIT_TICKS - 1) * TICK_US;
-  submitAsync(ctx, { session, sequence, command, tag: key, timeoutUs, issuedUs });
 }

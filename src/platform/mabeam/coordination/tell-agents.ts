@@ -12,6 +12,8 @@ import {
 import { isDue } from "./alignment.ts";
 import { ASK_AGAIN_TICKS, type CoordinatorState, revised, SEND_AGAIN_TICKS } from "./coordinator-state.ts";
 import { mayStillVote } from "./duties.ts";
+import { isUnsupervised } from "../../foundation/helpers/index.ts";
+import { deliver, EVALUATION_COURIER, VERSION_COURIER } from "./helpers.ts";
 import type { AgentHealth, AppliedValue, LocalAgent } from "./local-agent.ts";
 
 /** Tells each local agent what it has not been told, or has not answered for long. Asking twice is harmless. */
@@ -31,13 +33,16 @@ function sendVersions(ctx: Context, local: LocalAgent, view: VariablesState, tic
     const newest = variable.history.at(-1);
     if (newest === undefined || !isDue(newest, ctx.systemTimeUs())) continue;
     const before = sent[name];
-    const isSent = before?.version === variable.version && tick - before.tick < SEND_AGAIN_TICKS;
+    const isSent = before?.version === variable.version && (tick - before.tick < SEND_AGAIN_TICKS || isUnsupervised(ctx, VERSION_COURIER));
     if ((local.applied[name] ?? 0) >= variable.version || isSent) continue;
     due.push(...versionsAfter(view, variable, local.applied[name] ?? 0));
     sent = { ...sent, [name]: { version: variable.version, tick } };
   }
   // In one message and in the order of the log: what was changed together is switched together.
-  if (due.length > 0) ctx.send(local.pid, ["variables", "apply", due.sort((a, b) => a.token - b.token)]);
+  if (due.length > 0) {
+    const message = ["variables", "apply", due.sort((a, b) => a.token - b.token)];
+    deliver(ctx, VERSION_COURIER, { to: local.pid, message, subject: local.agent, againTicks: SEND_AGAIN_TICKS });
+  }
   return sent === local.sent ? local : { ...local, sent };
 }
 
@@ -65,8 +70,9 @@ function askToEvaluate(ctx: Context, local: LocalAgent, open: readonly Proposal[
     const before = asked[id];
     const hasVoted = local.votes.some((vote) => vote.proposal === id);
     if (hasVoted || !mayStillVote(proposal, local)) continue;
-    if (before !== undefined && tick - before < ASK_AGAIN_TICKS) continue;
-    ctx.send(local.pid, ["variables", "evaluate", proposal as Term]);
+    if (before !== undefined && (tick - before < ASK_AGAIN_TICKS || isUnsupervised(ctx, EVALUATION_COURIER))) continue;
+    const message = ["variables", "evaluate", proposal as Term];
+    deliver(ctx, EVALUATION_COURIER, { to: local.pid, message, subject: id, againTicks: ASK_AGAIN_TICKS });
     asked = { ...asked, [id]: tick };
   }
   return asked === local.asked ? local : { ...local, asked };

@@ -46,6 +46,7 @@ import {
   newLocalAgent,
   withLocal,
 } from "./local-agent.ts";
+import { DEADLINE, pastDeadline, withRunners } from "./helpers.ts";
 import { narrate } from "./narrate.ts";
 import { beginOrder, beginRollback } from "./orders.ts";
 import { beginProposal, type ProposeRequest } from "./propose.ts";
@@ -104,6 +105,8 @@ function handleInfo(ctx: Context, message: Term, state: CoordinatorState): Norep
       if (rest[0] === SWITCH) return noreply(act(ctx, state));
       ctx.startTimer(TICK_US, ctx.self, "tick");
       return noreply(ticked(ctx, state));
+    case DEADLINE:
+      return noreply(act(ctx, pastDeadline(state, String(subject))));
     case "DOWN":
       return noreply(act(ctx, ended(state, subject)));
     case "propose": {
@@ -137,7 +140,7 @@ function connected(ctx: Context, state: CoordinatorState): CoordinatorState {
 }
 
 function ticked(ctx: Context, state: CoordinatorState): CoordinatorState {
-  const next = counted(connected(ctx, state), ctx.node, ctx.connectedNodes());
+  const next = withRunners(ctx, state, counted(connected(ctx, state), ctx.node, ctx.connectedNodes()));
   const after = holdBack(ctx, renewed(ctx, forgetDecided(resubmit(ctx, next))));
   return isAtRest(after, ctx.node) ? after : act(ctx, after, true);
 }

@@ -1,0 +1,132 @@
+/**
+ * The gen_server "coordination_monitor": the health of each proposal in flight, and of each of its participants.
+ *
+ * It judges from the replicated state, and only where its node leads: the copy of a node that is cut off would make
+ * everybody look silent. A participant owes a vote while the proposal is open, and an acknowledgement once it is active.
+ */
+
+import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { CONSENSUS, subscribe } from "../../foundation/consensus/index.ts";
+import { isFlagOff } from "../../foundation/feature-flags/index.ts";
+import { type Catalogue, recorder } from "../../foundation/telemetry/index.ts";
+import { agentOf, findProposal, isTerminal, type Proposal, type VariablesState } from "../variables/index.ts";
+import { localView } from "./client.ts";
+import { TICK_US } from "./coordinator-state.ts";
+
+export const COORDINATION_MONITOR = "coordination_monitor";
+
+export const COORDINATION_HEALTH_EVENTS = {
+  "coordination.participant_suspected": {
+    description: "A participant of a proposal has owed its vote or acknowledgement for too long.",
+    importance: 3,
+    measurements: ["number", "silentUs"],
+    metadata: ["proposal", "agent", "owes"],
+  },
+  "coordination.participant_answered": {
+    description: "A suspected participant has answered after all.",
+    importance: 2,
+    measurements: ["number"],
+    metadata: ["proposal", "agent", "owes"],
+  },
+} as const satisfies Catalogue;
+
+/** Longer than a vote that queues behind a task, a validation and a trial. */
+const SUSPECT_AFTER_US = 1_500_000;
+const PROPOSALS_KEPT = 20;
+
+export type Suspicion = {
+  readonly agent: string;
+  readonly owes: "vote" | "acknowledgement";
+  /** From when the monitor first saw the answer owed until it was suspected. */
+  readonly delayUs: number;
+  readonly hasAnswered: boolean;
+};
+
+export type ProposalHealth = {
+  readonly id: string;
+  readonly number: number;
+  readonly state: Proposal["state"];
+  readonly sinceUs: number;
+  /** `stalled`: it has been in its state for twice as long as a participant may be silent. */
+  readonly status: "healthy" | "at risk" | "stalled" | "ended";
+  readonly participants: number;
+  readonly suspicions: readonly Suspicion[];
+};
+
+export type MonitorState = {
+  readonly consensus: Ref | null;
+  readonly isLeader: boolean;
+  readonly timer: Ref | null;
+  /** Oldest first. */
+  readonly proposals: readonly ProposalHealth[];
+};
+
+const record = recorder(COORDINATION_HEALTH_EVENTS);
+
+function hasAnswered(view: VariablesState, proposal: Proposal, { agent, owes }: Omit<Suspicion, "delayUs" | "hasAnswered">): boolean {
+  if (owes === "vote") return proposal.votes.some((vote) => vote.agent === agent);
+  const applied = agentOf(view, agent)?.applied ?? {};
+  return proposal.changes.every(({ variable, version }) => (applied[variable] ?? 1) >= version);
+}
+
+function judge(ctx: Context, view: VariablesState, proposal: Proposal, known: ProposalHealth | undefined): ProposalHealth {
+  const { id, number, state, electorate } = proposal;
+  const sinceUs = known?.state === state ? known.sinceUs : ctx.now();
+  const silentUs = ctx.now() - sinceUs;
+  const suspicions = (known?.suspicions ?? []).map((one) => {
+    if (one.hasAnswered || !hasAnswered(view, proposal, one)) return one;
+    record(ctx, "coordination.participant_answered", { proposal: id, number, agent: one.agent, owes: one.owes });
+    return { ...one, hasAnswered: true };
+  });
+  const owes = state === "open" ? "vote" : "acknowledgement";
+  const isOverdue = silentUs >= SUSPECT_AFTER_US && (state === "open" || state === "active");
+  for (const { agent } of isOverdue ? electorate : []) {
+    const isKnown = suspicions.some((one) => one.agent === agent && one.owes === owes);
+    if (isKnown || hasAnswered(view, proposal, { agent, owes })) continue;
+    record(ctx, "coordination.participant_suspected", { proposal: id, number, agent, owes, silentUs });
+    suspicions.push({ agent, owes, delayUs: silentUs, hasAnswered: false });
+  }
+  const health = suspicions.some((one) => !one.hasAnswered) ? "at risk" : "healthy";
+  const status = isTerminal(state) ? "ended" : silentUs >= 2 * SUSPECT_AFTER_US ? "stalled" : health;
+  return { id, number, state, sinceUs, status, participants: electorate.length, suspicions };
+}
+
+function look(ctx: Context, known: readonly ProposalHealth[]): readonly ProposalHealth[] {
+  const view = localView(ctx);
+  const updated = known.flatMap((one) => {
+    if (one.status === "ended") return [one];
+    const proposal = findProposal(view, one.id);
+    return proposal === undefined ? [] : [judge(ctx, view, proposal, one)];
+  });
+  const fresh = view.proposals.filter(({ id, state }) => !isTerminal(state) && !known.some((one) => one.id === id));
+  return [...updated, ...fresh.map((one) => judge(ctx, view, one, undefined))].slice(-PROPOSALS_KEPT);
+}
+
+/** The timer runs only while there is something to do, so followers are idle. */
+function armed(ctx: Context, state: MonitorState): MonitorState {
+  if (state.timer !== null || (state.consensus !== null && !state.isLeader)) return state;
+  return { ...state, timer: ctx.startTimer(TICK_US, ctx.self, "look") };
+}
+
+function connected(ctx: Context, state: MonitorState): MonitorState {
+  if (state.consensus !== null || ctx.whereis(CONSENSUS) === undefined) return state;
+  subscribe(ctx, []);
+  return { ...state, consensus: ctx.monitor(CONSENSUS) };
+}
+
+function handle(ctx: Context, message: Term, state: MonitorState): MonitorState {
+  if (isTagged(message, "timeout")) {
+    const isWatching = state.isLeader && !isFlagOff(ctx, "coordination_health");
+    const proposals = isWatching ? look(ctx, state.proposals) : state.proposals.filter(({ status }) => status === "ended");
+    return connected(ctx, { ...state, timer: null, proposals });
+  }
+  if (isTagged(message, CONSENSUS) && message[1] === "leader") return { ...state, isLeader: message[2] === true };
+  const isLost = isTagged(message, "DOWN") && message[1] === state.consensus;
+  return isLost ? { ...state, consensus: null, isLeader: false } : state;
+}
+
+export const coordinationMonitorModule: Module = defineServer<MonitorState>(COORDINATION_MONITOR, {
+  init: (ctx) => started(armed(ctx, connected(ctx, { consensus: null, isLeader: false, timer: null, proposals: [] }))),
+  handleInfo: (ctx, message, state) => noreply(armed(ctx, handle(ctx, message, state))),
+});
