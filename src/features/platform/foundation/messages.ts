@@ -5,6 +5,7 @@ import type { EventMessage, EventMessages, MessagesFor } from "../../../engine/w
 import type { CONFIG_EVENTS } from "../../../platform/foundation/config/index.ts";
 import type { HEALTH_EVENTS } from "../../../platform/foundation/health/index.ts";
 import type { SERVICE_EVENTS } from "../../../platform/foundation/service/index.ts";
+import type { COORDINATION_HEALTH_EVENTS } from "../../../platform/mabeam/coordination/index.ts";
 
 const SERVICE_MESSAGES = {
   "service.started": { operator: "The service {service} started on {node}." },
@@ -48,7 +49,12 @@ const SERVICE_MESSAGES = {
     operator:
       "{name} on {node} did not answer for {silentUs} and was killed, so that its supervisor restarts it.",
   },
-} satisfies MessagesFor<typeof SERVICE_EVENTS & typeof CONFIG_EVENTS & typeof HEALTH_EVENTS>;
+  "coordination.participant_suspected": {
+    importance: 3,
+    operator: "{agent} is suspected: its {owes} on proposal {number} has been missing for {silentUs}.",
+  },
+  "coordination.participant_answered": "The {owes} of {agent} on proposal {number} has come after all.",
+} satisfies MessagesFor<typeof COORDINATION_HEALTH_EVENTS & typeof SERVICE_EVENTS & typeof CONFIG_EVENTS & typeof HEALTH_EVENTS>;
 
 /** These alerts are about conditions, so the built-in sentences with a value and a threshold do not fit. */
 const ALERT_MESSAGES: Readonly<Record<string, EventMessage>> = {

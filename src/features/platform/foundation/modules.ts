@@ -13,6 +13,7 @@ import { telemetryModule } from "../../../platform/foundation/telemetry/index.ts
 import { AGENT_DIRECTORY, AGENT_STATES, listAgents } from "../../../platform/mabeam/agents/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { isUndecidedOrPending } from "../../../platform/mabeam/variables/index.ts";
+import { FLAGGED_SERVER_MODULES } from "../../../platform/foundation/helpers/index.ts";
 import { foundationSupervisor } from "./supervisor.ts";
 
 const consensusHooks: ServiceHooks<ConsensusState> = {
@@ -64,6 +65,7 @@ export function withServiceBehaviour(
 /** Takes the place of `FOUNDATION_MODULES`. */
 export const PLATFORM_FOUNDATION_MODULES: readonly Module[] = [
   foundationSupervisor,
+  ...FLAGGED_SERVER_MODULES,
   asService(telemetryModule),
   ...withServiceBehaviour(REGISTRY_MODULES),
   serviceRegistryModule,

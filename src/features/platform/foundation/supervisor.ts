@@ -38,6 +38,7 @@ import {
 } from "../../../platform/foundation/telemetry/index.ts";
 import { AGENT_DIRECTORY, AGENT_STATES } from "../../../platform/mabeam/agents/index.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
+import { type FlaggedServer, flaggedServersChild, withFlags } from "../../../platform/foundation/helpers/index.ts";
 import { ALERT_RULES } from "./alert-rules.ts";
 
 /** Module and registered name. */
@@ -74,6 +75,13 @@ const AGENT_SERVICES: readonly ServiceSpec[] = [
   { name: VARIABLES, dependsOn: [CONSENSUS] },
 ];
 
+/** The monitors, which are in the tree only while their flags are on. */
+const MONITORS: readonly FlaggedServer[] = [
+  { name: SERVICE_REGISTRY, kind: "dependency_loop", isDeferred: true },
+  { name: HEALTH_MONITOR, kind: "health_loop", isDeferred: true },
+  { name: ALERTS, kind: "alert_loop", isDeferred: false },
+];
+
 const ALERTS_EVERY_US = 500_000;
 
 /** The process registry runs under a supervisor of its own. */
@@ -84,14 +92,14 @@ export function childIdOf(service: string): string {
 /** To be put first among the children of a node's root supervisor. */
 export function platformFoundationChildren(options: FoundationOptions): readonly ChildSpec[] {
   const args = [FOUNDATION, options as unknown as Term, { name: FOUNDATION }];
-  return [{ id: FOUNDATION, start: ["supervisor", "start_link", args], type: "supervisor" }];
+  return [{ id: FOUNDATION, start: ["supervisor", "start_link", args], type: "supervisor" }, flaggedServersChild({ parent: FOUNDATION, servers: MONITORS })];
 }
 
 /** one_for_one: a service outlives its dependencies and is told when they are lost and ready again. */
 export const foundationSupervisor = defineSupervisor(FOUNDATION, (ctx, options: FoundationOptions) => {
   createServiceTable(ctx);
   createEventTable(ctx);
-  const specs = childSpecs(options);
+  const specs = withFlags(childSpecs(options), MONITORS);
   const order = ctx.hasDefect(IGNORES_DEPENDENCIES) ? FOUNDATION_SERVICES : startOrder(FOUNDATION_SERVICES);
   const children = order.flatMap(({ name }) => specs.filter(({ id }) => id === childIdOf(name)));
   return ["ok", [{ strategy: "one_for_one", intensity: 30, period: 10 }, children]];

@@ -2,6 +2,7 @@
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { createEvent, type EventBuffer, offerEvent } from "../../../platform/foundation/event-store/index.ts";
+import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
 
 /** Events that wait in their source while the store is down; the oldest are dropped beyond that. */
 export const EVENT_BUFFER_CAPACITY = 64;
@@ -19,7 +20,8 @@ export interface Publication {
 export const PROPOSAL_OPENED = "variables.proposal_opened";
 
 export function publish(ctx: Context, buffer: EventBuffer, publication: Publication): EventBuffer {
-  const { type, proposal } = publication;
+  const { type } = publication;
+  const proposal = isFlagOff(ctx, "coordination_tracing") ? null : publication.proposal;
   const event = createEvent(ctx, publication);
   const correlation = proposal ?? publication.correlation ?? event.id;
   if (proposal == null) return offerEvent(ctx, buffer, { ...event, correlation });

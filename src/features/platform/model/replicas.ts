@@ -15,6 +15,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { cast, defineServer, multiCall, noreply, reply, started } from "../../../engine/otp/index.ts";
+import { defineCoordinator, runIsolated } from "../../../platform/foundation/helpers/index.ts";
 import type { Checkpoint } from "./agent-state.ts";
 
 /** Name of the module, of the registered process and of its table. */
@@ -23,6 +24,7 @@ export const AGENT_REPLICAS = "agent_replicas";
 /** Seeded bug: a starting agent looks only at what its own node has saved. */
 export const IGNORES_REPLICAS = "agent_ignores_replicas";
 
+const REPLICA_BARRIER = "replica_barrier";
 const BACKUP_NODES = 2;
 const FETCH_TIMEOUT_US = 200_000;
 
@@ -41,9 +43,14 @@ export function* newestCheckpoint(
   local: Checkpoint | undefined,
 ): Blocking<Checkpoint | undefined> {
   if (ctx.hasDefect(IGNORES_REPLICAS)) return local;
-  const servers = { name: AGENT_REPLICAS, nodes: ctx.connectedNodes() };
-  const [replies] = yield* multiCall(ctx, servers, ["get", agent], FETCH_TIMEOUT_US);
-  const found = [local, replicaHere(ctx, agent), ...replies.map(([, one]) => one as Checkpoint | undefined)];
+  const [outcome] = yield* runIsolated(ctx, {
+    kind: REPLICA_BARRIER,
+    jobs: [[REPLICA_BARRIER, "fetch", [agent]]],
+    limitUs: FETCH_TIMEOUT_US + 10_000,
+    link: true,
+  });
+  const fetched = outcome?.[0] === "ok" ? (outcome[1] as readonly (Checkpoint | undefined)[]) : [];
+  const found = [local, replicaHere(ctx, agent), ...fetched];
   const checkpoints = found.filter((one) => one !== undefined);
   if (checkpoints.length === 0) return undefined;
   const newest = checkpoints.reduce((best, one) => {
@@ -55,11 +62,20 @@ export function* newestCheckpoint(
   return { ...newest, applied };
 }
 
-/** The most trained replica of any agent on this node. */
-export function bestReplicaHere(ctx: Context): Checkpoint | undefined {
-  if (!ctx.tableExists(AGENT_REPLICAS) || ctx.hasDefect(IGNORES_REPLICAS)) return undefined;
+/** Waits until every reachable store has answered, or the time is over. */
+function* fetchReplicas(ctx: Context, agent: string): Blocking<readonly Term[]> {
+  const servers = { name: AGENT_REPLICAS, nodes: ctx.connectedNodes() };
+  const [replies] = yield* multiCall(ctx, servers, ["get", agent], FETCH_TIMEOUT_US);
+  return replies.map(([, one]) => one);
+}
+
+export const replicaBarrierModule: Module = { ...defineCoordinator(REPLICA_BARRIER), functions: { fetch: fetchReplicas as never } };
+
+/** The replicas of all agents on this node, the most trained first. */
+export function replicasHere(ctx: Context): readonly Checkpoint[] {
+  if (!ctx.tableExists(AGENT_REPLICAS) || ctx.hasDefect(IGNORES_REPLICAS)) return [];
   const replicas = ctx.tableEntries(AGENT_REPLICAS).map(([, replica]) => replica as Checkpoint);
-  return replicas.sort((a, b) => b.tasks - a.tasks)[0];
+  return replicas.sort((a, b) => b.tasks - a.tasks);
 }
 
 type Age = Pick<Checkpoint, "incarnation" | "tasks">;

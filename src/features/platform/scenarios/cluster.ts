@@ -32,7 +32,7 @@ import {
   createShardModules,
   LEARNER,
 } from "../../../platform/mabeam/agents/index.ts";
-import { TICK_US, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
+import { COORDINATION_HEALTH_EVENTS, COORDINATION_HELPERS, COORDINATION_MONITOR, coordinationMonitorModule, TICK_US, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { DIGITS_SHAPE, digitsOf } from "../../../platform/mabeam/learning/index.ts";
 import { VARIABLE_EVENTS } from "../../../platform/mabeam/variables/index.ts";
 import {
@@ -44,12 +44,15 @@ import { agentModule } from "../model/agent.ts";
 import type { PlatformAgentSpec } from "../model/agent-state.ts";
 import { PLATFORM_EVENTS } from "../model/events.ts";
 import { variableSpecs } from "../model/hyperparameters.ts";
-import { AGENT_REPLICAS, replicasModule } from "../model/replicas.ts";
+import { AGENT_REPLICAS, replicaBarrierModule, replicasModule } from "../model/replicas.ts";
 import { AGENT_MANAGER } from "../model/requests.ts";
 import type { Member } from "../model/roster.ts";
 import { agentManagerModule } from "../model/roster-server.ts";
 import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
+import { HELPER_MODULES, helperSupervisorChild } from "../../../platform/foundation/helpers/index.ts";
+import { modelSelectionModule } from "../model/model-selection.ts";
+import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
 import { flagsAtBoot } from "../stages/parameters.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
 
@@ -85,6 +88,7 @@ const SERVICES: readonly ServiceSpec[] = [
   { name: AGENT_STATES, dependsOn: [] },
   { name: VARIABLES, dependsOn: [CONSENSUS] },
   { name: DISTRIBUTED_SUPERVISOR, dependsOn: [CONSENSUS] },
+  { name: COORDINATION_MONITOR, dependsOn: [VARIABLES] },
 ];
 
 const platformRoot = defineSupervisor("platform_root", (ctx, parameters: Parameters) => {
@@ -94,7 +98,7 @@ const platformRoot = defineSupervisor("platform_root", (ctx, parameters: Paramet
 
 function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
   const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
-  const catalogue = { ...VARIABLE_EVENTS, ...AGENT_EVENTS, ...PLACEMENT_EVENTS, ...PLATFORM_EVENTS };
+  const catalogue = { ...VARIABLE_EVENTS, ...AGENT_EVENTS, ...PLACEMENT_EVENTS, ...PLATFORM_EVENTS, ...COORDINATION_HEALTH_EVENTS };
   const [consensus, agentLayer] = agentNodeChildren({
     consensus: { members: nodes.slice(0, VOTERS_MAX), learners: nodes.slice(VOTERS_MAX), ...RAFT_TIMES },
     variables: {
@@ -107,6 +111,7 @@ function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
   }) as readonly [ChildSpec, ChildSpec];
   return [
     flagServerChild(),
+    helperSupervisorChild(),
     ...platformFoundationChildren({
       nodes: nodes.length,
       catalogue,
@@ -118,6 +123,7 @@ function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
     server(AGENT_REPLICAS),
     server(AGENT_MANAGER),
     agentLayer,
+    server(COORDINATION_MONITOR),
   ];
 }
 
@@ -169,7 +175,7 @@ export function clusterCode(given: Parameters, resources: Resources): readonly M
   const { train, heldOut } = digitsOf(resources);
   const { nodes, agentsPerNode } = parameters;
   const extended = [
-    agentModule,
+    withPlaceholders(agentModule),
     ...createTeamMachines({ nodes, agentsPerNode, childFor: (member) => agentChild(parameters, member) }),
   ];
   const modules = [
@@ -177,6 +183,12 @@ export function clusterCode(given: Parameters, resources: Resources): readonly M
     ROOT,
     platformRoot,
     flagServerModule,
+    ...HELPER_MODULES,
+    ...COORDINATION_HELPERS,
+    ...PLACEHOLDER_MODULES,
+    coordinationMonitorModule,
+    modelSelectionModule,
+    replicaBarrierModule,
     ...PLATFORM_FOUNDATION_MODULES,
     ...DISTRIBUTED_SUPERVISION_MODULES,
     ...AGENT_MODULES.filter(({ name }) => !extended.some((module) => module.name === name)),
