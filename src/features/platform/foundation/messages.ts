@@ -54,7 +54,9 @@ const SERVICE_MESSAGES = {
     operator: "{agent} is suspected: its {owes} on proposal {number} has been missing for {silentUs}.",
   },
   "coordination.participant_answered": "The {owes} of {agent} on proposal {number} has come after all.",
-} satisfies MessagesFor<typeof COORDINATION_HEALTH_EVENTS & typeof SERVICE_EVENTS & typeof CONFIG_EVENTS & typeof HEALTH_EVENTS>;
+} satisfies MessagesFor<
+  typeof COORDINATION_HEALTH_EVENTS & typeof SERVICE_EVENTS & typeof CONFIG_EVENTS & typeof HEALTH_EVENTS
+>;
 
 /** These alerts are about conditions, so the built-in sentences with a value and a threshold do not fit. */
 const ALERT_MESSAGES: Readonly<Record<string, EventMessage>> = {

@@ -6,6 +6,7 @@ import { configServerModule } from "../../../platform/foundation/config/index.ts
 import { CONSENSUS, type ConsensusState, leaderOf } from "../../../platform/foundation/consensus/index.ts";
 import { eventStoreService } from "../../../platform/foundation/event-store/index.ts";
 import { createHealthMonitor, healthAlertsSource } from "../../../platform/foundation/health/index.ts";
+import { FLAGGED_SERVER_MODULES } from "../../../platform/foundation/spawn-sites/index.ts";
 import { PROCESS_REGISTRY, REGISTRY_MODULES } from "../../../platform/foundation/process-registry/index.ts";
 import { asService, HEALTHY, type ServiceHooks } from "../../../platform/foundation/service/index.ts";
 import { serviceRegistryModule } from "../../../platform/foundation/service-registry/index.ts";
@@ -13,7 +14,6 @@ import { telemetryModule } from "../../../platform/foundation/telemetry/index.ts
 import { AGENT_DIRECTORY, AGENT_STATES, listAgents } from "../../../platform/mabeam/agents/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { isUndecidedOrPending } from "../../../platform/mabeam/variables/index.ts";
-import { FLAGGED_SERVER_MODULES } from "../../../platform/foundation/helpers/index.ts";
 import { foundationSupervisor } from "./supervisor.ts";
 
 const consensusHooks: ServiceHooks<ConsensusState> = {

@@ -16,6 +16,11 @@ import {
 } from "../../../platform/foundation/event-store/index.ts";
 import { HEALTH_EVENTS, HEALTH_MONITOR, HEALTH_SETTINGS } from "../../../platform/foundation/health/index.ts";
 import {
+  type FlaggedServer,
+  flaggedServersChild,
+  withFlags,
+} from "../../../platform/foundation/spawn-sites/index.ts";
+import {
   PROCESS_REGISTRY,
   REGISTRY_SUPERVISOR,
   registryChild,
@@ -38,7 +43,6 @@ import {
 } from "../../../platform/foundation/telemetry/index.ts";
 import { AGENT_DIRECTORY, AGENT_STATES } from "../../../platform/mabeam/agents/index.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
-import { type FlaggedServer, flaggedServersChild, withFlags } from "../../../platform/foundation/helpers/index.ts";
 import { ALERT_RULES } from "./alert-rules.ts";
 
 /** Module and registered name. */
@@ -92,7 +96,10 @@ export function childIdOf(service: string): string {
 /** To be put first among the children of a node's root supervisor. */
 export function platformFoundationChildren(options: FoundationOptions): readonly ChildSpec[] {
   const args = [FOUNDATION, options as unknown as Term, { name: FOUNDATION }];
-  return [{ id: FOUNDATION, start: ["supervisor", "start_link", args], type: "supervisor" }, flaggedServersChild({ parent: FOUNDATION, servers: MONITORS })];
+  return [
+    { id: FOUNDATION, start: ["supervisor", "start_link", args], type: "supervisor" },
+    flaggedServersChild({ parent: FOUNDATION, servers: MONITORS }),
+  ];
 }
 
 /** one_for_one: a service outlives its dependencies and is told when they are lost and ready again. */

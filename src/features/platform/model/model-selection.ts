@@ -1,7 +1,7 @@
 /** A late joiner copies the best of its teammates' models: averaging with an untrained one would set its peers back. */
 
 import type { Blocking, Context, Mfa, Module } from "../../../engine/kernel/index.ts";
-import { defineCoordinator, runIsolated } from "../../../platform/foundation/helpers/index.ts";
+import { defineCoordinator, runIsolated } from "../../../platform/foundation/spawn-sites/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
 import { evaluate, flopsOfForward, virtualDurationUs } from "../../../platform/mabeam/learning/index.ts";
 import type { Checkpoint, PlatformAgentSpec } from "./agent-state.ts";

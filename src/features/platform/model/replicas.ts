@@ -15,7 +15,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { cast, defineServer, multiCall, noreply, reply, started } from "../../../engine/otp/index.ts";
-import { defineCoordinator, runIsolated } from "../../../platform/foundation/helpers/index.ts";
+import { defineCoordinator, runIsolated } from "../../../platform/foundation/spawn-sites/index.ts";
 import type { Checkpoint } from "./agent-state.ts";
 
 /** Name of the module, of the registered process and of its table. */
@@ -69,7 +69,10 @@ function* fetchReplicas(ctx: Context, agent: string): Blocking<readonly Term[]> 
   return replies.map(([, one]) => one);
 }
 
-export const replicaBarrierModule: Module = { ...defineCoordinator(REPLICA_BARRIER), functions: { fetch: fetchReplicas as never } };
+export const replicaBarrierModule: Module = {
+  ...defineCoordinator(REPLICA_BARRIER),
+  functions: { fetch: fetchReplicas as never },
+};
 
 /** The replicas of all agents on this node, the most trained first. */
 export function replicasHere(ctx: Context): readonly Checkpoint[] {
@@ -110,3 +113,7 @@ export const replicasModule: Module = defineServer<null>(AGENT_REPLICAS, {
     return noreply(null);
   },
 });
+
+export function bestReplicaHere(ctx: Context): Checkpoint | undefined {
+  return replicasHere(ctx)[0];
+}

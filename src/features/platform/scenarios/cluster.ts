@@ -19,6 +19,7 @@ import {
   flagServerModule,
   installFlags,
 } from "../../../platform/foundation/feature-flags/index.ts";
+import { HELPER_MODULES, helperSupervisorChild } from "../../../platform/foundation/spawn-sites/index.ts";
 import type { ServiceSpec } from "../../../platform/foundation/service/index.ts";
 import { PLATFORM_METRICS } from "../../../platform/foundation/telemetry/index.ts";
 import {
@@ -32,7 +33,14 @@ import {
   createShardModules,
   LEARNER,
 } from "../../../platform/mabeam/agents/index.ts";
-import { COORDINATION_HEALTH_EVENTS, COORDINATION_HELPERS, COORDINATION_MONITOR, coordinationMonitorModule, TICK_US, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
+import {
+  COORDINATION_HEALTH_EVENTS,
+  COORDINATION_HELPERS,
+  COORDINATION_MONITOR,
+  coordinationMonitorModule,
+  TICK_US,
+  VARIABLES,
+} from "../../../platform/mabeam/coordination/index.ts";
 import { DIGITS_SHAPE, digitsOf } from "../../../platform/mabeam/learning/index.ts";
 import { VARIABLE_EVENTS } from "../../../platform/mabeam/variables/index.ts";
 import {
@@ -44,16 +52,15 @@ import { agentModule } from "../model/agent.ts";
 import type { PlatformAgentSpec } from "../model/agent-state.ts";
 import { PLATFORM_EVENTS } from "../model/events.ts";
 import { variableSpecs } from "../model/hyperparameters.ts";
+import { modelSelectionModule } from "../model/model-selection.ts";
 import { AGENT_REPLICAS, replicaBarrierModule, replicasModule } from "../model/replicas.ts";
 import { AGENT_MANAGER } from "../model/requests.ts";
 import type { Member } from "../model/roster.ts";
 import { agentManagerModule } from "../model/roster-server.ts";
 import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
-import { HELPER_MODULES, helperSupervisorChild } from "../../../platform/foundation/helpers/index.ts";
-import { modelSelectionModule } from "../model/model-selection.ts";
-import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
 import { flagsAtBoot } from "../stages/parameters.ts";
+import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
 
 export const VALIDATION_SET = "digits_held_out";
@@ -98,7 +105,13 @@ const platformRoot = defineSupervisor("platform_root", (ctx, parameters: Paramet
 
 function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
   const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
-  const catalogue = { ...VARIABLE_EVENTS, ...AGENT_EVENTS, ...PLACEMENT_EVENTS, ...PLATFORM_EVENTS, ...COORDINATION_HEALTH_EVENTS };
+  const catalogue = {
+    ...VARIABLE_EVENTS,
+    ...AGENT_EVENTS,
+    ...PLACEMENT_EVENTS,
+    ...PLATFORM_EVENTS,
+    ...COORDINATION_HEALTH_EVENTS,
+  };
   const [consensus, agentLayer] = agentNodeChildren({
     consensus: { members: nodes.slice(0, VOTERS_MAX), learners: nodes.slice(VOTERS_MAX), ...RAFT_TIMES },
     variables: {

@@ -3,10 +3,10 @@
  * hold as data, so with its flag on it is not spawned, and those that exist end.
  */
 
-import { type Context, type Module, type Term } from "../../../engine/kernel/index.ts";
+import type { Context, Module, Term } from "../../../engine/kernel/index.ts";
 import type { ServerCallbacks } from "../../../engine/otp/index.ts";
 import { isFlagOff, subscribeToFlags } from "../../../platform/foundation/feature-flags/index.ts";
-import { defineHelper, RUN, spawnBare } from "../../../platform/foundation/helpers/index.ts";
+import { defineHelper, RUN, spawnBare } from "../../../platform/foundation/spawn-sites/index.ts";
 import type { AgentState, PlatformAgentSpec } from "../model/agent-state.ts";
 
 const ASSIGNMENT = "assignment_placeholder";

@@ -6,28 +6,24 @@ const ORPHAN = ["no_orphan"];
 const NOT_IN_TREE = ["permanent_children_run", "converges_children", ...ORPHAN];
 const STUCK_PROPOSAL = ["converges_proposals", ...ORPHAN];
 
-function site(id: string, title: string, phase: Flag["phase"], breaks: readonly string[], what: string): Flag {
-  return { id, title, phase, what, breaks };
-}
-
 export const SUPERVISION_FLAGS: readonly Flag[] = [
-  site("supervised_alert_loop", "Supervised alert loop", 1, NOT_IN_TREE, "The periodic evaluation of the alert rules restarts when it dies."),
-  site("supervised_monitor_starter", "Monitors start with the tree", 1, NOT_IN_TREE, "The supervisor starts the monitors, instead of a bare helper after boot."),
-  site("supervised_health_loop", "Supervised health loop", 1, NOT_IN_TREE, "The health monitor restarts when it dies."),
-  site("supervised_dependency_loop", "Supervised dependency loop", 1, NOT_IN_TREE, "The service registry, which follows the services' dependencies, restarts when it dies."),
-  site("supervised_model_selection", "Supervised heavy work", 1, ORPHAN, "A new agent scores its teammates' models under a supervised coordinator, and waits only until a time limit."),
-  site("supervised_proposal_runner", "Supervised proposal runner", 1, STUCK_PROPOSAL, "The supervised variables server watches each proposal's deadline, instead of a bare runner."),
-  site("supervised_leader_announcer", "Supervised leader announcements", 3, ORPHAN, "A supervised task announces new variables and lost agents for the leader."),
-  site("supervised_proposal_carrier", "Supervised proposal submission", 3, ORPHAN, "A supervised task brings a proposal into the log."),
-  site("supervised_evaluation_courier", "Supervised evaluation requests", 3, ORPHAN, "Each node's variables server asks its agents to vote, instead of a bare process for each request."),
-  site("supervised_vote_carrier", "Supervised vote submission", 3, ORPHAN, "A supervised task brings a vote into the log."),
-  site("supervised_enrolment_carrier", "Supervised enrolment", 3, ORPHAN, "Each node's variables server enters its agents in the electorate, instead of a bare process for each."),
-  site("supervised_commit_carrier", "Supervised commit", 3, STUCK_PROPOSAL, "A supervised task commits an accepted proposal."),
-  site("supervised_version_courier", "Supervised version delivery", 3, ["converges_versions", ...ORPHAN], "Each node's variables server gives new versions to its agents, instead of a bare process for each."),
-  site("supervised_replica_barrier", "Supervised barrier wait", 3, [], "A restarting agent waits for all replica stores in a supervised task, whose crash it survives."),
-  site("supervised_namespace_cleanup", "Supervised namespace clean-up", 3, ORPHAN, "A registry namespace is cleaned up by supervised tasks that report their results."),
-  site("supervised_async_requests", "Supervised async requests", 3, ORPHAN, "The helper of an asynchronous request is a supervised task, so the caller gets an answer or a typed error."),
-  site("no_assignment_placeholder", "No placeholder per assignment", 3, ORPHAN, "Starting an agent on a node no longer leaks a stand-in process."),
-  site("no_registration_placeholder", "No placeholder at registration", 3, ORPHAN, "An agent's registration is a row of the roster, not a process that holds its name for 30 s."),
-  site("no_stop_placeholder", "No placeholder at stop", 3, ORPHAN, "Stopping an agent no longer leaks a process that holds its name."),
+  { id: "supervised_alert_loop", title: "Supervised alert loop", phase: 1, what: "The periodic evaluation of the alert rules restarts when it dies.", breaks: NOT_IN_TREE },
+  { id: "supervised_monitor_starter", title: "Monitors start with the tree", phase: 1, what: "The supervisor starts the monitors, instead of a bare helper after boot.", breaks: NOT_IN_TREE },
+  { id: "supervised_health_loop", title: "Supervised health loop", phase: 1, what: "The health monitor restarts when it dies.", breaks: NOT_IN_TREE },
+  { id: "supervised_dependency_loop", title: "Supervised dependency loop", phase: 1, what: "The service registry, which follows the services' dependencies, restarts when it dies.", breaks: NOT_IN_TREE },
+  { id: "supervised_model_selection", title: "Supervised heavy work", phase: 1, what: "A new agent scores its teammates' models under a supervised coordinator, and waits only until a time limit.", breaks: ORPHAN },
+  { id: "supervised_proposal_runner", title: "Supervised proposal runner", phase: 1, what: "The supervised variables server watches each proposal's deadline, instead of a bare runner.", breaks: STUCK_PROPOSAL },
+  { id: "supervised_leader_announcer", title: "Supervised leader announcements", phase: 3, what: "A supervised task announces new variables and lost agents for the leader.", breaks: ORPHAN },
+  { id: "supervised_proposal_carrier", title: "Supervised proposal submission", phase: 3, what: "A supervised task brings a proposal into the log.", breaks: ORPHAN },
+  { id: "supervised_evaluation_courier", title: "Supervised evaluation requests", phase: 3, what: "Each node's variables server asks its agents to vote, instead of a bare process for each request.", breaks: ORPHAN },
+  { id: "supervised_vote_carrier", title: "Supervised vote submission", phase: 3, what: "A supervised task brings a vote into the log.", breaks: ORPHAN },
+  { id: "supervised_enrolment_carrier", title: "Supervised enrolment", phase: 3, what: "Each node's variables server enters its agents in the electorate, instead of a bare process for each.", breaks: ORPHAN },
+  { id: "supervised_commit_carrier", title: "Supervised commit", phase: 3, what: "A supervised task commits an accepted proposal.", breaks: STUCK_PROPOSAL },
+  { id: "supervised_version_courier", title: "Supervised version delivery", phase: 3, what: "Each node's variables server gives new versions to its agents, instead of a bare process for each.", breaks: ["converges_versions", ...ORPHAN] },
+  { id: "supervised_replica_barrier", title: "Supervised barrier wait", phase: 3, what: "A restarting agent waits for all replica stores in a supervised task, whose crash it survives." },
+  { id: "supervised_namespace_cleanup", title: "Supervised namespace clean-up", phase: 3, what: "A registry namespace is cleaned up by supervised tasks that report their results.", breaks: ORPHAN },
+  { id: "supervised_async_requests", title: "Supervised async requests", phase: 3, what: "The helper of an asynchronous request is a supervised task, so the caller gets an answer or a typed error.", breaks: ORPHAN },
+  { id: "no_assignment_placeholder", title: "No placeholder per assignment", phase: 3, what: "Starting an agent on a node no longer leaks a stand-in process.", breaks: ORPHAN },
+  { id: "no_registration_placeholder", title: "No placeholder at registration", phase: 3, what: "An agent's registration is a row of the roster, not a process that holds its name for 30 s.", breaks: ORPHAN },
+  { id: "no_stop_placeholder", title: "No placeholder at stop", phase: 3, what: "Stopping an agent no longer leaks a process that holds its name.", breaks: ORPHAN },
 ];

@@ -4,6 +4,7 @@ export type { CurrentValue, ProposeResult } from "./client.ts";
 export { current, localView, propose, proposeAsync, rollBack } from "./client.ts";
 export type { CoordinatorState, VariablesArgs } from "./coordinator-state.ts";
 export { TICK_US, VARIABLES } from "./coordinator-state.ts";
+export { COORDINATION_HELPERS } from "./carriers.ts";
 export type {
   AgentApplied,
   AgentAway,
@@ -12,6 +13,12 @@ export type {
   AgentVote,
   AppliedValue,
 } from "./local-agent.ts";
+export type { MonitorState, ProposalHealth } from "./participant-monitor.ts";
+export {
+  COORDINATION_HEALTH_EVENTS,
+  COORDINATION_MONITOR,
+  coordinationMonitorModule,
+} from "./participant-monitor.ts";
 export type { ProposeRequest, RequestedChange } from "./propose.ts";
 export type { AgentStage, ElectorView, ProposalView, VariablesView } from "./read-variables.ts";
 export { readVariables } from "./read-variables.ts";
@@ -20,6 +27,3 @@ export { read } from "./reads.ts";
 export type { VariableClientState } from "./variable-client.ts";
 export { VARIABLE_CLIENT, VARIABLE_CLIENT_MODULE, variableClientChild } from "./variable-client.ts";
 export { variablesModule } from "./variables-server.ts";
-export { COORDINATION_HELPERS } from "./helpers.ts";
-export type { MonitorState, ProposalHealth } from "./participant-monitor.ts";
-export { COORDINATION_HEALTH_EVENTS, COORDINATION_MONITOR, coordinationMonitorModule } from "./participant-monitor.ts";

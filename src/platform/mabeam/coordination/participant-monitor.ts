@@ -64,19 +64,33 @@ export type MonitorState = {
 
 const record = recorder(COORDINATION_HEALTH_EVENTS);
 
-function hasAnswered(view: VariablesState, proposal: Proposal, { agent, owes }: Omit<Suspicion, "delayUs" | "hasAnswered">): boolean {
+function hasAnswered(
+  view: VariablesState,
+  proposal: Proposal,
+  { agent, owes }: Omit<Suspicion, "delayUs" | "hasAnswered">,
+): boolean {
   if (owes === "vote") return proposal.votes.some((vote) => vote.agent === agent);
   const applied = agentOf(view, agent)?.applied ?? {};
   return proposal.changes.every(({ variable, version }) => (applied[variable] ?? 1) >= version);
 }
 
-function judge(ctx: Context, view: VariablesState, proposal: Proposal, known: ProposalHealth | undefined): ProposalHealth {
+function judge(
+  ctx: Context,
+  view: VariablesState,
+  proposal: Proposal,
+  known: ProposalHealth | undefined,
+): ProposalHealth {
   const { id, number, state, electorate } = proposal;
   const sinceUs = known?.state === state ? known.sinceUs : ctx.now();
   const silentUs = ctx.now() - sinceUs;
   const suspicions = (known?.suspicions ?? []).map((one) => {
     if (one.hasAnswered || !hasAnswered(view, proposal, one)) return one;
-    record(ctx, "coordination.participant_answered", { proposal: id, number, agent: one.agent, owes: one.owes });
+    record(ctx, "coordination.participant_answered", {
+      proposal: id,
+      number,
+      agent: one.agent,
+      owes: one.owes,
+    });
     return { ...one, hasAnswered: true };
   });
   const owes = state === "open" ? "vote" : "acknowledgement";
@@ -99,7 +113,9 @@ function look(ctx: Context, known: readonly ProposalHealth[]): readonly Proposal
     const proposal = findProposal(view, one.id);
     return proposal === undefined ? [] : [judge(ctx, view, proposal, one)];
   });
-  const fresh = view.proposals.filter(({ id, state }) => !isTerminal(state) && !known.some((one) => one.id === id));
+  const fresh = view.proposals.filter(
+    ({ id, state }) => !isTerminal(state) && !known.some((one) => one.id === id),
+  );
   return [...updated, ...fresh.map((one) => judge(ctx, view, one, undefined))].slice(-PROPOSALS_KEPT);
 }
 
@@ -118,15 +134,19 @@ function connected(ctx: Context, state: MonitorState): MonitorState {
 function handle(ctx: Context, message: Term, state: MonitorState): MonitorState {
   if (isTagged(message, "timeout")) {
     const isWatching = state.isLeader && !isFlagOff(ctx, "coordination_health");
-    const proposals = isWatching ? look(ctx, state.proposals) : state.proposals.filter(({ status }) => status === "ended");
+    const proposals = isWatching
+      ? look(ctx, state.proposals)
+      : state.proposals.filter(({ status }) => status === "ended");
     return connected(ctx, { ...state, timer: null, proposals });
   }
-  if (isTagged(message, CONSENSUS) && message[1] === "leader") return { ...state, isLeader: message[2] === true };
+  if (isTagged(message, CONSENSUS) && message[1] === "leader")
+    return { ...state, isLeader: message[2] === true };
   const isLost = isTagged(message, "DOWN") && message[1] === state.consensus;
   return isLost ? { ...state, consensus: null, isLeader: false } : state;
 }
 
 export const coordinationMonitorModule: Module = defineServer<MonitorState>(COORDINATION_MONITOR, {
-  init: (ctx) => started(armed(ctx, connected(ctx, { consensus: null, isLeader: false, timer: null, proposals: [] }))),
+  init: (ctx) =>
+    started(armed(ctx, connected(ctx, { consensus: null, isLeader: false, timer: null, proposals: [] }))),
   handleInfo: (ctx, message, state) => noreply(armed(ctx, handle(ctx, message, state))),
 });

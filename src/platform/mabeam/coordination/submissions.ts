@@ -6,6 +6,7 @@
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { type From, replyTo } from "../../../engine/otp/index.ts";
 import { logTimeUs } from "../../foundation/consensus/index.ts";
+import { isUnsupervised } from "../../foundation/spawn-sites/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import type { OpenCommand } from "../variables/index.ts";
 import {
@@ -16,8 +17,7 @@ import {
   revised,
 } from "./coordinator-state.ts";
 import { type Duty, named } from "./duties.ts";
-import { isUnsupervised } from "../../foundation/helpers/index.ts";
-import { isFinal, startCarrier, submit } from "./helpers.ts";
+import { isFinal, startCarrier, submit } from "./carriers.ts";
 import { namesAndValues } from "./narrate.ts";
 
 /** Beginning of the key of an operator's order: `order:KIND:VARIABLE:…`. */

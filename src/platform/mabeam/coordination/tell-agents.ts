@@ -1,6 +1,7 @@
 /** What the variables server tells the agents of its node: evaluate an open proposal, switch to a version. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { isUnsupervised } from "../../foundation/spawn-sites/index.ts";
 import {
   changeOf,
   findProposal,
@@ -12,8 +13,7 @@ import {
 import { isDue } from "./alignment.ts";
 import { ASK_AGAIN_TICKS, type CoordinatorState, revised, SEND_AGAIN_TICKS } from "./coordinator-state.ts";
 import { mayStillVote } from "./duties.ts";
-import { isUnsupervised } from "../../foundation/helpers/index.ts";
-import { deliver, EVALUATION_COURIER, VERSION_COURIER } from "./helpers.ts";
+import { deliver, EVALUATION_COURIER, VERSION_COURIER } from "./carriers.ts";
 import type { AgentHealth, AppliedValue, LocalAgent } from "./local-agent.ts";
 
 /** Tells each local agent what it has not been told, or has not answered for long. Asking twice is harmless. */
@@ -33,7 +33,9 @@ function sendVersions(ctx: Context, local: LocalAgent, view: VariablesState, tic
     const newest = variable.history.at(-1);
     if (newest === undefined || !isDue(newest, ctx.systemTimeUs())) continue;
     const before = sent[name];
-    const isSent = before?.version === variable.version && (tick - before.tick < SEND_AGAIN_TICKS || isUnsupervised(ctx, VERSION_COURIER));
+    const isSent =
+      before?.version === variable.version &&
+      (tick - before.tick < SEND_AGAIN_TICKS || isUnsupervised(ctx, VERSION_COURIER));
     if ((local.applied[name] ?? 0) >= variable.version || isSent) continue;
     due.push(...versionsAfter(view, variable, local.applied[name] ?? 0));
     sent = { ...sent, [name]: { version: variable.version, tick } };
@@ -41,7 +43,12 @@ function sendVersions(ctx: Context, local: LocalAgent, view: VariablesState, tic
   // In one message and in the order of the log: what was changed together is switched together.
   if (due.length > 0) {
     const message = ["variables", "apply", due.sort((a, b) => a.token - b.token)];
-    deliver(ctx, VERSION_COURIER, { to: local.pid, message, subject: local.agent, againTicks: SEND_AGAIN_TICKS });
+    deliver(ctx, VERSION_COURIER, {
+      to: local.pid,
+      message,
+      subject: local.agent,
+      againTicks: SEND_AGAIN_TICKS,
+    });
   }
   return sent === local.sent ? local : { ...local, sent };
 }
@@ -70,7 +77,8 @@ function askToEvaluate(ctx: Context, local: LocalAgent, open: readonly Proposal[
     const before = asked[id];
     const hasVoted = local.votes.some((vote) => vote.proposal === id);
     if (hasVoted || !mayStillVote(proposal, local)) continue;
-    if (before !== undefined && (tick - before < ASK_AGAIN_TICKS || isUnsupervised(ctx, EVALUATION_COURIER))) continue;
+    if (before !== undefined && (tick - before < ASK_AGAIN_TICKS || isUnsupervised(ctx, EVALUATION_COURIER)))
+      continue;
     const message = ["variables", "evaluate", proposal as Term];
     deliver(ctx, EVALUATION_COURIER, { to: local.pid, message, subject: id, againTicks: ASK_AGAIN_TICKS });
     asked = { ...asked, [id]: tick };

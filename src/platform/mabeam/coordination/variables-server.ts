@@ -36,6 +36,7 @@ import {
   type VariablesArgs,
 } from "./coordinator-state.ts";
 import { batched, dutiesOf } from "./duties.ts";
+import { DEADLINE, pastDeadline, withRunners } from "./carriers.ts";
 import {
   type AgentApplied,
   type AgentAway,
@@ -46,7 +47,6 @@ import {
   newLocalAgent,
   withLocal,
 } from "./local-agent.ts";
-import { DEADLINE, pastDeadline, withRunners } from "./helpers.ts";
 import { narrate } from "./narrate.ts";
 import { beginOrder, beginRollback } from "./orders.ts";
 import { beginProposal, type ProposeRequest } from "./propose.ts";

@@ -2,6 +2,14 @@
 
 export type { FlaggedServer } from "./flagged-servers.ts";
 export { FLAGGED_SERVER_MODULES, flaggedServersChild, withFlags } from "./flagged-servers.ts";
-export { defineHelper, HELPER_MODULES, helperSupervisorChild, isUnsupervised, RUN, spawnBare, startHelper } from "./helper.ts";
+export {
+  defineHelper,
+  HELPER_MODULES,
+  helperSupervisorChild,
+  isUnsupervised,
+  RUN,
+  spawnBare,
+  startHelper,
+} from "./short-lived.ts";
 export type { WorkOutcome } from "./isolated-work.ts";
 export { defineCoordinator, runIsolated } from "./isolated-work.ts";

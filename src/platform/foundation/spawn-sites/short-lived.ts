@@ -81,10 +81,7 @@ const helperSupervisor = defineSupervisor(HELPER_SUPERVISOR, () => [
 const helperModule: Module = {
   name: HELPER,
   functions: {
-    start_link: (ctx: Context, kind: string, state: Term) => [
-      "ok",
-      spawnBare(ctx, kind, state, true),
-    ],
+    start_link: (ctx: Context, kind: string, state: Term) => ["ok", spawnBare(ctx, kind, state, true)],
     enter(ctx: Context, kind: string, state: Term): Blocking<FunctionResult> {
       ctx.send(ctx.self, RUN);
       return enterServer(ctx, kind, state);

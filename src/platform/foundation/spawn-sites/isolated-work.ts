@@ -18,7 +18,7 @@ import {
   TIMEOUT,
 } from "../../../engine/kernel/index.ts";
 import { type Task, taskAsync } from "../../../engine/otp/index.ts";
-import { defineHelper, isUnsupervised, RUN, startHelper } from "./helper.ts";
+import { defineHelper, isUnsupervised, RUN, startHelper } from "./short-lived.ts";
 
 export type WorkOutcome =
   | readonly ["ok", value: Term]
@@ -61,7 +61,8 @@ export function* runIsolated(ctx: Context, work: IsolatedWork): Blocking<readonl
 export function defineCoordinator(kind: string): Module {
   return defineHelper<Coordinator>(kind, (ctx, message, before) => {
     const workers = message === RUN ? startWorkers(ctx, kind, before) : before.workers.map(noting(message));
-    if (message !== "deadline" && workers.some(({ outcome }) => outcome === null)) return { ...before, workers };
+    if (message !== "deadline" && workers.some(({ outcome }) => outcome === null))
+      return { ...before, workers };
     for (const { pid, outcome } of workers) if (outcome === null) ctx.exit(pid, "kill");
     ctx.send(before.replyTo, [before.replyTo, workers.map(({ outcome }) => outcome ?? ["error", "timeout"])]);
     return undefined;

@@ -8,7 +8,7 @@
 
 import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
 import { CONSENSUS, submitAsync } from "../../foundation/consensus/index.ts";
-import { defineHelper, isUnsupervised, RUN, startHelper } from "../../foundation/helpers/index.ts";
+import { defineHelper, isUnsupervised, RUN, startHelper } from "../../foundation/spawn-sites/index.ts";
 import { agentOf, findProposal, type VariablesState } from "../variables/index.ts";
 import { localView } from "./client.ts";
 import {
@@ -117,7 +117,11 @@ function isAcknowledged(view: VariablesState, { subject, message }: Courier): bo
 }
 
 /** Unsupervised, a runner watches the deadline of each open proposal, and the leader's own count stays at 0. */
-export function withRunners(ctx: Context, before: CoordinatorState, counted: CoordinatorState): CoordinatorState {
+export function withRunners(
+  ctx: Context,
+  before: CoordinatorState,
+  counted: CoordinatorState,
+): CoordinatorState {
   const open = Object.entries(counted.openTicks);
   if (open.length === 0 || !isUnsupervised(ctx, PROPOSAL_RUNNER)) return counted;
   const openTicks = open.map(([id, ticks]) => {

@@ -5,7 +5,14 @@
  * start order, and terminating and restarting that child moves it into or out of the tree.
  */
 
-import { type Blocking, type Context, isTagged, type Module, receive, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  receive,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import {
   type ChildSpec,
   cast,
@@ -19,7 +26,7 @@ import {
   supervisor,
 } from "../../../engine/otp/index.ts";
 import { changedFlags, subscribeToFlags } from "../feature-flags/index.ts";
-import { defineHelper, isUnsupervised, RUN, startHelper } from "./helper.ts";
+import { defineHelper, isUnsupervised, RUN, startHelper } from "./short-lived.ts";
 
 /** Name of the module, of the process that follows the flags, and of a table. */
 const FLAGGED = "flagged_servers";
@@ -44,7 +51,9 @@ type GenServerArgs = readonly [module: string, args: Term, options: StartOptions
 export function withFlags(children: readonly ChildSpec[], servers: readonly FlaggedServer[]): ChildSpec[] {
   return children.map((child) => {
     const server = servers.find(({ name }) => name === child.id);
-    return server === undefined ? child : { ...child, start: [FLAGGED, "start_link", [server, child.start[2]]] };
+    return server === undefined
+      ? child
+      : { ...child, start: [FLAGGED, "start_link", [server, child.start[2]]] };
   });
 }
 
@@ -104,7 +113,8 @@ const follower = defineServer<Plan>(FLAGGED, {
     ctx.send(ctx.self, RUN);
     return started(plan);
   },
-  handleCast: (ctx, request: Term, plan) => (request === RELEASED ? reconcile(ctx, plan, true) : noreply(plan)),
+  handleCast: (ctx, request: Term, plan) =>
+    request === RELEASED ? reconcile(ctx, plan, true) : noreply(plan),
   handleInfo(ctx, message, plan) {
     if (message !== RUN && changedFlags(message) === undefined) return noreply(plan);
     return reconcile(ctx, plan, !isUnsupervised(ctx, STARTER));
