@@ -6,10 +6,10 @@ import { configServerModule } from "../../../platform/foundation/config/index.ts
 import { CONSENSUS, type ConsensusState, leaderOf } from "../../../platform/foundation/consensus/index.ts";
 import { eventStoreService } from "../../../platform/foundation/event-store/index.ts";
 import { createHealthMonitor, healthAlertsSource } from "../../../platform/foundation/health/index.ts";
-import { FLAGGED_SERVER_MODULES } from "../../../platform/foundation/spawn-sites/index.ts";
 import { PROCESS_REGISTRY, REGISTRY_MODULES } from "../../../platform/foundation/process-registry/index.ts";
 import { asService, HEALTHY, type ServiceHooks } from "../../../platform/foundation/service/index.ts";
 import { serviceRegistryModule } from "../../../platform/foundation/service-registry/index.ts";
+import { FLAGGED_SERVER_MODULES } from "../../../platform/foundation/spawn-sites/index.ts";
 import { telemetryModule } from "../../../platform/foundation/telemetry/index.ts";
 import { AGENT_DIRECTORY, AGENT_STATES, listAgents } from "../../../platform/mabeam/agents/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";

@@ -16,11 +16,6 @@ import {
 } from "../../../platform/foundation/event-store/index.ts";
 import { HEALTH_EVENTS, HEALTH_MONITOR, HEALTH_SETTINGS } from "../../../platform/foundation/health/index.ts";
 import {
-  type FlaggedServer,
-  flaggedServersChild,
-  withFlags,
-} from "../../../platform/foundation/spawn-sites/index.ts";
-import {
   PROCESS_REGISTRY,
   REGISTRY_SUPERVISOR,
   registryChild,
@@ -33,6 +28,11 @@ import {
   type ServiceSpec,
   startOrder,
 } from "../../../platform/foundation/service/index.ts";
+import {
+  type FlaggedServer,
+  flaggedServersChild,
+  withFlags,
+} from "../../../platform/foundation/spawn-sites/index.ts";
 import {
   type Catalogue,
   composeCatalogue,

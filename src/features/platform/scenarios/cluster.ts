@@ -19,8 +19,8 @@ import {
   flagServerModule,
   installFlags,
 } from "../../../platform/foundation/feature-flags/index.ts";
-import { HELPER_MODULES, helperSupervisorChild } from "../../../platform/foundation/spawn-sites/index.ts";
 import type { ServiceSpec } from "../../../platform/foundation/service/index.ts";
+import { HELPER_MODULES, helperSupervisorChild } from "../../../platform/foundation/spawn-sites/index.ts";
 import { PLATFORM_METRICS } from "../../../platform/foundation/telemetry/index.ts";
 import {
   AGENT_DIRECTORY,

@@ -2,6 +2,8 @@
 
 export type { FlaggedServer } from "./flagged-servers.ts";
 export { FLAGGED_SERVER_MODULES, flaggedServersChild, withFlags } from "./flagged-servers.ts";
+export type { WorkOutcome } from "./isolated-work.ts";
+export { defineCoordinator, runIsolated } from "./isolated-work.ts";
 export {
   defineHelper,
   HELPER_MODULES,
@@ -11,5 +13,3 @@ export {
   spawnBare,
   startHelper,
 } from "./short-lived.ts";
-export type { WorkOutcome } from "./isolated-work.ts";
-export { defineCoordinator, runIsolated } from "./isolated-work.ts";

@@ -1,10 +1,10 @@
 /** The variables server of a node, and what its agents and observers use of it. */
 
+export { COORDINATION_HELPERS } from "./carriers.ts";
 export type { CurrentValue, ProposeResult } from "./client.ts";
 export { current, localView, propose, proposeAsync, rollBack } from "./client.ts";
 export type { CoordinatorState, VariablesArgs } from "./coordinator-state.ts";
 export { TICK_US, VARIABLES } from "./coordinator-state.ts";
-export { COORDINATION_HELPERS } from "./carriers.ts";
 export type {
   AgentApplied,
   AgentAway,

@@ -9,6 +9,7 @@ import { logTimeUs } from "../../foundation/consensus/index.ts";
 import { isUnsupervised } from "../../foundation/spawn-sites/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import type { OpenCommand } from "../variables/index.ts";
+import { isFinal, startCarrier, submit } from "./carriers.ts";
 import {
   type CoordinatorState,
   GIVE_UP_TICKS,
@@ -17,7 +18,6 @@ import {
   revised,
 } from "./coordinator-state.ts";
 import { type Duty, named } from "./duties.ts";
-import { isFinal, startCarrier, submit } from "./carriers.ts";
 import { namesAndValues } from "./narrate.ts";
 
 /** Beginning of the key of an operator's order: `order:KIND:VARIABLE:…`. */

@@ -11,9 +11,9 @@ import {
   variablesOf,
 } from "../variables/index.ts";
 import { isDue } from "./alignment.ts";
+import { deliver, EVALUATION_COURIER, VERSION_COURIER } from "./carriers.ts";
 import { ASK_AGAIN_TICKS, type CoordinatorState, revised, SEND_AGAIN_TICKS } from "./coordinator-state.ts";
 import { mayStillVote } from "./duties.ts";
-import { deliver, EVALUATION_COURIER, VERSION_COURIER } from "./carriers.ts";
 import type { AgentHealth, AppliedValue, LocalAgent } from "./local-agent.ts";
 
 /** Tells each local agent what it has not been told, or has not answered for long. Asking twice is harmless. */

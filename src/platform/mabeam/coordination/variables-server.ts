@@ -25,6 +25,7 @@ import { CONSENSUS, subscribe } from "../../foundation/consensus/index.ts";
 import { foldNotice, type Notice, type VariablesState } from "../variables/index.ts";
 import { awaitSwitch, holdBack, SWITCH } from "./alignment.ts";
 import { isAtRest } from "./at-rest.ts";
+import { DEADLINE, pastDeadline, withRunners } from "./carriers.ts";
 import {
   type CoordinatorState,
   initialCoordinator,
@@ -36,7 +37,6 @@ import {
   type VariablesArgs,
 } from "./coordinator-state.ts";
 import { batched, dutiesOf } from "./duties.ts";
-import { DEADLINE, pastDeadline, withRunners } from "./carriers.ts";
 import {
   type AgentApplied,
   type AgentAway,
