@@ -1,0 +1,118 @@
+/** The contract of a success criterion, and of the experiment that measures it. The README has an example. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+
+/** A stage of the roadmap, and the flags that are switched against it. */
+export interface Configuration {
+  readonly stage: number;
+  readonly flags: Readonly<Record<string, boolean>>;
+}
+
+/** A run of the `platform` scenario, apart from its seed and configuration. */
+export interface RunSetup {
+  /** Without the stage and the flags. */
+  readonly parameters: Parameters;
+  /** A fault plan, as `mabeam run --faults` reads it; may be empty. */
+  readonly plan: string;
+}
+
+export interface OpenOptions extends Partial<RunSetup> {
+  readonly seed?: number;
+  readonly configuration?: Configuration;
+  /** Runs the scenario's invariants after every event, at some cost. A violation never stops the run. */
+  readonly checks?: boolean;
+  /** Keeps the trace records, for experiments that follow causes. */
+  readonly trace?: boolean;
+  /** Seeded bugs to switch on. */
+  readonly defects?: readonly string[];
+}
+
+export interface ObservedRun {
+  readonly run: Run;
+  /** Every domain event so far; the run's own log forgets old ones. */
+  readonly events: readonly DomainEvent[];
+  /** Advances to a virtual time. */
+  runTo(seconds: number): void;
+}
+
+/** What an experiment is given for one seed and one configuration. */
+export interface Lab {
+  readonly seed: number;
+  readonly configuration: Configuration;
+  /** Opens the experiment's own setup at time 0. Options replace parts of it; `parameters` are merged. */
+  open(options?: OpenOptions): ObservedRun;
+  /** The host's clock. Only a criterion of the kind "wall clock" may depend on it. */
+  wallClockMs(): number;
+}
+
+/** Named figures of one run. Null: it could not be measured, for example the delay of something that never happened. */
+export type Readings<Name extends string = string> = Readonly<Record<Name, number | null>>;
+
+/** A short run that several criteria can share. It runs once for each seed and configuration. */
+export interface Experiment<Name extends string = string> {
+  readonly id: string;
+  readonly setup: RunSetup;
+  measure(lab: Lab): Readings<Name>;
+}
+
+export type Phase = 1 | 2 | 3 | 4 | "global";
+
+/** A static criterion does not depend on the seed, and has one sample. */
+export type CriterionKind = "simulated" | "static" | "wall clock";
+
+export interface Target {
+  readonly comparison: "<" | "<=" | "=" | ">=" | ">";
+  readonly value: number;
+}
+
+export type Combination = "mean" | "median" | "min" | "max" | "sum";
+
+/** A further reading that is shown under the criterion, without a target. */
+export interface Detail<Name extends string = string> {
+  readonly reading: Name;
+  readonly title: string;
+  readonly unit: string;
+  /** Default: mean. Seeds without a value are left out. */
+  readonly combine?: Combination;
+}
+
+/** Where the paired runs open. */
+export interface ShownAt {
+  readonly seconds: number;
+  /** A page id. */
+  readonly page: string;
+  /** Default: the experiment's. */
+  readonly setup?: RunSetup;
+}
+
+export interface Criterion<Name extends string = string> {
+  /** In snake_case. Part of the JSON output, so it never changes. */
+  readonly id: string;
+  readonly title: string;
+  /** One or two sentences: what is done to the platform, and what is counted. */
+  readonly method: string;
+  readonly phase: Phase;
+  readonly kind: CriterionKind;
+  /** "%" (0 to 100), "ms", or a plural noun such as "orphans". */
+  readonly unit: string;
+  readonly target: Target;
+  /** Each of these, switched off alone at the last stage, makes the criterion fail on seed 1. */
+  readonly flags: readonly string[];
+  readonly experiment: Experiment<Name>;
+  /** Also runs the experiment at this stage on the same seed, for a value such as a reduction. */
+  readonly baselineStage?: number;
+  /** One seed's value. Null on any seed fails the criterion. Without `baselineStage`, `baseline` is `readings`. */
+  sample(readings: Readings<Name>, baseline: Readings<Name>): number | null;
+  readonly combine: Combination;
+  readonly details?: readonly Detail<Name>[];
+  readonly shownAt: ShownAt;
+}
+
+/** Checks the names of the readings against the experiment. */
+export function defineCriterion<Name extends string>(
+  criterion: Criterion<NoInfer<Name>> & { readonly experiment: Experiment<Name> },
+): Criterion {
+  return criterion;
+}

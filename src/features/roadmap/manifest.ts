@@ -1,0 +1,9 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "roadmap",
+  title: "Roadmap",
+  scenarios: [],
+} as const satisfies FeatureManifest;

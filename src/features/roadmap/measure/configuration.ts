@@ -1,0 +1,11 @@
+/** A configuration as the parameters of the `platform` scenario. */
+
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import { FLAGS } from "../../platform/index.ts";
+import type { Configuration } from "../criteria/criterion.ts";
+
+/** Leaves out a switch that the stage already has, so that equal configurations have equal parameters. */
+export function parametersOf({ stage, flags }: Configuration): Parameters {
+  const switched = FLAGS.filter(({ id, phase }) => flags[id] !== undefined && flags[id] !== phase <= stage);
+  return { stage, ...Object.fromEntries(switched.map(({ id }) => [id, flags[id] ? "on" : "off"])) };
+}

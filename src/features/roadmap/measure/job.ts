@@ -1,0 +1,58 @@
+/** The unit of work: one experiment on one seed and configuration. Jobs and their readings are plain data. */
+
+import { runOptionsOf } from "../../../analysis/experiments/open-order.ts";
+import { Run, SECOND_US } from "../../../analysis/run/run.ts";
+import { assert, ensure } from "../../../engine/base/index.ts";
+import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import { scriptOf } from "../../../engine/world/fault-script.ts";
+import type { Resources } from "../../../engine/world/scenario.ts";
+import { platform } from "../../platform/index.ts";
+import { CRITERIA } from "../criteria/all.ts";
+import type { Configuration, ObservedRun, OpenOptions, Readings, RunSetup } from "../criteria/criterion.ts";
+import { parametersOf } from "./configuration.ts";
+
+export interface Job {
+  readonly experiment: string;
+  readonly seed: number;
+  readonly configuration: Configuration;
+}
+
+/** What deterministic code cannot get by itself. */
+export interface JobHost {
+  readonly resources: Resources;
+  readonly wallClockMs: () => number;
+}
+
+export function runJob(job: Job, { resources, wallClockMs }: JobHost): Readings {
+  const { experiment } = ensure(
+    CRITERIA.find((criterion) => criterion.experiment.id === job.experiment),
+    `there is no experiment "${job.experiment}"`,
+  );
+  return experiment.measure({
+    seed: job.seed,
+    configuration: job.configuration,
+    open: (options = {}) => openRun(job, experiment.setup, options, resources),
+    wallClockMs,
+  });
+}
+
+function openRun(job: Job, setup: RunSetup, options: OpenOptions, resources: Resources): ObservedRun {
+  const { seed = job.seed, configuration = job.configuration, plan = setup.plan, defects = [] } = options;
+  const parameters = { ...setup.parameters, ...options.parameters, ...parametersOf(configuration) };
+  const opened = runOptionsOf(platform, { scenario: platform.id, seed, parameters, defects }, resources);
+  assert(opened.ok, `experiment ${job.experiment}: ${opened.ok ? "" : opened.error}`);
+  const run = new Run({
+    ...opened.value,
+    inputs: plan === "" ? [] : scriptOf(plan, platform.actions),
+    checks: options.checks === true,
+    isLean: options.trace !== true,
+  });
+  run.goOn();
+  const events: DomainEvent[] = [...run.domain.since(0)];
+  run.onDomainEvent = (event) => events.push(event);
+  return {
+    run,
+    events,
+    runTo: (seconds) => void run.advance(Math.round(seconds * SECOND_US), Number.POSITIVE_INFINITY),
+  };
+}

@@ -1,0 +1,41 @@
+/** Checks what a user asks to be measured. */
+
+import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
+import { FLAGS } from "../../platform/index.ts";
+import { CRITERIA } from "../criteria/all.ts";
+import type { Configuration, Criterion } from "../criteria/criterion.ts";
+
+export interface RoadmapRequest {
+  readonly criteria: readonly Criterion[];
+  readonly configuration: Configuration;
+}
+
+interface Asked {
+  readonly stage: number;
+  /** Ids of criteria; empty for all. */
+  readonly only: readonly string[];
+  readonly on: readonly string[];
+  readonly off: readonly string[];
+}
+
+export function readRequest({ stage, only, on, off }: Asked): Result<RoadmapRequest> {
+  const problem = unknownAmong("criterion", only, CRITERIA) ?? unknownAmong("flag", [...on, ...off], FLAGS);
+  if (problem !== undefined) return err(problem);
+  const both = on.find((id) => off.includes(id));
+  if (both !== undefined) return err(`the flag "${both}" is switched both on and off`);
+  return ok({
+    criteria: CRITERIA.filter(({ id }) => only.length === 0 || only.includes(id)),
+    configuration: { stage, flags: Object.fromEntries([...on, ...off].map((id) => [id, on.includes(id)])) },
+  });
+}
+
+function unknownAmong(
+  what: string,
+  asked: readonly string[],
+  known: readonly { readonly id: string }[],
+): string | undefined {
+  const ids = known.map(({ id }) => id);
+  const unknown = asked.find((id) => !ids.includes(id));
+  if (unknown === undefined) return undefined;
+  return `there is no ${what} "${unknown}"; did you mean ${nearestName(unknown, ids)}? Known: ${ids.join(", ")}`;
+}
