@@ -15,6 +15,7 @@ import { exportCommand } from "./export.ts";
 import { historyCommand } from "./history.ts";
 import { optimiseCommand } from "./optimise.ts";
 import { raftCommand } from "./raft.ts";
+import { roadmapCommand } from "./roadmap/roadmap.ts";
 import { runCommand } from "./run.ts";
 import { serveCommand } from "./serve.ts";
 import { speedCommand } from "./speed.ts";
@@ -27,6 +28,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   runCommand,
   serveCommand,
   campaignCommand,
+  roadmapCommand,
   studyCommand,
   optimiseCommand,
   exportCommand,

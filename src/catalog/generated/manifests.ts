@@ -15,6 +15,7 @@ import { manifest as of_platform } from "../../features/platform/manifest.ts";
 import { manifest as of_raft } from "../../features/raft/manifest.ts";
 import { manifest as of_rate_limiting } from "../../features/rate-limiting/manifest.ts";
 import { manifest as of_registry } from "../../features/registry/manifest.ts";
+import { manifest as of_roadmap } from "../../features/roadmap/manifest.ts";
 import { manifest as of_scale } from "../../features/scale/manifest.ts";
 import { manifest as of_studies } from "../../features/studies/manifest.ts";
 import { manifest as of_supervision } from "../../features/supervision/manifest.ts";
@@ -35,6 +36,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_raft,
   of_rate_limiting,
   of_registry,
+  of_roadmap,
   of_scale,
   of_studies,
   of_supervision,
