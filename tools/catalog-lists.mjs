@@ -92,6 +92,15 @@ export const catalogLists = [
     isLazy: true,
   },
   {
+    output: "job-runners.ts",
+    name: "JOB_RUNNER_LOADERS",
+    file: "jobs.ts",
+    exported: "JOB_RUNNER",
+    type: "T",
+    item: ["JobRunner", "analysis/experiments/feature-job.ts"],
+    isLazy: true,
+  },
+  {
     output: "glossaries.ts",
     name: "FEATURE_GLOSSARIES",
     file: "text/glossary.ts",

@@ -3,9 +3,10 @@
  * and code, so any worker can take any request, and a dead worker loses only its own.
  */
 
-import type { ExperimentOrder, ExperimentOutcome } from "../analysis/experiments/order.ts";
+import type { ExperimentOrder, ExperimentOutcome, JobOrder } from "../analysis/experiments/order.ts";
 import { searchSeed } from "../analysis/experiments/seed-search.ts";
 import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
+import { JOB_RUNNER_LOADERS } from "../catalog/generated/job-runners.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
 import type { Resources } from "../engine/world/scenario.ts";
@@ -82,12 +83,25 @@ async function compute(
   if (order.kind === "lesson") return (await import("./lesson-trial.ts")).measureOrder(order, load);
   const scenario = await loadScenario(order.scenario);
   if (!scenario.ok) return scenario;
+  if (order.kind === "job") return runFeatureJob(order, await resourcesOf(scenario.value), options);
   const unknown = defectProblem(order.defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
   const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters));
   if (order.kind === "seed") return searchSeed(scenario.value, order, resources);
   const trial = openTrial(scenario.value, order, resources);
   return trial.ok ? runTrial(id, trial.value, options) : trial;
+}
+
+async function runFeatureJob(
+  { feature, job }: JobOrder,
+  resources: Resources,
+  { nowMs }: ExperimentHostOptions,
+): Promise<Computed> {
+  const runner = await JOB_RUNNER_LOADERS[feature]?.();
+  if (runner === undefined) return { ok: false, error: `the feature "${feature}" has no jobs` };
+  const startedMs = nowMs();
+  const result = runner.run(job, { resources, wallClockMs: nowMs });
+  return { ok: true, value: { kind: "job", result, ms: nowMs() - startedMs } };
 }
 
 function runTrial(id: number, trial: Trial, { post, nowMs }: ExperimentHostOptions): Computed {

@@ -52,7 +52,16 @@ export interface LessonOrder {
   readonly seed: number;
 }
 
-export type ExperimentOrder = TrialOrder | SeedOrder | LessonOrder;
+/** A job for a feature's own runner (see feature-job.ts). */
+export interface JobOrder {
+  readonly kind: "job";
+  readonly feature: string;
+  /** The scenario whose data files it needs. */
+  readonly scenario: string;
+  readonly job: unknown;
+}
+
+export type ExperimentOrder = TrialOrder | SeedOrder | LessonOrder | JobOrder;
 
 export interface FoundViolation {
   readonly checker: string;
@@ -100,7 +109,14 @@ export interface LessonOutcome {
   readonly figures: Measured;
 }
 
-export type ExperimentOutcome = TrialOutcome | SeedResult | LessonOutcome;
+export interface JobOutcome {
+  readonly kind: "job";
+  readonly result: unknown;
+  /** Wall time that the job took. */
+  readonly ms: number;
+}
+
+export type ExperimentOutcome = TrialOutcome | SeedResult | LessonOutcome | JobOutcome;
 
 export function foundOf(violation: FirstViolation | undefined): FoundViolation | null {
   if (violation === undefined) return null;

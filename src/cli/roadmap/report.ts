@@ -26,7 +26,9 @@ export function reportTable(stage: number, rows: readonly Row[], withDetails: bo
     formatTarget(criterion),
     verdict.met ? "yes" : "NO",
   ]);
-  const widths = header.map((title, at) => Math.max(title.length, ...cells.map((row) => row[at]?.length ?? 0)));
+  const widths = header.map((title, at) =>
+    Math.max(title.length, ...cells.map((row) => row[at]?.length ?? 0)),
+  );
   const line = (row: readonly string[]): string =>
     row
       .map((cell, at) => cell.padEnd(widths[at] ?? 0))

@@ -1,49 +1,60 @@
 /** `roadmap`: measures the roadmap's success criteria on the platform at one stage. */
 
-import { readResources } from "../../api/resources.ts";
+import { availableParallelism } from "node:os";
 import { ensure } from "../../engine/base/index.ts";
-import { LAST_STAGE, platform } from "../../features/platform/index.ts";
-import {
-  evaluate,
-  jobKey,
-  planJobs,
-  type Readings,
-  readRequest,
-  runJob,
-} from "../../features/roadmap/index.ts";
-import { fail, note, parseOptions, type Subcommand, wholeNumbers } from "../subcommand.ts";
+import { LAST_STAGE } from "../../features/platform/index.ts";
+import { evaluate, planJobs, readRequest } from "../../features/roadmap/index.ts";
+import { fail, parseOptions, type Subcommand, wholeNumbers } from "../subcommand.ts";
 import { reportJson, reportTable } from "./report.ts";
+import { runJobs } from "./run-jobs.ts";
+
+const USAGE = `usage: npm run -s cli -- roadmap [options]
+
+  --stage N      0 (all debt) to ${LAST_STAGE} (the default)
+  --seeds N      samples for each criterion, on seeds 1 to N (default 2)
+  --on FLAG,…    flags to switch on against the stage
+  --off FLAG,…   flags to switch off against the stage
+  --only ID,…    only these criteria, with their details
+  --details      each criterion's method and further figures, in the table
+  --times        the wall time of each job, on standard error
+  --threads N    worker threads (default: one for each processor)
+  --json         { stage, criteria: [{ id, title, kind, samples, value, target, met }] }
+
+Exit code 0 when everything was measured, whether or not the criteria are met.`;
 
 export const roadmapCommand: Subcommand = {
   name: "roadmap",
   summary: "measure the roadmap's success criteria on the platform at a stage",
-  usage: `usage: npm run -s cli -- roadmap [--stage N] [--seeds N] [--only ID,…] [--on FLAG,…] [--off FLAG,…] [--json]`,
+  usage: USAGE,
   async run(args) {
-    const parsed = parseOptions(args, { values: ["stage", "seeds"], lists: ["only", "on", "off"], flags: ["json"] });
+    const parsed = parseOptions(args, {
+      values: ["stage", "seeds", "threads"],
+      lists: ["only", "on", "off"],
+      flags: ["details", "times", "json"],
+    });
     if (!parsed.ok) return fail(parsed.error);
     const { values, flags } = parsed.value;
     const numbers = wholeNumbers(values, {
       stage: { initial: LAST_STAGE, min: 0, max: LAST_STAGE },
       seeds: { initial: 2, min: 1, max: 1_000 },
+      threads: { initial: availableParallelism(), min: 1, max: 256 },
     });
     if (!numbers.ok) return fail(numbers.error);
-    const { stage, seeds } = numbers.value;
+    const { stage, seeds, threads } = numbers.value;
     const list = (name: string): string[] => values.get(name)?.split(",") ?? [];
     const request = readRequest({ stage, only: list("only"), on: list("on"), off: list("off") });
     if (!request.ok) return fail(request.error);
     const { criteria, configuration } = request.value;
-    const host = { resources: readResources(platform), wallClockMs: () => performance.now() };
-    const results = new Map<string, Readings>();
-    for (const job of planJobs(criteria, configuration, seeds)) {
-      const before = process.cpuUsage();
-      results.set(jobKey(job), runJob(job, host));
-      if (values.has("only")) note(`${jobKey(job)}: ${Math.round(process.cpuUsage(before).user / 1_000)} ms of CPU`);
-    }
+    const results = await runJobs(planJobs(criteria, configuration, seeds), threads, flags.has("times"));
     const rows = criteria.map((criterion) => ({
       criterion,
       verdict: ensure(evaluate(criterion, configuration, seeds, results), "every job has a result"),
     }));
-    process.stdout.write(flags.has("json") ? reportJson(stage, rows) : reportTable(stage, rows, values.has("only")));
+    process.stdout.write(
+      flags.has("json")
+        ? reportJson(stage, rows)
+        : reportTable(stage, rows, flags.has("details") || values.has("only")),
+    );
     return 0;
   },
 };

@@ -4,5 +4,6 @@ export { CRITERIA } from "./criteria/all.ts";
 export type { Configuration, Criterion, Readings } from "./criteria/criterion.ts";
 export { evaluate, jobKey, planJobs, type Results, type Verdict } from "./measure/evaluate.ts";
 export { formatTarget, formatValue } from "./measure/format.ts";
-export { type Job, runJob } from "./measure/job.ts";
+export type { Job } from "./measure/job.ts";
+export { orderOf } from "./measure/order.ts";
 export { type RoadmapRequest, readRequest } from "./measure/request.ts";

@@ -1,5 +1,6 @@
 /** The unit of work: one experiment on one seed and configuration. Jobs and their readings are plain data. */
 
+import type { JobHost } from "../../../analysis/experiments/feature-job.ts";
 import { runOptionsOf } from "../../../analysis/experiments/open-order.ts";
 import { Run, SECOND_US } from "../../../analysis/run/run.ts";
 import { assert, ensure } from "../../../engine/base/index.ts";
@@ -15,12 +16,6 @@ export interface Job {
   readonly experiment: string;
   readonly seed: number;
   readonly configuration: Configuration;
-}
-
-/** What deterministic code cannot get by itself. */
-export interface JobHost {
-  readonly resources: Resources;
-  readonly wallClockMs: () => number;
 }
 
 export function runJob(job: Job, { resources, wallClockMs }: JobHost): Readings {

@@ -1,0 +1,14 @@
+/** Work that a feature defines for pool workers. Its `jobs.ts` exports the runner as `JOB_RUNNER`. */
+
+import type { Resources } from "../../engine/world/scenario.ts";
+
+/** What deterministic code cannot get by itself. */
+export interface JobHost {
+  readonly resources: Resources;
+  readonly wallClockMs: () => number;
+}
+
+/** The job and the result are plain data, in a format of the feature's own. */
+export interface JobRunner<Job = unknown, Result = unknown> {
+  run(job: Job, host: JobHost): Result;
+}
