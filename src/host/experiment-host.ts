@@ -83,7 +83,7 @@ async function compute(
   if (order.kind === "lesson") return (await import("./lesson-trial.ts")).measureOrder(order, load);
   const scenario = await loadScenario(order.scenario);
   if (!scenario.ok) return scenario;
-  if (order.kind === "job") return runFeatureJob(order, await resourcesOf(scenario.value), options);
+  if (order.kind === "job") return runFeatureJob(order, await resourcesOf(scenario.value.resources), options);
   const unknown = defectProblem(order.defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
   const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters));
