@@ -17,6 +17,15 @@ const platform = [...engine, "foundation", "mabeam"];
 const analysis = [...platform, "analysis"];
 const screen = ["qr", "react", "react-aria-components", "react-dom", "recharts", "zustand"];
 
+const editor = [
+  "codemirror",
+  "@codemirror/*",
+  "@lezer/highlight",
+  "@typescript/typescript6",
+  "comlink",
+  "virtual:*",
+];
+
 /** A layer without a list of packages is pure. */
 const architecture: Architecture = {
   layers: {
@@ -36,11 +45,16 @@ const architecture: Architecture = {
     "feature view": layer("features/[^/]+/view/", [...analysis, "feature", "host"], []),
     feature: layer("features/", analysis),
     catalog: layer("catalog/", [...analysis, "feature", "feature view", "feature ui", "host", "web"], []),
-    host: layer("host/", [...analysis, "catalog"], ["comlink", "@noble/hashes"]),
-    web: layer("web/", [...analysis, "catalog", "host"], screen),
+    host: layer("host/", [...analysis, "catalog"], ["comlink", "@noble/hashes", "valibot", "virtual:*"]),
+    web: layer("web/", [...analysis, "catalog", "host"], [...screen, ...editor]),
     dev: layer("dev/", [...analysis, "feature"]),
-    api: layer("(api/|index\\.ts$)", [...analysis, "catalog", "host"], ["node:fs", "node:worker_threads"]),
-    cli: layer("cli/", [...analysis, "catalog", "host", "dev", "api"], ["node:*"]),
+    api: layer(
+      "(api/|index\\.ts$)",
+      [...analysis, "feature", "catalog", "host"],
+      ["node:fs", "node:worker_threads"],
+    ),
+    code: layer("code/", [...analysis, "catalog", "host", "api"], ["@lezer/*", "comlink", "sucrase"]),
+    cli: layer("cli/", [...analysis, "catalog", "host", "dev", "api", "code"], ["node:*"]),
   },
   modules: /^src\/(engine\/(base|numeric|kernel|otp)|platform\/[^/]+\/[^/]+|features\/[^/]+)\//,
   catalog: "catalog",

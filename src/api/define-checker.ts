@@ -5,7 +5,7 @@ import { serverStateOf, statemStateOf } from "../engine/otp/index.ts";
 import type { Checker as EngineChecker } from "../engine/world/checkers/checker.ts";
 import { Cell } from "../engine/world/checkers/memory/memory.ts";
 import { watch } from "../engine/world/checkers/watch.ts";
-import { refuseUnknown } from "./options.ts";
+import { refuseUnknown } from "./arguments.ts";
 import type { Term } from "./processes.ts";
 
 /**

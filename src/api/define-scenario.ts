@@ -12,8 +12,8 @@ import { defineSupervisor, OTP_MODULES, type SupFlags, supervisor } from "../eng
 import { SUPERVISION_CHECKERS } from "../engine/world/checkers/supervision/index.ts";
 import type { LinkModel } from "../engine/world/link-state.ts";
 import type { Scenario as EngineScenario, Parameters } from "../engine/world/scenario.ts";
+import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";
-import { refuseUnknown, wholeNumber } from "./options.ts";
 import type { Module } from "./processes.ts";
 import type { ChildSpec } from "./supervisors.ts";
 

@@ -6,8 +6,9 @@ import { ensure } from "../engine/base/index.ts";
 import { planOfInputs } from "../engine/world/faults/plan.ts";
 import { writePlan } from "../engine/world/faults/plan-text.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
+import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
-import { defectsOf, firstOfSeeds, openScenario, orThrow, refuseUnknown, wholeNumber } from "./options.ts";
+import { defectsOf, firstOfSeeds, openScenario, orThrow } from "./options.ts";
 import { readResources } from "./resources.ts";
 import type { RunOptions } from "./run-scenario.ts";
 

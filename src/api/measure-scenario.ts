@@ -4,9 +4,10 @@ import { withSharedCode } from "../analysis/campaign/shared-code.ts";
 import { medianInterval } from "../analysis/experiments/median.ts";
 import { MetricReader } from "../analysis/experiments/metrics.ts";
 import { Run } from "../analysis/run/run.ts";
+import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import { type Cluster, clusterOf } from "./define-checker.ts";
 import type { Scenario } from "./define-scenario.ts";
-import { firstOfSeeds, openScenario, refuseUnknown, settingsOf, wholeNumber } from "./options.ts";
+import { firstOfSeeds, openScenario, settingsOf } from "./options.ts";
 import { reportOf } from "./run-report.ts";
 import type { RunOptions, RunReport } from "./run-scenario.ts";
 

@@ -3,7 +3,7 @@
 import type { RunOptions as EngineOptions } from "../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../catalog/actions.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
-import { INPUT_LIMITS, nearestName, type Result } from "../engine/base/index.ts";
+import { INPUT_LIMITS, type Result } from "../engine/base/index.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import { parseSeed } from "../engine/world/journal.ts";
 import { resolveParameters, type Scenario } from "../engine/world/scenario.ts";
@@ -15,20 +15,6 @@ import { checkDefects, DEFAULT_SEED, DEFAULT_UNTIL_US, inputsOfPlan, parseDurati
 export function orThrow<T>(result: Result<T>, prefix = ""): T {
   if (!result.ok) throw new Error(prefix + result.error);
   return result.value;
-}
-
-/** A misspelt option would otherwise be ignored in silence. */
-export function refuseUnknown(caller: string, options: object, known: readonly string[]): void {
-  if (typeof options !== "object" || options === null)
-    throw new Error(`${caller} takes an object with ${known.join(", ")}; got ${String(options)}`);
-  const unknown = Object.keys(options).find((name) => !known.includes(name));
-  if (unknown !== undefined)
-    throw new Error(`${caller} has no option "${unknown}"; did you mean ${nearestName(unknown, known)}?`);
-}
-
-export function wholeNumber(name: string, value: number, min: number, max: number): number {
-  if (Number.isInteger(value) && value >= min && value <= max) return value;
-  throw new Error(`${name} must be a whole number from ${min} to ${max}; got ${String(value)}`);
 }
 
 /** The first of `count` seeds in a row, all of which are valid. */

@@ -1,12 +1,15 @@
 /**
  * The entry point `mabeam-live/platform`: circuit breaker, pool and rate limiter. Each has a module for a scenario's
- * `modules`, a child for its supervision tree, and functions that processes call.
+ * `modules`, a child for its supervision tree, and functions that processes call. `definePlatform` runs the whole
+ * multi-agent platform.
  */
 
 import * as breaker from "../platform/foundation/circuit-breaker/index.ts";
 import * as pool from "../platform/foundation/pool/index.ts";
 import * as limiter from "../platform/foundation/rate-limiter/index.ts";
 import type { Module } from "./processes.ts";
+
+export { definePlatform } from "./define-platform.ts";
 
 /**
  * The code that `circuitChild` starts.

@@ -12,14 +12,15 @@ import { examplesIn, programOf, withAssertions } from "./testkit/examples.ts";
 const words = (text: string): string[] => text.trim().split(/\s+/).sort();
 const read = (path: string): string => readFileSync(path, "utf8");
 
-const ROOT = words(`call cast defineChecker defineScenario defineServer defineSupervisor exit findFailingSeed
+const ROOT =
+  words(`call cast defineChecker defineObjective defineScenario defineServer defineSupervisor exit findFailingSeed
   isTagged listScenarios measureScenario noreply reply replyTo runScenario serverChild started stop supervisorChild tryCall`);
 const TYPES = words(`Blocking Checker ChildSpec Cluster Context FailingSeed From Measurement Module Pid Result
   RunOptions RunReport Scenario Term`);
 const OTP = words(`TIMEOUT defineStatem dynamicSupervisor keepState lookupKey nextState receive receiveWithin
   registerKey startLink startRegistry startedIn statemChild stopServer supervisor taskAsync taskAwait work`);
 const PLATFORM =
-  words(`checkRate circuitChild circuitModule orLastAnswer poolChild poolModule rateLimiterChild
+  words(`checkRate circuitChild circuitModule definePlatform orLastAnswer poolChild poolModule rateLimiterChild
   rateLimiterModule throughBreaker withSlot`);
 const ALL = [...ROOT, ...TYPES, ...OTP, ...PLATFORM].sort();
 

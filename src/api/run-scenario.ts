@@ -2,8 +2,9 @@
 
 import { Run } from "../analysis/run/run.ts";
 import { SUMMARIES } from "../catalog/summaries.ts";
+import { refuseUnknown } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
-import { openScenario, refuseUnknown, settingsOf } from "./options.ts";
+import { openScenario, settingsOf } from "./options.ts";
 import { reportOf } from "./run-report.ts";
 
 /**

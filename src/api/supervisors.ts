@@ -1,7 +1,7 @@
 /** Public API: supervisors and their child specifications. */
 
 import * as otp from "../engine/otp/index.ts";
-import { refuseUnknown } from "./options.ts";
+import { refuseUnknown } from "./arguments.ts";
 import type { Module, Term } from "./processes.ts";
 
 /**

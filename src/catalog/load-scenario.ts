@@ -6,7 +6,20 @@ import { MANIFESTS } from "./generated/manifests.ts";
 import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";
 import { featureOf, scenarioIdsOf } from "./summaries.ts";
 
+let provided: Scenario | undefined;
+
+/** Sets this thread's scenario from a user's file. It hides a built-in one with the same id. */
+export function provideScenario(scenario: Scenario | undefined): void {
+  provided = scenario;
+}
+
+export function providedScenario(id: string): Scenario | undefined {
+  return provided?.id === id ? provided : undefined;
+}
+
 export async function loadScenario(id: string): Promise<Result<Scenario>> {
+  const own = providedScenario(id);
+  if (own !== undefined) return ok(own);
   const scenarios = await SCENARIO_LOADERS[featureOf(id) ?? ""]?.();
   const scenario = scenarios?.find((known) => known.id === id);
   return scenario === undefined ? err(noSuchScenario(id)) : ok(scenario);

@@ -3,7 +3,7 @@
 import { ensure, err, ok, type Result } from "../engine/base/index.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { SCENARIO_LISTS } from "./generated/scenarios.ts";
-import { noSuchScenario } from "./load-scenario.ts";
+import { noSuchScenario, providedScenario } from "./load-scenario.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 const BY_ID: ReadonlyMap<string, Scenario> = new Map(SCENARIO_LISTS.flat().map((one) => [one.id, one]));
@@ -15,7 +15,7 @@ export const SCENARIOS: readonly Scenario[] = SUMMARIES.map(({ id }) =>
 
 /** A listed or unlisted scenario. `nodes` applies to one that comes in any size. */
 export function findScenario(id: string, nodes?: number): Result<Scenario> {
-  const scenario = BY_ID.get(id);
+  const scenario = providedScenario(id) ?? BY_ID.get(id);
   if (scenario === undefined) return err(noSuchScenario(id));
   return ok(nodes === undefined ? scenario : (scenario.withNodes?.(nodes) ?? scenario));
 }

@@ -26,7 +26,7 @@ Exit code 0 when written, 1 when the file cannot be written, 2 for a wrong comma
 const OPTIONS = {
   values: ["format", "out", "seed", "until", "input", "faults"],
   lists: ["set", "defect"],
-  flags: ["no-limits"],
+  flags: ["no-limits", "allow-code"],
   takesScenario: true,
 };
 

@@ -40,7 +40,7 @@ Exit code 0; with --check 1 when the history is not linearizable or cannot be de
 const OPTIONS = {
   values: ["seed", "until", "input", "faults", "lag"],
   lists: ["set", "defect"],
-  flags: ["check", "browser", "json", "no-limits"],
+  flags: ["check", "browser", "json", "no-limits", "allow-code"],
   takesScenario: true,
 };
 

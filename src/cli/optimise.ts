@@ -8,13 +8,16 @@ import {
   type Sampler,
   search,
 } from "../platform/mabeam/objectives/index.ts";
+import { isCodeFile } from "./code-file.ts";
+import { type OwnObjective, ownObjective, reportOwn } from "./optimise-file.ts";
 import { holdToGates } from "./optimise-gates.ts";
 import { startProgress } from "./progress.ts";
 import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "./subcommand.ts";
 
 const USAGE = `usage: npm run -s cli -- optimise [options]
 
-  --objective F  ${OBJECTIVES.map(({ id }) => id).join(", ")} (default hartmann6)
+  --objective F  ${OBJECTIVES.map(({ id }) => id).join(", ")} (default hartmann6),
+                 or your own FILE.ts (docs/code.md), which runs with your rights. It also reports values and the best point
   --sampler S    ${SAMPLERS.map(({ id }) => id).join(", ")} (default: all of them)
   --trials T     evaluations in each search (default 100)
   --seeds N      searches, with seeds 0 to N−1 (default 20)
@@ -42,6 +45,7 @@ export const optimiseCommand: Subcommand = {
       return holdToGates(plan.value.samplers, asJson) ? 0 : 1;
     }
     const { objective, trials, seeds } = plan.value;
+    if ("problem" in objective) return reportOwn({ ...plan.value, objective }, asJson);
     const curves = plan.value.samplers.map((sampler) => [sampler, curveOf(plan.value, sampler)] as const);
     if (asJson) {
       const samplers = Object.fromEntries(curves.map(([{ id }, regret]) => [id, { regret }]));
@@ -68,14 +72,15 @@ export const optimiseCommand: Subcommand = {
 };
 
 interface Plan {
-  readonly objective: Objective;
+  readonly objective: Objective | OwnObjective;
   readonly samplers: readonly Sampler[];
   readonly trials: number;
   readonly seeds: number;
 }
 
 function planOf(values: ReadonlyMap<string, string>): Result<Plan> {
-  const objective = pick(OBJECTIVES, "objective", values.get("objective") ?? "hartmann6");
+  const name = values.get("objective") ?? "hartmann6";
+  const objective = isCodeFile(name) ? ownObjective(name) : pick(OBJECTIVES, "objective", name);
   if (!objective.ok) return objective;
   const wanted = values.get("sampler");
   const sampler = wanted === undefined ? ok(undefined) : pick(SAMPLERS, "sampler", wanted);

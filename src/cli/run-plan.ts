@@ -22,9 +22,12 @@ import {
   ok,
   type Result,
 } from "../engine/base/index.ts";
+import { contentHashOf } from "../engine/world/attachments.ts";
 import { describeAction, type InputRecord } from "../engine/world/input.ts";
 import { type Journal, otherEngineNote, parseJournal, parseSeed } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { CODE_PARAMETER, codeIn } from "../host/user-code.ts";
+import { isCodeFile, scenarioOfFile, scenarioOfJournal } from "./code-file.ts";
 import { attachEmbedded, attachSettings, missingFile } from "./file-parameters.ts";
 import { readBytes } from "./files.ts";
 import { startProgress } from "./progress.ts";
@@ -49,6 +52,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --faults FILE     a plan as sentences, e.g. "at 5 s: cut n1 from n2 for 3 s", one a line
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
   --defect NAME     switch on a planted defect (see docs/defects.md); may be repeated
+  --allow-code      run the code that a journal contains. Like FILE.ts, it runs with your rights, without a sandbox
   --no-limits       accept a plan or journal above ${INPUT_LIMITS.inputs} inputs or ${INPUT_LIMITS.bytes / 1e6} MB (see docs/limits.md)`;
 
 /** Virtual time between two progress updates. */
@@ -66,7 +70,9 @@ export function planOf(
   const recorded = journal.value;
   const id = positional[0] ?? recorded?.scenario;
   if (id === undefined) return err("which scenario? name one, or give --input FILE; see --help");
-  const scenario = find(id);
+  const scenario = isCodeFile(id)
+    ? scenarioOfFile(id)
+    : ((recorded && scenarioOfJournal(recorded, flags.has("allow-code"))) ?? find(id));
   if (!scenario.ok) return scenario;
   const seed = parseSeed(values.get("seed") ?? String(recorded?.seed ?? DEFAULT_SEED));
   if (!seed.ok) return seed;
@@ -83,6 +89,7 @@ export function planOf(
   if (!faults.ok) return faults;
   const same =
     recorded !== undefined &&
+    contentHashOf(codeIn(parameters.value) ?? "") === contentHashOf(codeIn(recorded.parameters) ?? "") &&
     faults.value.length === 0 &&
     untilUs.value === recorded.untilUs &&
     seed.value === recorded.seed;
@@ -106,7 +113,10 @@ export function parametersOf(
   attachEmbedded(recorded?.attachments);
   const attached = attachSettings(scenario, settings);
   if (!attached.ok) return attached;
-  const parameters = resolveParameters(scenario, { ...recorded?.parameters, ...attached.value });
+  // The scenario comes from the code, so the code is already chosen.
+  if (CODE_PARAMETER in settings) return err("give the code as FILE.ts in place of SCENARIO, not with --set");
+  const { [CODE_PARAMETER]: _code, ...ofJournal } = recorded?.parameters ?? {};
+  const parameters = resolveParameters(scenario, { ...ofJournal, ...attached.value });
   const missing = parameters.ok ? missingFile(scenario, parameters.value) : undefined;
   return missing === undefined ? parameters : err(missing);
 }

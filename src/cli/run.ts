@@ -19,6 +19,8 @@ import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 
 const USAGE = `usage: npm run -s cli -- run SCENARIO [options]
 
+SCENARIO is the id of a built-in scenario, or your own FILE.ts (docs/code.md).
+
 ${PLAN_USAGE}
   --no-checks       do not check invariants (for timing)
   --workers K       spread the world over K threads (default 1), or "auto": as many as a measured prefix says will pay.
@@ -31,7 +33,7 @@ Exit code 0 when every invariant held (and the hash equals the journal's, if thi
 const OPTIONS = {
   values: ["seed", "until", "input", "faults", "workers"],
   lists: ["set", "defect"],
-  flags: ["json", "summary", "no-checks", "no-limits"],
+  flags: ["json", "summary", "no-checks", "no-limits", "allow-code"],
   takesScenario: true,
 };
 

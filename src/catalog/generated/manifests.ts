@@ -2,6 +2,7 @@
 import type { FeatureManifest } from "../../analysis/catalog.ts";
 import { manifest as of_agreement } from "../../features/agreement/manifest.ts";
 import { manifest as of_alerts } from "../../features/alerts/manifest.ts";
+import { manifest as of_black_box } from "../../features/black-box/manifest.ts";
 import { manifest as of_circuit_breaker } from "../../features/circuit-breaker/manifest.ts";
 import { manifest as of_cluster_services } from "../../features/cluster-services/manifest.ts";
 import { manifest as of_data_parallel } from "../../features/data-parallel/manifest.ts";
@@ -23,6 +24,7 @@ import { manifest as of_supervision } from "../../features/supervision/manifest.
 export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_agreement,
   of_alerts,
+  of_black_box,
   of_circuit_breaker,
   of_cluster_services,
   of_data_parallel,

@@ -2,6 +2,7 @@
 import type { FeaturePages } from "../../web/lens.ts";
 import { PAGES as of_agreement } from "../../features/agreement/ui/index.ts";
 import { PAGES as of_alerts } from "../../features/alerts/ui/index.ts";
+import { PAGES as of_black_box } from "../../features/black-box/ui/index.ts";
 import { PAGES as of_cluster_services } from "../../features/cluster-services/ui/index.ts";
 import { PAGES as of_load } from "../../features/load/ui/index.ts";
 import { PAGES as of_market } from "../../features/market/ui/index.ts";
@@ -14,6 +15,7 @@ import { PAGES as of_studies } from "../../features/studies/ui/index.ts";
 export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "agreement": of_agreement,
   "alerts": of_alerts,
+  "black-box": of_black_box,
   "cluster-services": of_cluster_services,
   "load": of_load,
   "market": of_market,

@@ -4,6 +4,7 @@ import type { Scenario } from "../../engine/world/scenario.ts";
 export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Scenario[]>>> = {
   "agreement": async () => (await import("../../features/agreement/scenarios/index.ts")).SCENARIOS,
   "alerts": async () => (await import("../../features/alerts/scenarios/index.ts")).SCENARIOS,
+  "black-box": async () => (await import("../../features/black-box/scenarios/index.ts")).SCENARIOS,
   "circuit-breaker": async () => (await import("../../features/circuit-breaker/scenarios/index.ts")).SCENARIOS,
   "cluster-services": async () => (await import("../../features/cluster-services/scenarios/index.ts")).SCENARIOS,
   "data-parallel": async () => (await import("../../features/data-parallel/scenarios/index.ts")).SCENARIOS,

@@ -2,6 +2,7 @@
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { SCENARIOS as of_agreement } from "../../features/agreement/scenarios/index.ts";
 import { SCENARIOS as of_alerts } from "../../features/alerts/scenarios/index.ts";
+import { SCENARIOS as of_black_box } from "../../features/black-box/scenarios/index.ts";
 import { SCENARIOS as of_circuit_breaker } from "../../features/circuit-breaker/scenarios/index.ts";
 import { SCENARIOS as of_cluster_services } from "../../features/cluster-services/scenarios/index.ts";
 import { SCENARIOS as of_data_parallel } from "../../features/data-parallel/scenarios/index.ts";
@@ -22,6 +23,7 @@ import { SCENARIOS as of_supervision } from "../../features/supervision/scenario
 export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_agreement,
   of_alerts,
+  of_black_box,
   of_circuit_breaker,
   of_cluster_services,
   of_data_parallel,

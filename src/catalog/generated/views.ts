@@ -2,6 +2,7 @@
 import type { FeatureViews } from "../../host/live-view.ts";
 import { VIEWS as of_agreement } from "../../features/agreement/view/index.ts";
 import { VIEWS as of_alerts } from "../../features/alerts/view/index.ts";
+import { VIEWS as of_black_box } from "../../features/black-box/view/index.ts";
 import { VIEWS as of_cluster_services } from "../../features/cluster-services/view/index.ts";
 import { VIEWS as of_load } from "../../features/load/view/index.ts";
 import { VIEWS as of_market } from "../../features/market/view/index.ts";
@@ -14,6 +15,7 @@ import { VIEWS as of_studies } from "../../features/studies/view/index.ts";
 export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "agreement": of_agreement,
   "alerts": of_alerts,
+  "black-box": of_black_box,
   "cluster-services": of_cluster_services,
   "load": of_load,
   "market": of_market,

@@ -2,7 +2,9 @@
 
 import { parentPort } from "node:worker_threads";
 import { loadSimd } from "../../host/load-simd.ts";
+import { inheritCode } from "../code-file.ts";
 import { type Block, carryOut } from "./block.ts";
 
 await loadSimd();
+inheritCode();
 parentPort?.on("message", (block: Block) => parentPort?.postMessage(carryOut(block)));

@@ -9,9 +9,10 @@ import { failureText, journalText } from "./failure.ts";
 import { OPTIONS, type Plan, planOf } from "./plan.ts";
 import { employ } from "./thread-pool.ts";
 
-const USAGE = `usage: npm run -s cli -- campaign [options]
+const USAGE = `usage: npm run -s cli -- campaign [SCENARIO] [options]
 
-  --scenario ID   which scenario (default: every one; with --plant: the defect's)
+  --scenario ID   the same as SCENARIO: a built-in one, or your own FILE.ts, which runs with your rights
+                  (default: every one; with --plant: the defect's)
   --seeds N       how many seeds of each (default 200)
   --first N       first seed (default 1)
   --set K=V,...   parameters of the scenario; needs --scenario

@@ -20,7 +20,7 @@ export function journalText(block: Block, { outcome, small }: SeedReport): strin
 
 export function failureText(
   { scenario, outcome: { violation, faults, seed }, small }: SeedReport,
-  { plant, phaseOptions }: Plan,
+  { plant, phaseOptions, file }: Plan,
 ): string {
   const planted = plant === undefined ? "" : ` --plant ${plant.id}`;
   const left = small?.faults ?? faults;
@@ -29,7 +29,7 @@ export function failureText(
     `  ${violation?.text}`,
     `  ${faults.length} faults, ${left.length} after shrinking:`,
     ...left.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
-    `  again: ${commandName()} campaign --scenario ${scenario} --first ${seed} --seeds 1${phaseOptions}${planted}`,
+    `  again: ${commandName()} campaign --scenario ${file ?? scenario} --first ${seed} --seeds 1${phaseOptions}${planted}`,
   ].join("\n");
 }
 

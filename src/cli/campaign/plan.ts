@@ -8,6 +8,7 @@ import { findSeededBug } from "../../catalog/seeded-bugs.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import { type Parameters, resolveParameters } from "../../engine/world/scenario.ts";
+import { isCodeFile, scenarioOfFile } from "../code-file.ts";
 import { outputPath } from "../files.ts";
 import { parseSettings } from "../run-plan.ts";
 import { durationOption, type ParsedOptions, wholeNumbers } from "../subcommand.ts";
@@ -15,6 +16,8 @@ import type { Block } from "./block.ts";
 
 export interface Plan {
   readonly scenarios: readonly string[];
+  /** The user's file that the scenario comes from. */
+  readonly file: string | undefined;
   readonly parameters: Parameters;
   readonly plant: SeededBug | undefined;
   /** Every defect of the catalogue in its turn. */
@@ -47,6 +50,7 @@ export const OPTIONS = {
     "set",
   ],
   flags: ["json"],
+  takesScenario: true,
 };
 
 const FAULTS = "8s";
@@ -54,11 +58,13 @@ const HEALTHY = "4s";
 const THREADS_MAX = 1_024;
 const ALL = "all";
 
-export function planOf({ values, flags }: ParsedOptions): Result<Plan> {
+export function planOf({ positional, values, flags }: ParsedOptions): Result<Plan> {
   const name = values.get("plant");
   const plant = name === undefined || name === ALL ? undefined : findSeededBug(name);
   if (plant?.ok === false) return err(unknownDefect(name ?? ""));
-  const scenarios = scenariosOf(values.get("scenario") ?? plant?.value.scenario);
+  if (positional.length > 0 && values.has("scenario")) return err("give SCENARIO or --scenario, not both");
+  const chosen = positional[0] ?? values.get("scenario");
+  const scenarios = scenariosOf(chosen ?? plant?.value.scenario);
   if (!scenarios.ok) return scenarios;
   const parameters = parametersOf(values, name === ALL ? [] : scenarios.value);
   if (!parameters.ok) return parameters;
@@ -83,6 +89,7 @@ export function planOf({ values, flags }: ParsedOptions): Result<Plan> {
   const given = ["faults", "healthy", "set"].filter((option) => values.has(option));
   return ok({
     scenarios: scenarios.value,
+    file: isCodeFile(chosen) ? chosen : undefined,
     parameters: parameters.value,
     plant: plant?.value,
     isCatalogue: name === ALL,
@@ -101,15 +108,15 @@ export function planOf({ values, flags }: ParsedOptions): Result<Plan> {
 function parametersOf(values: ParsedOptions["values"], scenarios: readonly string[]): Result<Parameters> {
   const text = values.get("set");
   if (text === undefined) return ok({});
-  const scenario = SCENARIOS.find(({ id }) => scenarios.length === 1 && id === scenarios[0]);
-  if (scenario === undefined) return err("--set needs one --scenario, and does not go with --plant all");
+  const scenario = findScenario(scenarios.length === 1 ? (scenarios[0] as string) : "");
+  if (!scenario.ok) return err("--set needs one --scenario, and does not go with --plant all");
   const given = parseSettings(text);
-  const resolved = given.ok ? resolveParameters(scenario, given.value) : given;
+  const resolved = given.ok ? resolveParameters(scenario.value, given.value) : given;
   return resolved.ok ? given : resolved;
 }
 
 function scenariosOf(id: string | undefined): Result<readonly string[]> {
   if (id === undefined) return ok(SCENARIOS.map((scenario) => scenario.id));
-  const found = findScenario(id);
+  const found = isCodeFile(id) ? scenarioOfFile(id) : findScenario(id);
   return found.ok ? ok([found.value.id]) : found;
 }

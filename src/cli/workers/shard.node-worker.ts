@@ -9,6 +9,7 @@ import {
 } from "node:worker_threads";
 import { loadSimd } from "../../host/load-simd.ts";
 import { serveShard, type Wire } from "../../host/shard-server.ts";
+import { inheritCode } from "../code-file.ts";
 
 function wireOf(port: ThreadPort): Wire {
   return {
@@ -28,6 +29,7 @@ function threadTimeMs(): number | undefined {
 }
 
 await loadSimd();
+inheritCode();
 if (parentPort !== null) {
   serveShard({
     wire: wireOf(parentPort),

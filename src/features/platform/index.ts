@@ -1,5 +1,8 @@
 /** What other features may use of the platform: its scenario, stages and flags. */
 
+export type { Ballot, Vote } from "./model/voting-policy.ts";
+export { votingPolicyModule } from "./model/voting-policy.ts";
+export { SCENARIOS } from "./scenarios/index.ts";
 export { platform } from "./scenarios/platform.ts";
 export type { Flag } from "./stages/flag.ts";
 export { LAST_STAGE } from "./stages/flag.ts";

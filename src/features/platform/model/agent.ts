@@ -56,6 +56,7 @@ import { desiredStatus, ROSTER_CHANGED } from "./roster-server.ts";
 import { finishTrial, retryLater, SEARCH_STEPS, startTrial } from "./search.ts";
 import { refreshSettings } from "./settings.ts";
 import { finishTask, mergeModels, sendModels, startTask, validate } from "./training.ts";
+import { withPolicy } from "./voting-policy.ts";
 
 const MILLIONTHS = 1_000_000;
 
@@ -213,9 +214,10 @@ function finishVote(
 ): AgentState {
   if (state.isSuspended) return state;
   const { id, number, changes } = proposal;
-  const judgement = judgementOf(comparison);
-  const voted = castVote(ctx, state, proposal, () => judgement);
   const measured = evaluationOf(id, comparison);
+  const voter = { agent: state.spec.id, proposal, evaluation: measured[0] };
+  const judgement = withPolicy(ctx, judgementOf(comparison), voter);
+  const voted = castVote(ctx, state, proposal, () => judgement);
   const next = { ...voted, evaluations: [...state.evaluations, ...measured].slice(-VOTES_KEPT) };
   const wanted = changes.map(({ variable, value }) => ({ variable, value }));
   const data = { proposal: id, number, changes: wanted, ...judgement, ...measured[0] };

@@ -2,8 +2,8 @@
 
 import { type Scenario, withMessages } from "../../../engine/world/scenario.ts";
 import { FOUNDATION_MESSAGES } from "../foundation/index.ts";
-import { platform } from "../index.ts";
 import { en } from "../text/en.ts";
+import { platform } from "./platform.ts";
 
 export const SCENARIOS: readonly Scenario[] = withMessages({ en: { ...FOUNDATION_MESSAGES, ...en } }, [
   platform,

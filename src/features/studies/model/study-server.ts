@@ -10,7 +10,14 @@
  */
 
 import { ensure } from "../../../engine/base/index.ts";
-import { type Context, isTagged, type Pid, type Process, type Ref } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  isTagged,
+  type Module,
+  type Pid,
+  type Process,
+  type Ref,
+} from "../../../engine/kernel/index.ts";
 import {
   type CallResult,
   defineServer,
@@ -24,6 +31,7 @@ import {
   type Point,
   pointAt,
   SAMPLERS,
+  type Space,
   type TrialState,
 } from "../../../platform/mabeam/objectives/index.ts";
 import { COUNTS_LATE_REPORTS, PROPOSES_NEWEST } from "./defects.ts";
@@ -78,6 +86,25 @@ export const RESULT = "result";
 /** What it takes the server to work a suggestion out. */
 const SUGGESTION_US = 2_000;
 
+/** What a study searches, and how it tells observers of a trial's end. */
+interface Subject {
+  readonly spaceOf: (parameters?: readonly string[]) => Space;
+  readonly announce: (ctx: Context, before: TrialLog, ended: StudyTrial) => void;
+}
+
+const DIGITS: Subject = { spaceOf, announce: tellOfEnd };
+
+const SUBJECT = "study_subject";
+
+/** Add it to a scenario's code for a study of something other than the digit classifier. */
+export function subjectModule(subject: Subject): Module {
+  return { name: SUBJECT, callbacks: subject };
+}
+
+function subjectOf(ctx: Context): Subject {
+  return (ctx.code.get(SUBJECT)?.callbacks as Subject | undefined) ?? DIGITS;
+}
+
 export const studyModule = defineServer<StudyState>(STUDY, {
   init(ctx, plan: StudyPlan) {
     const trials = recallTrials(ctx);
@@ -99,7 +126,7 @@ export const studyModule = defineServer<StudyState>(STUDY, {
 
 function ask(ctx: Context, state: StudyState, agent: string, caller: Pid): CallResult<StudyState> {
   const running = runningTrialOf(state.trials, agent);
-  if (running?.runner === caller) return reply(assignment(state, running), state);
+  if (running?.runner === caller) return reply(assignment(state, running, subjectOf(ctx)), state);
   const free = running === undefined ? state : failed(ctx, state, running.number);
   const { trials, trialsMax } = free;
   if (trials.length >= trialsMax) return reply("rest", free);
@@ -107,7 +134,7 @@ function ask(ctx: Context, state: StudyState, agent: string, caller: Pid): CallR
   const by = { agent, runner: caller, beganUs: ctx.now(), retryOf: abandoned?.number ?? null };
   const trial = begun(trials, abandoned?.place ?? suggest(ctx, free), by);
   const watches = [...free.watches, { trial: trial.number, ref: ctx.monitor(caller) }];
-  return reply(assignment(free, trial), kept(ctx, free, trial, watches));
+  return reply(assignment(free, trial, subjectOf(ctx)), kept(ctx, free, trial, watches));
 }
 
 function suggest(ctx: Context, { sampler: id, parameters, trials }: StudyState): Place {
@@ -116,11 +143,17 @@ function suggest(ctx: Context, { sampler: id, parameters, trials }: StudyState):
     SAMPLERS.find((one) => one.id === id),
     "a study is planned with a sampler that there is",
   );
-  return sampler.suggest(spaceOf(parameters), trials, { nextUint32: () => ctx.draw("sampler") });
+  return sampler.suggest(subjectOf(ctx).spaceOf(parameters), trials, {
+    nextUint32: () => ctx.draw("sampler"),
+  });
 }
 
-function assignment({ parameters }: Pick<StudyPlan, "parameters">, { number, place }: StudyTrial): Settings {
-  return { trial: number, point: pointAt(spaceOf(parameters), place) };
+function assignment(
+  { parameters }: Pick<StudyPlan, "parameters">,
+  { number, place }: StudyTrial,
+  subject = DIGITS,
+): Settings {
+  return { trial: number, point: pointAt(subject.spaceOf(parameters), place) };
 }
 
 /** Null as long as a trial runs or is still to come; the same for ever afterwards. */
@@ -150,7 +183,7 @@ function ended(ctx: Context, state: StudyState, trial: StudyTrial, how: EndState
   const end = reported(trial, trial.reports, how, ctx.now());
   const watch = state.watches.find((one) => one.trial === trial.number);
   if (watch !== undefined) ctx.demonitor(watch.ref, { flush: true });
-  tellOfEnd(ctx, state.trials, end);
+  subjectOf(ctx).announce(ctx, state.trials, end);
   const watches = state.watches.filter((one) => one !== watch);
   return kept(ctx, state, end, watches);
 }

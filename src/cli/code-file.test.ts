@@ -1,0 +1,88 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, afterEach, expect, it, vi } from "vitest";
+import { provideScenario } from "../catalog/load-scenario.ts";
+import { loadCode } from "../code/load.ts";
+import { runScenario } from "../index.ts";
+import { main } from "./main.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "mabeam-code-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => vi.restoreAllMocks());
+
+async function cli(...args: string[]): Promise<{ code: number; out: string; notes: string }> {
+  const written = { out: "", notes: "" };
+  for (const [stream, key] of [
+    [process.stdout, "out"],
+    [process.stderr, "notes"],
+  ] as const)
+    vi.spyOn(stream, "write").mockImplementation((text) => {
+      written[key] += String(text);
+      return true;
+    });
+  const code = await main(args);
+  provideScenario(undefined);
+  return { code, ...written };
+}
+
+function fileOf(name: string, text: string): string {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+it("run FILE.ts says with whose rights it runs, and gives the library's hash under any file name", async () => {
+  const text = readFileSync("examples/gen-server.ts", "utf8");
+  const { code, out, notes } = await cli("run", fileOf("other name.ts", text), "--until", "2s", "--json");
+  expect([code, notes]).toEqual([0, expect.stringContaining("with your user's rights")]);
+  const { hash } = await runScenario(loadCode({ fileName: "a.ts", text }), { until: "2s" });
+  expect(JSON.parse(out)).toMatchObject({ scenario: "counter", hash });
+});
+
+it("a file that does not load is a wrong command", async () => {
+  expect(await cli("run", fileOf("bad.ts", "\nconst x = (;"))).toMatchObject({
+    code: 2,
+    notes: expect.stringContaining("bad.ts:2: syntax error"),
+  });
+  expect(await cli("run", join(folder, "none.ts"))).toMatchObject({
+    code: 2,
+    notes: expect.stringContaining("cannot read"),
+  });
+});
+
+it("a campaign's journal holds the code, which runs only with --allow-code", async () => {
+  const source = readFileSync("examples/protocol-bug.ts", "utf8");
+  const file = fileOf("bug.ts", `${source}\nconsole.log("loaded");`);
+  const journal = join(folder, "bug.json");
+  const log = vi.spyOn(console, "warn").mockImplementation(() => undefined);
+  const found = await cli("campaign", file, "--seeds", "5", "--threads", "1", "--save", journal);
+  expect(found).toMatchObject({ code: 1, out: expect.stringContaining(`--scenario ${file} --first`) });
+  log.mockClear();
+  expect(await cli("run", "--input", journal)).toMatchObject({
+    code: 2,
+    notes: expect.stringContaining("--allow-code"),
+  });
+  expect(log).not.toHaveBeenCalled();
+  const replayed = await cli("run", "--input", journal, "--allow-code");
+  expect(replayed.out).toMatch(/BROKEN +charged_once.*equal to the journal's hash/s);
+  expect(log).toHaveBeenCalledWith("loaded");
+  const fixed = source.replace(
+    '    return reply("ok"',
+    'if (state.charged.includes(order)) return reply("ok", state);\n$&',
+  );
+  expect((await cli("run", fileOf("fixed.ts", fixed), "--input", journal)).code).toBe(0);
+});
+
+it("optimise --objective FILE.ts reports values and the best point", async () => {
+  const args = ["--sampler", "tpe", "--trials", "50", "--seeds", "3", "--json"];
+  const { best, value } = JSON.parse(
+    (await cli("optimise", "--objective", "examples/objective.ts", ...args)).out,
+  ).samplers.tpe;
+  expect(best.value).toBeLessThan(0.25);
+  expect(best.point.layers).toBe(3);
+  expect(value).toHaveLength(50);
+  expect(await cli("optimise", "--objective", "examples/invariant.ts")).toMatchObject({
+    code: 2,
+    notes: expect.stringContaining("defineObjective"),
+  });
+});

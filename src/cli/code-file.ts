@@ -1,0 +1,64 @@
+/** A user's TypeScript file on the command line. There is no sandbox here: the file runs with the user's own rights. */
+
+import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
+import { hasResource, readResource } from "../api/resources.ts";
+import { checkCode } from "../code/check.ts";
+import { CodeError } from "../code/code-error.ts";
+import { installScenario } from "../code/install.ts";
+import { loadCode } from "../code/load.ts";
+import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
+import { fileNameOf } from "../engine/world/attachments.ts";
+import type { Journal } from "../engine/world/journal.ts";
+import type { Scenario } from "../engine/world/scenario.ts";
+import { codeIn, type UserCode } from "../host/user-code.ts";
+import { attachEmbedded, attachFile } from "./file-parameters.ts";
+import { note } from "./subcommand.ts";
+
+const INHERITED = "mabeam:code";
+
+export function isCodeFile(name: string | undefined): name is string {
+  return name !== undefined && /\.m?[jt]s$/i.test(name);
+}
+
+export function scenarioOfFile(path: string): Result<Scenario> {
+  const reference = attachFile(path);
+  return reference.ok ? install(reference.value, path) : reference;
+}
+
+/** Undefined for a journal without code. */
+export function scenarioOfJournal(journal: Journal, isAllowed: boolean): Result<Scenario> | undefined {
+  const reference = codeIn(journal.parameters);
+  if (reference === undefined) return undefined;
+  const name = fileNameOf(reference);
+  attachEmbedded(journal.attachments);
+  if (!hasResource(reference))
+    return err(
+      `the run needs the file ${name}, which the journal does not hold unchanged; give it in place of SCENARIO`,
+    );
+  if (isAllowed) return install(reference, `${name} from the journal`);
+  return err(
+    `the journal contains code (${name}), which would run with your rights. Read it under "attachments", and add --allow-code if you trust it. The dashboard opens it in a sandbox.`,
+  );
+}
+
+/** In a worker thread: loads the file that the command has loaded, if any. */
+export function inheritCode(): void {
+  const reference = getEnvironmentData(INHERITED);
+  if (typeof reference === "string") installScenario(loadCode(codeOf(reference)), reference);
+}
+
+function install(reference: string, origin: string): Result<Scenario> {
+  note(`running ${origin} with your user's rights, without a sandbox`);
+  try {
+    const scenario = installScenario(checkCode(codeOf(reference)), reference);
+    setEnvironmentData(INHERITED, reference);
+    return ok(scenario);
+  } catch (error) {
+    if (error instanceof CodeError) return err(error.message);
+    throw error;
+  }
+}
+
+function codeOf(reference: string): UserCode {
+  return { fileName: fileNameOf(reference), text: decodeBytes(readResource(reference)) };
+}

@@ -1,0 +1,94 @@
+/** `optimise --objective FILE.ts`: the samplers on a user's objective, whose optimum may be unknown. */
+
+import type { ObjectiveScenario } from "../api/define-objective.ts";
+import { err, ok, type Result } from "../engine/base/index.ts";
+import { quantiles } from "../engine/numeric/index.ts";
+import { type Objective, type Point, type Sampler, search } from "../platform/mabeam/objectives/index.ts";
+import { scenarioOfFile } from "./code-file.ts";
+import { startProgress } from "./progress.ts";
+
+/** The problem as a minimisation with the optimum 0, so that the regret of a search is its best value. */
+export interface OwnObjective extends Objective {
+  readonly problem: ObjectiveScenario["problem"];
+  readonly sign: 1 | -1;
+}
+
+interface Plan {
+  readonly objective: OwnObjective;
+  readonly samplers: readonly Sampler[];
+  readonly trials: number;
+  readonly seeds: number;
+}
+
+interface Outcome {
+  /** The best value after each trial, as [q25, median, q75] over the seeds. */
+  readonly value: readonly (readonly number[])[];
+  /** The same as the distance to the optimum, where that is known. */
+  readonly regret?: readonly (readonly number[])[];
+  readonly best: { readonly value: number; readonly point: Point; readonly seed: number };
+}
+
+export function ownObjective(path: string): Result<OwnObjective> {
+  const scenario = scenarioOfFile(path);
+  if (!scenario.ok) return scenario;
+  const { problem } = scenario.value as Partial<ObjectiveScenario>;
+  if (problem === undefined) return err(`${path} must end with export default defineObjective(…)`);
+  const sign = problem.direction === "minimize" ? 1 : -1;
+  const value = (point: Point): number => sign * problem.value(point);
+  return ok({ id: problem.id, space: problem.space, optimum: 0, value, problem, sign });
+}
+
+export function reportOwn(plan: Plan, asJson: boolean): number {
+  const { objective, trials, seeds } = plan;
+  const { id, direction, optimum = null } = objective.problem;
+  const outcomes = plan.samplers.map((sampler) => [sampler.id, outcomeOf(plan, sampler)] as const);
+  if (asJson) {
+    const samplers = Object.fromEntries(outcomes);
+    const report = { version: 1, objective: id, direction, optimum, trials, seeds, samplers };
+    process.stdout.write(`${JSON.stringify(report)}\n`);
+    return 0;
+  }
+  const lines = [
+    `${id} (${direction}): best value after ${trials} trials, median of ${seeds} seeds (quartiles)`,
+  ];
+  for (const [sampler, { value }] of outcomes) {
+    const [low, middle, high] = (value.at(-1) ?? []).map((one) => one.toPrecision(4));
+    lines.push(`  ${sampler.padEnd(12)}${middle} (${low} to ${high})`);
+  }
+  for (const [sampler, { best }] of outcomes
+    .toSorted(([, a], [, b]) => objective.sign * (a.best.value - b.best.value))
+    .slice(0, 1))
+    lines.push(`best of all: ${best.value} at ${JSON.stringify(best.point)} (${sampler}, seed ${best.seed})`);
+  process.stdout.write(`${lines.join("\n")}\n`);
+  return 0;
+}
+
+function outcomeOf({ objective, trials, seeds }: Plan, sampler: Sampler): Outcome {
+  const { sign, problem } = objective;
+  const progress = startProgress(seeds, `searches with ${sampler.id}`);
+  const searches = Array.from({ length: seeds }, (_, seed) => {
+    progress.update(seed);
+    const { regret: least, best: point } = search(objective, sampler, trials, seed);
+    return {
+      values: least.map((value) => sign * value),
+      value: sign * (least.at(-1) as number),
+      point,
+      seed,
+    };
+  });
+  progress.clear();
+  const curve = (measure: (value: number) => number): readonly (readonly number[])[] =>
+    Array.from({ length: trials }, (_, trial) => [
+      ...quantiles(
+        searches.map(({ values }) => measure(values[trial] as number)),
+        [0.25, 0.5, 0.75],
+      ),
+    ]);
+  const { values: _curve, ...best } = searches.reduce((a, b) => (sign * b.value < sign * a.value ? b : a));
+  const { optimum } = problem;
+  return {
+    value: curve((value) => value),
+    ...(optimum !== undefined && { regret: curve((value) => sign * (value - optimum)) }),
+    best,
+  };
+}

@@ -1,0 +1,7 @@
+/** A mistake in a user's file. Its message begins with `file:line: `, which is all that crosses threads. */
+
+export class CodeError extends Error {
+  constructor(fileName: string, line: number | undefined, message: string) {
+    super(`${fileName}${line === undefined ? "" : `:${line}`}: ${message}`);
+  }
+}

@@ -1,0 +1,71 @@
+/** What a user's file sees in place of the globals that would make its runs unrepeatable. */
+
+import type { Context } from "../engine/kernel/index.ts";
+import type { Guard } from "./guard.ts";
+import { POW, TICK } from "./instrument.ts";
+import { PORTABLE_MATH, pow } from "./math.ts";
+
+const USE_TIMERS = "use ctx.sendAfter";
+const USE_STATE = "keep state in a process";
+const NO_IO = "a simulation has no input or output";
+
+/** Each with what to do instead. */
+const UNAVAILABLE: Readonly<Record<string, string>> = {
+  setTimeout: USE_TIMERS,
+  setInterval: USE_TIMERS,
+  setImmediate: USE_TIMERS,
+  queueMicrotask: USE_TIMERS,
+  Promise: "to wait, write a generator and use yield*",
+  crypto: "use ctx.draw",
+  globalThis: USE_STATE,
+  global: USE_STATE,
+  self: "a process's own pid is ctx.self",
+  window: USE_STATE,
+  WeakRef: USE_STATE,
+  FinalizationRegistry: USE_STATE,
+  Intl: "its results depend on the host",
+  Temporal: "use ctx.now()",
+  navigator: NO_IO,
+  process: NO_IO,
+  fetch: NO_IO,
+};
+
+export function globalsFor(guard: Guard): Readonly<Record<string, unknown>> {
+  const contextFor = (name: string): Context => {
+    if (guard.context !== undefined) return guard.context;
+    throw new Error(
+      `${name} works only in a callback of a process, which has virtual time and seeded randomness`,
+    );
+  };
+  const hostMath = Object.getOwnPropertyNames(Math).map((name) => [name, Math[name as keyof Math]]);
+  return {
+    ...Object.fromEntries(Object.entries(UNAVAILABLE).map(([name, hint]) => [name, unavailable(name, hint)])),
+    Math: Object.freeze({
+      ...Object.fromEntries(hostMath),
+      ...PORTABLE_MATH,
+      random: () => contextFor("Math.random()").draw("Math.random") / 2 ** 32,
+    }),
+    Date: unavailable("Date", "use ctx.now() or Date.now()", {
+      now: () => Math.floor(contextFor("Date.now()").systemTimeUs() / 1_000),
+    }),
+    performance: unavailable("performance", "use ctx.now() or performance.now()", {
+      now: () => contextFor("performance.now()").now() / 1_000,
+    }),
+    // Standard output belongs to the command's own report.
+    console: { ...console, log: console.warn, info: console.warn, debug: console.warn },
+    [TICK]: guard.tick,
+    [POW]: (...operands: number[]) => operands.reduceRight((exponent, base) => pow(base, exponent)),
+  };
+}
+
+function unavailable(name: string, hint: string, members: Readonly<Record<string, unknown>> = {}): unknown {
+  const refuse = (): never => {
+    throw new Error(`${name} is not available in simulated code: ${hint}`);
+  };
+  return new Proxy(class {}, {
+    get: (_target, key) => (typeof key === "string" && Object.hasOwn(members, key) ? members[key] : refuse()),
+    set: refuse,
+    apply: refuse,
+    construct: refuse,
+  });
+}

@@ -1,0 +1,111 @@
+/**
+ * The boundary between the engine and a user's functions. It stops endless loops, freezes state and messages, notices
+ * state outside a process, and gives errors the user's line.
+ *
+ * These checks keep honest code deterministic. They are no security boundary: that is the sandbox.
+ */
+
+import { type Blocking, type Context, isBlocking, Steps } from "../engine/kernel/index.ts";
+import { CodeError } from "./code-error.ts";
+import { freezeTerm } from "./freeze.ts";
+
+/** The name of the user's script in stack traces. */
+export const SCRIPT_NAME = "mabeam-user-code";
+
+/** Loop iterations in one callback, or between two of its waits. The count is the same on every machine. */
+const ITERATIONS_MAX = 5_000_000;
+
+const FRAME = new RegExp(`${SCRIPT_NAME}:(\\d+)`);
+const WRITE_TO_FROZEN =
+  /read.?only|not extensible|non-writable|non-configurable|Cannot delete|Cannot redefine/i;
+const IMMUTABLE =
+  "State, messages and top-level values are immutable: return a changed copy as the new state";
+
+// biome-ignore lint/suspicious/noExplicitAny: the bound for any function
+type AnyFunction = (...args: any[]) => unknown;
+
+export class Guard {
+  /** The context of the callback that is running, if it has one. */
+  context: Context | undefined;
+  readonly #fileName: string;
+  #iterationsMax = ITERATIONS_MAX;
+  #iterations = 0;
+  #changedVariable: () => string | undefined = () => undefined;
+
+  constructor(fileName: string) {
+    this.#fileName = fileName;
+  }
+
+  /** Called at the start of every loop iteration. */
+  readonly tick = (): void => {
+    if (++this.#iterations > this.#iterationsMax) throw new Error(this.#endlessLoop());
+  };
+
+  /** From now on, a callback that assigns to one of these top-level variables is an error. */
+  watch(names: readonly string[], read: () => readonly unknown[]): void {
+    const initial = read();
+    this.#changedVariable = () => names[read().findIndex((value, i) => !Object.is(value, initial[i]))];
+  }
+
+  /** Anything but a function is left for the API's own argument checks. */
+  wrap<F>(callback: F, iterationsMax = ITERATIONS_MAX): F {
+    if (typeof callback !== "function") return callback;
+    const guard = this;
+    return function (this: unknown, ...args: unknown[]) {
+      const context = isContext(args[0]) ? args[0] : undefined;
+      for (const argument of args) if (argument !== context) freezeTerm(argument);
+      const result = guard.run(() => (callback as AnyFunction).apply(this, args), context, iterationsMax);
+      const isGenerator = isBlocking(result) && !(result instanceof Steps);
+      return isGenerator ? guard.#drive(result, context) : freezeTerm(result);
+    } as F;
+  }
+
+  run<T>(work: () => T, context?: Context, iterationsMax = ITERATIONS_MAX): T {
+    const outer = this.context;
+    this.context = context;
+    this.#iterationsMax = iterationsMax;
+    this.#iterations = 0;
+    try {
+      const result = work();
+      // The user's own `catch` may have swallowed the error.
+      if (this.#iterations > iterationsMax) throw new Error(this.#endlessLoop());
+      const changed = this.#changedVariable();
+      if (changed === undefined) return result;
+      throw new Error(
+        `a callback changed the top-level variable "${changed}". Time travel and replay cannot restore it: keep it in a process's state`,
+      );
+    } catch (error) {
+      throw this.#locate(error);
+    } finally {
+      this.context = outer;
+      this.#iterations = 0;
+    }
+  }
+
+  *#drive(generator: Blocking<unknown>, context: Context | undefined): Blocking<unknown> {
+    let step = this.run(() => generator.next(), context);
+    while (step.done !== true) {
+      const answer = freezeTerm(yield step.value);
+      step = this.run(() => generator.next(answer), context);
+    }
+    return freezeTerm(step.value);
+  }
+
+  #endlessLoop(): string {
+    return `endless loop: stopped after ${this.#iterationsMax / 1e6} million iterations in one call`;
+  }
+
+  /** Simulated exits are objects but no `Error`s, and pass unchanged. */
+  #locate(error: unknown): unknown {
+    if (typeof error !== "object") return new CodeError(this.#fileName, undefined, `threw ${String(error)}`);
+    if (!(error instanceof Error) || error instanceof CodeError) return error;
+    const line = FRAME.exec(error.stack ?? "")?.[1];
+    const text = error.name === "Error" ? error.message : `${error.name}: ${error.message}`;
+    const message = error instanceof TypeError && WRITE_TO_FROZEN.test(text) ? `${text}. ${IMMUTABLE}` : text;
+    return new CodeError(this.#fileName, line === undefined ? undefined : Number(line), message);
+  }
+}
+
+function isContext(value: unknown): value is Context {
+  return typeof (value as Partial<Context> | null | undefined)?.drawBetween === "function";
+}

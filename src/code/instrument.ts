@@ -1,0 +1,106 @@
+/**
+ * Turns a user's TypeScript into JavaScript for `load.ts`: imports become `require`, every loop counts its iterations,
+ * and `**` calls our own `pow`.
+ *
+ * Invariant: every statement stays on its line, so the line in a stack trace is the user's.
+ */
+
+import type { SyntaxNode } from "@lezer/common";
+import { parser } from "@lezer/javascript";
+import { transform } from "sucrase";
+import { CodeError } from "./code-error.ts";
+
+/** The functions that instrumented code expects in its scope. */
+export const TICK = "__mabeamTick";
+export const POW = "__mabeamPow";
+
+export interface Instrumented {
+  readonly script: string;
+  /** The variables declared at the top level. */
+  readonly variables: readonly string[];
+}
+
+interface Edit {
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
+}
+
+const NO_ASYNC =
+  "simulated code cannot use async, await or import(). To wait, write a generator and use yield*";
+
+export function instrument(fileName: string, source: string): Instrumented {
+  const script = stripTypes(fileName, source);
+  const textOf = (node: SyntaxNode | null | undefined): string =>
+    script.slice(node?.from ?? 0, node?.to ?? 0);
+  const isPower = (node: SyntaxNode | null): boolean =>
+    node?.name === "BinaryExpression" && textOf(node.getChild("ArithOp")) === "**";
+  const refuse = (node: SyntaxNode, message: string): never => {
+    throw new CodeError(fileName, script.slice(0, node.from).split("\n").length, message);
+  };
+  const edits: Edit[] = [];
+  const insert = (at: number, text: string): void => void edits.push({ from: at, to: at, text });
+  // `a ** b ** c` becomes one call, whichever way the parser groups it.
+  const startsPower = (node: SyntaxNode): boolean => isPower(node) && !isPower(node.parent);
+  const tree = parser.parse(script);
+  tree.iterate({
+    enter({ node }) {
+      if (["async", "await", "DynamicImport"].includes(node.name)) refuse(node, NO_ASYNC);
+      if (node.name === "UpdateOp" && textOf(node) === "**=")
+        refuse(node, "write x = x ** y instead of x **= y");
+      if (isLoopBody(node)) insert(node.from, `{${TICK}();`);
+      if (startsPower(node)) insert(node.from, ` ${POW}(`);
+      if (node.name === "ArithOp" && isPower(node.parent))
+        edits.push({ from: node.from, to: node.to, text: "," });
+    },
+    leave({ node }) {
+      if (startsPower(node)) insert(node.to, ")");
+      if (isLoopBody(node)) insert(node.to, "}");
+    },
+  });
+  const variables = tree.topNode.getChildren("VariableDeclaration").flatMap(definitionsIn).map(textOf);
+  return { script: applyEdits(script, edits), variables };
+}
+
+function stripTypes(fileName: string, source: string): string {
+  try {
+    return transform(source.replace(/^\uFEFF?(#!.*)?/, ""), {
+      transforms: ["typescript", "imports"],
+      disableESTransforms: true,
+      preserveDynamicImport: true,
+    }).code;
+  } catch (error) {
+    const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
+    throw new CodeError(fileName, loc?.line, `syntax error: ${message.replace(/ \(\d+:\d+\)$/, "")}`);
+  }
+}
+
+function isLoopBody(node: SyntaxNode): boolean {
+  const loop = node.parent?.name;
+  if (loop !== "ForStatement" && loop !== "WhileStatement" && loop !== "DoStatement") return false;
+  if (node.name.endsWith("Comment")) return false;
+  let before = node.prevSibling;
+  while (before?.name.endsWith("Comment")) before = before.prevSibling;
+  const head = before?.name ?? "";
+  return loop === "DoStatement" ? head === "do" : head === "ParenthesizedExpression" || head.endsWith("Spec");
+}
+
+function definitionsIn(node: SyntaxNode): SyntaxNode[] {
+  const found: SyntaxNode[] = [];
+  for (let child = node.firstChild; child !== null; child = child.nextSibling) {
+    if (child.name === "VariableDefinition") found.push(child);
+    else if (child.name.includes("Pattern")) found.push(...definitionsIn(child));
+  }
+  return found;
+}
+
+/** The edits come in the order of the text. */
+function applyEdits(script: string, edits: readonly Edit[]): string {
+  let result = "";
+  let at = 0;
+  for (const { from, to, text } of edits) {
+    result += script.slice(at, from) + text;
+    at = to;
+  }
+  return result + script.slice(at);
+}

@@ -1,0 +1,31 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "black-box",
+  title: "Black-box optimisation",
+  scenarios: [
+    {
+      id: "objective",
+      title: "Black-box optimisation",
+      group: "Multi-agent ML",
+      summary:
+        "Workers on three nodes evaluate an objective function at the points that a study suggests. Compare samplers, kill a worker, or write your own objective with Edit code.",
+      keywords: ["objective", "search space", "sampler", "Optuna", "Branin"],
+      position: 185,
+      defaultSpeed: 1,
+      opensWith: "trials",
+    },
+  ],
+  pages: [
+    {
+      id: "trials",
+      title: "Trials",
+      hint: "The study's trials, and the best value so far",
+      icon: "M3 4v13h14M6 6v0M9 11v0M12 9v0M15 14v0",
+      group: "Agents",
+      position: 45,
+    },
+  ],
+} as const satisfies FeatureManifest;
