@@ -10,6 +10,7 @@ import { FOUNDATION_MODULES, foundationChildren } from "../platform/foundation/c
 import { CIRCUIT_EVENTS } from "../platform/foundation/circuit-breaker/index.ts";
 import { CONFIG_EVENTS } from "../platform/foundation/config/index.ts";
 import { HEALTH_EVENTS } from "../platform/foundation/health/index.ts";
+import { MANAGED_REGISTRY_EVENTS } from "../platform/foundation/managed-registry/index.ts";
 import { readRegistry, register } from "../platform/foundation/process-registry/index.ts";
 import { SERVICE_EVENTS } from "../platform/foundation/service/index.ts";
 import {
@@ -68,6 +69,7 @@ describe("the catalogue", () => {
       SERVICE_EVENTS,
       CONFIG_EVENTS,
       HEALTH_EVENTS,
+      MANAGED_REGISTRY_EVENTS,
     ];
     expect(catalogues.flatMap((catalogue) => Object.keys(catalogue)).sort()).toEqual(names.sort());
   });

@@ -14,6 +14,7 @@ import {
 } from "../../engine/world/faults/action-spec.ts";
 import { nodeIndexOf } from "../../engine/world/faults/targets.ts";
 import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest } from "./model/requests.ts";
+import { REGISTRY_ACTIONS } from "./registry/actions.ts";
 import { STAGE_ACTIONS } from "./stages/actions.ts";
 
 declare module "../../engine/world/faults/action.ts" {
@@ -133,4 +134,5 @@ export const ACTIONS: readonly ActionSpec[] = [
     narration: { en: ({ path, value }, who) => `${who} asked to set ${path} to ${value}` },
   }),
   ...STAGE_ACTIONS,
+  ...REGISTRY_ACTIONS,
 ];

@@ -9,6 +9,14 @@ import { configIsValid, configSurvivesRestart } from "../../../platform/foundati
 import { FORGETS_SEQUENCE, storeIsContiguous } from "../../../platform/foundation/event-store/index.ts";
 import { IGNORES_TIMEOUT, silenceIsUnhealthy } from "../../../platform/foundation/health/index.ts";
 import {
+  ABANDONS_HEALTHY,
+  CUTS_OVER_EARLY,
+  failsOverOnlyWhenSick,
+  losesNoEntry,
+  oneSourceOfTruth,
+  STALE_CACHE,
+} from "../../../platform/foundation/managed-registry/index.ts";
+import {
   KEEPS_DEAD_SERVICE,
   readyServicesAreAlive,
 } from "../../../platform/foundation/service-registry/index.ts";
@@ -43,6 +51,9 @@ export const FOUNDATION_CHECKERS: readonly Checker[] = [
   configIsValid,
   configSurvivesRestart,
   ...ALERT_CHECKERS,
+  oneSourceOfTruth,
+  losesNoEntry,
+  failsOverOnlyWhenSick,
 ];
 
 function bug(id: string, component: string, checker: Checker, description: string): SeededBug {
@@ -63,5 +74,18 @@ export const FOUNDATION_SEEDED_BUGS: readonly SeededBug[] = [
     "event store",
     storeIsContiguous,
     "A restarted store numbers its events from 1 again.",
+  ),
+  bug(STALE_CACHE, "process registry", oneSourceOfTruth, "A write does not invalidate the lookup cache."),
+  bug(
+    CUTS_OVER_EARLY,
+    "process registry",
+    losesNoEntry,
+    "A backend switch cuts over before it has copied the entries.",
+  ),
+  bug(
+    ABANDONS_HEALTHY,
+    "process registry",
+    failsOverOnlyWhenSick,
+    "Every health check of the backend fails.",
   ),
 ];

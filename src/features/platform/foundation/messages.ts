@@ -6,6 +6,7 @@ import type { CONFIG_EVENTS } from "../../../platform/foundation/config/index.ts
 import type { HEALTH_EVENTS } from "../../../platform/foundation/health/index.ts";
 import type { SERVICE_EVENTS } from "../../../platform/foundation/service/index.ts";
 import type { COORDINATION_HEALTH_EVENTS } from "../../../platform/mabeam/coordination/index.ts";
+import { REGISTRY_MESSAGES } from "../registry/messages.ts";
 
 const SERVICE_MESSAGES = {
   "service.started": { operator: "The service {service} started on {node}." },
@@ -67,4 +68,8 @@ const ALERT_MESSAGES: Readonly<Record<string, EventMessage>> = {
   },
 };
 
-export const FOUNDATION_MESSAGES: EventMessages = { ...SERVICE_MESSAGES, ...ALERT_MESSAGES };
+export const FOUNDATION_MESSAGES: EventMessages = {
+  ...SERVICE_MESSAGES,
+  ...ALERT_MESSAGES,
+  ...REGISTRY_MESSAGES,
+};

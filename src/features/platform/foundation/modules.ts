@@ -14,6 +14,7 @@ import { telemetryModule } from "../../../platform/foundation/telemetry/index.ts
 import { AGENT_DIRECTORY, AGENT_STATES, listAgents } from "../../../platform/mabeam/agents/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { isUndecidedOrPending } from "../../../platform/mabeam/variables/index.ts";
+import { MANAGED_REGISTRY_MODULES } from "../registry/modules.ts";
 import { foundationSupervisor } from "./supervisor.ts";
 
 const consensusHooks: ServiceHooks<ConsensusState> = {
@@ -68,6 +69,7 @@ export const PLATFORM_FOUNDATION_MODULES: readonly Module[] = [
   ...FLAGGED_SERVER_MODULES,
   asService(telemetryModule),
   ...withServiceBehaviour(REGISTRY_MODULES),
+  ...MANAGED_REGISTRY_MODULES,
   serviceRegistryModule,
   eventStoreService,
   configServerModule,

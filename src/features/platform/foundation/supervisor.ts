@@ -16,9 +16,12 @@ import {
 } from "../../../platform/foundation/event-store/index.ts";
 import { HEALTH_EVENTS, HEALTH_MONITOR, HEALTH_SETTINGS } from "../../../platform/foundation/health/index.ts";
 import {
+  MANAGED_REGISTRY_EVENTS,
+  managedRegistryChild,
+} from "../../../platform/foundation/managed-registry/index.ts";
+import {
   PROCESS_REGISTRY,
   REGISTRY_SUPERVISOR,
-  registryChild,
 } from "../../../platform/foundation/process-registry/index.ts";
 import {
   CONFIG_SERVER,
@@ -115,14 +118,21 @@ export const foundationSupervisor = defineSupervisor(FOUNDATION, (ctx, options: 
 function childSpecs(options: FoundationOptions): readonly ChildSpec[] {
   const { nodes, catalogue = {}, metrics = [], settings = [] } = options;
   const services = startOrder([...FOUNDATION_SERVICES, ...(options.services ?? AGENT_SERVICES)]);
-  const own = [FOUNDATION_EVENTS, SERVICE_EVENTS, CONFIG_EVENTS, HEALTH_EVENTS, ALERT_EVENTS];
+  const own = [
+    FOUNDATION_EVENTS,
+    SERVICE_EVENTS,
+    CONFIG_EVENTS,
+    HEALTH_EVENTS,
+    ALERT_EVENTS,
+    MANAGED_REGISTRY_EVENTS,
+  ];
   const schema = [...settings, ...foundationSettings(nodes)];
   return [
     telemetryChild({
       catalogue: composeCatalogue(...own, catalogue),
       metrics: [...STANDARD_METRICS, ...STORED_EVENT_METRICS, ...metrics],
     }),
-    registryChild(),
+    managedRegistryChild(),
     eventStoreChild(),
     worker(SERVICE_REGISTRY, services),
     worker(CONFIG_SERVER, { schema, listeners: services.map(({ name }) => name) }),

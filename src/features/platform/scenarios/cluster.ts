@@ -59,6 +59,9 @@ import type { Member } from "../model/roster.ts";
 import { agentManagerModule } from "../model/roster-server.ts";
 import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
+import { BENCH_EVENTS } from "../registry/events.ts";
+import { REGISTRY_BENCH } from "../registry/fixture.ts";
+import { BENCH_MODULES } from "../registry/modules.ts";
 import { flagsAtBoot } from "../stages/parameters.ts";
 import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
@@ -110,6 +113,7 @@ function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
     ...AGENT_EVENTS,
     ...PLACEMENT_EVENTS,
     ...PLATFORM_EVENTS,
+    ...BENCH_EVENTS,
     ...COORDINATION_HEALTH_EVENTS,
   };
   const [consensus, agentLayer] = agentNodeChildren({
@@ -137,6 +141,7 @@ function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
     server(AGENT_MANAGER),
     agentLayer,
     server(COORDINATION_MONITOR),
+    server(REGISTRY_BENCH),
   ];
 }
 
@@ -203,6 +208,7 @@ export function clusterCode(given: Parameters, resources: Resources): readonly M
     modelSelectionModule,
     replicaBarrierModule,
     ...PLATFORM_FOUNDATION_MODULES,
+    ...BENCH_MODULES,
     ...DISTRIBUTED_SUPERVISION_MODULES,
     ...AGENT_MODULES.filter(({ name }) => !extended.some((module) => module.name === name)),
     ...extended,

@@ -1,4 +1,4 @@
-/** The Registry page: the names in the process registries of all nodes. */
+/** The Registry page: the backends of the process registries of all nodes, and the names in them. */
 import type { ReactNode } from "react";
 import type { LensProps } from "../../../web/lens.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
@@ -6,6 +6,7 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { FilterBox } from "../../../web/widgets/filter-box.tsx";
 import type { RegistryEntry } from "../view/assigns.ts";
 import { NoPlatform, timeColumn } from "./page-elements.tsx";
+import { RegistryBackends } from "./registry-backends.tsx";
 
 const COLUMNS: readonly Column<RegistryEntry>[] = [
   { title: "Name", value: ({ key }) => key, widthPx: 210 },
@@ -16,7 +17,8 @@ const COLUMNS: readonly Column<RegistryEntry>[] = [
   { title: "Metadata", value: ({ metadata }) => metadata || null },
 ];
 
-export function Lens({ assigns, selection, select, params, setParams }: LensProps<"registry">): ReactNode {
+export function Lens(props: LensProps<"registry">): ReactNode {
+  const { assigns, act, selection, select, params, setParams } = props;
   if (assigns.data === null) return <NoPlatform />;
   const { entries } = assigns.data;
   const filter = String(params["filter"] ?? "");
@@ -30,6 +32,7 @@ export function Lens({ assigns, selection, select, params, setParams }: LensProp
       label="Registry"
       lead="Each node has a process registry. Services and agents register a name there, and lose it when they exit."
     >
+      <RegistryBackends data={assigns.data} act={act} params={params} setParams={setParams} />
       <Card
         title="Registered processes"
         hint={`${rows.length} of ${entries.length}`}

@@ -1,6 +1,7 @@
 /** The assigns of the platform's pages. Accuracies and health are from 0 to 1, except in charts, where they are percent. */
 
 import type { StageAssigns } from "../../../host/assigns/views.ts";
+import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import type {
   AlertRecord,
   ConfigReading,
@@ -126,6 +127,10 @@ export type RegistryEntry = Omit<RegistryRow, "metadata"> & { readonly metadata:
 
 export interface RegistryData {
   readonly entries: readonly RegistryEntry[];
+  /** One for each node; the status is null while its registry is down. */
+  readonly backends: readonly { readonly node: string; readonly status: RegistryStatus | null }[];
+  /** Results of the test bench, newest first. */
+  readonly reports: readonly { readonly node: string; readonly atUs: number; readonly summary: string }[];
 }
 
 export interface ServicesData {

@@ -1,7 +1,7 @@
-/** The Registry, Services and Alerts pages, and the event store for the Events page. */
+/** The Services and Alerts pages, and the event store for the Events page. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { formatTerm, type Node, type Term } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
 import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
 import {
@@ -10,38 +10,19 @@ import {
   readConfig,
   readEventTotals,
   readHealth,
-  readRegistryEntries,
   readServices,
   readStoredEvents,
 } from "../foundation/index.ts";
 import { AGENT_MANAGER } from "../model/requests.ts";
 import type { ManagerState } from "../model/roster-server.ts";
 import { readAgentStates, readServerState, readTeam } from "../readings/team.ts";
-import type { Fallback, RegistryData, ServicesData, StoreData } from "./assigns.ts";
+import type { Fallback, ServicesData, StoreData } from "./assigns.ts";
 import { createPacedReading } from "./paced-reading.ts";
 import { storedEventRow } from "./rows.ts";
 
 const EVENTS_SHOWN = 200;
 /** A vote of the largest team leaves two events for each agent. */
 const CORRELATED_EVENTS_SHOWN = 600;
-
-export function createRegistryView(): LiveView<"registry"> {
-  const read = createPacedReading(readRegistry);
-  return { name: "registry", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
-}
-
-function readRegistry({ world }: Run): RegistryData {
-  const entries = readRegistryEntries(world.nodes).map(({ metadata, ...entry }) => {
-    const pairs = Object.entries(metadata).map(([key, value]) => `${key}: ${plainText(value as Term)}`);
-    return { ...entry, metadata: pairs.join("; ") };
-  });
-  return { entries };
-}
-
-function plainText(value: Term): string {
-  if (Array.isArray(value)) return value.map(plainText).join(", ") || "none";
-  return typeof value === "string" ? value : formatTerm(value);
-}
 
 export function createServicesView(): LiveView<"services"> {
   const read = createPacedReading(({ world: { nodes } }): ServicesData => {

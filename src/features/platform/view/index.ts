@@ -6,7 +6,7 @@ export const VIEWS: FeatureViews = {
   views: {
     overview: async () => (await import("./overview-view.ts")).createOverviewView,
     agents: async () => (await import("./agents-view.ts")).createAgentsView,
-    registry: async () => (await import("./foundation-views.ts")).createRegistryView,
+    registry: async () => (await import("./registry-view.ts")).createRegistryView,
     services: async () => (await import("./foundation-views.ts")).createServicesView,
     alerts: async () => (await import("./foundation-views.ts")).createAlertsView,
   },

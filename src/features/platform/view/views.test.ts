@@ -1,4 +1,5 @@
 // What the platform's pages are given, compared with what the run's own summary and processes say.
+
 import { beforeAll, describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
@@ -8,15 +9,11 @@ import { FLIGHT_CLASS, FLIGHT_STRIDE } from "../../../host/assigns/views.ts";
 import type { LiveView, ViewParams } from "../../../host/live-view.ts";
 import { summarizePlatform } from "../readings/summary.ts";
 import { createAgentsView } from "./agents-view.ts";
-import {
-  createAlertsView,
-  createEventsExtension,
-  createRegistryView,
-  createServicesView,
-} from "./foundation-views.ts";
+import { createAlertsView, createEventsExtension, createServicesView } from "./foundation-views.ts";
 import { createInspectorExtension } from "./inspect-agent.ts";
 import { createOverviewView } from "./overview-view.ts";
 import { createPacedReading } from "./paced-reading.ts";
+import { createRegistryView } from "./registry-view.ts";
 
 const driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 const context = { driving, timeline: undefined };

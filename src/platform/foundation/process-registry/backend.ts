@@ -19,6 +19,7 @@
 
 import type { Blocking, Context, Node, Pid, Term } from "../../../engine/kernel/index.ts";
 import type { Metadata, MetadataValue, RegistryEntry } from "./entry.ts";
+import type { RegistryState } from "./registry-state.ts";
 
 /** Local name of the registry server, and of its module. */
 export const PROCESS_REGISTRY = "process_registry";
@@ -64,9 +65,24 @@ export interface Replication<S extends Term> {
   homeOf(state: S, place: Place): number | undefined;
 }
 
+/** What a backend adds that routes to other backends and can change between them at run time. */
+export interface Routing {
+  /** Whether the backend that answers now can be read without the server. */
+  isDirectNow(ctx: Context): boolean;
+  /** Whether a new entry would be refused. Counts the refusal. */
+  refusesInsert(ctx: Context): boolean;
+  /** Insert-if-absent in the calling process: the entry in the way, or `inserted`; undefined if the server must decide. */
+  insertInCaller(ctx: Context, entry: RegistryEntry): Blocking<RegistryEntry | "inserted" | undefined>;
+  /** Runs in the server, so it is serialised with the server's writes. */
+  handle(ctx: Context, state: RegistryState, command: Term): RegistryState;
+}
+
 export interface RegistryBackend<S extends Term> extends RegistryReads<S> {
   readonly name: string;
   readonly replication?: Replication<S>;
+  readonly routing?: Routing;
+  /** Tables that `registry_tables` must create for it. */
+  readonly tables?: readonly string[];
   /** Reads need neither the server nor its state. */
   readonly isDirect: boolean;
   /** State at the start of the server, or why it cannot start. Entries may have survived an earlier server. */

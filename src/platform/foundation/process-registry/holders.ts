@@ -13,9 +13,10 @@ export const HOLDERS_TABLE = "registry_holders";
 
 export type HolderRow = { readonly monitor: Ref; readonly places: readonly Place[] };
 
-/** Notes that `pid` holds the name, and watches it from its first name on. */
+/** Notes that `pid` holds the name, and watches it from its first name on. Idempotent. */
 export function addPlace(ctx: Context, pid: Pid, place: Place): void {
   const row = ctx.tableGet(HOLDERS_TABLE, pid) as HolderRow | undefined;
+  if (row?.places.some(([namespace, key]) => namespace === place[0] && key === place[1])) return;
   const monitor = row?.monitor ?? ctx.monitor(pid);
   ctx.tablePut(HOLDERS_TABLE, pid, { monitor, places: [...(row?.places ?? []), place] });
 }

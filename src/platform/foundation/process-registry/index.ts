@@ -1,16 +1,21 @@
 /** The process registry: namespaced process names with metadata, on a pluggable backend. */
 
-export type { LostName, Place, RegistryBackend, RegistryReads, Replication } from "./backend.ts";
+export type { LostName, Place, RegistryBackend, RegistryReads, Replication, Routing } from "./backend.ts";
 export type { BackendName } from "./backends/backend-module.ts";
-export { backendModule } from "./backends/backend-module.ts";
+export { backendModule, backendNamed } from "./backends/backend-module.ts";
 export { MAP_BACKEND } from "./backends/map-backend.ts";
+export type { MetadataIndex } from "./backends/metadata-index.ts";
+export { enterIndex, indexedKeys, leaveIndex } from "./backends/metadata-index.ts";
+export { NAMESPACES_TABLE, TABLE_HOLDER } from "./backends/registry-tables.ts";
+export type { TableState } from "./backends/table-backend.ts";
+export { tableBackend } from "./backends/table-backend.ts";
 export type { Metadata, MetadataValue, RegistryEntry } from "./entry.ts";
-export { hasMetadata } from "./entry.ts";
+export { hasMetadata, isHeld } from "./entry.ts";
 export { REGISTRY_EVENTS } from "./events.ts";
-export { HOLDERS_TABLE } from "./holders.ts";
+export { addPlace, dropPlace, HOLDERS_TABLE } from "./holders.ts";
 export { REGISTRY_MODULES } from "./modules.ts";
 export type { RegisterError, Registered } from "./registration.ts";
-export { TWO_HOLDERS } from "./registration.ts";
+export { freeName, TWO_HOLDERS } from "./registration.ts";
 export type { Registration, Unavailable } from "./registry-client.ts";
 export {
   countEntries,
@@ -24,6 +29,14 @@ export {
   unregister,
   updateMetadata,
 } from "./registry-client.ts";
+export {
+  findEntries,
+  getMetadata,
+  isRegistered,
+  registerAll,
+  registryStatistics,
+  startLinkVia,
+} from "./registry-conveniences.ts";
 export { DEAD_HOLDERS } from "./registry-server.ts";
 export type { RegistryState } from "./registry-state.ts";
 export { PROCESS_REGISTRY } from "./registry-state.ts";

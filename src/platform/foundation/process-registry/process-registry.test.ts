@@ -15,12 +15,16 @@ import {
   type Term,
   takeSnapshot,
 } from "../../../engine/kernel/index.ts";
-import { defineSupervisor, OTP_MODULES } from "../../../engine/otp/index.ts";
+import { defineServer, defineSupervisor, OTP_MODULES, started } from "../../../engine/otp/index.ts";
+import { BACKEND_MONITOR, managedRegistryChild, managedRegistryModules } from "../managed-registry/index.ts";
 import { REPLICATED_BACKEND } from "../replicated-registry/index.ts";
 import {
   type BackendName,
   countEntries,
   findByMetadata,
+  findEntries,
+  getMetadata,
+  isRegistered,
   listEntries,
   listNamespaces,
   lookup,
@@ -31,7 +35,10 @@ import {
   readHolders,
   readRegistry,
   register,
+  registerAll,
   registryChild,
+  registryStatistics,
+  startLinkVia,
   TWO_HOLDERS,
   unregister,
   updateMetadata,
@@ -40,17 +47,32 @@ import {
 type Script = (ctx: Context, say: (answer: unknown) => void) => Blocking<void>;
 type Options = { backend?: BackendName; defects?: readonly string[] };
 
-const BACKENDS: readonly BackendName[] = ["map", "table", "replicated"];
+const BACKENDS: readonly BackendName[] = ["map", "table", "partitioned", "optimised", "replicated"];
+
+/** The optimised backend also stands for registration in the caller. */
+function registryOn(backend: BackendName) {
+  if (backend === "map" || backend === "table" || backend === "replicated")
+    return { child: registryChild({ backend }), modules: [] };
+  const modules = managedRegistryModules({
+    backends: ["table", backend],
+    backend: () => backend,
+    registersInCaller: () => backend === "optimised",
+  });
+  // The monitor's timer would keep the node running for ever.
+  const idleMonitor = defineServer<null>(BACKEND_MONITOR, { init: () => started(null) });
+  return {
+    child: managedRegistryChild(),
+    modules: modules.map((module) => (module.name === BACKEND_MONITOR ? idleMonitor : module)),
+  };
+}
 
 /** A node with a registry, where a process carries out a script and `say`s what it learns. */
 function build(script: Script, { backend = "table", defects = [] }: Options = {}) {
   const answers: unknown[] = [];
+  const registry = registryOn(backend);
   const root = defineSupervisor("root", () => [
     "ok",
-    [
-      { intensity: 10 },
-      [registryChild({ backend }), { id: "client", start: ["t", "start", []], restart: "temporary" }],
-    ],
+    [{ intensity: 10 }, [registry.child, { id: "client", start: ["t", "start", []], restart: "temporary" }]],
   ]);
   const module = {
     name: "t",
@@ -74,9 +96,11 @@ function build(script: Script, { backend = "table", defects = [] }: Options = {}
       BOOT,
       ...OTP_MODULES,
       ...REGISTRY_MODULES,
+      ...registry.modules,
       MAP_BACKEND,
       REPLICATED_BACKEND,
       root,
+      defineServer<null>("server", { init: () => started(null) }),
       module,
     ]),
     defects: new Set(defects),
@@ -225,6 +249,60 @@ describe.each(BACKENDS)("on the %s backend", (backend) => {
       { ok: true, value: ["prod", "test"] },
       { ok: true, value: { capabilities: ["vote"] } },
       ["b"],
+    ]);
+  });
+
+  test("registers in bulk, searches by predicate, and counts", () => {
+    const { answers } = run(
+      function* (ctx, say) {
+        const results = yield* registerAll(ctx, [
+          { namespace: "prod", key: "a", metadata: { tier: 1 } },
+          { namespace: "prod", key: "a", pid: idle(ctx) },
+          { namespace: "prod", key: "b", metadata: { tier: 2 } },
+          { namespace: "test", key: "a" },
+        ]);
+        say(results.map(({ ok }) => ok));
+        const found = yield* findEntries(ctx, "prod", ({ metadata }) => Number(metadata["tier"]) > 1);
+        say(found.ok && found.value.map(({ key }) => key));
+        say([yield* getMetadata(ctx, "prod", "a"), yield* getMetadata(ctx, "prod", "z")]);
+        say([yield* isRegistered(ctx, "test", "a"), yield* isRegistered(ctx, "test", "b")]);
+        say(yield* registryStatistics(ctx));
+      },
+      { backend },
+    );
+    expect(answers).toEqual([
+      [true, false, true, true],
+      ["b"],
+      [
+        { ok: true, value: { tier: 1 } },
+        { ok: false, error: "not_found" },
+      ],
+      [true, false],
+      {
+        ok: true,
+        value: {
+          total: 3,
+          namespaces: [
+            ["prod", 2],
+            ["test", 1],
+          ],
+        },
+      },
+    ]);
+  });
+
+  test("starts a server under a name only once", () => {
+    const { answers } = run(
+      function* (ctx, say) {
+        for (let i = 0; i < 2; i++)
+          say(yield* startLinkVia(ctx, ["server", null], { namespace: "prod", key: "a" }));
+      },
+      { backend },
+    );
+    const [, pid] = answers[0] as readonly Term[];
+    expect(answers).toEqual([
+      ["ok", pid],
+      ["error", ["already_started", pid]],
     ]);
   });
 

@@ -5,9 +5,9 @@
  */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import { type Context, Pid, type Term } from "../../../engine/kernel/index.ts";
+import { type Blocking, type Context, Pid, type Term } from "../../../engine/kernel/index.ts";
 import { recorder } from "../telemetry/index.ts";
-import type { Place } from "./backend.ts";
+import type { Place, Routing } from "./backend.ts";
 import { backendNamed } from "./backends/backend-module.ts";
 import { isHeld, type Metadata, type RegistryEntry } from "./entry.ts";
 import { REGISTRY_EVENTS } from "./events.ts";
@@ -20,6 +20,7 @@ export const TWO_HOLDERS = "registry_two_holders";
 /** Why a registration was refused; of a name that is taken, who has it. */
 export type RegisterError =
   | readonly ["already_registered", Pid]
+  | readonly ["unavailable", "backend_error"]
   | "invalid_name"
   | "invalid_pid"
   | "invalid_metadata"
@@ -43,6 +44,8 @@ export function register(
   const [namespace, key] = place;
   const problem = problemWith(ctx, place, pid, metadata);
   if (problem !== undefined) return [state, err(problem)];
+  if (backendNamed(ctx.code, state.backend).routing?.refusesInsert(ctx))
+    return [state, err(["unavailable", "backend_error"])];
   const calm = evictDead(ctx, state, place);
   const entry: RegistryEntry = {
     namespace,
@@ -62,6 +65,25 @@ export function register(
   record(ctx, "registry.registered", { namespace, key, pid: entry.pid });
   const next = { ...calm, data, registrations: entry.serial };
   return [holder === undefined ? next : overwritten(ctx, next, entry), ok("registered")];
+}
+
+/** As `register`, without the server, where the backend allows it. Undefined for all cases but a free and a taken name. */
+export function* registerInCaller(
+  ctx: Context,
+  routing: Routing,
+  [namespace, key]: Place,
+  [pid, metadata]: readonly [pid: Pid, metadata: Metadata],
+): Blocking<Result<Registered, RegisterError> | undefined> {
+  if (problemWith(ctx, [namespace, key], pid, metadata) !== undefined) return undefined;
+  const entry = { namespace, key, pid, metadata, registeredUs: ctx.now(), serial: 0 };
+  const holder = yield* routing.insertInCaller(ctx, entry);
+  if (holder === "inserted") {
+    record(ctx, "registry.registered", { namespace, key, pid });
+    return ok("registered");
+  }
+  if (holder === undefined || holder.pid === pid || !isHeld(ctx, holder)) return undefined;
+  record(ctx, "registry.name_taken", { namespace, key, pid, holder: holder.pid });
+  return err(["already_registered", holder.pid]);
 }
 
 /** Frees the name; the process that had it. */

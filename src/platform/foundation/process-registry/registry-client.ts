@@ -1,7 +1,7 @@
 /**
  * Talking to the process registry of one's own node.
  *
- * Writes are calls to the server. Reads go straight to the tables where the backend allows it, and are calls
+ * Writes are calls to the server, unless the backend lets a caller register by itself. Reads go straight to the tables where the backend allows it, and are calls
  * otherwise; the answers are the same. No answer ever names a process of this node that is dead.
  */
 
@@ -15,10 +15,12 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { sendRequest, tryCall } from "../../../engine/otp/index.ts";
+import type { RegistryReads } from "./backend.ts";
+import { switchableBackendIn } from "./backends/backend-module.ts";
 import { NAMESPACES_TABLE } from "./backends/registry-tables.ts";
-import { NO_STATE, tableBackend } from "./backends/table-backend.ts";
+import { NO_STATE, type TableState, tableBackend } from "./backends/table-backend.ts";
 import { isHeld, type Metadata, type MetadataValue, type RegistryEntry } from "./entry.ts";
-import type { RegisterError, Registered } from "./registration.ts";
+import { type RegisterError, type Registered, registerInCaller } from "./registration.ts";
 import type { RegistryRequest } from "./registry-server.ts";
 import { PROCESS_REGISTRY } from "./registry-state.ts";
 
@@ -38,7 +40,9 @@ export function* register(
   ctx: Context,
   { namespace, key, pid = ctx.self, metadata = {} }: Registration,
 ): Blocking<Result<Registered, RegisterError | Unavailable>> {
-  return yield* ask(ctx, ["register", namespace, key, pid, metadata]);
+  const routing = switchableBackendIn(ctx.code)?.routing;
+  const decided = routing && (yield* registerInCaller(ctx, routing, [namespace, key], [pid, metadata]));
+  return decided ?? (yield* ask(ctx, ["register", namespace, key, pid, metadata]));
 }
 
 /** As `register`, without waiting: pass the reference to `checkResponse`. Not for the replicated backend. */
@@ -83,7 +87,7 @@ export function* lookup(
 
 /** As `lookup`, at once and without a message; only where the node's registry is on tables. */
 export function lookupNow(ctx: Context, namespace: string, key: string): RegistryEntry | undefined {
-  const entry = tableBackend.find(ctx, NO_STATE, [namespace, key]);
+  const entry = directReads(ctx).find(ctx, NO_STATE, [namespace, key]);
   return entry !== undefined && isHeld(ctx, entry) ? entry : undefined;
 }
 
@@ -93,7 +97,11 @@ export function* listEntries(
   namespace: string,
 ): Blocking<Result<readonly RegistryEntry[], Unavailable>> {
   if (!isDirect(ctx)) return yield* read(ctx, ["list", namespace]);
-  return ok(tableBackend.list(ctx, NO_STATE, namespace).filter((entry) => isHeld(ctx, entry)));
+  return ok(
+    directReads(ctx)
+      .list(ctx, NO_STATE, namespace)
+      .filter((entry) => isHeld(ctx, entry)),
+  );
 }
 
 /** How many names of a namespace are held. */
@@ -110,18 +118,22 @@ export function* findByMetadata(
   value: MetadataValue,
 ): Blocking<Result<readonly RegistryEntry[], Unavailable>> {
   if (!isDirect(ctx)) return yield* read(ctx, ["find_by_metadata", namespace, field, value]);
-  const found = tableBackend.findByMetadata(ctx, NO_STATE, namespace, [field, value]);
+  const found = directReads(ctx).findByMetadata(ctx, NO_STATE, namespace, [field, value]);
   return ok(found.filter((entry) => isHeld(ctx, entry)));
 }
 
 /** Namespaces that have entries, sorted. */
 export function* listNamespaces(ctx: Context): Blocking<Result<readonly string[], Unavailable>> {
   if (!isDirect(ctx)) return yield* read(ctx, ["namespaces"]);
-  return ok(tableBackend.namespaces(ctx, NO_STATE));
+  return ok(directReads(ctx).namespaces(ctx, NO_STATE));
 }
 
 function isDirect(ctx: Context): boolean {
-  return ctx.tableExists(NAMESPACES_TABLE);
+  return switchableBackendIn(ctx.code)?.routing?.isDirectNow(ctx) ?? ctx.tableExists(NAMESPACES_TABLE);
+}
+
+function directReads(ctx: Context): RegistryReads<TableState> {
+  return switchableBackendIn(ctx.code) ?? tableBackend;
 }
 
 function* read<T>(ctx: Context, request: RegistryRequest): Blocking<Result<T, Unavailable>> {

@@ -66,8 +66,10 @@ export const processRegistryModule = defineServer<RegistryState>(PROCESS_REGISTR
     return answer(ctx, request, state);
   },
 
-  handleCast: (ctx: Context, request: Term, state): NoreplyResult<RegistryState> =>
-    noreply(isTagged(request, "replica") ? hearReplica(ctx, state, request.slice(1)) : state),
+  handleCast(ctx: Context, request: Term, state): NoreplyResult<RegistryState> {
+    if (isTagged(request, "replica")) return noreply(hearReplica(ctx, state, request.slice(1)));
+    return noreply(backendNamed(ctx.code, state.backend).routing?.handle(ctx, state, request) ?? state);
+  },
 
   handleInfo(ctx: Context, message: Term, state): NoreplyResult<RegistryState> {
     if (isTagged(message, "timeout")) return noreply(beat(ctx, state));

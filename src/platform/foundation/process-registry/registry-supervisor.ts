@@ -16,8 +16,8 @@ export const REGISTRY_SUPERVISOR = "registry_sup";
 
 /** How a node's registry is started. */
 export type RegistryConfig = {
-  /** `table` unless said. */
-  readonly backend?: BackendName;
+  /** `table` unless said. The other backends run under `managed-registry`. */
+  readonly backend?: Extract<BackendName, "map" | "table" | "replicated">;
   /** `replicated` only: indexes of the nodes that share their names, the own one among them. */
   readonly nodes?: readonly number[];
   /** Virtual time the server takes for a request; the node's usual time unless said. */

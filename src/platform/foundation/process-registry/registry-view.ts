@@ -3,7 +3,7 @@
 import type { Node, Pid } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import type { Place } from "./backend.ts";
-import { type BackendName, backendNamed } from "./backends/backend-module.ts";
+import { type BackendName, backendNamed, switchableBackendIn } from "./backends/backend-module.ts";
 import { tableBackend } from "./backends/table-backend.ts";
 import type { RegistryEntry } from "./entry.ts";
 import { HOLDERS_TABLE, type HolderRow } from "./holders.ts";
@@ -26,8 +26,11 @@ export function readRegistry(node: Node): RegistryView | undefined {
   const state =
     process === undefined ? undefined : (serverStateOf(process)?.state as RegistryState | undefined);
   if (state === undefined) {
-    const entries = tableBackend.entriesIn(node, undefined);
-    return entries.length === 0 ? undefined : { server: undefined, backend: "table", entries };
+    const backend = switchableBackendIn(node.code) ?? tableBackend;
+    const entries = backend.entriesIn(node, undefined);
+    return entries.length === 0
+      ? undefined
+      : { server: undefined, backend: backend.name as BackendName, entries };
   }
   return {
     server: pid,

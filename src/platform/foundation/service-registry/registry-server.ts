@@ -16,6 +16,8 @@ import { lookupService, SERVICE_NAMES } from "./discovery.ts";
 /** Seeded bug: a service that was announced as ready stays so for ever. */
 export const KEEPS_DEAD_SERVICE = "service_registry_keeps_dead";
 
+const RETRY_US = 500_000;
+
 type Entry = ServiceSpec & {
   /** The process that was announced as ready, and the monitor on it. */
   readonly ready: { readonly pid: Pid; readonly monitor: Ref } | null;
@@ -44,17 +46,24 @@ const server = defineServer<State>(SERVICE_REGISTRY, {
 
   handleInfo(ctx, message, state) {
     if (isTagged(message, "kill")) ctx.exit(message[1] as Pid, "kill");
-    const entries = state.entries.map((entry) =>
-      entry.request !== null && checkResponse(ctx, message, entry.request) !== "no_reply"
-        ? { ...entry, request: null }
-        : entry,
-    );
+    if (message === "retry") return noreply(announce(ctx, registerMissing(ctx, state)));
+    const entries = state.entries.map((entry) => {
+      const response = entry.request === null ? "no_reply" : checkResponse(ctx, message, entry.request);
+      if (response === "no_reply") return entry;
+      if (isBackendError(response[1])) ctx.sendAfter(RETRY_US, ctx.self, "retry");
+      return { ...entry, request: null };
+    });
     return noreply(announce(ctx, { ...state, entries }));
   },
 });
 
 /** Start argument: the `ServiceSpec`s of the node. */
 export const serviceRegistryModule = asService(server);
+
+/** Nothing announces the end of this error, unlike that of a registry that is down. */
+function isBackendError(reply: Term): boolean {
+  return isTagged((reply as { readonly error?: Term }).error, "unavailable");
+}
 
 function registerMissing(ctx: Context, state: State): State {
   if (ctx.whereis(PROCESS_REGISTRY) === undefined) return state;

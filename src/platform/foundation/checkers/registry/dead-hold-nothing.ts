@@ -5,12 +5,12 @@
  * or dead server is checked again later. Remote holders are left to the failure detector.
  */
 
-import type { Node, Process } from "../../../../engine/kernel/index.ts";
+import type { Node, Pid, Process } from "../../../../engine/kernel/index.ts";
 import { censusReaders, NOT_YET } from "../../../../engine/world/checkers/census-reader.ts";
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { type Finding, findings, slotsOf } from "../../../../engine/world/checkers/findings.ts";
 import { watch } from "../../../../engine/world/checkers/watch.ts";
-import { PROCESS_REGISTRY, readRegistry } from "../../process-registry/index.ts";
+import { HOLDERS_TABLE, PROCESS_REGISTRY, readRegistry } from "../../process-registry/index.ts";
 
 const joinDeadHolders = censusReaders({ after: "rest", hasBirths: false }, () => {
   const deadHolder = findings(findDeadHolder);
@@ -49,7 +49,11 @@ function serverOf(node: Node): Process | undefined {
 function findDeadHolder(node: Node): Finding<string | undefined> {
   const server = serverOf(node) as Process;
   const { state } = server;
-  const entries = (readRegistry(node)?.entries ?? []).filter(({ pid }) => pid.node === node.index);
+  const view = readRegistry(node);
+  // A caller that inserts its own entry can die before it asks for a monitor. The next sweep removes that entry.
+  const isMonitored = (pid: Pid) =>
+    view?.backend !== "switchable" || node.tables.get(HOLDERS_TABLE)?.rows.has(pid);
+  const entries = (view?.entries ?? []).filter(({ pid }) => pid.node === node.index && isMonitored(pid));
   const dead = entries.find(({ pid }) => node.find(pid) === undefined);
   return {
     value:

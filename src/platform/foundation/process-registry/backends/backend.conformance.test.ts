@@ -9,6 +9,7 @@ import {
   type Term,
 } from "../../../../engine/kernel/index.ts";
 import { OTP_MODULES, startLink } from "../../../../engine/otp/index.ts";
+import { COUNTERS_TABLE, optimisedBackend, partitionedBackend } from "../../managed-registry/index.ts";
 import { replicatedBackend } from "../../replicated-registry/index.ts";
 import type { Place, RegistryBackend } from "../backend.ts";
 import type { Metadata, MetadataValue, RegistryEntry } from "../entry.ts";
@@ -16,7 +17,13 @@ import { mapBackend } from "./map-backend.ts";
 import { registryTablesModule, TABLE_HOLDER } from "./registry-tables.ts";
 import { tableBackend } from "./table-backend.ts";
 
-const BACKENDS = [mapBackend, tableBackend, replicatedBackend] as unknown as readonly RegistryBackend<Term>[];
+const BACKENDS = [
+  mapBackend,
+  tableBackend,
+  partitionedBackend,
+  optimisedBackend,
+  replicatedBackend,
+] as unknown as readonly RegistryBackend<Term>[];
 
 /** A backend in use by one process: its state is carried along, namespaces are opened when they are first written to. */
 class Store {
@@ -78,7 +85,9 @@ function use(backend: RegistryBackend<Term>, script: (store: Store) => Blocking<
     name: "t",
     functions: {
       *main(ctx: Context) {
-        yield* startLink(ctx, TABLE_HOLDER, null, { name: TABLE_HOLDER });
+        yield* startLink(ctx, TABLE_HOLDER, [COUNTERS_TABLE, ...(backend.tables ?? [])], {
+          name: TABLE_HOLDER,
+        });
         yield* script(new Store(backend, ctx));
         isDone = true;
       },
@@ -205,6 +214,10 @@ describe.each(BACKENDS.map((backend) => [backend.name, backend] as const))("the 
             }
             expect(answer?.metadata).toEqual(known?.metadata);
             expect(answer?.pid).toBe(known?.pid);
+            // A lookup after every step, so that a cache is filled before the next write.
+            const now = model.find(({ place: [n, k] }) => n === step.place[0] && k === step.place[1]);
+            expect(store.find(step.place)?.metadata).toEqual(now?.metadata);
+            expect(store.find(step.place)?.pid).toBe(now?.pid);
             for (const namespace of ["n1", "n2"]) {
               const own = model.filter((entry) => entry.place[0] === namespace);
               const keysOf = (list: typeof model) => list.map((entry) => entry.place[1]);

@@ -1,5 +1,5 @@
 /**
- * The process "registry_tables", which only owns the table backend's tables and creates them per namespace on request.
+ * The process "registry_tables", which only owns the backends' tables. It creates the table backend's per namespace, on request.
  *
  * A table dies with its owner, so the owner is a process that does nothing that could crash it.
  */
@@ -26,8 +26,8 @@ export function indexTable(namespace: string): string {
 type State = { readonly opened: number };
 
 export const registryTablesModule = defineServer<State>(TABLE_HOLDER, {
-  init(ctx: Context) {
-    ctx.tableNew(NAMESPACES_TABLE, { access: "public" });
+  init(ctx: Context, otherTables: readonly string[] | null) {
+    for (const name of [NAMESPACES_TABLE, ...(otherTables ?? [])]) ctx.tableNew(name, { access: "public" });
     return started({ opened: 0 });
   },
 

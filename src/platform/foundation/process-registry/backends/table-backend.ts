@@ -4,16 +4,14 @@
  * Tables: `process_registry` has a row per namespace; each namespace has `registry_entries/NAME` (key →
  * entry, in order of registration) and `registry_index/NAME` (field and value → keys). All are owned by the process "registry_tables",
  * so that the end of the server loses nothing: its successor finds the entries and watches their holders again.
- *
- * An entry's own metadata says where the index has it, so leaving the index never searches it. A value that many
- * entries share costs a copy of that row's keys per change.
  */
 
 import type { Blocking, Context, Module, Node } from "../../../../engine/kernel/index.ts";
 import { call } from "../../../../engine/otp/index.ts";
 import type { RegistryBackend } from "../backend.ts";
-import { indexRow, indexRowsOf, type RegistryEntry } from "../entry.ts";
+import type { RegistryEntry } from "../entry.ts";
 import { backendModule } from "./backend-module.ts";
+import { enterIndex, indexedKeys, leaveIndex, type MetadataIndex } from "./metadata-index.ts";
 import { entryTable, indexTable, NAMESPACES_TABLE, TABLE_HOLDER } from "./registry-tables.ts";
 
 /** Namespaces whose tables exist, as far as the server knows. */
@@ -44,7 +42,7 @@ export const tableBackend: RegistryBackend<TableState> = {
 
   findByMetadata(ctx, _state, namespace, [field, value]) {
     if (!hasTables(ctx, namespace)) return [];
-    return keysAt(ctx, namespace, indexRow(field, value))
+    return indexedKeys(ctx, indexOf(namespace), [field, value])
       .map((key) => ctx.tableGet(entryTable(namespace), key) as RegistryEntry)
       .sort((a, b) => a.serial - b.serial);
   },
@@ -61,7 +59,7 @@ export const tableBackend: RegistryBackend<TableState> = {
     if (!ctx.tablePutNew(table, entry.key, entry)) {
       return [state, ctx.tableGet(table, entry.key) as RegistryEntry];
     }
-    enterIndex(ctx, entry);
+    enterIndex(ctx, indexOf(entry.namespace), entry);
     return [state, undefined];
   },
 
@@ -69,7 +67,7 @@ export const tableBackend: RegistryBackend<TableState> = {
     const found = tableBackend.find(ctx, state, place);
     if (found === undefined) return [state, undefined];
     ctx.tableDelete(entryTable(place[0]), place[1]);
-    leaveIndex(ctx, found);
+    leaveIndex(ctx, indexOf(found.namespace), found);
     return [state, found];
   },
 
@@ -77,9 +75,9 @@ export const tableBackend: RegistryBackend<TableState> = {
     const found = tableBackend.find(ctx, state, place);
     if (found === undefined) return [state, undefined];
     const entry = { ...found, metadata };
-    leaveIndex(ctx, found);
+    leaveIndex(ctx, indexOf(found.namespace), found);
     ctx.tablePut(entryTable(place[0]), place[1], entry);
-    enterIndex(ctx, entry);
+    enterIndex(ctx, indexOf(entry.namespace), entry);
     return [state, found];
   },
 
@@ -98,24 +96,8 @@ function entriesOf(ctx: Context, namespace: string): readonly RegistryEntry[] {
   return ctx.tableEntries(entryTable(namespace)).map(([, entry]) => entry as RegistryEntry);
 }
 
-function keysAt(ctx: Context, namespace: string, row: string): readonly string[] {
-  return (ctx.tableGet(indexTable(namespace), row) as readonly string[] | undefined) ?? [];
-}
-
-function enterIndex(ctx: Context, entry: RegistryEntry): void {
-  const { namespace, key } = entry;
-  for (const row of indexRowsOf(entry)) {
-    ctx.tablePut(indexTable(namespace), row, [...keysAt(ctx, namespace, row), key]);
-  }
-}
-
-function leaveIndex(ctx: Context, entry: RegistryEntry): void {
-  const { namespace, key } = entry;
-  for (const row of indexRowsOf(entry)) {
-    const others = keysAt(ctx, namespace, row).filter((other) => other !== key);
-    if (others.length > 0) ctx.tablePut(indexTable(namespace), row, others);
-    else ctx.tableDelete(indexTable(namespace), row);
-  }
+function indexOf(namespace: string): MetadataIndex {
+  return { table: indexTable(namespace), prefix: "" };
 }
 
 /** The usual one. */

@@ -1,0 +1,204 @@
+/** The Registry page's upper half: the backend of each node, the controls, and the test bench. */
+import type { ReactNode } from "react";
+import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
+import type { LensProps } from "../../../web/lens.ts";
+import { Form } from "../../../web/parts/form.tsx";
+import { Card, Grid } from "../../../web/parts/page.tsx";
+import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "../registry/faults.ts";
+import type { RegistryData } from "../view/assigns.ts";
+import { percent } from "../view/messages.ts";
+import { counted, Status, timeColumn } from "./page-elements.tsx";
+
+type Row = RegistryData["backends"][number];
+type Props = Pick<LensProps<"registry">, "act" | "params" | "setParams"> & { readonly data: RegistryData };
+
+const TONES = { healthy: undefined, degraded: "warning", unhealthy: "bad" } as const;
+const PHASES = { copying: "copying", comparing: "comparing reads", cut_over: "rollback window" } as const;
+
+function sum(statuses: readonly RegistryStatus[], pick: (status: RegistryStatus) => number): number {
+  return statuses.reduce((total, status) => total + pick(status), 0);
+}
+
+function hitRate(statuses: readonly RegistryStatus[]): number | null {
+  const reads = sum(statuses, ({ cacheHits, cacheMisses }) => cacheHits + cacheMisses);
+  return reads === 0 ? null : sum(statuses, ({ cacheHits }) => cacheHits) / reads;
+}
+
+function healthText(status: RegistryStatus | null): string {
+  if (status === null) return "not running";
+  if (status.active === "legacy") return "not monitored";
+  const { status: verdict, reason } = status.health;
+  return reason === "" ? verdict : `${verdict}: ${reason}`;
+}
+
+function migrationText({ migration, progress, compared }: RegistryStatus): string | null {
+  if (migration === null) return null;
+  const { from, to, phase, copied, total } = migration;
+  const figure = phase === "copying" ? `${copied} of ${total}` : percent(progress, 0);
+  return `${from} → ${to}: ${PHASES[phase]} ${figure}${phase === "comparing" ? `, ${compared} so far` : ""}`;
+}
+
+const COLUMNS: readonly Column<Row>[] = [
+  { title: "Node", value: ({ node }) => node, widthPx: 68 },
+  { title: "Backend", value: ({ status }) => status?.active ?? null, widthPx: 104 },
+  {
+    title: "Health",
+    value: ({ status }) => healthText(status),
+    render: ({ status }) => (
+      <Status tone={status === null ? "bad" : TONES[status.health.status]}>{healthText(status)}</Status>
+    ),
+    widthPx: 250,
+  },
+  {
+    title: "Entries",
+    value: ({ status }) => status?.entries ?? null,
+    render: ({ status }) =>
+      status?.active === "partitioned" ? status.partitions.join(" + ") : (status?.entries ?? "–"),
+    numeric: true,
+    widthPx: 132,
+  },
+  {
+    title: "Hit rate",
+    value: ({ status }) => status && hitRate([status]),
+    render: ({ status }) => percent(status?.active === "optimised" ? hitRate([status]) : null, 0),
+    numeric: true,
+    widthPx: 88,
+  },
+  { title: "Migration", value: ({ status }) => status && migrationText(status) },
+];
+
+const REPORT_COLUMNS: readonly Column<RegistryData["reports"][number]>[] = [
+  timeColumn("Time", ({ atUs }) => atUs),
+  { title: "Node", value: ({ node }) => node, widthPx: 68 },
+  { title: "Result", value: ({ summary }) => summary },
+];
+
+function statsOf(rows: readonly Row[]): readonly Stat[] {
+  const statuses = rows.flatMap(({ status }) => status ?? []);
+  const operations = sum(statuses, (status) => Object.values(status.operations).reduce((a, b) => a + b, 0));
+  const bypassed = sum(statuses, (status) => status.operations.legacy ?? 0);
+  const backends = [...new Set(statuses.map(({ active }) => active))];
+  const healthy = statuses.filter(
+    ({ active, health }) => active !== "legacy" && health.status === "healthy",
+  ).length;
+  const migrating = statuses.filter(({ migration }) => migration !== null).length;
+  return [
+    {
+      label: "Backend",
+      value: backends.length > 1 ? "mixed" : (backends[0] ?? "–"),
+      detail: migrating === 0 ? "no migration" : `${counted(migrating, "node")} migrating`,
+      tone: backends.includes("legacy") ? "warning" : undefined,
+    },
+    {
+      label: "Cache hit rate",
+      value: percent(hitRate(statuses), 0),
+      detail: counted(
+        sum(statuses, ({ cacheHits }) => cacheHits),
+        "hit",
+      ),
+      hint: "Only the optimised backend has a cache",
+    },
+    {
+      label: "Healthy backends",
+      value: `${healthy}\u00a0/\u00a0${rows.length}`,
+      detail: `${counted(
+        sum(statuses, ({ refused }) => refused),
+        "write",
+      )} refused`,
+      tone: healthy < rows.length ? "warning" : undefined,
+    },
+    {
+      label: "Delegated",
+      value: percent(operations === 0 ? null : 1 - bypassed / operations, 0),
+      detail: `of ${counted(operations, "operation")}`,
+      hint: "The share of operations that reached a backend instead of the legacy stores",
+    },
+  ];
+}
+
+function Button({
+  children,
+  onClick,
+}: {
+  readonly children: string;
+  readonly onClick: () => void;
+}): ReactNode {
+  return (
+    <button type="button" className="button" onClick={onClick}>
+      {children}
+    </button>
+  );
+}
+
+export function RegistryBackends({ data, act, params, setParams }: Props): ReactNode {
+  const { backends, reports } = data;
+  const { node: target, status } =
+    backends.find(({ node }) => node === params["node"]) ?? (backends[0] as Row);
+  const other = SWITCHABLE_BACKENDS.find((name) => name !== status?.active) ?? "table";
+  const isSick = status !== null && status.sick !== null;
+  return (
+    <>
+      <StatCards label="Registry backends" stats={statsOf(backends)} />
+      <Card title="Backends" hint="select a node for the test bench">
+        <Table
+          label="Backends"
+          columns={COLUMNS}
+          rows={backends}
+          rowId={({ node }) => node}
+          selected={target}
+          onSelect={({ node }) => setParams({ ...params, node })}
+          visibleRowsMax={6}
+          empty="No node is running."
+        />
+      </Card>
+      <Grid columnMinPx={340}>
+        <Card title="Switch the backend" hint="on all nodes, under load">
+          <Form
+            label="Switch the backend"
+            fields={[{ name: "backend", label: "New backend", type: "choice", choices: SWITCHABLE_BACKENDS }]}
+            values={{ backend: other }}
+            submitLabel="Switch"
+            onSubmit={({ backend }) => {
+              act({ kind: "switch_registry", target: "network", backend: backend as typeof other });
+            }}
+          >
+            <Button onClick={() => act({ kind: "roll_back_registry", target: "network" })}>Roll back</Button>
+          </Form>
+        </Card>
+        <Card title={`Test bench of ${target}`} hint="the legacy faults reproduce at stage 0">
+          <Form
+            label="Test bench"
+            fields={[
+              { name: "fault", label: "Legacy fault", type: "choice", choices: Object.keys(LEGACY_FAULTS) },
+            ]}
+            values={{ fault: "split_stores" }}
+            submitLabel="Reproduce"
+            onSubmit={({ fault }) => {
+              act({ kind: "registry_drill", target, fault: fault as LegacyFault });
+            }}
+          >
+            <Button onClick={() => act({ kind: "lookup_storm", target })}>Lookup storm</Button>
+            <Button onClick={() => act({ kind: "clean_up_namespace", target })}>Clean-up</Button>
+            <Button onClick={() => act({ kind: isSick ? "cure_registry" : "sicken_registry", target })}>
+              {isSick ? "Cure" : "Make sick"}
+            </Button>
+          </Form>
+        </Card>
+      </Grid>
+      {reports.length > 0 && (
+        <Card title="Test results" hint="newest first">
+          <Table
+            label="Test results"
+            columns={REPORT_COLUMNS}
+            rows={reports}
+            rowId={({ node, atUs, summary }) => `${node} ${atUs} ${summary}`}
+            visibleRowsMax={4}
+            empty="No test has finished."
+          />
+        </Card>
+      )}
+    </>
+  );
+}

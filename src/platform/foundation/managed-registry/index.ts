@@ -1,0 +1,17 @@
+/** A process registry whose backend is monitored and can be switched under load, and the backends to switch between. */
+
+export { BACKEND_MONITOR, orderMessage } from "./backend-monitor.ts";
+export { failsOverOnlyWhenSick, losesNoEntry, oneSourceOfTruth } from "./checkers.ts";
+export type { Order } from "./commands.ts";
+export { MANAGED_REGISTRY_EVENTS } from "./events.ts";
+export { ABANDONS_HEALTHY } from "./health-check.ts";
+export { backupOwner } from "./legacy-backend.ts";
+export { CUTS_OVER_EARLY } from "./migration.ts";
+export { cleanUpNamespace, namespaceCleanupModule } from "./namespace-cleanup.ts";
+export { optimisedBackend, STALE_CACHE } from "./optimised-backend.ts";
+export { partitionedBackend } from "./partitioned-backend.ts";
+export { COUNTERS_TABLE } from "./route.ts";
+export type { RegistryStatus } from "./status.ts";
+export { readRegistryStatus } from "./status.ts";
+export { managedRegistryChild, managedRegistryModules } from "./supervisor.ts";
+export type { RegistryPolicy } from "./switchable-backend.ts";
