@@ -2,6 +2,7 @@
 
 export type { Ballot, Vote } from "./model/voting-policy.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
+export { LEGACY_FAULTS } from "./registry/faults.ts";
 export { SCENARIOS } from "./scenarios/index.ts";
 export { platform } from "./scenarios/platform.ts";
 export type { Flag } from "./stages/flag.ts";

@@ -49,7 +49,7 @@ function* registerNames(ctx: Context, state: State): Blocking<State> {
 function* writeOne(ctx: Context, state: State): Blocking<State> {
   const index = ctx.drawBetween("storm", 0, KEYS.length - 1);
   const [key, before] = [KEYS[index] as string, state.versions[index] ?? null];
-  const version = before !== null && state.round % 4 === 0 ? null : state.round;
+  const version = before !== null && state.round % 8 === 0 ? null : state.round;
   const metadata = { version };
   const result =
     before === null

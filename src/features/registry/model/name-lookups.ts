@@ -7,6 +7,7 @@
 
 import type { Blocking, Context, Module } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started, supervisor } from "../../../engine/otp/index.ts";
+import { BACKEND_MONITOR, orderMessage } from "../../../platform/foundation/managed-registry/index.ts";
 import {
   listEntries,
   lookup,
@@ -26,6 +27,8 @@ export const BACKENDS = { before: "map", after: "table" } as const;
 export type LookupPlan = {
   /** Whether a new setting is acted upon. */
   readonly isHeeded: boolean;
+  /** Switches by dual write instead of a restart. Absent otherwise, because the plan is hashed. */
+  readonly isLive?: true;
   readonly gapUs: number;
   readonly costUs: number;
   readonly switchAtUs: number;
@@ -44,7 +47,10 @@ const admin = defineServer<LookupPlan>(ADMIN, {
     if (message !== "switch") return noreply(plan);
     noteSetting(ctx, BACKENDS.after);
     ctx.emit("load.setting_changed", { setting: BACKENDS.after });
-    if (plan.isHeeded) yield* move(ctx, plan);
+    if (!plan.isHeeded) return noreply(plan);
+    const monitor = plan.isLive ? ctx.whereis(BACKEND_MONITOR) : undefined;
+    if (monitor !== undefined) ctx.send(monitor, orderMessage(["switch", BACKENDS.after]));
+    if (!plan.isLive) yield* move(ctx, plan);
     return noreply(plan);
   },
 });

@@ -12,6 +12,10 @@ import { ROOT } from "../../../engine/world/root.ts";
 import type { Scenario, ScenarioChart } from "../../../engine/world/scenario.ts";
 import { REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
 import {
+  managedRegistryChild,
+  managedRegistryModules,
+} from "../../../platform/foundation/managed-registry/index.ts";
+import {
   MAP_BACKEND,
   REGISTRY_MODULES,
   registryChild,
@@ -67,12 +71,21 @@ const CHARTS: readonly ScenarioChart[] = [
   },
 ];
 
+const MANAGED_MODULES = managedRegistryModules({
+  backends: [BACKENDS.after, BACKENDS.before],
+  backend: () => BACKENDS.before,
+  registersInCaller: () => false,
+});
+
 const lookupRoot = defineSupervisor("lookup_root", (_ctx, plan: LookupPlan) => {
   const child = (id: string, args: unknown): ChildSpec => ({
     id,
     start: ["gen_server", "start_link", [id, args as never, { name: id }]],
   });
-  const registry = registryChild({ backend: BACKENDS.before, costUs: plan.costUs });
+  const { costUs } = plan;
+  const registry = plan.isLive
+    ? managedRegistryChild({ costUs })
+    : registryChild({ backend: BACKENDS.before, costUs });
   return [
     "ok",
     [
@@ -104,19 +117,34 @@ export const unusedSetting: Scenario = {
       max: 100,
     },
     { name: "switchAtS", title: "The setting is changed after … s", initial: 5, min: 1, max: 3_600 },
+    {
+      name: "switchBy",
+      title: "The backend is switched by",
+      initial: "restart",
+      choices: ["restart", "dual_write"],
+    },
   ],
   campaignParameters: { lookupsPerSecond: 40, switchAtS: 2 },
   laterProcesses: ["registry_tables"],
   resources: [],
   charts: CHARTS,
   checkers: [...REGISTRY_CHECKERS, ...SUPERVISION_CHECKERS],
-  code: () => [...PLATFORM_MODULES, ROOT, lookupRoot, ...REGISTRY_MODULES, MAP_BACKEND, ...LOOKUP_MODULES],
-  boot: (node, { lookupsPerSecond, serverMs, switchAtS }) => {
+  code: ({ switchBy }) => [
+    ...PLATFORM_MODULES,
+    ROOT,
+    lookupRoot,
+    ...REGISTRY_MODULES,
+    MAP_BACKEND,
+    ...LOOKUP_MODULES,
+    ...(switchBy === "dual_write" ? MANAGED_MODULES : []),
+  ],
+  boot: (node, { lookupsPerSecond, serverMs, switchAtS, switchBy }) => {
     const plan: LookupPlan = {
       isHeeded: node === 1,
       gapUs: Math.round(1_000_000 / Number(lookupsPerSecond)),
       costUs: Math.round(Number(serverMs) * 1_000),
       switchAtUs: Math.round(Number(switchAtS) * 1_000_000),
+      ...(switchBy === "dual_write" && { isLive: true }),
     };
     return ["root", "start", ["lookup_root", plan]];
   },

@@ -1,7 +1,7 @@
 /** A managed registry as observers see it. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
-import { type BackendName, readRegistry } from "../process-registry/index.ts";
+import { type BackendName, backendsIn, readRegistry } from "../process-registry/index.ts";
 import { COMPARE_US, ROLLBACK_WINDOW_US } from "./migration.ts";
 import { observerOf } from "./observer.ts";
 import { partitionedBackend } from "./partitioned-backend.ts";
@@ -23,17 +23,16 @@ export interface RegistryStatus extends Route {
   readonly partitions: readonly number[];
 }
 
-const BACKENDS: readonly BackendName[] = ["legacy", "map", "table", "partitioned", "optimised"];
-
 /** Undefined on a node without a running managed registry. */
 export function readRegistryStatus(node: Node): RegistryStatus | undefined {
   const route = readRoute(node);
   if (route === undefined) return undefined;
   const ctx = observerOf(node);
+  const backends = backendsIn(node.code).filter((name) => name !== "switchable");
   return {
     ...route,
     entries: readRegistry(node)?.entries.length ?? 0,
-    operations: Object.fromEntries(BACKENDS.map((name) => [name, getCounter(ctx, `operations/${name}`)])),
+    operations: Object.fromEntries(backends.map((name) => [name, getCounter(ctx, `operations/${name}`)])),
     refused: getCounter(ctx, "refused"),
     cacheHits: getCounter(ctx, "cache_hits"),
     cacheMisses: getCounter(ctx, "cache_misses"),

@@ -2,7 +2,7 @@
 
 export type { LostName, Place, RegistryBackend, RegistryReads, Replication, Routing } from "./backend.ts";
 export type { BackendName } from "./backends/backend-module.ts";
-export { backendModule, backendNamed } from "./backends/backend-module.ts";
+export { backendModule, backendNamed, backendsIn } from "./backends/backend-module.ts";
 export { MAP_BACKEND } from "./backends/map-backend.ts";
 export type { MetadataIndex } from "./backends/metadata-index.ts";
 export { enterIndex, indexedKeys, leaveIndex } from "./backends/metadata-index.ts";

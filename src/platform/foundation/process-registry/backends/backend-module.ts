@@ -32,3 +32,7 @@ export function backendNamed(code: Code, name: BackendName): RegistryBackend<Ter
 export function switchableBackendIn(code: Code): RegistryBackend<Term> | undefined {
   return code.get(MODULES.switchable)?.callbacks as RegistryBackend<Term> | undefined;
 }
+
+export function backendsIn(code: Code): readonly BackendName[] {
+  return (Object.keys(MODULES) as BackendName[]).filter((name) => code.get(MODULES[name]) !== undefined);
+}

@@ -1,0 +1,118 @@
+/** The experiments on the process registry. Each node has its own, so one node is enough. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import { readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
+import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
+import { LEGACY_FAULTS } from "../../platform/index.ts";
+import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
+
+const parameters = { nodes: 1, agentsPerNode: 2, trialEveryTasks: 0 };
+const STORM = "at 500 ms: run a lookup storm on n1";
+const STORM_OVER_S = 5.7;
+
+function dataOf<Data = Readonly<Record<string, number>>>(
+  { events }: ObservedRun,
+  event: string,
+): readonly Data[] {
+  return events.filter(({ name }) => name === event).map(({ data }) => data as Data);
+}
+
+function onlyNode({ run }: ObservedRun): Node {
+  return run.world.nodes[0] as Node;
+}
+
+function percent(part: number, whole: number): number {
+  return whole === 0 ? 0 : (100 * part) / whole;
+}
+
+export const registryStorm: Experiment<"delegated" | "bypassing" | "hitRate" | "lookups" | "stale"> = {
+  id: "registry_storm",
+  setup: { parameters, plan: STORM },
+  measure(lab) {
+    const observed = lab.open();
+    observed.runTo(STORM_OVER_S);
+    const { operations = {}, cacheHits = 0, cacheMisses = 0 } = readRegistryStatus(onlyNode(observed)) ?? {};
+    const all = Object.values<number>(operations).reduce((sum, count) => sum + count, 0);
+    const bypassing = operations.legacy ?? 0;
+    const { lookups = null, stale = null } = dataOf(observed, "registry.storm_finished")[0] ?? {};
+    const hitRate = percent(cacheHits, cacheHits + cacheMisses);
+    return { delegated: percent(all - bypassing, all), bypassing, hitRate, lookups, stale };
+  },
+};
+
+const SWITCHES = [
+  "at 600 ms: set the registry backend to partitioned",
+  "at 2900 ms: set the registry backend to table",
+];
+
+export const registrySwitch: Experiment<"undone" | "failed" | "lost" | "compared" | "switchMs" | "unused"> = {
+  id: "registry_switch",
+  setup: { parameters, plan: [STORM, ...SWITCHES, "at 5300 ms: revert the registry backend"].join("\n") },
+  measure(lab) {
+    const observed = lab.open();
+    observed.runTo(STORM_OVER_S);
+    const cutOvers = dataOf(observed, "registry.cut_over");
+    const rollbacks = dataOf(observed, "registry.rolled_back");
+    const { failed = null, lost = null } = dataOf(observed, "registry.storm_finished")[0] ?? {};
+    const operations = readRegistryStatus(onlyNode(observed))?.operations;
+    const unused =
+      operations && Object.entries(operations).filter(([name, count]) => name !== "legacy" && count === 0);
+    return {
+      undone: Math.abs(SWITCHES.length - cutOvers.length) + Math.abs(1 - rollbacks.length),
+      failed,
+      lost,
+      compared: cutOvers.reduce((sum, { compared = 0 }) => sum + compared, 0),
+      switchMs:
+        cutOvers.length === 0 ? null : Math.max(...cutOvers.map(({ durationUs = 0 }) => durationUs)) / 1_000,
+      unused: unused?.length ?? null,
+    };
+  },
+};
+
+const FAULTS = Object.keys(LEGACY_FAULTS);
+/** One round of drills on each backend. */
+const ROUNDS_MS = [700, 3_700, 6_300];
+const SUSPENDED_MS = 1_400;
+
+export const registryContract: Experiment<"reproduced" | "violations" | "leftBehind" | "blocked"> = {
+  id: "registry_contract",
+  setup: {
+    parameters,
+    plan: [
+      "at 200 ms: clean up a test namespace on n1",
+      "at 300 ms: kill n1:namespace_cleanup",
+      ...ROUNDS_MS.flatMap((ms) =>
+        FAULTS.map((fault, index) => `at ${ms + 100 * index} ms: reproduce ${fault} on n1`),
+      ),
+      `at ${SUSPENDED_MS} ms: suspend n1:process_registry for 200 ms`,
+      `at ${SUSPENDED_MS + 50} ms: reproduce double_registration on n1`,
+      "at 1700 ms: set the registry backend to partitioned",
+      "at 4300 ms: set the registry backend to table",
+    ].join("\n"),
+  },
+  measure(lab) {
+    const observed = lab.open({ checks: true });
+    const drills = () => dataOf<{ readonly isReproduced: boolean }>(observed, "registry.drill_finished");
+    observed.runTo(SUSPENDED_MS / 1_000);
+    const [cleanup] = dataOf(observed, "registry.cleanup_finished");
+    const entries = readRegistry(onlyNode(observed))?.entries ?? [];
+    const remaining = entries.filter(({ namespace }) => namespace.startsWith("test_")).length;
+    const before = drills().length;
+    observed.runTo((SUSPENDED_MS + 150) / 1_000);
+    const blocked = Number(drills().length === before);
+    observed.runTo(7);
+    const passed = drills().filter(({ isReproduced }) => !isReproduced).length;
+    const violated = observed.run.checks
+      .states()
+      .filter(
+        ({ id, violation, expectedFailure }) =>
+          /^registry_|^one_holder$|^dead_hold/.test(id) && (violation ?? expectedFailure),
+      );
+    return {
+      reproduced: ROUNDS_MS.length * FAULTS.length + 1 - passed,
+      violations: violated.length,
+      leftBehind: cleanup === undefined ? null : remaining - (cleanup["left"] ?? 0),
+      blocked,
+    };
+  },
+};
