@@ -15,7 +15,7 @@ function oneBook(protocol: ProtocolName): Checker {
   return serviceChecker<Office>(
     {
       id: `${protocol}_one_book`,
-      title: `By ${protocol} no more is sold than there is, and all offices have the same buyers in the same order.`,
+      title: `Agreement (${protocol}): no seat is oversold, and all replicas record the same buyers in the same order.`,
       source: "Agreement (Lamport 1978, state machines)",
     },
     offices,
@@ -26,11 +26,11 @@ function oneBook(protocol: ProtocolName): Checker {
         inspect({ before, after }) {
           if (after === undefined || after.book === before?.book) return undefined;
           const { book, stock } = after;
-          if (book.length > stock) return `${book.length} units of ${stock} are sold`;
+          if (book.length > stock) return `${book.length} of ${stock} seats are sold`;
           const other = longest.value;
           const from = before === undefined || book.length < before.book.length ? 0 : before.book.length;
           for (let i = from; i < Math.min(book.length, other.length); i++)
-            if (book[i] !== other[i]) return `unit ${i + 1} is sold to ${book[i]} and to ${other[i]}`;
+            if (book[i] !== other[i]) return `seat ${i + 1} is sold to both ${book[i]} and ${other[i]}`;
           if (book.length > other.length) longest.value = book;
           return undefined;
         },

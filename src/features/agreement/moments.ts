@@ -6,9 +6,9 @@ export const MOMENTS: readonly NamedMoment[] = [
   {
     id: "sold-twice",
     position: 110,
-    title: "Sold out, and sold on",
+    title: "Overselling during a partition",
     story:
-      "Two of five box offices are cut off, and the hall has just been sold out. The protocols that ask nobody are still selling. Play: at 26 s the offices hear of each other.",
+      "Two of five box offices are partitioned off and the hall has just sold out, but the CRDT and last-write-wins replicas keep selling. The partition heals at 26 s.",
     scenario: "last-seats",
     seed: 42,
     atUs: 25_000_000,

@@ -8,19 +8,19 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     ...atOffices,
     id: "agreement_silence_is_consent",
-    description: "Two-phase commit takes no answer for a yes, once a majority has said yes.",
+    description: "Two-phase commit treats a missing vote as yes once a majority has voted yes.",
     checker: "two_phase_commit_one_book",
   },
   {
     ...atOffices,
     id: "agreement_promise_forgotten",
-    description: "An acceptor of Paxos accepts in any ballot, whatever it has promised.",
+    description: "A Paxos acceptor accepts any ballot, ignoring its promises.",
     checker: "paxos_one_book",
   },
   {
     ...atOffices,
     id: "agreement_leader_alone",
-    description: "The leader of the offices sells as soon as it has written the sale into its own log.",
+    description: "The Raft leader confirms a sale as soon as it has appended it locally.",
     checker: "raft_log_one_book",
   },
 ];

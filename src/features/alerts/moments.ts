@@ -6,9 +6,9 @@ export const MOMENTS: readonly NamedMoment[] = [
   {
     id: "mean-sleeps",
     position: 90,
-    title: "The mean sleeps through it",
+    title: "Tail latency: p99 against the mean",
     story:
-      "For half a minute some calls have taken a second longer, and two of three people on call are awake. The mean answer takes 50 ms, as if nothing were wrong. Which server is it? Kill it.",
+      "For half a minute some calls have taken a second longer, and two of the three p99 alerts are firing. The mean is still about 50 ms. Find the degraded server and kill it.",
     scenario: "wake-me",
     seed: 1,
     atUs: 255_000_000,

@@ -8,14 +8,14 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     ...ofAlerts,
     id: "alerts_call_again",
-    description: "Trouble that goes on is called again each time it is seen.",
+    description: "A firing alert notifies again at every evaluation.",
     invariant: "A1",
     checker: "alerts_called_once",
   },
   {
     ...ofAlerts,
     id: "alerts_dropped",
-    description: "An alert that is over is dropped from the book without being resolved.",
+    description: "An alert whose condition has cleared is dropped without being resolved.",
     invariant: "A2",
     checker: "alerts_accounted_for",
   },

@@ -6,7 +6,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "detector_counts_old_heartbeats",
     component: "detectors",
-    description: "A heartbeat that was overtaken or repeated counts as a sign of life.",
+    description: "A reordered or duplicated heartbeat counts as a sign of life.",
     invariant: "D1",
     checker: "detector_rules",
     scenario: "cluster-services",
@@ -14,7 +14,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "detector_never_trusts_again",
     component: "detectors",
-    description: "A peer that was suspected once stays suspected, however often it is heard.",
+    description: "A suspected peer stays suspected even when its heartbeats resume.",
     invariant: "D4",
     checker: "detector_rules",
     scenario: "cluster-services",
@@ -22,7 +22,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "detector_level_sticks",
     component: "detectors",
-    description: "A heartbeat does not lower the level of suspicion.",
+    description: "A heartbeat does not lower the suspicion level.",
     invariant: "D3",
     checker: "detector_rules",
     scenario: "cluster-services",
@@ -30,7 +30,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "swim_dead_not_final",
     component: "membership",
-    description: "A dead member is believed to be alive again without a new incarnation.",
+    description: "A dead member is marked alive again without a new incarnation number.",
     invariant: "N8",
     checker: "membership_order",
     scenario: "cluster-services",
@@ -38,7 +38,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "swim_raises_foreign_incarnation",
     component: "membership",
-    description: "A member contradicts a suspicion about another in the other's name.",
+    description: "A member refutes a suspicion on another member's behalf.",
     invariant: "N8",
     checker: "membership_incarnation",
     scenario: "cluster-services",
@@ -55,7 +55,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     id: "swim_gives_up_the_dead",
     component: "membership",
     description:
-      "Lists are exchanged only with members that are taken for alive: two halves stay apart after a cut.",
+      "Membership lists are exchanged only with live members, so the two sides never merge after a partition.",
     invariant: "N11",
     checker: "converges_members",
     scenario: "cluster-services",
@@ -63,7 +63,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "election_term_reused",
     component: "election",
-    description: "A new leader takes the newest term it knows instead of one of its own.",
+    description: "A new leader reuses the latest term instead of starting its own.",
     invariant: "E1",
     checker: "election_one_leader_per_term",
     scenario: "bully-election",
@@ -71,7 +71,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "election_vote_lost_on_restart",
     component: "election",
-    description: "A restarted member has forgotten whom it voted for in the running term.",
+    description: "A restarted member forgets its vote in the current term.",
     invariant: "E3",
     checker: "election_terms_and_votes",
     scenario: "cluster-services",
@@ -79,7 +79,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "election_lease_ignored",
     component: "election",
-    description: "A leader goes on leading although no majority answers it any more.",
+    description: "A leader does not step down after losing contact with a majority.",
     invariant: "E4",
     checker: "election_one_leader",
     scenario: "cluster-services",
@@ -87,7 +87,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "placement_ignores_lease",
     component: "placement",
-    description: "A node that has lost its lease lets its copies run on.",
+    description: "A node keeps running its jobs after losing its lease.",
     invariant: "P3",
     checker: "placement_lease",
     scenario: "cluster-services",
@@ -95,7 +95,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "placement_takes_over_early",
     component: "placement",
-    description: "Children of a silent node are started elsewhere before its lease is over.",
+    description: "The children of an unresponsive node are started elsewhere before its lease expires.",
     invariant: "P2",
     checker: "placement_one_copy",
     scenario: "cluster-services",
@@ -103,7 +103,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "placement_releases_running",
     component: "placement",
-    description: "A node says that a moving child has ended while it is still running.",
+    description: "A node reports a migrating child as stopped while it is still running.",
     invariant: "P2",
     checker: "placement_one_copy",
     scenario: "cluster-services",
@@ -111,7 +111,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "placement_keeps_epoch",
     component: "placement",
-    description: "A server notes the new node of a child and keeps its old epoch.",
+    description: "A server records a child's new node but keeps the old epoch.",
     invariant: "P1",
     checker: "placement_epochs",
     scenario: "cluster-services",
@@ -119,7 +119,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "registry_misses_change",
     component: "registry",
-    description: "A registry that has missed a change of another takes the next one all the same.",
+    description: "A registry applies a peer's update even though it missed the previous one.",
     invariant: "N5",
     checker: "registry_replicas_agree",
     scenario: "split-heal-registry",
@@ -127,7 +127,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "registry_keeps_lost_name",
     component: "registry",
-    description: "A holder whose name belongs to another keeps it when a cut has healed.",
+    description: "The loser of a name conflict keeps the name after the partition heals.",
     invariant: "N6",
     checker: "registry_one_gives_way",
     scenario: "split-heal-registry",
@@ -135,7 +135,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "lock_ignores_lease",
     component: "locks",
-    description: "Who holds a lock is not told when its lease is over.",
+    description: "A lock holder is not notified when its lease expires.",
     invariant: "L3",
     checker: "lock_lease",
     scenario: "shared-press",
@@ -144,7 +144,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "counter_merges_by_adding",
     component: "shared data",
-    description: "Counts that are heard twice are counted twice.",
+    description: "Counter updates that are received twice are counted twice.",
     invariant: "K2",
     checker: "shared_data_counted_once",
     scenario: "shared-press",
@@ -153,7 +153,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "counter_forgets_on_restart",
     component: "shared data",
-    description: "A restarted server counts from zero under its old name.",
+    description: "A restarted server counts from zero under its old replica id.",
     invariant: "K2",
     checker: "shared_data_counted_once",
     scenario: "shared-press",

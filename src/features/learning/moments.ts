@@ -6,9 +6,9 @@ export const MOMENTS: readonly NamedMoment[] = [
   {
     id: "three-against-two",
     position: 20,
-    title: "Three may decide, two may not",
+    title: "Only the majority can commit",
     story:
-      "The network has been cut for two seconds. Compare the commits of both sides, then play: at 14 s it heals.",
+      "The network has been partitioned for two seconds. Compare the commit index on both sides, then press play: it heals at 14 s.",
     scenario: "partition-3-2",
     seed: 42,
     atUs: 8_000_000,
@@ -17,9 +17,9 @@ export const MOMENTS: readonly NamedMoment[] = [
   {
     id: "nobody-moves-alone",
     position: 60,
-    title: "Ten agents change their mind together",
+    title: "Rollout of a new learning rate",
     story:
-      "The agents measured that another learning rate is better, and voted. Half of them use it already, the others will within milliseconds. Step on and watch them follow.",
+      "The agents measured that another learning rate is better and voted for it. Step forward and watch all ten apply it within milliseconds.",
     scenario: "learning-cluster",
     seed: 42,
     atUs: 2_248_000,

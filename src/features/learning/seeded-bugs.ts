@@ -6,7 +6,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "variable_version_skipped",
     component: "variables",
-    description: "An accepted proposal becomes the version after the next.",
+    description: "An accepted proposal skips a version number.",
     invariant: "V5",
     checker: "variables_versions_without_gap",
     scenario: "learning-cluster",
@@ -14,7 +14,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "vote_counted_twice",
     component: "variables",
-    description: "A vote that enters the log is counted twice.",
+    description: "A committed vote is counted twice.",
     invariant: "V2",
     checker: "variables_votes_count_once",
     scenario: "learning-cluster",
@@ -22,7 +22,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "electorate_not_frozen",
     component: "variables",
-    description: "Open proposals get a new electorate whenever an agent comes or goes.",
+    description: "The electorate of an open proposal changes whenever an agent joins or leaves.",
     invariant: "V9",
     checker: "variables_electorate_is_frozen",
     scenario: "learning-cluster",
@@ -30,7 +30,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "stale_base_accepted",
     component: "variables",
-    description: "A proposal against a version that has passed is opened and activated all the same.",
+    description: "A proposal based on a stale version is opened and activated anyway.",
     invariant: "V8",
     checker: "variables_compare_and_set",
     scenario: "learning-cluster",
@@ -46,7 +46,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "change_split",
     component: "variables",
-    description: "Of several variables changed together only the first gets its new value.",
+    description: "A multi-variable change updates only the first variable.",
     invariant: "V11",
     checker: "variables_all_or_nothing",
     scenario: "variable-rollback",
@@ -55,7 +55,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "rollback_reuses_version",
     component: "variables",
-    description: "A rollback goes back to the earlier version's number instead of making a new one.",
+    description: "A rollback reuses the earlier version number instead of creating a new version.",
     invariant: "V5",
     checker: "variables_versions_without_gap",
     scenario: "variable-rollback",
@@ -64,7 +64,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "rollback_keeps_value",
     component: "variables",
-    description: "A rollback makes a new version and forgets to bring the earlier value back.",
+    description: "A rollback creates a new version but does not restore the earlier value.",
     invariant: "V13",
     checker: "variables_rollback_restores",
     scenario: "variable-rollback",
@@ -73,7 +73,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "guard_ignored",
     component: "variables",
-    description: "A guarded change is settled as soon as everybody uses it, whatever the agents report.",
+    description: "A guarded change is settled as soon as all agents apply it, regardless of their reports.",
     invariant: "V3, V13",
     checker: "variables_guard_decides",
     scenario: "variable-rollback",
@@ -82,7 +82,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "read_from_copy",
     component: "variables",
-    description: "A linearizable read is answered from the copy of the node, however old that is.",
+    description: "A linearizable read is served from the local replica, however stale.",
     invariant: "V14",
     checker: "variables_reads_are_current",
     scenario: "variable-rollback",
@@ -99,7 +99,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "late_vote_counts",
     component: "variables",
-    description: "A vote that comes after the end of a proposal is counted all the same.",
+    description: "A vote that arrives after a proposal has closed is still counted.",
     invariant: "V4",
     checker: "variables_terminal_is_final",
     scenario: "learning-cluster",
@@ -107,7 +107,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "agent_incarnation_forgotten",
     component: "agents",
-    description: "Agents of a node that was lost count their incarnations from one again.",
+    description: "Agents on a lost node restart their incarnation numbers at one.",
     invariant: "V7",
     checker: "variables_tokens_never_go_back",
     scenario: "learning-cluster",

@@ -6,9 +6,9 @@ export const MOMENTS: readonly NamedMoment[] = [
   {
     id: "doomed-call",
     position: 70,
-    title: "The call that is doomed",
+    title: "The first call that will time out",
     story:
-      "2,500 calls stand in line, and the server does 500 a second. Whoever calls now gives up after five seconds, just before the answer. Play to 30 s.",
+      "2,500 calls are queued and the server handles 500 a second. A call made now times out after five seconds, just before its reply. Play to 30 s.",
     scenario: "bottleneck",
     seed: 42,
     atUs: 25_000_000,

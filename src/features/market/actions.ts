@@ -32,19 +32,19 @@ export const ACTIONS: readonly ActionSpec[] = [
     family: "load",
     role: "order",
     target: "process",
-    title: "Another rule",
-    what: "From the next round on the auctioneer gives its units out by this rule.",
+    title: "Change the auction rule",
+    what: "The auctioneer allocates by this rule from the next round on.",
     fields: [choiceField("rule", "Rule", [...RULES, ...PACKAGE_RULES])],
     phrases: [{ words: "let {target} sell by {rule}" }],
     whySkipped: checkProcess((process, { target, rule }) => {
       const server = serverStateOf(process);
-      if (server?.module !== AUCTIONEER) return `${target} does not sell anything`;
+      if (server?.module !== AUCTIONEER) return `${target} is not an auctioneer`;
       const rules: readonly string[] = rulesLike((server.state as unknown as AuctioneerState).rule);
-      return rules.includes(rule) ? undefined : `${target} sells by one of: ${rules.join(", ")}`;
+      return rules.includes(rule) ? undefined : `${target} supports these rules: ${rules.join(", ")}`;
     }),
     apply: sendToProcess(({ kind, rule }) => [kind, rule]),
     narration: {
-      en: ({ rule }, who, target) => `${who} gave ${target} another rule: ${spaced(rule)}`,
+      en: ({ rule }, who, target) => `${who} changed the rule of ${target} to ${spaced(rule)}`,
       de: ({ rule }, who, target) => `${who} ${target} eine andere Regel gegeben: ${spaced(rule)}`,
     },
   }),
@@ -53,17 +53,17 @@ export const ACTIONS: readonly ActionSpec[] = [
     family: "load",
     role: "order",
     target: "process",
-    title: "Lie",
-    what: "An agent says from now on that its jobs are worth so much less than they are; 0: the truth.",
-    fields: [numberField("percent", "Less by", [0, 20, 99], { unit: "%", whole: true })],
+    title: "Shade bids",
+    what: "The agent bids this percentage below its true values; 0 means truthful bidding.",
+    fields: [numberField("percent", "Bid shading", [0, 20, 99], { unit: "%", whole: true })],
     phrases: [{ words: "let {target} bid {percent} % below the truth" }],
     whySkipped: checkProcess((process, { target }) =>
-      serverModuleOf(process) === BIDDER ? undefined : `${target} does not bid for anything`,
+      serverModuleOf(process) === BIDDER ? undefined : `${target} is not a bidder`,
     ),
     apply: sendToProcess(({ kind, percent }) => [kind, percent]),
     narration: {
-      en: ({ percent }, who, target) => `${who} let ${target} bid ${percent} % below the truth`,
-      de: ({ percent }, who, target) => `${who} ${target} ${percent} % unter der Wahrheit bieten lassen`,
+      en: ({ percent }, who, target) => `${who} made ${target} bid ${percent} % below its true values`,
+      de: ({ percent }, who, target) => `${who} ${target} ${percent} % unter den wahren Werten bieten lassen`,
     },
   }),
   defineAction({
@@ -71,16 +71,16 @@ export const ACTIONS: readonly ActionSpec[] = [
     family: "load",
     role: "order",
     target: "process",
-    title: "Another strategy",
-    what: "From now on a trader names prices at random, or learns them from what others trade at.",
+    title: "Change the trading strategy",
+    what: "The trader quotes random prices (zero intelligence) or adapts them to recent trades (ZIP).",
     fields: [choiceField("strategy", "Strategy", STRATEGIES)],
     phrases: [{ words: "let {target} trade by {strategy}" }],
     whySkipped: checkProcess((process, { target }) =>
-      serverModuleOf(process) === TRADER ? undefined : `${target} does not trade`,
+      serverModuleOf(process) === TRADER ? undefined : `${target} is not a trader`,
     ),
     apply: sendToProcess(({ kind, strategy }) => [kind, strategy]),
     narration: {
-      en: ({ strategy }, who, target) => `${who} let ${target} trade by ${spaced(strategy)}`,
+      en: ({ strategy }, who, target) => `${who} changed the strategy of ${target} to ${spaced(strategy)}`,
       de: ({ strategy }, who, target) => `${who} ${target} nach ${spaced(strategy)} handeln lassen`,
     },
   }),

@@ -6,9 +6,9 @@ export const MOMENTS: readonly NamedMoment[] = [
   {
     id: "two-leaders",
     position: 10,
-    title: "Two leaders, one is wrong",
+    title: "A stale leader after a GC pause",
     story:
-      "n1 has just woken from a two-second pause and still believes that it leads. The others chose n4 long ago. Step on: whom do they believe?",
+      "n1 has just resumed from a two-second pause and still considers itself the leader, but the others have elected n4. Step forward to see whom they follow.",
     scenario: "gc-pause-leader",
     seed: 42,
     atUs: 5_000_300,
@@ -17,9 +17,9 @@ export const MOMENTS: readonly NamedMoment[] = [
   {
     id: "deaf-leader",
     position: 30,
-    title: "The leader that hears nobody",
+    title: "A leader that cannot receive",
     story:
-      "n1 can still speak, so nobody misses it; but no answer reaches it. It gives up leading by itself. Play to see who follows.",
+      "n1 still sends heartbeats, so no follower times out, but it receives no replies and steps down (CheckQuorum). Press play to see who takes over.",
     scenario: "asymmetric-cut",
     seed: 42,
     atUs: 3_243_000,
@@ -29,9 +29,9 @@ export const MOMENTS: readonly NamedMoment[] = [
   {
     id: "majority-and-lost",
     position: 40,
-    title: "On a majority, and lost",
+    title: "Replicated on a majority, then overwritten",
     story:
-      "The blue write of term 1 is on three of five servers, and n1 knows it. May it call it committed? It does not: step on to 4.2 s and see who erases it.",
+      "The write “blue” from term 1 is on three of five servers, but n1 must not commit it by counting replicas. Step forward to 4.2 s to see it overwritten.",
     scenario: "figure-8",
     seed: 42,
     atUs: 3_230_000,

@@ -6,7 +6,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_small_quorum",
     component: "consensus",
-    description: "One server too few is taken for a majority, in elections and in commits.",
+    description: "The quorum is one server too small, for both elections and commits.",
     invariant: "R7",
     checker: "raft_commit_durable",
     scenario: "learning-cluster",
@@ -14,7 +14,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_vote_lost_on_restart",
     component: "consensus",
-    description: "A restarted server has forgotten whom it voted for in the running term.",
+    description: "A restarted server forgets its vote in the current term.",
     invariant: "R3",
     checker: "raft_one_vote",
     scenario: "learning-cluster",
@@ -22,7 +22,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_vote_ignores_log",
     component: "consensus",
-    description: "A vote is granted without comparing the logs.",
+    description: "A vote is granted without checking that the candidate's log is up to date.",
     invariant: "R4",
     checker: "raft_vote_freshness",
     scenario: "learning-cluster",
@@ -30,7 +30,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_commit_without_quorum",
     component: "consensus",
-    description: "A leader declares an entry committed as soon as it has written it itself.",
+    description: "A leader commits an entry as soon as it has appended it locally.",
     invariant: "R7",
     checker: "raft_commit_durable",
     scenario: "learning-cluster",
@@ -38,7 +38,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_no_consistency_check",
     component: "consensus",
-    description: "A follower takes entries without checking that the entry before them is the leader's.",
+    description: "A follower skips the AppendEntries consistency check on the previous entry.",
     invariant: "R6",
     checker: "raft_log_matching",
     scenario: "learning-cluster",
@@ -46,7 +46,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_old_term_append_accepted",
     component: "consensus",
-    description: "A server takes entries from a leader of a term that is over.",
+    description: "A server accepts entries from a leader with a stale term.",
     invariant: "R12",
     checker: "raft_no_truncation_below_commit",
     scenario: "learning-cluster",
@@ -54,7 +54,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_conflict_keeps_tail",
     component: "consensus",
-    description: "A conflicting entry is replaced, but the entries behind it stay.",
+    description: "A conflicting entry is replaced, but the entries after it are not truncated.",
     invariant: "R6",
     checker: "raft_log_matching",
     scenario: "learning-cluster",
@@ -62,7 +62,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_double_apply_on_retry",
     component: "consensus",
-    description: "Sessions are ignored: a command that was sent twice is performed twice.",
+    description: "Client sessions are ignored, so a retried command is applied twice.",
     invariant: "R21",
     checker: "raft_exactly_once",
     scenario: "learning-cluster",
@@ -70,7 +70,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_removed_leader_stays",
     component: "consensus",
-    description: "A leader that has been removed goes on leading.",
+    description: "A leader that was removed from the configuration does not step down.",
     invariant: "R17",
     checker: "raft_removed_leader_steps_down",
     scenario: "joint-consensus",
@@ -79,7 +79,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_snapshot_without_sessions",
     component: "consensus",
-    description: "A snapshot leaves out the sessions: a command from before it may be performed again.",
+    description: "A snapshot omits client sessions, so an earlier command can be applied again.",
     invariant: "R13",
     checker: "raft_snapshot_fidelity",
     scenario: "registers",
@@ -88,7 +88,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     id: "raft_snapshot_not_applied",
     component: "consensus",
     description:
-      "A follower puts the leader's snapshot before its log, but its state machine stays as it was.",
+      "A follower installs the leader's snapshot in its log but not in its state machine.",
     invariant: "R21",
     checker: "raft_exactly_once",
     scenario: "registers",
@@ -96,7 +96,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_read_without_quorum",
     component: "consensus",
-    description: "A leader answers reads without making sure that it still leads.",
+    description: "A leader serves reads without confirming its leadership.",
     invariant: "R18",
     checker: "raft_index_reads_are_current",
     scenario: "registers",
@@ -105,7 +105,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     id: "raft_lease_never_ends",
     component: "consensus",
     description:
-      "A leader that has once had a lease relies on it for as long as it takes itself for the leader.",
+      "A leader keeps serving lease reads after its lease has expired.",
     invariant: "R19",
     checker: "raft_lease_reads_are_current",
     scenario: "registers",
@@ -113,7 +113,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_term_not_written",
     component: "consensus",
-    description: "A server writes its term to disk only together with a vote.",
+    description: "A server persists its term only when it also votes.",
     invariant: "R2",
     checker: "raft_term_monotonic",
     scenario: "registers",
@@ -121,7 +121,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_leader_overwrites",
     component: "consensus",
-    description: "A leader puts a new command in the place of its last one while that is not committed.",
+    description: "A leader overwrites its last uncommitted entry with a new command.",
     invariant: "R5",
     checker: "raft_leader_append_only",
     scenario: "registers",
@@ -129,7 +129,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_commits_old_term",
     component: "consensus",
-    description: "A leader counts who has an entry of an earlier term, and takes it for committed.",
+    description: "A leader commits an entry from an earlier term by counting replicas.",
     invariant: "R8",
     checker: "raft_current_term_commit",
     scenario: "figure-8",
@@ -137,7 +137,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_new_leader_drops_tail",
     component: "consensus",
-    description: "A new leader removes what it does not know to be committed.",
+    description: "A new leader discards entries that it does not know to be committed.",
     invariant: "R9",
     checker: "raft_leader_completeness",
     scenario: "registers",
@@ -145,7 +145,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_learner_counts",
     component: "consensus",
-    description: "A learner is counted in the place of a voter when entries are committed.",
+    description: "A learner is counted as a voter when committing entries.",
     invariant: "R16",
     checker: "raft_commit_durable",
     scenario: "joint-consensus",
@@ -153,7 +153,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_never_compacts",
     component: "consensus",
-    description: "No snapshot is ever taken, so the log grows for ever.",
+    description: "No snapshot is ever taken, so the log grows without bound.",
     invariant: "R25",
     checker: "raft_memory_is_bounded",
     scenario: "registers",
@@ -162,7 +162,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     id: "raft_trusts_commit_index",
     component: "consensus",
     description:
-      "A follower takes for committed whatever stands in its log up to the leader's commit index, also what another leader left there.",
+      "A follower commits up to the leader's commit index, including unverified entries from another leader.",
     invariant: "R10",
     checker: "raft_state_machine_safety",
     scenario: "registers",
@@ -170,7 +170,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_commit_goes_back",
     component: "consensus",
-    description: "A follower takes over the commit index of a new leader, even when it knows of more.",
+    description: "A follower adopts a new leader's commit index even when its own is higher.",
     invariant: "R11",
     checker: "raft_index_order",
     scenario: "registers",
@@ -178,7 +178,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_leaves_joint_early",
     component: "consensus",
-    description: "A leader leaves a joint configuration before that is committed.",
+    description: "A leader leaves a joint configuration before it is committed.",
     invariant: "R14",
     checker: "raft_one_pending_configuration",
     scenario: "joint-consensus",
@@ -186,7 +186,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_changes_before_own_entry",
     component: "consensus",
-    description: "A new leader changes the members before it has committed an entry of its own term.",
+    description: "A new leader changes the membership before committing an entry in its own term.",
     invariant: "R15",
     checker: "raft_one_pending_configuration",
     scenario: "joint-consensus",
@@ -194,7 +194,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_no_pre_vote",
     component: "consensus",
-    description: "A server that hears no leader begins a term without asking whether it could win.",
+    description: "A server skips PreVote and increments its term whenever it times out.",
     invariant: "R24",
     checker: "raft_leader_undisturbed",
     scenario: "registers",

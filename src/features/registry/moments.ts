@@ -6,9 +6,9 @@ export const MOMENTS: readonly NamedMoment[] = [
   {
     id: "one-name-two-holders",
     position: 100,
-    title: "One name, two holders",
+    title: "Duplicate names after a netsplit",
     story:
-      "The cut has left each side without some of its desks, and each has filled them. At 10 s the network heals: play, and see who gives way.",
+      "During the netsplit each side has registered the names that it could no longer reach. Press play to see the conflicts resolved when it heals at 10 s.",
     scenario: "split-heal-registry",
     seed: 42,
     atUs: 9_500_000,

@@ -6,9 +6,9 @@ export const MOMENTS: readonly NamedMoment[] = [
   {
     id: "one-failure-too-many",
     position: 50,
-    title: "One failure too many",
+    title: "Restart intensity exceeded",
     story:
-      "crash_loop has failed for the third time within five seconds, and two were allowed: its supervisor has just ended itself. Who picks up the pieces?",
+      "crash_loop has crashed three times in five seconds, and only two restarts are allowed, so its supervisor has just exited. See how the failure escalates.",
     scenario: "supervision-strategies",
     seed: 42,
     atUs: 5_401_000,
@@ -17,9 +17,9 @@ export const MOMENTS: readonly NamedMoment[] = [
   {
     id: "nobody-noticed",
     position: 80,
-    title: "Nineteen workers, and nobody noticed",
+    title: "Unsupervised workers die silently",
     story:
-      "Both nodes began with nineteen workers that crash now and then. On n2 a supervisor looks after them. Who told anybody on n1?",
+      "Both nodes started with nineteen workers that crash at random. On n2 a supervisor restarts them; on n1 nothing does.",
     scenario: "who-noticed",
     seed: 42,
     atUs: 300_000_000,

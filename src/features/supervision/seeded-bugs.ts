@@ -6,7 +6,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "supervisor_forgets_sibling",
     component: "supervisor",
-    description: "rest_for_one stops the later siblings but does not start the last of them again.",
+    description: "rest_for_one stops the later siblings but does not restart the last one.",
     invariant: "S2, S3",
     checker: "permanent_children_run",
     scenario: "supervision-basics",
@@ -14,7 +14,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "supervisor_ignores_intensity",
     component: "supervisor",
-    description: "A supervisor goes on restarting beyond its restart intensity.",
+    description: "A supervisor keeps restarting beyond its restart intensity.",
     invariant: "S5",
     checker: "restart_intensity",
     scenario: "supervision-basics",
@@ -22,7 +22,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "supervisor_orphans_child",
     component: "supervisor",
-    description: "A supervisor that ends lets go of one child instead of stopping it.",
+    description: "A terminating supervisor unlinks one child instead of stopping it.",
     invariant: "S13",
     checker: "no_orphan",
     scenario: "supervision-basics",
@@ -38,7 +38,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "supervisor_restarts_backwards",
     component: "supervisor",
-    description: "A group is started again from right to left.",
+    description: "Children are restarted in reverse order.",
     invariant: "S1, S2",
     checker: "restart_group",
     scenario: "supervision-basics",
@@ -54,7 +54,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "crash_unheard",
     component: "network",
-    description: "A node crashes, and the others go on taking themselves for connected with it.",
+    description: "The peers of a crashed node still consider it connected.",
     invariant: "N7",
     checker: "connections_agree",
     scenario: "learning-cluster",
@@ -62,7 +62,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "disconnect_heard_by_one",
     component: "network",
-    description: "Of two ends of a connection only one hears that it is lost.",
+    description: "Only one end of a lost connection is notified.",
     invariant: "N7",
     checker: "connections_agree",
     scenario: "learning-cluster",
@@ -70,7 +70,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "network_loses_uncounted",
     component: "network",
-    description: "Signals to a node that is down are gone without being counted as lost.",
+    description: "Signals to a node that is down are dropped without being counted as lost.",
     invariant: "Z4",
     checker: "messages_conserved",
     scenario: "learning-cluster",
@@ -78,7 +78,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "registry_dead_holders",
     component: "registry",
-    description: "The registry takes no note when the holder of a name dies.",
+    description: "The registry does not unregister a name when its process exits.",
     invariant: "N2",
     checker: "dead_hold_nothing",
     scenario: "learning-cluster",
@@ -86,7 +86,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "registry_two_holders",
     component: "registry",
-    description: "A registration overwrites a living holder, and both are told that the name is theirs.",
+    description: "A registration overwrites a live one, and both processes believe they own the name.",
     invariant: "N1",
     checker: "one_holder",
     scenario: "partition-3-2",

@@ -16,7 +16,7 @@ test("a rule that has called is open, with the event that says why", () => {
   expect(light).toMatchObject({ target: "n1:alerts", subject: "all", threshold: 20, isSilent: false });
   expect(light?.event).toMatch(/^n1#\d+$/);
   expect(Object.keys(series["slowest"]?.lines ?? {})).toEqual(["p99", "mean of p99s"]);
-  expect(series["slowest"]?.limits?.["light"]?.at(-1)).toBe(20);
+  expect(series["slowest"]?.limits?.["low threshold (light)"]?.at(-1)).toBe(20);
 });
 
 test("a run without rules has no alerts to show", () => {

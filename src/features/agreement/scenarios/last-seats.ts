@@ -50,14 +50,14 @@ const CHARTS: readonly ScenarioChart[] = [
   },
   {
     id: "left",
-    title: "People who left without an answer",
-    unit: "people",
+    title: "Customers who timed out",
+    unit: "customers",
     kind: "level",
     read: eachProtocol(({ left }) => left),
   },
   {
     id: "sent",
-    title: "Messages between the offices",
+    title: "Messages between replicas",
     unit: "per s",
     kind: "count",
     read: eachProtocol(({ sent }) => sent),
@@ -72,10 +72,10 @@ export const lastSeats: Scenario = {
   handlerCostUs: 20,
   parameters: [
     { name: "seats", title: "Seats in the hall", initial: 200, min: 1, max: 2_000, isWhole: true },
-    { name: "peoplePerSecond", title: "People who want one, per second", initial: 10, min: 0.1, max: 50 },
+    { name: "peoplePerSecond", title: "Customers per second", initial: 10, min: 0.1, max: 50 },
     {
       name: "patienceMs",
-      title: "They leave after … ms without an answer",
+      title: "Customer timeout (ms)",
       initial: 2_000,
       min: 100,
       max: 60_000,

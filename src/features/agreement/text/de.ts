@@ -5,6 +5,6 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "last-seats":
-      "Ein Saal, fünf Kassen, fünf Protokolle. Bei 12 s werden zwei Kassen abgeschnitten. Wer verkauft weiter, und wer zu viel?",
+      "Fünf Kassen verkaufen dieselben Plätze mit fünf Replikationsverfahren. Eine Partition bei 12 s zeigt, welche verfügbar bleiben und welche überbuchen.",
   },
 };

@@ -11,11 +11,11 @@ import "../../../web/charts/chart.css";
 import "./sales.css";
 
 const WORDS: Readonly<Record<string, readonly [name: string, how: string]>> = {
-  two_phase_commit: ["Two-phase commit", "Asks all offices, and sells when every one says yes."],
-  paxos: ["Paxos", "Asks a majority twice. Any office may ask."],
-  raft_log: ["Raft", "Asks the leader, who asks a majority."],
-  merged_counters: ["Merged counters (CRDT)", "Sells at once. Later all sales are added up."],
-  last_write_wins: ["Last write wins", "Sells at once. Later the newest number counts."],
+  two_phase_commit: ["Two-phase commit", "Sells only if every replica votes yes."],
+  paxos: ["Paxos", "Two rounds with a majority. Any replica can propose."],
+  raft_log: ["Raft", "The leader replicates each sale to a majority."],
+  merged_counters: ["Merged counters (CRDT)", "Sells locally and merges the counts by gossip."],
+  last_write_wins: ["Last write wins", "Sells locally; the count with the newest timestamp wins."],
 };
 
 export function Sales({ sales }: { readonly sales: SalesAssigns }) {
@@ -25,9 +25,7 @@ export function Sales({ sales }: { readonly sales: SalesAssigns }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="sales" aria-label="Protocols" tabIndex={0}>
-      <p className="sales-what">
-        {formatCount(stock)} seats, {offices.length} offices. The same people come to each protocol.
-      </p>
+      <p className="sales-what">{formatCount(stock)} seats, {offices.length} box offices. Every protocol gets the same customers.</p>
       <ul className="sales-rows">
         {rows.map((row) => (
           <Sale key={row.protocol} row={row} offices={offices} stock={stock} scale={scale} />
@@ -66,16 +64,16 @@ function Sale({ row, offices, stock, scale }: SaleProps) {
       </div>
       <dl className="sales-facts">
         <Fact name="sold" value={formatCount(sold)} />
-        <Fact name="sold twice" value={formatCount(tooMany)} isAlarming={tooMany > 0} />
-        <Fact name="left unserved" value={formatCount(left)} isAlarming={left > 0} />
-        <Fact name="median wait" value={waitText(waitedMs)} />
+        <Fact name="oversold" value={formatCount(tooMany)} isAlarming={tooMany > 0} />
+        <Fact name="timed out" value={formatCount(left)} isAlarming={left > 0} />
+        <Fact name="median latency" value={waitText(waitedMs)} />
         <Fact
           name="messages per seat"
           value={messagesPerSale === null ? "–" : formatNumber(messagesPerSale)}
         />
       </dl>
       <p className="sales-known" data-agree={new Set(known.filter((sum) => sum !== null)).size <= 1}>
-        <span>Counted by</span>
+        <span>Count on each replica</span>
         {offices.map((office, i) => (
           <span key={office}>
             {office} <b>{formatCount(known[i] ?? null)}</b>

@@ -25,48 +25,48 @@ export const wakeMeLesson: Lesson = {
   subtitle: { en: "Wake me when it matters", de: "Weck mich, wenn es zählt" },
   keywords: ["alert", "threshold", "p99", "tail latency", "false positive", "monitoring"],
   question: {
-    en: "Which rule wakes you soonest without crying wolf?",
-    de: "Welche Regel weckt dich am frühesten, ohne blinden Alarm zu schlagen?",
+    en: "Which alert rule detects incidents fastest without raising false alarms?",
+    de: "Welche Alarmregel erkennt Störungen am schnellsten, ohne Fehlalarme auszulösen?",
   },
   setting: {
-    en: "Four servers answer 20 calls a second. Twenty times an hour one of them falls ill for a minute: some of its answers take a second longer, and it says nothing. Now and then a healthy server tidies up and is slow for a moment. Three people are woken when the slowest 1 in 100 answers of the last 30 s take longer than 85, 400 or 1000 ms.",
-    de: "Vier Server beantworten 20 Aufrufe pro Sekunde. Zwanzigmal in der Stunde wird einer für eine Minute krank: Einige seiner Antworten brauchen eine Sekunde länger, und er sagt nichts. Ab und zu räumt ein gesunder Server auf und ist einen Moment lang langsam. Drei Leute werden geweckt, wenn die langsamste von 100 Antworten der letzten 30 s länger braucht als 85, 400 oder 1000 ms.",
+    en: "Four servers handle 20 calls a second. Twenty times an hour one of them degrades for a minute: some replies take a second longer, with no errors. Healthy servers also pause briefly for housekeeping. Three rules, named light, fair and deep, fire when the p99 latency over the last 30 s exceeds 85, 400 and 1000 ms.",
+    de: "Vier Server beantworten 20 Aufrufe pro Sekunde. Zwanzigmal in der Stunde ist einer für eine Minute gestört: Einige Antworten dauern eine Sekunde länger, ohne Fehlermeldung. Auch gesunde Server pausieren kurz zum Aufräumen. Drei Regeln namens light, fair und deep lösen aus, wenn die p99-Latenz der letzten 30 s über 85, 400 oder 1000 ms liegt.",
   },
   run,
   captions: [
     {
       atUs: 0,
       text: {
-        en: "All servers are well. The dashed lines are the three thresholds.",
+        en: "All servers are healthy. The dashed lines are the three thresholds.",
         de: "Alle Server sind gesund. Die gestrichelten Linien sind die drei Schwellen.",
       },
     },
     {
       atUs: 183_000_000,
       text: {
-        en: "A server tidies up for a second. Two people are awake, for nothing.",
-        de: "Ein Server räumt eine Sekunde lang auf. Zwei Leute sind wach, umsonst.",
+        en: "A server pauses for a second of housekeeping. Two rules raise false alarms.",
+        de: "Ein Server räumt eine Sekunde lang auf. Zwei Regeln lösen einen Fehlalarm aus.",
       },
     },
     {
       atUs: 226_000_000,
       text: {
-        en: "Now one of them is ill. Look at the mean answer: does it notice?",
-        de: "Jetzt ist einer von ihnen krank. Sieh auf die mittlere Antwort: Merkt sie etwas?",
+        en: "Now one server is degraded. Does the mean latency show it?",
+        de: "Jetzt ist ein Server gestört. Zeigt die mittlere Latenz das?",
       },
     },
     {
       atUs: 356_000_000,
       text: {
-        en: "Nothing is wrong, and the light sleeper is called again. Some answers are always slow.",
-        de: "Nichts ist kaputt, und der leichte Schläfer wird wieder geweckt. Ein paar langsame Antworten gibt es immer.",
+        en: "Nothing is wrong, but the 85 ms rule fires again. Some replies are always slow.",
+        de: "Nichts ist kaputt, und die 85-ms-Regel löst wieder aus. Ein paar langsame Antworten gibt es immer.",
       },
     },
     {
       atUs: 434_000_000,
       text: {
-        en: "The next illness. The deep sleeper has not heard of any so far.",
-        de: "Die nächste Krankheit. Der tiefe Schläfer hat noch von keiner gehört.",
+        en: "The next incident. The 1000 ms rule has not detected any so far.",
+        de: "Die nächste Störung. Die 1000-ms-Regel hat noch keine erkannt.",
       },
     },
   ],
@@ -75,8 +75,8 @@ export const wakeMeLesson: Lesson = {
       kind: "curve",
       figure: "nothing",
       question: {
-        en: "How often in an hour is each of them woken for nothing?",
-        de: "Wie oft pro Stunde wird jeder von ihnen umsonst geweckt?",
+        en: "How many false alarms does each rule raise per hour?",
+        de: "Wie viele Fehlalarme löst jede Regel pro Stunde aus?",
       },
       x,
       min: 0,
@@ -88,8 +88,8 @@ export const wakeMeLesson: Lesson = {
       kind: "curve",
       figure: "found",
       question: {
-        en: "Of the 20 illnesses, how many is each of them called for?",
-        de: "Zu wie vielen der 20 Krankheiten wird jeder von ihnen gerufen?",
+        en: "How many of the 20 incidents does each rule detect?",
+        de: "Wie viele der 20 Störungen erkennt jede Regel?",
       },
       x,
       min: 0,
@@ -101,8 +101,8 @@ export const wakeMeLesson: Lesson = {
       kind: "curve",
       figure: "delay",
       question: {
-        en: "How many seconds after its beginning, on average?",
-        de: "Wie viele Sekunden nach ihrem Beginn, im Mittel?",
+        en: "What is each rule's mean time to detect, in seconds?",
+        de: "Wie viele Sekunden braucht jede Regel im Mittel bis zur Erkennung?",
       },
       x,
       min: 0,
@@ -114,8 +114,8 @@ export const wakeMeLesson: Lesson = {
       kind: "number",
       figure: "byMean",
       question: {
-        en: "A fourth rule watches the mean answer instead, also from 400 ms on. How many of the 20 does it find?",
-        de: "Eine vierte Regel beobachtet stattdessen die mittlere Antwort, auch ab 400 ms. Wie viele der 20 findet sie?",
+        en: "A fourth rule fires when the mean latency exceeds 400 ms. How many of the 20 does it detect?",
+        de: "Eine vierte Regel löst aus, wenn die mittlere Latenz über 400 ms liegt. Wie viele der 20 erkennt sie?",
       },
       min: 0,
       max: 20,
@@ -125,41 +125,41 @@ export const wakeMeLesson: Lesson = {
   ],
   figures: {
     nothing: {
-      title: { en: "Woken for nothing", de: "Umsonst geweckt" },
+      title: { en: "False alarms", de: "Fehlalarme" },
       unit: "per h",
       band: [0, 18],
     },
     found: {
-      title: { en: "Illnesses found, of 20", de: "Gefundene Krankheiten, von 20" },
+      title: { en: "Incidents detected, of 20", de: "Erkannte Störungen, von 20" },
       unit: "",
       band: [3, 20],
     },
     delay: {
-      title: { en: "From the beginning to the call", de: "Vom Beginn bis zum Wecken" },
+      title: { en: "Time to detect", de: "Zeit bis zur Erkennung" },
       unit: "s",
       band: [5, 25],
     },
     byMean: {
-      title: { en: "Found by the mean", de: "Vom Mittelwert gefunden" },
+      title: { en: "Detected by the mean", de: "Vom Mittelwert erkannt" },
       unit: "",
       band: [0, 0],
     },
     p99: {
       title: {
-        en: "Slowest 1 in 100, while it is bad",
-        de: "Langsamste von 100, solange es schlimm ist",
+        en: "p99 latency during an incident",
+        de: "p99-Latenz während einer Störung",
       },
       unit: "ms",
       band: [600, 1_100],
     },
     mean: {
-      title: { en: "Mean answer at the same time", de: "Mittlere Antwort zur selben Zeit" },
+      title: { en: "Mean latency at the same time", de: "Mittlere Latenz zur selben Zeit" },
       unit: "ms",
       band: [25, 60],
     },
     apart: {
       title: {
-        en: "Mean of the four servers' p99s, of the true p99",
+        en: "Mean of the four p99s, relative to the true p99",
         de: "Mittel der p99 der vier Server, vom wahren p99",
       },
       unit: "%",
@@ -170,20 +170,20 @@ export const wakeMeLesson: Lesson = {
   seeds: [1, 2, 3],
   explanation: [
     {
-      en: "A threshold close to the everyday value rings at chance. A high one is quiet, and sleeps through every illness that stays below it. The one in between lies where neither healthy nor ill servers often are.",
-      de: "Eine Schwelle knapp über dem Alltag schlägt bei jedem Zufall an. Eine hohe ist still und verschläft jede Krankheit, die darunter bleibt. Die mittlere liegt dort, wo weder gesunde noch kranke Server oft sind.",
+      en: "A threshold close to normal latency fires on noise. A high one is quiet but misses every incident that stays below it. The middle one lies in the gap between healthy and degraded behaviour.",
+      de: "Eine Schwelle knapp über dem Normalwert schlägt bei Rauschen an. Eine hohe ist still, verpasst aber jede Störung, die darunter bleibt. Die mittlere liegt in der Lücke zwischen gesundem und gestörtem Verhalten.",
     },
     {
-      en: "Crying wolf costs more than sleep: an alert that is already open cannot call again. That is why the most sensitive rule misses illnesses that the one in the middle finds.",
-      de: "Blinder Alarm kostet mehr als Schlaf: Ein Alarm, der schon offen ist, kann nicht noch einmal rufen. Deshalb verpasst die empfindlichste Regel Krankheiten, die die mittlere findet.",
+      en: "False alarms cost more than sleep: an alert that is already firing cannot notify again. That is why the most sensitive rule misses incidents that the middle one detects.",
+      de: "Fehlalarme kosten mehr als Schlaf: Ein Alarm, der schon aktiv ist, benachrichtigt nicht erneut. Deshalb verpasst die empfindlichste Regel Störungen, die die mittlere erkennt.",
     },
     {
-      en: "The mean hides the tail. While the slowest 1 in 100 take {p99}, the mean answer takes {mean}: most calls never meet the trouble, and outvote those that do.",
-      de: "Der Mittelwert versteckt die Ausreißer. Während die langsamste von 100 Antworten {p99} braucht, dauert die mittlere {mean}: Die meisten Aufrufe merken vom Unglück nichts und überstimmen die anderen.",
+      en: "The mean hides tail latency. While p99 is {p99}, the mean is only {mean}, because most calls are unaffected.",
+      de: "Der Mittelwert verbirgt die Tail-Latenz. Während das p99 bei {p99} liegt, beträgt das Mittel nur {mean}, weil die meisten Aufrufe nicht betroffen sind.",
     },
     {
-      en: "A mean of p99s is no p99. Three healthy servers and an ill one make {apart} of the true value. Add up the histograms first, then take the quantile.",
-      de: "Ein Mittelwert von p99 ist kein p99. Drei gesunde Server und ein kranker ergeben {apart} des wahren Werts. Erst die Histogramme zusammenzählen, dann das Quantil nehmen.",
+      en: "Percentiles cannot be averaged. The mean p99 of three healthy servers and one degraded server is {apart} of the true value. Merge the histograms first, then take the quantile.",
+      de: "Perzentile lassen sich nicht mitteln. Drei gesunde Server und ein gestörter ergeben {apart} des wahren p99. Erst die Histogramme addieren, dann das Quantil nehmen.",
     },
   ],
   misconceptions: [
@@ -191,8 +191,8 @@ export const wakeMeLesson: Lesson = {
       id: "sensitive-misses-nothing",
       isBehind: ({ found }) => Array.isArray(found) && Number(found[0]) > Number(found[1]),
       text: {
-        en: "“The more sensitive, the less is missed.” Not when it is still ringing from the last false alarm.",
-        de: "„Je empfindlicher, desto weniger wird verpasst.“ Nicht, wenn noch der letzte blinde Alarm läuft.",
+        en: "“A more sensitive rule misses less.” Not while it is still firing from the last false alarm.",
+        de: "„Je empfindlicher, desto weniger wird verpasst.“ Nicht, solange der letzte Fehlalarm noch aktiv ist.",
       },
       counterExample: {
         ...run,
@@ -200,8 +200,8 @@ export const wakeMeLesson: Lesson = {
         untilUs: 795_000_000,
         speed: 8,
         look: {
-          en: "The light sleeper is called at 704 s, for nothing. At 780 s a server falls ill: who is called now?",
-          de: "Der leichte Schläfer wird bei 704 s geweckt, umsonst. Bei 780 s wird ein Server krank: Wer wird jetzt gerufen?",
+          en: "The 85 ms rule raises a false alarm at 704 s. At 780 s a server degrades: which rules notify now?",
+          de: "Die 85-ms-Regel löst bei 704 s einen Fehlalarm aus. Bei 780 s beginnt eine Störung: Welche Regeln melden sie?",
         },
       },
     },
@@ -209,7 +209,7 @@ export const wakeMeLesson: Lesson = {
       id: "mean-sees-it",
       isBehind: ({ byMean }) => Number(byMean) >= 5,
       text: {
-        en: "“If answers are slow, the mean is slow.” Only if most of them are.",
+        en: "“If replies are slow, the mean will show it.” Only if most of them are.",
         de: "„Wenn Antworten langsam sind, ist es auch ihr Mittel.“ Nur wenn es die meisten sind.",
       },
       counterExample: {
@@ -218,8 +218,8 @@ export const wakeMeLesson: Lesson = {
         untilUs: 260_000_000,
         speed: 4,
         look: {
-          en: "The slowest answers pass 800 ms. The mean stays below 100.",
-          de: "Die langsamsten Antworten überschreiten 800 ms. Das Mittel bleibt unter 100.",
+          en: "p99 latency exceeds 800 ms while the mean stays below 100 ms.",
+          de: "Die p99-Latenz überschreitet 800 ms. Das Mittel bleibt unter 100 ms.",
         },
       },
     },
@@ -227,16 +227,16 @@ export const wakeMeLesson: Lesson = {
       id: "high-is-only-late",
       isBehind: ({ found }) => Array.isArray(found) && Number(found[2]) >= 15,
       text: {
-        en: "“A high threshold calls later, but it calls.” Much trouble never gets that bad.",
-        de: "„Eine hohe Schwelle ruft später, aber sie ruft.“ Vieles wird nie so schlimm.",
+        en: "“A high threshold fires later, but it does fire.” Many incidents never get that bad.",
+        de: "„Eine hohe Schwelle löst später aus, aber sie löst aus.“ Viele Störungen werden nie so schlimm.",
       },
       counterExample: {
         ...run,
         fromUs: 425_000_000,
         untilUs: 640_000_000,
         look: {
-          en: "Two illnesses, 600 and 900 ms. They come and go below the highest line.",
-          de: "Zwei Krankheiten, 600 und 900 ms. Sie kommen und gehen unter der obersten Linie.",
+          en: "Two incidents, at 600 and 900 ms, come and go below the highest threshold.",
+          de: "Zwei Störungen, 600 und 900 ms, kommen und gehen unter der obersten Schwelle.",
         },
       },
     },
@@ -244,36 +244,36 @@ export const wakeMeLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "You are on call. When the second line is passed, find the ill server in the charts and kill it. The story tells you whether it was the right one, and how long it took you.",
-        de: "Du hast Bereitschaft. Wenn die zweite Linie überschritten wird, finde in den Diagrammen den kranken Server und töte ihn. Die Geschichte sagt dir, ob es der richtige war und wie lange du gebraucht hast.",
+        en: "You are on call. When the second threshold is crossed, find the degraded server in the charts and kill it. The narration tells you whether you were right and how long you took.",
+        de: "Du hast Bereitschaft. Wenn die zweite Schwelle überschritten wird, finde in den Diagrammen den gestörten Server und beende ihn. Die Meldungen sagen dir, ob es der richtige war und wie lange du gebraucht hast.",
       },
       run: { ...run, fromUs: 425_000_000, untilUs: 900_000_000, speed: 2 },
     },
     {
       text: {
-        en: "Set thresholds of your own in the table of rules. Do you find 19 of 20 with fewer than three calls for nothing?",
-        de: "Setze in der Tabelle der Regeln eigene Schwellen. Findest du 19 von 20 bei weniger als drei blinden Alarmen?",
+        en: "Set your own thresholds in the rules table. Can you detect 19 of 20 with fewer than three false alarms?",
+        de: "Setze in der Tabelle der Regeln eigene Schwellen. Erkennst du 19 von 20 bei weniger als drei Fehlalarmen?",
       },
       run: { ...run, fromUs: 30_000_000, untilUs: 3_600_000_000, speed: 50 },
     },
     {
       text: {
-        en: "Look back two minutes instead of 30 s: fewer false alarms, and what is the price?",
-        de: "Sieh zwei Minuten zurück statt 30 s: weniger blinde Alarme, und was ist der Preis?",
+        en: "A two-minute window instead of 30 s gives fewer false alarms. At what cost?",
+        de: "Ein Fenster von zwei Minuten statt 30 s bringt weniger Fehlalarme. Zu welchem Preis?",
       },
       run: { ...run, parameters: { windowS: 120 }, untilUs: 900_000_000, speed: 40 },
     },
     {
       text: {
-        en: "Watch each server by itself, from 400 ms on: sooner, and does it stay as quiet?",
+        en: "Alert on each server separately at 400 ms: is it faster, and is it as quiet?",
         de: "Beobachte jeden Server für sich, ab 400 ms: früher, und bleibt es so ruhig?",
       },
       run: { ...run, parameters: { serverMs: 400 }, untilUs: 900_000_000, speed: 40 },
     },
   ],
   incident: {
-    en: "Now you are the one who is called. Something is wrong with one of four servers, time stands still, and you have a few looks.",
-    de: "Jetzt wirst du gerufen. Mit einem von vier Servern stimmt etwas nicht, die Zeit steht still, und du hast nur ein paar Blicke.",
+    en: "Now you get paged. One of four servers has a problem, the clock is stopped, and you have a few checks to diagnose it.",
+    de: "Jetzt wirst du alarmiert. Einer von vier Servern hat ein Problem, die Zeit steht still, und du hast nur wenige Prüfungen für die Diagnose.",
   },
   elixir: {
     code: `defmodule Shop.Metrics do
@@ -292,7 +292,7 @@ end
 
 :telemetry.execute([:shop, :answer], %{duration: duration}, %{server: name})`,
     text: {
-      en: "Buckets of all servers can be added; quantiles cannot. In Prometheus the sum comes first: histogram_quantile(0.99, sum by (le) (rate(…_bucket[30s]))) > 400.",
+      en: "Buckets can be summed across servers; quantiles cannot. In Prometheus, sum first: histogram_quantile(0.99, sum by (le) (rate(…_bucket[30s]))) > 400.",
       de: "Buckets aller Server lassen sich addieren, Quantile nicht. In Prometheus kommt zuerst die Summe: histogram_quantile(0.99, sum by (le) (rate(…_bucket[30s]))) > 400.",
     },
   },

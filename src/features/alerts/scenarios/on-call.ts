@@ -95,21 +95,21 @@ const CHARTS: readonly ScenarioChart[] = [
   },
   {
     id: "waiting",
-    title: "Messages that wait at each server",
+    title: "Mailbox length by server",
     unit: "",
     kind: "level",
     read: ofServers(({ mailboxLength }) => mailboxLength),
   },
   {
     id: "handled",
-    title: "Messages each server works on",
+    title: "Messages handled by server",
     unit: "per s",
     kind: "count",
     read: ofServers(({ handled }) => handled),
   },
   {
     id: "busy",
-    title: "Time each server is at work",
+    title: "Busy time by server",
     unit: "ms per s",
     kind: "count",
     read: ofServers(({ busyUs }) => busyUs / 1_000),
@@ -124,7 +124,7 @@ export const onCall: Scenario = {
   handlerCostUs: 0,
   parameters: [
     { name: "callsPerSecond", title: "Calls per second", initial: 40, min: 1, max: 200 },
-    { name: "slowMs", title: "Somebody is woken above … ms", initial: 500, min: 1, max: 60_000 },
+    { name: "slowMs", title: "p99 alert threshold (ms)", initial: 500, min: 1, max: 60_000 },
   ],
   resources: [],
   charts: CHARTS,

@@ -4,14 +4,14 @@ import type { Translation } from "../../../engine/world/messages.ts";
 
 export const de: Translation = {
   headlines: {
-    "wake-me": "Server werden krank und sagen nichts. Welche Regel weckt dich rechtzeitig, welche umsonst?",
+    "wake-me": "Server werden langsam, ohne Fehler zu melden. Vergleiche Alarmregeln nach Erkennungszeit und Fehlalarmen.",
     "on-call":
-      "Vier Server antworten einer Zentrale. Einmal passiert einem von ihnen etwas, und die Zentrale sieht nur langsame Antworten. Was ist es, und wo?",
+      "Ein Dispatcher und vier Server laufen normal, bis die Latenz steigt. Finde mit der Telemetrie den Fehler und den betroffenen Server.",
   },
   events: {
     "drill.cured": {
-      novice: "Gut gemacht: {server} war der kranke. Er war {afterUs} lang krank und fängt neu an.",
-      operator: "{server} war {afterUs} lang krank und wurde beendet; sein Nachfolger ist gesund.",
+      novice: "Gut gemacht: {server} war der gestörte Server. Er wird nach {afterUs} neu gestartet.",
+      operator: "{server} war {afterUs} lang gestört und wurde beendet; der neue Prozess ist gesund.",
     },
   },
 };

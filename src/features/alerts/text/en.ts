@@ -6,7 +6,7 @@ import type { DRILL_EVENTS } from "../model/wake-me-drill.ts";
 export const en = {
   "drill.cured": {
     importance: 3,
-    novice: "Well done: {server} was the ill one. It was ill for {afterUs}, and starts afresh.",
-    operator: "{server} was ill for {afterUs} and has been ended; its successor is well.",
+    novice: "Well done: {server} was the degraded server. It restarts after {afterUs} of slow replies.",
+    operator: "{server} was degraded for {afterUs} and was killed; its replacement is healthy.",
   },
 } satisfies MessagesFor<typeof DRILL_EVENTS>;

@@ -10,12 +10,12 @@ export const GLOSSARY: FeatureGlossary = {
       [
         "p99",
         "p99s",
-        "The value that 99 of 100 measurements stay below: how it is for the unlucky hundredth. A quantile, also called a percentile.",
+        "The 99th percentile: 99 % of measurements are at or below this value. The usual measure of tail latency.",
       ],
       [
         "p99",
         "",
-        "Der Wert, unter dem 99 von 100 Messungen bleiben: So geht es dem unglücklichen Hundertstel. Ein Quantil, auch Perzentil genannt.",
+        "Das 99. Perzentil: 99 % der Messwerte liegen höchstens bei diesem Wert. Das übliche Maß für Tail-Latenz.",
       ],
     ),
     term(
@@ -23,7 +23,7 @@ export const GLOSSARY: FeatureGlossary = {
       [
         "Histogram",
         "histograms",
-        "Counts of how many measurements lay in which range. Those of several servers can be added up, and quantiles read from the sum.",
+        "Counts of measurements in value ranges (buckets). Histograms from several servers can be summed, and quantiles estimated from the sum.",
       ],
       [
         "Histogramm",

@@ -23,40 +23,40 @@ export const failFastLesson: Lesson = {
   subtitle: { en: "Fail fast, fall back", de: "Schnell scheitern, Ersatz haben" },
   keywords: ["circuit breaker", "timeout", "retry", "fallback", "cascading failure"],
   question: {
-    en: "The reviews of a shop no longer answer. Why can it no longer sell either?",
-    de: "Die Bewertungen eines Ladens antworten nicht mehr. Warum kann er nun auch nichts mehr verkaufen?",
+    en: "A shop's review service stops responding. Why does the shop stop selling too?",
+    de: "Der Bewertungsdienst eines Shops antwortet nicht mehr. Warum kann der Shop nun auch nichts mehr verkaufen?",
   },
   setting: {
-    en: "In each of three shops, 50 pages are asked for every second. A page asks the stock and the reviews, each over one of 20 connections, and gives up after 1 s. Both answer in 10 ms, until the reviews fall silent. The first shop waits. The second tries up to three times more. The third has a circuit breaker and shows the last reviews it got.",
-    de: "In jedem von drei Läden werden pro Sekunde 50 Seiten verlangt. Eine Seite fragt das Lager und die Bewertungen, jeweils über eine von 20 Verbindungen, und gibt nach 1 s auf. Beide antworten in 10 ms, bis die Bewertungen verstummen. Der erste Laden wartet. Der zweite versucht es bis zu dreimal wieder. Der dritte hat eine Sicherung (circuit breaker) und zeigt die letzten Bewertungen, die er bekam.",
+    en: "Three shops each serve 50 pages a second. A page calls the stock service and the review service through a shared pool of 20 connections, with a 1 s timeout. Both reply in 10 ms until the review service hangs. The first shop waits for the timeout. The second retries up to three times. The third has a circuit breaker and falls back to cached reviews.",
+    de: "Drei Shops liefern je 50 Seiten pro Sekunde aus. Eine Seite ruft den Lagerdienst und den Bewertungsdienst über einen gemeinsamen Pool von 20 Verbindungen auf, mit 1 s Timeout. Beide antworten in 10 ms, bis der Bewertungsdienst hängt. Der erste Shop wartet auf den Timeout. Der zweite macht bis zu drei Retrys. Der dritte hat einen Circuit Breaker und zeigt Bewertungen aus dem Cache.",
   },
   run,
   captions: [
     {
       atUs: 0,
       text: {
-        en: "All is well: two connections would be enough.",
+        en: "Everything is healthy: two connections would be enough.",
         de: "Alles in Ordnung: Zwei Verbindungen würden reichen.",
       },
     },
     {
       atUs: SILENT_FROM_US,
       text: {
-        en: "The reviews fall silent. Each call to them now holds a connection for a whole second.",
-        de: "Die Bewertungen verstummen. Jeder Aufruf dort hält jetzt eine ganze Sekunde lang eine Verbindung fest.",
+        en: "The review service hangs. Each call to it now holds a connection for a full second.",
+        de: "Der Bewertungsdienst hängt. Jeder Aufruf dort belegt jetzt eine Sekunde lang eine Verbindung.",
       },
     },
     {
       atUs: 8_000_000,
       text: {
-        en: "In the third shop the breaker is open: nobody asks the reviews, and the connections are free.",
-        de: "Im dritten Laden ist die Sicherung offen: Niemand fragt die Bewertungen, und die Verbindungen sind frei.",
+        en: "In the third shop the breaker is open: review calls fail fast and the connections stay free.",
+        de: "Im dritten Shop ist der Circuit Breaker offen: Aufrufe scheitern sofort, und die Verbindungen bleiben frei.",
       },
     },
     {
       atUs: SILENT_TO_US,
       text: {
-        en: "The reviews are back. Who has them first?",
+        en: "The review service has recovered. Which shop notices first?",
         de: "Die Bewertungen sind wieder da. Wer hat sie zuerst?",
       },
     },
@@ -66,8 +66,8 @@ export const failFastLesson: Lesson = {
       kind: "number",
       figure: "waits",
       question: {
-        en: "The stock is healthy all the time. Of 50 pages a second, how many get its answer in the first shop while the reviews are silent?",
-        de: "Das Lager ist die ganze Zeit gesund. Wie viele von 50 Seiten pro Sekunde bekommen im ersten Laden seine Antwort, solange die Bewertungen schweigen?",
+        en: "The stock service stays healthy. During the outage, how many of the first shop's 50 pages a second get a stock reply?",
+        de: "Der Lagerdienst bleibt gesund. Wie viele der 50 Seiten pro Sekunde bekommen im ersten Shop während des Ausfalls seine Antwort?",
       },
       min: 0,
       max: 50,
@@ -78,8 +78,8 @@ export const failFastLesson: Lesson = {
       kind: "choice",
       figure: "help",
       question: {
-        en: "The second shop tries again. Does it sell more than the first in the first ten seconds?",
-        de: "Der zweite Laden versucht es wieder. Verkauft er in den ersten zehn Sekunden mehr als der erste?",
+        en: "The second shop retries. In the first ten seconds, does it sell more or less than the first?",
+        de: "Der zweite Shop macht Retrys. Verkauft er in den ersten zehn Sekunden mehr oder weniger als der erste?",
       },
       options: [
         { id: "more", text: { en: "More", de: "Mehr" } },
@@ -90,8 +90,8 @@ export const failFastLesson: Lesson = {
       kind: "number",
       figure: "fast",
       question: {
-        en: "And how many pages a second get an answer of the stock in the third shop?",
-        de: "Und wie viele Seiten pro Sekunde bekommen im dritten Laden eine Antwort des Lagers?",
+        en: "How many pages a second get a stock reply in the third shop?",
+        de: "Und wie viele Seiten pro Sekunde bekommen im dritten Shop eine Antwort des Lagerdienstes?",
       },
       min: 0,
       max: 50,
@@ -101,34 +101,34 @@ export const failFastLesson: Lesson = {
   ],
   figures: {
     waits: {
-      title: { en: "Stock answers, shop that waits", de: "Antworten des Lagers, wartender Laden" },
+      title: { en: "Stock replies, timeout only", de: "Antworten des Lagers, nur Timeout" },
       unit: "per s",
       band: [18, 23],
       theory: {
         value: 19.8,
         text: {
-          en: "20 connections are held for 505 ms on average, as half of the calls take 1 s: 39.6 a second, half of them to the stock.",
+          en: "Half of the calls take 1 s, so each of the 20 connections is held for 505 ms on average: 39.6 calls a second, half of them to the stock service.",
           de: "20 Verbindungen sind im Mittel 505 ms belegt, weil die Hälfte der Aufrufe 1 s dauert: 39,6 pro Sekunde, davon die Hälfte ans Lager.",
         },
       },
     },
     again: {
-      title: { en: "Stock answers, shop that tries again", de: "Antworten des Lagers, wiederholender Laden" },
+      title: { en: "Stock replies, with retries", de: "Antworten des Lagers, mit Retrys" },
       unit: "per s",
       band: [8, 18],
     },
     help: {
-      title: { en: "Trying again sells", de: "Wiederholen verkauft" },
+      title: { en: "Sales with retries", de: "Verkäufe mit Retrys" },
       unit: "",
       band: { is: "fewer" },
     },
     fast: {
-      title: { en: "Stock answers, shop with a breaker", de: "Antworten des Lagers, Laden mit Sicherung" },
+      title: { en: "Stock replies, with a circuit breaker", de: "Antworten des Lagers, mit Circuit Breaker" },
       unit: "per s",
       band: [48, 51],
     },
     amplification: {
-      title: { en: "Calls made of one by retries", de: "Aufrufe, die aus einem werden" },
+      title: { en: "Retry amplification", de: "Lastverstärkung durch Retrys" },
       unit: "×",
       band: [3.9, 4.1],
       theory: {
@@ -137,18 +137,18 @@ export const failFastLesson: Lesson = {
       },
     },
     shown: {
-      title: { en: "Pages with reviews, third shop", de: "Seiten mit Bewertungen, dritter Laden" },
+      title: { en: "Pages with reviews, third shop", de: "Seiten mit Bewertungen, dritter Shop" },
       unit: "%",
       band: [97, 101],
     },
     age: {
-      title: { en: "Age of these reviews at the end", de: "Alter dieser Bewertungen am Ende" },
+      title: { en: "Age of the cached reviews at the end", de: "Alter dieser Bewertungen am Ende" },
       unit: "s",
       band: [19, 21],
-      theory: { value: 20, text: { en: "As long as the silence.", de: "So lang wie das Schweigen." } },
+      theory: { value: 20, text: { en: "As long as the outage.", de: "So lang wie der Ausfall." } },
     },
     back: {
-      title: { en: "Until fresh reviews, third shop", de: "Bis zu frischen Bewertungen, dritter Laden" },
+      title: { en: "Time to fresh reviews, third shop", de: "Zeit bis zu frischen Bewertungen, dritter Shop" },
       unit: "s",
       band: [0, 6],
     },
@@ -156,19 +156,19 @@ export const failFastLesson: Lesson = {
   seeds: [1],
   explanation: [
     {
-      en: "The stock never failed. What failed was what both share: the connections, held by calls that wait for nothing. {waits} of 50 pages found one in time.",
-      de: "Das Lager hat nie versagt. Versagt hat, was sich beide teilen: die Verbindungen, festgehalten von Aufrufen, die auf nichts warten. {waits} von 50 Seiten fanden rechtzeitig eine.",
+      en: "The stock service never failed. Calls to the hung service exhausted the shared connection pool, a cascading failure. Only {waits} of 50 pages got a connection in time.",
+      de: "Der Lagerdienst ist nie ausgefallen. Aufrufe an den hängenden Dienst haben den gemeinsamen Verbindungspool erschöpft: ein kaskadierender Ausfall. Nur {waits} von 50 Seiten bekamen rechtzeitig eine Verbindung.",
     },
     {
-      en: "Trying again makes {amplification} as many calls when there is the least room for them. A retry helps against bad luck, not against overload.",
-      de: "Wiederholen macht {amplification} so viele Aufrufe, gerade wenn am wenigsten Platz ist. Eine Wiederholung hilft gegen Pech, nicht gegen Überlast.",
+      en: "Retries cause {amplification} as many calls just when capacity is scarcest. They help with transient faults, not with overload.",
+      de: "Retrys erzeugen {amplification} so viele Aufrufe, gerade wenn die Kapazität am knappsten ist. Sie helfen bei vorübergehenden Fehlern, nicht bei Überlast.",
     },
     {
-      en: "A breaker counts failures. After five it is open and refuses at once; every few seconds it lets a single call through to see. That call costs one connection for a second, not twenty.",
-      de: "Eine Sicherung zählt Fehlschläge. Nach fünf ist sie offen und lehnt sofort ab; alle paar Sekunden lässt sie einen einzigen Aufruf durch, um nachzusehen. Der kostet eine Verbindung für eine Sekunde, nicht zwanzig.",
+      en: "A circuit breaker counts failures. After five it opens and rejects calls immediately. Every few seconds it goes half-open and lets one probe through, which ties up one connection instead of twenty.",
+      de: "Ein Circuit Breaker zählt Fehlschläge. Nach fünf öffnet er und lehnt Aufrufe sofort ab. Alle paar Sekunden wird er halb offen und lässt einen Probeaufruf durch, der eine Verbindung belegt statt zwanzig.",
     },
     {
-      en: "The price: reviews up to {age} old, and {back} more until there are fresh ones. Say so on the page. For a price or a balance you might prefer the error.",
+      en: "The cost is cached reviews up to {age} old, and another {back} until they are fresh again. Say so on the page. For a price or a balance, an error may be the better fallback.",
       de: "Der Preis: Bewertungen, die bis zu {age} alt sind, und noch {back}, bis es frische gibt. Sag es auf der Seite. Bei einem Preis oder Kontostand wäre dir der Fehler vielleicht lieber.",
     },
   ],
@@ -177,7 +177,7 @@ export const failFastLesson: Lesson = {
       id: "healthy-stays-healthy",
       isBehind: ({ waits }) => Number(waits) >= 40,
       text: {
-        en: "“The stock is fine, so selling is fine.” Not if the way to it is blocked.",
+        en: "“The stock service is healthy, so sales are fine.” Not if no connection to it is free.",
         de: "„Dem Lager geht es gut, also geht der Verkauf.“ Nicht, wenn der Weg dorthin versperrt ist.",
       },
       counterExample: {
@@ -185,7 +185,7 @@ export const failFastLesson: Lesson = {
         untilUs: 10_000_000,
         speed: 1,
         look: {
-          en: "Look at the connections in use: all 20, within half a second.",
+          en: "Watch the connections in use: all 20 are taken within half a second.",
           de: "Achte auf die belegten Verbindungen: alle 20, innerhalb einer halben Sekunde.",
         },
       },
@@ -194,15 +194,15 @@ export const failFastLesson: Lesson = {
       id: "trying-again-helps",
       isBehind: ({ help }) => help === "more",
       text: {
-        en: "“Trying again cannot hurt.” It hurts everybody who stands behind you.",
+        en: "“Retrying cannot hurt.” It delays every request queued behind it.",
         de: "„Noch mal versuchen schadet nie.“ Es schadet allen, die hinter dir stehen.",
       },
       counterExample: {
         ...run,
         untilUs: 12_000_000,
         look: {
-          en: "The second shop makes several times as many calls and has sold less.",
-          de: "Der zweite Laden macht ein Mehrfaches an Aufrufen und hat weniger verkauft.",
+          en: "The second shop makes several times as many calls and sells less.",
+          de: "Der zweite Shop macht ein Mehrfaches an Aufrufen und verkauft weniger.",
         },
       },
     },
@@ -210,15 +210,15 @@ export const failFastLesson: Lesson = {
       id: "a-breaker-only-gives-up",
       isBehind: ({ fast }) => Number(fast) <= 30,
       text: {
-        en: "“A breaker only turns errors into other errors.” It gives back what the errors were holding.",
-        de: "„Eine Sicherung macht aus Fehlern nur andere Fehler.“ Sie gibt zurück, was die Fehler festhielten.",
+        en: "“A breaker only turns one error into another.” It also frees the resources that the failing calls were holding.",
+        de: "„Ein Circuit Breaker macht aus Fehlern nur andere Fehler.“ Er gibt auch die Ressourcen frei, die die scheiternden Aufrufe belegten.",
       },
       counterExample: {
         ...run,
         untilUs: 20_000_000,
         look: {
-          en: "The third shop answers every page, and next to none of its connections is in use.",
-          de: "Der dritte Laden beantwortet jede Seite, und fast keine seiner Verbindungen ist belegt.",
+          en: "The third shop serves every page and uses almost none of its connections.",
+          de: "Der dritte Shop liefert jede Seite aus, und fast keine seiner Verbindungen ist belegt.",
         },
       },
     },
@@ -226,14 +226,14 @@ export const failFastLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "Give up after 100 ms instead of a second: does the first shop need a breaker at all?",
-        de: "Gib nach 100 ms auf statt nach einer Sekunde: Braucht der erste Laden dann noch eine Sicherung?",
+        en: "With a 100 ms timeout instead of 1 s, does the first shop still need a breaker?",
+        de: "100 ms Timeout statt 1 s: Braucht der erste Shop dann noch einen Circuit Breaker?",
       },
       run: { ...run, parameters: { timeoutMs: 100 }, untilUs: 12_000_000 },
     },
     {
       text: {
-        en: "Three times the connections: how much later does it happen?",
+        en: "Triple the pool size: how much later is it exhausted?",
         de: "Dreimal so viele Verbindungen: Wie viel später passiert es?",
       },
       run: { ...run, parameters: { connections: 60 }, untilUs: 12_000_000 },
@@ -247,7 +247,7 @@ export const failFastLesson: Lesson = {
     },
   ],
   elixir: {
-    code: `# :fuse, a circuit breaker for the BEAM: it stands 4 failures in 10 s, the next opens it for 5 s
+    code: `# :fuse, a circuit breaker for the BEAM: it tolerates 4 failures in 10 s, the next opens it for 5 s
 :fuse.install(:reviews, {{:standard, 4, 10_000}, {:reset, 5_000}})
 
 def reviews(item) do
@@ -261,7 +261,7 @@ def reviews(item) do
   end
 end`,
     text: {
-      en: "The caller says what counts as a failure, and the page can tell fresh from old.",
+      en: "The caller decides what counts as a failure, and the page can tell fresh data from cached data.",
       de: "Der Aufrufer sagt, was als Fehlschlag zählt, und die Seite kann Frisches von Altem unterscheiden.",
     },
   },

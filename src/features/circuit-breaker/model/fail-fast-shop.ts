@@ -45,14 +45,14 @@ export type ShopPlan = {
 export const SHOP_CHARTS: readonly ScenarioChart[] = [
   {
     id: "stock",
-    title: "Answers of the healthy stock",
+    title: "Successful stock calls",
     unit: "per s",
     kind: "count",
     read: meterOf("stock"),
   },
   {
     id: "reviews",
-    title: "Pages with reviews, also older ones",
+    title: "Pages with reviews, fresh or cached",
     unit: "per s",
     kind: "count",
     read: meterOf("reviews"),
@@ -60,7 +60,7 @@ export const SHOP_CHARTS: readonly ScenarioChart[] = [
   { id: "connections", title: "Connections in use", unit: "", kind: "level", read: meterOf("connections") },
   {
     id: "asked",
-    title: "Calls to the reviews, with retries",
+    title: "Review calls, including retries",
     unit: "per s",
     kind: "count",
     read: meterOf("asked"),

@@ -8,7 +8,7 @@ import { PRESS, readPress } from "./press.ts";
 export const pressIsFenced: Checker = serviceChecker(
   {
     id: "press_fenced",
-    title: "The press prints for no token older than the last.",
+    title: "Fencing: the press never accepts a token older than the last one it accepted.",
     source: "Naming invariant N4",
   },
   serviceChanges(PRESS, readPress),
@@ -21,7 +21,7 @@ export const pressIsFenced: Checker = serviceChecker(
         const before = newest.value;
         newest.value = Math.max(before, after.token);
         return after.token < before
-          ? `the press has printed for token ${after.token} after ${before}`
+          ? `the press accepted token ${after.token} after ${before}`
           : undefined;
       },
     };

@@ -47,7 +47,7 @@ export const PRESS_TAKES_ANY_TOKEN = "press_takes_any_token";
 
 export const PRESS_EVENTS = {
   "press.refused": {
-    description: "The press has refused a printer whose token is older than the last one it printed for.",
+    description: "The press rejected a printer with a stale fencing token.",
     importance: 3,
     measurements: ["token", "newest"],
     metadata: ["printer"],

@@ -78,10 +78,10 @@ export const clusterServices: Scenario = {
   schedulers: 2,
   handlerCostUs: 20,
   parameters: [
-    { name: "election", title: "Elections", initial: "terms", choices: ["terms", "bully"] },
+    { name: "election", title: "Election protocol", initial: "terms", choices: ["terms", "bully"] },
     {
       name: "leaseMs",
-      title: "A node may run jobs for … ms after its last sign",
+      title: "Job lease (ms)",
       initial: 2_000,
       min: 500,
       max: 60_000,

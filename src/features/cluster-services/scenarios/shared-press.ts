@@ -87,8 +87,8 @@ export const sharedPress: Scenario = {
   schedulers: 2,
   handlerCostUs: 20,
   parameters: [
-    { name: "thinkMs", title: "Pause between two sheets in ms", initial: 200, min: 1, max: 60_000 },
-    { name: "printMs", title: "A sheet takes … ms", initial: 100, min: 1, max: 60_000 },
+    { name: "thinkMs", title: "Pause between sheets (ms)", initial: 200, min: 1, max: 60_000 },
+    { name: "printMs", title: "Time to print a sheet (ms)", initial: 100, min: 1, max: 60_000 },
   ],
   // Long turns, so that faults occur in the middle of one.
   campaignParameters: { thinkMs: 50, printMs: 1_500 },

@@ -5,17 +5,17 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "cluster-services":
-      "Wer lebt, wer führt, was läuft wo? Bei 4 s hält n3 kurz inne; bei 8 s werden n4 und n5 mit ihren Aufgaben abgeschnitten.",
+      "Knoten erkennen Ausfälle, wählen einen Leader und verteilen Jobs neu. Bei 4 s pausiert n3 kurz; bei 8 s werden n4 und n5 abgetrennt.",
     "bully-election":
-      "Der höchste lebende Knoten führt. Bei 3 s stürzt n5 ab, bei 8 s ist er zurück und übernimmt wieder; bei 13 s macht eine Trennung zwei Anführer.",
+      "Der ranghöchste lebende Knoten ist Leader. n5 stürzt bei 3 s ab und übernimmt bei 8 s wieder; eine Partition bei 13 s erzeugt zwei Leader.",
     "shared-press":
-      "Fünf Drucker beginnen jedes Blatt gemeinsam und wechseln sich an einer Presse ab. Bei 3 s steht n3 fünf Sekunden still, mit oder ohne Sperre.",
+      "Fünf Drucker treffen sich an einer Barriere und teilen eine Presse über ein Lock. Bei 3 s pausiert n3 fünf Sekunden, womöglich mit dem Lock.",
   },
   events: {
     "press.refused": {
       novice:
-        "Die Presse weist einen Drucker ab: Er war nicht mehr an der Reihe, und ein anderer hat seitdem gedruckt.",
-      operator: "Die Presse hat {printer} mit Token {token} abgewiesen: Sie hat schon für {newest} gedruckt.",
+        "Die Presse weist einen Drucker ab: Sein Lock war abgelaufen, und ein anderer hat seitdem gedruckt.",
+      operator: "Die Presse hat {printer} mit dem veralteten Fencing-Token {token} abgewiesen; das neueste ist {newest}.",
     },
   },
 };

@@ -6,7 +6,7 @@ import type { PRESS_EVENTS } from "../model/press.ts";
 export const en = {
   "press.refused": {
     importance: 3,
-    novice: "The press turns a printer away: its turn was over, and another one has printed since.",
-    operator: "The press refused {printer} with token {token}: it has printed for {newest}.",
+    novice: "The press rejected a printer: its lock had expired, and another printer has used the press since.",
+    operator: "The press rejected {printer} with stale fencing token {token}; the latest is {newest}.",
   },
 } satisfies MessagesFor<typeof PRESS_EVENTS>;

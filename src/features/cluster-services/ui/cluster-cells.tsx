@@ -19,7 +19,7 @@ export function OpinionCell({
   readonly observer: ClusterNode;
   readonly node: ClusterNode;
 }) {
-  if (observer.id === node.id) return <td className="cluster-self">itself</td>;
+  if (observer.id === node.id) return <td className="cluster-self">self</td>;
   const opinion = node.opinions[observer.id];
   if (opinion === undefined) return <td className="cluster-none">–</td>;
   const { member, suspicion } = opinion;
@@ -37,9 +37,9 @@ export function OpinionCell({
 
 /** What a node without a leader does about it. */
 const PHASE_WORDS: Readonly<Record<string, string>> = {
-  asking: "asks",
-  pre_candidate: "asks",
-  candidate: "stands",
+  asking: "polling",
+  pre_candidate: "polling",
+  candidate: "candidate",
 };
 
 export function LeaderCell({ node: { id, election } }: { readonly node: ClusterNode }) {
@@ -48,12 +48,12 @@ export function LeaderCell({ node: { id, election } }: { readonly node: ClusterN
   if (leader === null)
     return (
       <td data-member="suspect">
-        nobody<small>{PHASE_WORDS[phase] ?? "waits"}</small>
+        none<small>{PHASE_WORDS[phase] ?? "waiting"}</small>
       </td>
     );
   return (
     <td>
-      {leader === id ? <Fact glyph="leader" text="itself" /> : leader}
+      {leader === id ? <Fact glyph="leader" text="self" /> : leader}
       <small>{`term ${term}`}</small>
     </td>
   );
@@ -66,10 +66,10 @@ export function JobCell({ job, node }: { readonly job: ClusterJob; readonly node
   if (phase !== undefined)
     return (
       <td>
-        <Fact glyph={COPY_GLYPH[phase]} text={phase === "running" ? "runs" : phase} />
+        <Fact glyph={COPY_GLYPH[phase]} text={phase} />
       </td>
     );
-  return <td className="cluster-none">{job.node === node.id ? "is to run" : ""}</td>;
+  return <td className="cluster-none">{job.node === node.id ? "assigned" : ""}</td>;
 }
 
 export function ShareCell({ share }: { readonly share: ClusterShare | undefined }) {

@@ -15,11 +15,11 @@ export function Lens({ assigns, selection, select }: LensProps<"cluster">) {
   const { alive, leader, jobs } = assigns.standing;
   return (
     <section className="cluster-lens" aria-label="Cluster">
-      <ul className="cluster-standing" aria-label="How things stand">
+      <ul className="cluster-standing" aria-label="Cluster status">
         {[alive, leader, jobs].map((text) => (text === null ? null : <li key={text}>{text}</li>))}
       </ul>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls can be reached by keys. */}
-      <section className="cluster-scroll" aria-label="What the nodes know" tabIndex={0}>
+      <section className="cluster-scroll" aria-label="Each node's view" tabIndex={0}>
         <table>
           <thead>
             <tr>
@@ -76,7 +76,7 @@ function Title({ text, hint, nodes }: RowsProps & { readonly text: string; reado
 function Leaders({ nodes }: RowsProps) {
   return (
     <tbody>
-      <Title text="Who leads" hint="as each node has it" nodes={nodes} />
+      <Title text="Leader" hint="as seen by each node" nodes={nodes} />
       <tr>
         <th scope="row">follows</th>
         {nodes.map((node) => (
@@ -90,10 +90,10 @@ function Leaders({ nodes }: RowsProps) {
 function Opinions({ nodes }: RowsProps) {
   return (
     <tbody>
-      <Title text="Who is alive" hint="bar: how suspicious its silence is" nodes={nodes} />
+      <Title text="Membership" hint="bar: suspicion level of the failure detector" nodes={nodes} />
       {nodes.map((observer) => (
         <tr key={observer.id}>
-          <th scope="row">{`${observer.id} thinks`}</th>
+          <th scope="row">{`seen by ${observer.id}`}</th>
           {nodes.map((node) => (
             <OpinionCell key={node.id} observer={observer} node={node} />
           ))}
@@ -106,7 +106,7 @@ function Opinions({ nodes }: RowsProps) {
 function Jobs({ nodes, jobs }: RowsProps & Pick<ClusterAssigns, "jobs">) {
   return (
     <tbody>
-      <Title text="What runs where" hint="each job once, or not at all" nodes={nodes} />
+      <Title text="Job placement" hint="at most one instance of each job" nodes={nodes} />
       {jobs.map((job) => (
         <tr key={job.id}>
           <th scope="row">{job.id}</th>
@@ -145,9 +145,9 @@ function NoServices() {
   return (
     <section className="cluster-lens" aria-label="Cluster">
       <EmptyState
-        title="Nobody watches the nodes here"
-        reason="This scenario runs no membership, no election and no jobs that move from node to node. The cluster services do."
-        action={{ label: "Open the cluster services", onPress: open }}
+        title="This scenario runs no cluster services"
+        reason="It has no membership protocol, leader election or job failover to show."
+        action={{ label: "Open the failover scenario", onPress: open }}
       />
     </section>
   );

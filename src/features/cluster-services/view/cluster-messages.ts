@@ -17,9 +17,9 @@ function aliveText(nodes: readonly ClusterNode[]): string | null {
     const doubters = Object.keys(opinions).filter((by) => isDoubt(opinions[by]));
     if (doubters.length > 0) doubted.set(listed(doubters), [...(doubted.get(listed(doubters)) ?? []), id]);
   }
-  if (doubted.size === 0) return "Every node takes every other one for alive.";
+  if (doubted.size === 0) return "Every node sees all the others as alive.";
   const texts = Array.from(doubted, ([by, whom]) => {
-    return `${by} ${by.includes(" ") ? "doubt" : "doubts"} that ${listed(whom)} ${whom.length === 1 ? "lives" : "live"}`;
+    return `${by} ${by.includes(" ") ? "suspect" : "suspects"} ${listed(whom)}`;
   });
   const isWrong = nodes.every(({ status }) => status === "up");
   return `${texts.join("; ")}.${isWrong ? " All nodes are up." : ""}`;
@@ -35,22 +35,22 @@ function leaderText(nodes: readonly ClusterNode[]): string | null {
   const leaders = voters.filter(({ id, election }) => election?.leader === id);
   const lost = voters.filter(({ election }) => election?.leader === null).map(({ id }) => id);
   const leading = leaders.map(({ id, election }) => `${id} leads term ${election?.term}`);
-  const first = leading.length === 0 ? "Nobody leads" : leading.join(", and ");
-  const rest = lost.length === 0 ? "" : `; ${listed(lost)} ${lost.length === 1 ? "knows" : "know"} no leader`;
+  const first = leading.length === 0 ? "No leader" : leading.join(", and ");
+  const rest = lost.length === 0 ? "" : `; ${listed(lost)} ${lost.length === 1 ? "has" : "have"} no leader`;
   return `${first}${rest}.`;
 }
 
 function jobsText(nodes: readonly ClusterNode[], jobs: readonly ClusterJob[]): string | null {
   if (nodes.every(({ hasLease }) => hasLease === null)) return null;
-  if (jobs.length === 0) return "The cluster has been given no jobs yet.";
+  if (jobs.length === 0) return "No jobs have been submitted yet.";
   const running = jobs.filter(({ copies }) => Object.values(copies).includes("running")).length;
   const without = nodes.filter(({ hasLease, status }) => hasLease === false && status === "up");
   const names = without.map(({ id }) => id);
   const idle =
     names.length === 0
       ? ""
-      : `; ${listed(names)} may run none: no majority has heard of ${names.length === 1 ? "it" : "them"}`;
-  return `${running} of ${jobs.length} jobs run${idle}.`;
+      : `; ${listed(names)} cannot run any without a lease from a majority`;
+  return `${running} of ${jobs.length} jobs are running${idle}.`;
 }
 
 /** "n1, n2 and n3". */

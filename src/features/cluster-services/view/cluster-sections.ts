@@ -12,15 +12,15 @@ export interface Sharer {
 export function sectionsOf(sharers: readonly Sharer[], locks: Set<string>): readonly ClusterSection[] {
   for (const { services } of sharers) for (const { name } of services.claims ?? []) locks.add(name);
   const sections: readonly ClusterSection[] = [
-    { title: "Who has which name", hint: "as each node has it", rows: rowsOf(sharers, namesOf) },
+    { title: "Registered names", hint: "as seen by each node", rows: rowsOf(sharers, namesOf) },
     {
-      title: "Whose turn it is",
-      hint: "a larger token is a later turn",
+      title: "Lock holder",
+      hint: "with its fencing token; larger is newer",
       rows: rowsOf(sharers, turnsOf, locks),
     },
     {
-      title: "What has been counted",
-      hint: "as far as each node has heard",
+      title: "Replicated counters",
+      hint: "each node's current value",
       rows: rowsOf(sharers, countsOf),
     },
   ];
@@ -55,7 +55,7 @@ function turnsOf({ claims }: ServicesReading): Cells {
     const isHere = phase === "held";
     return [
       name,
-      { text: isHere ? `has it, ${token}` : phase === "ending" ? "gives back" : "waits", isHere },
+      { text: isHere ? `holder, ${token}` : phase === "ending" ? "releasing" : "waiting", isHere },
     ];
   });
 }

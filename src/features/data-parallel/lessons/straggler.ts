@@ -22,27 +22,27 @@ export const stragglerLesson: Lesson = {
   subtitle: { en: "The slowest of eight", de: "Der Langsamste von acht" },
   keywords: ["straggler", "synchronous SGD", "asynchronous SGD", "backup workers", "stale gradient"],
   question: {
-    en: "Eight workers train one model together, and one of them is four times slower. What does that cost?",
+    en: "Eight workers train one model in parallel, and one of them is four times slower. What does the straggler cost?",
     de: "Acht Worker trainieren gemeinsam ein Modell, und einer ist viermal langsamer. Was kostet das?",
   },
   setting: {
-    en: "A worker reads the weights, works out on its own digits what should change, and sends that back: 100 ms, the slow one 400 ms. The first training adds the changes up when all eight are there. The second does not wait for the last. The third adds each as it comes, even if the weights have moved on meanwhile.",
-    de: "Ein Worker liest die Gewichte, rechnet an seinen eigenen Ziffern aus, was sich ändern soll, und schickt es zurück: 100 ms, der langsame 400 ms. Das erste Training zählt die Änderungen zusammen, wenn alle acht da sind. Das zweite wartet nicht auf den Letzten. Das dritte nimmt jede, wie sie kommt, auch wenn die Gewichte inzwischen andere sind.",
+    en: "Each worker reads the weights, computes a gradient on its own shard and sends it to the parameter server. That takes 100 ms, or 400 ms for the straggler. Synchronous SGD waits for all eight gradients. With one backup worker it waits for seven. Asynchronous SGD applies each gradient on arrival, even if the weights have changed since.",
+    de: "Jeder Worker liest die Gewichte, berechnet auf seinem Shard einen Gradienten und schickt ihn an den Parameter-Server. Das dauert 100 ms, beim Straggler 400 ms. Synchrones SGD wartet auf alle acht Gradienten, mit einem Backup-Worker auf sieben. Asynchrones SGD wendet jeden Gradienten sofort an, auch wenn sich die Gewichte inzwischen geändert haben.",
   },
   run,
   captions: [
     {
       atUs: 0,
       text: {
-        en: "The same model, the same digits, the same workers. Only the waiting differs.",
+        en: "The model, data and workers are the same. Only the synchronisation differs.",
         de: "Dasselbe Modell, dieselben Ziffern, dieselben Worker. Nur das Warten ist verschieden.",
       },
     },
     {
       atUs: 3_000_000,
       text: {
-        en: "Compare the updates with the loss: more of the one is not less of the other.",
-        de: "Vergleiche die Schritte mit dem Fehler (loss): Mehr vom einen ist nicht weniger vom anderen.",
+        en: "Compare the update rate with the loss: more updates do not mean a lower loss.",
+        de: "Vergleiche die Update-Rate mit dem Loss: Mehr Updates bedeuten keinen kleineren Loss.",
       },
     },
   ],
@@ -51,8 +51,8 @@ export const stragglerLesson: Lesson = {
       kind: "number",
       figure: "all",
       question: {
-        en: "How many updates a second does the training make that waits for all eight?",
-        de: "Wie viele Schritte pro Sekunde macht das Training, das auf alle acht wartet?",
+        en: "How many updates a second does synchronous SGD make?",
+        de: "Wie viele Updates pro Sekunde macht synchrones SGD?",
       },
       min: 0,
       max: 20,
@@ -63,8 +63,8 @@ export const stragglerLesson: Lesson = {
       kind: "number",
       figure: "nobody",
       question: {
-        en: "And the one that waits for nobody?",
-        de: "Und das, das auf niemanden wartet?",
+        en: "And asynchronous SGD?",
+        de: "Und asynchrones SGD?",
       },
       min: 0,
       max: 100,
@@ -75,55 +75,55 @@ export const stragglerLesson: Lesson = {
       kind: "choice",
       figure: "best",
       question: {
-        en: "Which one makes the fewest mistakes over the first seconds?",
-        de: "Welches macht in den ersten Sekunden die wenigsten Fehler?",
+        en: "Which has the lowest loss over the first few seconds?",
+        de: "Welches Verfahren hat in den ersten Sekunden den kleinsten Loss?",
       },
       options: [
-        { id: "waits-for-all", text: { en: "The one that waits for all", de: "Das auf alle wartet" } },
-        { id: "waits-for-seven", text: { en: "The one that waits for seven", de: "Das auf sieben wartet" } },
+        { id: "waits-for-all", text: { en: "Synchronous", de: "Synchron" } },
+        { id: "waits-for-seven", text: { en: "Backup worker", de: "Backup-Worker" } },
         {
           id: "waits-for-nobody",
-          text: { en: "The one that waits for nobody", de: "Das auf niemanden wartet" },
+          text: { en: "Asynchronous", de: "Asynchron" },
         },
       ],
     },
   ],
   figures: {
     all: {
-      title: { en: "Updates, waiting for all", de: "Schritte, auf alle wartend" },
+      title: { en: "Updates, synchronous", de: "Updates, synchron" },
       unit: "per s",
       band: [2.2, 2.6],
-      theory: { value: 2.5, text: { en: "1 s / 400 ms: the slowest.", de: "1 s / 400 ms: der Langsamste." } },
+      theory: { value: 2.5, text: { en: "1 s / 400 ms: the straggler sets the pace.", de: "1 s / 400 ms: der Langsamste." } },
     },
     seven: {
-      title: { en: "Updates, waiting for seven", de: "Schritte, auf sieben wartend" },
+      title: { en: "Updates, backup worker", de: "Updates, Backup-Worker" },
       unit: "per s",
       band: [9.7, 10.1],
       theory: { value: 10, text: { en: "1 s / 100 ms.", de: "1 s / 100 ms." } },
     },
     nobody: {
-      title: { en: "Updates, waiting for nobody", de: "Schritte, auf niemanden wartend" },
+      title: { en: "Updates, asynchronous", de: "Updates, asynchron" },
       unit: "per s",
       band: [71, 73],
       theory: { value: 72.5, text: { en: "7 · 10 + 2.5.", de: "7 · 10 + 2,5." } },
     },
     best: {
-      title: { en: "Fewest mistakes", de: "Wenigste Fehler" },
+      title: { en: "Lowest loss", de: "Kleinster Loss" },
       unit: "",
       band: { is: "waits-for-seven" },
     },
     staleness: {
       title: {
-        en: "Updates between reading and adding, p95",
-        de: "Schritte zwischen Lesen und Hinzufügen, p95",
+        en: "Gradient staleness in updates, p95",
+        de: "Staleness der Gradienten in Updates, p95",
       },
       unit: "",
       band: [6, 9],
     },
     step: {
       title: {
-        en: "A step for all, when each is slow in one of twenty",
-        de: "Ein Schritt für alle, wenn jeder in einem von zwanzig langsam ist",
+        en: "Synchronous step time with 5 % slow steps",
+        de: "Dauer eines synchronen Schritts bei 5 % langsamen Schritten",
       },
       unit: "ms",
       band: [165, 240],
@@ -131,7 +131,7 @@ export const stragglerLesson: Lesson = {
       theory: {
         value: 201,
         text: {
-          en: "100 + (1 − 0.95⁸) · 300: in one step of three somebody is slow.",
+          en: "100 + (1 − 0.95⁸) · 300: one step in three has a slow worker.",
           de: "100 + (1 − 0,95⁸) · 300: In jedem dritten Schritt ist jemand langsam.",
         },
       },
@@ -140,19 +140,19 @@ export const stragglerLesson: Lesson = {
   seeds: Array.from({ length: 5 }, (_, i) => i + 1),
   explanation: [
     {
-      en: "Who waits for everybody is as fast as the slowest: {all} instead of ten. Seven fast workers stand idle three quarters of their time.",
-      de: "Wer auf alle wartet, ist so schnell wie der Langsamste: {all} statt zehn. Sieben schnelle Worker stehen drei Viertel ihrer Zeit herum.",
+      en: "Synchronous SGD runs at the pace of the slowest worker: {all} instead of ten. The seven fast workers are idle three quarters of the time.",
+      de: "Synchrones SGD ist so schnell wie der langsamste Worker: {all} statt zehn. Die sieben schnellen sind drei Viertel der Zeit untätig.",
     },
     {
-      en: "Who does without the last makes {seven}, and throws an eighth of the work away. That is the cheapest spare part there is.",
-      de: "Wer auf den Letzten verzichtet, macht {seven} und wirft ein Achtel der Arbeit weg. Ein billigeres Ersatzteil gibt es nicht.",
+      en: "With a backup worker it makes {seven}, at the modest cost of discarding one gradient in eight.",
+      de: "Mit einem Backup-Worker sind es {seven}, zum kleinen Preis, einen von acht Gradienten zu verwerfen.",
     },
     {
-      en: "Who waits for nobody makes {nobody}. But each change was worked out for weights that are up to {staleness} updates old and more, and so they push past the goal. Most updates is not best.",
-      de: "Wer auf niemanden wartet, macht {nobody}. Aber jede Änderung wurde für Gewichte berechnet, die {staleness} Schritte alt sind und mehr, und so schießen sie am Ziel vorbei. Die meisten Schritte sind nicht die besten.",
+      en: "Asynchronous SGD makes {nobody}, but its gradients are stale by up to {staleness} updates or more, so they overshoot. The most updates do not give the best model.",
+      de: "Asynchrones SGD macht {nobody}, aber seine Gradienten sind bis zu {staleness} Updates alt und mehr und schießen über das Ziel hinaus. Die meisten Updates ergeben nicht das beste Modell.",
     },
     {
-      en: "Nobody has to be broken for this. If each worker is slow now and then, in one step of twenty, a step for all already takes {step} instead of 100 ms.",
+      en: "No worker has to be faulty. If each is slow in one step out of twenty, a synchronous step already takes {step} instead of 100 ms.",
       de: "Dafür muss niemand kaputt sein. Ist jeder Worker nur ab und zu langsam, in einem von zwanzig Schritten, dauert ein Schritt für alle schon {step} statt 100 ms.",
     },
   ],
@@ -161,7 +161,7 @@ export const stragglerLesson: Lesson = {
       id: "the-average-counts",
       isBehind: ({ all }) => Number(all) > 5,
       text: {
-        en: "“One of eight costs an eighth.” Only if the others go on meanwhile.",
+        en: "“One slow worker in eight costs an eighth.” Only if the others do not wait for it.",
         de: "„Einer von acht kostet ein Achtel.“ Nur wenn die anderen inzwischen weitermachen.",
       },
       counterExample: {
@@ -170,7 +170,7 @@ export const stragglerLesson: Lesson = {
         speed: 0.25,
         lens: "stage",
         look: {
-          en: "On n1 seven workers wait, most of the time. Only one is busy.",
+          en: "On n1 seven workers are idle most of the time. Only the straggler is busy.",
           de: "Auf n1 warten sieben Worker, die meiste Zeit. Nur einer ist beschäftigt.",
         },
       },
@@ -179,15 +179,15 @@ export const stragglerLesson: Lesson = {
       id: "most-updates-wins",
       isBehind: ({ best }) => best === "waits-for-nobody",
       text: {
-        en: "“Most updates learns most.” Seven times as many, and worse: they answer yesterday's question.",
-        de: "„Die meisten Schritte lernen am meisten.“ Siebenmal so viele, und schlechter: Sie antworten auf die Frage von gestern.",
+        en: "“More updates mean faster learning.” There are seven times as many, but they use stale gradients.",
+        de: "„Mehr Updates heißt schneller lernen.“ Es sind siebenmal so viele, aber mit veralteten Gradienten.",
       },
       counterExample: {
         ...run,
         untilUs: 6_000_000,
         look: {
-          en: "The line of the loss that falls fastest does not belong to the one with the most updates.",
-          de: "Die Linie des Fehlers, die am schnellsten fällt, gehört nicht dem mit den meisten Schritten.",
+          en: "The loss that falls fastest does not belong to the method with the most updates.",
+          de: "Der Loss fällt nicht bei dem Verfahren mit den meisten Updates am schnellsten.",
         },
       },
     },
@@ -195,15 +195,15 @@ export const stragglerLesson: Lesson = {
       id: "wait-for-quality",
       isBehind: ({ best }) => best === "waits-for-all",
       text: {
-        en: "“Only who waits for all learns from all.” It learns from all, but hardly ever.",
-        de: "„Nur wer auf alle wartet, lernt von allen.“ Es lernt von allen, aber kaum einmal.",
+        en: "“Only synchronous SGD learns from all the data.” It does, but it rarely updates.",
+        de: "„Nur synchrones SGD lernt aus allen Daten.“ Das tut es, aber mit sehr wenigen Updates.",
       },
       counterExample: {
         ...run,
         untilUs: 8_000_000,
         look: {
-          en: "The loss of the one that waits for all is the highest nearly all the time.",
-          de: "Der Fehler dessen, das auf alle wartet, ist fast immer der höchste.",
+          en: "Synchronous SGD has the highest loss almost throughout.",
+          de: "Synchrones SGD hat fast immer den höchsten Loss.",
         },
       },
     },
@@ -211,35 +211,35 @@ export const stragglerLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "Smaller steps of learning: now old changes hardly hurt. Who wins?",
-        de: "Kleinere Lernschritte: Jetzt schaden alte Änderungen kaum. Wer gewinnt?",
+        en: "With a smaller learning rate, stale gradients do little harm. Which method wins?",
+        de: "Mit kleinerer Lernrate schaden veraltete Gradienten kaum. Welches Verfahren gewinnt?",
       },
       run: { ...run, parameters: { learningRate: 0.02 } },
     },
     {
       text: {
-        en: "Two slow workers: is one spare part still enough?",
-        de: "Zwei langsame Worker: Reicht ein Ersatzteil noch?",
+        en: "Two stragglers: is one backup worker still enough?",
+        de: "Zwei Straggler: Reicht ein Backup-Worker noch?",
       },
       run: { ...run, parameters: { slowWorkers: 2 } },
     },
     {
       text: {
-        en: "Nobody is always slow, but each in one step of twenty.",
+        en: "No permanent straggler, but every worker is slow in one step out of twenty.",
         de: "Niemand ist immer langsam, aber jeder in einem von zwanzig Schritten.",
       },
       run: { ...run, parameters: { slowWorkers: 0, slowPerMille: 50 } },
     },
   ],
   elixir: {
-    code: `# The second way: take the first seven answers and go on.
+    code: `# One backup worker: use the first seven gradients.
 1..8
 |> Task.async_stream(&gradient(&1, weights), max_concurrency: 8, ordered: false, timeout: :infinity)
 |> Enum.take(7)
 |> Enum.reduce(weights, fn {:ok, change}, sum -> Nx.add(sum, change) end)`,
     text: {
-      en: "Enum.take ends the stream after seven answers, and with it the task of the last one.",
-      de: "Enum.take beendet den Strom nach sieben Antworten, und mit ihm die Aufgabe des Letzten.",
+      en: "Enum.take halts the stream after seven results, which also stops the last task.",
+      de: "Enum.take beendet den Stream nach sieben Ergebnissen und damit auch den letzten Task.",
     },
   },
 };

@@ -57,21 +57,21 @@ function eachWay(pick: (reading: TrainingReading) => number | null): ScenarioCha
 const CHARTS: readonly ScenarioChart[] = [
   {
     id: "loss",
-    title: "Loss on held-out digits",
+    title: "Held-out loss",
     unit: "nats",
     kind: "level",
     read: eachWay((one) => one.loss),
   },
   {
     id: "updates",
-    title: "Updates of the model",
+    title: "Model updates",
     unit: "per s",
     kind: "count",
     read: eachWay((one) => one.updates),
   },
   {
     id: "staleness",
-    title: "Staleness: updates since the weights were read, p95",
+    title: "Gradient staleness in updates, p95",
     unit: "",
     kind: "level",
     read: eachWay((one) => one.stalenessP95),
@@ -134,16 +134,16 @@ export const straggler: Scenario = {
   parameters: [
     {
       name: "slowWorkers",
-      title: "Workers that are always slow",
+      title: "Stragglers",
       initial: 1,
       min: 0,
       max: WORKERS,
       isWhole: true,
     },
-    { name: "slowFactor", title: "How many times slower", initial: 4, min: 1, max: 100 },
+    { name: "slowFactor", title: "Slowdown factor", initial: 4, min: 1, max: 100 },
     {
       name: "slowPerMille",
-      title: "Of a thousand steps of the others, are slow",
+      title: "Slow steps of other workers (per 1,000)",
       initial: 0,
       min: 0,
       max: 1_000,
@@ -151,7 +151,7 @@ export const straggler: Scenario = {
     { name: "learningRate", title: "Learning rate", initial: 0.15, min: 0.000_01, max: 10 },
     {
       name: "batchSize",
-      title: "Digits in a batch of one worker",
+      title: "Batch size per worker",
       initial: 16,
       min: 1,
       max: 128,

@@ -5,13 +5,13 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     straggler:
-      "Acht Worker trainieren ein Modell, und einer ist viermal langsamer. Auf ihn warten, ohne ihn weitermachen, oder auf niemanden warten?",
+      "Einer von acht Workern ist viermal langsamer. Vergleiche synchrones SGD, Backup-Worker und asynchrones SGD.",
   },
   events: {
     "training.measured": {
-      novice: "Das Modell auf {node} wurde geprüft: Es liest {accuracy:percent} neuer Ziffern richtig.",
+      novice: "Das Modell auf {node} wurde geprüft: Es erkennt {accuracy:percent} neuer Ziffern richtig.",
       operator:
-        "Das Modell auf {node} nach {updates} Schritten ({way}): Verlust {loss}, Genauigkeit {accuracy:percent}[, Rückstand {staleness}].",
+        "Das Modell auf {node} nach {updates} Updates ({way}): Loss {loss}, Genauigkeit {accuracy:percent}[, Staleness {staleness}].",
     },
   },
 };

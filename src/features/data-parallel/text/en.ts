@@ -5,7 +5,7 @@ import type { TRAINING_EVENTS } from "../model/events.ts";
 
 export const en = {
   "training.measured": {
-    novice: "The model on {node} was tested: it reads {accuracy:percent} of new digits right.",
+    novice: "The model on {node} was evaluated: it classifies {accuracy:percent} of unseen digits correctly.",
     operator:
       "The model on {node} after {updates} updates ({way}): loss {loss}, accuracy {accuracy:percent}[, staleness {staleness}].",
   },

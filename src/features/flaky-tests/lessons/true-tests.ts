@@ -23,11 +23,11 @@ export const trueTestsLesson: Lesson = {
   subtitle: { en: "Tests that tell the truth", de: "Tests, die die Wahrheit sagen" },
   keywords: ["flaky test", "assert_receive", "ExUnit", "race condition", "process leak"],
   question: {
-    en: "A test starts a service, waits until it is ready, and looks. Nothing is wrong with the service. How often does the test say so?",
-    de: "Ein Test startet einen Dienst, wartet, bis er bereit ist, und sieht nach. Dem Dienst fehlt nichts. Wie oft sagt der Test das?",
+    en: "A test starts a service, waits for it to be ready and asserts that it is. The service has no bug. How often does the test pass?",
+    de: "Ein Test startet einen Dienst, wartet, bis er bereit ist, und prüft das. Der Dienst hat keinen Fehler. Wie oft besteht der Test?",
   },
   setting: {
-    en: "Half of the time the service is ready after 20 ms, now and then it takes several times as long. The test on n1 sleeps for 50 ms and looks. The one on n2 waits until the service says that it is ready. On n3 the service has become 20 % slower. The test on n4 does not stop what it has started.",
+    en: "The service's median start-up time is 20 ms, but it occasionally takes several times as long. The test on n1 sleeps for 50 ms before asserting. The test on n2 waits for a ready message. On n3 the service is 20 % slower. The test on n4 does not stop the process that it starts.",
     de: "In der Hälfte der Fälle ist der Dienst nach 20 ms bereit, ab und zu braucht er ein Mehrfaches. Der Test auf n1 schläft 50 ms und sieht nach. Der auf n2 wartet, bis der Dienst sagt, dass er bereit ist. Auf n3 ist der Dienst um 20 % langsamer geworden. Der Test auf n4 beendet nicht, was er gestartet hat.",
   },
   run,
@@ -36,14 +36,14 @@ export const trueTestsLesson: Lesson = {
     {
       atUs: 0,
       text: {
-        en: "Every test is the same and nothing is broken. Watch the failures of the one that sleeps.",
+        en: "Every test is the same and nothing is broken. Watch the failure rate of the test that sleeps.",
         de: "Alle Tests sind gleich, und nichts ist kaputt. Achte auf die Fehlschläge dessen, der schläft.",
       },
     },
     {
       atUs: 20_000_000,
       text: {
-        en: "Compare the mean of ten with the mean of two hundred: the service on n3 is slower all the time.",
+        en: "Compare the mean of 10 runs with the mean of 200: the service on n3 is consistently slower.",
         de: "Vergleiche das Mittel aus zehn mit dem aus zweihundert: Der Dienst auf n3 ist die ganze Zeit langsamer.",
       },
     },
@@ -53,7 +53,7 @@ export const trueTestsLesson: Lesson = {
       kind: "number",
       figure: "failed",
       question: {
-        en: "How many of a hundred tests that sleep for 50 ms fail?",
+        en: "What percentage of the tests that sleep for 50 ms fail?",
         de: "Wie viele von hundert Tests, die 50 ms schlafen, schlagen fehl?",
       },
       min: 0,
@@ -65,7 +65,7 @@ export const trueTestsLesson: Lesson = {
       kind: "number",
       figure: "ten",
       question: {
-        en: "Somebody runs ten tests on the old service and ten on the slower one. How many times of a hundred does the slower one look no slower?",
+        en: "You benchmark the old and the slower service with ten runs each. In what percentage of comparisons does the slower one look no slower?",
         de: "Jemand macht zehn Tests mit dem alten Dienst und zehn mit dem langsameren. Wie oft von hundert Malen sieht der langsamere nicht langsamer aus?",
       },
       min: 0,
@@ -76,7 +76,7 @@ export const trueTestsLesson: Lesson = {
   ],
   figures: {
     failed: {
-      title: { en: "Tests that fail after 50 ms of sleep", de: "Tests, die nach 50 ms Schlaf fehlschlagen" },
+      title: { en: "Failure rate with a 50 ms sleep", de: "Fehlerrate mit 50 ms Sleep" },
       unit: "%",
       band: [4, 9],
       mean: { band: [5.5, 7] },
@@ -89,30 +89,30 @@ export const trueTestsLesson: Lesson = {
       },
     },
     told: {
-      title: { en: "Time of a test that is told", de: "Dauer eines Tests, der Nachricht bekommt" },
+      title: { en: "Test duration with assert_receive", de: "Testdauer mit assert_receive" },
       unit: "ms",
       band: [20, 29],
       mean: { band: [22.5, 26] },
     },
     longer: {
-      title: { en: "Time of a test that sleeps for 200 ms", de: "Dauer eines Tests, der 200 ms schläft" },
+      title: { en: "Test duration with a 200 ms sleep", de: "Testdauer mit 200 ms Sleep" },
       unit: "ms",
       band: [200, 201],
     },
     ten: {
-      title: { en: "Misled by ten tests", de: "Von zehn Tests getäuscht" },
+      title: { en: "Wrong conclusions from 10 runs", de: "Fehlschlüsse aus 10 Läufen" },
       unit: "%",
       band: [8, 45],
       mean: { band: [18, 32] },
     },
     many: {
-      title: { en: "Misled by two hundred tests", de: "Von zweihundert Tests getäuscht" },
+      title: { en: "Wrong conclusions from 200 runs", de: "Fehlschlüsse aus 200 Läufen" },
       unit: "%",
       band: [0, 10],
       mean: { band: [0, 2] },
     },
     left: {
-      title: { en: "Processes left behind in a minute", de: "In einer Minute liegen gebliebene Prozesse" },
+      title: { en: "Processes leaked per minute", de: "Prozess-Leaks pro Minute" },
       unit: "",
       band: [1_700, 2_400],
     },
@@ -120,19 +120,19 @@ export const trueTestsLesson: Lesson = {
   seeds: Array.from({ length: 8 }, (_, i) => i + 1),
   explanation: [
     {
-      en: "A test that sleeps asks the clock, not the service. {failed} of them fail although nothing is wrong, each time another one. People then run it again until it passes, and learn not to listen.",
-      de: "Ein Test, der schläft, fragt die Uhr, nicht den Dienst. {failed} davon schlagen fehl, obwohl nichts fehlt, jedes Mal ein anderer. Dann startet man ihn noch einmal, bis er besteht, und lernt wegzuhören.",
+      en: "A test that sleeps races against the service. {failed} of the runs fail at random although nothing is wrong. People then rerun it until it passes, and learn to ignore failures.",
+      de: "Ein Test mit Sleep hat eine Race Condition. {failed} der Läufe schlagen zufällig fehl, obwohl alles in Ordnung ist. Dann wiederholt man ihn, bis er besteht, und lernt, Fehlschläge zu ignorieren.",
     },
     {
-      en: "Sleeping longer costs everybody: a test of {longer} instead of {told}. Who waits to be told never fails without a reason, and goes on the moment it can.",
+      en: "Sleeping longer slows every run: {longer} instead of {told}. A test that waits for a message never fails spuriously and continues as soon as it can.",
       de: "Länger schlafen kostet alle etwas: ein Test von {longer} statt {told}. Wer auf Nachricht wartet, schlägt nie grundlos fehl und macht weiter, sobald es geht.",
     },
     {
-      en: "Times vary more than the service has changed. Ten runs are misled in {ten} of the cases, two hundred in {many}. How sure a measurement is grows with the root of their number: four times as many for half the doubt.",
-      de: "Die Zeiten schwanken stärker, als sich der Dienst verändert hat. Zehn Läufe täuschen in {ten} der Fälle, zweihundert in {many}. Die Sicherheit wächst mit der Wurzel ihrer Zahl: viermal so viele für den halben Zweifel.",
+      en: "The noise is larger than the regression. Ten runs give the wrong conclusion in {ten} of cases, 200 runs in {many}. The standard error falls with the square root of the sample size: four times the runs halve it.",
+      de: "Das Rauschen ist größer als die Regression. Zehn Läufe führen in {ten} der Fälle zum falschen Schluss, 200 in {many}. Der Standardfehler sinkt mit der Wurzel der Stichprobengröße: Viermal so viele Läufe halbieren ihn.",
     },
     {
-      en: "And {left} processes are still there after a minute on n4. Each test passed. The one that will fail is another one, next week, because there is no memory left.",
+      en: "After a minute n4 has leaked {left} processes, although every test passed. Eventually an unrelated test will fail because memory has run out.",
       de: "Und auf n4 sind nach einer Minute noch {left} Prozesse da. Jeder Test hat bestanden. Fehlschlagen wird ein anderer, nächste Woche, weil kein Speicher mehr da ist.",
     },
   ],
@@ -141,14 +141,14 @@ export const trueTestsLesson: Lesson = {
       id: "fifty-is-plenty",
       isBehind: ({ failed }) => Number(failed) <= 2,
       text: {
-        en: "“50 ms is more than twice what it takes.” More than it mostly takes. A test runs thousands of times.",
+        en: "“50 ms is more than twice what it takes.” More than twice the median. But a test runs thousands of times.",
         de: "„50 ms sind mehr als das Doppelte dessen, was es braucht.“ Was es meistens braucht. Ein Test läuft tausende Male.",
       },
       counterExample: {
         ...run,
         untilUs: 20_000_000,
         look: {
-          en: "The share of failures of the test that sleeps does not go to zero. That of the others is zero.",
+          en: "The failure rate of the test that sleeps never falls to zero. The others never fail.",
           de: "Der Anteil der Fehlschläge des Tests, der schläft, geht nicht auf null. Bei den anderen ist er null.",
         },
       },
@@ -157,7 +157,7 @@ export const trueTestsLesson: Lesson = {
       id: "just-sleep-longer",
       isBehind: ({ failed }) => Number(failed) >= 20,
       text: {
-        en: "“Then let it sleep longer.” It then fails less often, and takes all the longer every time.",
+        en: "“Then sleep longer.” It fails less often, but every run takes longer.",
         de: "„Dann soll er eben länger schlafen.“ Dann schlägt er seltener fehl und dauert dafür jedes Mal länger.",
       },
       counterExample: {
@@ -165,7 +165,7 @@ export const trueTestsLesson: Lesson = {
         parameters: { sleepMs: 200 },
         untilUs: 45_000_000,
         look: {
-          en: "The test on n1 takes eight times as long as the one that is told.",
+          en: "The test on n1 takes eight times as long as the one that waits for a message.",
           de: "Der Test auf n1 dauert achtmal so lange wie der, der Nachricht bekommt.",
         },
       },
@@ -174,14 +174,14 @@ export const trueTestsLesson: Lesson = {
       id: "ten-are-enough",
       isBehind: ({ ten }) => Number(ten) <= 10,
       text: {
-        en: "“Ten runs will show 20 %.” They show what chance made of ten runs.",
+        en: "“Ten runs will reveal a 20 % regression.” With ten runs the result is mostly noise.",
         de: "„Zehn Läufe werden 20 % schon zeigen.“ Sie zeigen, was der Zufall aus zehn Läufen gemacht hat.",
       },
       counterExample: {
         ...run,
         untilUs: 40_000_000,
         look: {
-          en: "The two lines of ten tests cross again and again. Those of two hundred keep apart.",
+          en: "The two 10-run means keep crossing. The 200-run means stay apart.",
           de: "Die beiden Linien aus zehn Tests kreuzen sich immer wieder. Die aus zweihundert bleiben getrennt.",
         },
       },
@@ -190,14 +190,14 @@ export const trueTestsLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "The service is twice as slow: now ten runs are enough. When are they not?",
+        en: "If the service is twice as slow, ten runs are enough. How small a regression can they still detect?",
         de: "Der Dienst ist doppelt so langsam: Jetzt genügen zehn Läufe. Wann nicht mehr?",
       },
       run: { ...run, parameters: { slowerPercent: 100 } },
     },
     {
       text: {
-        en: "Sleep for 20 ms, as long as the service mostly takes: how many tests fail now?",
+        en: "Sleep for 20 ms, the median start-up time: how many tests fail now?",
         de: "Schlafe 20 ms, so lange wie der Dienst meistens braucht: Wie viele Tests schlagen jetzt fehl?",
       },
       run: { ...run, parameters: { sleepMs: 20 } },
@@ -209,7 +209,7 @@ export const trueTestsLesson: Lesson = {
   assert_receive {:ready, ^pid}, 5_000
 end`,
     text: {
-      en: "assert_receive waits for the news, start_supervised! ends the process with the test.",
+      en: "assert_receive waits for the message, and start_supervised! stops the process when the test ends.",
       de: "assert_receive wartet auf die Nachricht, start_supervised! beendet den Prozess mit dem Test.",
     },
   },

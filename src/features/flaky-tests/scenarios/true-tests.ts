@@ -145,26 +145,26 @@ function meanOfLast(count: number): (state: Tester) => number | undefined {
 const CHARTS: readonly ScenarioChart[] = [
   {
     id: "failed",
-    title: "Tests that failed, though nothing is wrong",
+    title: "Spurious failure rate",
     unit: "%",
     kind: "level",
     read: eachWay(({ tests, failed }) => (100 * failed) / tests),
   },
   {
     id: "ten",
-    title: `Time of a test, mean of ${FEW}`,
+    title: `Test duration, mean of the last ${FEW}`,
     unit: "ms",
     kind: "level",
     read: eachWay(meanOfLast(FEW)),
   },
   {
     id: "two-hundred",
-    title: `Time of a test, mean of ${MANY}`,
+    title: `Test duration, mean of the last ${MANY}`,
     unit: "ms",
     kind: "level",
     read: eachWay(meanOfLast(MANY)),
   },
-  { id: "left", title: "Processes left behind", unit: "", kind: "level", read: eachWay(({ left }) => left) },
+  { id: "left", title: "Leaked processes", unit: "", kind: "level", read: eachWay(({ left }) => left) },
 ];
 
 const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, testsRoot, tester, service];
@@ -176,8 +176,8 @@ export const trueTests: Scenario = {
   schedulers: 4,
   handlerCostUs: 20,
   parameters: [
-    { name: "sleepMs", title: "The test on n1 sleeps … ms", initial: 50, min: 0, max: 2_000 },
-    { name: "slowerPercent", title: "The service on n3 is slower by … %", initial: 20, min: 0, max: 500 },
+    { name: "sleepMs", title: "Sleep of the test on n1 (ms)", initial: 50, min: 0, max: 2_000 },
+    { name: "slowerPercent", title: "Slowdown of the service on n3 (%)", initial: 20, min: 0, max: 500 },
   ],
   resources: [],
   charts: CHARTS,

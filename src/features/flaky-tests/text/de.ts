@@ -5,6 +5,6 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "true-tests":
-      "Derselbe Test, immer wieder. Einer schläft und hofft, einer wartet auf Nachricht, einer misst einen langsameren Dienst, einer lässt etwas liegen. Wem glaubst du?",
+      "Ein Test läuft wiederholt in vier Varianten: mit festem Sleep, mit assert_receive, gegen einen langsameren Dienst und mit einem Prozess-Leak.",
   },
 };

@@ -39,18 +39,18 @@ export const CLUSTER_LINK: LinkModel = {
 };
 
 export const CLUSTER_PARAMETERS: readonly ParameterSpec[] = [
-  { name: "learningRate", title: "Learning rate at the start", initial: 0.002, min: 0.000_01, max: 1 },
+  { name: "learningRate", title: "Initial learning rate", initial: 0.002, min: 0.000_01, max: 1 },
   { name: "agentsPerNode", title: "Agents per node", initial: 2, min: 1, max: 4, isWhole: true },
-  { name: "taskEveryMs", title: "One training task every … ms", initial: 500, min: 100, max: 60_000 },
+  { name: "taskEveryMs", title: "Training task interval (ms)", initial: 500, min: 100, max: 60_000 },
   {
     name: "trialEveryTasks",
-    title: "Tasks between two experiments (0: none)",
+    title: "Tasks between experiments (0: no experiments)",
     initial: 8,
     min: 0,
     max: 1_000,
     isWhole: true,
   },
-  { name: "deadlineMs", title: "A proposal may stay open for … ms", initial: 15_000, min: 200, max: 60_000 },
+  { name: "deadlineMs", title: "Proposal timeout (ms)", initial: 15_000, min: 200, max: 60_000 },
 ];
 
 const FOUNDATION: FoundationConfig = {

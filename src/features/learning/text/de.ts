@@ -5,10 +5,10 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "learning-cluster":
-      "In diesem Tab läuft ein fehlertoleranter Cluster lernender Agenten. Mach ihn kaputt.",
+      "Zehn Agenten auf fünf Knoten trainieren einen Ziffernklassifikator und stimmen über die Lernrate ab. Beende den Leader oder partitioniere das Netz.",
     "partition-3-2":
-      "Bei 6 s wird das Netz getrennt: hier n1, n2, dort n3, n4, n5. Bei 14 s heilt es. Wer darf inzwischen entscheiden?",
+      "Bei 6 s trennt eine Partition n1 und n2 von n3, n4 und n5; bei 14 s endet sie. Nur die Mehrheit kann Vorschläge committen.",
     "variable-rollback":
-      "Bei 2 s schlägt jemand vor, in viel größeren Schritten zu lernen. Die Agenten messen, dass es hilft, und stimmen zu; dann schadet es. Wer nimmt es zurück?",
+      "Bei 2 s wird eine viel größere Lernrate vorgeschlagen. Sie gewinnt die Abstimmung, schadet dann dem Training und wird automatisch zurückgerollt.",
   },
 };

@@ -23,12 +23,12 @@ export const bottleneckLesson: Lesson = {
   subtitle: { en: "One process to serve them all", de: "Ein Prozess für alle" },
   keywords: ["GenServer", "mailbox", "call timeout", "queueing", "throughput"],
   question: {
-    en: "Every call goes through one server. How much can it take, and how do you notice that it is too much?",
+    en: "Every call goes through one GenServer. How much load can it take, and how do you notice that it is overloaded?",
     de: "Jeder Aufruf geht durch einen einzigen Server. Wie viel hält er aus, und woran merkt man, dass es zu viel ist?",
   },
   setting: {
-    en: "The server needs 2 ms for a call and does one after the other. Who calls while it is busy waits in its mailbox, which has no bound. A caller gives up after 5 s, as with GenServer.call.",
-    de: "Der Server braucht 2 ms für einen Aufruf und erledigt einen nach dem anderen. Wer anruft, während er beschäftigt ist, wartet in seinem Postfach, und das hat keine Grenze. Nach 5 s gibt ein Anrufer auf, wie bei GenServer.call.",
+    en: "The server handles one call at a time and takes 2 ms for each. Other calls wait in its mailbox, which is unbounded. Callers time out after 5 s, the default of GenServer.call.",
+    de: "Der Server bearbeitet einen Aufruf nach dem anderen, jeden in 2 ms. Die übrigen warten in seiner unbegrenzten Mailbox. Nach 5 s läuft ein Aufruf in den Timeout, wie bei GenServer.call.",
   },
   run,
   predict: { fromUs: 1_000, lens: "stage" },
@@ -36,29 +36,29 @@ export const bottleneckLesson: Lesson = {
     {
       atUs: 0,
       text: {
-        en: "600 calls a second come in. The server is never idle, and every answer is right.",
+        en: "600 calls arrive per second. The server is never idle, and every reply is correct.",
         de: "600 Aufrufe kommen in jeder Sekunde. Der Server steht nie still, und jede Antwort stimmt.",
       },
     },
     {
       atUs: 10_000_000,
       text: {
-        en: "The mailbox grows, evenly. No error, no crash, no alarm: only answers that take longer.",
-        de: "Das Postfach wächst, ganz gleichmäßig. Kein Fehler, kein Absturz, kein Alarm: Nur die Antworten dauern länger.",
+        en: "The mailbox grows steadily. There is no error, crash or alert, only rising latency.",
+        de: "Die Mailbox wächst stetig. Kein Fehler, kein Absturz, kein Alarm: Nur die Latenz steigt.",
       },
     },
     {
       atUs: 25_000_000,
       text: {
-        en: "Look at the oldest call that waits: whoever calls from now on calls in vain, and does not know it yet.",
-        de: "Achte auf den ältesten wartenden Aufruf: Wer von jetzt an anruft, tut es vergebens und weiß es noch nicht.",
+        en: "Watch the age of the oldest message: every call made from now on will time out.",
+        de: "Achte auf das Alter der ältesten Nachricht: Jeder Aufruf ab jetzt wird in den Timeout laufen.",
       },
     },
     {
       atUs: 30_000_000,
       text: {
-        en: "The first caller gives up, and from now on all do. The server is as busy as before.",
-        de: "Der erste Anrufer gibt auf, und von nun an alle. Der Server arbeitet so emsig wie zuvor.",
+        en: "The first call times out, and so will all that follow. The server is as busy as ever.",
+        de: "Der erste Aufruf läuft in den Timeout, und alle weiteren auch. Der Server ist so ausgelastet wie zuvor.",
       },
     },
   ],
@@ -67,8 +67,8 @@ export const bottleneckLesson: Lesson = {
       kind: "curve",
       figure: "answered",
       question: {
-        en: "How many calls are answered in a second, when so many come?",
-        de: "Wie viele Aufrufe werden in einer Sekunde beantwortet, wenn so viele kommen?",
+        en: "What is the throughput at each arrival rate?",
+        de: "Wie hoch ist der Durchsatz bei jeder Ankunftsrate?",
       },
       x: { title: { en: "calls per second", de: "Aufrufe pro Sekunde" }, values: LOADS },
       min: 0,
@@ -80,7 +80,7 @@ export const bottleneckLesson: Lesson = {
       kind: "number",
       figure: "doomed",
       question: {
-        en: "At 600 calls a second: after how many seconds is the first call made that cannot be answered in time?",
+        en: "At 600 calls a second, after how many seconds is the first call made that will time out?",
         de: "Bei 600 Aufrufen pro Sekunde: Nach wie vielen Sekunden kommt der erste Aufruf, der nicht mehr rechtzeitig beantwortet werden kann?",
       },
       min: 0,
@@ -92,19 +92,19 @@ export const bottleneckLesson: Lesson = {
       kind: "choice",
       figure: "fate",
       question: {
-        en: "A caller has given up. What becomes of its call?",
-        de: "Ein Anrufer hat aufgegeben. Was wird aus seinem Aufruf?",
+        en: "A caller has timed out. What happens to its request?",
+        de: "Ein Aufrufer hat einen Timeout. Was wird aus seiner Anfrage?",
       },
       options: [
         {
           id: "removed",
-          text: { en: "It is taken out of the mailbox", de: "Er wird aus dem Postfach genommen" },
+          text: { en: "It is removed from the mailbox", de: "Sie wird aus der Mailbox entfernt" },
         },
         {
           id: "served",
           text: {
-            en: "It is served all the same, for nobody",
-            de: "Er wird trotzdem bearbeitet, für niemanden",
+            en: "It is still processed, and the reply is discarded",
+            de: "Sie wird trotzdem bearbeitet, die Antwort wird verworfen",
           },
         },
       ],
@@ -112,37 +112,37 @@ export const bottleneckLesson: Lesson = {
   ],
   figures: {
     answered: {
-      title: { en: "Calls answered", de: "Beantwortete Aufrufe" },
+      title: { en: "Throughput", de: "Durchsatz" },
       unit: "per s",
       band: [95, 505],
       theory: {
         value: LOADS.map((load) => Math.min(load, 500)),
         text: {
-          en: "As many as come, but never more than one per service time: 1 s / 2 ms.",
+          en: "Equal to the arrival rate, up to one call per service time: 1 s / 2 ms.",
           de: "So viele, wie kommen, aber nie mehr als einer je Bearbeitungszeit: 1 s / 2 ms.",
         },
       },
     },
     doomed: {
-      title: { en: "First call in vain", de: "Erster vergeblicher Aufruf" },
+      title: { en: "First call that will time out", de: "Erster vergeblicher Aufruf" },
       unit: "s",
       band: [24.5, 25.5],
       theory: {
         value: 25,
         text: {
-          en: "Patience / (load − 1): 5 s / (1.2 − 1). By then 2,500 calls wait in front, 5 s of work.",
-          de: "Geduld / (Auslastung − 1): 5 s / (1,2 − 1). Dann warten 2 500 Aufrufe davor, 5 s Arbeit.",
+          en: "Timeout / (load − 1) = 5 s / (1.2 − 1). By then 2,500 calls, or 5 s of work, are queued.",
+          de: "Timeout / (Auslastung − 1) = 5 s / (1,2 − 1). Dann warten 2 500 Aufrufe davor, 5 s Arbeit.",
         },
       },
     },
     noticed: {
-      title: { en: "First caller gives up", de: "Erster Anrufer gibt auf" },
+      title: { en: "First timeout", de: "Erster Timeout" },
       unit: "s",
       band: [29.5, 30.5],
-      theory: { value: 30, text: { en: "One patience later.", de: "Eine Geduld später." } },
+      theory: { value: 30, text: { en: "One timeout period later.", de: "Eine Timeout-Dauer später." } },
     },
     fate: {
-      title: { en: "What becomes of its call", de: "Was aus dem Aufruf wird" },
+      title: { en: "Fate of the request", de: "Was aus dem Aufruf wird" },
       unit: "",
       band: { is: "served" },
     },
@@ -154,8 +154,8 @@ export const bottleneckLesson: Lesson = {
       theory: {
         value: 4,
         text: {
-          en: "Calls by chance, constant service (M/D/1): ρ · s / 2(1 − ρ) with ρ = 0.8.",
-          de: "Zufällige Aufrufe, feste Bearbeitungszeit (M/D/1): ρ · s / 2(1 − ρ) mit ρ = 0,8.",
+          en: "Poisson arrivals and constant service time (M/D/1): ρ · s / 2(1 − ρ) with ρ = 0.8.",
+          de: "Poisson-Ankünfte, feste Bearbeitungszeit (M/D/1): ρ · s / 2(1 − ρ) mit ρ = 0,8.",
         },
       },
     },
@@ -163,20 +163,20 @@ export const bottleneckLesson: Lesson = {
   seeds: Array.from({ length: 5 }, (_, i) => i + 1),
   explanation: [
     {
-      en: "A process does one thing at a time. Up to its ceiling it answers whatever comes; above it the rest waits, and there is always more rest.",
-      de: "Ein Prozess macht eine Sache nach der anderen. Bis zu seiner Obergrenze beantwortet er, was kommt; darüber wartet der Rest, und der Rest wird immer mehr.",
+      en: "A process handles one message at a time. Up to its capacity it keeps pace; beyond that the queue grows without bound.",
+      de: "Ein Prozess bearbeitet eine Nachricht nach der anderen. Bis zu seiner Kapazität hält er Schritt; darüber wächst die Warteschlange unbegrenzt.",
     },
     {
-      en: "The call made at {doomed} was lost when it was made, but nobody gave up before {noticed}. An alarm on errors rings too late; watch the age of the oldest message.",
+      en: "The call made at {doomed} was already bound to time out, but the first timeout came only at {noticed}. An alert on errors fires too late; monitor the age of the oldest message.",
       de: "Der Aufruf bei {doomed} war schon verloren, als er gemacht wurde, doch aufgegeben hat erst jemand bei {noticed}. Ein Alarm auf Fehler kommt zu spät; beobachte das Alter der ältesten Nachricht.",
     },
     {
-      en: "From then on the server works for nobody: every call it takes was given up before its turn came. It is fully busy and of no use at all.",
-      de: "Von da an arbeitet der Server für niemanden: Jeder Aufruf, den er nimmt, war schon aufgegeben, bevor er an der Reihe war. Er ist voll beschäftigt und zu nichts nütze.",
+      en: "From then on goodput is zero: the server is fully utilised, but every request that it handles has already timed out.",
+      de: "Von da an ist der Goodput null: Der Server ist voll ausgelastet, aber jede Anfrage, die er bearbeitet, ist schon abgelaufen.",
     },
     {
-      en: "Below the ceiling there is waiting too, because calls come in bunches: {wait} on average at four fifths of the load.",
-      de: "Auch unter der Obergrenze wird gewartet, weil Aufrufe in Trauben kommen: im Mittel {wait} bei vier Fünfteln der Last.",
+      en: "Calls also queue below capacity, because arrivals are bursty: {wait} on average at 80 % utilisation.",
+      de: "Auch unterhalb der Kapazität wird gewartet, weil Aufrufe gehäuft ankommen: im Mittel {wait} bei 80 % Auslastung.",
     },
   ],
   misconceptions: [
@@ -184,8 +184,8 @@ export const bottleneckLesson: Lesson = {
       id: "more-in-more-out",
       isBehind: ({ answered }) => Array.isArray(answered) && Number(answered.at(-1)) >= 600,
       text: {
-        en: "“More calls, more answers.” Only up to the ceiling. A process cannot be hurried.",
-        de: "„Mehr Aufrufe, mehr Antworten.“ Nur bis zur Obergrenze. Ein Prozess lässt sich nicht hetzen.",
+        en: "“More calls mean more replies.” Only up to the server's capacity.",
+        de: "„Mehr Aufrufe, mehr Antworten.“ Nur bis zur Kapazität des Servers.",
       },
       counterExample: {
         ...run,
@@ -193,8 +193,8 @@ export const bottleneckLesson: Lesson = {
         untilUs: 5_000_000,
         speed: 1,
         look: {
-          en: "800 come in, 500 are served; the mailbox takes the rest.",
-          de: "800 kommen, 500 werden bedient; den Rest nimmt das Postfach.",
+          en: "800 calls arrive and 500 are served each second; the rest pile up in the mailbox.",
+          de: "800 Aufrufe kommen an, 500 werden bedient; der Rest staut sich in der Mailbox.",
         },
       },
     },
@@ -202,15 +202,15 @@ export const bottleneckLesson: Lesson = {
       id: "it-breaks-at-once",
       isBehind: ({ doomed }) => Number(doomed) < 10,
       text: {
-        en: "“Too much load shows at once.” The mailbox hides it, for as long as callers are patient.",
-        de: "„Zu viel Last merkt man sofort.“ Das Postfach versteckt sie, solange die Anrufer Geduld haben.",
+        en: "“Overload shows immediately.” The mailbox hides it until callers start timing out.",
+        de: "„Überlast merkt man sofort.“ Die Mailbox verbirgt sie, bis die ersten Timeouts kommen.",
       },
       counterExample: {
         ...run,
         untilUs: 15_000_000,
         look: {
-          en: "A quarter of a minute of overload, and every single caller got an answer.",
-          de: "Eine Viertelminute Überlast, und jeder einzelne Anrufer hat eine Antwort bekommen.",
+          en: "After 15 seconds of overload, no call has timed out.",
+          de: "Nach 15 Sekunden Überlast gab es noch keinen einzigen Timeout.",
         },
       },
     },
@@ -218,16 +218,16 @@ export const bottleneckLesson: Lesson = {
       id: "given-up-is-gone",
       isBehind: ({ fate }) => fate === "removed",
       text: {
-        en: "“Who gives up takes the call back.” Nobody reaches into another process's mailbox.",
-        de: "„Wer aufgibt, nimmt den Aufruf zurück.“ In das Postfach eines anderen Prozesses greift niemand.",
+        en: "“A timeout cancels the request.” A process cannot remove messages from another process's mailbox.",
+        de: "„Ein Timeout bricht die Anfrage ab.“ Kein Prozess kann Nachrichten aus der Mailbox eines anderen entfernen.",
       },
       counterExample: {
         ...run,
         fromUs: 29_000_000,
         untilUs: 36_000_000,
         look: {
-          en: "Callers give up by the hundred, and the mailbox goes on growing.",
-          de: "Hunderte Anrufer geben auf, und das Postfach wächst weiter.",
+          en: "Hundreds of calls time out, and the mailbox keeps growing.",
+          de: "Hunderte Aufrufe laufen in den Timeout, und die Mailbox wächst weiter.",
         },
       },
     },
@@ -235,22 +235,22 @@ export const bottleneckLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "490 calls a second, by chance: below the ceiling, and yet? Watch the mailbox.",
-        de: "490 Aufrufe pro Sekunde, zufällig: unter der Obergrenze, und doch? Achte auf das Postfach.",
+        en: "490 calls a second with Poisson arrivals, just below capacity. Watch the mailbox.",
+        de: "490 Aufrufe pro Sekunde mit Poisson-Ankünften, knapp unter der Kapazität. Achte auf die Mailbox.",
       },
       run: { ...run, parameters: { callsPerSecond: 490, byChance: true }, untilUs: 15_000_000 },
     },
     {
       text: {
-        en: "Make the server twice as fast instead of the callers more patient.",
-        de: "Mach den Server doppelt so schnell statt die Anrufer geduldiger.",
+        en: "Make the server twice as fast instead of raising the timeout.",
+        de: "Mach den Server doppelt so schnell, statt den Timeout zu erhöhen.",
       },
       run: { ...run, parameters: { serviceMs: 1 }, untilUs: 10_000_000 },
     },
     {
       text: {
-        en: "Callers that wait only 0.5 s: is the trouble seen sooner, and is anybody better off?",
-        de: "Anrufer, die nur 0,5 s warten: Sieht man das Unglück früher, und geht es jemandem besser?",
+        en: "A 0.5 s timeout: is the overload noticed sooner, and does it help anyone?",
+        de: "Ein Timeout von 0,5 s: Fällt die Überlast früher auf, und hilft das jemandem?",
       },
       run: { ...run, parameters: { timeoutMs: 500 }, untilUs: 10_000_000 },
     },
@@ -259,7 +259,7 @@ export const bottleneckLesson: Lesson = {
     code: `defmodule Counter do
   use GenServer
 
-  def next, do: GenServer.call(__MODULE__, :next)   # gives up after 5000 ms
+  def next, do: GenServer.call(__MODULE__, :next)   # times out after 5000 ms
 
   @impl true
   def handle_call(:next, _from, n) do
@@ -270,8 +270,8 @@ end
 
 Process.info(Process.whereis(Counter), :message_queue_len)`,
     text: {
-      en: "The last line is the figure to watch. If it grows while nothing is wrong, everything soon will be.",
-      de: "Die letzte Zeile ist die Zahl, auf die man achtet. Wächst sie, während alles in Ordnung ist, ist es das bald nicht mehr.",
+      en: "The last line is the metric to watch. A growing mailbox is the earliest sign of overload.",
+      de: "Die letzte Zeile liefert die entscheidende Metrik. Eine wachsende Mailbox ist das früheste Zeichen für Überlast.",
     },
   },
 };

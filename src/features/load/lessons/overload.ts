@@ -26,12 +26,12 @@ export const overloadLesson: Lesson = {
   subtitle: { en: "Say no early", de: "Früh Nein sagen" },
   keywords: ["backpressure", "load shedding", "overload", "bounded queue", "GenStage"],
   question: {
-    en: "More comes in than can be done. Somebody has to pay: who, and with what?",
-    de: "Es kommt mehr, als zu schaffen ist. Jemand muss zahlen: wer, und womit?",
+    en: "Messages arrive faster than a server can handle them. Should it queue them, drop them or slow the producer down?",
+    de: "Nachrichten kommen schneller, als ein Server sie bearbeiten kann. Soll er sie puffern, verwerfen oder den Producer bremsen?",
   },
   setting: {
-    en: "Four servers get the very same 600 notices a second, and each can do 500. keep_all has a mailbox without a bound. The others have room for 100: drop_newest turns away who comes when it is full, drop_oldest throws away who has waited longest, hold_source makes its sender stop until there is room.",
-    de: "Vier Server bekommen genau dieselben 600 Meldungen pro Sekunde, und jeder schafft 500. keep_all hat ein Postfach ohne Grenze. Die anderen haben Platz für 100: drop_newest weist ab, wer kommt, wenn es voll ist, drop_oldest wirft weg, wer am längsten wartet, hold_source lässt seinen Absender warten, bis Platz ist.",
+    en: "Four servers each receive the same 600 messages a second and can handle 500. keep_all has an unbounded mailbox. The others hold 100 messages: when full, drop_newest rejects new messages, drop_oldest discards the oldest, and hold_source blocks its producer until there is room.",
+    de: "Vier Server erhalten dieselben 600 Nachrichten pro Sekunde und schaffen je 500. keep_all hat eine unbegrenzte Mailbox. Die anderen fassen 100: Ist sie voll, weist drop_newest neue Nachrichten ab, drop_oldest verwirft die älteste, und hold_source blockiert seinen Producer, bis Platz ist.",
   },
   run,
   predict: { fromUs: 1_000, lens: "stage" },
@@ -39,22 +39,22 @@ export const overloadLesson: Lesson = {
     {
       atUs: 0,
       text: {
-        en: "The first second: all four do the same.",
+        en: "In the first second all four behave the same.",
         de: "Die erste Sekunde: Alle vier machen dasselbe.",
       },
     },
     {
       atUs: 1_300_000,
       text: {
-        en: "Three mailboxes are full. From here on the servers differ.",
-        de: "Drei Postfächer sind voll. Von hier an unterscheiden sich die Server.",
+        en: "The three bounded mailboxes are full. From now on the policies differ.",
+        de: "Die drei begrenzten Mailboxen sind voll. Ab jetzt unterscheiden sich die Strategien.",
       },
     },
     {
       atUs: 10_000_000,
       text: {
-        en: "keep_all has lost nothing. Compare how old the oldest notice is in each mailbox.",
-        de: "keep_all hat nichts verloren. Vergleiche, wie alt die älteste Meldung in jedem Postfach ist.",
+        en: "keep_all has lost nothing. Compare the age of the oldest message in each mailbox.",
+        de: "keep_all hat nichts verloren. Vergleiche das Alter der ältesten Nachricht in jeder Mailbox.",
       },
     },
   ],
@@ -62,15 +62,15 @@ export const overloadLesson: Lesson = {
     {
       kind: "pick",
       figure: "losers",
-      question: { en: "Which servers lose notices?", de: "Welche Server verlieren Meldungen?" },
+      question: { en: "Which servers lose messages?", de: "Welche Server verlieren Nachrichten?" },
       options: SERVERS.map((id, i) => ({ id, target: PIDS[i] ?? id, text: { en: id, de: id } })),
     },
     {
       kind: "number",
       figure: "loss",
       question: {
-        en: "Of a hundred notices, how many does drop_newest turn away?",
-        de: "Wie viele von hundert Meldungen weist drop_newest ab?",
+        en: "What percentage of messages does drop_newest reject?",
+        de: "Wie viel Prozent der Nachrichten weist drop_newest ab?",
       },
       min: 0,
       max: 100,
@@ -81,8 +81,8 @@ export const overloadLesson: Lesson = {
       kind: "number",
       figure: "backlog",
       question: {
-        en: "How long will a notice have to wait that reaches keep_all after a minute?",
-        de: "Wie lange muss eine Meldung warten, die keep_all nach einer Minute erreicht?",
+        en: "How long does a message wait if it reaches keep_all after one minute?",
+        de: "Wie lange wartet eine Nachricht, die keep_all nach einer Minute erreicht?",
       },
       min: 0,
       max: 60,
@@ -92,19 +92,19 @@ export const overloadLesson: Lesson = {
   ],
   figures: {
     losers: {
-      title: { en: "Servers that lose notices", de: "Server, die Meldungen verlieren" },
+      title: { en: "Servers that lose messages", de: "Server, die Nachrichten verlieren" },
       unit: "",
       band: { is: ["drop_newest", "drop_oldest"] },
     },
     loss: {
-      title: { en: "Notices turned away", de: "Abgewiesene Meldungen" },
+      title: { en: "Messages dropped", de: "Verworfene Nachrichten" },
       unit: "%",
       band: [16, 17.2],
       theory: {
         value: 16.7,
         text: {
-          en: "What there is no room for: 1 − 500 / 600, whatever the size of the mailbox.",
-          de: "Wofür kein Platz ist: 1 − 500 / 600, egal wie groß das Postfach ist.",
+          en: "The excess load, 1 − 500 / 600, regardless of the mailbox size.",
+          de: "Die Überlast, 1 − 500 / 600, unabhängig von der Größe der Mailbox.",
         },
       },
     },
@@ -115,8 +115,8 @@ export const overloadLesson: Lesson = {
       theory: {
         value: 12,
         text: {
-          en: "100 notices too many in each of 60 s, 2 ms for each.",
-          de: "In jeder von 60 s 100 Meldungen zu viel, 2 ms für jede.",
+          en: "100 excess messages a second for 60 s, at 2 ms each.",
+          de: "60 s lang je 100 Nachrichten zu viel, 2 ms für jede.",
         },
       },
     },
@@ -127,41 +127,41 @@ export const overloadLesson: Lesson = {
       theory: {
         value: 200,
         text: {
-          en: "At most 100 notices in front, 2 ms each.",
-          de: "Höchstens 100 Meldungen davor, je 2 ms.",
+          en: "At most 100 messages ahead, at 2 ms each.",
+          de: "Höchstens 100 Nachrichten davor, je 2 ms.",
         },
       },
     },
     held: {
       title: {
-        en: "What hold_source lets its sender send",
-        de: "Was hold_source seinen Absender senden lässt",
+        en: "Producer rate at hold_source",
+        de: "Rate des Producers bei hold_source",
       },
       unit: "per s",
       band: [495, 505],
       theory: {
         value: 500,
-        text: { en: "Just what the server can do.", de: "Genau, was der Server schafft." },
+        text: { en: "Exactly the server's capacity.", de: "Genau, was der Server schafft." },
       },
     },
   },
   seeds: [1],
   explanation: [
     {
-      en: "No way makes the work fit. What differs is who pays: the one who waits, the one who is turned away, or the one who sends.",
-      de: "Keine Art macht, dass die Arbeit passt. Verschieden ist nur, wer zahlt: wer wartet, wer abgewiesen wird oder wer sendet.",
+      en: "No policy adds capacity. They differ in what overload costs: latency, lost messages or a slower producer.",
+      de: "Keine Strategie schafft mehr Kapazität. Sie unterscheiden sich darin, was Überlast kostet: Latenz, verlorene Nachrichten oder einen gebremsten Producer.",
     },
     {
-      en: "Keeping everything looks best, as nothing is lost. After a minute every answer is {backlog} old, after an hour nobody wants it any more, and one day the memory is full.",
+      en: "An unbounded queue looks best because nothing is lost. But after a minute every message waits {backlog}, after an hour the results are useless, and eventually memory runs out.",
       de: "Alles zu behalten sieht am besten aus, denn nichts geht verloren. Nach einer Minute ist jede Antwort {backlog} alt, nach einer Stunde will sie niemand mehr, und eines Tages ist der Speicher voll.",
     },
     {
-      en: "A bound turns {loss} away and keeps the promise to all others: nobody waits longer than about {bounded}. Drop the newest where first come is first served, the oldest where only fresh news counts.",
-      de: "Eine Grenze weist {loss} ab und hält allen anderen das Versprechen: Niemand wartet länger als etwa {bounded}. Wirf das Neueste weg, wo zählt, wer zuerst kam, und das Älteste, wo nur Frisches zählt.",
+      en: "Load shedding drops {loss} and bounds the latency of the rest at about {bounded}. Drop the newest to keep first come, first served; drop the oldest when only fresh data matters.",
+      de: "Lastabwurf verwirft {loss} und begrenzt die Latenz der übrigen auf etwa {bounded}. Verwirf das Neueste, wo die Reihenfolge zählt, und das Älteste, wo nur frische Daten zählen.",
     },
     {
-      en: "Back-pressure loses nothing and slows the sender down to {held}. That helps when the sender can wait: a file can, a customer cannot.",
-      de: "Gegendruck verliert nichts und bremst den Absender auf {held}. Das hilft, wenn der Absender warten kann: eine Datei kann es, eine Kundin nicht.",
+      en: "Backpressure loses nothing and slows the producer to {held}. It works when the producer can wait: a file reader can, a customer cannot.",
+      de: "Backpressure verliert nichts und bremst den Producer auf {held}. Das hilft, wenn er warten kann: Eine Datei kann es, eine Kundin nicht.",
     },
   ],
   misconceptions: [
@@ -169,7 +169,7 @@ export const overloadLesson: Lesson = {
       id: "a-bigger-mailbox",
       isBehind: ({ loss }) => Number(loss) < 8,
       text: {
-        en: "“With enough room nothing is lost.” Room only decides when it begins, and how long everybody waits.",
+        en: "“A big enough buffer loses nothing.” Its size only determines when the loss starts and how long messages wait.",
         de: "„Mit genug Platz geht nichts verloren.“ Der Platz bestimmt nur, wann es losgeht, und wie lange alle warten.",
       },
       counterExample: {
@@ -178,7 +178,7 @@ export const overloadLesson: Lesson = {
         untilUs: 20_000_000,
         speed: 2,
         look: {
-          en: "Ten times the room: notices are lost all the same, and those that are not wait ten times as long.",
+          en: "With ten times the buffer, messages are still lost, and the rest wait ten times as long.",
           de: "Zehnmal so viel Platz: Verloren wird trotzdem, und wer nicht verloren geht, wartet zehnmal so lange.",
         },
       },
@@ -187,16 +187,16 @@ export const overloadLesson: Lesson = {
       id: "nothing-lost-nothing-wrong",
       isBehind: ({ backlog }) => Number(backlog) < 5,
       text: {
-        en: "“A queue smooths it out.” A peak, yes. An overload that stays only makes it longer.",
-        de: "„Eine Schlange gleicht das aus.“ Eine Spitze schon. Eine Überlast, die bleibt, macht sie nur länger.",
+        en: "“A queue smooths it out.” It absorbs a burst. Under sustained overload it only grows.",
+        de: "„Eine Warteschlange gleicht das aus.“ Eine Lastspitze schon. Bei dauerhafter Überlast wächst sie nur.",
       },
       counterExample: {
         ...run,
         untilUs: 30_000_000,
         speed: 2,
         look: {
-          en: "The oldest notice of keep_all grows older every second.",
-          de: "Die älteste Meldung von keep_all wird mit jeder Sekunde älter.",
+          en: "The age of the oldest message at keep_all keeps rising.",
+          de: "Das Alter der ältesten Nachricht bei keep_all steigt immer weiter.",
         },
       },
     },
@@ -205,14 +205,14 @@ export const overloadLesson: Lesson = {
       isBehind: ({ losers }) =>
         Array.isArray(losers) && (losers as readonly string[]).includes("hold_source"),
       text: {
-        en: "“What has a bound must lose.” Not if the sender hears of it and waits.",
+        en: "“A bounded queue must drop messages.” Not if the producer is made to wait.",
         de: "„Was eine Grenze hat, muss verlieren.“ Nicht, wenn der Absender davon erfährt und wartet.",
       },
       counterExample: {
         ...run,
         untilUs: 6_000_000,
         look: {
-          en: "hold_source: 100 wait, none is lost, and fewer come in.",
+          en: "At hold_source 100 messages are queued, none is lost, and the arrival rate has fallen.",
           de: "hold_source: 100 warten, keine ist verloren, und es kommen weniger.",
         },
       },
@@ -221,28 +221,28 @@ export const overloadLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "490 notices a second, by chance: does a bound of 100 still cost anything?",
-        de: "490 Meldungen pro Sekunde, zufällig: Kostet eine Grenze von 100 noch etwas?",
+        en: "490 messages a second with Poisson arrivals: does a limit of 100 still drop any?",
+        de: "490 Nachrichten pro Sekunde mit Poisson-Ankünften: Verwirft ein Limit von 100 noch etwas?",
       },
       run: { ...run, parameters: { callsPerSecond: 490, byChance: true } },
     },
     {
       text: {
-        en: "Room for 5 only: who is better off, and what is the price?",
+        en: "A limit of only 5: what improves, and at what cost?",
         de: "Platz für nur 5: Wem geht es besser, und was ist der Preis?",
       },
       run: { ...run, parameters: { waitingMax: 5, callsPerSecond: 450, byChance: true } },
     },
     {
       text: {
-        en: "Twice what can be done: half of everything is turned away.",
+        en: "At twice the capacity, half of all messages are dropped.",
         de: "Doppelt so viel, wie zu schaffen ist: Die Hälfte wird abgewiesen.",
       },
       run: { ...run, parameters: { callsPerSecond: 1_000 } },
     },
   ],
   elixir: {
-    code: `# A mailbox has no bound. Ask before you send …
+    code: `# Mailboxes are unbounded. Check before you send …
 def notify(server, notice) do
   case Process.info(server, :message_queue_len) do
     {:message_queue_len, n} when n < 100 -> GenServer.cast(server, notice)
@@ -250,11 +250,11 @@ def notify(server, notice) do
   end
 end
 
-# … or let the consumer ask: GenStage sends no more than is wanted.
+# … or use demand: GenStage sends only what the consumer asks for.
 def init(_), do: {:consumer, nil, subscribe_to: [{Producer, max_demand: 100}]}`,
     text: {
-      en: "The first says no, the second makes the producer wait. Doing neither is a decision as well: to keep everything.",
-      de: "Das Erste sagt Nein, das Zweite lässt den Erzeuger warten. Keins von beidem zu tun ist auch eine Entscheidung: alles zu behalten.",
+      en: "The first sheds load and the second applies backpressure. Doing neither means choosing an unbounded queue.",
+      de: "Das Erste ist Lastabwurf, das Zweite Backpressure. Wer keins von beiden tut, wählt eine unbegrenzte Warteschlange.",
     },
   },
 };

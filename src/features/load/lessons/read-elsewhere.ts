@@ -23,12 +23,12 @@ export const readElsewhereLesson: Lesson = {
   title: { en: "ETS reads and CQRS", de: "Lesen aus ETS und CQRS" },
   keywords: ["ETS", "CQRS", "read-your-writes", "stale read", "cache"],
   question: {
-    en: "A server drowns in questions, and nearly all of them only want to know something. How much is left for it when nobody has to ask?",
-    de: "Ein Server ertrinkt in Fragen, und fast alle wollen nur etwas wissen. Wie viel bleibt ihm, wenn niemand mehr fragen muss?",
+    en: "A GenServer is overloaded, and nearly all its requests are reads. How much load remains if clients read from ETS instead?",
+    de: "Ein GenServer ist überlastet, und fast alle Anfragen sind Lesezugriffe. Wie viel Last bleibt, wenn die Clients aus ETS lesen?",
   },
   setting: {
-    en: "A server keeps a price. 600 people a second come: 95 of 100 want to know it, 5 change it. For a question as for a change it needs 2 ms. The same people come to three builds. In ask_server all ask the server. In read_table and read_versions they read a table that the server renews after each change; whoever changes the price sends that off and waits for nothing.",
-    de: "Ein Server führt einen Preis. 600 Leute kommen in der Sekunde: 95 von 100 wollen ihn wissen, 5 ändern ihn. Für eine Frage wie für eine Änderung braucht er 2 ms. Dieselben Leute kommen zu drei Bauarten. Bei ask_server fragen alle den Server. Bei read_table und read_versions lesen sie eine Tabelle, die der Server nach jeder Änderung erneuert; wer den Preis ändert, schickt das ab und wartet auf nichts.",
+    en: "A server stores a price and gets 600 requests a second: 95 % reads and 5 % writes, at 2 ms each. Three designs get the same requests. In ask_server every read is a call. In read_table and read_versions clients read an ETS table that the server updates after each write, and writes are asynchronous casts.",
+    de: "Ein Server speichert einen Preis und erhält 600 Anfragen pro Sekunde: 95 % lesen, 5 % schreiben, jede braucht 2 ms. Drei Varianten bekommen dieselben Anfragen. Bei ask_server ist jeder Lesezugriff ein call. Bei read_table und read_versions lesen die Clients eine ETS-Tabelle, die der Server nach jedem Schreiben aktualisiert; geschrieben wird asynchron per cast.",
   },
   run,
   predict: { fromUs: 1_000, lens: "stage" },
@@ -36,21 +36,21 @@ export const readElsewhereLesson: Lesson = {
     {
       atUs: 0,
       text: {
-        en: "The same people everywhere. ask_server gets more work than it has time.",
-        de: "Überall dieselben Leute. ask_server bekommt mehr Arbeit, als es Zeit hat.",
+        en: "All three get the same requests. ask_server is over capacity.",
+        de: "Alle drei bekommen dieselben Anfragen. ask_server ist überlastet.",
       },
     },
     {
       atUs: 5_000_000,
       text: {
-        en: "At ask_server everybody waits longer every second. In the table the price is there at once.",
+        en: "Latency at ask_server rises every second. ETS reads return immediately.",
         de: "Bei ask_server warten alle mit jeder Sekunde länger. In der Tabelle steht der Preis sofort.",
       },
     },
     {
       atUs: 9_000_000,
       text: {
-        en: "There is one thing that read_table does worse than the others: the last of the charts under Telemetry has it.",
+        en: "read_table does one thing worse than the others: see the last chart under Telemetry.",
         de: "Eines macht read_table schlechter als die anderen: Es steht im letzten Diagramm unter „Telemetry“.",
       },
     },
@@ -60,8 +60,8 @@ export const readElsewhereLesson: Lesson = {
       kind: "number",
       figure: "busy",
       question: {
-        en: "Asked by all, the server would need 120 % of its time. How much does it need at read_table?",
-        de: "Von allen gefragt, bräuchte der Server 120 % seiner Zeit. Wie viel braucht er bei read_table?",
+        en: "Serving every request would take 120 % of the server's time. What is its utilisation with read_table?",
+        de: "Für alle Anfragen bräuchte der Server 120 % seiner Zeit. Wie hoch ist seine Auslastung bei read_table?",
       },
       min: 0,
       max: 120,
@@ -72,8 +72,8 @@ export const readElsewhereLesson: Lesson = {
       kind: "number",
       figure: "age",
       question: {
-        en: "The table can be behind. How old is the price at most that 99 of 100 people see there?",
-        de: "Die Tabelle kann hinterher sein. Wie alt ist der Preis höchstens, den 99 von 100 Leuten dort sehen?",
+        en: "The table can lag behind. What is the p99 staleness of the price that clients read?",
+        de: "Die Tabelle kann hinterherhinken. Wie veraltet ist der gelesene Preis im p99?",
       },
       min: 0,
       max: 100,
@@ -84,31 +84,31 @@ export const readElsewhereLesson: Lesson = {
       kind: "choice",
       figure: "own",
       question: {
-        en: "Somebody changes the price at read_table and looks at once. What do they see?",
-        de: "Jemand ändert bei read_table den Preis und sieht gleich nach. Was steht da?",
+        en: "A client of read_table writes a price and reads it back immediately. What does it see?",
+        de: "Ein Client von read_table schreibt einen Preis und liest ihn sofort zurück. Was sieht er?",
       },
       options: [
-        { id: "new", text: { en: "Their new price", de: "Der neue Preis" } },
-        { id: "mixed", text: { en: "Now the new one, now the old one", de: "Mal der neue, mal der alte" } },
+        { id: "new", text: { en: "The new price", de: "Der neue Preis" } },
+        { id: "mixed", text: { en: "Sometimes the new price, sometimes the old", de: "Mal der neue, mal der alte" } },
         { id: "old", text: { en: "The old price, every time", de: "Jedes Mal der alte Preis" } },
       ],
     },
   ],
   figures: {
     asked: {
-      title: { en: "Work when all ask the server", de: "Arbeit, wenn alle den Server fragen" },
+      title: { en: "Server load, ask_server", de: "Serverlast, ask_server" },
       unit: "%",
       band: [115, 125],
-      theory: { value: 120, text: { en: "600 × 2 ms in a second.", de: "600 × 2 ms in einer Sekunde." } },
+      theory: { value: 120, text: { en: "600 × 2 ms per second.", de: "600 × 2 ms in einer Sekunde." } },
     },
     busy: {
-      title: { en: "Work when all read the table", de: "Arbeit, wenn alle die Tabelle lesen" },
+      title: { en: "Server load, read_table", de: "Serverlast, read_table" },
       unit: "%",
       band: [5, 7],
       theory: {
         value: 6,
         text: {
-          en: "Only changes are left: 600 × 5 % × 2 ms in a second.",
+          en: "Only writes remain: 600 × 5 % × 2 ms per second.",
           de: "Nur Änderungen bleiben: 600 × 5 % × 2 ms in einer Sekunde.",
         },
       },
@@ -119,44 +119,44 @@ export const readElsewhereLesson: Lesson = {
       band: [2.5, 4.2],
     },
     age: {
-      title: { en: "Age of the price in the table, p99", de: "Alter des Preises in der Tabelle, p99" },
+      title: { en: "Staleness of ETS reads, p99", de: "Alter des Preises in der Tabelle, p99" },
       unit: "ms",
       band: [1.5, 2],
       theory: {
         value: 1.67,
         text: {
-          en: "A change is not in the table yet for 2 ms. With 30 changes a second one look in a hundred falls into the last third of a millisecond of that.",
+          en: "A write takes 2 ms to reach the table. At 30 writes a second, 1 % of reads fall in the last third of a millisecond of that window.",
           de: "Eine Änderung steht 2 ms lang noch nicht in der Tabelle. Bei 30 Änderungen in der Sekunde fällt einer von hundert Blicken in das letzte Drittel einer Millisekunde davon.",
         },
       },
     },
     own: {
-      title: { en: "What one sees after one’s own change", de: "Was man nach der eigenen Änderung sieht" },
+      title: { en: "Result of reading one’s own write", de: "Was man nach der eigenen Änderung sieht" },
       unit: "",
       band: { is: "old" },
     },
     late: {
       title: {
-        en: "Who looks 3 ms after their change and sees the old price",
-        de: "Wer 3 ms nach der eigenen Änderung nachsieht und den alten Preis sieht",
+        en: "Stale reads 3 ms after one’s own write",
+        de: "Veraltete Lesezugriffe 3 ms nach eigenem Schreiben",
       },
       unit: "%",
       band: [0.5, 6],
     },
     safe: {
-      title: { en: "Work at read_versions", de: "Arbeit bei read_versions" },
+      title: { en: "Server load, read_versions", de: "Serverlast, read_versions" },
       unit: "%",
       band: [10, 14],
       theory: {
         value: 12,
         text: {
-          en: "Each change brings one question with it.",
+          en: "Each write adds one call.",
           de: "Jede Änderung bringt eine Frage mit.",
         },
       },
     },
     calls: {
-      title: { en: "Who still waits for the server", de: "Wer noch auf den Server wartet" },
+      title: { en: "Reads that still call the server", de: "Lesezugriffe, die noch den Server aufrufen" },
       unit: "%",
       band: [4, 6],
     },
@@ -164,20 +164,20 @@ export const readElsewhereLesson: Lesson = {
   seeds: [1, 2, 3, 4, 5, 6, 7, 8],
   explanation: [
     {
-      en: "Whoever only wants to know something need not disturb the one who decides. Of {asked} of its time the server still needs {busy}, and where people waited {wait} nobody waits at all.",
-      de: "Wer nur etwas wissen will, muss den nicht stören, der entscheidet. Von {asked} seiner Zeit braucht der Server noch {busy}, und wo Leute {wait} warteten, wartet niemand mehr.",
+      en: "Reads need not go through the process that serialises writes; this is the idea behind CQRS. Server load falls from {asked} to {busy}, and reads that waited {wait} no longer wait at all.",
+      de: "Lesezugriffe müssen nicht durch den Prozess, der die Schreibzugriffe serialisiert; das ist die Idee von CQRS. Die Serverlast sinkt von {asked} auf {busy}, und wo Leser {wait} warteten, wartet niemand mehr.",
     },
     {
-      en: "The price of that is age: the table is up to {age} behind. That is little, and less than at ask_server, where an answer has grown old in the queue before it comes.",
+      en: "The cost is staleness: the table lags by up to {age}. That is still less than at ask_server, where writes wait in the same long queue.",
       de: "Der Preis dafür ist Alter: Die Tabelle ist bis zu {age} hinterher. Das ist wenig, und weniger als bei ask_server, wo eine Antwort in der Schlange alt geworden ist, bevor sie kommt.",
     },
     {
-      en: "One person notices even that: whoever has just changed something. Worse, if they look 3 ms later, only {late} of them still see the old price: a mistake that no test finds and customers do.",
-      de: "Eine Person merkt selbst das: wer gerade etwas geändert hat. Schlimmer: Sieht sie erst 3 ms später nach, sehen nur noch {late} den alten Preis: ein Fehler, den kein Test findet, aber die Kundschaft.",
+      en: "Even that lag breaks read-your-writes. Worse, 3 ms after a write only {late} of clients still see the old price: a race that tests miss and customers find.",
+      de: "Schon dieser Rückstand verletzt Read-your-writes. Schlimmer: 3 ms nach dem Schreiben sehen nur noch {late} den alten Preis, eine Race Condition, die Tests übersehen und Kunden finden.",
     },
     {
-      en: "The cure is a version. Whoever knows the number of their own change sees that the table lacks it, and asks the server just then. Only {calls} of all people still wait for it, and it has {safe} of its time to work.",
-      de: "Dagegen hilft eine Version. Wer die Nummer der eigenen Änderung kennt, sieht, dass sie in der Tabelle fehlt, und fragt nur dann den Server. Nur noch {calls} aller Leute warten auf ihn, und er arbeitet {safe} seiner Zeit.",
+      en: "Versions fix it. A client that knows the version of its write can tell when the table is behind, and only then calls the server. Just {calls} of requests still wait for the server, whose load is {safe}.",
+      de: "Versionen beheben das. Ein Client, der die Version seiner Änderung kennt, sieht, wenn die Tabelle zurückliegt, und ruft nur dann den Server auf. Nur {calls} der Anfragen warten noch auf ihn, bei {safe} Auslastung.",
     },
   ],
   misconceptions: [
@@ -185,16 +185,16 @@ export const readElsewhereLesson: Lesson = {
       id: "half-the-work",
       isBehind: ({ busy }) => Number(busy) > 20,
       text: {
-        en: "“It still has to keep the table.” Once for each change, not once for each look.",
-        de: "„Er muss doch die Tabelle führen.“ Einmal je Änderung, nicht einmal je Blick.",
+        en: "“The server still has to maintain the table.” Once per write, not once per read.",
+        de: "„Er muss doch die Tabelle pflegen.“ Einmal je Schreibzugriff, nicht je Lesezugriff.",
       },
       counterExample: {
         ...run,
         parameters: { peoplePerSecond: 2_000 },
         untilUs: 6_000_000,
         look: {
-          en: "More than three times as many people: at read_table the server still has most of its time to itself.",
-          de: "Mehr als dreimal so viele Leute: Bei read_table hat der Server noch immer die meiste Zeit für sich.",
+          en: "With over three times the requests, the read_table server is still mostly idle.",
+          de: "Bei mehr als dreimal so vielen Anfragen ist der Server von read_table noch immer meist untätig.",
         },
       },
     },
@@ -202,7 +202,7 @@ export const readElsewhereLesson: Lesson = {
       id: "tables-are-always-right",
       isBehind: ({ own }) => own === "new",
       text: {
-        en: "“What I have sent off is done.” It has only been sent.",
+        en: "“Once I have sent the write, it is done.” A cast has only been sent, not handled.",
         de: "„Was ich abgeschickt habe, ist erledigt.“ Es ist nur abgeschickt.",
       },
       counterExample: {
@@ -210,8 +210,8 @@ export const readElsewhereLesson: Lesson = {
         parameters: { peoplePerSecond: 20, changePercent: 100, serviceMs: 20 },
         untilUs: 5_000_000,
         look: {
-          en: "Few people, and each of them changes the price: at read_table nobody sees their own.",
-          de: "Wenige Leute, und alle ändern den Preis: Bei read_table sieht niemand den eigenen.",
+          en: "Few clients, all of them writing: at read_table none reads its own write.",
+          de: "Wenige Clients, und alle schreiben: Bei read_table liest keiner seine eigene Änderung.",
         },
       },
     },
@@ -219,14 +219,14 @@ export const readElsewhereLesson: Lesson = {
       id: "copies-are-old",
       isBehind: ({ age }) => Number(age) > 20,
       text: {
-        en: "“A copy is old, the server knows the truth.” It did when it answered. How long did you wait for that?",
+        en: "“A copy is stale, but the server is always current.” Only about the writes it has handled. How many are still queued?",
         de: "„Eine Kopie ist alt, der Server weiß es genau.“ Das wusste er, als er antwortete. Wie lange hast du darauf gewartet?",
       },
       counterExample: {
         ...charts,
         untilUs: 8_000_000,
         look: {
-          en: "Compare the age of the price: what ask_server answers is older by far than what stands in the table.",
+          en: "Compare staleness: replies from ask_server are far staler than the table.",
           de: "Vergleiche das Alter des Preises: Was ask_server antwortet, ist weit älter als das, was in der Tabelle steht.",
         },
       },
@@ -235,22 +235,22 @@ export const readElsewhereLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "Look 3 ms after the change instead of at once: is read_table good enough now?",
+        en: "Read 3 ms after the write instead of immediately: is read_table good enough now?",
         de: "Sieh 3 ms nach der Änderung nach statt sofort: Ist read_table jetzt gut genug?",
       },
       run: { ...charts, parameters: { lookAfterMs: 3 } },
     },
     {
       text: {
-        en: "Every second person changes the price: what is left of the gain?",
+        en: "Half of the requests are writes: how much of the gain remains?",
         de: "Jeder Zweite ändert den Preis: Was bleibt vom Gewinn?",
       },
       run: { ...run, parameters: { changePercent: 50 } },
     },
     {
       text: {
-        en: "400 people a second, which the server can just about manage: who still gains?",
-        de: "400 Leute pro Sekunde, die der Server gerade noch schafft: Wer gewinnt noch?",
+        en: "400 requests a second, just within the server's capacity: does ETS still help?",
+        de: "400 Anfragen pro Sekunde, die der Server gerade noch schafft: Hilft ETS dann noch?",
       },
       run: { ...run, parameters: { peoplePerSecond: 400 } },
     },
@@ -261,16 +261,16 @@ export const readElsewhereLesson: Lesson = {
   {:ok, 0}
 end
 
-# Everybody reads in their own process; the server hears nothing of it
+# Reads run in the caller's process and never reach the server
 def price, do: :ets.lookup(:prices, :price)
 
-# Changes go through the server, one after the other
+# Writes are serialised by the server
 def handle_cast({:change, price, version}, _) do
   :ets.insert(:prices, {:price, price, version})
   {:noreply, version}
 end`,
     text: {
-      en: "The table belongs to the server and dies with it. Whoever has to see their own change compares the version, or uses call instead of cast.",
+      en: "The server owns the table, which is deleted when it exits. For read-your-writes, compare versions or use call instead of cast.",
       de: "Die Tabelle gehört dem Server und stirbt mit ihm. Wer die eigene Änderung sehen muss, vergleicht die Version oder nimmt call statt cast.",
     },
   },

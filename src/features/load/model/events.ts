@@ -4,51 +4,51 @@ import type { DomainEvent } from "../../../engine/otp/index.ts";
 
 export const LOAD_EVENTS = {
   "load.backlog_grew": {
-    description: "ten times as many calls wait as when this was told last",
+    description: "the mailbox has grown tenfold since the last such event",
     importance: 2,
     measurements: ["waiting"],
     metadata: ["lane"],
   },
   "load.call_timed_out": {
     description:
-      "a caller has given up for the first time; its call still waits and will be served for nobody",
+      "the first call timed out; its request stays in the mailbox and will still be processed",
     importance: 3,
     measurements: ["sentUs", "waitedUs", "waiting"],
     metadata: ["lane"],
   },
   "load.call_lost": {
-    description: "a call was dropped for the first time because the mailbox was full",
+    description: "the first message was dropped because the mailbox was full",
     importance: 3,
     measurements: ["lost"],
     metadata: ["lane"],
   },
   "load.source_held": {
-    description: "a source was held back for the first time until there was room again",
+    description: "backpressure blocked a producer for the first time",
     importance: 3,
     measurements: ["heldUs"],
     metadata: ["lane"],
   },
   "load.setting_changed": {
-    description: "somebody has confirmed a new setting, whether or not anything follows from it",
+    description: "a node confirmed a configuration change, whether or not it takes effect",
     importance: 3,
     measurements: [],
     metadata: ["setting"],
   },
   "load.left_unserved": {
-    description: "somebody has left because nobody answered, for the first time since somebody was answered",
+    description: "a client timed out, for the first time since the last successful reply",
     importance: 3,
     measurements: ["waitedUs"],
     metadata: ["lane"],
   },
   "load.served_again": {
-    description: "somebody was answered after others had left unserved",
+    description: "a client got a reply after others had timed out",
     importance: 3,
     measurements: ["left"],
     metadata: ["lane"],
   },
   "load.own_change_missed": {
     description:
-      "somebody has looked right after a change of their own and has seen an older value, for the first time",
+      "the first read-your-writes violation: a client read an older value right after its own write",
     importance: 3,
     measurements: [],
     metadata: ["lane"],

@@ -14,9 +14,9 @@ export const bottleneck: Scenario = {
   ...LANES_NODE,
   parameters: [
     { name: "callsPerSecond", title: "Calls per second", initial: 600, min: 1, max: 2_000 },
-    { name: "serviceMs", title: "Time the server needs for a call, in ms", initial: 2, min: 0.1, max: 1_000 },
-    { name: "timeoutMs", title: "Callers give up after … ms", initial: 5_000, min: 1, max: 60_000 },
-    { name: "byChance", title: "Calls come by chance instead of evenly", initial: false },
+    { name: "serviceMs", title: "Service time (ms)", initial: 2, min: 0.1, max: 1_000 },
+    { name: "timeoutMs", title: "Call timeout (ms)", initial: 5_000, min: 1, max: 60_000 },
+    { name: "byChance", title: "Poisson arrivals", initial: false },
   ],
   campaignParameters: { callsPerSecond: 300, timeoutMs: 200 },
   checkers: SUPERVISION_CHECKERS,

@@ -103,24 +103,24 @@ function workSent(nodes: readonly Node[]): Readonly<Record<string, number>> {
 }
 
 const CHARTS: readonly ScenarioChart[] = [
-  { id: "work", title: "Work sent to the server, of its time", unit: "%", kind: "count", read: workSent },
+  { id: "work", title: "Offered load on the server", unit: "%", kind: "count", read: workSent },
   {
     id: "took",
-    title: "Time to see the price, p99 so far",
+    title: "p99 read latency, cumulative",
     unit: "ms",
     kind: "level",
     read: eachBuild(({ took }) => p99Ms(took)),
   },
   {
     id: "age",
-    title: "Age of the price seen, p99 so far",
+    title: "p99 staleness, cumulative",
     unit: "ms",
     kind: "level",
     read: eachBuild(({ ages }) => p99Ms(ages)),
   },
   {
     id: "misled",
-    title: "Own change not seen",
+    title: "Read-your-writes violations",
     unit: "per s",
     kind: "count",
     read: eachBuild(({ misled }) => misled),
@@ -131,16 +131,16 @@ export const readElsewhere: Scenario = {
   ...summaryIn(manifest, "read-elsewhere"),
   ...LANES_NODE,
   parameters: [
-    { name: "peoplePerSecond", title: "People per second", initial: 600, min: 1, max: 2_000 },
-    { name: "changePercent", title: "Of a hundred, change the price", initial: 5, min: 0, max: 100 },
+    { name: "peoplePerSecond", title: "Requests per second", initial: 600, min: 1, max: 2_000 },
+    { name: "changePercent", title: "Writes (% of requests)", initial: 5, min: 0, max: 100 },
     {
       name: "serviceMs",
-      title: "Time the server needs for a question or a change, in ms",
+      title: "Service time (ms)",
       initial: 2,
       min: 0.1,
       max: 1_000,
     },
-    { name: "lookAfterMs", title: "Who has changed it looks after … ms", initial: 0, min: 0, max: 1_000 },
+    { name: "lookAfterMs", title: "Delay before reading one's own write (ms)", initial: 0, min: 0, max: 1_000 },
   ],
   campaignParameters: { peoplePerSecond: 60, serviceMs: 20 },
   charts: CHARTS,

@@ -5,48 +5,48 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     bottleneck:
-      "Ein Server schafft 500 Aufrufe in der Sekunde, und 600 kommen. Wann gibt der erste Anrufer auf, und wann war sein Aufruf verloren?",
+      "Ein GenServer schafft 500 Aufrufe pro Sekunde und erhält 600. Seine Mailbox wächst, bis die Aufrufe in den Timeout laufen.",
     "read-elsewhere":
-      "Ein Server führt einen Preis, und 600 Leute in der Sekunde wollen ihn wissen. Lass sie ihn fragen oder eine Tabelle lesen, die er führt: Was kostet das?",
+      "Clients lesen 600-mal pro Sekunde einen Preis, per GenServer-Aufruf oder aus einer ETS-Tabelle. Die Tabelle ist schnell, kann aber veraltet sein.",
     overload:
-      "Vier Server bekommen mehr, als sie schaffen: Einer behält alles, zwei werfen etwas weg, einer lässt seine Quelle warten. Wer zahlt?",
+      "Vier überlastete Server: Einer hat eine unbegrenzte Mailbox, zwei werfen Last ab, einer bremst seinen Producer per Backpressure.",
   },
   events: {
     "load.backlog_grew": {
-      novice: "{waiting} Anrufe warten jetzt auf {lane}: Es kommen mehr, als der Server beantworten kann.",
-      operator: "{waiting} Nachrichten warten im Postfach von {lane} auf {node}.",
+      novice: "{waiting} Aufrufe warten jetzt auf {lane}: Es kommen mehr, als der Server beantworten kann.",
+      operator: "{waiting} Nachrichten warten in der Mailbox von {lane} auf {node}.",
     },
     "load.call_timed_out": {
       novice:
-        "Der erste Anrufer hat nach {waitedUs} aufgegeben. Sein Anruf steht noch in der Schlange und wird für niemanden beantwortet.",
+        "Der erste Aufrufer hat nach {waitedUs} aufgegeben. Seine Anfrage wartet weiter und wird trotzdem bearbeitet.",
       operator:
-        "Erster Aufruf von {lane} nach {waitedUs} abgelaufen; er bleibt im Postfach, wo {waiting} Nachrichten warten.",
+        "Erster Aufruf von {lane} nach {waitedUs} abgelaufen; er bleibt in der Mailbox, wo {waiting} Nachrichten warten.",
     },
     "load.call_lost": {
-      novice: "{lane} hat keinen Platz mehr: Von jetzt an werden manche Anrufe weggeworfen.",
+      novice: "{lane} hat keinen Platz mehr: Von jetzt an werden manche Nachrichten verworfen.",
       operator:
-        "Das Postfach von {lane} auf {node} ist voll: Seine Grenze verwirft von jetzt an Nachrichten.",
+        "Die Mailbox von {lane} auf {node} ist voll und verwirft Nachrichten.",
     },
     "load.source_held": {
       novice: "{lane} hat keinen Platz mehr: Wer etwas schickt, muss warten, bis wieder welcher da ist.",
-      operator: "Gegendruck: Der Absender von {lane} auf {node} wurde {heldUs} aufgehalten.",
+      operator: "Backpressure: Der Producer von {lane} auf {node} wurde {heldUs} blockiert.",
     },
     "load.setting_changed": {
       novice: "{node} hat eine neue Einstellung und bestätigt sie: {setting}.",
       operator: "{node} bestätigt die Einstellung „{setting}“.",
     },
     "load.left_unserved": {
-      novice: "{lane} gibt auf {node} keine Antwort: Leute gehen mit leeren Händen.",
-      operator: "Erster Anrufer von {lane} auf {node} ging nach {waitedUs} unbedient.",
+      novice: "{lane} antwortet auf {node} nicht: Clients geben auf.",
+      operator: "Erster Timeout bei {lane} auf {node}, nach {waitedUs}.",
     },
     "load.served_again": {
-      novice: "{lane} antwortet auf {node} wieder. Mit leeren Händen gegangen waren bis dahin {left}.",
-      operator: "{lane} auf {node} bedient wieder; {left} Anrufer waren unbedient gegangen.",
+      novice: "{lane} antwortet auf {node} wieder. Bis dahin hatten {left} Clients aufgegeben.",
+      operator: "{lane} auf {node} antwortet wieder, nach {left} Timeouts.",
     },
     "load.own_change_missed": {
-      novice: "Jemand hat bei {lane} etwas geändert, sieht gleich nach und findet es nicht.",
+      novice: "Ein Client hat bei {lane} einen Wert geändert, sofort nachgelesen und den alten erhalten.",
       operator:
-        "Erster Lesezugriff nach eigenem Schreiben bei {lane} auf {node}, der das Geschriebene nicht sah.",
+        "Erste Read-your-writes-Verletzung bei {lane} auf {node}.",
     },
   },
 };

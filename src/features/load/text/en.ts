@@ -6,44 +6,44 @@ import type { LOAD_EVENTS } from "../model/events.ts";
 export const en = {
   "load.backlog_grew": {
     importance: 2,
-    novice: "{waiting} calls now wait for {lane}: more come in than it can answer.",
-    operator: "{waiting} messages wait in the mailbox of {lane} on {node}.",
+    novice: "{waiting} calls are now waiting for {lane}: they arrive faster than it can answer.",
+    operator: "{waiting} messages are queued in the mailbox of {lane} on {node}.",
   },
   "load.call_timed_out": {
     importance: 3,
     novice:
-      "The first caller has given up after {waitedUs}. Its call still stands in line and will be answered to nobody.",
+      "The first caller gave up after {waitedUs}. Its request is still queued and will be processed anyway.",
     operator:
-      "First call to {lane} timed out after {waitedUs}; it stays in the mailbox, where {waiting} messages wait.",
+      "First call to {lane} timed out after {waitedUs}; it stays in the mailbox, which holds {waiting} messages.",
   },
   "load.call_lost": {
     importance: 3,
-    novice: "{lane} has no room left: from now on some calls are thrown away.",
-    operator: "The mailbox of {lane} on {node} is full: its limit drops messages from now on.",
+    novice: "{lane} is full: from now on some messages are dropped.",
+    operator: "The mailbox of {lane} on {node} is full and is dropping messages.",
   },
   "load.source_held": {
     importance: 3,
-    novice: "{lane} has no room left: whoever sends to it has to wait until there is some.",
-    operator: "Back-pressure: the sender of {lane} on {node} was held for {heldUs}.",
+    novice: "{lane} is full: senders must wait until there is room.",
+    operator: "Backpressure: the producer of {lane} on {node} was blocked for {heldUs}.",
   },
   "load.setting_changed": {
     importance: 3,
-    novice: "{node} has a new setting, and confirms it: {setting}.",
+    novice: "{node} confirms its new setting: {setting}.",
     operator: "{node} confirms the setting “{setting}”.",
   },
   "load.left_unserved": {
     importance: 3,
-    novice: "{lane} gives no answer on {node}: people leave with empty hands.",
-    operator: "First caller of {lane} on {node} left unserved, after {waitedUs}.",
+    novice: "{lane} on {node} is not answering, and clients are giving up.",
+    operator: "First timeout at {lane} on {node}, after {waitedUs}.",
   },
   "load.served_again": {
     importance: 3,
-    novice: "{lane} answers again on {node}. {left} people had left with empty hands.",
-    operator: "{lane} on {node} serves again; {left} callers had left unserved.",
+    novice: "{lane} on {node} is answering again. {left} clients gave up in the meantime.",
+    operator: "{lane} on {node} recovered after {left} timeouts.",
   },
   "load.own_change_missed": {
     importance: 3,
-    novice: "Somebody has changed something at {lane}, looks at once and does not find it.",
-    operator: "First read after an own write at {lane} on {node} that did not see the write.",
+    novice: "A client changed a value at {lane}, read it straight back and got the old one.",
+    operator: "First read-your-writes violation at {lane} on {node}.",
   },
 } satisfies MessagesFor<typeof LOAD_EVENTS>;

@@ -28,13 +28,13 @@ export function LaneCard({ lane, scale, isSelected, select }: LaneCardProps) {
       <dl className="queue-facts">
         <Fact name="waiting" value={formatCount(waiting)} strong />
         <Fact name="oldest" value={waiting === 0 ? "–" : formatDuration(oldestMs * 1_000)} strong />
-        <Fact name="come in" value={formatNumber(sentPerSecond, "/s")} isAlarming={isOverloaded(lane)} />
-        <Fact name="served" value={formatNumber(servedPerSecond, "/s")} />
-        <Fact name="can serve" value={formatNumber(ceilingPerSecond, "/s")} />
+        <Fact name="arrival rate" value={formatNumber(sentPerSecond, "/s")} isAlarming={isOverloaded(lane)} />
+        <Fact name="throughput" value={formatNumber(servedPerSecond, "/s")} />
+        <Fact name="capacity" value={formatNumber(ceilingPerSecond, "/s")} />
         {lane.timeoutMs === null ? (
-          <Fact name="lost" value={shareText(lane.lost, lane.sent)} isAlarming={lane.lost > 0} />
+          <Fact name="dropped" value={shareText(lane.lost, lane.sent)} isAlarming={lane.lost > 0} />
         ) : (
-          <Fact name="gave up" value={formatCount(lane.timedOut)} isAlarming={lane.timedOut > 0} />
+          <Fact name="timeouts" value={formatCount(lane.timedOut)} isAlarming={lane.timedOut > 0} />
         )}
       </dl>
     </li>

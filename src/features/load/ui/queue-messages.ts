@@ -3,10 +3,10 @@
 import type { QueueLane } from "../view/queues-assigns.ts";
 
 export const POLICY_WORDS: Readonly<Record<QueueLane["policy"], string>> = {
-  unbounded: "keeps every call",
-  drop: "turns the newest away",
-  drop_oldest: "throws the oldest away",
-  back_pressure: "makes callers wait",
+  unbounded: "unbounded",
+  drop: "drops the newest",
+  drop_oldest: "drops the oldest",
+  back_pressure: "backpressure",
 };
 
 /** A mailbox without a bound is drawn on the scale of the fullest one, at least this many calls. */

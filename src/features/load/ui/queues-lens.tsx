@@ -22,7 +22,7 @@ export function Lens({ assigns, selection, select }: LensProps<"queues">) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="queues-lens" aria-label="Queues" tabIndex={0}>
-      <ul className="queue-lanes" aria-label="Lanes">
+      <ul className="queue-lanes" aria-label="Servers">
         {shown.map((lane) => (
           <LaneCard
             key={lane.id}
@@ -51,7 +51,7 @@ function QueueChart({ series, timeS }: { readonly series: QueueSeries; readonly 
       title={series.title}
       unit={series.unit}
       data={data}
-      empty={{ title: "No sample yet", reason: "The line begins with the second whole virtual second." }}
+      empty={{ title: "No samples yet", reason: "The chart starts after two seconds of simulated time." }}
     />
   );
 }
@@ -82,9 +82,9 @@ function NoQueues() {
   return (
     <section className="queues-lens" aria-label="Queues">
       <EmptyState
-        title="No queue is measured here"
-        reason="The scenarios Bottleneck and Overload measure theirs, from the first call on."
-        action={{ label: "Open Bottleneck", onPress: open }}
+        title="This scenario measures no queues"
+        reason="Open a load scenario to see queue length, latency and throughput."
+        action={{ label: "Open the GenServer bottleneck", onPress: open }}
       />
     </section>
   );

@@ -17,13 +17,13 @@ const run: LessonRun = {
 const lit: LessonRun = { ...run, untilUs: ALL_READ_US + 1_000, selection: X };
 
 const EVENT_TEXTS: Readonly<Record<(typeof EVENTS)[number], Text>> = {
-  "n1#23": { en: "n1 sends to n2", de: "n1 schreibt an n2" },
-  "n3#22": { en: "n3 sends to n1", de: "n3 schreibt an n1" },
-  "n2#19": { en: "n2 reads n1’s letter", de: "n2 liest den Brief von n1" },
-  "n1#26": { en: "n1 reads n3’s letter", de: "n1 liest den Brief von n3" },
-  "n1#29": { en: "n1 sends to n3", de: "n1 schreibt an n3" },
-  "n3#25": { en: "n3 reads n2’s letter", de: "n3 liest den Brief von n2" },
-  "n3#27": { en: "n3 reads n1’s letter", de: "n3 liest den Brief von n1" },
+  "n1#23": { en: "n1 sends to n2", de: "n1 sendet an n2" },
+  "n3#22": { en: "n3 sends to n1", de: "n3 sendet an n1" },
+  "n2#19": { en: "n2 receives from n1", de: "n2 empfängt von n1" },
+  "n1#26": { en: "n1 receives from n3", de: "n1 empfängt von n3" },
+  "n1#29": { en: "n1 sends to n3", de: "n1 sendet an n3" },
+  "n3#25": { en: "n3 receives from n2", de: "n3 empfängt von n2" },
+  "n3#27": { en: "n3 receives from n1", de: "n3 empfängt von n1" },
 };
 
 export const lettersLesson: Lesson = {
@@ -36,20 +36,20 @@ export const lettersLesson: Lesson = {
   subtitle: { en: "Before, after, or neither", de: "Davor, danach oder weder noch" },
   keywords: ["happens-before", "Lamport clock", "vector clock", "clock skew", "concurrent events"],
   question: {
-    en: "n2 has just sent a letter to n3. Which of the other events could neither have influenced it nor been influenced by it?",
-    de: "n2 hat gerade einen Brief an n3 geschickt. Welche anderen Ereignisse konnten ihn weder beeinflussen noch von ihm beeinflusst werden?",
+    en: "n2 has just sent a message to n3. Which other events are concurrent with it, neither a possible cause nor a possible effect?",
+    de: "n2 hat gerade eine Nachricht an n3 gesendet. Welche anderen Ereignisse sind dazu nebenläufig, also weder mögliche Ursache noch mögliche Folge?",
   },
   setting: {
-    en: "Time runs along the lines, letters cross between them. An event can influence what comes later on its own line, and whatever its letters reach. Everybody puts the time of day on each event: the clock of n2 is 50 ms ahead, that of n3 is 50 ms behind.",
-    de: "Die Zeit läuft entlang der Linien, Briefe kreuzen zwischen ihnen. Ein Ereignis kann beeinflussen, was auf seiner eigenen Linie später kommt, und alles, was seine Briefe erreichen. Jeder schreibt seine Uhrzeit dazu: Die Uhr von n2 geht 50 ms vor, die von n3 50 ms nach.",
+    en: "Time runs along each node's line, and messages cross between the lines. An event happens before later events on its own line and before anything that its messages reach. Each node timestamps events with its wall clock: n2 is 50 ms ahead and n3 is 50 ms behind.",
+    de: "Die Zeit läuft entlang der Linie jedes Knotens, Nachrichten kreuzen dazwischen. Ein Ereignis liegt kausal vor späteren auf seiner Linie und vor allem, was seine Nachrichten erreichen (Happens-before). Jeder Knoten stempelt mit seiner Uhr: Die von n2 geht 50 ms vor, die von n3 50 ms nach.",
   },
   run,
   captions: [
     {
       atUs: ALL_READ_US,
       text: {
-        en: "The next round of the same letters. Follow one line from event to event, and change the line only with a letter.",
-        de: "Die nächste Runde derselben Briefe. Folge einer Linie von Ereignis zu Ereignis, und wechsle sie nur mit einem Brief.",
+        en: "The same messages again. Follow a line from event to event, and change lines only along a message.",
+        de: "Noch einmal dieselben Nachrichten. Folge einer Linie von Ereignis zu Ereignis, und wechsle sie nur entlang einer Nachricht.",
       },
     },
   ],
@@ -58,8 +58,8 @@ export const lettersLesson: Lesson = {
       kind: "pick",
       figure: "concurrent",
       question: {
-        en: "“n2 sends to n3”: which events are neither before nor after it?",
-        de: "„n2 schreibt an n3“: Welche Ereignisse liegen weder davor noch danach?",
+        en: "Which events are concurrent with “n2 sends to n3”?",
+        de: "Welche Ereignisse sind nebenläufig zu „n2 sendet an n3“?",
       },
       options: EVENTS.map((id) => ({ id, text: EVENT_TEXTS[id] })),
     },
@@ -67,7 +67,7 @@ export const lettersLesson: Lesson = {
       kind: "number",
       figure: "misordered",
       question: {
-        en: "Take all pairs in which one event could have influenced the other. How many do the time stamps put in the wrong order?",
+        en: "Take all causally ordered pairs of events. How many do the wall-clock timestamps put in the wrong order?",
         de: "Nimm alle Paare, in denen ein Ereignis das andere beeinflussen konnte. Wie viele stehen nach der Uhrzeit in falscher Reihenfolge?",
       },
       min: 0,
@@ -78,18 +78,18 @@ export const lettersLesson: Lesson = {
   ],
   figures: {
     concurrent: {
-      title: { en: "Neither before nor after", de: "Weder davor noch danach" },
+      title: { en: "Concurrent events", de: "Nebenläufige Ereignisse" },
       unit: "",
       band: { is: ["n3#22", "n1#26", "n1#29"] },
     },
-    pairs: { title: { en: "Pairs with an order", de: "Paare mit einer Ordnung" }, unit: "", band: [10, 28] },
+    pairs: { title: { en: "Causally ordered pairs", de: "Kausal geordnete Paare" }, unit: "", band: [10, 28] },
     misordered: {
-      title: { en: "Put in the wrong order by clocks", de: "Von Uhren falsch geordnet" },
+      title: { en: "Misordered by wall clocks", de: "Von Uhren falsch geordnet" },
       unit: "",
       band: [1, 20],
     },
     byVector: {
-      title: { en: "Put in the wrong order by vector clocks", de: "Von Vektoruhren falsch geordnet" },
+      title: { en: "Misordered by vector clocks", de: "Von Vektoruhren falsch geordnet" },
       unit: "",
       band: [0, 0],
     },
@@ -97,22 +97,22 @@ export const lettersLesson: Lesson = {
       title: { en: "Size of a vector clock", de: "Größe einer Vektoruhr" },
       unit: "B",
       band: [12, 12],
-      theory: { value: 12, text: { en: "4 bytes for each of 3 lines", de: "4 Byte für jede von 3 Linien" } },
+      theory: { value: 12, text: { en: "4 bytes for each of 3 nodes", de: "4 Byte für jeden von 3 Knoten" } },
     },
   },
   seeds: [1, 2, 3, 4, 5],
   explanation: [
     {
-      en: "Of {pairs} pairs with an order, the time stamps put {misordered} the wrong way round: a letter was read “before” it was sent.",
-      de: "Von {pairs} Paaren mit einer Ordnung stellten die Uhrzeiten {misordered} auf den Kopf: Ein Brief wurde gelesen, „bevor“ er geschickt war.",
+      en: "Of {pairs} causally ordered pairs, timestamps misorder {misordered}: a message appears to be received before it was sent.",
+      de: "Von {pairs} kausal geordneten Paaren vertauschen die Zeitstempel {misordered}: Eine Nachricht scheint empfangen, bevor sie gesendet wurde.",
     },
     {
-      en: "A vector clock counts instead: every node remembers the newest event it knows of on each line, and sends that along. It put {byVector} in the wrong order, for {bytes} on every letter.",
-      de: "Eine Vektoruhr zählt stattdessen: Jeder Knoten merkt sich das neueste Ereignis, das er von jeder Linie kennt, und schickt das mit. Sie ordnete {byVector} falsch, für {bytes} auf jedem Brief.",
+      en: "A vector clock counts events instead: each node tracks the latest event it knows of on every node and attaches that to its messages. It misorders {byVector}, at a cost of {bytes} per message.",
+      de: "Eine Vektoruhr zählt stattdessen Ereignisse: Jeder Knoten merkt sich das neueste, das er von jedem Knoten kennt, und schickt das mit. Sie ordnet {byVector} falsch, für {bytes} je Nachricht.",
     },
     {
-      en: "And it can say what no clock can: neither. Such events happened side by side, and nobody can tell which was first.",
-      de: "Und sie kann sagen, was keine Uhr kann: weder noch. Solche Ereignisse geschahen nebeneinander, und niemand kann sagen, welches zuerst kam.",
+      en: "It also detects what a wall clock cannot: concurrency. Neither of two concurrent events can have influenced the other.",
+      de: "Sie erkennt auch, was keine Uhrzeit zeigt: Nebenläufigkeit. Von zwei nebenläufigen Ereignissen kann keines das andere beeinflusst haben.",
     },
   ],
   misconceptions: [
@@ -121,14 +121,14 @@ export const lettersLesson: Lesson = {
       isBehind: ({ concurrent }) =>
         Array.isArray(concurrent) && !(concurrent as readonly string[]).includes("n3#22"),
       text: {
-        en: "“It was earlier, so it came before.” n3 had written to n1 by then, and no word of that had reached n2.",
+        en: "“It was earlier, so it happened before.” n3 had already sent to n1, but no information about that had reached n2.",
         de: "„Es war früher, also davor.“ n3 hatte da schon an n1 geschrieben, und nichts davon hatte n2 erreicht.",
       },
       counterExample: {
         ...lit,
         look: {
-          en: "The past of the selected event is lit: the letter of n3 is not in it.",
-          de: "Die Vergangenheit des gewählten Ereignisses leuchtet: Der Brief von n3 gehört nicht dazu.",
+          en: "The causal past of the selected event is highlighted, and n3's message is not in it.",
+          de: "Die kausale Vergangenheit des gewählten Ereignisses ist hervorgehoben: Die Nachricht von n3 gehört nicht dazu.",
         },
       },
     },
@@ -137,13 +137,13 @@ export const lettersLesson: Lesson = {
       isBehind: ({ concurrent }) =>
         Array.isArray(concurrent) && !(concurrent as readonly string[]).includes("n1#29"),
       text: {
-        en: "“It was later, so it came after.” Only what the letter of n2 reaches comes after it, and n1 got none.",
-        de: "„Es war später, also danach.“ Danach kommt nur, was der Brief von n2 erreicht, und n1 bekam keinen.",
+        en: "“It was later, so it happened after.” Only events that n2's message reaches come after it, and it does not reach n1.",
+        de: "„Es war später, also danach.“ Danach kommt nur, was die Nachricht von n2 erreicht, und n1 erreicht sie nicht.",
       },
       counterExample: {
         ...lit,
         look: {
-          en: "The future of the selected event goes through n3 only.",
+          en: "The causal future of the selected event passes only through n3.",
           de: "Die Zukunft des gewählten Ereignisses führt nur über n3.",
         },
       },
@@ -152,7 +152,7 @@ export const lettersLesson: Lesson = {
       id: "stamps-tell-the-order",
       isBehind: ({ misordered }) => Number(misordered) === 0,
       text: {
-        en: "“Time stamps tell the order.” Of one clock they do. Two clocks never quite agree.",
+        en: "“Timestamps give the order.” Only those from one clock. Two clocks always have some skew.",
         de: "„Zeitstempel zeigen die Reihenfolge.“ Die einer Uhr schon. Zwei Uhren sind sich nie ganz einig.",
       },
       counterExample: {
@@ -162,8 +162,8 @@ export const lettersLesson: Lesson = {
         speed: 0.02,
         lens: "events",
         look: {
-          en: "n3 reads the letter of n2 before n2 has sent it, if you believe their clocks.",
-          de: "n3 liest den Brief von n2, bevor n2 ihn geschickt hat, wenn man ihren Uhren glaubt.",
+          en: "According to their clocks, n3 receives the message before n2 sends it.",
+          de: "Nach ihren Uhren empfängt n3 die Nachricht, bevor n2 sie sendet.",
         },
       },
     },
@@ -171,8 +171,8 @@ export const lettersLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "Select two events yourself: the lens says before, after, or neither.",
-        de: "Wähle selbst zwei Ereignisse: Die Ansicht sagt davor, danach oder weder noch.",
+        en: "Select two events yourself to see whether one happened before the other or they are concurrent.",
+        de: "Wähle selbst zwei Ereignisse: Die Ansicht zeigt, ob eines vor dem anderen liegt oder beide nebenläufig sind.",
       },
       run: lit,
     },
@@ -186,7 +186,7 @@ receive do
   {:letter, text, theirs} -> Map.merge(clock, theirs, fn _, a, b -> max(a, b) end)
 end`,
     text: {
-      en: "a came before b when no count of a is larger than that of b, and one is smaller.",
+      en: "a happened before b if no counter of a is greater than that of b, and at least one is smaller.",
       de: "a kam vor b, wenn keine Zahl von a größer ist als die von b, und eine kleiner.",
     },
   },

@@ -26,13 +26,13 @@ const ROUND_MS = 400;
 /** Emitted by who sends and who reads; `letter` numbers them over all, `wall` is the time of day on that node in µs. */
 export const LETTER_EVENTS = {
   "letter.sent": {
-    description: "A letter is on its way.",
+    description: "A message was sent.",
     importance: 2,
     measurements: ["letter", "wall"],
     metadata: ["peer"],
   },
   "letter.read": {
-    description: "A letter has arrived.",
+    description: "A message was received.",
     importance: 2,
     measurements: ["letter", "wall"],
     metadata: ["peer"],

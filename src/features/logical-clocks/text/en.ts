@@ -6,12 +6,12 @@ import type { LETTER_EVENTS } from "../scenarios/letters.ts";
 export const en = {
   "letter.sent": {
     importance: 2,
-    novice: "{node} writes to {peer}.",
-    operator: "{node} sends letter {letter} to {peer}; its clock shows {wall} µs.",
+    novice: "{node} sends a message to {peer}.",
+    operator: "{node} sends message {letter} to {peer}; its clock shows {wall} µs.",
   },
   "letter.read": {
     importance: 2,
-    novice: "{node} reads what {peer} wrote.",
-    operator: "{node} reads letter {letter} from {peer}; its clock shows {wall} µs.",
+    novice: "{node} receives a message from {peer}.",
+    operator: "{node} receives message {letter} from {peer}; its clock shows {wall} µs.",
   },
 } satisfies MessagesFor<typeof LETTER_EVENTS>;

@@ -18,7 +18,7 @@ const engines = serviceChanges(MATCHING_ENGINE, readEngine);
 const conserved = serviceChecker<EngineState>(
   {
     id: "exchange_conserved",
-    title: "Credits and units change hands, are never made or lost, and nobody is overdrawn.",
+    title: "Conservation: credits and units are never created or lost, and no account is overdrawn.",
     source: "Double-entry bookkeeping; delivery versus payment",
   },
   engines,
@@ -54,30 +54,30 @@ function letterRule(
 const onceOnly = letterRule(
   {
     id: "exchange_letter_once",
-    title: "A letter is carried out once, however often it is sent.",
+    title: "Idempotence: a request is executed once, however often it is sent.",
     source: "Idempotent receiver (Hohpe and Woolf 2003)",
   },
   ({ letters: before }, { letters: after, orderId }) =>
-    totalOf(after) > totalOf(before) ? undefined : `order ${orderId} comes from a letter that had its turn`,
+    totalOf(after) > totalOf(before) ? undefined : `order ${orderId} comes from a request that was already executed`,
 );
 
 const notCrossed = letterRule(
   {
     id: "exchange_not_crossed",
-    title: "Who offers what is asked is served: the highest bid stays below the lowest ask.",
+    title: "Uncrossed book: the highest bid stays below the lowest ask.",
     source: "Continuous double auction",
   },
   (_, { book: { bids, asks } }) => {
     const bid = Math.max(...bids.map(({ price }) => price));
     const ask = Math.min(...asks.map(({ price }) => price));
-    return bid < ask ? undefined : `somebody offers ${bid} and somebody asks ${ask}, and both wait`;
+    return bid < ask ? undefined : `a bid at ${bid} and an ask at ${ask} are both resting in the book`;
   },
 );
 
 const priority = letterRule(
   {
     id: "exchange_priority",
-    title: "The best price is served first, and at one price whoever came first.",
+    title: "Price–time priority: the best price trades first, then the earliest order.",
     source: "Price–time priority",
   },
   (before, after) => {
@@ -90,7 +90,7 @@ const priority = letterRule(
       const passed = waits.find(
         (order) => order.side === served.side && order.id !== served.id && hasPriority(order, served),
       );
-      if (passed !== undefined) return `trade ${id} served order ${served.id} before order ${passed.id}`;
+      if (passed !== undefined) return `trade ${id} filled order ${served.id} before order ${passed.id}`;
     }
     return undefined;
   },

@@ -25,7 +25,7 @@ const auctioneers = serviceChanges(AUCTIONEER, readAuctioneer);
 const moneyConserved = serviceChecker<LedgerState>(
   {
     id: "market_money_conserved",
-    title: "Credits are moved, never made or lost, and no account is overdrawn.",
+    title: "Conservation: credits are never created or lost, and no account is overdrawn.",
     source: "Double-entry bookkeeping",
   },
   ledgers,
@@ -50,13 +50,13 @@ const moneyConserved = serviceChecker<LedgerState>(
 const bookedOnce = serverRule<LedgerState>(
   {
     id: "market_booked_once",
-    title: "A round is booked once, however often it is sent.",
+    title: "Idempotence: a round is booked once, however often it is sent.",
     source: "Idempotent receiver (Hohpe and Woolf 2003)",
   },
   ledgers,
   ({ book: before }, { book: after }) =>
     after.accounts !== before.accounts && after.postedId <= before.postedId
-      ? `round ${after.postedId} was booked when round ${before.postedId} had been`
+      ? `round ${after.postedId} was booked after round ${before.postedId}`
       : undefined,
 );
 
@@ -75,7 +75,7 @@ function roundRule(
 const unitsSold = roundRule(
   {
     id: "market_units_exist",
-    title: "No more units are sold than there are, and none twice.",
+    title: "Feasibility: sales never exceed the supply, and no unit is sold twice.",
     source: "Feasible allocation",
   },
   (closed) => {
@@ -91,7 +91,7 @@ const unitsSold = roundRule(
 const nobodyOverpays = roundRule(
   {
     id: "market_bids_are_limits",
-    title: "Nobody pays more than it has bid for what it gets.",
+    title: "Individual rationality: no bidder pays more than it bid for what it wins.",
     source: "Individual rationality",
   },
   ({ round, bidders, demands, awards }) => {
@@ -99,7 +99,7 @@ const nobodyOverpays = roundRule(
     const award = awards[at];
     if (award === undefined) return undefined;
     const worth = worthOf(demands[at] ?? [], award.units);
-    return `in round ${round} ${bidders[at]} pays ${award.payment} for what it has bid ${worth}`;
+    return `in round ${round} ${bidders[at]} pays ${award.payment} but bid only ${worth}`;
   },
 );
 

@@ -4,19 +4,19 @@ import type { DomainEvent } from "../../../engine/otp/index.ts";
 
 export const EXCHANGE_EVENTS = {
   "exchange.traded": {
-    description: "two orders have met: units and credits have changed hands",
+    description: "two orders matched, and units and credits changed hands",
     importance: 1,
     measurements: ["trade", "units", "price"],
     metadata: ["buyer", "seller"],
   },
   "exchange.resumed": {
-    description: "a matching engine has taken over the book of the one before",
+    description: "a new matching engine recovered the order book",
     importance: 3,
     measurements: ["orders", "trades"],
     metadata: [],
   },
   "exchange.strategy_changed": {
-    description: "from now on a trader finds its prices in another way",
+    description: "a trader changed its pricing strategy",
     importance: 3,
     measurements: [],
     metadata: ["trader", "strategy"],

@@ -23,26 +23,26 @@ export const whoGetsTheGpuLesson: Lesson = {
   subtitle: { en: "Who gets the GPU?", de: "Wer bekommt die GPU?" },
   keywords: ["auction", "Vickrey", "second-price", "bid shading", "incentive compatibility", "efficiency"],
   question: {
-    en: "Six agents want about twice the GPU time there is. Which rule wastes least, and under which does it pay to lie?",
-    de: "Sechs Agenten wollen etwa doppelt so viel GPU-Zeit, wie es gibt. Welche Regel verschwendet am wenigsten, und unter welcher lohnt es sich zu lügen?",
+    en: "Six agents demand about twice the available GPU time. Which allocation rule is most efficient, and under which does it pay to underbid?",
+    de: "Sechs Agenten fragen etwa doppelt so viel GPU-Zeit nach, wie es gibt. Welche Zuteilungsregel ist am effizientesten, und unter welcher lohnt es sich, niedriger zu bieten?",
   },
   setting: {
-    en: "Every second there are 100 units of GPU time. Each agent has 20 to 40 jobs that need one unit each, and only it knows what they are worth to it: sometimes a lot, sometimes little. What gets no unit in its second is worth nothing any more.",
-    de: "In jeder Sekunde gibt es 100 Einheiten GPU-Zeit. Jeder Agent hat 20 bis 40 Aufgaben, die je eine Einheit brauchen, und nur er weiß, was sie ihm wert sind: manchmal viel, manchmal wenig. Was in seiner Sekunde keine Einheit bekommt, ist nichts mehr wert.",
+    en: "Every second 100 units of GPU time are allocated. Each agent has 20 to 40 jobs that need one unit each, and their values are private and vary widely. A job that gets no unit in its round is worthless.",
+    de: "Jede Sekunde werden 100 Einheiten GPU-Zeit zugeteilt. Jeder Agent hat 20 bis 40 Aufgaben, die je eine Einheit brauchen; ihre Werte sind privat und schwanken stark. Eine Aufgabe, die in ihrer Runde leer ausgeht, ist wertlos.",
   },
   run,
   captions: [
     {
       atUs: 0,
       text: {
-        en: "Everybody gets the same. Look for gaps among the high columns: valuable jobs that do not run.",
+        en: "Every agent gets an equal share. Look for gaps among the tall bars: valuable jobs that do not run.",
         de: "Alle bekommen gleich viel. Achte auf Lücken zwischen den hohen Säulen: wertvolle Aufgaben, die nicht laufen.",
       },
     },
     {
       atUs: 6_000_000,
       text: {
-        en: "In some seconds nearly nothing is lost: when all agents need the time equally badly.",
+        en: "Some rounds lose almost nothing, because all agents happen to have similar values.",
         de: "In manchen Sekunden geht fast nichts verloren: wenn alle Agenten die Zeit gleich dringend brauchen.",
       },
     },
@@ -52,8 +52,8 @@ export const whoGetsTheGpuLesson: Lesson = {
       kind: "number",
       figure: "equal",
       question: {
-        en: "Everybody gets an equal share. How much of the value that could be made is made?",
-        de: "Alle bekommen gleich viel. Wie viel von dem Wert, der möglich wäre, entsteht?",
+        en: "With equal shares, what is the efficiency: the share of the maximum possible value that is achieved?",
+        de: "Bei gleichen Anteilen: Wie hoch ist die Effizienz, also der erreichte Anteil am größtmöglichen Wert?",
       },
       min: 0,
       max: 100,
@@ -64,7 +64,7 @@ export const whoGetsTheGpuLesson: Lesson = {
       kind: "number",
       figure: "first",
       question: {
-        en: "And when whoever comes first takes all it wants?",
+        en: "And with first come, first served?",
         de: "Und wenn der Erste alles nimmt, was er will?",
       },
       min: 0,
@@ -76,26 +76,26 @@ export const whoGetsTheGpuLesson: Lesson = {
       kind: "choice",
       figure: "loser",
       question: {
-        en: "Now the units are sold to the highest bids. agent_1 always bids 20 % less than its jobs are worth. Under which rule is it worse off than with the truth?",
-        de: "Jetzt gehen die Einheiten an die höchsten Gebote. agent_1 bietet immer 20 % weniger, als ihm seine Aufgaben wert sind. Unter welcher Regel steht er schlechter da als mit der Wahrheit?",
+        en: "Now the units go to the highest bids, and agent_1 always bids 20 % below its true values. Under which rule is it worse off than by bidding truthfully?",
+        de: "Jetzt gehen die Einheiten an die höchsten Gebote, und agent_1 bietet immer 20 % unter seinen wahren Werten. Unter welcher Regel steht er schlechter da als mit wahrheitsgemäßen Geboten?",
       },
       options: [
         {
           id: "pay-as-bid",
-          text: { en: "Everybody pays what it has bid", de: "Jeder zahlt, was er geboten hat" },
+          text: { en: "Pay as bid: each winner pays its own bid", de: "Gebotspreis: Jeder zahlt sein Gebot" },
         },
         {
           id: "uniform-price",
           text: {
-            en: "All pay the same: the highest bid that gets nothing",
-            de: "Alle zahlen dasselbe: das höchste Gebot, das leer ausgeht",
+            en: "Uniform price: all pay the highest losing bid",
+            de: "Einheitspreis: Alle zahlen das höchste unterlegene Gebot",
           },
         },
         {
           id: "vcg",
           text: {
-            en: "Everybody pays what the others lose because of it",
-            de: "Jeder zahlt, was die anderen durch ihn verlieren",
+            en: "VCG: each winner pays the loss it causes the others",
+            de: "VCG: Jeder zahlt, was die anderen durch ihn verlieren",
           },
         },
       ],
@@ -103,25 +103,25 @@ export const whoGetsTheGpuLesson: Lesson = {
   ],
   figures: {
     equal: {
-      title: { en: "Value made, equal shares", de: "Entstandener Wert, gleiche Anteile" },
+      title: { en: "Efficiency, equal shares", de: "Effizienz, gleiche Anteile" },
       unit: "%",
       band: [90, 96],
       mean: { band: [92, 94.5] },
     },
     first: {
-      title: { en: "Value made, first come", de: "Entstandener Wert, wer zuerst kommt" },
+      title: { en: "Efficiency, first come", de: "Effizienz, Windhundprinzip" },
       unit: "%",
       band: [64, 76],
       mean: { band: [67, 73] },
     },
     sold: {
-      title: { en: "Value made, sold to the highest bids", de: "Entstandener Wert, an die höchsten Gebote" },
+      title: { en: "Efficiency, auction", de: "Effizienz, Auktion" },
       unit: "%",
       band: [99.99, 100],
       theory: {
         value: 100,
         text: {
-          en: "Honest bids run the most valuable jobs.",
+          en: "With truthful bids, the most valuable jobs run.",
           de: "Bei ehrlichen Geboten laufen die wertvollsten Aufgaben.",
         },
       },
@@ -132,19 +132,19 @@ export const whoGetsTheGpuLesson: Lesson = {
       band: [99, 100],
     },
     firstFair: {
-      title: { en: "Fairness (Jain), first come", de: "Fairness (Jain), wer zuerst kommt" },
+      title: { en: "Fairness (Jain), first come", de: "Fairness (Jain), Windhundprinzip" },
       unit: "%",
       band: [50, 65],
     },
     soldFair: {
-      title: { en: "Fairness (Jain), highest bids", de: "Fairness (Jain), höchste Gebote" },
+      title: { en: "Fairness (Jain), auction", de: "Fairness (Jain), Auktion" },
       unit: "%",
       band: [74, 90],
     },
     gainBid: {
       title: {
-        en: "Gain of the lie a second, pay as bid",
-        de: "Gewinn der Lüge pro Sekunde, Zahlen nach Gebot",
+        en: "Gain per second from shading, pay as bid",
+        de: "Gewinn durch Bid Shading pro Sekunde, Gebotspreis",
       },
       unit: "credits",
       band: [80, 190],
@@ -152,21 +152,21 @@ export const whoGetsTheGpuLesson: Lesson = {
     },
     gainUniform: {
       title: {
-        en: "Gain of the lie a second, one price",
-        de: "Gewinn der Lüge pro Sekunde, ein Preis",
+        en: "Gain per second from shading, uniform price",
+        de: "Gewinn durch Bid Shading pro Sekunde, Einheitspreis",
       },
       unit: "credits",
       band: [1, 14],
       mean: { band: [4, 10] },
     },
     gainVcg: {
-      title: { en: "Gain of the lie a second, VCG", de: "Gewinn der Lüge pro Sekunde, VCG" },
+      title: { en: "Gain per second from shading, VCG", de: "Gewinn durch Bid Shading pro Sekunde, VCG" },
       unit: "credits",
       band: [-12, -2],
       mean: { band: [-9, -4] },
     },
     loser: {
-      title: { en: "Where the lie costs the liar", de: "Wo die Lüge den Lügner kostet" },
+      title: { en: "Rule under which shading loses", de: "Regel, unter der Bid Shading verliert" },
       unit: "",
       band: { is: "vcg" },
     },
@@ -174,20 +174,20 @@ export const whoGetsTheGpuLesson: Lesson = {
   seeds: Array.from({ length: 8 }, (_, i) => i + 1),
   explanation: [
     {
-      en: "An equal share makes {equal} of the value that is possible: one agent runs jobs worth little while another leaves better ones undone. First come, first served makes {first}: chance decides, and whoever is late gets nothing.",
-      de: "Gleiche Anteile schaffen {equal} des möglichen Werts: Ein Agent erledigt Aufgaben, die wenig wert sind, während bei einem anderen bessere liegen bleiben. Wer zuerst kommt, mahlt zuerst: {first}. Der Zufall entscheidet, und wer spät kommt, geht leer aus.",
+      en: "Equal shares achieve {equal} efficiency: one agent runs low-value jobs while another has to drop better ones. First come, first served achieves {first}: arrival order decides, and latecomers get nothing.",
+      de: "Gleiche Anteile erreichen {equal} Effizienz: Ein Agent erledigt wenig wertvolle Aufgaben, während bei einem anderen bessere liegen bleiben. Das Windhundprinzip erreicht {first}: Die Reihenfolge entscheidet, und wer spät kommt, geht leer aus.",
     },
     {
-      en: "Sold to the highest honest bids, the units make {sold}. But not everybody gets the same: fairness is {soldFair} instead of {equalFair}. Fair and efficient are two different questions.",
-      de: "An die höchsten ehrlichen Gebote verkauft, schaffen die Einheiten {sold}. Aber nicht alle bekommen gleich viel: Die Fairness ist {soldFair} statt {equalFair}. Fair und effizient sind zwei verschiedene Fragen.",
+      en: "An auction with truthful bids achieves {sold}, but the shares are less equal: fairness is {soldFair} instead of {equalFair}. Fairness and efficiency are different goals.",
+      de: "Eine Auktion mit wahrheitsgemäßen Geboten erreicht {sold}, verteilt aber ungleicher: Die Fairness ist {soldFair} statt {equalFair}. Fairness und Effizienz sind verschiedene Ziele.",
     },
     {
-      en: "Are the bids honest? Who pays what it bids gains {gainBid} a second by bidding 20 % less. Where all pay one price, less is left to gain, {gainUniform}: wanting fewer units makes the others cheaper.",
-      de: "Sind die Gebote ehrlich? Wer zahlt, was er bietet, gewinnt mit 20 % weniger {gainBid} pro Sekunde. Wo alle einen Preis zahlen, ist weniger zu holen, {gainUniform}: Wer weniger Einheiten will, macht die übrigen billiger.",
+      en: "Will agents bid truthfully? Under pay as bid, shading by 20 % gains {gainBid} a second. Under a uniform price it gains less, {gainUniform}, through demand reduction: winning fewer units lowers the price of the rest.",
+      de: "Bieten die Agenten wahrheitsgemäß? Beim Gebotspreis bringen 20 % niedrigere Gebote {gainBid} pro Sekunde. Beim Einheitspreis ist es weniger, {gainUniform}, durch Nachfragereduktion: Wer weniger Einheiten gewinnt, senkt den Preis der übrigen.",
     },
     {
-      en: "Under VCG the lie brings {gainVcg}. What one pays depends only on the bids of the others, so a wrong bid changes nothing but which jobs run, and that for the worse (Vickrey, Clarke, Groves).",
-      de: "Unter VCG bringt die Lüge {gainVcg}. Was man zahlt, hängt nur von den Geboten der anderen ab; ein falsches Gebot ändert also nur, welche Aufgaben laufen, und zwar zum Schlechteren (Vickrey, Clarke, Groves).",
+      en: "Under VCG (Vickrey–Clarke–Groves) shading yields {gainVcg}. A bidder's payment depends only on the other bids, so misreporting can only worsen its allocation. VCG is incentive compatible.",
+      de: "Unter VCG (Vickrey–Clarke–Groves) bringt Bid Shading {gainVcg}. Die Zahlung hängt nur von den Geboten der anderen ab; ein falsches Gebot kann also nur die eigene Zuteilung verschlechtern. VCG ist anreizkompatibel.",
     },
   ],
   misconceptions: [
@@ -195,14 +195,14 @@ export const whoGetsTheGpuLesson: Lesson = {
       id: "fair-is-efficient",
       isBehind: ({ equal }) => Number(equal) >= 98,
       text: {
-        en: "“Who shares fairly wastes nothing.” It does when one needs the time more than another.",
+        en: "“Equal shares waste nothing.” They do whenever one agent values the time more than another.",
         de: "„Wer gerecht teilt, verschwendet nichts.“ Doch, sobald einer die Zeit dringender braucht als ein anderer.",
       },
       counterExample: {
         ...run,
         untilUs: 9_500_000,
         look: {
-          en: "Gaps among the high columns, filled ones at the right of the supply: the wrong jobs run.",
+          en: "There are gaps among the tall bars and filled bars beyond the supply line: the wrong jobs run.",
           de: "Lücken zwischen den hohen Säulen, gefüllte rechts vom Angebot: Es laufen die falschen Aufgaben.",
         },
       },
@@ -211,7 +211,7 @@ export const whoGetsTheGpuLesson: Lesson = {
       id: "all-units-are-used-anyway",
       isBehind: ({ first }) => Number(first) >= 85,
       text: {
-        en: "“All units are used, whoever gets them.” Used, yes: but for what?",
+        en: "“All units are used, whoever gets them.” Full utilisation is not the same as efficiency.",
         de: "„Alle Einheiten werden genutzt, egal von wem.“ Genutzt schon, aber wofür?",
       },
       counterExample: {
@@ -219,7 +219,7 @@ export const whoGetsTheGpuLesson: Lesson = {
         parameters: { mechanism: "first_come" },
         untilUs: 9_500_000,
         look: {
-          en: "Two or three agents get nothing at all, however high their columns are.",
+          en: "Two or three agents get nothing, however high their values are.",
           de: "Zwei oder drei Agenten bekommen gar nichts, so hoch ihre Säulen auch sind.",
         },
       },
@@ -228,7 +228,7 @@ export const whoGetsTheGpuLesson: Lesson = {
       id: "honesty-is-free",
       isBehind: ({ loser }) => loser === "pay-as-bid",
       text: {
-        en: "“Who bids less gets less, and is worse off.” It gets a little less, and pays much less for all the rest.",
+        en: "“Bidding less wins less, so it must lose.” The bidder wins slightly fewer units but pays much less for all the rest.",
         de: "„Wer weniger bietet, bekommt weniger und steht schlechter da.“ Er bekommt etwas weniger und zahlt für den ganzen Rest viel weniger.",
       },
       counterExample: {
@@ -236,8 +236,8 @@ export const whoGetsTheGpuLesson: Lesson = {
         parameters: { mechanism: "pay_as_bid", lie: 20 },
         untilUs: 9_500_000,
         look: {
-          en: "agent_1 lies and is the only one that gains anything: the honest ones pay all that their jobs are worth.",
-          de: "agent_1 lügt und gewinnt als Einziger etwas: Die Ehrlichen zahlen alles, was ihre Aufgaben wert sind.",
+          en: "agent_1 shades its bids and is the only one with a surplus: the truthful bidders pay their full value.",
+          de: "agent_1 bietet niedriger und erzielt als Einziger einen Überschuss: Die anderen zahlen ihren vollen Wert.",
         },
       },
     },
@@ -245,7 +245,7 @@ export const whoGetsTheGpuLesson: Lesson = {
       id: "one-price-cannot-be-gamed",
       isBehind: ({ loser }) => loser === "uniform-price",
       text: {
-        en: "“Where all pay one price, nobody can change it.” Who wants many units can: it pays the price for each of them.",
+        en: "“No single bidder can move a uniform price.” A bidder that wants many units can, and saves on each of them.",
         de: "„Wo alle einen Preis zahlen, kann ihn niemand ändern.“ Wer viele Einheiten will, schon: Er zahlt ihn für jede davon.",
       },
       counterExample: {
@@ -253,8 +253,8 @@ export const whoGetsTheGpuLesson: Lesson = {
         parameters: { mechanism: "uniform_price", lie: 50 },
         untilUs: 9_500_000,
         look: {
-          en: "The others gain too when agent_1 lies: the price falls for all. What is lost is value: its good jobs do not run.",
-          de: "Auch die anderen gewinnen, wenn agent_1 lügt: Der Preis fällt für alle. Was verloren geht, ist Wert: Seine guten Aufgaben laufen nicht.",
+          en: "When agent_1 shades, the price falls and the others gain too. Efficiency suffers, because some of its valuable jobs do not run.",
+          de: "Bietet agent_1 niedriger, fällt der Preis, und auch die anderen gewinnen. Die Effizienz sinkt, weil wertvolle Aufgaben nicht laufen.",
         },
       },
     },
@@ -262,33 +262,33 @@ export const whoGetsTheGpuLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "A price that rises until no more is wanted than there is: does it find the same one?",
-        de: "Ein Preis, der steigt, bis nicht mehr gewollt wird, als da ist: Findet er denselben?",
+        en: "An English auction raises the price until demand meets supply: does it reach the same price?",
+        de: "Eine englische Auktion erhöht den Preis, bis die Nachfrage dem Angebot entspricht: Findet sie denselben Preis?",
       },
       run: { ...run, parameters: { mechanism: "english" }, speed: 0.25 },
     },
     {
       text: {
-        en: "Twice the supply: what is a unit worth now, and who still needs a rule?",
+        en: "Double the supply: what is a unit worth now, and does the rule still matter?",
         de: "Doppelt so viel Angebot: Was ist eine Einheit jetzt wert, und wer braucht noch eine Regel?",
       },
       run: { ...run, parameters: { mechanism: "uniform_price", supply: 200 } },
     },
     {
       text: {
-        en: "Everybody pays what it has bid. Let more and more agents lie: who still gains by it?",
-        de: "Jeder zahlt, was er geboten hat. Lass immer mehr Agenten lügen: Wem nützt es noch?",
+        en: "Under pay as bid, let more and more agents shade their bids: who still gains?",
+        de: "Lass beim Gebotspreis immer mehr Agenten niedriger bieten: Wem nützt es noch?",
       },
       run: { ...run, parameters: { mechanism: "pay_as_bid", lie: 30 } },
     },
   ],
   elixir: {
-    code: `# One price for all: the highest bid that gets nothing.
+    code: `# Uniform price: every winner pays the highest losing bid.
 {won, lost} = bids |> Enum.sort(:desc) |> Enum.split(supply)
 price = List.first(lost, reserve)
 %{sold: length(won), price: price, revenue: length(won) * price}`,
     text: {
-      en: "Enum.split cuts the sorted bids where the supply ends. The price is the first one behind the cut.",
+      en: "Enum.split divides the sorted bids where the supply ends. The first losing bid sets the price.",
       de: "Enum.split trennt die sortierten Gebote dort, wo das Angebot endet. Der Preis ist das erste hinter dem Schnitt.",
     },
   },

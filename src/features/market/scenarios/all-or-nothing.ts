@@ -13,7 +13,7 @@ export const allOrNothing: Scenario = {
   ...whoGetsTheGpu,
   ...summaryIn(manifest, "all-or-nothing"),
   parameters: [
-    { name: "mechanism", title: "How the hours are sold", initial: "hour_by_hour", choices: PACKAGE_RULES },
+    { name: "mechanism", title: "Auction format", initial: "hour_by_hour", choices: PACKAGE_RULES },
     ...whoGetsTheGpu.parameters.filter(({ name }) => name === "lie"),
   ],
   charts: (whoGetsTheGpu.charts ?? []).filter(({ id }) => id !== "fairness"),

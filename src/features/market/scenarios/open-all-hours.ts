@@ -49,7 +49,7 @@ function gainLine(nodes: readonly Node[]): Readonly<Record<string, number>> {
 const CHARTS: readonly ScenarioChart[] = [
   {
     id: "price",
-    title: "Price of an hour of GPU time",
+    title: "Price per GPU hour",
     unit: "credits",
     kind: "level",
     read: priceLines,
@@ -57,7 +57,7 @@ const CHARTS: readonly ScenarioChart[] = [
   },
   {
     id: "gains",
-    title: "Gained by trade, of all there is to gain",
+    title: "Efficiency (share of the possible gains from trade)",
     unit: "",
     kind: "level",
     read: gainLine,
@@ -82,7 +82,7 @@ export const openAllHours: Scenario = {
   parameters: [
     {
       name: "guessing",
-      title: "Agents that name random prices, of eight",
+      title: "Zero-intelligence traders (of 8)",
       initial: SEATS.length / 2,
       min: 0,
       max: SEATS.length,

@@ -5,11 +5,11 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "who-gets-the-gpu":
-      "Sechs Agenten wollen doppelt so viel GPU-Zeit, wie es gibt. Teilen, verkaufen, oder wer zuerst kommt? Und was, wenn einer lügt?",
+      "Sechs Agenten fragen doppelt so viel GPU-Zeit nach, wie es gibt. Vergleiche Auktionen mit einfachen Zuteilungsregeln, bei ehrlichen und strategischen Bietern.",
     "all-or-nothing":
-      "Ein Training braucht mehrere Stunden am Stück oder keine. Verkauft man sie besser einzeln oder zusammen?",
+      "Jedes Training braucht mehrere GPU-Stunden am Stück. Vergleiche den Einzelverkauf der Stunden mit einer kombinatorischen Auktion.",
     "open-all-hours":
-      "Acht Agenten handeln mit GPU-Stunden, die Hälfte zu zufälligen Preisen. Findet der Markt den richtigen?",
+      "Acht Agenten handeln GPU-Stunden über ein Orderbuch, die Hälfte zu zufälligen Preisen. Konvergiert der Preis zum Gleichgewicht?",
   },
   events: {
     "market.round_settled": {
@@ -18,7 +18,7 @@ export const de: Translation = {
     },
     "market.round_void": {
       novice: "Diese Sekunde bekommt niemand GPU-Zeit, und niemand zahlt.",
-      operator: "Runde {round} ist ungültig: Das Kassenbuch hat sie nicht gebucht ({reason}).",
+      operator: "Runde {round} ist ungültig: Das Ledger hat sie nicht gebucht ({reason}).",
     },
     "market.rule_changed": {
       novice: {
@@ -29,8 +29,8 @@ export const de: Translation = {
           pay_as_bid: "Ab jetzt zahlt jeder, was er geboten hat.",
           uniform_price: "Ab jetzt zahlen alle denselben Preis: das höchste Gebot, das leer ausgeht.",
           vcg: "Ab jetzt zahlt jeder, was die anderen durch ihn verlieren.",
-          english: "Ab jetzt steigt der Preis, bis nicht mehr gewollt wird, als da ist.",
-          dutch: "Ab jetzt fällt der Preis, und wer zuerst zugreift, bekommt.",
+          english: "Ab jetzt steigt der Preis, bis die Nachfrage dem Angebot entspricht (englische Auktion).",
+          dutch: "Ab jetzt fällt der Preis, bis Bieter zugreifen (holländische Auktion).",
           hour_by_hour: "Ab jetzt wird jede Stunde einzeln verkauft.",
           together: "Ab jetzt bekommt ein Agent alle Stunden zusammen, die er braucht, oder keine.",
         },
@@ -41,10 +41,10 @@ export const de: Translation = {
     "market.agent_lies": {
       novice: {
         by: "percent",
-        cases: { "0": "{agent} sagt wieder die Wahrheit." },
-        otherwise: "{agent} lügt: Es bietet {percent} % weniger, als ihm seine Aufgaben wert sind.",
+        cases: { "0": "{agent} bietet wieder wahrheitsgemäß." },
+        otherwise: "{agent} bietet jetzt {percent} % weniger, als ihm seine Aufgaben wert sind.",
       },
-      operator: "{agent} bietet ab jetzt {percent} % unter der Wahrheit.",
+      operator: "{agent} bietet ab jetzt {percent} % unter seinen wahren Werten.",
     },
     "exchange.traded": {
       novice: "{buyer} kauft von {seller} {units:Stunde|Stunden} GPU-Zeit, für je {price} Credits.",

@@ -7,12 +7,12 @@ import type { EXCHANGE_EVENTS } from "../exchange/events.ts";
 export const en = {
   "market.round_settled": {
     importance: 2,
-    novice: "The GPU time of this second is given out: {sold:unit|units}[, for {revenue} credits].",
-    operator: "Round {round} ({rule}): {sold:unit|units} given out[, {revenue} credits paid].",
+    novice: "This second's GPU time was allocated: {sold:unit|units}[, for {revenue} credits].",
+    operator: "Round {round} ({rule}): {sold:unit|units} allocated[, {revenue} credits paid].",
   },
   "market.round_void": {
     importance: 3,
-    novice: "Nobody gets GPU time in this second, and nobody pays.",
+    novice: "No GPU time is allocated in this round, and nobody pays.",
     operator: "Round {round} is void: the ledger did not book it ({reason}).",
   },
   "market.rule_changed": {
@@ -20,28 +20,28 @@ export const en = {
     novice: {
       by: "rule",
       cases: {
-        equal_share: "From now on everybody gets the same, for nothing.",
-        first_come: "From now on whoever comes first gets all it wants, for nothing.",
-        pay_as_bid: "From now on everybody pays what it has bid.",
-        uniform_price: "From now on all pay the same price: the highest bid that gets nothing.",
-        vcg: "From now on everybody pays what the others lose because of it.",
-        english: "From now on the price rises until no more is wanted than there is.",
-        dutch: "From now on the price falls, and whoever takes first, has.",
-        hour_by_hour: "From now on each hour is sold by itself.",
-        together: "From now on an agent gets all the hours it needs together, or none.",
+        equal_share: "From now on every agent gets an equal share, free of charge.",
+        first_come: "From now on it is first come, first served, free of charge.",
+        pay_as_bid: "From now on each winner pays its own bid.",
+        uniform_price: "From now on all winners pay the same price: the highest losing bid.",
+        vcg: "From now on each winner pays the loss it causes the others (VCG).",
+        english: "From now on the price rises until demand meets supply (English auction).",
+        dutch: "From now on the price falls until bidders accept it (Dutch auction).",
+        hour_by_hour: "From now on each hour is auctioned separately.",
+        together: "From now on an agent wins its whole bundle of hours or nothing.",
       },
-      otherwise: "From now on another rule holds.",
+      otherwise: "From now on a different rule applies.",
     },
-    operator: "The market gives its units out by {rule} from the next round on.",
+    operator: "The market allocates by {rule} from the next round on.",
   },
   "market.agent_lies": {
     importance: 3,
     novice: {
       by: "percent",
-      cases: { 0: "{agent} tells the truth again." },
-      otherwise: "{agent} lies: it bids {percent} % less than its jobs are worth to it.",
+      cases: { 0: "{agent} bids truthfully again." },
+      otherwise: "{agent} now bids {percent} % less than its jobs are worth to it.",
     },
-    operator: "{agent} bids {percent} % below the truth from now on.",
+    operator: "{agent} now shades its bids by {percent} %.",
   },
   "exchange.traded": {
     novice: "{buyer} buys {units:hour|hours} of GPU time from {seller}, for {price} credits each.",
@@ -49,17 +49,17 @@ export const en = {
   },
   "exchange.resumed": {
     importance: 3,
-    novice: "The exchange is back. It knows every order and every trade that was there before.",
+    novice: "The exchange is back and has recovered all orders and trades.",
     operator:
-      "Another matching engine has taken over: {orders:order|orders} waiting, {trades:trade|trades} booked.",
+      "A new matching engine took over: {orders:order|orders} resting, {trades:trade|trades} booked.",
   },
   "exchange.strategy_changed": {
     importance: 3,
     novice: {
       by: "strategy",
-      cases: { zip: "From now on {trader} learns its prices from what others trade at." },
-      otherwise: "From now on {trader} names prices at random, but none at which it would lose.",
+      cases: { zip: "{trader} now adapts its prices to recent trades." },
+      otherwise: "{trader} now quotes random prices, but never at a loss.",
     },
-    operator: "{trader} trades by {strategy} from now on.",
+    operator: "{trader} now uses the {strategy} strategy.",
   },
 } satisfies MessagesFor<typeof MARKET_EVENTS & typeof EXCHANGE_EVENTS>;

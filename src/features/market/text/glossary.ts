@@ -10,12 +10,12 @@ export const GLOSSARY: FeatureGlossary = {
       [
         "VCG",
         "Vickrey auction",
-        "A way to sell, after Vickrey, Clarke and Groves: each winner pays what the others lose by its being there. Nobody gains by bidding anything but the truth.",
+        "The Vickrey–Clarke–Groves mechanism: each winner pays the value that the others lose because it takes part. Bidding one's true value is a dominant strategy.",
       ],
       [
         "VCG",
         "Vickrey-Auktion",
-        "Eine Art zu verkaufen, nach Vickrey, Clarke und Groves: Jeder Gewinner zahlt, was die anderen durch ihn verlieren. Niemand gewinnt, wenn er etwas anderes bietet als die Wahrheit.",
+        "Der Vickrey-Clarke-Groves-Mechanismus: Jeder Gewinner zahlt, was die anderen durch seine Teilnahme verlieren. Den wahren Wert zu bieten ist eine dominante Strategie.",
       ],
     ),
     term(
@@ -23,7 +23,7 @@ export const GLOSSARY: FeatureGlossary = {
       [
         "fairness",
         "Jain's index",
-        "How equally something is shared, by Jain's index: 100 % when all get the same, one nth when one of n gets everything.",
+        "How evenly a resource is shared, by Jain's index: 100 % when all shares are equal, 1/n when one of n agents gets everything.",
       ],
       [
         "Fairness",

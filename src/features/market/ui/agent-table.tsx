@@ -19,16 +19,12 @@ export function AgentTable({ agents, selection, select, act }: AgentTableProps) 
         <thead>
           <tr>
             <th scope="col">Agent</th>
-            <th scope="col">Says of its jobs</th>
-            <th scope="col" className="market-aside">
-              Wanted
-            </th>
-            <th scope="col">Got</th>
+            <th scope="col">Bid strategy</th>
+            <th scope="col" className="market-aside">Demand</th>
+            <th scope="col">Won</th>
             <th scope="col">Paid</th>
-            <th scope="col">Gained</th>
-            <th scope="col" className="market-aside">
-              On its account
-            </th>
+            <th scope="col">Surplus</th>
+            <th scope="col" className="market-aside">Balance</th>
           </tr>
         </thead>
         <tbody>
@@ -82,7 +78,7 @@ interface HonestyProps extends Pick<AgentTableProps, "act"> {
 function Honesty({ agent: { name, pid, target, shadePercent }, act }: HonestyProps) {
   return (
     <select
-      aria-label={`What ${name} says its jobs are worth`}
+      aria-label={`Bid strategy of ${name}`}
       value={shadePercent}
       disabled={pid === null}
       data-lies={shadePercent > 0}

@@ -13,7 +13,7 @@ import { formatCount, formatNumber } from "../../../web/widgets/format.ts";
 import type { MarketRound, UnitBid } from "../view/market-assigns.ts";
 import { bidBands } from "./market-messages.ts";
 
-const TITLE = "What was bid, and who got it";
+const TITLE = "Demand curve and allocation";
 /** Bids end at round numbers, so that the scale does not jump. */
 const SCALE_STEP = 20;
 const HEIGHT = 238;
@@ -31,12 +31,12 @@ export function DemandCurve({ round, order, chosen }: DemandCurveProps) {
   return (
     <ChartFigure
       title={TITLE}
-      hint="One column for each unit wanted, as high as the credits bid for it. Filled: won. Only an edge: not."
+      hint="One bar per unit demanded; its height is the bid. Filled bars won, outlined bars lost."
       table={round && <BidTable bids={round.bids} />}
     >
       {data === null ? (
         <div style={{ minHeight: HEIGHT }}>
-          <EmptyState title="No bids yet" reason="A round begins with every second and takes a part of it." />
+          <EmptyState title="No bids yet" reason="A new round starts every second." />
         </div>
       ) : (
         <XyChart data={data} height={HEIGHT} />
@@ -56,7 +56,7 @@ function demandData(
     rules.push({ axis: "y", at: price, label: `price ${formatNumber(price)}`, dashed: true });
   return {
     x: {
-      title: `${formatCount(bids.length)} units wanted, highest bid first`,
+      title: `${formatCount(bids.length)} units demanded, highest bid first`,
       domain: [0, Math.max(bids.length, supply, 1)],
     },
     y: { title: "credits", domain: [0, top], ticks: [0, top / 2, top] },
@@ -93,7 +93,7 @@ function BidTable({ bids }: { readonly bids: readonly UnitBid[] }) {
     <ValueTable
       title={TITLE}
       height={HEIGHT}
-      columns={["credits bid", "units wanted", "units won"]}
+      columns={["credits bid", "units demanded", "units won"]}
       rows={rows}
     />
   );

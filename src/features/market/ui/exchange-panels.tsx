@@ -24,10 +24,7 @@ export function ExchangePanels({ children, ...props }: ExchangePanelsProps) {
   return (
     <>
       <header className="market-head">
-        <p>
-          Hours of GPU time change hands at any moment. New jobs in {exchange.newJobsInS} s: then others need
-          them more.
-        </p>
+        <p>GPU hours trade continuously. New jobs arrive in {exchange.newJobsInS} s and change the traders' values.</p>
         <Button disabled={pid === null} onPress={() => act({ kind: "kill_process", target, reason: "kill" })}>
           Kill the exchange
         </Button>
@@ -47,14 +44,14 @@ function Standing({ exchange }: Pick<ExchangeProps, "exchange">) {
   const { trades, competitivePrice, gainShare, unanswered, orderCount, tradeCount, pid } = exchange;
   const figures = [
     ["Last price", formatNumber(trades[0]?.price ?? null)],
-    ["Competitive price", formatNumber(competitivePrice)],
-    ["Gained by trade, of all there is to gain", percentText(gainShare)],
-    ["Orders not answered yet", formatCount(unanswered)],
+    ["Equilibrium price", formatNumber(competitivePrice)],
+    ["Efficiency", percentText(gainShare)],
+    ["Unacknowledged orders", formatCount(unanswered)],
   ] as const;
   return (
     <div className="market-standing">
       <p>
-        {pid === null ? "The exchange is down; its book is on disk. " : ""}
+        {pid === null ? "The exchange is down; its order book is on disk. " : ""}
         {`${formatCount(orderCount)} orders and ${formatCount(tradeCount)} trades so far.`}
       </p>
       <dl>
@@ -72,12 +69,12 @@ function Standing({ exchange }: Pick<ExchangeProps, "exchange">) {
 function Trades({ trades }: { readonly trades: readonly TradeRow[] }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-    <section className="market-agents market-tape" aria-label="Last trades" tabIndex={0}>
+    <section className="market-agents market-tape" aria-label="Recent trades" tabIndex={0}>
       <h3 className="chart-title">Last trades</h3>
       <table>
         <thead>
           <tr>
-            <th scope="col">At</th>
+            <th scope="col">Time</th>
             <th scope="col">Seller, buyer</th>
             <th scope="col">Hours</th>
             <th scope="col">Price</th>

@@ -10,13 +10,10 @@ export interface HoursGridProps {
 
 export function HoursGrid({ hours, order }: HoursGridProps) {
   return (
-    <figure className="chart market-hours" aria-label="Who got which hours">
+    <figure className="chart market-hours" aria-label="Allocation of hours">
       <figcaption className="chart-head">
         <h3 className="chart-title">Who got which hours</h3>
-        <span className="chart-hint">
-          Filled: a training that runs. Only an edge: an hour is missing, and the others were paid for
-          nothing.
-        </span>
+        <span className="chart-hint">Filled: a complete bundle, so the job runs. Outlined: an incomplete bundle, paid for but unusable.</span>
       </figcaption>
       <table>
         <thead>
@@ -39,7 +36,7 @@ export function HoursGrid({ hours, order }: HoursGridProps) {
                   <td key={hour}>
                     {places.includes(hour) ? (
                       <span data-whole={isWhole}>
-                        <span className="visually-hidden">{isWhole ? "runs" : "for nothing"}</span>
+                        <span className="visually-hidden">{isWhole ? "runs" : "unusable"}</span>
                       </span>
                     ) : null}
                   </td>

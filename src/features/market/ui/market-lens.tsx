@@ -91,9 +91,9 @@ function NoMarket() {
   return (
     <section className="market-lens" aria-label="Market">
       <EmptyState
-        title="Nothing is sold here"
-        reason="There is a market in the scenario Who gets the GPU?, as long as its auctioneer runs."
-        action={{ label: "Open Who gets the GPU?", onPress: open }}
+        title="No market is running"
+        reason="This page needs a scenario with a running auctioneer or exchange."
+        action={{ label: "Open the GPU auction", onPress: open }}
       />
     </section>
   );
@@ -102,14 +102,14 @@ function NoMarket() {
 function Standing({ round }: Pick<MarketAssigns, "round">) {
   return (
     <div className="market-standing">
-      <p>{round === null ? "The first round is not over yet." : roundSentence(round)}</p>
+      <p>{round === null ? "The first round has not finished yet." : roundSentence(round)}</p>
       <dl>
         <div>
-          <dt>Value made, of the best possible</dt>
+          <dt>Efficiency</dt>
           <dd>{percentText(round?.efficiency ?? null)}</dd>
         </div>
         <div>
-          <dt>Fairness, 100 % is an equal share</dt>
+          <dt>Fairness (Jain's index)</dt>
           <dd>{percentText(round?.jainIndex ?? null)}</dd>
         </div>
       </dl>
@@ -132,7 +132,7 @@ function CalledPrices({ path }: { readonly path: MarketPath }) {
 
 function calledSeries({ prices, wanted }: MarketPath): readonly MetricSeries[] {
   return [
-    { id: "called", title: "Price, as it is called", unit: "credits", lines: { price: prices } },
-    { id: "wanted", title: "Units wanted at that price", unit: "units", lines: { wanted } },
+    { id: "called", title: "Clock price", unit: "credits", lines: { price: prices } },
+    { id: "wanted", title: "Demand at that price", unit: "units", lines: { wanted } },
   ];
 }

@@ -10,23 +10,23 @@ interface RuleWords {
 }
 
 const RULES: Readonly<Record<string, RuleWords>> = {
-  equal_share: { name: "Equal share", what: "Everybody gets the same, for nothing." },
-  first_come: { name: "First come, first served", what: "The first takes all it wants, for nothing." },
-  pay_as_bid: { name: "Pay as bid", what: "The highest bids win, and each winner pays what it has bid." },
+  equal_share: { name: "Equal share", what: "Every agent gets the same amount, free of charge." },
+  first_come: { name: "First come, first served", what: "Agents take all they want in arrival order, free of charge." },
+  pay_as_bid: { name: "Pay as bid", what: "The highest bids win, and each winner pays its own bid." },
   uniform_price: {
     name: "Uniform price",
-    what: "The highest bids win, and all pay the highest bid that did not.",
+    what: "The highest bids win, and all pay the highest losing bid.",
   },
-  vcg: { name: "VCG", what: "The highest bids win, and each pays what the others lose because of it." },
-  english: { name: "Rising price", what: "The price rises until no more is wanted than there is." },
-  dutch: { name: "Falling price", what: "The price falls, and whoever takes a unit first has it." },
+  vcg: { name: "VCG", what: "The highest bids win, and each winner pays the loss it causes the others." },
+  english: { name: "English auction", what: "The price rises until demand meets supply." },
+  dutch: { name: "Dutch auction", what: "The price falls, and each unit goes to the first bidder to accept." },
   hour_by_hour: {
-    name: "Hour by hour",
-    what: "Each hour goes to its highest bid and costs the second. Who misses one has paid for nothing.",
+    name: "Separate auctions",
+    what: "Each hour is sold in its own second-price auction. A bidder that misses one hour still pays for the others.",
   },
   together: {
-    name: "Together (VCG)",
-    what: "All the hours an agent needs, or none: whatever is worth most. Each pays what the others lose.",
+    name: "Combinatorial (VCG)",
+    what: "Bidders win whole bundles, chosen to maximise total value. Each pays the loss it causes the others.",
   },
 };
 
@@ -37,23 +37,23 @@ export function ruleWords(rule: string): RuleWords {
 /** Why a round came to nothing, as the ledger has it. */
 const VOID: Readonly<Record<string, string>> = {
   no_answer: "the ledger did not answer in time",
-  too_late: "the ledger heard of it too late",
-  had_its_turn: "its number had been used before",
-  overdrawn: "somebody would have paid more than it has",
+  too_late: "it reached the ledger too late",
+  had_its_turn: "its round number was already used",
+  overdrawn: "an account would have been overdrawn",
 };
 
 /** How the round went, in one sentence. */
 export function roundSentence(round: MarketRound): string {
   const { number, sold, supply, price, revenue, voidReason } = round;
   if (voidReason !== null)
-    return `Round ${number} is void: ${VOID[voidReason] ?? voidReason}. Nobody gets a unit, nobody pays.`;
+    return `Round ${number} is void: ${VOID[voidReason] ?? voidReason}. Nothing is allocated or paid.`;
   const paid =
     price !== null
       ? `for ${formatNumber(price, "credits")} each`
       : revenue > 0
         ? `for ${formatNumber(revenue / sold, "credits")} on average`
-        : "for nothing";
-  return `Round ${number}: ${formatCount(sold)} of ${formatCount(supply)} units given out ${paid}.`;
+        : "free of charge";
+  return `Round ${number}: ${formatCount(sold)} of ${formatCount(supply)} units allocated ${paid}.`;
 }
 
 export function percentText(share: number | null): string {
@@ -61,7 +61,7 @@ export function percentText(share: number | null): string {
 }
 
 export function shadeText(percent: number): string {
-  return percent === 0 ? "the truth" : `${percent}\u00a0% less`;
+  return percent === 0 ? "truthful" : `shade by ${percent}\u00a0%`;
 }
 
 /** What an agent can be told to say; one that is not in the list is listed too. */
@@ -90,8 +90,8 @@ export function bidBands(bids: readonly UnitBid[]): readonly BidBand[] {
 }
 
 const STRATEGIES: Readonly<Record<string, string>> = {
-  zero_intelligence: "at random",
-  zip: "learns from trades",
+  zero_intelligence: "zero intelligence",
+  zip: "ZIP (adaptive)",
 };
 
 export function strategyText(strategy: string): string {

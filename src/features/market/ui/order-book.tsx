@@ -22,7 +22,7 @@ export function OrderBook({ exchange }: { readonly exchange: ExchangeAssigns }) 
   const marked = markedRung(asks, bids, competitivePrice);
   const mark =
     competitivePrice === null ? null : (
-      <span className="market-true">competitive {formatNumber(competitivePrice)}</span>
+      <span className="market-true">equilibrium {formatNumber(competitivePrice)}</span>
     );
   const row = (rung: Rung) => (
     <LadderRow key={rung.price} rung={rung} most={most}>
@@ -34,17 +34,14 @@ export function OrderBook({ exchange }: { readonly exchange: ExchangeAssigns }) 
     <figure className="chart market-book" aria-label="Order book">
       <figcaption className="chart-head">
         <h3 className="chart-title">Order book</h3>
-        <span className="chart-hint">
-          Hours wanted at the left, offered at the right; the best prices, in the middle, are served first. At
-          the competitive price as much is wanted as there is: nobody here knows it.
-        </span>
+        <span className="chart-hint">Bids on the left and asks on the right, in hours. The best prices, in the middle, trade first. Supply meets demand at the equilibrium price, which no trader knows.</span>
       </figcaption>
       <table>
         <thead>
           <tr>
-            <th scope="col">Wanted</th>
+            <th scope="col">Bids</th>
             <th scope="col">Price</th>
-            <th scope="col">Offered</th>
+            <th scope="col">Asks</th>
           </tr>
         </thead>
         <tbody>

@@ -13,12 +13,12 @@ export function TraderTable({ exchange, selection, select, act }: ExchangeProps)
         <thead>
           <tr>
             <th scope="col">Agent</th>
-            <th scope="col">Finds its prices</th>
+            <th scope="col">Strategy</th>
             <th scope="col">Hours</th>
             <th scope="col" className="market-aside">
               Credits
             </th>
-            <th scope="col">Gained</th>
+            <th scope="col">Surplus</th>
           </tr>
         </thead>
         <tbody>
@@ -29,7 +29,7 @@ export function TraderTable({ exchange, selection, select, act }: ExchangeProps)
               </th>
               <td>
                 <select
-                  aria-label={`How ${name} finds its prices`}
+                  aria-label={`Strategy of ${name}`}
                   value={strategy ?? ""}
                   disabled={pid === null}
                   onChange={(event) =>

@@ -16,13 +16,13 @@ const run: LessonRun = {
 };
 
 const TEAMS: Readonly<Record<StrategyName, Text>> = {
-  random: { en: "At random", de: "Zufällig" },
-  alone: { en: "Each climbs alone", de: "Jeder klettert allein" },
-  together: { en: "Together", de: "Gemeinsam" },
+  random: { en: "Random search", de: "Zufallssuche" },
+  alone: { en: "Independent hill climbing", de: "Unabhängiges Hill Climbing" },
+  together: { en: "Coordinated search", de: "Koordinierte Suche" },
 };
 
 const trials = (team: StrategyName, median: readonly [number, number]) => ({
-  title: { en: `Trials needed: ${TEAMS[team].en}`, de: `Nötige Versuche: ${TEAMS[team].de}` },
+  title: { en: `Trials needed: ${TEAMS[team].en}`, de: `Nötige Trials: ${TEAMS[team].de}` },
   unit: "",
   band: [1, TRIALS] as const,
   median: { band: median },
@@ -38,27 +38,27 @@ export const eightAgentsLesson: Lesson = {
   subtitle: { en: "Eight agents, one learning rate", de: "Acht Agenten, eine Lernrate" },
   keywords: ["random search", "hill climbing", "cooperative search", "learning rate"],
   question: {
-    en: "Three teams look for the same learning rate. Does sharing what one knows beat luck?",
-    de: "Drei Teams suchen dieselbe Lernrate. Schlägt geteiltes Wissen das Glück?",
+    en: "Three teams search for the best learning rate. Does sharing results beat random search?",
+    de: "Drei Teams suchen die beste Lernrate. Schlägt das Teilen von Ergebnissen die Zufallssuche?",
   },
   setting: {
-    en: "Each team has eight agents. A trial is a short training with one learning rate. One team tries at random. In one each agent climbs by itself from where it started. In one all spread out, look at the results together, and spread out again around the best.",
-    de: "Jedes Team hat acht Agenten. Ein Versuch ist ein kurzes Training mit einer Lernrate. Ein Team probiert zufällig. In einem klettert jeder für sich, von wo er begann. In einem verteilen sich alle, sehen sich die Ergebnisse gemeinsam an und verteilen sich neu um das beste.",
+    en: "Each team has eight agents. A trial is a short training run with one learning rate. The first team samples at random. In the second, each agent hill-climbs independently from its own starting point. The third spreads out, compares results, and spreads out again around the best.",
+    de: "Jedes Team hat acht Agenten. Ein Trial ist ein kurzes Training mit einer Lernrate. Das erste Team zieht zufällig. Im zweiten betreibt jeder Agent Hill Climbing von seinem eigenen Startpunkt aus. Das dritte verteilt sich, vergleicht die Ergebnisse und verteilt sich neu um das beste.",
   },
   run,
   captions: [
     {
       atUs: 20_000,
       text: {
-        en: "Each dot is a trial. The line below says which team has found something better.",
-        de: "Jeder Punkt ist ein Versuch. Die Zeile darunter sagt, welches Team etwas Besseres gefunden hat.",
+        en: "Each dot is a trial. The narration below reports when a team finds a better value.",
+        de: "Jeder Punkt ist ein Trial. Die Zeile darunter meldet, wenn ein Team einen besseren Wert findet.",
       },
     },
     {
       atUs: 100_000,
       text: {
-        en: "In this run luck was there first. What does one run prove?",
-        de: "In diesem Lauf war das Glück zuerst da. Was beweist ein einziger Lauf?",
+        en: "In this run random search got there first. What does a single run prove?",
+        de: "In diesem Lauf war die Zufallssuche zuerst am Ziel. Was beweist ein einziger Lauf?",
       },
     },
   ],
@@ -67,8 +67,8 @@ export const eightAgentsLesson: Lesson = {
       kind: "number",
       figure: "random",
       question: {
-        en: "Within 5 % of the best there is: how many trials does the random team need, in the median of 60 runs?",
-        de: "Auf 5 % an das Beste heran: Wie viele Versuche braucht das zufällige Team, im Median von 60 Läufen?",
+        en: "How many trials does random search need to get within 5 % of the optimum (median of 60 runs)?",
+        de: "Wie viele Trials braucht die Zufallssuche, um auf 5 % an das Optimum heranzukommen (Median aus 60 Läufen)?",
       },
       min: 0,
       max: TRIALS,
@@ -78,7 +78,7 @@ export const eightAgentsLesson: Lesson = {
     {
       kind: "number",
       figure: "together",
-      question: { en: "And the team that shares what it knows?", de: "Und das Team, das sein Wissen teilt?" },
+      question: { en: "And the coordinated search?", de: "Und die koordinierte Suche?" },
       min: 0,
       max: TRIALS,
       step: 1,
@@ -88,10 +88,10 @@ export const eightAgentsLesson: Lesson = {
       kind: "curve",
       figure: "curve",
       question: {
-        en: "How much worse than the optimum is the best value of that team, trial by trial?",
-        de: "Wie viel schlechter als das Optimum ist der beste Wert dieses Teams, Versuch für Versuch?",
+        en: "Draw that team's regret: how far is its best value from the optimum after each trial?",
+        de: "Zeichne den Regret dieses Teams: Wie weit ist sein bester Wert nach jedem Trial vom Optimum entfernt?",
       },
-      x: { title: { en: "trials", de: "Versuche" }, values: LOOKS },
+      x: { title: { en: "trials", de: "Trials" }, values: LOOKS },
       min: 0,
       max: 100,
       step: 5,
@@ -104,21 +104,21 @@ export const eightAgentsLesson: Lesson = {
       theory: {
         value: 37.8,
         text: {
-          en: "1.83 % of the scale are close enough. Half of all random searches have hit it after ln 2 ÷ 0.0183 = 38 trials.",
-          de: "1,83 % der Skala sind nah genug. Die Hälfte aller Zufallssuchen hat sie nach ln 2 ÷ 0,0183 = 38 Versuchen getroffen.",
+          en: "1.83 % of the search range is close enough, so half of all random searches hit it within ln 2 ÷ 0.0183 = 38 trials.",
+          de: "1,83 % des Suchraums sind nah genug; die Hälfte aller Zufallssuchen trifft sie binnen ln 2 ÷ 0,0183 = 38 Trials.",
         },
       },
     },
     alone: trials("alone", [20, 50]),
     together: trials("together", [9, 16]),
     luck: {
-      title: { en: "Runs in which luck was faster", de: "Läufe, in denen das Glück schneller war" },
+      title: { en: "Runs won by random search", de: "Läufe, die die Zufallssuche gewann" },
       unit: "%",
       band: [0, 100],
       mean: { band: [5, 35] },
     },
     curve: {
-      title: { en: "Worse than the optimum", de: "Schlechter als das Optimum" },
+      title: { en: "Regret", de: "Regret" },
       unit: "%",
       band: [0, 100],
     },
@@ -126,16 +126,16 @@ export const eightAgentsLesson: Lesson = {
   seeds: [3, ...Array.from({ length: 59 }, (_, i) => i + 101)],
   explanation: [
     {
-      en: "In the median the random team needs {random} trials, eight that climb alone {alone}, and eight that share what they know {together}.",
-      de: "Im Median braucht das zufällige Team {random} Versuche, acht Einzelkletterer {alone}, und acht, die ihr Wissen teilen, {together}.",
+      en: "The median number of trials is {random} for random search, {alone} for independent hill climbing and {together} for coordinated search.",
+      de: "Im Median braucht die Zufallssuche {random} Trials, unabhängiges Hill Climbing {alone} und die koordinierte Suche {together}.",
     },
     {
-      en: "And yet luck was faster in {luck} of the runs, also in the one you saw: it was picked for that. One run proves nothing; that is why every figure here has its interval.",
-      de: "Und doch war das Glück in {luck} der Läufe schneller, auch in dem, den du gesehen hast: Er war dafür ausgesucht. Ein Lauf beweist nichts; darum hat jede Zahl hier ihr Intervall.",
+      en: "Random search was still faster in {luck} of the runs, including the one you saw, which was chosen for that reason. One run proves nothing, so every figure here comes with a confidence interval.",
+      de: "Trotzdem war die Zufallssuche in {luck} der Läufe schneller, auch in dem gezeigten, der dafür ausgesucht wurde. Ein Lauf beweist nichts; darum hat jede Zahl hier ein Konfidenzintervall.",
     },
     {
-      en: "Whoever climbs alone may start where a training diverges: there it looks equally bad in every direction.",
-      de: "Wer allein klettert, beginnt vielleicht dort, wo das Training auseinanderläuft: Da sieht es in jede Richtung gleich schlecht aus.",
+      en: "A hill climber may start where training diverges. On that plateau every direction looks equally bad.",
+      de: "Hill Climbing beginnt vielleicht dort, wo das Training divergiert. Auf diesem Plateau sieht jede Richtung gleich schlecht aus.",
     },
   ],
   misconceptions: [
@@ -143,15 +143,15 @@ export const eightAgentsLesson: Lesson = {
       id: "luck-is-as-good",
       isBehind: ({ random, together }) => Number(random) <= Number(together),
       text: {
-        en: "“Trying at random is as good as anything.” Now and then, as in this run. Here is an ordinary one.",
-        de: "„Zufällig probieren ist so gut wie alles andere.“ Hin und wieder, wie in diesem Lauf. Hier ist ein gewöhnlicher.",
+        en: "“Random search is as good as anything.” Sometimes, as in this run. Here is a typical one.",
+        de: "„Die Zufallssuche ist so gut wie alles andere.“ Manchmal, wie in diesem Lauf. Hier ist ein typischer.",
       },
       counterExample: {
         ...run,
         seed: 5,
         look: {
-          en: "The shared notebook is there long before luck.",
-          de: "Das gemeinsame Heft ist lange vor dem Glück da.",
+          en: "Coordinated search gets there long before random search.",
+          de: "Die koordinierte Suche ist lange vor der Zufallssuche am Ziel.",
         },
       },
     },
@@ -159,8 +159,8 @@ export const eightAgentsLesson: Lesson = {
       id: "eight-times-faster",
       isBehind: ({ together }) => Number(together) < 8,
       text: {
-        en: "“Eight know everything at once.” The first eight only find the region; it takes a second round to use what they found.",
-        de: "„Acht wissen sofort alles.“ Die ersten acht finden nur die Gegend; erst die zweite Runde nutzt, was sie fanden.",
+        en: "“Eight agents find it in one round.” The first eight trials only locate the region; a second round is needed to exploit it.",
+        de: "„Acht Agenten finden es in einer Runde.“ Die ersten acht Trials finden nur die Gegend; erst die zweite Runde nutzt das aus.",
       },
       counterExample: {
         ...run,
@@ -168,8 +168,8 @@ export const eightAgentsLesson: Lesson = {
         untilUs: 40_000,
         speed: 0.01,
         look: {
-          en: "Eight trials are done, and the best is still far from the optimum.",
-          de: "Acht Versuche sind gemacht, und der beste ist noch weit vom Optimum.",
+          en: "After eight trials the best value is still far from the optimum.",
+          de: "Nach acht Trials ist der beste Wert noch weit vom Optimum entfernt.",
         },
       },
     },
@@ -177,15 +177,15 @@ export const eightAgentsLesson: Lesson = {
       id: "good-things-take-time",
       isBehind: ({ together }) => Number(together) > 40,
       text: {
-        en: "“Coordination costs more than it brings.” Waiting for each other costs a moment in each round, not a trial.",
-        de: "„Abstimmung kostet mehr, als sie bringt.“ Aufeinander zu warten kostet in jeder Runde einen Augenblick, keinen Versuch.",
+        en: "“Coordination costs more than it gains.” The barrier costs a little time in each round, but no extra trials.",
+        de: "„Koordination kostet mehr, als sie bringt.“ Die Barriere kostet in jeder Runde etwas Zeit, aber keinen Trial.",
       },
       counterExample: {
         ...run,
         seed: 6,
         untilUs: 120_000,
         look: {
-          en: "After three rounds the team is as good as at the optimum.",
+          en: "After three rounds the team has practically reached the optimum.",
           de: "Nach drei Runden ist das Team so gut wie am Optimum.",
         },
       },
@@ -193,19 +193,19 @@ export const eightAgentsLesson: Lesson = {
   ],
   variations: [
     {
-      text: { en: "Two agents in each team instead of eight", de: "Zwei Agenten in jedem Team statt acht" },
+      text: { en: "Two agents per team instead of eight", de: "Zwei Agenten in jedem Team statt acht" },
       run: { ...run, parameters: { agents: 2 }, untilUs: 2_000_000, speed: 0.2 },
     },
   ],
   elixir: {
-    code: `places
+    code: `learning_rates
 |> Task.async_stream(&{train(&1), &1}, max_concurrency: 8)
 |> Enum.map(fn {:ok, result} -> result end)
 |> Enum.min()
 |> then(fn {_loss, best} -> spread_around(best) end)`,
     text: {
-      en: "The stream is the barrier: nobody begins the next round before all eight results are there.",
-      de: "Der Stream ist die Schranke: Niemand beginnt die nächste Runde, bevor alle acht Ergebnisse da sind.",
+      en: "The stream acts as a barrier: the next round starts only when all eight results are in.",
+      de: "Der Stream wirkt als Barriere: Die nächste Runde beginnt erst, wenn alle acht Ergebnisse da sind.",
     },
   },
 };

@@ -2,7 +2,7 @@
 
 export const SEARCH_EVENTS = {
   "search.improved": {
-    description: "a team has found a better value; lossPercent: against the best there is",
+    description: "a team found a better value; lossPercent is its regret against the optimum",
     importance: 2,
     measurements: ["trials", "lossPercent"],
     metadata: ["team"],

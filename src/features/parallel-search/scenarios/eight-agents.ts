@@ -61,8 +61,8 @@ export const eightAgents: Scenario = {
   schedulers: 24,
   handlerCostUs: 20,
   parameters: [
-    { name: "agents", title: "Agents in each team", initial: 8, min: 1, max: 64, isWhole: true },
-    { name: "trials", title: "Trials of each team", initial: 160, min: 1, max: 10_000, isWhole: true },
+    { name: "agents", title: "Agents per team", initial: 8, min: 1, max: 64, isWhole: true },
+    { name: "trials", title: "Trials per team", initial: 160, min: 1, max: 10_000, isWhole: true },
   ],
   resources: [],
   checkers: SUPERVISION_CHECKERS,

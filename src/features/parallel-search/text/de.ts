@@ -5,17 +5,17 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "eight-agents":
-      "Drei Gruppen suchen dieselbe Lernrate: auf gut Glück, jeder Agent für sich, und alle zusammen. Wer findet sie mit den wenigsten Versuchen?",
+      "Drei Teams suchen die beste Lernrate: zufällig, unabhängig oder koordiniert. Welches braucht die wenigsten Trials?",
   },
   events: {
     "search.improved": {
       novice: {
         by: "lossPercent",
-        cases: { "0": "Das Team „{team}“ hat einen Wert gefunden, der so gut ist wie der beste." },
+        cases: { "0": "Das Team „{team}“ hat das Optimum erreicht." },
         otherwise:
-          "Das Team „{team}“ hat einen besseren Wert gefunden; er ist noch {lossPercent} % schlechter als der beste.",
+          "Das Team „{team}“ hat einen besseren Wert gefunden; er ist noch {lossPercent} % schlechter als das Optimum.",
       },
-      operator: "Team {team} ist nach {trials:Versuch|Versuchen} noch {lossPercent} % vom Optimum entfernt.",
+      operator: "Team {team} ist nach {trials:Trial|Trials} noch {lossPercent} % vom Optimum entfernt.",
     },
   },
 };

@@ -8,9 +8,9 @@ export const en = {
     importance: 2,
     novice: {
       by: "lossPercent",
-      cases: { 0: "The team “{team}” has found a value as good as the best there is." },
+      cases: { 0: "Team “{team}” has reached the optimum." },
       otherwise:
-        "The team “{team}” has found a better value; it is still {lossPercent} % worse than the best.",
+        "Team “{team}” found a better value, still {lossPercent} % worse than the optimum.",
     },
     operator: "Team {team} is within {lossPercent} % of the optimum after {trials:trial|trials}.",
   },

@@ -2,9 +2,9 @@
 import type { SearchRow } from "../view/search-assigns.ts";
 
 export const TEAM_TITLES: Readonly<Record<string, string>> = {
-  random: "At random",
-  alone: "Each climbs alone",
-  together: "All together",
+  random: "Random search",
+  alone: "Independent hill climbing",
+  together: "Coordinated search",
 };
 
 /** A value that loses no more than this against the optimum is as good as found. */
@@ -23,6 +23,6 @@ export function percentText(share: number): string {
 export function standingText(search: SearchRow): string {
   const { trials, trialsMax, regrets } = search;
   const best = regrets.at(-1);
-  if (best === undefined) return "Nothing is tried yet.";
-  return `${trials} of ${trialsMax} trials · the best one loses ${percentText(best)}`;
+  if (best === undefined) return "No trials yet.";
+  return `${trials} of ${trialsMax} trials · regret ${percentText(best)}`;
 }

@@ -32,7 +32,7 @@ export function SearchPlaces({ team, search, isRevealed, colour, select }: Place
         </h3>
         <span className="chart-hint">{standingText(search)}</span>
       </figcaption>
-      <div role="img" aria-label={`${title}: ${search.places.length} places tried`}>
+      <div role="img" aria-label={`${title}: ${search.places.length} values tried`}>
         <XyChart data={data} height={height} />
       </div>
     </figure>
@@ -46,7 +46,7 @@ function placesData(
 ): XyData {
   const rows = Math.min(trialsMax, Math.max(places.length, SHOWN_MIN));
   return {
-    x: { domain: [0, 1], ticks: [0, 1], format: (place) => (place === 0 ? "smaller" : "larger") },
+    x: { title: "learning rate", domain: [0, 1], ticks: [0, 1], format: (place) => (place === 0 ? "low" : "high") },
     y: { title: "trial", domain: [0, rows], ticks: [0, Math.round(rows / 2), rows], reversed: true },
     series: [],
     dots: places.map((x, index) => {

@@ -17,7 +17,7 @@ interface RegretProps {
   readonly colourOf: (index: number) => string;
 }
 
-const TITLE = "Best so far, against the optimum";
+const TITLE = "Regret";
 const HEIGHT = 170;
 
 export function SearchRegret({ searches, colourOf }: RegretProps) {
@@ -39,7 +39,7 @@ export function SearchRegret({ searches, colourOf }: RegretProps) {
   return (
     <ChartFigure
       title={TITLE}
-      hint="regret: the loss that is left after each trial"
+      hint="gap between the best value so far and the optimum"
       legend={legend}
       table={<RegretTable teams={teams} />}
     >
@@ -50,7 +50,7 @@ export function SearchRegret({ searches, colourOf }: RegretProps) {
 
 function neededText(search: SearchRow): string {
   const needed = trialsNeeded(search);
-  return needed === null ? "not found yet" : `found after ${needed}`;
+  return needed === null ? "target not reached" : `reached after ${needed}`;
 }
 
 function regretData(teams: Teams, colourOf: RegretProps["colourOf"]): XyData {
@@ -68,7 +68,7 @@ function regretData(teams: Teams, colourOf: RegretProps["colourOf"]): XyData {
       colour: colourOf(index),
       points: regrets.map((y, trial) => ({ x: trial + 1, y })),
     })),
-    rules: [{ axis: "y", at: CLOSE_ENOUGH, label: "as good as found", dashed: true }],
+    rules: [{ axis: "y", at: CLOSE_ENOUGH, label: "target", dashed: true }],
   };
 }
 

@@ -23,10 +23,7 @@ export function SearchView({ searches, select }: SearchProps) {
   return (
     <section className="variables-lens" aria-label="Variables">
       <header className="search-header">
-        <p>
-          Each dot is a short training with one value, the first at the top. The fuller it is, the more was
-          learnt.
-        </p>
+        <p>Each dot is one trial, with the earliest at the top. Larger, darker dots are better results.</p>
         <Button pressed={isRevealed} onPress={() => setIsRevealed(!isRevealed)}>
           Reveal the optimum
         </Button>

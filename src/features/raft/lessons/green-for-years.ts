@@ -34,34 +34,34 @@ export const greenForYearsLesson: Lesson = {
   subtitle: { en: "Find the seed that breaks it", de: "Finde den Seed, der es zerbricht" },
   keywords: ["fault injection", "DST", "seed search", "shrinking", "invariant", "fuzzing"],
   question: {
-    en: "This Raft commits with one vote too few, and its test has been green for years. Can you prove that it is wrong?",
-    de: "Dieses Raft schreibt mit einer Stimme zu wenig fest, und sein Test ist seit Jahren grün. Kannst du beweisen, dass es falsch ist?",
+    en: "This Raft implementation commits with one acknowledgement too few, yet its test has passed for years. Can you expose the bug?",
+    de: "Diese Raft-Implementierung committet mit einer Bestätigung zu wenig, und ihr Test ist seit Jahren grün. Kannst du den Bug nachweisen?",
   },
   setting: {
-    en: "Five servers keep one log. An entry may only be committed once three have it; this Raft is content with two. Its test lets three servers crash one after another and come back. A seed decides all that is left to chance: who leads, when clients write and, in a hunt, which fault strikes whom and when.",
-    de: "Fünf Server führen ein Log. Ein Eintrag darf erst festgeschrieben werden, wenn drei ihn haben; diesem Raft genügen zwei. Sein Test lässt drei Server nacheinander abstürzen und wiederkommen. Ein Seed entscheidet alles, was dem Zufall bleibt: wer führt, wann Clients schreiben und, bei einer Jagd, welcher Fehler wen wann trifft.",
+    en: "Five servers replicate one log. An entry may be committed only when three of them have it, but this implementation settles for two. Its test crashes and restarts three servers in turn. The seed determines everything random: who leads, when clients write and, in a seed search, which faults are injected where and when.",
+    de: "Fünf Server replizieren ein Log. Ein Eintrag darf erst committet werden, wenn drei ihn haben; dieser Implementierung genügen zwei. Ihr Test lässt drei Server nacheinander abstürzen und neu starten. Der Seed bestimmt allen Zufall: wer Leader wird, wann Clients schreiben und, bei einer Seed-Suche, welche Fehler wo und wann injiziert werden.",
   },
   run,
   captions: [
     {
       atUs: 0,
       text: {
-        en: "The test begins. n1 leads, and will crash in a moment.",
-        de: "Der Test beginnt. n1 führt und stürzt gleich ab.",
+        en: "The test starts. n1 is the leader and is about to crash.",
+        de: "Der Test beginnt. n1 ist Leader und stürzt gleich ab.",
       },
     },
     {
       atUs: 2_300_000,
       text: {
-        en: "n5 leads now. Nothing that was committed is missing.",
-        de: "Jetzt führt n5. Nichts fehlt, was festgeschrieben war.",
+        en: "n5 is now the leader. No committed entry is missing.",
+        de: "Jetzt ist n5 Leader. Kein committeter Eintrag fehlt.",
       },
     },
     {
       atUs: 6_700_000,
       text: {
-        en: "Three crashes, and every invariant holds. The test is green, and the Raft is wrong all the same.",
-        de: "Drei Abstürze, und jede Invariante hält. Der Test ist grün, und das Raft ist trotzdem falsch.",
+        en: "After three crashes every invariant holds. The test passes although the bug is there.",
+        de: "Nach drei Abstürzen gilt jede Invariante. Der Test ist grün, obwohl der Bug da ist.",
       },
     },
   ],
@@ -70,12 +70,12 @@ export const greenForYearsLesson: Lesson = {
       kind: "choice",
       figure: "calm",
       question: {
-        en: "You repeat this very test with 10,000 other seeds. When does it turn red?",
+        en: "You rerun the same test with 10,000 other seeds. When does it fail?",
         de: "Du wiederholst genau diesen Test mit 10.000 anderen Seeds. Wann wird er rot?",
       },
       options: [
-        { id: "soon", text: { en: "With one of the first seeds", de: "Bei einem der ersten Seeds" } },
-        { id: "late", text: { en: "After some thousands", de: "Nach einigen Tausend" } },
+        { id: "soon", text: { en: "Within the first few seeds", de: "Bei einem der ersten Seeds" } },
+        { id: "late", text: { en: "After a few thousand", de: "Nach einigen Tausend" } },
         { id: "never", text: { en: "Never", de: "Nie" } },
       ],
     },
@@ -83,8 +83,8 @@ export const greenForYearsLesson: Lesson = {
       kind: "number",
       figure: "tried",
       question: {
-        en: "Now a random fault strikes every few seconds: a cut, a slow disk, a pause. How many seeds until the first breaks, on average?",
-        de: "Jetzt trifft alle paar Sekunden ein zufälliger Fehler: ein Schnitt, eine langsame Platte, eine Pause. Wie viele Seeds braucht es im Mittel bis zum ersten, der zerbricht?",
+        en: "Now a random fault is injected every few seconds: a partition, a slow disk, a pause. On average, how many seeds does it take to find a failure?",
+        de: "Jetzt wird alle paar Sekunden ein zufälliger Fehler injiziert: eine Partition, eine langsame Platte, eine Pause. Wie viele Seeds braucht es im Mittel bis zum ersten Fehlschlag?",
       },
       min: 1,
       max: 200,
@@ -95,8 +95,8 @@ export const greenForYearsLesson: Lesson = {
       kind: "number",
       figure: "needed",
       question: {
-        en: "Much happens in the run that breaks. How many of those faults does it take?",
-        de: "In dem Lauf, der zerbricht, geschieht vieles. Wie viele dieser Fehler braucht es?",
+        en: "The failing run contains many faults. How many are needed to reproduce the failure?",
+        de: "Der fehlschlagende Lauf enthält viele Fehler. Wie viele davon braucht es, um ihn zu reproduzieren?",
       },
       min: 0,
       max: 20,
@@ -106,39 +106,39 @@ export const greenForYearsLesson: Lesson = {
   ],
   figures: {
     calm: {
-      title: { en: "The test as it is turns red", de: "Der Test, wie er ist, wird rot" },
+      title: { en: "The original test fails", de: "Der ursprüngliche Test schlägt fehl" },
       unit: "",
       band: { is: "never" },
     },
     tried: {
       title: {
-        en: "Seeds until one breaks, with a few faults",
-        de: "Seeds, bis einer zerbricht, bei wenigen Fehlern",
+        en: "Seeds to first failure, low fault rate",
+        de: "Seeds bis zum Fehlschlag, niedrige Fehlerrate",
       },
       unit: "",
       band: [1, 40],
       mean: { band: [3, 9] },
     },
     rough: {
-      title: { en: "The same with many faults", de: "Dasselbe bei vielen Fehlern" },
+      title: { en: "Seeds to first failure, high fault rate", de: "Seeds bis zum Fehlschlag, hohe Fehlerrate" },
       unit: "",
       band: [1, 10],
       mean: { band: [1, 2.5] },
     },
     inputs: {
-      title: { en: "Inputs of the run that breaks", de: "Eingriffe in dem Lauf, der zerbricht" },
+      title: { en: "Inputs in the failing run", de: "Eingriffe im fehlschlagenden Lauf" },
       unit: "",
       band: [1, 100],
       median: { band: [4, 12] },
     },
     needed: {
-      title: { en: "Inputs it takes", de: "Eingriffe, die es braucht" },
+      title: { en: "Inputs after shrinking", de: "Eingriffe nach dem Shrinking" },
       unit: "",
       band: [1, 3],
       median: { band: [1, 1] },
     },
     messages: {
-      title: { en: "Messages in the story that is left", de: "Nachrichten in der Geschichte, die bleibt" },
+      title: { en: "Messages in the minimal counterexample", de: "Nachrichten im minimalen Gegenbeispiel" },
       unit: "",
       band: [2, 10],
       median: { band: [2, 3] },
@@ -148,8 +148,8 @@ export const greenForYearsLesson: Lesson = {
   hunts: [
     {
       text: {
-        en: "The test as it is, with other seeds. Stop when you have seen enough.",
-        de: "Der Test, wie er ist, mit anderen Seeds. Halt an, wenn du genug gesehen hast.",
+        en: "The original test with other seeds. Stop when you have seen enough.",
+        de: "Der ursprüngliche Test mit anderen Seeds. Halt an, wenn du genug gesehen hast.",
       },
       hunt: CALM,
     },
@@ -170,20 +170,20 @@ export const greenForYearsLesson: Lesson = {
   ],
   explanation: [
     {
-      en: "The test can never turn red. A message takes 2 ms, to everybody alike: when the leader hears the first yes, all who run have the entry. A million green runs in weather that is too gentle prove nothing.",
-      de: "Der Test kann nie rot werden. Eine Nachricht braucht 2 ms, zu allen gleich: Wenn der Anführer das erste Ja hört, haben alle den Eintrag, die laufen. Eine Million grüne Läufe bei zu sanftem Wetter beweisen nichts.",
+      en: "The original test can never fail. Every message takes exactly 2 ms, so when the leader receives the first acknowledgement, every running server already has the entry. A million passing runs under such mild conditions prove nothing.",
+      de: "Der ursprüngliche Test kann nie fehlschlagen. Jede Nachricht braucht genau 2 ms: Wenn der Leader die erste Bestätigung erhält, haben alle laufenden Server den Eintrag schon. Eine Million grüne Läufe unter so milden Bedingungen beweisen nichts.",
     },
     {
-      en: "In rougher weather it took {tried} seeds on average, and with many faults {rough}. It is the faults that find mistakes, not the number of runs.",
-      de: "Bei rauerem Wetter brauchte es im Mittel {tried} Seeds, mit vielen Fehlern {rough}. Die Fehler finden den Irrtum, nicht die Zahl der Läufe.",
+      en: "With fault injection it took {tried} seeds on average, and {rough} at the high fault rate. Faults find bugs; repetition alone does not.",
+      de: "Mit Fehlerinjektion brauchte es im Mittel {tried} Seeds, bei hoher Fehlerrate {rough}. Injizierte Fehler finden Bugs, bloße Wiederholung nicht.",
     },
     {
-      en: "Of about {inputs} inputs {needed} was needed: a cut that leaves the leader with one companion. {messages} messages later it calls an entry committed that three servers have never seen. So small a story can be told to anybody.",
-      de: "Von etwa {inputs} Eingriffen brauchte es {needed}: einen Schnitt, der dem Anführer einen Gefährten lässt. {messages} Nachrichten später nennt er einen Eintrag festgeschrieben, den drei Server nie gesehen haben. Eine so kleine Geschichte kann man jedem erzählen.",
+      en: "Shrinking reduced about {inputs} inputs to {needed}: a partition that leaves the leader with one follower. {messages} messages later it commits an entry that three servers have never seen. A counterexample this small is easy to explain.",
+      de: "Das Shrinking verkleinerte etwa {inputs} Eingriffe auf {needed}: eine Partition, die dem Leader einen Follower lässt. {messages} Nachrichten später committet er einen Eintrag, den drei Server nie gesehen haben. Ein so kleines Gegenbeispiel ist leicht zu erklären.",
     },
     {
-      en: "And it can be told exactly: the same seed is the same run, on every machine. A link to it is the whole bug report.",
-      de: "Und man kann sie genau erzählen: Derselbe Seed ist derselbe Lauf, auf jedem Rechner. Ein Link darauf ist der ganze Fehlerbericht.",
+      en: "It is also exactly reproducible: the same seed gives the same run on every machine, so a link is a complete bug report.",
+      de: "Es ist außerdem exakt reproduzierbar: Derselbe Seed ergibt auf jedem Rechner denselben Lauf. Ein Link ist der ganze Fehlerbericht.",
     },
   ],
   misconceptions: [
@@ -191,7 +191,7 @@ export const greenForYearsLesson: Lesson = {
       id: "more-runs-find-more",
       isBehind: ({ calm }) => calm === "soon" || calm === "late",
       text: {
-        en: "“If only it runs often enough …” More of the same asks the same question again.",
+        en: "“It will fail if it runs often enough.” More runs of the same test cover the same behaviour.",
         de: "„Wenn er nur oft genug läuft …“ Mehr vom Gleichen stellt dieselbe Frage noch einmal.",
       },
       counterExample: {
@@ -201,8 +201,8 @@ export const greenForYearsLesson: Lesson = {
         speed: 0.02,
         lens: "spacetime",
         look: {
-          en: "Entries reach all four followers at the same moment, before any of them has answered.",
-          de: "Einträge erreichen alle vier Gefolgsleute im selben Augenblick, bevor einer geantwortet hat.",
+          en: "Entries reach all four followers at the same time, before any of them has replied.",
+          de: "Einträge erreichen alle vier Follower gleichzeitig, bevor einer geantwortet hat.",
         },
       },
     },
@@ -210,15 +210,15 @@ export const greenForYearsLesson: Lesson = {
       id: "a-needle-in-a-haystack",
       isBehind: ({ tried }) => Number(tried) > 30,
       text: {
-        en: "“Such a run is a needle in a haystack.” Only in fair weather. One cut at any time will do.",
-        de: "„So ein Lauf ist eine Nadel im Heuhaufen.“ Nur bei schönem Wetter. Ein Schnitt genügt, egal wann.",
+        en: "“A failing run is a needle in a haystack.” Only without faults. One partition at any time is enough.",
+        de: "„So ein Lauf ist eine Nadel im Heuhaufen.“ Nur ohne Fehlerinjektion. Eine Partition genügt, egal wann.",
       },
       counterExample: {
         ...aroundCut,
         inputs: [cut("n1", "n2")],
         look: {
-          en: "n1 and n2 are cut off, and a few milliseconds later an invariant turns red.",
-          de: "n1 und n2 sind abgetrennt, und ein paar Millisekunden später wird eine Invariante rot.",
+          en: "n1 and n2 are partitioned off, and a few milliseconds later an invariant is violated.",
+          de: "n1 und n2 sind abgetrennt, und wenige Millisekunden später ist eine Invariante verletzt.",
         },
       },
     },
@@ -226,15 +226,15 @@ export const greenForYearsLesson: Lesson = {
       id: "much-must-go-wrong",
       isBehind: ({ needed }) => Number(needed) > 3,
       text: {
-        en: "“So much has to come together.” It only did in the run that was found. Leave out what is not needed.",
+        en: "“Many things have to coincide.” They only happened to in the run that was found. Shrinking removes the irrelevant ones.",
         de: "„Da muss so viel zusammenkommen.“ Das war nur in dem gefundenen Lauf so. Lass weg, was es nicht braucht.",
       },
       counterExample: {
         ...aroundCut,
         inputs: [cut("n4", "n5")],
         look: {
-          en: "Another single cut: two servers elect a leader of their own, and it lacks what was committed.",
-          de: "Ein anderer einzelner Schnitt: Zwei Server wählen sich einen eigenen Anführer, und dem fehlt, was festgeschrieben war.",
+          en: "Another single partition: two servers elect their own leader, which lacks committed entries.",
+          de: "Eine andere einzelne Partition: Zwei Server wählen einen eigenen Leader, dem committete Einträge fehlen.",
         },
       },
     },
@@ -242,15 +242,15 @@ export const greenForYearsLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "The same cut and a Raft that counts rightly: who commits now?",
-        de: "Derselbe Schnitt und ein Raft, das richtig zählt: Wer schreibt jetzt fest?",
+        en: "The same partition without the bug: which side commits now?",
+        de: "Dieselbe Partition ohne den Bug: Welche Seite committet jetzt?",
       },
       run: { ...aroundCut, defects: [], inputs: [cut("n1", "n2")], lens: "consensus" },
     },
     {
       text: {
-        en: "A rule that took its inventors a while: an entry on three of five servers, and lost all the same.",
-        de: "Eine Regel, für die auch ihre Erfinder eine Weile brauchten: ein Eintrag auf drei von fünf Servern, und doch verloren.",
+        en: "Raft's subtlest rule (figure 8): an entry is on three of five servers and is still overwritten.",
+        de: "Rafts heikelste Regel (Abbildung 8): Ein Eintrag steht auf drei von fünf Servern und wird doch überschrieben.",
       },
       run: {
         scenario: "figure-8",
@@ -263,20 +263,20 @@ export const greenForYearsLesson: Lesson = {
     },
   ],
   elixir: {
-    code: `# StreamData hunts, and shrinks what it finds
+    code: `# StreamData generates faults and shrinks failing cases
 fault = one_of([
   {constant(:crash), integer(1..5)},
   {constant(:cut), list_of(integer(1..5), max_length: 2)}
 ])
 
-property "what was committed stays" do
+property "committed entries are never lost" do
   check all faults <- list_of(fault), max_runs: 1_000 do
     assert Cluster.lost_after(faults) == []
   end
 end`,
     text: {
-      en: "The seed it prints brings back the same faults, but not the same run: on real nodes messages and timers come as they like. For that, time and network have to be part of the test, as they are here.",
-      de: "Der Seed, den es ausgibt, bringt dieselben Fehler zurück, aber nicht denselben Lauf: Auf echten Knoten kommen Nachrichten und Uhren, wie sie wollen. Dafür müssen Zeit und Netz zum Test gehören, wie hier.",
+      en: "The printed seed reproduces the faults but not the run, because message and timer order on real nodes is nondeterministic. Exact replay requires simulating time and the network, as is done here.",
+      de: "Der ausgegebene Seed reproduziert die Fehler, aber nicht den Lauf, denn auf echten Knoten ist die Reihenfolge von Nachrichten und Timern nichtdeterministisch. Für ein exaktes Replay müssen Zeit und Netz simuliert sein, wie hier.",
     },
   },
 };

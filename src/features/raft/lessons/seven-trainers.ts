@@ -24,12 +24,12 @@ export const sevenTrainersLesson: Lesson = {
   subtitle: { en: "Nobody moves alone", de: "Niemand geht allein" },
   keywords: ["quorum", "consensus", "majority", "batch_size", "Raft"],
   question: {
-    en: "Seven nodes train one model together and want to change the batch size from 64 to 128. Is it enough to tell everybody?",
-    de: "Sieben Knoten trainieren gemeinsam ein Modell und wollen die Batch-Größe von 64 auf 128 ändern. Reicht es, es allen zu sagen?",
+    en: "Seven nodes train one model and need to change the batch size from 64 to 128. Is a broadcast enough?",
+    de: "Sieben Knoten trainieren ein Modell und wollen die Batch-Größe von 64 auf 128 ändern. Reicht ein Broadcast?",
   },
   setting: {
-    en: "Each trains a step every 20 ms, and a step is only worth something when all of it was trained with one batch size. Messages take 8 ms and more; n7 hears everything 60 ms late. A change can be told to everybody, or agreed upon: an entry in a log that a majority has, with the moment from which it holds.",
-    de: "Jeder trainiert alle 20 ms einen Schritt, und ein Schritt taugt nur, wenn alle dieselbe Batch-Größe hatten. Nachrichten brauchen 8 ms und mehr; n7 hört alles 60 ms später. Eine Änderung kann man allen sagen, oder sie vereinbaren: als Eintrag in einem Log, das eine Mehrheit hat, mit dem Augenblick, ab dem er gilt.",
+    en: "Each node runs a training step every 20 ms, and a step is valid only if all nodes used the same batch size. Messages take at least 8 ms, and 60 ms longer to n7. A change can be broadcast, or agreed by consensus: a log entry, stored on a majority, that says when the change takes effect.",
+    de: "Jeder Knoten trainiert alle 20 ms einen Schritt, und der ist nur gültig, wenn alle dieselbe Batch-Größe hatten. Nachrichten brauchen mindestens 8 ms, zu n7 60 ms länger. Eine Änderung geht per Broadcast oder per Konsens: als Log-Eintrag auf einer Mehrheit, der festlegt, ab wann sie gilt.",
   },
   run,
   predict: { fromUs: 800_000 },
@@ -44,22 +44,22 @@ export const sevenTrainersLesson: Lesson = {
     {
       atUs: 1_100_000,
       text: {
-        en: "Three of the seven are dead. The four that are left are still a majority.",
-        de: "Drei von sieben sind tot. Die vier übrigen sind noch eine Mehrheit.",
+        en: "Three of the seven nodes are down. The remaining four are still a majority.",
+        de: "Drei von sieben Knoten sind ausgefallen. Die vier übrigen sind noch eine Mehrheit.",
       },
     },
     {
       atUs: CHANGE_US,
       text: {
-        en: "n1 proposes 128, and a moment ahead from which it holds. Nobody changes yet.",
-        de: "n1 schlägt 128 vor, und einen Augenblick, ab dem es gilt. Noch ändert niemand etwas.",
+        en: "n1 proposes 128, effective from a time in the near future. No node switches yet.",
+        de: "n1 schlägt 128 vor, gültig ab einem Zeitpunkt kurz danach. Noch wechselt kein Knoten.",
       },
     },
     {
       atUs: 2_200_000,
       text: {
-        en: "The moment has come, and all change in the same step.",
-        de: "Der Augenblick ist da, und alle wechseln im selben Schritt.",
+        en: "At the agreed time all nodes switch in the same step.",
+        de: "Zum vereinbarten Zeitpunkt wechseln alle im selben Schritt.",
       },
     },
   ],
@@ -68,8 +68,8 @@ export const sevenTrainersLesson: Lesson = {
       kind: "number",
       figure: "told",
       question: {
-        en: "Everybody is simply told. In how many steps do the batch sizes differ?",
-        de: "Man sagt es einfach allen. In wie vielen Schritten sind die Batch-Größen verschieden?",
+        en: "The change is broadcast. In how many steps do the batch sizes differ?",
+        de: "Die Änderung geht per Broadcast an alle. In wie vielen Schritten sind die Batch-Größen verschieden?",
       },
       min: 0,
       max: 20,
@@ -79,7 +79,7 @@ export const sevenTrainersLesson: Lesson = {
     {
       kind: "number",
       figure: "agreed",
-      question: { en: "And when the change is agreed upon?", de: "Und wenn die Änderung vereinbart wird?" },
+      question: { en: "And with consensus?", de: "Und mit Konsens?" },
       min: 0,
       max: 20,
       step: 1,
@@ -89,8 +89,8 @@ export const sevenTrainersLesson: Lesson = {
       kind: "number",
       figure: "dead",
       question: {
-        en: "How many of the seven may be dead, and the others can still agree?",
-        de: "Wie viele der sieben dürfen tot sein, und die anderen können sich noch einigen?",
+        en: "How many of the seven nodes can fail while the rest still reach consensus?",
+        de: "Wie viele der sieben Knoten dürfen ausfallen, ohne dass der Konsens scheitert?",
       },
       min: 0,
       max: 7,
@@ -100,24 +100,24 @@ export const sevenTrainersLesson: Lesson = {
   ],
   figures: {
     told: {
-      title: { en: "Mixed steps when told", de: "Gemischte Schritte, wenn man es sagt" },
+      title: { en: "Inconsistent steps with broadcast", de: "Inkonsistente Schritte mit Broadcast" },
       unit: "",
       band: [1, 15],
       mean: { band: [3, 6] },
     },
     agreed: {
-      title: { en: "Mixed steps when agreed", de: "Gemischte Schritte, wenn vereinbart" },
+      title: { en: "Inconsistent steps with consensus", de: "Inkonsistente Schritte mit Konsens" },
       unit: "",
       band: [0, 0],
     },
     commit: {
-      title: { en: "Until the change is agreed", de: "Bis die Änderung vereinbart ist" },
+      title: { en: "Commit latency", de: "Commit-Latenz" },
       unit: "ms",
       band: [15, 700],
       mean: { band: [25, 300] },
     },
     dead: {
-      title: { en: "Dead nodes it stands", de: "Tote Knoten, die es verträgt" },
+      title: { en: "Node failures tolerated", de: "Tolerierte Knotenausfälle" },
       unit: "",
       band: [3, 3],
       theory: {
@@ -134,7 +134,7 @@ export const sevenTrainersLesson: Lesson = {
       band: [2_200, 3_200],
     },
     leftOut: {
-      title: { en: "Steps left out by three that are alone", de: "Schritte, die drei Übrige auslassen" },
+      title: { en: "Steps skipped by a minority of three", de: "Von einer Dreier-Minderheit ausgelassene Schritte" },
       unit: "",
       band: [100, 420],
     },
@@ -142,16 +142,16 @@ export const sevenTrainersLesson: Lesson = {
   seeds: [1, 2, 3, 4, 5, 6],
   explanation: [
     {
-      en: "Told, everybody changes when the news arrives: {told} steps were trained with two sizes at once. Agreed, it was {agreed}.",
-      de: "Gesagt, ändert jeder, wenn die Nachricht kommt: {told} Schritte wurden mit zwei Größen zugleich trainiert. Vereinbart waren es {agreed}.",
+      en: "With a broadcast each node switches when the message arrives, so {told} steps mixed two batch sizes. With consensus it was {agreed}.",
+      de: "Beim Broadcast wechselt jeder Knoten, wenn die Nachricht ankommt: {told} Schritte mischten zwei Batch-Größen. Mit Konsens waren es {agreed}.",
     },
     {
-      en: "It costs {commit} until a majority has the entry, and patience: the change holds only from a moment by which all who may still train must have read it.",
-      de: "Es kostet {commit}, bis eine Mehrheit den Eintrag hat, und Geduld: Die Änderung gilt erst ab einem Augenblick, bis zu dem sie gelesen haben muss, wer noch trainieren darf.",
+      en: "Consensus costs {commit} to replicate the entry to a majority, plus a delay: the change takes effect only when every node that may still train must have seen it.",
+      de: "Konsens kostet {commit}, bis eine Mehrheit den Eintrag hat, und eine Wartezeit: Die Änderung gilt erst, wenn jeder Knoten, der noch trainieren darf, sie gesehen haben muss.",
     },
     {
-      en: "With a fourth dead the change is refused, and the three that are left stop training, {leftOut} steps in all: they cannot know what the others have agreed upon. Refusing is the feature.",
-      de: "Mit einem vierten Toten wird die Änderung abgelehnt, und die drei Übrigen hören auf zu trainieren, zusammen {leftOut} Schritte: Sie können nicht wissen, was die anderen vereinbart haben. Abzulehnen ist der Sinn der Sache.",
+      en: "After a fourth failure the change is refused and the remaining three stop training, skipping {leftOut} steps in total, because they cannot know what the others have decided. They give up availability to stay consistent.",
+      de: "Nach dem vierten Ausfall wird die Änderung abgelehnt, und die drei Übrigen lassen zusammen {leftOut} Schritte aus, denn sie wissen nicht, was die anderen beschlossen haben. Sie opfern Verfügbarkeit für Konsistenz.",
     },
   ],
   misconceptions: [
@@ -159,7 +159,7 @@ export const sevenTrainersLesson: Lesson = {
       id: "telling-is-enough",
       isBehind: ({ told }) => Number(told) === 0,
       text: {
-        en: "“A message arrives everywhere at once.” Each takes its own time, and n7 is always late.",
+        en: "“A broadcast arrives everywhere at once.” Every link has its own latency, and n7 is always late.",
         de: "„Eine Nachricht kommt überall zugleich an.“ Jede braucht ihre Zeit, und n7 ist immer zu spät.",
       },
       counterExample: {
@@ -170,7 +170,7 @@ export const sevenTrainersLesson: Lesson = {
         untilUs: CHANGE_US + 120_000,
         speed: 0.02,
         look: {
-          en: "Follow the messages from n1: the one to n7 is the last to arrive.",
+          en: "Follow the messages from n1: the one to n7 arrives last.",
           de: "Folge den Nachrichten von n1: Die an n7 kommt zuletzt an.",
         },
       },
@@ -179,13 +179,13 @@ export const sevenTrainersLesson: Lesson = {
       id: "all-must-agree",
       isBehind: ({ dead }) => Number(dead) < 3,
       text: {
-        en: "“All have to agree.” Then one dead node would stop everybody for ever. A majority is enough.",
+        en: "“All nodes must agree.” Then a single failed node would block the rest forever. A majority is enough.",
         de: "„Alle müssen zustimmen.“ Dann hielte ein toter Knoten alle für immer auf. Eine Mehrheit genügt.",
       },
       counterExample: {
         ...run,
         look: {
-          en: "Three are dead, and the other four change together.",
+          en: "Three nodes are down, and the other four switch together.",
           de: "Drei sind tot, und die anderen vier wechseln gemeinsam.",
         },
       },
@@ -194,15 +194,15 @@ export const sevenTrainersLesson: Lesson = {
       id: "the-living-decide",
       isBehind: ({ dead }) => Number(dead) > 3,
       text: {
-        en: "“Those who are alive decide.” From inside, dead and cut off look the same: the other four might be deciding too.",
-        de: "„Es entscheiden, die leben.“ Von innen sehen tot und abgetrennt gleich aus: Die anderen vier könnten auch gerade entscheiden.",
+        en: "“The surviving nodes decide.” A node cannot tell a crash from a partition: the other four might be deciding too.",
+        de: "„Die überlebenden Knoten entscheiden.“ Ein Knoten kann Absturz und Partition nicht unterscheiden: Die anderen vier könnten auch gerade entscheiden.",
       },
       counterExample: {
         ...run,
         inputs: inputsWith(4),
         look: {
-          en: "Three are left. There is no leader, and nothing changes.",
-          de: "Drei sind übrig. Es gibt keinen Anführer, und nichts ändert sich.",
+          en: "Three nodes remain. There is no leader, and nothing changes.",
+          de: "Drei Knoten sind übrig. Es gibt keinen Leader, und nichts ändert sich.",
         },
       },
     },
@@ -210,21 +210,21 @@ export const sevenTrainersLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "Tell them instead, and watch the steps",
-        de: "Sag es ihnen stattdessen, und sieh auf die Schritte",
+        en: "Broadcast the change instead, and watch the steps",
+        de: "Nimm stattdessen einen Broadcast und achte auf die Schritte",
       },
       run: { ...run, parameters: { agreed: false }, inputs: inputsWith(0) },
     },
   ],
   elixir: {
-    code: `# told: each node changes when the message arrives
+    code: `# broadcast: each node changes when the message arrives
 :erpc.multicast([node() | Node.list()], Config, :put, [:batch_size, 128])
 
-# agreed: an entry of the log, with the step from which it holds
+# consensus: a log entry that names the step at which it takes effect
 :ra.process_command({:config, node()}, {:put, :batch_size, 128, from_step: step + 25})`,
     text: {
-      en: "The second line may answer with an error. Whoever calls it has to want that.",
-      de: "Die zweite Zeile kann mit einem Fehler antworten. Wer sie aufruft, muss das wollen.",
+      en: "The second call can return an error when there is no quorum, and the caller must handle that.",
+      de: "Der zweite Aufruf kann ohne Quorum einen Fehler liefern, den der Aufrufer behandeln muss.",
     },
   },
 };

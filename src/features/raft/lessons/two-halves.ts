@@ -37,41 +37,41 @@ export const twoHalvesLesson: Lesson = {
   subtitle: { en: "Two halves of a cluster", de: "Zwei Hälften eines Clusters" },
   keywords: ["raft", "split brain", "quorum", "netsplit", "leader election"],
   question: {
-    en: "The network is about to split: the leader n1 with n2 on one side, n3, n4 and n5 on the other. Who may still write?",
-    de: "Gleich zerfällt das Netz: der Anführer n1 mit n2 auf der einen Seite, n3, n4 und n5 auf der anderen. Wer darf noch schreiben?",
+    en: "The network is about to be partitioned: the leader n1 and n2 on one side, n3, n4 and n5 on the other. Which side can still commit writes?",
+    de: "Gleich wird das Netz partitioniert: der Leader n1 mit n2 auf der einen Seite, n3, n4 und n5 auf der anderen. Welche Seite kann noch committen?",
   },
   setting: {
-    en: "Five servers keep the same log. An entry counts once the leader knows that three of them have it: then it is committed. The leader is heard every 37.5 ms. Whoever hears nothing for 150 to 300 ms, a time drawn anew each time, stands for election.",
-    de: "Fünf Server führen dasselbe Log. Ein Eintrag gilt, sobald der Anführer weiß, dass drei ihn haben: Dann ist er festgeschrieben. Alle 37,5 ms meldet sich der Anführer. Wer 150 bis 300 ms nichts hört, jedes Mal neu ausgelost, stellt sich zur Wahl.",
+    en: "Five servers replicate one log. An entry is committed once the leader knows that three of them have it. The leader sends a heartbeat every 37.5 ms. A follower that hears nothing for its election timeout, chosen at random between 150 and 300 ms, starts an election.",
+    de: "Fünf Server replizieren ein Log. Ein Eintrag ist committet, sobald der Leader weiß, dass drei ihn haben. Der Leader sendet alle 37,5 ms einen Heartbeat. Hört ein Follower bis zu seinem Election-Timeout (zufällig zwischen 150 und 300 ms) nichts, startet er eine Wahl.",
   },
   run,
   captions: [
     {
       atUs: CUT_US,
       text: {
-        en: "The cut. n1 still believes that it leads, and writes down what its clients send.",
-        de: "Der Schnitt. n1 glaubt noch, dass er führt, und schreibt auf, was seine Clients schicken.",
+        en: "The partition begins. n1 still considers itself the leader and appends its clients' writes.",
+        de: "Die Partition beginnt. n1 hält sich noch für den Leader und hängt die Einträge seiner Clients an.",
       },
     },
     {
       atUs: 1_665_000,
       text: {
-        en: "n1 has not heard a majority for 150 ms: it stops leading. On the other side the first timer ends.",
-        de: "Seit 150 ms hat n1 keine Mehrheit gehört: Er gibt die Führung ab. Drüben läuft die erste Uhr ab.",
+        en: "n1 has not heard from a majority for 150 ms and steps down. On the other side the first election timeout expires.",
+        de: "n1 hat seit 150 ms keine Mehrheit gehört und tritt zurück. Auf der anderen Seite läuft der erste Election-Timeout ab.",
       },
     },
     {
       atUs: 1_700_000,
       text: {
-        en: "Three of five are a majority: they have a new leader in a new term, and commit again.",
-        de: "Drei von fünf sind eine Mehrheit: Sie haben einen neuen Anführer, eine neue Amtszeit, und schreiben wieder fest.",
+        en: "Three of five are a majority: they elect a leader for a new term and commit again.",
+        de: "Drei von fünf sind eine Mehrheit: Sie wählen einen Leader für einen neuen Term und committen wieder.",
       },
     },
     {
       atUs: HEAL_US,
       text: {
-        en: "The network heals. Watch the commit numbers of n1 and n2.",
-        de: "Das Netz ist wieder ganz. Achte auf die Zahlen hinter „commit“ bei n1 und n2.",
+        en: "The partition heals. Watch the commit index of n1 and n2.",
+        de: "Die Partition ist behoben. Achte auf den Commit-Index von n1 und n2.",
       },
     },
   ],
@@ -80,8 +80,8 @@ export const twoHalvesLesson: Lesson = {
       kind: "pick",
       figure: "writers",
       question: {
-        en: "On which servers are new entries committed while the network is cut?",
-        de: "Auf welchen Servern werden neue Einträge festgeschrieben, solange das Netz getrennt ist?",
+        en: "Which servers commit new entries during the partition?",
+        de: "Welche Server committen während der Partition neue Einträge?",
       },
       options: ["n1", "n2", "n3", "n4", "n5"].map((id) => ({ id, text: { en: id, de: id } })),
     },
@@ -89,8 +89,8 @@ export const twoHalvesLesson: Lesson = {
       kind: "number",
       figure: "wait",
       question: {
-        en: "How long after the last word from n1 is there a new leader, on average?",
-        de: "Wie lange nach dem letzten Lebenszeichen von n1 gibt es im Mittel einen neuen Anführer?",
+        en: "On average, how long after n1's last heartbeat is a new leader elected?",
+        de: "Wie lange nach dem letzten Heartbeat von n1 ist im Mittel ein neuer Leader gewählt?",
       },
       min: 0,
       max: 600,
@@ -101,8 +101,8 @@ export const twoHalvesLesson: Lesson = {
       kind: "choice",
       figure: "fate",
       question: {
-        en: "n1 goes on writing down entries. What becomes of them when the network heals?",
-        de: "n1 schreibt weiter Einträge auf. Was wird aus ihnen, wenn das Netz heilt?",
+        en: "n1 keeps appending entries. What happens to them when the partition heals?",
+        de: "n1 hängt weiter Einträge an. Was wird aus ihnen, wenn die Partition endet?",
       },
       options: [
         {
@@ -111,7 +111,7 @@ export const twoHalvesLesson: Lesson = {
         },
         {
           id: "kept",
-          text: { en: "They win: n1 was the leader first", de: "Sie gewinnen: n1 war zuerst Anführer" },
+          text: { en: "They win: n1 was the leader first", de: "Sie gewinnen: n1 war zuerst Leader" },
         },
         { id: "dropped", text: { en: "They are dropped", de: "Sie werden verworfen" } },
       ],
@@ -119,30 +119,30 @@ export const twoHalvesLesson: Lesson = {
   ],
   figures: {
     writers: {
-      title: { en: "Servers that commit", de: "Server, die festschreiben" },
+      title: { en: "Servers that commit", de: "Server, die committen" },
       unit: "",
       band: { is: ["n3", "n4", "n5"] },
     },
     smaller: {
-      title: { en: "Committed by the smaller half", de: "Festgeschrieben von der kleineren Hälfte" },
+      title: { en: "Entries committed by the minority", de: "Von der Minderheit committete Einträge" },
       unit: "",
       band: [0, 0],
     },
     larger: {
-      title: { en: "Committed by the larger half", de: "Festgeschrieben von der größeren Hälfte" },
+      title: { en: "Entries committed by the majority", de: "Von der Mehrheit committete Einträge" },
       unit: "",
       band: [8, 60],
     },
     wait: {
-      title: { en: "Wait for a new leader", de: "Warten auf einen neuen Anführer" },
+      title: { en: "Time to elect a new leader", de: "Zeit bis zum neuen Leader" },
       unit: "ms",
       band: [150, 700],
       mean: { band: [195, 225] },
       theory: {
         value: 203.75,
         text: {
-          en: "The first of three timers, each anywhere from 150 to 300 ms, ends after 150 + 150 ÷ 4 = 187.5 ms on average. Two questions to the others follow: would you vote for me, and do you. Each waits for the slower of two answers, 8.1 ms.",
-          de: "Die erste von drei Uhren, jede irgendwo zwischen 150 und 300 ms, läuft im Mittel nach 150 + 150 ÷ 4 = 187,5 ms ab. Dann folgen zwei Fragen an die anderen: Würdet ihr mich wählen, und wählt ihr mich? Jede wartet auf die langsamere von zwei Antworten, 8,1 ms.",
+          en: "The first of three timeouts, each uniform between 150 and 300 ms, expires after 150 + 150 ÷ 4 = 187.5 ms on average. Two round trips follow, PreVote and RequestVote. Each waits for the slower of two replies, 8.1 ms.",
+          de: "Der erste von drei Timeouts, jeder gleichverteilt zwischen 150 und 300 ms, läuft im Mittel nach 150 + 150 ÷ 4 = 187,5 ms ab. Es folgen zwei Roundtrips, PreVote und RequestVote. Jeder wartet auf die langsamere von zwei Antworten, 8,1 ms.",
         },
       },
     },
@@ -152,7 +152,7 @@ export const twoHalvesLesson: Lesson = {
       band: [1, 20],
     },
     fate: {
-      title: { en: "What becomes of them", de: "Was aus ihnen wird" },
+      title: { en: "Fate of those entries", de: "Was aus ihnen wird" },
       unit: "",
       band: { is: "dropped" },
     },
@@ -160,16 +160,16 @@ export const twoHalvesLesson: Lesson = {
   seeds: Array.from({ length: 100 }, (_, i) => i + 1),
   explanation: [
     {
-      en: "Only a majority may decide, and there is only one: three of five. The smaller half committed {smaller} entries, the larger {larger}.",
-      de: "Entscheiden darf nur eine Mehrheit, und es gibt nur eine: drei von fünf. Die kleinere Hälfte schrieb {smaller} Einträge fest, die größere {larger}.",
+      en: "Only a majority can commit, and there can be only one. The minority committed {smaller} entries, the majority {larger}.",
+      de: "Nur eine Mehrheit kann committen, und es gibt höchstens eine. Die Minderheit committete {smaller} Einträge, die Mehrheit {larger}.",
     },
     {
-      en: "The price is a pause: {wait} on average without a leader. Shorter timers would shorten it, and call an election at every hiccup of the network.",
-      de: "Der Preis ist eine Pause: im Mittel {wait} ohne Anführer. Kürzere Uhren würden sie verkürzen, und bei jedem Schluckauf des Netzes wählen lassen.",
+      en: "The cost is brief unavailability: {wait} without a leader on average. Shorter timeouts would reduce it, but trigger an election at every network hiccup.",
+      de: "Der Preis ist eine kurze Nichtverfügbarkeit: im Mittel {wait} ohne Leader. Kürzere Timeouts würden sie verkürzen, aber bei jeder Netzstörung eine Wahl auslösen.",
     },
     {
-      en: "The {stranded} entries that the smaller half had written down were dropped. No client had been told that they count: that is why one may drop them.",
-      de: "Die {stranded} Einträge, die die kleinere Hälfte aufgeschrieben hatte, wurden verworfen. Keinem Client war gesagt worden, dass sie gelten: Darum darf man sie verwerfen.",
+      en: "The {stranded} uncommitted entries of the minority were discarded. That is safe because none had been acknowledged to a client.",
+      de: "Die {stranded} nicht committeten Einträge der Minderheit wurden verworfen. Das ist sicher, weil keiner einem Client bestätigt worden war.",
     },
   ],
   misconceptions: [
@@ -177,16 +177,16 @@ export const twoHalvesLesson: Lesson = {
       id: "the-leader-decides",
       isBehind: ({ writers }) => Array.isArray(writers) && (writers as readonly string[]).includes("n1"),
       text: {
-        en: "“The leader decides.” It only proposes: what counts is what a majority has.",
-        de: "„Der Anführer entscheidet.“ Er schlägt nur vor: Es gilt, was eine Mehrheit hat.",
+        en: "“The leader decides.” It only proposes: an entry is committed when a majority has it.",
+        de: "„Der Leader entscheidet.“ Er schlägt nur vor: Committet ist, was eine Mehrheit hat.",
       },
       counterExample: {
         ...unhealed,
         lens: "consensus",
         selection: "n1",
         look: {
-          en: "The log of n1 grows and its commit line stands still.",
-          de: "Das Log von n1 wächst, seine Commit-Linie steht.",
+          en: "The log of n1 grows, but its commit index does not advance.",
+          de: "Das Log von n1 wächst, sein Commit-Index nicht.",
         },
       },
     },
@@ -194,16 +194,16 @@ export const twoHalvesLesson: Lesson = {
       id: "a-cut-stops-everything",
       isBehind: ({ writers }) => Array.isArray(writers) && writers.length === 0,
       text: {
-        en: "“A cluster that is cut must stop.” Only the part without a majority must.",
-        de: "„Ein getrennter Cluster muss anhalten.“ Nur der Teil ohne Mehrheit muss es.",
+        en: "“A partitioned cluster must stop.” Only the minority must.",
+        de: "„Ein partitionierter Cluster muss anhalten.“ Nur die Minderheit muss das.",
       },
       counterExample: {
         ...run,
         inputs: [cut("n4", "n5")],
         untilUs: 1_900_000,
         look: {
-          en: "n4 and n5 are cut off, and n1 commits on as if nothing had happened, in the same term.",
-          de: "n4 und n5 sind abgetrennt, und n1 schreibt weiter fest, als wäre nichts, in derselben Amtszeit.",
+          en: "n4 and n5 are partitioned off, and n1 keeps committing in the same term.",
+          de: "n4 und n5 sind abgetrennt, und n1 committet im selben Term weiter.",
         },
       },
     },
@@ -211,15 +211,15 @@ export const twoHalvesLesson: Lesson = {
       id: "the-dead-vote",
       isBehind: ({ wait }) => Number(wait) > 300,
       text: {
-        en: "“They all have to notice first.” One is enough: the first whose timer ends asks the others.",
-        de: "„Erst müssen es alle merken.“ Einer genügt: Wessen Uhr zuerst abläuft, der fragt die anderen.",
+        en: "“All followers have to notice first.” One is enough: the first to time out requests votes from the others.",
+        de: "„Erst müssen es alle Follower merken.“ Einer genügt: Wessen Timeout zuerst abläuft, der bittet die anderen um Stimmen.",
       },
       counterExample: {
         ...unhealed,
         untilUs: 1_677_000,
         look: {
-          en: "n5 already leads, and the timers of n3 and n4 have not run out once.",
-          de: "n5 führt schon, und die Uhren von n3 und n4 sind noch kein einziges Mal abgelaufen.",
+          en: "n5 is already the leader, and n3 and n4 never timed out.",
+          de: "n5 ist schon Leader, und bei n3 und n4 ist nie ein Timeout abgelaufen.",
         },
       },
     },
@@ -227,8 +227,8 @@ export const twoHalvesLesson: Lesson = {
       id: "both-are-right",
       isBehind: ({ fate }) => fate === "merged" || fate === "kept",
       text: {
-        en: "“Both halves were right.” Then two clients could have been promised the same thing.",
-        de: "„Beide Hälften hatten recht.“ Dann hätte man zwei Clients dasselbe versprechen können.",
+        en: "“Both sides were right.” Then two clients could have had conflicting writes acknowledged.",
+        de: "„Beide Seiten hatten recht.“ Dann hätten zwei Clients widersprüchliche Bestätigungen bekommen können.",
       },
       counterExample: {
         ...run,
@@ -237,8 +237,8 @@ export const twoHalvesLesson: Lesson = {
         lens: "consensus",
         selection: "n1",
         look: {
-          en: "n1 gives up the end of its log and takes that of the new leader.",
-          de: "n1 gibt das Ende seines Logs auf und übernimmt das des neuen Anführers.",
+          en: "n1 truncates its log and adopts the new leader's entries.",
+          de: "n1 kürzt sein Log und übernimmt die Einträge des neuen Leaders.",
         },
       },
     },
@@ -246,15 +246,15 @@ export const twoHalvesLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "Two leaders at once. Look at their terms: whom do the others follow?",
-        de: "Zwei Anführer zugleich. Sieh dir ihre Amtszeiten an: Wem folgen die anderen?",
+        en: "Two leaders at once. Compare their terms: which one do the others follow?",
+        de: "Zwei Leader zugleich. Vergleiche ihre Terms: Wem folgen die anderen?",
       },
       run: { ...run, seed: 4, inputs: [cut("n5", "n1"), heal], fromUs: 1_670_000 },
     },
     {
       text: {
-        en: "Three parts, two and two and one: does anybody have a majority?",
-        de: "Drei Teile, zwei und zwei und einer: Hat noch jemand eine Mehrheit?",
+        en: "A 2–2–1 partition: does any side have a majority?",
+        de: "Eine Partition 2–2–1: Hat noch eine Seite die Mehrheit?",
       },
       run: {
         ...run,
@@ -269,8 +269,8 @@ export const twoHalvesLesson: Lesson = {
     },
     {
       text: {
-        en: "Heartbeats every 100 ms instead of 37.5: how long is the pause now?",
-        de: "Lebenszeichen alle 100 statt 37,5 ms: Wie lang ist die Pause jetzt?",
+        en: "Heartbeats every 100 ms instead of 37.5 ms: how long does failover take now?",
+        de: "Heartbeats alle 100 statt 37,5 ms: Wie lange dauert das Failover jetzt?",
       },
       run: {
         ...unhealed,
@@ -287,11 +287,11 @@ servers = for node <- [:n1, :n2, :n3, :n4, :n5], do: {:register, node}
 
 case :ra.process_command({:register, :n1}, {:write, 7}, 500) do
   {:ok, reply, _leader} -> reply
-  {:timeout, _server} -> :nobody_knows
+  {:timeout, _server} -> :unknown_outcome
 end`,
     text: {
-      en: "On the smaller side the call times out. That is no “no”: the entry may still be committed later, so ask again with the same number, not with a new one.",
-      de: "Auf der kleineren Seite läuft die Frist ab. Das ist kein „Nein“: Der Eintrag kann später noch gelten. Frag also mit derselben Nummer noch einmal, nicht mit einer neuen.",
+      en: "On the minority side the call times out. A timeout is not a rejection: the entry may still be committed later, so retry with the same request id.",
+      de: "Auf der Minderheitsseite endet der Aufruf mit einem Timeout. Das ist keine Ablehnung: Der Eintrag kann später noch committet werden. Wiederhole ihn also mit derselben Request-ID.",
     },
   },
 };

@@ -113,16 +113,16 @@ const registerMachine: Module = { name: MACHINE, callbacks: machine };
 
 export const consensusFive: Scenario = {
   id: "consensus-five",
-  title: "Consensus among five",
-  summary: "Five servers of a replicated log and five clients that write to a register. For campaigns.",
+  title: "Five-node Raft cluster",
+  summary: "Five Raft servers and five clients that write to a register. For campaigns.",
   defaultSpeed: 1,
   nodes: NODES,
   link: { latencyUs: { kind: "shifted_exponential", shift: 2_000, mean: 1_500 }, minUs: 2_000, lossPpm: 0 },
   schedulers: 1,
   handlerCostUs: 0,
   parameters: [
-    { name: "heartbeatMs", title: "A heartbeat every … ms", initial: 100, min: 10, max: 1_000 },
-    { name: "writeEveryMs", title: "A client writes every … ms", initial: 100, min: 1, max: 60_000 },
+    { name: "heartbeatMs", title: "Heartbeat interval (ms)", initial: 100, min: 10, max: 1_000 },
+    { name: "writeEveryMs", title: "Client write interval (ms)", initial: 100, min: 1, max: 60_000 },
   ],
   campaignParameters: { heartbeatMs: 50, writeEveryMs: 80 },
   variables: [

@@ -77,19 +77,19 @@ const STEPS_KEPT = 100;
 /** `value` is a batch size; `fromUs` the moment from which it holds. */
 export const TRAINER_EVENTS = {
   "trainer.change_agreed": {
-    description: "A majority has the new batch size in its log.",
+    description: "The new batch size was committed.",
     importance: 3,
     measurements: ["value", "fromUs"],
     metadata: ["variable"],
   },
   "trainer.change_refused": {
-    description: "The new batch size could not be agreed upon; it is asked for again.",
+    description: "The new batch size could not be committed and will be retried.",
     importance: 3,
     measurements: ["value"],
     metadata: ["variable", "reason"],
   },
   "trainer.switched": {
-    description: "A trainer has begun to use another batch size.",
+    description: "A trainer switched to a new batch size.",
     importance: 2,
     measurements: ["value"],
     metadata: ["variable"],
@@ -210,7 +210,7 @@ export const sevenTrainers: Scenario = {
   link: { latencyUs: { kind: "shifted_exponential", shift: 8_000, mean: 8_000 }, minUs: 8_000, lossPpm: 0 },
   schedulers: 1,
   handlerCostUs: 20,
-  parameters: [{ name: "agreed", title: "Changes are agreed upon, not just told", initial: true }],
+  parameters: [{ name: "agreed", title: "Use consensus instead of broadcast", initial: true }],
   variables: [{ name: VARIABLE, example: 2 * FIRST_SIZE, takesOnlyProposals: true, check: checkChange }],
   resources: [],
   actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],

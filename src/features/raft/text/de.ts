@@ -5,39 +5,39 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     registers:
-      "Zehn Clients lesen und schreiben Register auf fünf Knoten. Trenne das Netz oder lass den Anführer abstürzen: Sieht jemand die Zeit rückwärts gehen?",
+      "Zehn Clients lesen und schreiben Register auf fünf Raft-Knoten, auch per Compare-and-Set. Injiziere Fehler und prüfe die Historie auf Linearisierbarkeit.",
     "asymmetric-cut":
-      "Bei 3 s spricht der Anführer n1 und hört niemanden; bei 10 s hört n5 und kann nicht sprechen. Wer führt, und wer wird gestört?",
+      "Bei 3 s kann der Leader n1 senden, aber nicht empfangen; bei 10 s kann n5 empfangen, aber nicht senden. Wer ist Leader, und wer wird gestört?",
     "flapping-link":
-      "Die Verbindung zwischen dem Anführer und seinem wahrscheinlichsten Nachfolger kommt und geht. Wechselt der Cluster jedes Mal den Anführer?",
+      "Die Verbindung zwischen dem Leader und seinem wahrscheinlichsten Nachfolger fällt immer wieder aus. Erzwingt jeder Ausfall eine Wahl?",
     "gc-pause-leader":
-      "Bei 3 s steht der Anführer n1 zwei Sekunden still und wacht auf, als wäre keine Zeit vergangen. Zwei glauben zu führen: Wem glauben die anderen?",
+      "Bei 3 s pausiert der Leader n1 für zwei Sekunden. Er läuft als veralteter Leader weiter und tritt zurück, sobald er den neueren Term sieht.",
     "torn-write":
-      "Jeder Schreibvorgang braucht 5 ms bis auf die Platte, und ab 3 s stürzen Knoten mitten darin ab. Geht etwas verloren, das einem Client zugesagt war?",
+      "Ein Schreibvorgang auf die Platte dauert 5 ms, und ab 3 s stürzen Knoten mitten darin ab. Geht ein bestätigter Schreibvorgang verloren?",
     "joint-consensus":
-      "Fünf von sieben Knoten führen das Log. Während die Clients weitermachen, werden zwei der fünf gegen die anderen zwei getauscht, auch der Anführer.",
+      "Fünf von sieben Knoten bilden den Cluster. Zwei davon, auch der Leader, werden durch die anderen zwei ersetzt, während die Clients weiterschreiben.",
     "figure-8":
-      "Abbildung 8 des Raft-Papiers: Ein Eintrag erreicht drei von fünf Servern, und ein späterer Anführer löscht ihn. Warum war niemandem etwas zugesagt?",
+      "Abbildung 8 des Raft-Papers: Ein Eintrag erreicht drei von fünf Servern, ohne committet zu sein, und ein späterer Leader überschreibt ihn.",
     "two-halves":
-      "Fünf Server führen ein Log, und auf jedem schreibt ein Client hinein. Trenne den Anführer mit einem anderen ab: Wer darf schreiben?",
+      "Fünf Server replizieren ein Log, auf jedem schreibt ein Client. Trenne den Leader mit einem Follower ab: Welche Seite kann committen?",
     "green-for-years":
-      "Drei von fünf Servern stürzen nacheinander ab, und das Log besteht diesen Test immer. Pflanze einen Fehler und such einen Seed, der ihn zeigt.",
+      "Ein Raft-Test lässt drei von fünf Servern nacheinander abstürzen und besteht immer. Aktiviere einen eingebauten Bug und suche einen Seed, der ihn aufdeckt.",
     "seven-trainers":
-      "Sieben Knoten trainieren ein Modell und wollen die Batch-Größe gemeinsam ändern. Schlag eine andere vor, dann töte Knoten, bis sie sich weigern.",
+      "Sieben Knoten ändern batch_size über Raft. Schlage einen neuen Wert vor und beende dann Knoten, bis das Quorum verloren ist.",
   },
   events: {
     "trainer.change_agreed": {
       novice:
-        "Die meisten kennen die neue {variable}, {value}: Ab einem vereinbarten Augenblick benutzen sie alle.",
-      operator: "Eine Mehrheit hat {variable} = {value} in ihrem Log; es gilt ab {fromUs}.",
+        "Eine Mehrheit hat {variable} = {value} gespeichert. Alle wechseln zum vereinbarten Zeitpunkt.",
+      operator: "{variable} = {value} ist committet und gilt ab {fromUs}.",
     },
     "trainer.change_refused": {
       novice: "Zu wenige antworten, um eine neue {variable} zu vereinbaren. Niemand ändert etwas.",
-      operator: "{variable} = {value} wurde nicht vereinbart: {reason}. {node} fragt noch einmal.",
+      operator: "{variable} = {value} wurde nicht committet: {reason}. {node} versucht es erneut.",
     },
     "trainer.switched": {
-      novice: "{node} lernt jetzt mit einer {variable} von {value}.",
-      operator: "{node} trainiert von hier an mit {variable} = {value}.",
+      novice: "{node} trainiert jetzt mit {variable} {value}.",
+      operator: "{node} trainiert ab jetzt mit {variable} = {value}.",
     },
   },
 };
@@ -45,10 +45,10 @@ export const de: Translation = {
 export const GERMAN_TRAINER_OUTCOMES = {
   some_switched: "{some} von {count} Trainern benutzen {variable} {value}…",
   all_switched:
-    "Alle {count} Trainer sind auf {variable} {value} gewechselt, {together}, {after} nach der Bitte darum.",
-  at_once: "im selben Augenblick",
-  apart: "der letzte {time} nach dem ersten",
+    "Alle {count} Trainer sind {together} auf {variable} {value} gewechselt, {after} nach dem Vorschlag.",
+  at_once: "gleichzeitig",
+  apart: "innerhalb von {time}",
   change_agreed: "Eine Mehrheit hat nach {after} zugestimmt. Alle wechseln zusammen, {later} später…",
   change_refused:
-    "Die Änderung wurde abgewiesen, bisher {times}-mal: Ohne Mehrheit bleibt {variable}, wie es ist.",
+    "Die Änderung wurde bisher {times}-mal abgelehnt: Ohne Quorum bleibt {variable} unverändert.",
 };

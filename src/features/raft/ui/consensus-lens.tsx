@@ -156,14 +156,14 @@ function NoConsensus({ mayCome }: { readonly mayCome: boolean }) {
     <section className="consensus-lens" aria-label="Consensus">
       {mayCome ? (
         <EmptyState
-          title="No server of the replicated log yet"
+          title="No Raft server is running yet"
           reason="The nodes are still starting; their logs appear here in a moment."
         />
       ) : (
         <EmptyState
           title="This scenario has no replicated log"
-          reason="Its processes agree on nothing, so there is no leader, no term and no log. In the learning cluster five servers keep one."
-          action={{ label: "Open the learning cluster", onPress: open }}
+          reason="There is no leader, term or log to show. Open a Raft scenario to see them."
+          action={{ label: "Open a Raft scenario", onPress: open }}
         />
       )}
     </section>

@@ -58,8 +58,8 @@ export function changeWord(
   configuration: ConsensusConfiguration | null,
 ): string | undefined {
   if (membership === "outgoing") return "leaving";
-  if (membership === "learner") return "no vote yet";
-  if (membership === "none") return configuration === null ? undefined : "no member";
+  if (membership === "learner") return "non-voting";
+  if (membership === "none") return configuration === null ? undefined : "not a member";
   const isJoint = configuration !== null && configuration.outgoing.length > 0;
   return isJoint && !configuration.outgoing.includes(id) ? "joining" : undefined;
 }

@@ -28,7 +28,7 @@ function ServerTable({ assigns, onServer }: Pick<ConsensusTablesProps, "assigns"
       <caption>Servers</caption>
       <thead>
         <tr>
-          {["Server", "Role", "Term", "Vote", "Last", "Committed", "Applied", "The leader knows"].map(
+          {["Server", "Role", "Term", "Vote", "Last index", "Commit index", "Applied", "Replication progress"].map(
             (title) => (
               <th key={title} scope="col">
                 {title}
@@ -70,7 +70,7 @@ function EntryTable({ assigns, onEntry }: Pick<ConsensusTablesProps, "assigns" |
       <caption>{`Entries ${from} to ${to}, newest first`}</caption>
       <thead>
         <tr>
-          {["Entry", "Term", "Kind", "What it says", "Who has it", "Committed"].map((title) => (
+          {["Entry", "Term", "Kind", "Content", "Stored on", "Committed"].map((title) => (
             <th key={title} scope="col">
               {title}
             </th>

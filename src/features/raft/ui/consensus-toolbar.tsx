@@ -27,7 +27,7 @@ export function ConsensusToolbar(props: ConsensusToolbarProps) {
       <Button
         disabled={election === null}
         hint={
-          election === null ? "There has been no election yet" : "To just before the last election started"
+          election === null ? "There has been no election yet" : "Go to just before the last election"
         }
         shortcut="E"
         onPress={onRewind}
@@ -38,7 +38,7 @@ export function ConsensusToolbar(props: ConsensusToolbarProps) {
         disabled={!canOrder}
         hint={
           canOrder
-            ? "All servers wait equally long for a leader: crash it, and they stand for election together"
+            ? "Give all servers the same election timeout, then crash the leader to provoke a split vote"
             : NO_ORDERS
         }
         shortcut="A"
@@ -48,7 +48,7 @@ export function ConsensusToolbar(props: ConsensusToolbarProps) {
       </Button>
       <Button
         disabled={cuts.length === 0}
-        hint={cuts.length === 0 ? "No link is cut" : "Every cut link carries messages again"}
+        hint={cuts.length === 0 ? "No link is cut" : "Restore every cut link"}
         shortcut="H"
         onPress={() => act({ kind: "heal_all", target: "network" })}
       >
@@ -59,8 +59,8 @@ export function ConsensusToolbar(props: ConsensusToolbarProps) {
         pressed={isProposing}
         hint={
           variables.length === 0
-            ? "This scenario has no variable to propose a value for (or none yet)"
-            : "A new value for a variable: it becomes entries of the log"
+            ? "There is no variable to propose a value for"
+            : "Propose a new value for a variable and watch its log entries"
         }
         shortcut="O"
         onPress={() => setProposing(!isProposing)}
@@ -68,12 +68,12 @@ export function ConsensusToolbar(props: ConsensusToolbarProps) {
         Propose a value
       </Button>
       <span className="consensus-view-switches">
-        <Button pressed={isTable} hint="The same as tables" onPress={() => push({ table: !isTable })}>
+        <Button pressed={isTable} hint="Show the logs as tables" onPress={() => push({ table: !isTable })}>
           Tables
         </Button>
         <Button
           pressed={isFollowing}
-          hint="Keep the newest entries in sight (End)"
+          hint="Keep the newest entries in view (End)"
           onPress={() => push({ from: isFollowing ? assigns.window.from : 0 })}
         >
           Follow

@@ -1,7 +1,7 @@
 /** What the shapes and lines of the lanes mean. */
 export function LaneKey() {
   return (
-    <ul className="lane-key" aria-label="Key">
+    <ul className="lane-key" aria-label="Legend">
       <li>
         <svg width="14" height="16" aria-hidden="true">
           <rect x="1.5" y="2" width="11" height="12" rx="2" />
@@ -53,18 +53,12 @@ export function LaneKey() {
         </svg>
         applied
       </li>
-      <li>
-        <svg width="14" height="16" aria-hidden="true">
+      <li><svg width="14" height="16" aria-hidden="true">
           <path d="M9 1h1v14H9zM9 1v7L2 4.5z" />
-        </svg>
-        snapshot of all before
-      </li>
-      <li data-accent={true}>
-        <svg width="14" height="16" aria-hidden="true">
+        </svg>snapshot</li>
+      <li data-accent={true}><svg width="14" height="16" aria-hidden="true">
           <path d="M3 4h8l-4 7z" />
-        </svg>
-        match: the leader knows it has these
-      </li>
+        </svg>match index</li>
     </ul>
   );
 }

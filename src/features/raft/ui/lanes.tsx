@@ -54,7 +54,7 @@ export function Lanes(props: LanesProps) {
       <div
         className="lanes-picture"
         role="application"
-        aria-label="Logs of the servers"
+        aria-label="Server logs"
         aria-describedby={hintId}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the picture has keys of its own.
         tabIndex={0}
@@ -64,11 +64,7 @@ export function Lanes(props: LanesProps) {
           <canvas ref={canvases.cells} />
           <canvas ref={canvases.timers} />
         </div>
-        <p id={hintId} className="visually-hidden">
-          Arrows go from entry to entry and from server to server. Enter tells about the entry and selects its
-          server. Page up and Page down move the window, Home goes to the oldest, End follows the newest. The
-          same is in the tables.
-        </p>
+        <p id={hintId} className="visually-hidden">Arrow keys move between entries and servers. Enter shows the entry and selects its server. Page Up and Page Down scroll, Home goes to the oldest entry and End follows the newest. The tables show the same data.</p>
         <p className="visually-hidden" aria-live="polite">
           {cursor === null ? "" : placeWords(assigns, cursor)}
         </p>

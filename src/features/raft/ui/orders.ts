@@ -1,7 +1,7 @@
 /** The page's commands to the Raft servers, and why one may have no recipient. */
 import type { Action } from "../../../host/protocol.ts";
 
-export const NO_ORDERS = "No consensus server runs that could take orders";
+export const NO_ORDERS = "No Raft server is running";
 
 export const ALIGN_TIMERS: Action = { kind: "align_timers", target: "network" };
 

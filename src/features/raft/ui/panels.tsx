@@ -13,7 +13,7 @@ import { KIND_WORDS } from "./consensus-messages.ts";
 export function SidesPanel({ assigns }: { readonly assigns: ConsensusAssigns }) {
   const { sides, configuration } = assigns;
   return (
-    <section className="consensus-panel" aria-label="Who can decide">
+    <section className="consensus-panel" aria-label="Quorum">
       <h3>Who can decide</h3>
       <ul className="side-list">
         {sides.map(({ nodes, title, text, hasQuorum }) => (
@@ -42,16 +42,14 @@ export function ElectionPanel({ assigns }: { readonly assigns: ConsensusAssigns 
     <section className="consensus-panel" aria-label="Last election">
       <h3>Last election</h3>
       {election === null ? (
-        <p>
-          None yet. A server that hears no leader until its timer has run out asks the others for their votes.
-        </p>
+        <p>None yet. A follower starts an election when its election timeout expires without a heartbeat.</p>
       ) : (
         <>
           <p>
             {election.title}. <span className="number">{formatTime(election.startedUs)}</span>
           </p>
           {election.rounds.length === 0 ? (
-            <p className="panel-hint">Its messages are no longer kept; rewind to see them again.</p>
+            <p className="panel-hint">Its messages are no longer in the trace; rewind to see them.</p>
           ) : (
             election.rounds.map((round) => (
               <Round key={`${round.candidate} ${round.kind} ${round.atUs}`} round={round} />
@@ -66,18 +64,15 @@ export function ElectionPanel({ assigns }: { readonly assigns: ConsensusAssigns 
 const ANSWERS: Readonly<Record<ConsensusBallot["answer"], readonly [mark: string, word: string]>> = {
   granted: ["✓", "yes"],
   refused: ["✕", "no"],
-  none: ["–", "silent"],
+  none: ["–", "no reply"],
 };
 
 function Round({ round }: { readonly round: ConsensusRound }) {
   const { candidate, kind, term, atUs, ballots } = round;
-  const asks = kind === "pre_vote" ? `would I win term ${term}?` : `vote for me in term ${term}`;
+  const asks = kind === "pre_vote" ? `PreVote for term ${term}` : `RequestVote for term ${term}`;
   return (
     <div className="election-round">
-      <p>
-        <strong className="data">{candidate}</strong> asks: {asks}{" "}
-        <span className="number">{formatTime(atUs)}</span>
-      </p>
+      <p><strong className="data">{candidate}</strong> sent {asks} <span className="number">{formatTime(atUs)}</span></p>
       <ul>
         {ballots.map(({ from, answer, why }) => (
           <li key={from} data-answer={answer}>
@@ -115,7 +110,7 @@ export function EntryPanel({ entry, onClose }: EntryPanelProps) {
           <dd>{KIND_WORDS[kind]}</dd>
         </div>
         <div>
-          <dt>Who has it</dt>
+          <dt>Stored on</dt>
           <dd>{entry.holders.join(", ")}</dd>
         </div>
         <div>
@@ -129,5 +124,5 @@ export function EntryPanel({ entry, onClose }: EntryPanelProps) {
 
 export function committedWords({ isCommitted, committedUs, isConflicting }: ConsensusEntry): string {
   if (isCommitted) return committedUs === null ? "yes" : formatTime(committedUs);
-  return isConflicting ? "no: the leader has another entry there" : "not yet";
+  return isConflicting ? "no: it conflicts with the leader's log" : "not yet";
 }

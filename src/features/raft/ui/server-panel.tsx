@@ -16,7 +16,7 @@ export interface ServerPanelProps {
 export function ServerPanel({ assigns, server, isSelected, act }: ServerPanelProps) {
   const { id, term, lastIndex, commitIndex, appliedIndex, baseIndex, waiting } = server;
   const progress = progressLine(server);
-  const follows = server.follows === null ? "" : `, follows ${server.follows}`;
+  const follows = server.follows === null ? "" : `, following ${server.follows}`;
   return (
     <section className="consensus-panel" aria-label={`Server ${id}`}>
       <h3>
@@ -25,16 +25,16 @@ export function ServerPanel({ assigns, server, isSelected, act }: ServerPanelPro
       <p>
         {roleWord(server)} in term {term}
         {follows}
-        {server.isFromDisk && lastIndex > 0 ? "; shown is what its disk holds" : ""}
+        {server.isFromDisk && lastIndex > 0 ? "; showing its state on disk" : ""}
       </p>
       <dl className="server-facts">
         <Fact name="Log" value={baseIndex > 0 ? `${baseIndex + 1} to ${lastIndex}` : `up to ${lastIndex}`} />
         {server.snapshotIndex > 0 ? <Fact name="Snapshot" value={`up to ${server.snapshotIndex}`} /> : null}
         <Fact name="Member" value={changeWord(server, assigns.configuration) ?? "voter"} />
-        <Fact name="Committed" value={String(commitIndex)} />
+        <Fact name="Commit index" value={String(commitIndex)} />
         <Fact name="Applied" value={server.isFromDisk ? "–" : String(appliedIndex)} />
-        {progress === "" ? null : <Fact name="The leader knows" value={progress} />}
-        {waiting > 0 ? <Fact name="Requests waiting" value={String(waiting)} /> : null}
+        {progress === "" ? null : <Fact name="Replication progress" value={progress} />}
+        {waiting > 0 ? <Fact name="Pending requests" value={String(waiting)} /> : null}
       </dl>
       <ServerActions assigns={assigns} server={server} isSelected={isSelected} act={act} />
       <Links assigns={assigns} id={id} act={act} />
@@ -61,19 +61,15 @@ function ServerActions({ assigns, server, isSelected, act }: ServerPanelProps) {
   return (
     <div className="consensus-actions">
       {isIsolated ? (
-        <Button onPress={() => act({ kind: "rejoin", target: "network", groups: [[id]] })}>
-          Join it again
-        </Button>
+        <Button onPress={() => act({ kind: "rejoin", target: "network", groups: [[id]] })}>Reconnect</Button>
       ) : (
         <Button
           variant="danger"
           shortcut={key("C")}
           disabled={isDown}
-          hint={isDown ? "It is down" : "Cuts all its links"}
+          hint={isDown ? "The node is down" : "Cut all its links"}
           onPress={() => act({ kind: "partition", target: "network", group: [id] })}
-        >
-          Cut off
-        </Button>
+        >Isolate</Button>
       )}
       {isDown ? (
         <Button shortcut={key("X")} onPress={() => act({ kind: "restart_node", target: id })}>
@@ -87,7 +83,7 @@ function ServerActions({ assigns, server, isSelected, act }: ServerPanelProps) {
       <Button
         disabled={isDown}
         shortcut={key("P")}
-        hint={isDown ? "It is down" : "Its processes stand still, its links stay"}
+        hint={isDown ? "The node is down" : "Suspend its processes; its links stay up"}
         onPress={() => act({ kind: status === "paused" ? "resume_node" : "pause_node", target: id })}
       >
         {status === "paused" ? "Resume" : "Pause"}
@@ -96,8 +92,8 @@ function ServerActions({ assigns, server, isSelected, act }: ServerPanelProps) {
         shortcut="V"
         disabled={!assigns.canOrder || isDown || role === "leader"}
         hint={
-          ordered(role !== "leader", "It leads already") ||
-          "It stands for election now, and wins if the others hear no leader"
+          ordered(role !== "leader", "It is already the leader") ||
+          "Start an election now; it can win only if the others have no leader"
         }
         onPress={() => act(campaignOrder(id))}
       >
@@ -106,11 +102,9 @@ function ServerActions({ assigns, server, isSelected, act }: ServerPanelProps) {
       <Button
         shortcut="L"
         disabled={!assigns.canOrder || isDown || assigns.leader === null || assigns.leader === id}
-        hint={ordered(assigns.leader !== id, "It leads already") || `The leader hands over to ${id}`}
+        hint={ordered(assigns.leader !== id, "It is already the leader") || `Transfer leadership to ${id}`}
         onPress={() => act(transferOrder(id))}
-      >
-        Make it leader
-      </Button>
+      >Make leader</Button>
     </div>
   );
 }
@@ -126,7 +120,7 @@ function Links({ assigns, id, act }: LinksProps) {
   if (others.length === 0) return null;
   return (
     <fieldset className="consensus-links">
-      <legend>Links: press to cut or heal</legend>
+      <legend>Links: select to cut or heal</legend>
       {others.map((other) => {
         const target = linkOf(id, other);
         const isCut = assigns.cuts.includes(target);
@@ -136,7 +130,7 @@ function Links({ assigns, id, act }: LinksProps) {
             hint={isCut ? `Heal the link ${target}` : `Cut the link ${target}`}
             onPress={() => act({ kind: isCut ? "heal_link" : "cut_link", target })}
           >
-            <span className="data">{target}</span> {isCut ? "✕ cut" : "– open"}
+            <span className="data">{target}</span> {isCut ? "✕ cut" : "– up"}
           </Button>
         );
       })}

@@ -23,7 +23,7 @@ export function TermStrip({ assigns, onGo }: TermStripProps) {
     <section className="term-strip" aria-label="Terms">
       <h3>Terms</h3>
       {count === 0 ? (
-        <p className="term-none">No election yet: every server waits for its first timer to run out.</p>
+        <p className="term-none">No election yet: no election timeout has expired.</p>
       ) : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls has to be reached by the keyboard.
         <ol ref={list} tabIndex={0} aria-label="Terms, oldest first">
@@ -66,7 +66,7 @@ function TermItem({ entry, next, onGo }: TermItemProps) {
           onClick={() => onGo(startedUs - 1)}
         >
           <span className="term-number">term {term}</span>{" "}
-          <strong>{leader ?? (candidates.length > 1 ? "split vote" : "nobody")}</strong>{" "}
+          <strong>{leader ?? (candidates.length > 1 ? "split vote" : "no winner")}</strong>{" "}
           <span className="term-time">{formatTime(electedUs ?? startedUs)}</span>
         </button>
       </li>

@@ -62,7 +62,7 @@ export function preElectionOf(run: Run, preVote: PreVote, voters: readonly numbe
     term,
     startedUs: preVote.atUs,
     winner: null,
-    title: `${name(preVote.node)} asks whether it could win term ${term}; it has not started it`,
+    title: `${name(preVote.node)} is running a PreVote for term ${term}, which has not started yet`,
     rounds: rounds.slice(-1).map((asked) => roundOf(run, asked, said, voters)),
   };
 }
@@ -71,8 +71,8 @@ function titleOf({ term, leader, candidates }: Attempt): string {
   const names = candidates.map(name).join(" and ");
   if (leader !== null) return `${name(leader)} won term ${term}`;
   return candidates.length > 1
-    ? `${names} split the votes of term ${term}`
-    : `${names} stands in term ${term}`;
+    ? `${names} split the vote in term ${term}`
+    : `${names} is a candidate in term ${term}`;
 }
 
 function saidBetween(run: Run, fromUs: number, untilUs: number): Said[] {
@@ -134,7 +134,7 @@ function roundOf(run: Run, asked: Asked, said: readonly Said[], voters: readonly
     atUs,
     ballots: voters.map((voter) =>
       voter === candidate
-        ? { from: name(voter), answer: "granted", why: "its own" }
+        ? { from: name(voter), answer: "granted", why: "its own vote" }
         : ballotOf(run, asked, said, voter),
     ),
   };
@@ -156,12 +156,12 @@ function ballotOf(run: Run, asked: Asked, said: readonly Said[], voter: number):
   const hasArrived = later.some(
     ({ node, isSent, message }) => node === asked.candidate && !isSent && isSame(message, reply.message),
   );
-  const onItsWay = hasArrived ? "" : reply.isLost ? "; the answer was lost" : "; the answer is on its way";
+  const onItsWay = hasArrived ? "" : reply.isLost ? "; the reply was lost" : "; the reply is in flight";
   if (reply.message["granted"] === true)
     return {
       from,
       answer: "granted",
-      why: `the log of ${name(asked.candidate)} is at least as new${onItsWay}`,
+      why: `the log of ${name(asked.candidate)} is at least as up to date${onItsWay}`,
     };
   return { from, answer: "refused", why: `${refusal(asked, reply, said)}${onItsWay}` };
 }
@@ -174,13 +174,13 @@ function isSame(a: Said["message"], b: Said["message"]): boolean {
 function refusal(asked: Asked, { node, atUs, message }: Said, said: readonly Said[]): string {
   const term = Number(message["term"]);
   if (term > asked.term || (asked.kind === "pre_vote" && term === asked.term))
-    return `it is in term ${term} already`;
+    return `it is already in term ${term}`;
   const before = said.filter(
     (one) => one.node === node && one.isSent && one.atUs <= atUs && one.message !== message,
   );
   const isOfTerm = (one: Said) => Number(one.message["term"]) === asked.term;
   if (before.some((one) => one.message["kind"] === "request_vote" && isOfTerm(one)))
-    return `it stands in term ${asked.term} itself`;
+    return `it is also a candidate in term ${asked.term}`;
   const given = before.find(
     (one) =>
       one.message["kind"] === "vote_reply" &&
@@ -188,8 +188,8 @@ function refusal(asked: Asked, { node, atUs, message }: Said, said: readonly Sai
       one.message["isPreVote"] === false &&
       isOfTerm(one),
   );
-  if (given !== undefined) return `it has given its vote of term ${asked.term} to ${name(given.peer)}`;
-  return `its own log is further on than that of ${name(asked.candidate)}`;
+  if (given !== undefined) return `it already voted for ${name(given.peer)} in term ${asked.term}`;
+  return `its log is more up to date than that of ${name(asked.candidate)}`;
 }
 
 function silence(run: Run, asked: Asked, later: readonly Said[], voter: number): string {
@@ -200,10 +200,10 @@ function silence(run: Run, asked: Asked, later: readonly Said[], voter: number):
   const isHeard = later.some(
     (one) => one.node === voter && !one.isSent && one.peer === asked.candidate && isQuestion(one),
   );
-  if (isHeard) return "it has heard from a leader lately and does not answer";
+  if (isHeard) return "it recently heard from a leader and ignores the request";
   const node = nodes[voter];
   if (node?.up !== true) return "it is down";
   if (network.isCut(asked.candidate, voter)) return "the link is cut";
   if (node.paused) return "it is paused";
-  return "no answer yet";
+  return "no reply yet";
 }

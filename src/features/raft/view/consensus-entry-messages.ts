@@ -7,12 +7,12 @@ import type { ConfigurationReading, EntryReading } from "./consensus-reading.ts"
 type Facts = Readonly<Record<string, unknown>>;
 
 export function entryText({ kind, command, configuration }: EntryReading): string {
-  if (kind === "noop") return "Nothing: the first entry of a leader, by which it commits those before it";
+  if (kind === "noop") return "No-op: a new leader's first entry, which commits the entries before it";
   if (kind === "configuration") {
     const text = configurationText(configuration as ConfigurationReading);
     return `Configuration: ${text}`;
   }
-  if (kind === "expiry") return "Sessions that have been idle are ended";
+  if (kind === "expiry") return "Idle client sessions expire";
   return commandText(command);
 }
 
@@ -23,12 +23,12 @@ const COMMANDS: Readonly<Record<string, (command: Facts) => string>> = {
   open: ({ proposer, variable, value }) => `${proposer} proposes ${variable} = ${plain(value)}`,
   vote: ({ agent, decision, proposal }) =>
     `${agent} ${VOTES[String(decision)] ?? "abstains from the vote on"} proposal ${proposal}`,
-  expire: ({ proposal }) => `The time of proposal ${proposal} is over`,
+  expire: ({ proposal }) => `Proposal ${proposal} times out`,
   withdraw: ({ proposal }) => `Proposal ${proposal} is withdrawn`,
   activate: ({ proposal, version }) => `Proposal ${proposal} takes effect as version ${version}`,
   ack: ({ agent, variable, version }) => `${agent} uses version ${version} of ${variable}`,
-  agent_up: ({ agent, node }) => `${agent} is there, on ${nameOf(Number(node))}`,
-  agent_down: ({ agent }) => `${agent} is gone`,
+  agent_up: ({ agent, node }) => `${agent} joins on ${nameOf(Number(node))}`,
+  agent_down: ({ agent }) => `${agent} leaves`,
 };
 
 function plain(value: unknown): string {

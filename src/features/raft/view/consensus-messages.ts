@@ -47,10 +47,10 @@ export function configurationAssigns(
 }
 
 export function configurationText({ voters, outgoing = [], learners = [] }: ConfigurationReading): string {
-  const learning = learners.length === 0 ? "" : `; ${listed(learners.map(nameOf))} only learn`;
+  const learning = learners.length === 0 ? "" : `; learners: ${listed(learners.map(nameOf))}`;
   if (outgoing.length > 0)
-    return `two groups must agree, ${listed(voters.map(nameOf))} (new) and ${listed(outgoing.map(nameOf))} (old)${learning}`;
-  return `${majorityOf(voters)} of ${voters.length} voters decide: ${listed(voters.map(nameOf))}${learning}`;
+    return `joint consensus of ${listed(voters.map(nameOf))} (new) and ${listed(outgoing.map(nameOf))} (old)${learning}`;
+  return `quorum is ${majorityOf(voters)} of ${voters.length} voters: ${listed(voters.map(nameOf))}${learning}`;
 }
 
 /** What has to come together, in words: "3 of the 5 voters". */
@@ -116,7 +116,7 @@ function sideOf(situation: Situation, group: readonly number[], isWhole: boolean
     : isDown
       ? hasQuorum
         ? "Servers up"
-        : "Servers up: too few"
+        : "Servers up: no quorum"
       : "All connected";
   return { nodes: group.map(nameOf), hasQuorum, title, text: sideText(situation, group, able) };
 }
@@ -132,8 +132,8 @@ function sideText(situation: Situation, group: readonly number[], able: readonly
     able.length < votersHere.filter((id) => acts(lanes[id]?.node)).length
       ? ` Only ${listed(able.map(nameOf))} ${able.length === 1 ? "reaches" : "reach"} a quorum directly and can lead.`
       : "";
-  if (leader === undefined) return `${count}, a quorum: it can elect a leader, and then decide.${only}`;
-  return `${count}, a quorum: it elects leaders and commits. ${nameOf(leader)} leads.${only}`;
+  if (leader === undefined) return `${count}, a quorum: it can elect a leader and then commit.${only}`;
+  return `${count}, a quorum: it can commit. ${nameOf(leader)} is the leader.${only}`;
 }
 
 function minorityText(
@@ -148,11 +148,11 @@ function minorityText(
     const { term, raft } = lanes[leader] ?? {};
     const end =
       raft?.config.checkQuorum === false
-        ? "It goes on like that until it hears of a later term."
+        ? "It stays leader until it sees a higher term."
         : "It steps down when it notices.";
-    return `${nameOf(leader)} still believes that it leads term ${term}. It can append, but commit nothing: ${needed} are needed. ${end}`;
+    return `${nameOf(leader)} still considers itself the leader of term ${term}. It can append but not commit: ${needed} are needed. ${end}`;
   }
-  return `no quorum, ${needed} are needed. What ${verb} committed before can be read, perhaps stale; ${verb} can elect nobody and commit nothing.`;
+  return `no quorum, ${needed} are needed. Stale reads are possible, but ${verb} cannot elect a leader or commit.`;
 }
 
 /** Why nothing can be committed; null when something can. */
@@ -161,17 +161,17 @@ export function whyOf(situation: Situation): string | null {
   const voters = votersOf(configuration);
   const able = voters.filter((id) => canCommit(situation, id));
   if (able.length === 0)
-    return `Nothing can be committed: ${quorumText(configuration)} must agree, and no server reaches so many. ${lackText(situation, voters)}`;
+    return `Nothing can be committed: ${quorumText(configuration)} must agree, and no server can reach that many. ${lackText(situation, voters)}`;
   if (leader === null) {
     const standing = voters.filter((id) => isStanding(lanes[id]));
     const doing =
       standing.length === 0
-        ? "they wait for their election timers"
+        ? "waiting for an election timeout"
         : `${listed(standing.map(nameOf))} ${standing.length === 1 ? "asks" : "ask"} for votes`;
     return `Nothing can be committed until there is a leader: ${doing}.`;
   }
   if (!able.includes(leader))
-    return `${nameOf(leader)} leads term ${term} but no longer reaches a quorum. ${listed(able.map(nameOf))} will elect another leader when their timers run out.`;
+    return `${nameOf(leader)} leads term ${term} but can no longer reach a quorum. ${listed(able.map(nameOf))} will elect a new leader after an election timeout.`;
   return null;
 }
 
@@ -223,12 +223,12 @@ function takenUs({ entryAt, lastIndex }: Lane, index: number): number | undefine
 /** How things stand, in one sentence. */
 export function standingOf({ lanes, leader, term }: Situation): string {
   const running = lanes.filter(({ raft }) => raft !== undefined).length;
-  if (leader === null) return `Nobody leads. ${running} of ${lanes.length} servers run.`;
+  if (leader === null) return `No leader. ${running} of ${lanes.length} servers are running.`;
   const lane = lanes[leader];
   const behind = lanes.filter((other) => lane !== undefined && lagsBehind(lane, other));
   const who =
     behind.length === 0
-      ? "every server keeps up with it"
+      ? "all followers are up to date"
       : `${listed(behind.map(({ node }) => node.name))} lag behind`;
   const verb = behind.length === 1 ? who.replace("lag behind", "lags behind") : who;
   return `${nameOf(leader)} leads term ${term}; entries up to ${lane?.commitIndex ?? 0} are committed, ${verb}.`;
@@ -249,25 +249,25 @@ type Facts = Readonly<Record<string, unknown>>;
 
 const NEWS: Readonly<Record<string, (data: Facts) => string>> = {
   pre_vote_started: ({ term }) =>
-    `has heard no leader for an election timeout and asks whether it could win term ${Number(term) + 1}`,
+    `timed out and started a PreVote for term ${Number(term) + 1}`,
   stepped_down: ({ reason }) =>
-    `no longer leads: ${STEP_DOWN[String(reason)] ?? String(reason).replaceAll("_", " ")}`,
-  snapshot_taken: ({ index }) => `has taken a snapshot up to entry ${index} and dropped what is before it`,
-  snapshot_sent: ({ index, to }) => `sends ${nameOf(Number(to))} a snapshot up to entry ${index}`,
-  snapshot_installed: ({ index }) => `has installed a snapshot up to entry ${index}`,
-  joint_entered: () => "has entered a joint configuration: two groups must agree",
-  joint_left: () => "has left the joint configuration",
-  configuration_changed: () => "works with another configuration",
-  transfer_started: ({ to }) => `hands leadership over to ${nameOf(Number(to))}`,
-  transfer_finished: ({ to }) => `has handed leadership over to ${nameOf(Number(to))}`,
-  transfer_aborted: ({ to }) => `has given up handing leadership over to ${nameOf(Number(to))}`,
-  damage_found: () => "has found its disk damaged and takes no part in elections",
-  damage_repaired: () => "has repaired what was damaged on its disk",
+    `stepped down: ${STEP_DOWN[String(reason)] ?? String(reason).replaceAll("_", " ")}`,
+  snapshot_taken: ({ index }) => `took a snapshot and compacted its log up to entry ${index}`,
+  snapshot_sent: ({ index, to }) => `sent ${nameOf(Number(to))} a snapshot up to entry ${index}`,
+  snapshot_installed: ({ index }) => `installed a snapshot up to entry ${index}`,
+  joint_entered: () => "entered joint consensus: the old and new majorities must both agree",
+  joint_left: () => "left joint consensus",
+  configuration_changed: () => "switched to a new configuration",
+  transfer_started: ({ to }) => `is transferring leadership to ${nameOf(Number(to))}`,
+  transfer_finished: ({ to }) => `transferred leadership to ${nameOf(Number(to))}`,
+  transfer_aborted: ({ to }) => `aborted the leadership transfer to ${nameOf(Number(to))}`,
+  damage_found: () => "found corruption on its disk and abstains from elections",
+  damage_repaired: () => "repaired the corruption on its disk",
 };
 
 const STEP_DOWN: Readonly<Record<string, string>> = {
-  no_quorum_contact: "for an election timeout it has not heard from a quorum",
-  higher_term: "it has heard of a later term",
-  newer_leader: "it has heard from a newer leader",
+  no_quorum_contact: "it did not hear from a quorum within an election timeout",
+  higher_term: "it saw a higher term",
+  newer_leader: "it heard from a newer leader",
   removed: "it is no longer a voter",
 };

@@ -23,34 +23,34 @@ export const unusedSettingLesson: Lesson = {
   subtitle: { en: "The abstraction nobody calls", de: "Die Abstraktion, die niemand ruft" },
   keywords: ["ProcessRegistry", "backend", "lookup", "configuration", "dead code"],
   question: {
-    en: "Looking up names was slow, so we changed the setting to the fast way. What has changed?",
-    de: "Namen nachzuschlagen war langsam, also haben wir die Einstellung auf den schnellen Weg geändert. Was hat sich geändert?",
+    en: "Name lookups were slow, so we configured the faster registry backend. What changed?",
+    de: "Lookups waren langsam, also haben wir das schnellere Registry-Backend konfiguriert. Was hat sich geändert?",
   },
   setting: {
-    en: "On each of two nodes a registry knows the names of 20 processes, and 400 are looked up every second. The names are kept inside its server, which needs 2 ms for each question. After 5 s both nodes get a new setting: keep them in tables, which everybody can read without asking. Both confirm it. n1 runs an older build than n2; the setting and the tables are there in both.",
-    de: "Auf zwei Knoten kennt je eine Registry die Namen von 20 Prozessen, und 400 werden in jeder Sekunde nachgeschlagen. Die Namen stehen in ihrem Server, der für jede Frage 2 ms braucht. Nach 5 s bekommen beide Knoten eine neue Einstellung: Führt sie in Tabellen, die alle lesen können, ohne zu fragen. Beide bestätigen das. Auf n1 läuft eine ältere Fassung als auf n2; die Einstellung und die Tabellen gibt es in beiden.",
+    en: "On each of two nodes a registry holds 20 names and serves 400 lookups a second. The names are stored in its GenServer, which takes 2 ms per call. After 5 s both nodes are configured to use ETS tables, which clients read directly, and both confirm the change. n1 runs an older build than n2, but both have the setting and the ETS backend.",
+    de: "Auf zwei Knoten führt je eine Registry 20 Namen und beantwortet 400 Lookups pro Sekunde. Die Namen liegen in ihrem GenServer, der 2 ms je Aufruf braucht. Nach 5 s werden beide Knoten auf ETS-Tabellen umgestellt, die Clients direkt lesen, und beide bestätigen das. Auf n1 läuft ein älterer Build als auf n2; die Einstellung und das ETS-Backend gibt es in beiden.",
   },
   run,
   captions: [
     {
       atUs: 0,
       text: {
-        en: "Both nodes ask their server for every name, and wait for it.",
-        de: "Beide Knoten fragen für jeden Namen ihren Server und warten auf ihn.",
+        en: "On both nodes every lookup is a call to the registry server.",
+        de: "Auf beiden Knoten ist jeder Lookup ein Aufruf des Registry-Servers.",
       },
     },
     {
       atUs: SWITCH_US,
       text: {
-        en: "The new setting is there. Both nodes say that they keep their names in tables.",
-        de: "Die neue Einstellung ist da. Beide Knoten sagen, dass sie ihre Namen in Tabellen führen.",
+        en: "The configuration has changed. Both nodes report that they use ETS.",
+        de: "Die Konfiguration ist geändert. Beide Knoten melden, dass sie ETS nutzen.",
       },
     },
     {
       atUs: 8_000_000,
       text: {
-        en: "Every name is found on both nodes. Compare how long it takes, and who answers.",
-        de: "Auf beiden Knoten wird jeder Name gefunden. Vergleiche, wie lange es dauert und wer antwortet.",
+        en: "Every lookup succeeds on both nodes. Compare the latency, and which backend serves them.",
+        de: "Auf beiden Knoten gelingt jeder Lookup. Vergleiche die Latenz und welches Backend antwortet.",
       },
     },
   ],
@@ -59,8 +59,8 @@ export const unusedSettingLesson: Lesson = {
       kind: "number",
       figure: "reached",
       question: {
-        en: "Of 10,000 look-ups on n1 after the change, how many are answered from the new tables?",
-        de: "Wie viele von 10.000 Fragen nach einem Namen beantworten auf n1 nach der Änderung die neuen Tabellen?",
+        en: "Of 10,000 lookups on n1 after the change, how many are served from ETS?",
+        de: "Wie viele von 10.000 Lookups werden auf n1 nach der Änderung aus ETS beantwortet?",
       },
       min: 0,
       max: 10_000,
@@ -71,7 +71,7 @@ export const unusedSettingLesson: Lesson = {
       kind: "choice",
       figure: "passes",
       question: {
-        en: "There is a test for the change: the setting says “table”, and every name is found. Where does it pass?",
+        en: "The change has a test: it checks that the setting is “table” and that every name is found. Where does it pass?",
         de: "Für die Änderung gibt es einen Test: Die Einstellung sagt „table“, und jeder Name wird gefunden. Wo besteht er?",
       },
       options: [
@@ -85,8 +85,8 @@ export const unusedSettingLesson: Lesson = {
       kind: "number",
       figure: "gap",
       question: {
-        en: "On n2 the names really have to move. How many look-ups go unanswered meanwhile?",
-        de: "Auf n2 müssen die Namen wirklich umziehen. Wie viele Fragen bleiben dabei ohne Antwort?",
+        en: "On n2 the names have to be migrated. How many lookups fail in the meantime?",
+        de: "Auf n2 müssen die Namen migriert werden. Wie viele Lookups schlagen dabei fehl?",
       },
       min: 0,
       max: 400,
@@ -97,32 +97,32 @@ export const unusedSettingLesson: Lesson = {
   figures: {
     reached: {
       title: {
-        en: "Answered from the tables on n1, of 10,000",
-        de: "Auf n1 aus den Tabellen beantwortet, von 10.000",
+        en: "ETS lookups on n1, of 10,000",
+        de: "ETS-Lookups auf n1, von 10.000",
       },
       unit: "",
       band: [0, 0],
     },
     heeded: {
       title: {
-        en: "Answered from the tables on n2, of 10,000",
-        de: "Auf n2 aus den Tabellen beantwortet, von 10.000",
+        en: "ETS lookups on n2, of 10,000",
+        de: "ETS-Lookups auf n2, von 10.000",
       },
       unit: "",
       band: [9_900, 10_000],
     },
     before: {
-      title: { en: "Time to look up a name before, p99", de: "Zeit für einen Namen vorher, p99" },
+      title: { en: "p99 lookup latency before", de: "p99-Latenz der Lookups vorher" },
       unit: "ms",
       band: [6, 30],
     },
     after: {
-      title: { en: "The same on n1 afterwards", de: "Dasselbe auf n1 danach" },
+      title: { en: "p99 lookup latency after, n1", de: "p99-Latenz danach, n1" },
       unit: "ms",
       band: [6, 30],
     },
     fast: {
-      title: { en: "The same on n2 afterwards", de: "Dasselbe auf n2 danach" },
+      title: { en: "p99 lookup latency after, n2", de: "p99-Latenz danach, n2" },
       unit: "ms",
       band: [0, 0.01],
     },
@@ -132,7 +132,7 @@ export const unusedSettingLesson: Lesson = {
       band: { is: "both" },
     },
     gap: {
-      title: { en: "Look-ups without an answer on n2", de: "Fragen ohne Antwort auf n2" },
+      title: { en: "Failed lookups on n2", de: "Fehlgeschlagene Lookups auf n2" },
       unit: "",
       band: [2, 40],
     },
@@ -140,20 +140,20 @@ export const unusedSettingLesson: Lesson = {
   seeds: [1, 2, 3, 4, 5, 6],
   explanation: [
     {
-      en: "On n1 the tables have answered {reached} of 10,000 look-ups. They exist, they are correct, they pass their own tests, and nobody calls them.",
-      de: "Auf n1 haben die Tabellen {reached} von 10.000 Fragen beantwortet. Es gibt sie, sie sind richtig, sie bestehen ihre Tests, und niemand ruft sie.",
+      en: "On n1 the ETS backend served {reached} of 10,000 lookups. It exists, is correct and passes its own tests, but nothing calls it.",
+      de: "Auf n1 hat das ETS-Backend {reached} von 10.000 Lookups beantwortet. Es existiert, ist korrekt und besteht seine Tests, wird aber nie aufgerufen.",
     },
     {
-      en: "The test passes all the same: the old way finds every name, too. Whoever asks only whether the answer is right cannot see who gave it.",
-      de: "Der Test besteht trotzdem: Auch der alte Weg findet jeden Namen. Wer nur fragt, ob die Antwort stimmt, sieht nicht, wer sie gab.",
+      en: "The test still passes, because the old code path finds every name too. Checking only the result does not show which backend produced it.",
+      de: "Der Test besteht trotzdem, denn auch der alte Codepfad findet jeden Namen. Wer nur das Ergebnis prüft, sieht nicht, welches Backend es geliefert hat.",
     },
     {
-      en: "What gives it away is a measurement: 99 of 100 look-ups took up to {before} before and {after} afterwards. On n2 nobody waits any more.",
-      de: "Verraten kann es eine Messung: 99 von 100 Fragen dauerten vorher bis zu {before} und danach {after}. Auf n2 wartet niemand mehr.",
+      en: "A measurement reveals it: the p99 latency on n1 was {before} before and {after} after. On n2 lookups no longer wait.",
+      de: "Eine Messung verrät es: Die p99-Latenz auf n1 lag vorher bei {before} und danach bei {after}. Auf n2 wartet kein Lookup mehr.",
     },
     {
-      en: "A change that does something has a price. While the names moved, {gap} look-ups on n2 found nothing. A change that costs nothing at all is worth a second look.",
-      de: "Eine Änderung, die etwas tut, hat einen Preis. Während die Namen umzogen, fanden auf n2 {gap} Fragen nichts. Eine Änderung, die gar nichts kostet, ist einen zweiten Blick wert.",
+      en: "A real change has a cost: during the migration, {gap} lookups on n2 found nothing. A change with no measurable effect deserves a second look.",
+      de: "Eine echte Änderung kostet etwas: Während der Migration fanden {gap} Lookups auf n2 nichts. Eine Änderung ohne messbare Wirkung ist einen zweiten Blick wert.",
     },
   ],
   misconceptions: [
@@ -161,7 +161,7 @@ export const unusedSettingLesson: Lesson = {
       id: "a-setting-is-an-order",
       isBehind: ({ reached }) => Number(reached) > 1_000,
       text: {
-        en: "“It is set, so it is done.” A setting is a value. Something has to read it.",
+        en: "“It is configured, so it is in use.” A setting is only a value. Some code has to read it.",
         de: "„Es ist eingestellt, also gilt es.“ Eine Einstellung ist ein Wert. Jemand muss ihn lesen.",
       },
       counterExample: {
@@ -169,8 +169,8 @@ export const unusedSettingLesson: Lesson = {
         fromUs: 4_500_000,
         untilUs: 9_000_000,
         look: {
-          en: "Names found in the tables: n2 begins at 5 s, n1 never does.",
-          de: "„Names found in the tables“: n2 fängt bei 5 s an, n1 nie.",
+          en: "“Lookups served from ETS”: n2 starts at 5 s, n1 never does.",
+          de: "„Lookups served from ETS“: n2 fängt bei 5 s an, n1 nie.",
         },
       },
     },
@@ -178,16 +178,16 @@ export const unusedSettingLesson: Lesson = {
       id: "the-test-would-tell",
       isBehind: ({ passes }) => passes === "n2" || passes === "neither",
       text: {
-        en: "“A test would have found that.” Only one that asks who has answered.",
-        de: "„Das hätte ein Test gefunden.“ Nur einer, der fragt, wer geantwortet hat.",
+        en: "“A test would have caught that.” Only one that checks which backend was called.",
+        de: "„Das hätte ein Test gefunden.“ Nur einer, der prüft, welches Backend aufgerufen wurde.",
       },
       counterExample: {
         ...run,
         fromUs: 5_500_000,
         untilUs: 9_000_000,
         look: {
-          en: "Look-ups without an answer: none on either node. Names found by asking the server: only on n1.",
-          de: "„Look-ups without an answer“: auf keinem der Knoten. „Names found by asking the server“: nur auf n1.",
+          en: "“Failed lookups”: none on either node. “Lookups served by the GenServer”: only on n1.",
+          de: "„Failed lookups“: auf keinem der Knoten. „Lookups served by the GenServer“: nur auf n1.",
         },
       },
     },
@@ -195,7 +195,7 @@ export const unusedSettingLesson: Lesson = {
       id: "moving-takes-for-ever",
       isBehind: ({ gap }) => Number(gap) > 100,
       text: {
-        en: "“For that everything has to stand still.” For 20 names at 2 ms each.",
+        en: "“The migration means downtime.” Only for 20 names at 2 ms each.",
         de: "„Dafür muss alles stillstehen.“ Für 20 Namen zu je 2 ms.",
       },
       counterExample: {
@@ -205,7 +205,7 @@ export const unusedSettingLesson: Lesson = {
         speed: 0.05,
         lens: "events",
         look: {
-          en: "A twentieth of a second after the change n2 has all its names again.",
+          en: "50 ms after the change, n2 has all its names again.",
           de: "Eine Zwanzigstelsekunde nach der Änderung hat n2 alle Namen wieder.",
         },
       },
@@ -214,34 +214,34 @@ export const unusedSettingLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "600 look-ups a second, more than the server can answer: whom does the setting save?",
-        de: "600 Fragen in der Sekunde, mehr als der Server beantworten kann: Wen rettet die Einstellung?",
+        en: "600 lookups a second, more than the server can handle: which node does the setting save?",
+        de: "600 Lookups pro Sekunde, mehr als der Server schafft: Welchen Knoten rettet die Einstellung?",
       },
       run: { ...run, parameters: { lookupsPerSecond: 600 } },
     },
     {
       text: {
-        en: "A server that needs 0.1 ms: would anybody ever have noticed?",
+        en: "With a server that takes 0.1 ms, would anyone have noticed?",
         de: "Ein Server, der 0,1 ms braucht: Hätte es je jemand bemerkt?",
       },
       run: { ...run, parameters: { serverMs: 0.1 } },
     },
   ],
   elixir: {
-    code: `# A behaviour, two modules that follow it, a setting …
+    code: `# A behaviour, two modules that implement it, a setting …
 config :phone_book, backend: PhoneBook.Tables
 
-# … and a server that asks neither
+# … and a server that calls neither
 def handle_call({:lookup, name}, _from, names), do: {:reply, names[name], names}
 
-# The test that would have told: the backend has to be called
-test "look-ups go through the backend" do
+# The test that would have caught it: the backend must be called
+test "lookups go through the backend" do
   expect(BackendMock, :lookup, fn "member_1" -> {:ok, self()} end)
   assert {:ok, _} = PhoneBook.lookup("member_1")
   verify!(BackendMock)
 end`,
     text: {
-      en: "Mox fails this test when nobody calls the mock. On n1 it would have been red from the first day.",
+      en: "Mox fails this test if the mock is never called. On n1 it would have failed from day one.",
       de: "Mox lässt diesen Test scheitern, wenn niemand den Mock ruft. Auf n1 wäre er vom ersten Tag an rot gewesen.",
     },
   },

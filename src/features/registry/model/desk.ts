@@ -25,13 +25,13 @@ const NEXT_TRY_US = [100_000, 500_000] as const;
 
 export const DESK_EVENTS = {
   "desk.taken": {
-    description: "A candidate has got the name of a desk and minds it.",
+    description: "A candidate registered a desk's name and started its work.",
     importance: 3,
     measurements: [],
     metadata: ["desk"],
   },
   "desk.handed_over": {
-    description: "A desk was minded twice; who gave way has handed over what it had done.",
+    description: "A name conflict was resolved; the losing process handed over its work.",
     importance: 3,
     measurements: ["done"],
     metadata: ["desk", "to"],

@@ -41,7 +41,7 @@ function eachNode(pick: (figures: LookupFigures) => number | null): ScenarioChar
 const CHARTS: readonly ScenarioChart[] = [
   {
     id: "took",
-    title: "Time to look up a name, p99 since the setting was changed",
+    title: "p99 lookup latency since the configuration change",
     unit: "ms",
     kind: "level",
     read: eachNode(({ took }) =>
@@ -50,21 +50,21 @@ const CHARTS: readonly ScenarioChart[] = [
   },
   {
     id: "direct",
-    title: "Names found in the tables",
+    title: "Lookups served from ETS",
     unit: "per s",
     kind: "count",
     read: eachNode(({ direct }) => direct),
   },
   {
     id: "asked",
-    title: "Names found by asking the server",
+    title: "Lookups served by the GenServer",
     unit: "per s",
     kind: "count",
     read: eachNode(({ asked }) => asked),
   },
   {
     id: "failed",
-    title: "Look-ups without an answer",
+    title: "Failed lookups",
     unit: "per s",
     kind: "count",
     read: eachNode(({ failed }) => failed),
@@ -104,22 +104,22 @@ export const unusedSetting: Scenario = {
   parameters: [
     {
       name: "lookupsPerSecond",
-      title: "Names looked up per second, on each node",
+      title: "Lookups per second on each node",
       initial: 400,
       min: 1,
       max: 2_000,
     },
     {
       name: "serverMs",
-      title: "Time the registry server needs for a question, in ms",
+      title: "Registry service time (ms)",
       initial: 2,
       min: 0.1,
       max: 100,
     },
-    { name: "switchAtS", title: "The setting is changed after … s", initial: 5, min: 1, max: 3_600 },
+    { name: "switchAtS", title: "Time of the configuration change (s)", initial: 5, min: 1, max: 3_600 },
     {
       name: "switchBy",
-      title: "The backend is switched by",
+      title: "Backend migration method",
       initial: "restart",
       choices: ["restart", "dual_write"],
     },

@@ -5,19 +5,19 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "unused-setting":
-      "Namen nachzuschlagen dauert auf zwei Knoten lange. Bei 5 s sollen beide sie an einem schnelleren Ort führen. Beide sagen, dass sie es tun: Wer tut es?",
+      "Lookups sind auf zwei Knoten langsam. Bei 5 s werden beide auf das ETS-Backend umgestellt, aber nur eine Registry beachtet die Einstellung.",
     "split-heal-registry":
-      "Fünf Knoten teilen sich ihre Namen. Bei 4 s lässt eine Trennung jede Seite die Schalter der anderen besetzen; bei 10 s heilt sie: Wer gibt nach?",
+      "Fünf Knoten teilen eine globale Registry. Nach einem Netsplit bei 4 s registrieren beide Seiten dieselben Namen; bei 10 s werden die Konflikte aufgelöst.",
   },
   events: {
     "desk.taken": {
-      novice: "Der Schalter {desk} ist jetzt auf {node} besetzt.",
-      operator: "{node} hat den Namen {desk} und macht dessen Arbeit.",
+      novice: "Ein Prozess auf {node} hat jetzt den Namen {desk}.",
+      operator: "{node} hat den Namen {desk} registriert.",
     },
     "desk.handed_over": {
       novice:
-        "Der Schalter {desk} war doppelt besetzt. Der auf {node} übergibt seine Arbeit und tritt zurück.",
-      operator: "{node} hat den Namen {desk} aufgegeben und {done:Arbeit|Arbeiten} an {to:node} übergeben.",
+        "Zwei Prozesse hatten den Namen {desk}. Der auf {node} übergibt seine Arbeit und gibt ihn frei.",
+      operator: "{node} hat den Namenskonflikt um {desk} verloren und {done:Aufgabe|Aufgaben} an {to:node} übergeben.",
     },
   },
 };

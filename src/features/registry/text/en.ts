@@ -6,12 +6,12 @@ import type { DESK_EVENTS } from "../model/desk.ts";
 export const en = {
   "desk.taken": {
     importance: 3,
-    novice: "Somebody on {node} now minds the {desk} desk.",
-    operator: "{node} holds the name {desk} and does its work.",
+    novice: "A process on {node} now holds the name {desk}.",
+    operator: "{node} registered the name {desk}.",
   },
   "desk.handed_over": {
     importance: 3,
-    novice: "The {desk} desk was minded twice. The one on {node} hands over its work and steps back.",
-    operator: "{node} gave the name {desk} up and handed {done:piece|pieces} of work to {to:node}.",
+    novice: "Two processes held the name {desk}. The one on {node} hands over its work and releases it.",
+    operator: "{node} lost the name conflict for {desk} and handed {done:item|items} of work to {to:node}.",
   },
 } satisfies MessagesFor<typeof DESK_EVENTS>;

@@ -18,8 +18,8 @@ const EVERY_US = 10_000;
 
 export const nobodyLost: Checker = {
   id: "nobody_lost",
-  title: "The living are the born less the dead",
-  source: "Erlang reference manual, links: the residents of a dead keeper die with it",
+  title: "Process accounting: live processes equal those spawned minus those that exited.",
+  source: "Erlang reference manual, links: linked processes exit together",
   create: createCount,
 };
 

@@ -17,15 +17,15 @@ export const million: Scenario = {
   schedulers: 8,
   handlerCostUs: 0,
   parameters: [
-    { name: "processes", title: "Residents", initial: 1_000_000, min: 1_000, max: 1_000_000, isWhole: true },
+    { name: "processes", title: "Processes", initial: 1_000_000, min: 1_000, max: 1_000_000, isWhole: true },
     {
       name: "churnPerMille",
-      title: "Of a thousand residents, end each second",
+      title: "Exits per second (per 1,000 processes)",
       initial: 2,
       min: 0,
       max: 100,
     },
-    { name: "rumourEveryS", title: "A new rumour every … s (0: none)", initial: 10, min: 0, max: 3_600 },
+    { name: "rumourEveryS", title: "Gossip interval (s; 0: no gossip)", initial: 10, min: 0, max: 3_600 },
   ],
   campaignParameters: { processes: 1_000, churnPerMille: 20, rumourEveryS: 2 },
   resources: [],

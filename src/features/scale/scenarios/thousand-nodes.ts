@@ -122,8 +122,8 @@ export function thousandNodes(nodes = 1_000): Scenario {
     defaultSpeed: 1,
     parameters: [
       { name: "processes", title: "Processes per node", initial: 100, min: 1, max: 10_000, isWhole: true },
-      { name: "farPercent", title: "Of a hundred messages, to other nodes", initial: 20, min: 0, max: 100 },
-      { name: "wakeEveryMs", title: "A process wakes every … ms", initial: 100, min: 2, max: 60_000 },
+      { name: "farPercent", title: "Messages to other nodes (%)", initial: 20, min: 0, max: 100 },
+      { name: "wakeEveryMs", title: "Process wake-up interval (ms)", initial: 100, min: 2, max: 60_000 },
     ],
     campaignParameters: { processes: 5, farPercent: 50, wakeEveryMs: 20 },
     resources: [],

@@ -5,16 +5,16 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     million:
-      "Ein Knoten wächst auf eine Million Prozesse. Zoome bis zu einem einzigen hinein, oder töte einen Bezirk.",
+      "Ein Knoten startet eine Million Prozesse. Zoome bis zu einem einzelnen hinein oder beende einen ganzen Teilbaum.",
   },
   events: {
     "town.built": {
-      novice: "Die Stadt auf {node} ist gebaut: {residents} Leute wohnen darin.",
-      operator: "Die Stadt auf {node} ist gebaut: {districts} Bezirke, {residents} Bewohner.",
+      novice: "{node} hat alle {residents} Prozesse gestartet.",
+      operator: "{node} hat {residents} Prozesse in {districts} Bezirken gestartet.",
     },
     "town.rumour_started": {
-      novice: "Jemand in der Stadt auf {node} setzt ein Gerücht in die Welt.",
-      operator: "Auf {node} beginnt Gerücht {rumour} in {houses:Haus|Häusern}.",
+      novice: "Auf {node} beginnt sich eine Nachricht von Prozess zu Prozess zu verbreiten.",
+      operator: "Auf {node} beginnt Gossip-Runde {rumour} in {houses:Gruppe|Gruppen}.",
     },
   },
 };

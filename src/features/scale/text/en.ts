@@ -6,12 +6,12 @@ import type { TOWN_EVENTS } from "../model/million-town.ts";
 export const en = {
   "town.built": {
     importance: 3,
-    novice: "The town on {node} is built: {residents} people live in it.",
-    operator: "The town on {node} is built: {districts} districts, {residents} residents.",
+    novice: "{node} has started all {residents} processes.",
+    operator: "{node} has started {residents} processes in {districts} districts.",
   },
   "town.rumour_started": {
     importance: 2,
-    novice: "Somebody in the town on {node} starts a rumour.",
-    operator: "On {node}, rumour {rumour} starts in {houses:house|houses}.",
+    novice: "On {node} a message starts spreading from process to process.",
+    operator: "On {node}, gossip round {rumour} starts in {houses:group|groups}.",
   },
 } satisfies MessagesFor<typeof TOWN_EVENTS>;

@@ -10,7 +10,7 @@ const studies = serviceChanges(STUDY, readStudy);
 const endOnce = serverRule<StudyState>(
   {
     id: "study_trials_end_once",
-    title: "A trial is told once: when it has ended, nothing about it changes.",
+    title: "Finished trials are immutable: a result is reported once and never changes.",
     source: "Optuna: a finished trial cannot be told again",
   },
   studies,
@@ -27,7 +27,7 @@ const endOnce = serverRule<StudyState>(
 const bestStays = serviceChecker<StudyState>(
   {
     id: "study_best_stays",
-    title: "The best result of a study never gets worse.",
+    title: "Monotonic best value: the best result of a study never gets worse.",
     source: "Durable log",
   },
   studies,
@@ -40,7 +40,7 @@ const bestStays = serviceChecker<StudyState>(
         const now = bestTrial(after.trials)?.value ?? Number.POSITIVE_INFINITY;
         const was = best.value;
         best.value = now;
-        return now <= was ? undefined : `the best error was ${was}, now it is ${now}`;
+        return now <= was ? undefined : `the best error was ${was} and is now ${now}`;
       },
     };
   },

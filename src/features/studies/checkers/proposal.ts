@@ -9,7 +9,7 @@ import { readStudy } from "../readings/study.ts";
 export const proposesBest = variablesChecker(
   {
     id: "study_proposes_best",
-    title: "What a study proposes is what its best trial was trained with: every setting, and exactly.",
+    title: "Faithful proposal: a study proposes exactly the hyperparameters of its best trial.",
     source: "The agents vote on what was measured",
   },
   ({ nodes }) => ({
@@ -26,20 +26,20 @@ export const proposesBest = variablesChecker(
       const study = readStudy(nodes);
       if (study === undefined) return undefined;
       const result = resultOf(study);
-      if (result === null) return "a study has proposed something before its end";
+      if (result === null) return "a study made a proposal before it finished";
       const { trial, point } = result;
       return (
         firstProblem(proposed, (proposal) =>
           firstProblem(Object.entries(point), ([name, value]) => {
             const wanted = changeOf(proposal, name)?.value;
             if (wanted === value) return undefined;
-            return `proposal ${proposal.number} wants ${name} = ${String(wanted ?? "nothing new")}; trial ${trial + 1}, the best, had ${String(value)}`;
+            return `proposal ${proposal.number} sets ${name} = ${String(wanted ?? "nothing new")}, but the best trial, ${trial + 1}, used ${String(value)}`;
           }),
         ) ??
         firstProblem(used, ({ name, value }) =>
           point[name] === value
             ? undefined
-            : `${name} has become ${String(value)}; trial ${trial + 1}, the best, had ${String(point[name])}`,
+            : `${name} was set to ${String(value)}, but the best trial, ${trial + 1}, used ${String(point[name])}`,
         )
       );
     },

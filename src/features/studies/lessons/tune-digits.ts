@@ -26,34 +26,34 @@ export const tuneDigitsLesson: Lesson = {
   subtitle: { en: "When to give up", de: "Wann aufgeben?" },
   keywords: ["pruning", "early stopping", "median pruner", "hyperparameter", "Optuna"],
   question: {
-    en: "Twenty networks learn, and only the best is kept. When may one give up on the others?",
-    de: "Zwanzig Netze lernen, und nur das beste wird behalten. Wann darf man die anderen aufgeben?",
+    en: "Twenty networks are trained and only the best is kept. How early can the others be pruned?",
+    de: "Zwanzig Netze werden trainiert, nur das beste wird behalten. Wie früh kann man die anderen abbrechen (Pruning)?",
   },
   setting: {
-    en: "Six agents train small networks that read digits, each with other settings, picked by chance. While it trains, a network is measured eight times on digits it has not seen. One study trains all of them to their end. Another gives a network up if more than half of those before it did better at its first, second or fourth measurement.",
-    de: "Sechs Agenten trainieren kleine Netze, die Ziffern lesen, jedes mit anderen, zufälligen Einstellungen. Während es lernt, wird ein Netz achtmal an Ziffern gemessen, die es nicht kennt. Eine Studie trainiert alle zu Ende. Eine andere gibt ein Netz auf, wenn bei der ersten, zweiten oder vierten Messung mehr als die Hälfte seiner Vorgänger besser war.",
+    en: "Six agents train small digit classifiers with randomly sampled hyperparameters. Each trial is evaluated on validation data eight times during training. One study runs every trial to completion. The other prunes a trial if more than half of the earlier trials did better at the first, second or fourth evaluation.",
+    de: "Sechs Agenten trainieren kleine Ziffernklassifikatoren mit zufällig gezogenen Hyperparametern. Jeder Trial wird während des Trainings achtmal auf Validierungsdaten ausgewertet. Eine Studie führt alle Trials zu Ende. Die andere bricht einen Trial ab, wenn bei der ersten, zweiten oder vierten Auswertung mehr als die Hälfte seiner Vorgänger besser war.",
   },
   run,
   captions: [
     {
       atUs: 400_000,
       text: {
-        en: "Each line under “How each trial learns” is a network: the lower, the fewer digits it reads wrongly.",
-        de: "Jede Linie unter „How each trial learns“ ist ein Netz: je tiefer, desto weniger Ziffern liest es falsch.",
+        en: "Each line under “Learning curves” is one trial. Lower means a smaller validation error.",
+        de: "Jede Linie unter „Learning curves“ ist ein Trial: je tiefer, desto kleiner der Validierungsfehler.",
       },
     },
     {
       atUs: 2_000_000,
       text: {
-        en: "Hollow dots were given up. Their agents are already training other networks.",
-        de: "Hohle Punkte sind aufgegeben. Ihre Agenten trainieren schon andere Netze.",
+        en: "Hollow dots are pruned trials. Their agents have already moved on to new trials.",
+        de: "Hohle Punkte sind abgebrochene Trials. Ihre Agenten arbeiten schon an neuen.",
       },
     },
     {
       atUs: 4_000_000,
       text: {
-        en: "Few lines get to the right edge. Was the best network among those that were given up?",
-        de: "Nur wenige Linien kommen bis zum rechten Rand. War das beste Netz unter den aufgegebenen?",
+        en: "Few curves reach the right edge. Was the best trial among those pruned?",
+        de: "Nur wenige Kurven erreichen den rechten Rand. War der beste Trial unter den abgebrochenen?",
       },
     },
   ],
@@ -62,8 +62,8 @@ export const tuneDigitsLesson: Lesson = {
       kind: "number",
       figure: "place",
       question: {
-        en: "All are trained to their end, and one is the best. At which place of the twenty was it after the first measurement, in the median of twelve studies?",
-        de: "Alle werden zu Ende trainiert, und eines ist das beste. Auf welchem der zwanzig Plätze stand es nach der ersten Messung, im Median von zwölf Studien?",
+        en: "Without pruning, how does the eventual best of the twenty trials rank at the first evaluation (median of twelve studies)?",
+        de: "Ohne Pruning: Welchen Rang hat der am Ende beste der zwanzig Trials bei der ersten Auswertung (Median aus zwölf Studien)?",
       },
       min: 1,
       max: NETWORKS,
@@ -74,8 +74,8 @@ export const tuneDigitsLesson: Lesson = {
       kind: "number",
       figure: "saved",
       question: {
-        en: "How much of the training does giving up save?",
-        de: "Wie viel vom Training spart das Aufgeben?",
+        en: "How much training does pruning save?",
+        de: "Wie viel Training spart das Pruning?",
       },
       min: 0,
       max: 100,
@@ -86,8 +86,8 @@ export const tuneDigitsLesson: Lesson = {
       kind: "number",
       figure: "cost",
       question: {
-        en: "And what does it cost? Of 1,000 digits, how many more does the best network then read wrongly, on average?",
-        de: "Und was kostet es? Wie viele von 1.000 Ziffern liest das beste Netz dann im Mittel zusätzlich falsch?",
+        en: "What does it cost? On average, how many more of 1,000 digits does the best model misclassify?",
+        de: "Und was kostet es? Wie viele von 1.000 Ziffern klassifiziert das beste Modell im Mittel zusätzlich falsch?",
       },
       min: 0,
       max: 100,
@@ -97,7 +97,7 @@ export const tuneDigitsLesson: Lesson = {
   ],
   figures: {
     place: {
-      title: { en: "Place after the first measurement", de: "Platz nach der ersten Messung" },
+      title: { en: "Rank at the first evaluation", de: "Rang bei der ersten Auswertung" },
       unit: "",
       band: [1, 4],
       median: { band: [1, 2] },
@@ -110,33 +110,33 @@ export const tuneDigitsLesson: Lesson = {
       theory: {
         value: 68.75,
         text: {
-          en: "If all waited for each other, one half would be given up after 1, 2 and 4 of 8 measurements: of 8 parts of the training, 1 + ½ + ½ + ½ = 2.5 would be left.",
-          de: "Würden alle aufeinander warten, fiele nach 1, 2 und 4 von 8 Messungen je die Hälfte weg: Von 8 Teilen des Trainings blieben 1 + ½ + ½ + ½ = 2,5.",
+          en: "Synchronous successive halving prunes half of the trials after 1, 2 and 4 of 8 evaluations, which leaves 1 + ½ + ½ + ½ = 2.5 of 8 parts of the training.",
+          de: "Synchrones Successive Halving bricht nach 1, 2 und 4 von 8 Auswertungen je die Hälfte ab: Von 8 Teilen des Trainings bleiben 1 + ½ + ½ + ½ = 2,5.",
         },
       },
     },
     cost: {
-      title: { en: "More digits read wrongly, of 1,000", de: "Mehr falsch gelesene Ziffern, von 1.000" },
+      title: { en: "Additional errors per 1,000 digits", de: "Zusätzliche Fehler je 1.000 Ziffern" },
       unit: "",
       band: [-40, 40],
       mean: { band: [-6, 6] },
     },
     patient: {
-      title: { en: "Read wrongly, all trained", de: "Falsch gelesen, alle trainiert" },
+      title: { en: "Errors without pruning", de: "Fehler ohne Pruning" },
       unit: "",
       band: [20, 90],
       mean: { band: [38, 56] },
     },
     hasty: {
-      title: { en: "Read wrongly, most given up", de: "Falsch gelesen, die meisten aufgegeben" },
+      title: { en: "Errors with pruning", de: "Fehler mit Pruning" },
       unit: "",
       band: [20, 90],
       mean: { band: [38, 56] },
     },
     same: {
       title: {
-        en: "Studies that keep the same settings",
-        de: "Studien, die dieselben Einstellungen behalten",
+        en: "Studies with the same best trial",
+        de: "Studien mit demselben besten Trial",
       },
       unit: "%",
       band: [0, 100],
@@ -146,20 +146,20 @@ export const tuneDigitsLesson: Lesson = {
   seeds: Array.from({ length: 12 }, (_, i) => run.seed + i),
   explanation: [
     {
-      en: "Good settings show early: after the first of eight measurements the later winner stood at place {place}. Among the worse half there is hardly ever anything to lose.",
-      de: "Gute Einstellungen zeigen sich früh: Nach der ersten von acht Messungen stand der spätere Sieger auf Platz {place}. In der schlechteren Hälfte ist kaum je etwas zu verlieren.",
+      en: "Good hyperparameters show early: at the first of eight evaluations the eventual winner ranked {place}. The worse half rarely contains the best trial.",
+      de: "Gute Hyperparameter zeigen sich früh: Bei der ersten von acht Auswertungen lag der spätere Sieger auf Rang {place}. Der beste Trial steckt selten in der schlechteren Hälfte.",
     },
     {
-      en: "So one saves {saved} of the training. The best network reads {hasty} of 1,000 digits wrongly instead of {patient}: no difference that could be told from chance. In {same} of the studies both keep the very same settings.",
-      de: "So spart man {saved} vom Training. Das beste Netz liest {hasty} von 1.000 Ziffern falsch statt {patient}: Das ist vom Zufall nicht zu unterscheiden. In {same} der Studien behalten beide genau dieselben Einstellungen.",
+      en: "Pruning saves {saved} of the training. The best model misclassifies {hasty} of 1,000 digits instead of {patient}, which is not a significant difference. In {same} of the studies both select the same hyperparameters.",
+      de: "Pruning spart {saved} des Trainings. Das beste Modell klassifiziert {hasty} von 1.000 Ziffern falsch statt {patient}; der Unterschied ist nicht signifikant. In {same} der Studien wählen beide dieselben Hyperparameter.",
     },
     {
-      en: "Nobody waits for a round to be complete: each network is compared with those that came before it. Some go on that would not have to, but no agent is ever idle.",
-      de: "Niemand wartet, bis eine Runde voll ist: Jedes Netz wird mit denen verglichen, die vor ihm da waren. Manches lernt weiter, das es nicht müsste, aber kein Agent steht je still.",
+      en: "This is asynchronous successive halving (ASHA): each trial is compared with earlier ones without waiting for a full round. Some weak trials survive, but no agent is ever idle.",
+      de: "Das ist asynchrones Successive Halving (ASHA): Jeder Trial wird mit den früheren verglichen, ohne auf eine volle Runde zu warten. Manche schwachen Trials laufen weiter, aber kein Agent steht still.",
     },
     {
-      en: "It is a bet that whoever learns fast also gets far. Settings that learn slowly and get far lose it: small learning rates in a long training. There one has to look later.",
-      de: "Es ist eine Wette, dass weit kommt, wer schnell lernt. Einstellungen, die langsam lernen und weit kommen, verlieren sie: kleine Lernraten in einem langen Training. Dort muss man später hinsehen.",
+      en: "Pruning assumes that early performance predicts final performance. That fails for slow starters, such as a small learning rate in a long training run. In that case, start pruning later.",
+      de: "Pruning setzt voraus, dass frühe Ergebnisse das Endergebnis vorhersagen. Für Spätstarter gilt das nicht, etwa für kleine Lernraten in einem langen Training. Dann muss das Pruning später einsetzen.",
     },
   ],
   misconceptions: [
@@ -167,15 +167,15 @@ export const tuneDigitsLesson: Lesson = {
       id: "slow-starters",
       isBehind: ({ place }) => Number(place) > 4,
       text: {
-        en: "“Good networks need time to show.” They need time to become good. That they are better than the others shows at once.",
-        de: "„Gute Netze zeigen sich erst spät.“ Gut werden sie erst spät. Dass sie besser sind als die anderen, sieht man gleich.",
+        en: "“Good networks take time to stand out.” They take time to converge, but they lead the others from the start.",
+        de: "„Gute Netze zeigen sich erst spät.“ Sie konvergieren spät, liegen aber von Anfang an vorn.",
       },
       counterExample: {
         ...patient,
         seed: 16,
         look: {
-          en: "All are trained to their end. The best line is the lowest from the first measurement on.",
-          de: "Alle werden zu Ende trainiert. Die beste Linie liegt von der ersten Messung an am tiefsten.",
+          en: "No trial is pruned. The best curve is the lowest from the first evaluation on.",
+          de: "Kein Trial wird abgebrochen. Die beste Kurve liegt von der ersten Auswertung an am tiefsten.",
         },
       },
     },
@@ -183,15 +183,15 @@ export const tuneDigitsLesson: Lesson = {
       id: "the-best-is-lost",
       isBehind: ({ cost }) => Number(cost) > 8,
       text: {
-        en: "“Whoever gives up early loses the best.” One loses the best only if it looks like one of the worst.",
-        de: "„Wer früh aufgibt, verliert das beste.“ Nur wenn das beste aussieht wie eins der schlechten.",
+        en: "“Pruning early loses the best trial.” Only if it starts out among the worst.",
+        de: "„Frühes Pruning verliert den besten Trial.“ Nur wenn er anfangs zu den schlechtesten gehört.",
       },
       counterExample: {
         ...run,
         seed: 9,
         look: {
-          en: "More than half are given up, and the best that is left reads more than 19 of 20 digits.",
-          de: "Mehr als die Hälfte ist aufgegeben, und das beste übrige liest mehr als 19 von 20 Ziffern.",
+          en: "More than half of the trials are pruned, and the best remaining one is over 95 % accurate.",
+          de: "Mehr als die Hälfte der Trials ist abgebrochen, und der beste übrige erreicht über 95 % Genauigkeit.",
         },
       },
     },
@@ -199,13 +199,13 @@ export const tuneDigitsLesson: Lesson = {
       id: "everybody-deserves-a-chance",
       isBehind: ({ saved }) => Number(saved) < 35,
       text: {
-        en: "“Each network should have its full training.” Then most of the training goes to networks that never learn to read.",
-        de: "„Jedes Netz soll sein ganzes Training haben.“ Dann geht das meiste Training an Netze, die nie lesen lernen.",
+        en: "“Every trial deserves its full budget.” Then most of the budget goes to networks that never learn.",
+        de: "„Jeder Trial verdient sein ganzes Budget.“ Dann geht das meiste Budget an Netze, die nie etwas lernen.",
       },
       counterExample: {
         ...patient,
         look: {
-          en: "More than half of the lines end near the top: trained to the end, and still useless.",
+          en: "More than half of the curves end near the top: fully trained and still useless.",
           de: "Mehr als die Hälfte der Linien endet weit oben: zu Ende trainiert und doch unbrauchbar.",
         },
       },
@@ -214,8 +214,8 @@ export const tuneDigitsLesson: Lesson = {
       id: "half-is-half",
       isBehind: ({ saved }) => Number(saved) > 65,
       text: {
-        en: "“Half, and half again, and half again.” That would be so if all waited for each other. Who comes early has hardly anybody to be compared with, and goes on.",
-        de: "„Die Hälfte, davon die Hälfte, davon die Hälfte.“ So wäre es, wenn alle aufeinander warteten. Wer früh kommt, hat kaum jemanden zum Vergleich und lernt weiter.",
+        en: "“Half, then half again, then half again.” That holds for synchronous halving. Here, early trials have few others to be compared with, so they continue.",
+        de: "„Die Hälfte, davon die Hälfte, davon die Hälfte.“ Das gilt für synchrones Halving. Hier haben frühe Trials kaum Vergleichswerte und laufen weiter.",
       },
       counterExample: {
         ...run,
@@ -223,8 +223,8 @@ export const tuneDigitsLesson: Lesson = {
         untilUs: 10_600_000,
         speed: 0.8,
         look: {
-          en: "Far more than one in eight is trained to its end.",
-          de: "Weit mehr als jedes achte wird zu Ende trainiert.",
+          en: "Far more than one trial in eight runs to completion.",
+          de: "Weit mehr als jeder achte Trial läuft zu Ende.",
         },
       },
     },
@@ -232,15 +232,15 @@ export const tuneDigitsLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "The bet can be lost: here one gets far that was among the last at its first measurement. Press the dots until you find its line.",
-        de: "Die Wette kann man verlieren: Hier kommt eines weit, das bei der ersten Messung unter den letzten war. Drücke auf die Punkte, bis du seine Linie findest.",
+        en: "Pruning can be wrong: here a trial that ranked near the bottom at first ends up among the best. Select the dots to find its curve.",
+        de: "Pruning kann irren: Hier endet ein Trial weit vorn, der anfangs zu den letzten gehörte. Wähle die Punkte, bis du seine Kurve findest.",
       },
       run: { ...patient, seed: 15 },
     },
     {
       text: {
-        en: "Let a sampler that learns say what to try next. Is there still as much to give up?",
-        de: "Lass einen Sampler, der dazulernt, die Einstellungen wählen. Gibt es noch so viel aufzugeben?",
+        en: "Use an adaptive sampler instead of random search. Are as many trials pruned?",
+        de: "Nimm einen adaptiven Sampler statt der Zufallssuche. Werden noch so viele Trials abgebrochen?",
       },
       run: {
         ...run,
@@ -251,22 +251,22 @@ export const tuneDigitsLesson: Lesson = {
     },
     {
       text: {
-        en: "Which setting matters most? Look at the bars, then type another seed: do twenty trials suffice to say?",
-        de: "Welche Einstellung zählt am meisten? Sieh dir die Balken an und gib dann einen anderen Seed ein: Genügen zwanzig Versuche, um es zu sagen?",
+        en: "Which hyperparameter matters most? Check the importance bars, then try another seed: are twenty trials enough to tell?",
+        de: "Welcher Hyperparameter ist am wichtigsten? Sieh dir die Balken an und probiere einen anderen Seed: Genügen zwanzig Trials für eine Aussage?",
       },
       run: { ...patient, fromUs: END_US - 1_000_000 },
     },
   ],
   elixir: {
-    code: `# One process for each measurement that decides
+    code: `# One process per rung (pruning checkpoint)
 def handle_call({:measured, error}, _from, seen) do
   better = Enum.count(seen, &(&1 < error))
-  goes_on? = 2 * better <= length(seen)
-  {:reply, goes_on?, [error | seen]}
+  continue? = 2 * better <= length(seen)
+  {:reply, continue?, [error | seen]}
 end`,
     text: {
-      en: "It answers at once, with what it has seen until then. A barrier would wait for the slowest agent.",
-      de: "Er antwortet sofort, mit dem, was er bis dahin gesehen hat. Eine Schranke würde auf den langsamsten Agenten warten.",
+      en: "The server replies at once, based on the results so far. A barrier would wait for the slowest agent.",
+      de: "Der Server antwortet sofort, anhand der bisherigen Ergebnisse. Eine Barriere würde auf den langsamsten Agenten warten.",
     },
   },
 };

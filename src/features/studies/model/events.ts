@@ -5,39 +5,39 @@ import type { DomainEvent } from "../../../engine/otp/index.ts";
 export const STUDY_EVENTS = {
   "study.trial_complete": {
     description:
-      "a trial has been trained to its end; errorPercent: of the held-out digits, how many are read wrongly",
+      "a trial completed; errorPercent is its validation error",
     importance: 1,
     measurements: ["trial", "errorPercent"],
     metadata: ["agent"],
   },
   "study.trial_pruned": {
-    description: "a trial was stopped early, because others had done better by then",
+    description: "a trial was pruned because earlier trials did better at the same step",
     importance: 1,
     measurements: ["trial", "reports", "errorPercent"],
     metadata: ["agent"],
   },
   "study.trial_failed": {
-    description: "the agent of a trial is gone; the next one who asks tries the same settings again",
+    description: "a trial failed because its agent exited; its hyperparameters will be retried",
     importance: 2,
     measurements: ["trial"],
     metadata: ["agent"],
   },
   "study.improved": {
-    description: "a trial has done better than all before it",
+    description: "a trial set a new best validation error",
     importance: 2,
     measurements: ["trial", "errorPercent"],
     metadata: ["agent"],
   },
   "study.ended": {
     description:
-      "all trials have ended, and the settings of the best one go to the vote; accuracyPercent: of new digits, what the agents that vote read rightly until now",
+      "the study finished and proposed its best hyperparameters; accuracyPercent is the voting agents' current held-out accuracy",
     importance: 3,
     measurements: ["trial", "accuracyPercent"],
     metadata: [],
   },
   "study.answered": {
     description:
-      "what has become of that proposal: settled, rejected, rolled_back, or refused before anybody was asked; and what the agents read rightly before it and now",
+      "the study's proposal ended as settled, rejected, rolled_back or refused; includes the agents' accuracy before and after",
     importance: 3,
     measurements: ["trial", "accuracyPercent", "beforePercent"],
     metadata: ["proposal", "state", "reason"],

@@ -42,7 +42,7 @@ const MEASURED_ON = "digits_held_out";
 export const STUDY_CHARTS: readonly ScenarioChart[] = [
   {
     id: "best",
-    title: "Digits read wrongly with the best settings so far",
+    title: "Best validation error",
     unit: "%",
     kind: "level",
     read(nodes): Readonly<Record<string, number>> {
@@ -52,7 +52,7 @@ export const STUDY_CHARTS: readonly ScenarioChart[] = [
   },
   {
     id: "trials",
-    title: "Trials, by how they ended",
+    title: "Trials by state",
     unit: "",
     kind: "level",
     read: countsOf,
@@ -68,8 +68,8 @@ function countsOf(nodes: readonly Node[]): Readonly<Record<string, number>> {
 
 /** How a study is planned: who says what to try, and who stops it. */
 export const STUDY_PARAMETERS: readonly ParameterSpec[] = [
-  { name: "sampler", title: "Who says what to try", initial: "tpe", choices: SAMPLERS.map(({ id }) => id) },
-  { name: "pruner", title: "Who stops bad trials early", initial: "median", choices: PRUNERS },
+  { name: "sampler", title: "Sampler", initial: "tpe", choices: SAMPLERS.map(({ id }) => id) },
+  { name: "pruner", title: "Pruner", initial: "median", choices: PRUNERS },
 ];
 
 export function studyPlan(parameters: Parameters): StudyPlan {
@@ -107,8 +107,8 @@ export const tuneDigits: Scenario = {
   handlerCostUs: 20,
   parameters: [
     ...STUDY_PARAMETERS,
-    { name: "agents", title: "Agents that train", initial: 6, min: 1, max: AGENTS_MAX, isWhole: true },
-    { name: "trials", title: "Trials in all", initial: 100, min: 1, max: 1_000, isWhole: true },
+    { name: "agents", title: "Trial agents", initial: 6, min: 1, max: AGENTS_MAX, isWhole: true },
+    { name: "trials", title: "Number of trials", initial: 100, min: 1, max: 1_000, isWhole: true },
   ],
   resources: ["digits"],
   charts: STUDY_CHARTS,

@@ -68,8 +68,8 @@ export const tuneTogether: Scenario = {
   parameters: [
     ...learningCluster.parameters.map((spec) => ({ ...spec, initial: INITIAL[spec.name] ?? spec.initial })),
     ...STUDY_PARAMETERS,
-    { name: "tuners", title: "Agents that try settings", initial: 4, min: 1, max: TUNERS_MAX, isWhole: true },
-    { name: "trials", title: "Trials in all", initial: 24, min: 1, max: 1_000, isWhole: true },
+    { name: "tuners", title: "Trial agents", initial: 4, min: 1, max: TUNERS_MAX, isWhole: true },
+    { name: "trials", title: "Number of trials", initial: 24, min: 1, max: 1_000, isWhole: true },
   ],
   campaignParameters: {
     taskEveryMs: 400,

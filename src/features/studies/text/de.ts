@@ -5,52 +5,52 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "tune-digits":
-      "Sechs Agenten trainieren kleine Netze mit verschiedenen Einstellungen, und eine Studie sagt, was als Nächstes dran ist. Wie schnell ist eine gute gefunden, und was, wenn ein Agent stirbt?",
+      "Sechs Agenten führen die Trials einer Studie an einem Ziffernklassifikator aus. Ein Sampler schlägt Hyperparameter vor, ein Pruner bricht schwache Trials früh ab.",
     "tune-together":
-      "Zehn Agenten lernen in zu kleinen Schritten, und vier andere suchen bessere Einstellungen. Stimmen die zehn für die besten, die gefunden werden, und hilft es?",
+      "Zehn Agenten trainieren mit zu kleiner Lernrate, vier andere führen eine Studie aus. Über die Hyperparameter des besten Trials wird abgestimmt.",
   },
   events: {
     "study.trial_complete": {
       novice:
-        "{agent} hat Versuch {trial} zu Ende trainiert: {errorPercent} % neuer Ziffern werden falsch gelesen.",
-      operator: "Versuch {trial} auf {agent} ist fertig: Fehler {errorPercent} %.",
+        "{agent} hat Trial {trial} abgeschlossen: {errorPercent} % der Validierungsziffern werden falsch erkannt.",
+      operator: "Trial {trial} auf {agent} abgeschlossen: Validierungsfehler {errorPercent} %.",
     },
     "study.trial_pruned": {
-      novice: "Versuch {trial} von {agent} wird früh abgebrochen: Andere waren bis dahin besser.",
+      novice: "Trial {trial} von {agent} wird früh abgebrochen: Andere waren an dieser Stelle besser.",
       operator:
-        "Versuch {trial} auf {agent} nach {reports:Meldung|Meldungen} abgebrochen: Fehler {errorPercent} %.",
+        "Trial {trial} auf {agent} nach {reports:Auswertung|Auswertungen} abgebrochen: Validierungsfehler {errorPercent} %.",
     },
     "study.trial_failed": {
       novice:
-        "{agent} ist fort und Versuch {trial} mit ihm. Wer als Nächstes fragt, versucht dieselben Einstellungen noch einmal.",
+        "{agent} ist ausgefallen, Trial {trial} ist verloren. Der nächste freie Agent wiederholt ihn.",
       operator:
-        "Versuch {trial} ist mit {agent} gescheitert; seine Einstellungen werden noch einmal versucht.",
+        "Trial {trial} auf {agent} ist fehlgeschlagen; seine Hyperparameter werden erneut versucht.",
     },
     "study.improved": {
       novice:
-        "Besser als alle zuvor: Mit den Einstellungen von Versuch {trial} werden nur {errorPercent} % neuer Ziffern falsch gelesen.",
-      operator: "Versuch {trial} auf {agent} ist der bisher beste: Fehler {errorPercent} %.",
+        "Neuer Bestwert: Trial {trial} erkennt nur {errorPercent} % der Validierungsziffern falsch.",
+      operator: "Trial {trial} auf {agent} ist der bisher beste: Validierungsfehler {errorPercent} %.",
     },
     "study.ended": {
       novice:
-        "Die Suche ist vorbei: Die Einstellungen von Versuch {trial} sind die besten. Nun werden die gefragt, die damit lernen würden[; bisher lesen sie {accuracyPercent} % neuer Ziffern].",
+        "Die Suche ist beendet, Trial {trial} war der beste. Die trainierenden Agenten stimmen nun über seine Hyperparameter ab[; ihre Genauigkeit liegt bei {accuracyPercent} %].",
       operator:
-        "Die Studie ist zu Ende: Versuch {trial} kommt zur Abstimmung[; die Agenten sind bei {accuracyPercent} %].",
+        "Studie beendet: Trial {trial} kommt zur Abstimmung[; Genauigkeit der Agenten {accuracyPercent} %].",
     },
     "study.answered": {
       novice: {
         by: "state",
         cases: {
           settled:
-            "Alle lernen mit den gefundenen Einstellungen: Die Agenten lesen {accuracyPercent} % neuer Ziffern[, vorher waren es {beforePercent} %].",
-          refused: "Über die gefundenen Einstellungen kann niemand abstimmen: {reason}.",
+            "Alle Agenten nutzen die neuen Hyperparameter: Ihre Genauigkeit liegt bei {accuracyPercent} %[, vorher bei {beforePercent} %].",
+          refused: "Über die neuen Hyperparameter kann nicht abgestimmt werden: {reason}.",
           rolled_back:
-            "Die gefundenen Einstellungen wurden ausprobiert und zurückgenommen: Die alten gelten wieder.",
+            "Die neuen Hyperparameter wurden ausprobiert und zurückgerollt.",
         },
-        otherwise: "Die Agenten wollen die gefundenen Einstellungen nicht: Alles bleibt, wie es war.",
+        otherwise: "Die Agenten haben die neuen Hyperparameter abgelehnt; nichts ändert sich.",
       },
       operator:
-        "Der Vorschlag der Studie endete als {state}[ ({reason})][: Die Agenten waren bei {beforePercent} %][, jetzt bei {accuracyPercent} %].",
+        "Der Vorschlag der Studie endete als {state}[ ({reason})][: Genauigkeit vorher {beforePercent} %][, jetzt {accuracyPercent} %].",
     },
   },
 };

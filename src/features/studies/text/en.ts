@@ -5,29 +5,29 @@ import type { STUDY_EVENTS } from "../model/events.ts";
 
 export const en = {
   "study.trial_complete": {
-    novice: "{agent} has trained trial {trial} to its end: {errorPercent} % of new digits are read wrongly.",
-    operator: "Trial {trial} complete on {agent}: error {errorPercent} %.",
+    novice: "{agent} finished trial {trial}: it misclassifies {errorPercent} % of the validation digits.",
+    operator: "Trial {trial} complete on {agent}: validation error {errorPercent} %.",
   },
   "study.trial_pruned": {
-    novice: "Trial {trial} of {agent} is stopped early: others had done better by then.",
-    operator: "Trial {trial} on {agent} pruned after {reports:report|reports}: error {errorPercent} %.",
+    novice: "Trial {trial} on {agent} was stopped early: other trials were better at this point.",
+    operator: "Trial {trial} on {agent} pruned after {reports:evaluation|evaluations}: validation error {errorPercent} %.",
   },
   "study.trial_failed": {
     importance: 3,
-    novice: "{agent} is gone, and trial {trial} with it. Whoever asks next tries the same settings again.",
-    operator: "Trial {trial} failed with {agent}; its settings are tried once more.",
+    novice: "{agent} went down and trial {trial} was lost. The next free agent will retry it.",
+    operator: "Trial {trial} failed on {agent}; its hyperparameters will be retried.",
   },
   "study.improved": {
     importance: 2,
     novice:
-      "Better than all before: with the settings of trial {trial} only {errorPercent} % of new digits are read wrongly.",
-    operator: "Trial {trial} on {agent} is the best so far: error {errorPercent} %.",
+      "New best: trial {trial} misclassifies only {errorPercent} % of the validation digits.",
+    operator: "Trial {trial} on {agent} is the best so far: validation error {errorPercent} %.",
   },
   "study.ended": {
     importance: 3,
     novice:
-      "The search is over: the settings of trial {trial} are the best. Those who would learn with them are asked[; they read {accuracyPercent} % of new digits so far].",
-    operator: "The study has ended: trial {trial} goes to the vote[; the agents are at {accuracyPercent} %].",
+      "The search is over and trial {trial} was the best. The training agents now vote on its hyperparameters[; their accuracy is {accuracyPercent} %].",
+    operator: "Study finished: trial {trial} goes to a vote[; the agents' accuracy is {accuracyPercent} %].",
   },
   "study.answered": {
     importance: 3,
@@ -35,13 +35,13 @@ export const en = {
       by: "state",
       cases: {
         settled:
-          "The settings that were found are used by all: the agents read {accuracyPercent} % of new digits[; before, it was {beforePercent} %].",
-        refused: "Nobody can be asked about the settings that were found: {reason}.",
-        rolled_back: "The settings that were found were tried and taken back: the old ones hold again.",
+          "All agents now use the tuned hyperparameters: their accuracy is {accuracyPercent} %[, compared with {beforePercent} % before].",
+        refused: "The tuned hyperparameters could not be put to a vote: {reason}.",
+        rolled_back: "The tuned hyperparameters were tried and rolled back.",
       },
-      otherwise: "The agents do not want the settings that were found: all stays as it was.",
+      otherwise: "The agents rejected the tuned hyperparameters; nothing changes.",
     },
     operator:
-      "The proposal of the study has ended as {state}[ ({reason})][: the agents were at {beforePercent} %][, now at {accuracyPercent} %].",
+      "The study's proposal ended as {state}[ ({reason})][: accuracy was {beforePercent} %][, now {accuracyPercent} %].",
   },
 } satisfies MessagesFor<typeof STUDY_EVENTS>;

@@ -10,12 +10,12 @@ export const GLOSSARY: FeatureGlossary = {
       [
         "confidence interval",
         "confidence intervals",
-        "How far chance may have moved a measured mean or median. Of a hundred intervals found like this, about 95 hold the true value. More seeds make them narrower.",
+        "The range of plausible values for a measured mean or median. About 95 of 100 such intervals contain the true value. More seeds make it narrower.",
       ],
       [
         "Konfidenzintervall",
         "Konfidenzintervalle, Konfidenzintervalls",
-        "Wie weit der Zufall einen gemessenen Mittelwert oder Median verschoben haben kann. Von hundert so gefundenen Intervallen enthalten etwa 95 den wahren Wert. Mehr Seeds machen sie schmaler.",
+        "Der Bereich plausibler Werte für einen gemessenen Mittelwert oder Median. Etwa 95 von 100 solcher Intervalle enthalten den wahren Wert. Mehr Seeds machen es schmaler.",
       ],
     ),
     term(
@@ -23,12 +23,12 @@ export const GLOSSARY: FeatureGlossary = {
       [
         "study",
         "studies",
-        "A search for good settings of a training: what is tried, how each trial went, and who is stopped early.",
+        "A hyperparameter search: a set of trials, a sampler that suggests their values and a pruner that stops poor ones early.",
       ],
       [
         "Studie",
         "Studien",
-        "Die Suche nach guten Einstellungen für ein Training: was probiert wird, wie jeder Versuch lief und wer früh aufgegeben wird.",
+        "Eine Hyperparametersuche: eine Reihe von Trials, ein Sampler, der ihre Werte vorschlägt, und ein Pruner, der schwache früh abbricht.",
       ],
     ),
     term(
@@ -36,12 +36,12 @@ export const GLOSSARY: FeatureGlossary = {
       [
         "sampler",
         "samplers",
-        "Says which settings are tried next: by chance, or by what it has learnt from the trials before.",
+        "The algorithm that suggests the next trial's hyperparameters, at random or based on earlier results, as TPE does.",
       ],
       [
         "Sampler",
         "Samplers",
-        "Sagt, welche Einstellungen als Nächstes probiert werden: zufällig, oder nach dem, was er aus den Versuchen davor gelernt hat.",
+        "Der Algorithmus, der die Hyperparameter des nächsten Trials vorschlägt: zufällig oder, wie TPE, anhand früherer Ergebnisse.",
       ],
     ),
   ],

@@ -8,7 +8,7 @@ const lastMeasurement = ({ curve }: TrialRow): number => curve.length;
 
 export function StudyCurves({ study, ranked, picked, onPick }: StudyPartProps) {
   const x = useMemo(
-    () => ({ title: "measurement", domain: [0, study.measurementsMax] as const }),
+    () => ({ title: "evaluation", domain: [0, study.measurementsMax] as const }),
     [study.measurementsMax],
   );
   const series = useMemo((): XySeries[] => {
@@ -23,8 +23,8 @@ export function StudyCurves({ study, ranked, picked, onPick }: StudyPartProps) {
   }, [study, ranked, picked]);
   return (
     <StudyPlot
-      title="How each trial learns"
-      hint="Validation error. Hollow: stopped early."
+      title="Learning curves"
+      hint="Validation error of each trial. Hollow dots are pruned trials."
       xOf={lastMeasurement}
       {...{ x, series, ranked, picked, onPick }}
     />

@@ -19,8 +19,8 @@ export function StudyHistory({ study, ranked, ...picking }: StudyPartProps) {
   }, [study, ranked]);
   return (
     <StudyPlot
-      title="Every trial, and the best so far"
-      hint="Final validation error, in the order in which trials began."
+      title="Optimisation history"
+      hint="Final validation error of each trial, in start order, and the best so far."
       xOf={trialNumber}
       {...{ x, series, ranked, ...picking }}
     />

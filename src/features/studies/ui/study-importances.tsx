@@ -4,7 +4,7 @@ import { formatNumber } from "../../../web/widgets/format.ts";
 import type { StudyRow } from "../view/study-assigns.ts";
 import { parameterText } from "./study-messages.ts";
 
-const TITLE = "What matters most";
+const TITLE = "Hyperparameter importance";
 
 export function StudyImportances({ study }: { readonly study: StudyRow }) {
   const bars = study.order
@@ -14,9 +14,7 @@ export function StudyImportances({ study }: { readonly study: StudyRow }) {
     <figure className="chart" aria-label={TITLE}>
       <figcaption className="chart-head">
         <h3 className="chart-title">{TITLE}</h3>
-        <span className="chart-hint">
-          A setting matters as far as its values in the best fifth of trials differ from those in all.
-        </span>
+        <span className="chart-hint">How much a hyperparameter's values in the best 20% of trials differ from those in all trials.</span>
       </figcaption>
       <dl className="study-bars">
         {bars.map(({ name, share }) => (

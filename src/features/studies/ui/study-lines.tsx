@@ -8,7 +8,7 @@ import { type KeyboardEvent, type PointerEvent, useMemo } from "react";
 import { errorPlace, errorText, parameterText, type Told } from "./study-messages.ts";
 import type { StudyPartProps } from "./study-plot.tsx";
 
-const TITLE = "Settings and results together";
+const TITLE = "Parallel coordinates";
 /** Steps through the ranking that keys make. */
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
@@ -38,23 +38,20 @@ export function StudyLines({ study, ranked, picked, onPick }: StudyPartProps) {
     <figure className="chart" aria-label={TITLE}>
       <figcaption className="chart-head">
         <h3 className="chart-title">{TITLE}</h3>
-        <span className="chart-hint">
-          One line for each trial. <span className="study-scale" aria-hidden="true" /> from the worst to the
-          best.
-        </span>
+        <span className="chart-hint">One line per trial. <span className="study-scale" aria-hidden="true" /> from worst to best.</span>
       </figcaption>
       <div className="study-lines">
-        <Ends names={[...study.order.map(parameterText), "read wrongly"]} values={highs(study)} isTop />
+        <Ends names={[...study.order.map(parameterText), "validation error"]} values={highs(study)} isTop />
         <div
           className="study-lines-room"
           role="slider"
           tabIndex={0}
-          aria-label="Trials, the best first"
+          aria-label="Trials, best first"
           aria-valuemin={0}
           aria-valuemax={ranked.length}
           aria-valuenow={rank + 1}
           aria-valuetext={
-            current === undefined ? "none picked" : `trial ${current.number}, ${errorText(current.error)}`
+            current === undefined ? "none selected" : `trial ${current.number}, ${errorText(current.error)}`
           }
           onKeyDown={onKeyDown}
           onPointerDown={onPointerDown}

@@ -5,28 +5,28 @@ import { formatNumber } from "../../../web/widgets/format.ts";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";
 
 const SAMPLERS: Readonly<Record<string, string>> = {
-  random: "Chance",
-  hill_climb: "Hill-climbing",
-  halving: "Coordinated halving",
+  random: "random search",
+  hill_climb: "hill climbing",
+  halving: "coordinated halving",
   tpe: "TPE",
-  gp: "A Gaussian process",
+  gp: "Gaussian process",
   cmaes: "CMA-ES",
 };
 
 const PRUNERS: Readonly<Record<string, string>> = {
-  none: "nobody is stopped early",
-  median: "who is worse than the median is stopped early",
-  successive_halving: "the worse half is stopped after 1, 2 and 4 measurements",
+  none: "none",
+  median: "median",
+  successive_halving: "successive halving (after 1, 2 and 4 evaluations)",
 };
 
 export function plannerText({ sampler, pruner }: StudyRow): string {
-  return `${SAMPLERS[sampler] ?? sampler} says what to try next; ${PRUNERS[pruner] ?? pruner}.`;
+  return `Sampler: ${SAMPLERS[sampler] ?? sampler}. Pruner: ${PRUNERS[pruner] ?? pruner}.`;
 }
 
 export const STATE_WORDS: Readonly<Record<TrialRow["state"], string>> = {
   running: "running",
   complete: "complete",
-  pruned: "stopped early",
+  pruned: "pruned",
   fail: "failed",
 };
 
@@ -54,7 +54,7 @@ export function rankedTrials({ trials }: StudyRow): readonly Told[] {
 export function accuracyText(accuracy: VariablesAssigns["accuracy"], atUs: number): string {
   const before = accuracy.findLast((point) => point.atUs <= atUs);
   const text = (mean: number | undefined) => formatNumber(mean === undefined ? null : 100 * mean, "%");
-  return `read rightly: ${text(before?.mean)} before, ${text(accuracy.at(-1)?.mean)} now`;
+  return `accuracy: ${text(before?.mean)} before, ${text(accuracy.at(-1)?.mean)} now`;
 }
 
 /** Least error drawn apart: below it one digit more or less decides. */

@@ -32,28 +32,26 @@ export function StudyPath({ assigns, study, isSearch, onSwitch, onTrial, onPropo
   const stages = proposal === undefined ? NOTHING : proposalStages(proposal.status);
   const { applied, agents } = proposal === undefined ? { applied: 0, agents: 0 } : appliedCount(proposal);
   return (
-    <section className="study-path" aria-label="From the best trial to its use">
+    <section className="study-path" aria-label="Rollout of the best trial">
       <ol className="proposal-stages">
-        <Stage title="Found" progress={proposal === undefined ? "now" : "done"}>
+        <Stage title="Best trial" progress={proposal === undefined ? "now" : "done"}>
           {best === undefined ? (
-            "no trial has ended yet"
+            "no finished trial yet"
           ) : (
             <span>
               <button type="button" className="study-link" onClick={() => onTrial(best.number)}>
                 Trial {best.number}
               </button>
-              {` reads ${errorText(best.error)} wrongly`}
+              {`, validation error ${errorText(best.error)}`}
             </span>
           )}
         </Stage>
         <Stage title="Proposed" progress={proposal === undefined ? "pending" : "done"}>
           {proposal === undefined ? (
-            "when all trials have ended"
+            "when the study finishes"
           ) : (
             <span>
-              <button type="button" className="study-link" onClick={() => onProposal(proposal.id)}>
-                Its settings
-              </button>
+              <button type="button" className="study-link" onClick={() => onProposal(proposal.id)}>Hyperparameters</button>
               {`: ${proposal.changes.map(({ variable, to }) => `${parameterText(variable)} ${valueText(Number(to))}`).join(", ")}`}
             </span>
           )}
@@ -61,18 +59,18 @@ export function StudyPath({ assigns, study, isSearch, onSwitch, onTrial, onPropo
         <Stage title="Voted" progress={stages.voted}>
           {proposal === undefined ? "not reached" : votesSentence(proposal)}
         </Stage>
-        <Stage title="Used" progress={stages.applied}>
+        <Stage title="Applied" progress={stages.applied}>
           {proposal === undefined || stages.applied === "pending" ? (
             "not reached"
           ) : (
             <>
-              <span>{stages.applied === "failed" ? "taken back" : `by ${applied} of ${agents} agents`}</span>
+              <span>{stages.applied === "failed" ? "rolled back" : `by ${applied} of ${agents} agents`}</span>
               <span>{accuracyText(assigns.accuracy, proposal.decidedAtUs ?? 0)}</span>
             </>
           )}
         </Stage>
       </ol>
-      <Button onPress={onSwitch}>{isSearch ? "Show what is agreed" : "Show the trials"}</Button>
+      <Button onPress={onSwitch}>{isSearch ? "Show variables" : "Show trials"}</Button>
     </section>
   );
 }

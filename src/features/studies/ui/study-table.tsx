@@ -8,13 +8,13 @@ const SHOWN = 8;
 
 export function StudyTable({ study, ranked, picked, onPick }: StudyPartProps) {
   const [isWhole, setIsWhole] = useState(false);
-  const title = isWhole ? "All trials, the best first" : "The best trials";
+  const title = isWhole ? "All trials, best first" : "Best trials";
   return (
-    <figure className="chart" aria-label="The best trials">
+    <figure className="chart" aria-label="Best trials">
       <figcaption className="chart-head">
         <h3 className="chart-title">{title}</h3>
         <span className="chart-twin">
-          <Button onPress={() => setIsWhole(!isWhole)}>{isWhole ? "Only the best" : "Show all"}</Button>
+          <Button onPress={() => setIsWhole(!isWhole)}>{isWhole ? "Show best only" : "Show all"}</Button>
         </span>
       </figcaption>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard. */}
@@ -23,7 +23,7 @@ export function StudyTable({ study, ranked, picked, onPick }: StudyPartProps) {
           <thead>
             <tr>
               <th scope="col">Trial</th>
-              <th scope="col">Read wrongly</th>
+              <th scope="col">Validation error</th>
               {study.order.map((name) => (
                 <th key={name} scope="col">
                   {parameterText(name)}

@@ -36,12 +36,12 @@ export function StudyView({ study, picked, onPick, select }: StudyProps) {
   return (
     <div className="study">
       <header className="study-head">
-        <p>{study.pid === null ? "The study is down. This is what it knew last." : plannerText(study)}</p>
+        <p>{study.pid === null ? "The study server is down. Showing its last known state." : plannerText(study)}</p>
         <Standing study={study} best={ranked[0]?.error ?? null} />
       </header>
       <p className="study-picked" aria-live="polite">
         {trial === undefined ? (
-          "Pick a trial to see who ran it, and with what."
+          "Select a trial to see its agent and hyperparameters."
         ) : (
           <>
             Trial {trial.number} on{" "}
@@ -72,9 +72,9 @@ function Standing({ study, best }: { readonly study: StudyRow; readonly best: nu
   const figures: readonly (readonly [string, string])[] = [
     ["trials", `${formatCount(begun)} of ${formatCount(study.trialsMax)}`],
     ["running", formatCount(count("running"))],
-    ["stopped early", formatCount(count("pruned"))],
+    ["pruned", formatCount(count("pruned"))],
     ["failed", formatCount(count("fail"))],
-    ["best reads wrongly", errorText(best)],
+    ["best validation error", errorText(best)],
   ];
   return (
     <dl>
@@ -91,7 +91,7 @@ function Standing({ study, best }: { readonly study: StudyRow; readonly best: nu
 function trialText({ order }: StudyRow, trial: TrialRow): string {
   const { state, error, values, retryOf } = trial;
   const settings = order.map((name, i) => `${parameterText(name)} ${valueText(values[i])}`).join(", ");
-  const result = error === null ? "" : `, ${errorText(error)} read wrongly`;
-  const again = retryOf === null ? "" : ` It tries trial ${retryOf} again.`;
+  const result = error === null ? "" : `, validation error ${errorText(error)}`;
+  const again = retryOf === null ? "" : ` Retry of trial ${retryOf}.`;
   return `(${STATE_WORDS[state]}${result}): ${settings}.${again}`;
 }

@@ -19,14 +19,14 @@ const whoGoes = (figure: string, rule: Text, pids: readonly string[]): PickGate 
   kind: "pick",
   figure,
   question: {
-    en: `b crashes under ${figure}: ${rule.en} Who is started anew?`,
-    de: `b stürzt ab, unter ${figure}: ${rule.de} Wer wird neu gestartet?`,
+    en: `b crashes under ${figure}: ${rule.en} Which children are restarted?`,
+    de: `b stürzt unter ${figure} ab: ${rule.de} Welche Kinder werden neu gestartet?`,
   },
   options: ["a", "b", "c"].map((id, i) => ({ id, target: pids[i] ?? id, text: { en: id, de: id } })),
 });
 
 const restarted = (figure: string, is: readonly string[]): Figure => ({
-  title: { en: `Started anew under ${figure}`, de: `Neu gestartet unter ${figure}` },
+  title: { en: `Restarted under ${figure}`, de: `Neu gestartet unter ${figure}` },
   unit: "",
   band: { is },
 });
@@ -41,11 +41,11 @@ export const letItCrashLesson: Lesson = {
   subtitle: { en: "Let it crash, but how often?", de: "Lass es abstürzen, aber wie oft?" },
   keywords: ["supervisor", "one_for_one", "one_for_all", "rest_for_one", "max_restarts", "escalation"],
   question: {
-    en: "A supervisor starts again what has crashed. Who else has to go, and when does it give up?",
-    de: "Ein Supervisor startet neu, was abgestürzt ist. Wer muss noch gehen, und wann gibt er auf?",
+    en: "A supervisor restarts a child that crashes. Which siblings restart with it, and when does the supervisor give up?",
+    de: "Ein Supervisor startet ein abgestürztes Kind neu. Welche Geschwister starten mit neu, und wann gibt er auf?",
   },
   setting: {
-    en: "Three supervisors each started a, then b, then c. They differ in one word, their strategy. A fourth looks after a worker that fails one second after every start, and may restart three times in five seconds.",
+    en: "Three supervisors each start a, b and c in that order and differ only in their restart strategy. A fourth supervises a worker that crashes one second after every start, and allows three restarts in five seconds.",
     de: "Drei Supervisoren haben je a, dann b, dann c gestartet. Sie unterscheiden sich in einem Wort, ihrer Strategie. Ein vierter betreut einen Worker, der eine Sekunde nach jedem Start scheitert, und darf dreimal in fünf Sekunden neu starten.",
   },
   run,
@@ -53,14 +53,14 @@ export const letItCrashLesson: Lesson = {
     {
       atUs: 1_400_000,
       text: {
-        en: "b under one_for_one is gone, and back.",
-        de: "b unter one_for_one ist weg, und wieder da.",
+        en: "Under one_for_one, b crashes and is restarted.",
+        de: "Unter one_for_one stürzt b ab und wird neu gestartet.",
       },
     },
     {
       atUs: 1_800_000,
       text: {
-        en: "The same under rest_for_one: the rest are those who were started after b.",
+        en: "Now under rest_for_one: “the rest” are the children started after b.",
         de: "Dasselbe unter rest_for_one: Der Rest sind die, die nach b gestartet wurden.",
       },
     },
@@ -71,21 +71,21 @@ export const letItCrashLesson: Lesson = {
     {
       atUs: 3_000_000,
       text: {
-        en: "The faulty worker has used up the third and last restart.",
+        en: "The faulty worker has used its third and last restart.",
         de: "Der fehlerhafte Worker hat den dritten und letzten Neustart verbraucht.",
       },
     },
     {
       atUs: 4_000_000,
       text: {
-        en: "One crash too many: its supervisor ends itself, and leaves the decision to the one above.",
-        de: "Ein Absturz zu viel: Sein Supervisor beendet sich und überlässt die Entscheidung dem über ihm.",
+        en: "The restart intensity is exceeded: the supervisor exits and escalates the failure to its parent.",
+        de: "Die Neustartintensität ist überschritten: Der Supervisor beendet sich und eskaliert den Fehler an seinen Supervisor.",
       },
     },
   ],
   gates: [
-    whoGoes("one_for_one", { en: "each for itself.", de: "jeder für sich." }, ["<n1.4>", "<n1.5>", "<n1.6>"]),
-    whoGoes("rest_for_one", { en: "one, and the rest.", de: "einer, und der Rest." }, [
+    whoGoes("one_for_one", { en: "each child stands alone.", de: "Jedes Kind steht für sich." }, ["<n1.4>", "<n1.5>", "<n1.6>"]),
+    whoGoes("rest_for_one", { en: "one child, and the rest.", de: "Ein Kind, und der Rest." }, [
       "<n1.8>",
       "<n1.9>",
       "<n1.10>",
@@ -94,7 +94,7 @@ export const letItCrashLesson: Lesson = {
       kind: "number",
       figure: "gaveUp",
       question: {
-        en: "At most 3 restarts in 5 seconds, one crash each second from 1 s on. When does the supervisor give up?",
+        en: "The limit is 3 restarts in 5 seconds, and the worker crashes every second, starting at 1 s. When does the supervisor give up?",
         de: "Höchstens 3 Neustarts in 5 Sekunden, ab 1 s jede Sekunde ein Absturz. Wann gibt der Supervisor auf?",
       },
       min: 0,
@@ -121,14 +121,14 @@ export const letItCrashLesson: Lesson = {
     },
     inVain: {
       title: {
-        en: "Questions to a b that is gone, one_for_one",
-        de: "Fragen an ein b, das es nicht mehr gibt, one_for_one",
+        en: "Calls to a dead b, one_for_one",
+        de: "Aufrufe an ein totes b, one_for_one",
       },
       unit: "",
       band: [28, 34],
     },
     afresh: {
-      title: { en: "The same under rest_for_one", de: "Dasselbe unter rest_for_one" },
+      title: { en: "Calls to a dead b, rest_for_one", de: "Aufrufe an ein totes b, rest_for_one" },
       unit: "",
       band: [0, 0],
     },
@@ -136,16 +136,16 @@ export const letItCrashLesson: Lesson = {
   seeds: [1, 2, 3, 4, 5],
   explanation: [
     {
-      en: "A strategy says who depends on whom. one_for_one: nobody. rest_for_one: the later ones on the earlier. one_for_all: each on all, so a goes too.",
+      en: "A strategy expresses dependencies. one_for_one: the children are independent. rest_for_one: later children depend on earlier ones. one_for_all: all depend on each other, so a restarts too.",
       de: "Eine Strategie sagt, wer von wem abhängt. one_for_one: niemand. rest_for_one: die Späteren von den Früheren. one_for_all: jeder von allen, also geht auch a.",
     },
     {
-      en: "Here c does depend on b: it asks the b it knew when it started. Under one_for_one it asked {inVain} times in vain, under rest_for_one {afresh} times, because c was started anew and got to know the new b.",
-      de: "Hier hängt c von b ab: Es fragt das b, das es bei seinem Start kannte. Unter one_for_one fragte es {inVain}-mal vergeblich, unter rest_for_one {afresh}-mal, weil c neu gestartet wurde und das neue b kennenlernte.",
+      en: "Here c depends on b: it keeps the pid that b had when c started. It called a dead pid {inVain} times under one_for_one and {afresh} times under rest_for_one, where c is restarted and looks up the new b.",
+      de: "Hier hängt c von b ab: Es merkt sich beim Start die Pid von b. Unter one_for_one rief es {inVain}-mal eine tote Pid auf, unter rest_for_one {afresh}-mal, weil c dort neu startet und das neue b nachschlägt.",
     },
     {
-      en: "A restart cures what was bad luck. What fails each time is a fault, and at {gaveUp} the supervisor says so by ending itself.",
-      de: "Ein Neustart heilt, was Pech war. Was jedes Mal scheitert, ist ein Fehler, und nach {gaveUp} sagt der Supervisor das, indem er sich beendet.",
+      en: "A restart fixes transient faults, not permanent ones. At {gaveUp} the supervisor exceeds its restart intensity and exits.",
+      de: "Ein Neustart behebt vorübergehende Fehler, keine dauerhaften. Nach {gaveUp} überschreitet der Supervisor seine Neustartintensität und beendet sich.",
     },
   ],
   misconceptions: [
@@ -153,7 +153,7 @@ export const letItCrashLesson: Lesson = {
       id: "crashes-spread",
       isBehind: ({ one_for_one: guess }) => Array.isArray(guess) && guess.length > 1,
       text: {
-        en: "“A crash takes its neighbours along.” Siblings are linked to their supervisor, not to each other.",
+        en: "“A crash takes the siblings down too.” Children are linked to their supervisor, not to each other.",
         de: "„Ein Absturz reißt die Nachbarn mit.“ Geschwister sind mit ihrem Supervisor verbunden, nicht miteinander.",
       },
       counterExample: {
@@ -162,7 +162,7 @@ export const letItCrashLesson: Lesson = {
         untilUs: 1_500_000,
         speed: 0.1,
         look: {
-          en: "Under one_for_one, a and c still have the pids they were started with.",
+          en: "Under one_for_one, a and c keep their original pids.",
           de: "Unter one_for_one haben a und c noch die Pids, mit denen sie gestartet wurden.",
         },
       },
@@ -172,7 +172,7 @@ export const letItCrashLesson: Lesson = {
       isBehind: ({ rest_for_one: guess }) =>
         Array.isArray(guess) && !(guess as readonly string[]).includes("c"),
       text: {
-        en: "“The rest are those before it.” It is those who were started later: they may have relied on b.",
+        en: "“The rest are the children before it.” They are the children started after it, which may depend on b.",
         de: "„Der Rest sind die davor.“ Es sind die später gestarteten: Sie könnten sich auf b verlassen haben.",
       },
       counterExample: {
@@ -181,7 +181,7 @@ export const letItCrashLesson: Lesson = {
         untilUs: 1_900_000,
         speed: 0.1,
         look: {
-          en: "Under rest_for_one c is stopped too, and a stays.",
+          en: "Under rest_for_one, c is also stopped and a keeps running.",
           de: "Unter rest_for_one wird auch c gestoppt, und a bleibt.",
         },
       },
@@ -190,8 +190,8 @@ export const letItCrashLesson: Lesson = {
       id: "a-bigger-budget",
       isBehind: ({ gaveUp }) => Number(gaveUp) >= 5,
       text: {
-        en: "“It has five seconds.” The budget is restarts, not time: a bigger one would only hide the fault for longer.",
-        de: "„Er hat fünf Sekunden.“ Das Budget sind Neustarts, nicht Zeit: Ein größeres würde den Fehler nur länger verstecken.",
+        en: "“It keeps trying for five seconds.” The limit counts restarts within that window; raising it only hides the fault for longer.",
+        de: "„Er versucht es fünf Sekunden lang.“ Das Limit zählt Neustarts in diesem Zeitfenster; ein höheres würde den Fehler nur länger verstecken.",
       },
       counterExample: {
         ...run,
@@ -201,7 +201,7 @@ export const letItCrashLesson: Lesson = {
         untilUs: 9_500_000,
         speed: 2,
         look: {
-          en: "With a thousand restarts it never gives up, and the worker has still done nothing.",
+          en: "With a limit of a thousand restarts it never gives up, and the worker still gets nothing done.",
           de: "Mit tausend Neustarts gibt er nie auf, und der Worker hat immer noch nichts geschafft.",
         },
       },
@@ -210,7 +210,7 @@ export const letItCrashLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "Fails every 2 seconds instead of every one: does this supervisor ever give up?",
+        en: "The worker crashes every 2 seconds instead: does the supervisor ever give up?",
         de: "Scheitert alle 2 Sekunden statt jede: Gibt dieser Supervisor je auf?",
       },
       run: { ...run, parameters: { failsAfterMs: 2_000 }, inputs: [], untilUs: 20_000_000, speed: 2 },
@@ -222,7 +222,7 @@ Supervisor.start_link(children,
   strategy: :rest_for_one,
   max_restarts: 3, max_seconds: 5)`,
     text: {
-      en: "The order of the list is part of the design: what others rely on comes first.",
+      en: "Child order is part of the design: list dependencies first.",
       de: "Die Reihenfolge der Liste gehört zum Entwurf: Worauf sich andere verlassen, steht vorn.",
     },
   },

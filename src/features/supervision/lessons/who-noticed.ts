@@ -22,34 +22,34 @@ export const whoNoticedLesson: Lesson = {
   subtitle: { en: "Who noticed?", de: "Wem ist es aufgefallen?" },
   keywords: ["supervisor", "spawn", "link", "silent failure"],
   question: {
-    en: "Nineteen workers do their duty in the background. Now and then one crashes. Who notices?",
-    de: "Neunzehn Worker tun im Hintergrund ihre Pflicht. Ab und zu stürzt einer ab. Wem fällt es auf?",
+    en: "Nineteen background workers crash from time to time. Who notices?",
+    de: "Neunzehn Hintergrund-Worker stürzen ab und zu ab. Wem fällt es auf?",
   },
   setting: {
-    en: "Both nodes run the same code. A worker meets its mistake after 60 s on average, some sooner, some later. On n1 the workers were merely spawned. On n2 a supervisor started them.",
-    de: "Auf beiden Knoten läuft derselbe Code. Ein Worker trifft im Mittel nach 60 s auf seinen Fehler, mancher früher, mancher später. Auf n1 wurden die Worker nur gestartet (spawn). Auf n2 hat sie ein Supervisor gestartet.",
+    en: "Both nodes run the same code, and a worker crashes after 60 s on average. On n1 the workers were started with a bare spawn. On n2 a supervisor started them.",
+    de: "Auf beiden Knoten läuft derselbe Code, und ein Worker stürzt im Mittel nach 60 s ab. Auf n1 wurden die Worker nur mit spawn gestartet, auf n2 von einem Supervisor.",
   },
   run,
   captions: [
     {
       atUs: 0,
       text: {
-        en: "Nineteen on each side. Nobody can tell the two apart.",
+        en: "Nineteen workers on each node. So far the two look the same.",
         de: "Neunzehn auf jeder Seite. Niemand kann die beiden unterscheiden.",
       },
     },
     {
       atUs: 40_000_000,
       text: {
-        en: "n1 grows empty. Its own logs are silent: whom should a process tell that nobody waits for?",
-        de: "n1 wird leer. In seinen Logs steht nichts: Wem sollte ein Prozess etwas sagen, auf den niemand wartet?",
+        en: "n1 is losing its workers silently: without a link or monitor, no process is notified.",
+        de: "n1 verliert seine Worker unbemerkt: Ohne Link oder Monitor wird kein Prozess benachrichtigt.",
       },
     },
     {
       atUs: 150_000_000,
       text: {
-        en: "On n2 just as many crash. Each time the supervisor hears of it and starts the worker again.",
-        de: "Auf n2 stürzen genauso viele ab. Jedes Mal erfährt es der Supervisor und startet den Worker neu.",
+        en: "Workers crash just as often on n2, but the supervisor receives each exit signal and restarts them.",
+        de: "Auf n2 stürzen Worker genauso oft ab, aber der Supervisor erhält jedes Exit-Signal und startet sie neu.",
       },
     },
   ],
@@ -58,7 +58,7 @@ export const whoNoticedLesson: Lesson = {
       kind: "number",
       figure: "alive",
       question: {
-        en: "How many of the nineteen on n1 are alive after five minutes?",
+        en: "How many of the nineteen workers on n1 are alive after five minutes?",
         de: "Wie viele der neunzehn auf n1 leben nach fünf Minuten noch?",
       },
       min: 0,
@@ -70,7 +70,7 @@ export const whoNoticedLesson: Lesson = {
       kind: "number",
       figure: "noticed",
       question: {
-        en: "And how many of the crashes on n1 has anybody noticed?",
+        en: "How many of the crashes on n1 were detected?",
         de: "Und wie viele der Abstürze auf n1 hat jemand bemerkt?",
       },
       min: 0,
@@ -82,7 +82,7 @@ export const whoNoticedLesson: Lesson = {
       kind: "number",
       figure: "restarts",
       question: {
-        en: "How often has the supervisor on n2 started a worker again by then?",
+        en: "How many restarts has the supervisor on n2 performed by then?",
         de: "Wie oft hat der Supervisor auf n2 bis dahin einen Worker neu gestartet?",
       },
       min: 0,
@@ -100,13 +100,13 @@ export const whoNoticedLesson: Lesson = {
       theory: {
         value: 0.13,
         text: {
-          en: "19 · e⁻⁵: five mean lives have passed.",
+          en: "19 · e⁻⁵: five mean lifetimes have passed.",
           de: "19 · e⁻⁵: Fünf mittlere Lebenszeiten sind vergangen.",
         },
       },
     },
     noticed: {
-      title: { en: "Crashes on n1 that somebody noticed", de: "Abstürze auf n1, die jemand bemerkt hat" },
+      title: { en: "Crashes detected on n1", de: "Erkannte Abstürze auf n1" },
       unit: "",
       band: [0, 0],
     },
@@ -123,7 +123,7 @@ export const whoNoticedLesson: Lesson = {
       theory: {
         value: 95,
         text: {
-          en: "19 workers, 300 s, one crash in 60 s of each: 19 · 300 / 60.",
+          en: "19 workers for 300 s, each crashing once per 60 s: 19 · 300 / 60.",
           de: "19 Worker, 300 s, je ein Absturz in 60 s: 19 · 300 / 60.",
         },
       },
@@ -132,15 +132,15 @@ export const whoNoticedLesson: Lesson = {
   seeds: Array.from({ length: 12 }, (_, i) => i + 1),
   explanation: [
     {
-      en: "A process that was merely spawned belongs to nobody. When it crashes, that is the end of it: {noticed} crashes were noticed on n1, and {alive} workers are left.",
-      de: "Ein Prozess, der nur gestartet wurde, gehört niemandem. Stürzt er ab, war es das: {noticed} Abstürze wurden auf n1 bemerkt, und {alive} Worker sind übrig.",
+      en: "Nothing watches a process started with a bare spawn. When it crashes it stays down: {noticed} crashes were detected on n1, and {alive} workers are left.",
+      de: "Einen nur mit spawn gestarteten Prozess überwacht niemand. Stürzt er ab, bleibt er weg: Auf n1 wurden {noticed} Abstürze erkannt, und {alive} Worker sind übrig.",
     },
     {
-      en: "A supervisor is linked to its children. A link carries the news of every end, whatever the reason, and the supervisor has one answer: start it again. It did so {restarts} times, and {supervised} are alive.",
-      de: "Ein Supervisor ist mit seinen Kindern verbunden (link). Die Verbindung trägt jedes Ende weiter, gleich aus welchem Grund, und der Supervisor hat eine Antwort: neu starten. Das tat er {restarts} Mal, und {supervised} leben.",
+      en: "A supervisor is linked to its children and traps exits, so it learns of every exit and restarts the child. It did so {restarts} times, and {supervised} workers are alive.",
+      de: "Ein Supervisor ist mit seinen Kindern verlinkt und fängt Exit-Signale ab. So erfährt er von jedem Ende und startet das Kind neu. Das tat er {restarts}-mal, und {supervised} Worker leben.",
     },
     {
-      en: "Nothing was repaired. The mistake is still in the code; it just no longer ends the work.",
+      en: "The bug is still in the code. It just no longer stops the work.",
       de: "Repariert wurde nichts. Der Fehler steckt noch im Code; er beendet nur nicht mehr die Arbeit.",
     },
   ],
@@ -149,7 +149,7 @@ export const whoNoticedLesson: Lesson = {
       id: "somebody-would-have-noticed",
       isBehind: ({ noticed }) => Number(noticed) >= 1,
       text: {
-        en: "“An error log would have told us.” It tells whoever reads it. No process was told, so none could do anything.",
+        en: "“The error log would have told us.” Only if someone reads it. No process was notified, so none could recover.",
         de: "„Das steht doch im Fehlerprotokoll.“ Da steht es für den, der es liest. Kein Prozess hat es erfahren, also konnte keiner etwas tun.",
       },
       counterExample: {
@@ -157,8 +157,8 @@ export const whoNoticedLesson: Lesson = {
         untilUs: 60_000_000,
         lens: "telemetry",
         look: {
-          en: "Compare the crashes with those that somebody noticed: for the merely spawned there is no such line.",
-          de: "Vergleiche die Abstürze mit denen, die jemand bemerkt hat: Für die nur Gestarteten gibt es diese Linie nicht.",
+          en: "Compare all crashes with detected crashes: the unsupervised workers have no line in the second chart.",
+          de: "Vergleiche alle Abstürze mit den erkannten: Für die Worker ohne Supervisor fehlt im zweiten Diagramm die Linie.",
         },
       },
     },
@@ -166,7 +166,7 @@ export const whoNoticedLesson: Lesson = {
       id: "half-of-them",
       isBehind: ({ alive }) => Number(alive) >= 5,
       text: {
-        en: "“It cannot be that bad.” With every mean life that passes, about a third of the rest is left.",
+        en: "“It cannot be that bad.” After each mean lifetime only about a third of the remaining workers survive.",
         de: "„So schlimm kann es nicht sein.“ Mit jeder mittleren Lebenszeit bleibt etwa ein Drittel des Rests.",
       },
       counterExample: {
@@ -183,15 +183,15 @@ export const whoNoticedLesson: Lesson = {
       id: "supervised-do-not-crash",
       isBehind: ({ restarts }) => Number(restarts) < 40,
       text: {
-        en: "“Supervised processes crash less.” They crash more often: whoever lives again can crash again.",
-        de: "„Beaufsichtigte Prozesse stürzen seltener ab.“ Sie stürzen öfter ab: Wer wieder lebt, kann wieder abstürzen.",
+        en: "“Supervised processes crash less.” There are more crashes in total, because a restarted worker can crash again.",
+        de: "„Überwachte Prozesse stürzen seltener ab.“ Insgesamt gibt es mehr Abstürze, denn ein neu gestarteter Worker kann wieder abstürzen.",
       },
       counterExample: {
         ...run,
         untilUs: 240_000_000,
         lens: "telemetry",
         look: {
-          en: "On n2 there are several times as many crashes, and all nineteen are at work.",
+          en: "n2 has several times as many crashes, yet all nineteen workers are running.",
           de: "Auf n2 gibt es ein Mehrfaches an Abstürzen, und alle neunzehn sind bei der Arbeit.",
         },
       },
@@ -200,38 +200,38 @@ export const whoNoticedLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "Give the workers of n1 a supervisor as well: the same mistakes, another end.",
+        en: "Supervise the workers on n1 too: the same bugs, a different outcome.",
         de: "Gib auch den Workern auf n1 einen Supervisor: dieselben Fehler, ein anderes Ende.",
       },
       run: { ...run, parameters: { adopted: true } },
     },
     {
       text: {
-        en: "Better code, a crash in ten minutes instead of one: does that save n1?",
+        en: "Better code that crashes every ten minutes instead of every minute: does that save n1?",
         de: "Besserer Code, ein Absturz in zehn Minuten statt in einer: Rettet das n1?",
       },
       run: { ...run, parameters: { meanLifeS: 600 } },
     },
     {
       text: {
-        en: "Who is above whom? Look at the same run as a tree.",
-        de: "Wer steht über wem? Sieh dir denselben Lauf als Baum an.",
+        en: "View the same run as a supervision tree.",
+        de: "Sieh dir denselben Lauf als Supervision-Baum an.",
       },
       run: { ...run, lens: "supervision" },
     },
   ],
   elixir: {
-    code: `# Nobody will ever know how this ended:
+    code: `# No process is notified when this exits:
 spawn(fn -> check_health_forever() end)
 
-# The same work, with somebody who cares:
+# The same work under a supervisor:
 children = [
   Supervisor.child_spec({Task, &check_health_forever/0}, restart: :permanent)
 ]
 
 Supervisor.start_link(children, strategy: :one_for_one)`,
     text: {
-      en: "Search your code for spawn. Each one is a place where work can end without anybody knowing.",
+      en: "Search your code for spawn. Each call is a place where work can stop unnoticed.",
       de: "Such in deinem Code nach spawn. Jedes davon ist eine Stelle, an der Arbeit enden kann, ohne dass es jemand erfährt.",
     },
   },

@@ -99,8 +99,8 @@ export const letItCrash: Scenario = {
   schedulers: 2,
   handlerCostUs: 20,
   parameters: [
-    { name: "intensity", title: "Restarts allowed in 5 s", initial: 3, min: 0, max: 1_000, isWhole: true },
-    { name: "failsAfterMs", title: "Fails … ms after each start", initial: 1_000, min: 1, max: 60_000 },
+    { name: "intensity", title: "Max restarts in 5 s", initial: 3, min: 0, max: 1_000, isWhole: true },
+    { name: "failsAfterMs", title: "Time from start to crash (ms)", initial: 1_000, min: 1, max: 60_000 },
   ],
   resources: [],
   checkers: SUPERVISION_CHECKERS,

@@ -103,8 +103,8 @@ export const supervisionBasics: Scenario = {
   schedulers: 2,
   handlerCostUs: 20,
   parameters: [
-    { name: "poisonPerMille", title: "Poisonous jobs per thousand", initial: 4, min: 0, max: 1_000 },
-    { name: "bareWorkers", title: "Workers nobody supervises", initial: 0, min: 0, max: 19, isWhole: true },
+    { name: "poisonPerMille", title: "Jobs that crash their worker (per 1,000)", initial: 4, min: 0, max: 1_000 },
+    { name: "bareWorkers", title: "Unsupervised workers", initial: 0, min: 0, max: 19, isWhole: true },
   ],
   resources: [],
   checkers: SUPERVISION_CHECKERS,

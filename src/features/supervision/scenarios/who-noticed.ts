@@ -53,10 +53,10 @@ type Care = (typeof CARE)[number];
 
 const CHARTS: readonly ScenarioChart[] = [
   { id: "alive", title: "Workers alive", unit: "", kind: "level", read: meterOf("alive") },
-  { id: "crashed", title: "Crashes so far", unit: "", kind: "level", read: meterOf("crashed") },
+  { id: "crashed", title: "Total crashes", unit: "", kind: "level", read: meterOf("crashed") },
   {
     id: "noticed",
-    title: "Crashes that somebody noticed",
+    title: "Crashes detected",
     unit: "",
     kind: "level",
     read: meterOf("noticed"),
@@ -142,8 +142,8 @@ export const whoNoticed: Scenario = {
   schedulers: 4,
   handlerCostUs: 20,
   parameters: [
-    { name: "meanLifeS", title: "A worker crashes after … s on average", initial: 60, min: 1, max: 3_600 },
-    { name: "adopted", title: "The workers of n1 are supervised as well", initial: false },
+    { name: "meanLifeS", title: "Mean time to crash (s)", initial: 60, min: 1, max: 3_600 },
+    { name: "adopted", title: "Supervise the workers on n1 too", initial: false },
   ],
   campaignParameters: { meanLifeS: 30 },
   resources: [],

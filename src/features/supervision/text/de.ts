@@ -5,12 +5,12 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "supervision-basics":
-      "Ein Knoten, drei Supervisoren mit verschiedenen Strategien über denselben Workern. Lass überall b abstürzen und vergleiche.",
+      "Drei Supervisoren führen dieselben Worker unter one_for_one, one_for_all und rest_for_one aus. Lass überall b abstürzen und vergleiche.",
     "supervision-strategies":
-      "Alle Strategien, Neustart-Arten und Wege aufzugeben. Rate, wer mit b untergeht, dann lass es abstürzen.",
+      "Alle Neustartstrategien, Restart-Typen und Shutdown-Optionen in einem Baum. Sag voraus, welche Kinder mit b neu starten, dann lass es abstürzen.",
     "who-noticed":
-      "Neunzehn Worker stürzen ab und zu ab. Auf n1 sieht niemand nach ihnen, auf n2 ein Supervisor. Wie viele sind nach fünf Minuten übrig?",
+      "Neunzehn Worker stürzen zufällig ab, auf n1 ohne Supervisor, auf n2 mit. Wie viele leben nach fünf Minuten?",
     "let-it-crash":
-      "Dieselben a, b und c unter drei Strategien, und ein Worker, dem kein Neustart hilft. Lass b abstürzen: Wer geht mit?",
+      "Die Worker a, b und c laufen unter drei Strategien, daneben ein Worker, der nach jedem Neustart abstürzt. Wann gibt ein Supervisor auf?",
   },
 };
