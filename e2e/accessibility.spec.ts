@@ -58,7 +58,7 @@ for (const [name, places, open] of SWEEPS)
 
 /** What is no place over a run: pages that a link opens. */
 const PAGES = {
-  "a question of a lesson": ["#/?lesson=two-halves", /How long after the last word/],
+  "a question of a lesson": ["#/?lesson=two-halves", /how long after n1's last heartbeat/],
   "a class page": [
     "#/run/partition-3-2?t=5&ask=1.3;Two_halves~8V;5:one:Who_may_write_now?:the_side_with_three/*n1/nobody~RJ",
     /Who may write now/,
@@ -108,8 +108,8 @@ test("the words of a run that is told in German are German to a screen reader", 
   const details = await openPopover(page, "Run details");
   await details.getByRole("combobox", { name: "Words" }).selectOption({ label: "Deutsch, einfach" });
   await closePopover(details);
-  await expect(page.getByText(/läuft ein fehlertoleranter Cluster/)).toHaveJSProperty("lang", "");
-  await expect(page.locator("[lang=de]", { hasText: /läuft ein fehlertoleranter Cluster/ })).toBeVisible();
+  await expect(page.getByText(/trainieren einen Ziffernklassifikator/)).toHaveJSProperty("lang", "");
+  await expect(page.locator("[lang=de]", { hasText: /trainieren einen Ziffernklassifikator/ })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });
 

@@ -9,13 +9,13 @@ test("hours are sold one by one, then together", async ({ page }) => {
   await openPage(page, "#/run/all-or-nothing?seed=42&speed=max&until=12.5");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 12_500_000 && !playing);
   const market = page.getByRole("region", { name: "Market", exact: true });
-  const hours = market.getByRole("figure", { name: "Who got which hours" });
-  await expect(hours.getByText("for nothing", { exact: true })).not.toHaveCount(0);
+  const hours = market.getByRole("figure", { name: "Allocation of hours" });
+  await expect(hours.getByText("unusable", { exact: true })).not.toHaveCount(0);
   expect(await axeFindings(page)).toEqual([]);
 
-  await market.getByRole("combobox", { name: "Rule" }).selectOption("Together (VCG)");
+  await market.getByRole("combobox", { name: "Rule" }).selectOption("Combinatorial (VCG)");
   await runUntil(page, "15.5");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 15_500_000 && !playing);
-  await expect(market).toContainText(/Value made, of the best possible100\s%/);
-  await expect(hours.getByText("for nothing", { exact: true })).toHaveCount(0);
+  await expect(market).toContainText(/Efficiency100\s%/);
+  await expect(hours.getByText("unusable", { exact: true })).toHaveCount(0);
 });

@@ -1,4 +1,4 @@
-// One process to serve them all: the queue is seen to grow, and the first caller gives up in second 30.
+// The GenServer bottleneck: the queue is seen to grow, and the first caller gives up in second 30.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -6,7 +6,7 @@ import { openPage, waitForRun } from "./page.ts";
 
 test("the queue grows before anybody complains", async ({ page }) => {
   await openPage(page, "#/run/bottleneck?seed=42&speed=max&until=31");
-  const lanes = page.getByRole("list", { name: "Lanes" });
+  const lanes = page.getByRole("list", { name: "Servers" });
   await expect(lanes.getByRole("listitem")).toHaveCount(1);
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 31_000_000 && !playing);
   await expect(lanes.getByRole("listitem")).toContainText(/waiting3.1\d\d/);

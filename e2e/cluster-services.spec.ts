@@ -11,14 +11,14 @@ async function openAt(page: Page, seconds: number, more = ""): Promise<void> {
 
 test.setTimeout(180_000);
 
-const standing = (page: Page) => page.getByRole("list", { name: "How things stand" });
+const standing = (page: Page) => page.getByRole("list", { name: "Cluster status" });
 
 test("the story: all well, then a cut that makes two opinions and moves the jobs", async ({ page }) => {
   await openAt(page, 3);
-  await expect(standing(page).getByText("Every node takes every other one for alive.")).toBeVisible();
-  await expect(standing(page).getByText("6 of 6 jobs run.")).toBeVisible();
+  await expect(standing(page).getByText("Every node sees all the others as alive.")).toBeVisible();
+  await expect(standing(page).getByText("6 of 6 jobs are running.")).toBeVisible();
   await openAt(page, 12);
-  await expect(standing(page).getByText(/n4 and n5 doubt that n1, n2 and n3 live/)).toBeVisible();
+  await expect(standing(page).getByText(/n4 and n5 suspect n1, n2 and n3/)).toBeVisible();
   await page.keyboard.press("1");
   await expect(page.getByRole("region", { name: "Cluster" })).toBeHidden();
   await page.keyboard.press("w");

@@ -15,9 +15,9 @@ async function compareLearningRate(page: Page, value: string): Promise<void> {
   await page.keyboard.press("b");
   const panel = page.getByRole("main", { name: "Compare" });
   await expect(panel).toBeFocused();
-  await panel.getByLabel("Different in B").selectOption({ label: "Learning rate at the start" });
+  await panel.getByLabel("Different in B").selectOption({ label: "Initial learning rate" });
   await expect(panel.getByLabel("Different in B")).toContainText(
-    "One server too few is taken for a majority",
+    "The quorum is one server too small",
   );
   await panel.getByLabel("Value in B").fill(value);
   await panel.getByRole("button", { name: "Compare", exact: true }).click();
@@ -30,7 +30,7 @@ test("another learning rate: the table differs, the first difference is jumped t
   await openAtEight(page);
   await compareLearningRate(page, "0.02");
   const panel = page.getByRole("main", { name: "Compare" });
-  await expect(panel.getByRole("row", { name: /Learning rate at the start 0\.002 0\.02/ })).toBeVisible();
+  await expect(panel.getByRole("row", { name: /Initial learning rate 0\.002 0\.02/ })).toBeVisible();
   const accuracy = panel.getByRole("row", { name: /Held-out accuracy, mean/ });
   await expect(accuracy).toHaveText(/points/);
   await expect(panel.getByText(/run B/).first()).toBeVisible();
@@ -56,7 +56,7 @@ test("swapping opens B as the run, with what was A as the other", async ({ page 
   const panel = page.getByRole("main", { name: "Compare" });
   await panel.getByRole("button", { name: "Swap" }).click();
   await expect.poll(() => page.url()).toMatch(/set=learningRate:0\.02/);
-  await expect(panel.getByRole("row", { name: /Learning rate at the start 0\.02 0\.002/ })).toBeVisible({
+  await expect(panel.getByRole("row", { name: /Initial learning rate 0\.02 0\.002/ })).toBeVisible({
     timeout: 60_000,
   });
 });

@@ -11,7 +11,7 @@ async function openAt(page: Page, scenario: string, lens: string, seconds: numbe
 
 test.setTimeout(180_000);
 
-const picture = (page: Page) => page.getByRole("application", { name: "Logs of the servers" });
+const picture = (page: Page) => page.getByRole("application", { name: "Server logs" });
 
 test("an entry is found by keys and told in words", async ({ page }) => {
   await openAt(page, "learning-cluster", "stage", 4);
@@ -37,12 +37,12 @@ test("a leader that is cut off: the words, the next leader, and back to just bef
   await openAt(page, "learning-cluster", "consensus", 4);
   const { leader } = await waitForRun(page, (run) => run.leader !== null);
   const panel = page.getByRole("region", { name: `Server ${leader}` });
-  await panel.getByRole("button", { name: /^Cut off/ }).click();
+  await panel.getByRole("button", { name: /^Isolate/ }).click();
   await expect(
-    page.getByText(new RegExp(`${leader} leads term 1 but no longer reaches a quorum`)),
+    page.getByText(new RegExp(`${leader} leads term 1 but can no longer reach a quorum`)),
   ).toBeVisible();
-  const sides = page.getByRole("region", { name: "Who can decide" });
-  await expect(sides.getByText(/still believes that it leads term 1/)).toBeVisible();
+  const sides = page.getByRole("region", { name: "Quorum" });
+  await expect(sides.getByText(/still considers itself the leader of term 1/)).toBeVisible();
   await page.getByRole("combobox", { name: /speed/i }).first().selectOption({ label: "1×" });
   await page.getByRole("button", { name: "Play", exact: false }).first().click();
   await waitForRun(page, (run) => run.term > 1 && run.leader !== null && run.leader !== leader);
@@ -56,7 +56,7 @@ test("a leader that is cut off: the words, the next leader, and back to just bef
   await waitForRun(page, (run) => !run.playing && run.nowUs < nowUs && run.nowUs > 4_000_000);
   // The old leader has given up by then, or is about to.
   await expect(
-    page.getByText(/no longer reaches a quorum|Nothing can be committed until there is a leader/).first(),
+    page.getByText(/can no longer reach a quorum|Nothing can be committed until there is a leader/).first(),
   ).toBeVisible();
   expect((await readRun(page))?.term).toBeLessThan(2);
 });
@@ -71,7 +71,7 @@ for (const theme of ["light", "dark"] as const) {
     await page.keyboard.press("End");
     await page.keyboard.press("Enter");
     await expect(
-      page.getByRole("region", { name: "Who can decide" }).getByText(/Minority side/),
+      page.getByRole("region", { name: "Quorum" }).getByText(/Minority side/),
     ).toBeVisible();
     expect(await axeFindings(page)).toEqual([]);
   });
@@ -81,7 +81,7 @@ test("a scenario without a replicated log says so, and on a phone the lanes fit"
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, "supervision-basics", "consensus", 2);
   await expect(page.getByText("This scenario has no replicated log")).toBeVisible();
-  await page.getByRole("button", { name: "Open the learning cluster" }).click();
+  await page.getByRole("button", { name: "Open a Raft scenario" }).click();
   await expect(picture(page)).toBeVisible();
   const isWider = await page.evaluate(() => {
     const lens = document.querySelector(".consensus-lens");

@@ -6,8 +6,8 @@ import { openPage, waitForRun } from "./page.ts";
 test("a healthy service dies of a sick one, unless a breaker opens", async ({ page }) => {
   await openPage(page, "#/run/fail-fast?seed=42&lens=telemetry&speed=max&until=20");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 20_000_000 && !playing);
-  const stock = page.getByRole("figure", { name: "Answers of the healthy stock" });
-  await expect(stock).toContainText(/fails fast\s*50/);
-  await expect(stock).toContainText(/waits\s*2\d/);
+  const stock = page.getByRole("figure", { name: "Successful stock calls" });
+  await expect(stock).toContainText(/circuit breaker\s*50/);
+  await expect(stock).toContainText(/timeout only\s*2\d/);
   await expect(page.getByText(/The circuit breaker of reviews on n3 opened/).first()).toBeVisible();
 });

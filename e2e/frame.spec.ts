@@ -70,7 +70,7 @@ test("a panel opened from a menu by keyboard takes the focus and gives it back; 
 test("a link to a page that does not apply opens it", async ({ page }) => {
   await openPage(page, "#/run/supervision-basics?lens=market");
   const navigation = page.getByRole("navigation");
-  await expect(page.getByText("Nothing is sold here")).toBeVisible();
+  await expect(page.getByText("No market is running")).toBeVisible();
   await navigation.getByRole("button", { name: "Topology" }).click();
   await expect(navigation.getByRole("button", { name: /Market|Replication/ })).toHaveCount(0);
 });

@@ -10,9 +10,9 @@ test("a mistake is hunted down from the lesson, made small and explained", async
   test.setTimeout(400_000);
   await openPage(page, "#/?lesson=green-for-years");
   const lesson = page.getByRole("complementary", { name: "Lessons" });
-  await lesson.getByRole("radio", { name: "After some thousands" }).check();
-  await lesson.getByRole("spinbutton", { name: /How many seeds until/ }).fill("100");
-  await lesson.getByRole("spinbutton", { name: /How many of those faults/ }).fill("1");
+  await lesson.getByRole("radio", { name: "After a few thousand" }).check();
+  await lesson.getByRole("spinbutton", { name: /how many seeds does it take/ }).fill("100");
+  await lesson.getByRole("spinbutton", { name: /How many are needed to reproduce/ }).fill("1");
   await lesson.getByRole("button", { name: "Run it" }).click();
 
   // Its own run, in which nodes crash by script, is not taken for another one, and does not break.
@@ -45,7 +45,7 @@ test("a mistake is hunted down from the lesson, made small and explained", async
   expect(link).toContain("plant=raft_small_quorum");
   expect(link).toContain("lesson=green-for-years");
   await lesson.getByRole("button", { name: "Show the result now" }).click();
-  await expect(lesson.getByRole("region", { name: /When does it turn red/ })).toContainText(
+  await expect(lesson.getByRole("region", { name: /When does it fail/ })).toContainText(
     "Not quite",
     PATIENT,
   );

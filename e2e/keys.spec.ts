@@ -95,7 +95,7 @@ test("pictures: space-time, consensus and density are walked in, and have tables
   await openAtRest(page, "learning-cluster", 4);
   for (const [key, picture, button, table] of [
     ["8", "Space-time picture", "Table", page.getByRole("grid", { name: "Events in order" })],
-    ["9", "Logs of the servers", "Tables", page.getByRole("region", { name: "Entries" })],
+    ["9", "Server logs", "Tables", page.getByRole("region", { name: "Entries" })],
     ["7", "All processes as a picture", "Table", page.getByRole("region", { name: "The picture as tables" })],
   ] as const) {
     await enter(page, key);
@@ -122,7 +122,7 @@ test("variables and telemetry: each chart is read by samples, and as a table", a
 test("queues: lanes open by Enter, and their charts are read", async ({ page }) => {
   await openAtRest(page, "bottleneck", 6);
   await enter(page, "0");
-  await tabTo(page, page.getByRole("list", { name: "Lanes" }).getByRole("button"));
+  await tabTo(page, page.getByRole("list", { name: "Servers" }).getByRole("button"));
   await press(page, "Enter");
   await opened(page, /<n\d\.\d+>/);
   await readChart(page);
@@ -140,7 +140,7 @@ test("market: the rule and what an agent says are changed by keys, its agents op
   await tabTo(page, page.getByRole("table").getByRole("button", { name: "agent_1" }));
   await press(page, "Enter");
   await opened(page, /<n2\.\d+>/);
-  await tabTo(page, page.getByRole("combobox", { name: "What agent_1 says its jobs are worth" }));
+  await tabTo(page, page.getByRole("combobox", { name: "Bid strategy of agent_1" }));
 });
 
 test("cluster is a table: its nodes open by Enter", async ({ page }) => {

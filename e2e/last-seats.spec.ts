@@ -16,8 +16,8 @@ test("those who ask turn people away, those who do not sell seats twice", async 
       .filter({ hasText: name })
       .locator("dd");
   for (const strict of ["Two-phase commit", "Paxos", "Raft"])
-    await expect(figure(strict, "sold twice")).toHaveText("0");
-  await expect(figure("Last write wins", "sold twice")).not.toHaveText("0");
-  await expect(figure("Last write wins", "left unserved")).toHaveText("0");
+    await expect(figure(strict, "oversold")).toHaveText("0");
+  await expect(figure("Last write wins", "oversold")).not.toHaveText("0");
+  await expect(figure("Last write wins", "timed out")).toHaveText("0");
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -10,7 +10,7 @@ const panel = (page: Page) => page.getByRole("complementary", { name: "Lessons" 
 
 test("a lesson by keys only, left and taken up again", async ({ page }) => {
   await openPage(page, "#/?lesson=let-it-crash");
-  await expect(panel(page).getByRole("heading", { name: /Who else has to go/ })).toBeFocused();
+  await expect(panel(page).getByRole("heading", { name: /Which siblings restart with it/ })).toBeFocused();
   // Words of the glossary stand on the way.
   const first = panel(page).getByRole("checkbox", { name: "a" }).first();
   while (!(await first.evaluate((box) => box === document.activeElement))) await page.keyboard.press("Tab");

@@ -10,7 +10,7 @@ test("two leaders: found in the menu, opened at its instant, and still there aft
   await openPage(page, "#/run/learning-cluster");
   await waitForRun(page, (run) => run.nowUs > 0);
   await page.getByRole("button", { name: /^Scenario:/ }).press("Enter");
-  const link = page.getByRole("link", { name: /^Two leaders, one is wrong/ });
+  const link = page.getByRole("link", { name: /^A stale leader after a GC pause/ });
   await expect(link).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
   await link.press("Enter");

@@ -14,7 +14,7 @@ test("from the palette to the verdict, with looks that are counted", async ({ pa
   await page.getByRole("combobox", { name: "Command" }).fill("incident: somebody");
   await page.keyboard.press("Enter");
   await expect(board(page)).toContainText("Incident 7");
-  await expect(board(page).getByRole("alert")).toContainText("You are called", { timeout: 60_000 });
+  await expect(board(page).getByRole("alert")).toContainText("You have been paged", { timeout: 60_000 });
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 38_000_000 && !playing);
   expect(await axeFindings(page)).toEqual([]);
 
@@ -24,33 +24,33 @@ test("from the palette to the verdict, with looks that are counted", async ({ pa
   await expect(page.getByRole("complementary")).toHaveCount(0);
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await expect(page.getByText("has locked the tools")).toBeVisible();
-  await expect(board(page)).toContainText("Looks left: 4");
+  await expect(board(page)).toContainText("Checks left: 4");
 
-  await page.getByRole("button", { name: "Look at the calls of all servers" }).press("Enter");
+  await page.getByRole("button", { name: "Check the calls of all servers" }).press("Enter");
   const server = board(page).getByRole("listitem").filter({ hasText: "n5" });
-  await expect(server).toContainText("21 of 21 without an answer");
-  await page.getByRole("button", { name: /^Look : Work, n5/ }).press("Enter");
-  await expect(server).toContainText("works on nothing");
-  await page.getByRole("button", { name: /^Look : Mailbox, n5/ }).press("Enter");
+  await expect(server).toContainText("21 of 21 timed out");
+  await page.getByRole("button", { name: /^Check : Load, n5/ }).press("Enter");
+  await expect(server).toContainText("no messages handled");
+  await page.getByRole("button", { name: /^Check : Mailbox, n5/ }).press("Enter");
   await expect(server.getByText("waiting: 60")).toBeFocused();
-  await expect(board(page)).toContainText("Looks left: 1");
+  await expect(board(page)).toContainText("Checks left: 1");
 
   // Time does not pass by itself, and what was let pass is lost.
   await page.keyboard.press("Space");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 38_000_000 && !playing);
-  await page.getByRole("button", { name: "Let 10 s pass" }).press("Enter");
+  await page.getByRole("button", { name: "Wait 10 s" }).press("Enter");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 48_000_000 && !playing);
   await expect(board(page)).toContainText("Time lost: 10 s");
   await expect(page).toHaveURL(/t=48/);
   await page.reload();
-  await expect(board(page)).toContainText("Looks left: 1", { timeout: 60_000 });
+  await expect(board(page)).toContainText("Checks left: 1", { timeout: 60_000 });
 
   await page.getByRole("radio", { name: "n5" }).press("Space");
-  await page.getByRole("radio", { name: /^It hangs/ }).press("Space");
-  await page.getByRole("button", { name: "That is it" }).press("Enter");
-  await expect(board(page).getByRole("heading", { name: "Right: n5 hangs" })).toBeFocused();
+  await page.getByRole("radio", { name: /^It is hung/ }).press("Space");
+  await page.getByRole("button", { name: "Submit diagnosis" }).press("Enter");
+  await expect(board(page).getByRole("heading", { name: "Correct: n5 is hung" })).toBeFocused();
   await expect(board(page)).toContainText("60 points");
-  await expect(board(page)).toContainText("Your looks left no other answer.");
+  await expect(board(page)).toContainText("Your checks ruled out every other answer.");
   await expect(page.getByLabel("Narration", { exact: true })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
   await page.getByRole("link", { name: "Next incident" }).press("Enter");

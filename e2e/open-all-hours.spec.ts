@@ -14,13 +14,13 @@ test("the exchange is killed, and no order is lost", async ({ page }) => {
   expect(await axeFindings(page)).toEqual([]);
 
   await market
-    .getByRole("combobox", { name: "How agent_1 finds its prices" })
-    .selectOption("learns from trades");
+    .getByRole("combobox", { name: "Strategy of agent_1" })
+    .selectOption("ZIP (adaptive)");
   await market.getByRole("button", { name: "Kill the exchange" }).click();
   await runUntil(page, "8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
   await expect(page.getByRole("region", { name: "Narration" })).toContainText(
-    /Another matching engine has taken over: \d+ orders waiting/,
+    /A new matching engine took over: \d+ orders resting/,
   );
   await expect(page).toHaveURL(/set_strategy.*kill_process/);
 });

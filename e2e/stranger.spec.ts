@@ -38,7 +38,7 @@ async function predictWrongly(page: Page): Promise<void> {
   await expect(lesson.getByRole("button", { name: "Run it" })).toBeDisabled();
   await lesson.getByRole("checkbox", { name: "n1" }).check();
   await lesson.getByRole("checkbox", { name: "n2" }).check();
-  await lesson.getByRole("spinbutton", { name: /How long after the last word/ }).fill("400");
+  await lesson.getByRole("spinbutton", { name: /how long after n1's last heartbeat/ }).fill("400");
   await lesson.getByRole("radio", { name: "They are merged with the others" }).check();
   await lesson.getByRole("button", { name: "Run it" }).click();
 }
@@ -58,7 +58,7 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
     .click();
   await predictWrongly(page);
   await lesson.getByRole("button", { name: "Show the result now" }).click();
-  const writers = lesson.getByRole("region", { name: /On which servers/ });
+  const writers = lesson.getByRole("region", { name: /Which servers commit/ });
   await expect(writers.getByText("Not quite")).toBeVisible();
   const wait = lesson.getByRole("region", { name: /How long after/ });
   await expect(wait.getByText(/\d\sms too much/)).toBeVisible();
@@ -74,6 +74,6 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   await other.goto(link);
   expect(await hash(other)).toBe(await hash(page));
   await expect(other.getByRole("treeitem", { name: /^n3\b/, selected: true })).toBeVisible();
-  const same = lessons(other).getByRole("region", { name: /On which servers/ });
+  const same = lessons(other).getByRole("region", { name: /Which servers commit/ });
   await expect(same).toHaveText((await writers.textContent()) ?? "");
 });

@@ -18,14 +18,14 @@ test("moments are put in order, presented with arrow keys, and the address leads
   const panel = page.getByRole("complementary", { name: "Teach" });
   await panel.getByRole("tab", { name: "Talk" }).click();
   await panel.getByRole("button", { name: /^Add t 2\.000 s/ }).click();
-  await panel.getByLabel("Add a moment worth seeing").selectOption("Two leaders, one is wrong");
+  await panel.getByLabel("Add a moment worth seeing").selectOption("A stale leader after a GC pause");
   await panel.getByRole("button", { name: "Earlier" }).nth(1).click();
   await panel.getByLabel("Caption of moment 2").fill("Nothing is wrong: a day in the life");
   expect(await axeFindings(page)).toEqual([]);
   await panel.getByRole("button", { name: "Present", exact: true }).click();
   const talk = page.getByRole("region", { name: "Talk" });
-  await expect(talk).toContainText("Two leaders, one is wrong");
-  await expect(page.getByText(/still believes that it leads/)).toBeVisible();
+  await expect(talk).toContainText("A stale leader after a GC pause");
+  await expect(page.getByText(/still considers itself the leader/)).toBeVisible();
   const { hash } = await waitForRun(page, (run) => !run.playing && run.nowUs === 5_000_300);
   await page.keyboard.press("ArrowRight");
   await expect(talk).toContainText("Nothing is wrong: a day in the life2 / 2");

@@ -9,11 +9,11 @@ test("trials are ranked and picked, and the trial of a killed agent is tried aga
   await openPage(page, "#/run/tune-digits?seed=42&speed=max&until=8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
   const lens = page.getByRole("region", { name: "Variables", exact: true });
-  await expect(lens).toContainText("TPE says what to try next");
+  await expect(lens).toContainText("Sampler: TPE");
   await expect(lens).toContainText(/failed\s*0/);
   expect(await axeFindings(page)).toEqual([]);
 
-  await lens.getByRole("slider", { name: "Trials, the best first" }).focus();
+  await lens.getByRole("slider", { name: "Trials, best first" }).focus();
   await page.keyboard.press("Home");
   const agent = lens.getByRole("button", { name: /^agent_\d$/ });
   await expect(agent).toBeVisible();

@@ -8,16 +8,16 @@ import { openPage, waitForRun } from "./page.ts";
 test("from the best trial to the proposal, its votes and the gain, and back", async ({ page }) => {
   await openPage(page, "#/run/tune-together?seed=42&speed=max&until=2");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 2_000_000 && !playing);
-  const way = page.getByRole("region", { name: "From the best trial to its use" });
-  await expect(way).toContainText("when all trials have ended");
+  const way = page.getByRole("region", { name: "Rollout of the best trial" });
+  await expect(way).toContainText("when the study finishes");
 
   await runUntil(page, "12");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 12_000_000 && !playing);
   await expect(way).toContainText("by 10 of 10 agents");
-  await expect(way).toContainText(/read rightly: [345]\d.* before, 9\d.* now/);
+  await expect(way).toContainText(/accuracy: [345]\d.* before, 9\d.* now/);
   expect(await axeFindings(page)).toEqual([]);
 
-  await way.getByRole("button", { name: "Its settings" }).press("Enter");
+  await way.getByRole("button", { name: "Hyperparameters" }).press("Enter");
   await expect(page.getByText("Settled: every agent that is up applies it")).toBeVisible();
   await expect(page.getByRole("complementary").filter({ hasText: "Proposal 1" })).toContainText("study");
   expect(await axeFindings(page)).toEqual([]);

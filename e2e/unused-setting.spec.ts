@@ -6,10 +6,10 @@ import { openPage, waitForRun } from "./page.ts";
 test("a setting changes what one node does, and what the other one says", async ({ page }) => {
   await openPage(page, "#/run/unused-setting?seed=42&speed=max&until=12");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 12_000_000 && !playing);
-  const tables = page.getByRole("figure", { name: "Names found in the tables" });
+  const tables = page.getByRole("figure", { name: "Lookups served from ETS" });
   await expect(tables).toContainText(/n1\s*0/);
   await expect(tables).toContainText(/n2\s*[34]\d\d/);
-  await expect(page.getByRole("figure", { name: "Look-ups without an answer" })).toContainText(
+  await expect(page.getByRole("figure", { name: "Failed lookups" })).toContainText(
     /n1\s*0\s*n2\s*0/,
   );
 });
@@ -17,12 +17,12 @@ test("a setting changes what one node does, and what the other one says", async 
 test("the lesson measures what was guessed", async ({ page }) => {
   await openPage(page, "#/?lesson=unused-setting");
   const lesson = page.getByRole("complementary", { name: "Lessons" });
-  await lesson.getByRole("spinbutton", { name: /Of 10,000 look-ups/ }).fill("10000");
+  await lesson.getByRole("spinbutton", { name: /Of 10,000 lookups/ }).fill("10000");
   await lesson.getByRole("radio", { name: "On both" }).check();
-  await lesson.getByRole("spinbutton", { name: /go unanswered/ }).fill("10");
+  await lesson.getByRole("spinbutton", { name: /How many lookups fail/ }).fill("10");
   await lesson.getByRole("button", { name: "Run it" }).click();
   await lesson.getByRole("button", { name: "Show the result now" }).click();
-  await expect(lesson.getByRole("region", { name: /Of 10,000 look-ups/ })).toContainText("Not quite");
+  await expect(lesson.getByRole("region", { name: /Of 10,000 lookups/ })).toContainText("Not quite");
   await expect(lesson.getByRole("region", { name: /Where does it pass/ })).toContainText("Right");
-  await expect(lesson.getByText(/A setting is a value/)).toBeVisible();
+  await expect(lesson.getByText(/A setting is only a value/)).toBeVisible();
 });

@@ -9,15 +9,15 @@ test("the rule is changed and an agent lies while the market goes on", async ({ 
   await openPage(page, "#/run/who-gets-the-gpu?seed=42&speed=max&until=5");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 5_000_000 && !playing);
   const market = page.getByRole("region", { name: "Market", exact: true });
-  await expect(market).toContainText(/Round 4: 100 of 100 units given out for 16\scredits each/);
+  await expect(market).toContainText(/Round 4: 100 of 100 units allocated for 16\scredits each/);
   expect(await axeFindings(page)).toEqual([]);
 
   await market.getByRole("combobox", { name: "Rule" }).selectOption("Equal share");
-  await market.getByRole("combobox", { name: "What agent_1 says its jobs are worth" }).selectOption("20");
-  await expect(page.getByRole("region", { name: "Narration" })).toContainText(/agent_1 bids 20\s% below/);
+  await market.getByRole("combobox", { name: "Bid strategy of agent_1" }).selectOption("20");
+  await expect(page.getByRole("region", { name: "Narration" })).toContainText(/agent_1 now shades its bids by 20\s%/);
   await runUntil(page, "8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
-  await expect(market).toContainText("Round 7: 100 of 100 units given out for nothing.");
+  await expect(market).toContainText("Round 7: 100 of 100 units allocated free of charge.");
   await expect(market.getByRole("row", { name: /agent_1/ })).toContainText("20");
   // What was done is part of the link.
   await expect(page).toHaveURL(/set_rule.*shade_bids/);

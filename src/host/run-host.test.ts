@@ -37,7 +37,7 @@ describe("run host", () => {
     page.pass(100);
     expect(texts()).toContain("neu gestartet");
     expect(texts()).not.toContain("restarted");
-    expect(page.run().headline).toMatch(/^Ein Knoten, drei Supervisoren/);
+    expect(page.run().headline).toMatch(/^Drei Supervisoren führen/);
   });
 
   test("agrees on the version, and refuses another in words", async () => {

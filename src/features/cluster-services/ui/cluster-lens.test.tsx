@@ -34,10 +34,10 @@ function cellsOf(row: string): readonly string[] {
 describe("the cluster lens", () => {
   test("says who thinks what of whom, whom each follows, and what runs where", () => {
     renderLens();
-    expect(cellsOf("n1 thinks")).toEqual(["itself", "alive", "suspect"]);
+    expect(cellsOf("n1 thinks")).toEqual(["self", "alive", "suspect"]);
     expect(cellsOf("follows")).toEqual(["itselfterm 4", "n1term 4", "nobodyasks"]);
     expect(cellsOf("billing")).toEqual(["runs", "", ""]);
-    expect(cellsOf("mailer")).toEqual(["", "is to run", "stopping"]);
+    expect(cellsOf("mailer")).toEqual(["", "assigned", "stopping"]);
     expect(cellsOf("cashier")).toEqual(["n1", "", "n3"]);
     expect(screen.getByText("n1 and n2 doubt that n3 lives.")).toBeDefined();
   });
@@ -52,10 +52,10 @@ describe("the cluster lens", () => {
   test("leaves out what a scenario does not have, and leads on when it has nothing of it", () => {
     const assigns = clusterFixture();
     renderLens({ assigns: { ...assigns, standing: { ...assigns.standing, jobs: null } } });
-    expect(screen.queryByText("What runs where")).toBeNull();
+    expect(screen.queryByText("Job placement")).toBeNull();
     cleanup();
     renderLens({ assigns: { ...assigns, hasServices: false } });
-    fireEvent.click(screen.getByRole("button", { name: "Open the cluster services" }));
+    fireEvent.click(screen.getByRole("button", { name: "Open the failover scenario" }));
     expect(location.hash).toBe("#/run/cluster-services?lens=cluster");
     location.hash = "";
   });

@@ -13,7 +13,7 @@ function clusterAt(scenario: string, seconds: number) {
 
 test("in a sound cluster all are alive to all, one leads, and each job runs where it was placed", () => {
   const { standing, jobs, nodes } = clusterAt("cluster-services", 3);
-  expect(standing.alive).toBe("Every node takes every other one for alive.");
+  expect(standing.alive).toBe("Every node sees all the others as alive.");
   expect(standing.leader).toMatch(/^n\d leads term 1\.$/);
   expect(standing.jobs).toBe("6 of 6 jobs run.");
   for (const { node, copies } of jobs) expect(copies).toEqual({ [node as string]: "running" });

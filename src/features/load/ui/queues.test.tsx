@@ -38,7 +38,7 @@ function renderLens(assigns: QueuesAssigns, select = vi.fn()) {
 test("a lane says who waits, how long, and selects the server that is waited for", () => {
   const select = vi.fn();
   renderLens({ order: ["counter"], lanes: { counter: LANE }, timeS: [], series: {} }, select);
-  const lane = within(screen.getByRole("list", { name: "Lanes" })).getByRole("listitem");
+  const lane = within(screen.getByRole("list", { name: "Servers" })).getByRole("listitem");
   expect(lane.textContent?.replaceAll("\u00a0", " ")).toContain("waiting2 500oldest4.20 scome in600 /s");
   fireEvent.click(screen.getByRole("button", { name: "counter" }));
   expect(select).toHaveBeenCalledWith("<n1.5>");
@@ -46,7 +46,7 @@ test("a lane says who waits, how long, and selects the server that is waited for
 
 test("a run without lanes says where there are some", () => {
   renderLens({ order: [], lanes: {}, timeS: [], series: {} });
-  expect(screen.getByRole("button", { name: "Open Bottleneck" })).toBeDefined();
+  expect(screen.getByRole("button", { name: "Open the GenServer bottleneck" })).toBeDefined();
 });
 
 test("all mailboxes are drawn on one round scale, which a full one never leaves", () => {

@@ -41,6 +41,6 @@ test("an auctioneer that is killed after the booking tells what was sold, and on
   expect(agents.some(({ gains }) => gains.surplus > 0)).toBe(true);
   expect(giveInput(run.world, { kind: "set_rule", target: "n1:auctioneer", rule: "vcg" })).toEqual({
     ok: false,
-    error: "n1:auctioneer sells by one of: hour_by_hour, together",
+    error: "n1:auctioneer supports these rules: hour_by_hour, together",
   });
 });

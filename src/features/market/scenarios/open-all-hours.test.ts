@@ -101,5 +101,5 @@ test("a trader is told to guess or to learn, and keeps to it when it is restarte
   run.advance(2 * SECOND_US, ALL);
   expect(exchangeOf(run).traders[0]?.strategy).toBe("zip");
   const refused = give({ kind: "set_strategy", target: "n1:matching_engine", strategy: "zip" });
-  expect(refused).toEqual({ ok: false, error: "n1:matching_engine does not trade" });
+  expect(refused).toEqual({ ok: false, error: "n1:matching_engine is not a trader" });
 });

@@ -132,5 +132,5 @@ test("orders hold from the next round on, and outlive who got them", () => {
   expect(marketOf(run).closed?.rule).toBe("vcg");
   expect(marketOf(run).agents.map(({ shadePercent }) => shadePercent)).toEqual([0, 30, 0, 0, 0, 0]);
   const refused = giveInput(run.world, { kind: "shade_bids", target: "n1:ledger", percent: 1 });
-  expect(refused).toEqual({ ok: false, error: "n1:ledger does not bid for anything" });
+  expect(refused).toEqual({ ok: false, error: "n1:ledger is not a bidder" });
 });

@@ -72,7 +72,7 @@ test("the engine is killed and a trader told to guess; one that is down cannot b
     target: "n1:matching_engine",
     reason: "kill",
   });
-  const strategy = screen.getByRole("combobox", { name: "How agent_1 finds its prices" });
+  const strategy = screen.getByRole("combobox", { name: "Strategy of agent_1" });
   fireEvent.change(strategy, { target: { value: "zero_intelligence" } });
   expect(act).toHaveBeenLastCalledWith({
     kind: "set_strategy",
@@ -84,5 +84,5 @@ test("the engine is killed and a trader told to guess; one that is down cannot b
   cleanup();
   renderPanels({ ...EXCHANGE, pid: null });
   expect(screen.getByRole("button", { name: "Kill the exchange" })).toHaveProperty("disabled", true);
-  expect(screen.getByText(/^The exchange is down; its book is on disk\./)).toBeDefined();
+  expect(screen.getByText(/^The exchange is down; its order book is on disk\./)).toBeDefined();
 });

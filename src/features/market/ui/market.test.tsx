@@ -69,10 +69,10 @@ function renderLens(assigns: MarketAssigns) {
 
 test("says how the round went, and changes the rule and what an agent says", () => {
   const { act, select } = renderLens(MARKET);
-  expect(screen.getByText(/^Round 7: 2 of 2 units given out for 8.credits each\.$/)).toBeDefined();
+  expect(screen.getByText(/^Round 7: 2 of 2 units allocated for 8.credits each\.$/)).toBeDefined();
   fireEvent.change(screen.getByRole("combobox", { name: "Rule" }), { target: { value: "equal_share" } });
   expect(act).toHaveBeenLastCalledWith({ kind: "set_rule", target: "n1:auctioneer", rule: "equal_share" });
-  const honesty = screen.getByRole("combobox", { name: "What agent_1 says its jobs are worth" });
+  const honesty = screen.getByRole("combobox", { name: "Bid strategy of agent_1" });
   fireEvent.change(honesty, { target: { value: "20" } });
   expect(act).toHaveBeenLastCalledWith({ kind: "shade_bids", target: "n2:agent_1", percent: 20 });
   fireEvent.click(screen.getByRole("button", { name: "agent_1" }));
@@ -90,7 +90,7 @@ test("the bids are there as a table", () => {
   fireEvent.click(screen.getByRole("button", { name: /^Show as table/ }));
   const rows = within(screen.getByRole("region", { name: /as a table$/ })).getAllByRole("row");
   expect(rows.map(({ textContent }) => textContent)).toEqual([
-    "credits bidunits wantedunits won",
+    "credits bidunits demandedunits won",
     "31 to 4011",
     "11 to 2011",
     "1 to 1010",
@@ -99,14 +99,14 @@ test("the bids are there as a table", () => {
 
 test("a run without a market says where there is one", () => {
   renderLens({ ...MARKET, rule: null, round: null });
-  expect(screen.getByText("Nothing is sold here")).toBeDefined();
+  expect(screen.getByText("No market is running")).toBeDefined();
 });
 
 test("sentences of other rounds", () => {
   const said = (more: Partial<MarketRound>) =>
     roundSentence({ ...ROUND, price: null, ...more }).replaceAll("\u00a0", " ");
-  expect(said({ revenue: 15 })).toBe("Round 7: 2 of 2 units given out for 7.50 credits on average.");
-  expect(said({ revenue: 0 })).toBe("Round 7: 2 of 2 units given out for nothing.");
+  expect(said({ revenue: 15 })).toBe("Round 7: 2 of 2 units allocated for 7.50 credits on average.");
+  expect(said({ revenue: 0 })).toBe("Round 7: 2 of 2 units allocated free of charge.");
   expect(said({ voidReason: "no_answer" })).toContain("void: the ledger did not answer in time");
   expect(shadesWith(25)).toEqual([0, 10, 20, 25, 30, 50]);
   expect(bidBands([{ agent: 0, credits: 10, won: true }])).toEqual([{ from: 1, to: 10, wanted: 1, won: 1 }]);
@@ -118,7 +118,7 @@ test("where hours are sold, it says who got which, and which were paid for nothi
     { agent: "agent_2", places: [4], isWhole: false },
   ];
   renderLens({ ...MARKET, round: { ...ROUND, bids: [], hours } });
-  const grid = within(screen.getByRole("figure", { name: "Who got which hours" }));
+  const grid = within(screen.getByRole("figure", { name: "Allocation of hours" }));
   expect(grid.getByRole("row", { name: /^agent_1/ }).textContent).toBe("agent_1runsruns");
-  expect(grid.getByRole("row", { name: /^agent_2/ }).textContent).toBe("agent_2for nothing");
+  expect(grid.getByRole("row", { name: /^agent_2/ }).textContent).toBe("agent_2unusable");
 });

@@ -19,14 +19,14 @@ function renderSearches() {
 describe("teams that search", () => {
   test("say how far they are; the table twin has what is left to lose", () => {
     renderSearches();
-    expect(screen.getByRole("figure", { name: "At random" }).textContent).toContain("loses 69\u00a0%");
-    expect(screen.getByRole("figure", { name: "All together" }).textContent).toContain("loses < 1\u00a0%");
-    expect(screen.getByText("not found yet")).toBeDefined();
-    expect(screen.getByText("found after 4")).toBeDefined();
+    expect(screen.getByRole("figure", { name: "Random search" }).textContent).toContain("loses 69\u00a0%");
+    expect(screen.getByRole("figure", { name: "Coordinated search" }).textContent).toContain("loses < 1\u00a0%");
+    expect(screen.getByText("target not reached")).toBeDefined();
+    expect(screen.getByText("reached after 4")).toBeDefined();
     fireEvent.click(screen.getByRole("button", { name: /^Show as table/ }));
     const rows = screen.getAllByRole("row").map((row) => row.textContent);
     expect(rows).toEqual([
-      "after trialAt randomAll together",
+      "after trialRandom searchCoordinated search",
       "1100\u00a0%90\u00a0%",
       "299\u00a0%90\u00a0%",
       "469\u00a0%< 1\u00a0%",
@@ -35,11 +35,11 @@ describe("teams that search", () => {
   test("the optimum is shown on request only, and a team leads to its notebook", async () => {
     vi.spyOn(HTMLElement.prototype, "clientWidth", "get").mockReturnValue(400);
     const { select } = renderSearches();
-    await screen.findByText("as good as found", {}, { timeout: 60_000 });
+    await screen.findByText("target", {}, { timeout: 60_000 });
     expect(screen.queryAllByText("optimum")).toHaveLength(0);
     fireEvent.click(screen.getByRole("button", { name: "Reveal the optimum" }));
     await waitFor(() => expect(screen.getAllByText("optimum")).toHaveLength(2), { timeout: 60_000 });
-    fireEvent.click(screen.getByRole("button", { name: "At random" }));
+    fireEvent.click(screen.getByRole("button", { name: "Random search" }));
     expect(select).toHaveBeenCalledWith("<n1.12>");
   });
 });

@@ -50,7 +50,7 @@ function renderLens(over: Partial<ConsensusAssigns> = {}) {
   return { seen, act, calls: session.calls, show };
 }
 
-const picture = () => screen.getByRole("application", { name: "Logs of the servers" });
+const picture = () => screen.getByRole("application", { name: "Server logs" });
 const button = (name: RegExp) => screen.getByRole("button", { name });
 const region = (name: string) => within(screen.getByRole("region", { name }));
 const press = (...keys: string[]) => {
@@ -78,7 +78,7 @@ describe("what is read", () => {
 
   test("the sides say who can decide, and a ballot why it was refused", () => {
     renderLens();
-    expect(region("Who can decide").getByText(/Majority side/).textContent).toBe("✓ Majority side");
+    expect(region("Quorum").getByText(/Majority side/).textContent).toBe("✓ Majority side");
     expect(region("Last election").getByText("its own log is further on than that of n3")).toBeDefined();
   });
 
@@ -148,7 +148,7 @@ describe("actions", () => {
     const { act } = renderLens();
     fireEvent.click(button(/^n4 follower/));
     const panel = region("Server n4");
-    fireEvent.click(panel.getByRole("button", { name: /^Cut off/ }));
+    fireEvent.click(panel.getByRole("button", { name: /^Isolate/ }));
     expect(act).toHaveBeenLastCalledWith({ kind: "partition", target: "network", group: ["n4"] });
     fireEvent.click(panel.getByRole("button", { name: /^Crash/ }));
     expect(act).toHaveBeenLastCalledWith({ kind: "crash_node", target: "n4" });
@@ -160,9 +160,9 @@ describe("actions", () => {
 
   test("orders to the servers wait until one runs that could take them, and say why", () => {
     const { act } = renderLens();
-    for (const name of [/^Align timers/, /^Campaign/, /^Make it leader/]) {
+    for (const name of [/^Align timers/, /^Campaign/, /^Make leader/]) {
       expect((button(name) as HTMLButtonElement).disabled).toBe(true);
-      expect(button(name).title).toContain("could take orders");
+      expect(button(name).title).toContain("No Raft server is running");
     }
     press("a", "v", "l");
     expect(act).not.toHaveBeenCalled();
@@ -190,13 +190,13 @@ describe("without a replicated log", () => {
   test("there is one sentence, and a way to a scenario that has one", () => {
     renderLens({ hasConsensus: false, order: [], servers: {} });
     expect(screen.getByText("This scenario has no replicated log")).toBeDefined();
-    fireEvent.click(button(/^Open the learning cluster/));
+    fireEvent.click(button(/^Open a Raft scenario/));
     expect(location.hash).toBe("#/run/learning-cluster?lens=consensus");
     location.hash = "";
   });
 
   test("while the nodes start nothing is claimed", () => {
     renderLens({ order: [], servers: {} });
-    expect(screen.getByText("No server of the replicated log yet")).toBeDefined();
+    expect(screen.getByText("No Raft server is running yet")).toBeDefined();
   });
 });

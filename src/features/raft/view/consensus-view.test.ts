@@ -36,7 +36,7 @@ describe("who lags behind", () => {
     const leader = looked(run).leader;
     for (let look = 0; look < 40; look++) {
       run.advance(run.world.nowUs + 3_700, MANY);
-      expect(looked(run).standing).toMatch(/every server keeps up with it\.$/);
+      expect(looked(run).standing).toMatch(/all followers are up to date\.$/);
     }
     const cut = leader === "n5" ? "n4" : "n5";
     giveInput(run.world, { kind: "partition", target: "network", group: [cut] });
@@ -57,8 +57,8 @@ test("a leader cut off is said to step down only where it does so by itself", ()
   };
   const texts = [minority("cluster-services", 8_100_000), minority("figure-8", 2_200_000)];
   expect(texts).toEqual([
-    expect.stringMatching(/n5 still believes that it leads term 1\..* It steps down when it notices\./),
-    expect.stringMatching(/n5 still believes that it leads term 2\..* until it hears of a later term\./),
+    expect.stringMatching(/n5 still considers itself the leader of term 1\..* It steps down when it notices\./),
+    expect.stringMatching(/n5 still considers itself the leader of term 2\..* until it sees a higher term\./),
   ]);
 });
 
@@ -136,7 +136,7 @@ describe("a leader that is cut off", () => {
     expect(cut.why).toMatch(new RegExp(`^${first} leads term 1 but no longer reaches a quorum`));
     const minority = cut.sides.find(({ nodes }) => nodes.includes(first));
     expect(minority).toMatchObject({ hasQuorum: false, title: "Minority side", nodes: [first] });
-    expect(minority?.text).toContain("still believes that it leads term 1");
+    expect(minority?.text).toContain("still considers itself the leader of term 1");
     expect(cut.cuts).toHaveLength(4);
     expect(cut.news?.text).toContain(first);
   });

@@ -34,10 +34,10 @@ test("says how far it is; who was stopped early comes after who was not", () => 
   renderStudy();
   const lens = screen.getByRole("region", { name: "Variables" });
   expect(lens.textContent).toContain("trials5 of 50");
-  expect(lens.textContent).toContain("best reads wrongly3\u00a0%");
-  const rows = within(screen.getByRole("region", { name: "The best trials" })).getAllByRole("rowheader");
+  expect(lens.textContent).toContain("best validation error3\u00a0%");
+  const rows = within(screen.getByRole("region", { name: "Best trials" })).getAllByRole("rowheader");
   expect(rows.map((row) => row.textContent)).toEqual(["2", "1", "3"]);
-  expect(screen.getByRole("figure", { name: "What matters most" }).textContent).toContain(
+  expect(screen.getByRole("figure", { name: "Hyperparameter importance" }).textContent).toContain(
     "learning rate75\u00a0%",
   );
 });
@@ -47,14 +47,14 @@ test("a trial is picked in the table, among the dots, or by arrow keys from the 
   const { setParams } = renderStudy({ trial: 2 });
   fireEvent.click(screen.getByRole("button", { name: "1" }));
   expect(setParams).toHaveBeenLastCalledWith({ trial: 1 });
-  for (const plot of ["Every trial, and the best so far", "How each trial learns"]) {
+  for (const plot of ["Optimisation history", "Learning curves"]) {
     setParams.mockClear();
     const figure = screen.getByRole("figure", { name: plot });
     await waitFor(() => expect(figure.querySelector('[data-dot="3"]')).not.toBeNull(), { timeout: 60_000 });
     fireEvent.click(figure.querySelector('[data-dot="3"]') as Element);
     expect(setParams).toHaveBeenLastCalledWith({ trial: 3 });
   }
-  const lines = screen.getByRole("slider", { name: "Trials, the best first" });
+  const lines = screen.getByRole("slider", { name: "Trials, best first" });
   expect(lines.getAttribute("aria-valuetext")).toBe("trial 2, 3\u00a0%");
   fireEvent.keyDown(lines, { key: "ArrowRight" });
   expect(setParams).toHaveBeenLastCalledWith({ trial: 1 });
@@ -64,7 +64,7 @@ test("a trial is picked in the table, among the dots, or by arrow keys from the 
 
 test("a picked trial says who ran it, and leads there", () => {
   const { select } = renderStudy({ trial: 5 });
-  expect(screen.getByText(/It tries trial 4 again/)).toBeDefined();
+  expect(screen.getByText(/Retry of trial 4/)).toBeDefined();
   fireEvent.click(screen.getByRole("button", { name: "agent_5" }));
   expect(select).toHaveBeenCalledWith("<n2.5>");
 });
@@ -72,22 +72,22 @@ test("a picked trial says who ran it, and leads there", () => {
 describe("where its best settings are put to the vote", () => {
   const base = variablesFixture();
   const study = studyFixture().study as StudyRow;
-  const way = () => screen.getByRole("region", { name: "From the best trial to its use" });
+  const way = () => screen.getByRole("region", { name: "Rollout of the best trial" });
 
   test("the way there is seen before there is a proposal", () => {
     const { setParams } = renderStudy({}, { ...base, study });
     expect(way().textContent).toContain("Trial 2 reads 3\u00a0% wrongly");
-    expect(way().textContent).toContain("when all trials have ended");
-    fireEvent.click(screen.getByRole("button", { name: "Show what is agreed" }));
+    expect(way().textContent).toContain("when the study finishes");
+    fireEvent.click(screen.getByRole("button", { name: "Show variables" }));
     expect(setParams).toHaveBeenLastCalledWith({ part: "agreed" });
   });
 
   test("each step leads to where it is told whole", () => {
     const proposal = base.proposals.find(({ status }) => status === "active")?.id ?? "";
     const { select, setParams } = renderStudy({ part: "agreed" }, { ...base, study: { ...study, proposal } });
-    expect(way().textContent).toMatch(/by 3 of 8 agents.*read rightly: .*% before, .*% now/);
+    expect(way().textContent).toMatch(/by 3 of 8 agents.*accuracy: .*% before, .*% now/);
     expect(screen.getByRole("list", { name: "Proposals, newest first" })).toBeDefined();
-    fireEvent.click(screen.getByRole("button", { name: "Its settings" }));
+    fireEvent.click(screen.getByRole("button", { name: "Hyperparameters" }));
     expect(select).toHaveBeenCalledWith(proposal);
     fireEvent.click(screen.getByRole("button", { name: "Trial 2" }));
     expect(setParams).toHaveBeenLastCalledWith({ part: "trials", trial: 2 });
