@@ -16,9 +16,7 @@ async function compareLearningRate(page: Page, value: string): Promise<void> {
   const panel = page.getByRole("main", { name: "Compare" });
   await expect(panel).toBeFocused();
   await panel.getByLabel("Different in B").selectOption({ label: "Initial learning rate" });
-  await expect(panel.getByLabel("Different in B")).toContainText(
-    "The quorum is one server too small",
-  );
+  await expect(panel.getByLabel("Different in B")).toContainText("The quorum is one server too small");
   await panel.getByLabel("Value in B").fill(value);
   await panel.getByRole("button", { name: "Compare", exact: true }).click();
   await expect(panel.getByText("Both have come to where the screen is.")).toBeVisible({ timeout: 90_000 });

@@ -70,9 +70,7 @@ for (const theme of ["light", "dark"] as const) {
     await picture(page).focus();
     await page.keyboard.press("End");
     await page.keyboard.press("Enter");
-    await expect(
-      page.getByRole("region", { name: "Quorum" }).getByText(/Minority side/),
-    ).toBeVisible();
+    await expect(page.getByRole("region", { name: "Quorum" }).getByText(/Minority side/)).toBeVisible();
     expect(await axeFindings(page)).toEqual([]);
   });
 }

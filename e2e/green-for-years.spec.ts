@@ -45,9 +45,6 @@ test("a mistake is hunted down from the lesson, made small and explained", async
   expect(link).toContain("plant=raft_small_quorum");
   expect(link).toContain("lesson=green-for-years");
   await lesson.getByRole("button", { name: "Show the result now" }).click();
-  await expect(lesson.getByRole("region", { name: /When does it fail/ })).toContainText(
-    "Not quite",
-    PATIENT,
-  );
+  await expect(lesson.getByRole("region", { name: /When does it fail/ })).toContainText("Not quite", PATIENT);
   await waitForRun(page, ({ playing }) => !playing);
 });

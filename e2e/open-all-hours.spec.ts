@@ -13,9 +13,7 @@ test("the exchange is killed, and no order is lost", async ({ page }) => {
   await expect(book).toContainText(/spread \d+/);
   expect(await axeFindings(page)).toEqual([]);
 
-  await market
-    .getByRole("combobox", { name: "Strategy of agent_1" })
-    .selectOption("ZIP (adaptive)");
+  await market.getByRole("combobox", { name: "Strategy of agent_1" }).selectOption("ZIP (adaptive)");
   await market.getByRole("button", { name: "Kill the exchange" }).click();
   await runUntil(page, "8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);

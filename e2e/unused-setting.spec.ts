@@ -9,9 +9,7 @@ test("a setting changes what one node does, and what the other one says", async 
   const tables = page.getByRole("figure", { name: "Lookups served from ETS" });
   await expect(tables).toContainText(/n1\s*0/);
   await expect(tables).toContainText(/n2\s*[34]\d\d/);
-  await expect(page.getByRole("figure", { name: "Failed lookups" })).toContainText(
-    /n1\s*0\s*n2\s*0/,
-  );
+  await expect(page.getByRole("figure", { name: "Failed lookups" })).toContainText(/n1\s*0\s*n2\s*0/);
 });
 
 test("the lesson measures what was guessed", async ({ page }) => {

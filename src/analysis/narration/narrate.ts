@@ -6,7 +6,14 @@
 
 import { formatTerm, type Term } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import type { EventMessage, Importance, Messages, Sentences, Template } from "../../engine/world/messages.ts";
+import {
+  type EventMessage,
+  type Importance,
+  labelOf,
+  type Messages,
+  type Sentences,
+  type Template,
+} from "../../engine/world/messages.ts";
 import { PLATFORM_MESSAGES } from "./english/index.ts";
 import { field } from "./facts.ts";
 import { germanFigures } from "./german/figures.ts";
@@ -45,8 +52,9 @@ export function tellEvent(event: DomainEvent, nameOf: NameOf, level: Level, mess
   if (level === "raw" || english === undefined)
     return `${eventIdText(event.node, event.seq)} ${event.name} ${formatTerm(event.data, 400)}`;
   const german = languageOf(level) === "de" ? germanOf(event.name, messages) : undefined;
-  if (german === undefined) return fillTemplate(templateAt(level, english), event, nameOf);
-  return germanFigures(fillTemplate(templateAt(level, german), withGermanReason(event), nameOf));
+  const shown = withLabelledTitle(event, messages);
+  if (german === undefined) return fillTemplate(templateAt(level, english), shown, nameOf);
+  return germanFigures(fillTemplate(templateAt(level, german), withGermanReason(shown), nameOf));
 }
 
 function messageOf(name: string, messages: Messages | undefined): EventMessage | undefined {
@@ -66,6 +74,15 @@ function entryOf<T>(table: Readonly<Record<string, T>> | undefined, name: string
 function templateAt(level: Level, message: string | Sentences): Template {
   if (typeof message === "string") return message;
   return isNovice(level) ? (message.novice ?? message.operator) : message.operator;
+}
+
+function withLabelledTitle(event: DomainEvent, messages: Messages | undefined): DomainEvent {
+  const title = field(event, "title");
+  if (typeof title !== "string") return event;
+  return {
+    ...event,
+    data: { ...(event.data as Readonly<Record<string, Term>>), title: labelOf(title, messages) },
+  };
 }
 
 function withGermanReason(event: DomainEvent): DomainEvent {

@@ -55,6 +55,8 @@ export interface Translation {
 export interface Messages {
   readonly en?: EventMessages;
   readonly de?: Translation;
+  /** Display text for chart lines, alert rules and metrics whose own name or title is hashed or exported. */
+  readonly labels?: Readonly<Record<string, string>>;
   /**
    * What an input has led to, given the events since; `pending` while the system is still reacting. Return undefined to
    * get the built-in sentence.
@@ -65,4 +67,10 @@ export interface Messages {
     events: readonly DomainEvent[],
     language: "en" | "de",
   ) => { readonly text: string; readonly pending: boolean } | undefined;
+}
+
+/** The text to display for a name: its entry in `labels`, or else the name itself. */
+export function labelOf(name: string, messages: Messages | undefined): string {
+  const labels = messages?.labels ?? {};
+  return Object.hasOwn(labels, name) ? (labels[name] ?? name) : name;
 }

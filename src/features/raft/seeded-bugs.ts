@@ -87,8 +87,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_snapshot_not_applied",
     component: "consensus",
-    description:
-      "A follower installs the leader's snapshot in its log but not in its state machine.",
+    description: "A follower installs the leader's snapshot in its log but not in its state machine.",
     invariant: "R21",
     checker: "raft_exactly_once",
     scenario: "registers",
@@ -104,8 +103,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "raft_lease_never_ends",
     component: "consensus",
-    description:
-      "A leader keeps serving lease reads after its lease has expired.",
+    description: "A leader keeps serving lease reads after its lease has expired.",
     invariant: "R19",
     checker: "raft_lease_reads_are_current",
     scenario: "registers",

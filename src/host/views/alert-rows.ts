@@ -3,6 +3,7 @@
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Term } from "../../engine/kernel/index.ts";
+import { labelOf } from "../../engine/world/messages.ts";
 import { type AlertsReading, readAlertServers } from "../../platform/foundation/alerts/index.ts";
 import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../assigns/alerts.ts";
 
@@ -14,9 +15,13 @@ const US_PER_S = 1_000_000;
 export function alertsOf(run: Run): AlertsAssigns | null {
   const servers = readAlertServers(run.world.nodes);
   if (servers.length === 0) return null;
+  const labelled = <Row extends { readonly title: string }>(row: Row): Row => ({
+    ...row,
+    title: labelOf(row.title, run.world.scenario.messages),
+  });
   return {
-    rules: servers.flatMap((server) => server.rules.map((rule) => ruleRow(server, rule))),
-    open: servers.flatMap((server) => openRows(run, server)),
+    rules: servers.flatMap((server) => server.rules.map((rule) => labelled(ruleRow(server, rule)))),
+    open: servers.flatMap((server) => openRows(run, server).map(labelled)),
     lately: servers.flatMap(latelyRows),
   };
 }

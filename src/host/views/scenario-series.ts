@@ -2,6 +2,7 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
+import { labelOf } from "../../engine/world/messages.ts";
 import type { MetricSeries } from "../assigns/views.ts";
 
 /** Points of a curve; the samples are thinned evenly beyond that. */
@@ -44,7 +45,9 @@ export function scenarioSeries(
     ]);
     const those = (areLimits: boolean) =>
       Object.fromEntries(
-        lines.filter(([name]) => limits.includes(name as string) === areLimits),
+        lines
+          .filter(([name]) => limits.includes(name as string) === areLimits)
+          .map(([name, values]) => [labelOf(name as string, world.scenario.messages), values]),
       ) as MetricSeries["lines"];
     series[id] = {
       id,

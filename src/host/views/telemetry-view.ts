@@ -7,6 +7,7 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
+import { labelOf } from "../../engine/world/messages.ts";
 import {
   definedMetrics,
   type MetricDefinition,
@@ -103,7 +104,9 @@ function metricCards(
     // What has never happened has happened zero times; what was never measured has no value.
     const unmeasured = kind === "counter" ? 0 : null;
     return {
-      ...{ id, title, kind, unit, hint },
+      ...{ id, kind, unit },
+      title: labelOf(title, run.world.scenario.messages),
+      hint: labelOf(hint, run.world.scenario.messages),
       value: reading?.value ?? unmeasured,
       quantiles: (reading && quantilesOf(reading)) ?? null,
       trend: trendOf(run, kind, ({ metrics }) =>

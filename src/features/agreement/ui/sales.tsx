@@ -25,7 +25,9 @@ export function Sales({ sales }: { readonly sales: SalesAssigns }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="sales" aria-label="Protocols" tabIndex={0}>
-      <p className="sales-what">{formatCount(stock)} seats, {offices.length} box offices. Every protocol gets the same customers.</p>
+      <p className="sales-what">
+        {formatCount(stock)} seats, {offices.length} box offices. Every protocol gets the same customers.
+      </p>
       <ul className="sales-rows">
         {rows.map((row) => (
           <Sale key={row.protocol} row={row} offices={offices} stock={stock} scale={scale} />

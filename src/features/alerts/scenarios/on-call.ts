@@ -83,7 +83,7 @@ function serverOf(node: Node | undefined): Process | undefined {
 const CHARTS: readonly ScenarioChart[] = [
   {
     id: SLOW,
-    title: "Slowest 1 in 100 answers",
+    title: "p99 latency",
     unit: "ms",
     kind: "level",
     read(nodes) {

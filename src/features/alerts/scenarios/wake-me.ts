@@ -152,13 +152,13 @@ function means(nodes: readonly Node[]): Readonly<Record<string, number>> {
 const CHARTS: readonly ScenarioChart[] = [
   {
     id: "slowest",
-    title: "Slowest 1 in 100 answers",
+    title: "p99 latency",
     unit: "ms",
     kind: "level",
     read: slowest,
     limits: SLEEPERS,
   },
-  { id: "mean", title: "Mean answer", unit: "ms", kind: "level", read: means, limits: [MEAN] },
+  { id: "mean", title: "Mean latency", unit: "ms", kind: "level", read: means, limits: [MEAN] },
   {
     id: "servers",
     title: "p99 latency by server",

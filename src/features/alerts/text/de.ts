@@ -4,7 +4,8 @@ import type { Translation } from "../../../engine/world/messages.ts";
 
 export const de: Translation = {
   headlines: {
-    "wake-me": "Server werden langsam, ohne Fehler zu melden. Vergleiche Alarmregeln nach Erkennungszeit und Fehlalarmen.",
+    "wake-me":
+      "Server werden langsam, ohne Fehler zu melden. Vergleiche Alarmregeln nach Erkennungszeit und Fehlalarmen.",
     "on-call":
       "Ein Dispatcher und vier Server laufen normal, bis die Latenz steigt. Finde mit der Telemetrie den Fehler und den betroffenen Server.",
   },

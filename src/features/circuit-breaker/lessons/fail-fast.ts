@@ -148,7 +148,10 @@ export const failFastLesson: Lesson = {
       theory: { value: 20, text: { en: "As long as the outage.", de: "So lang wie der Ausfall." } },
     },
     back: {
-      title: { en: "Time to fresh reviews, third shop", de: "Zeit bis zu frischen Bewertungen, dritter Shop" },
+      title: {
+        en: "Time to fresh reviews, third shop",
+        de: "Zeit bis zu frischen Bewertungen, dritter Shop",
+      },
       unit: "s",
       band: [0, 6],
     },

@@ -20,9 +20,7 @@ export const pressIsFenced: Checker = serviceChecker(
         if (after === undefined) return undefined;
         const before = newest.value;
         newest.value = Math.max(before, after.token);
-        return after.token < before
-          ? `the press accepted token ${after.token} after ${before}`
-          : undefined;
+        return after.token < before ? `the press accepted token ${after.token} after ${before}` : undefined;
       },
     };
   },

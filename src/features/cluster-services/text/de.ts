@@ -15,7 +15,8 @@ export const de: Translation = {
     "press.refused": {
       novice:
         "Die Presse weist einen Drucker ab: Sein Lock war abgelaufen, und ein anderer hat seitdem gedruckt.",
-      operator: "Die Presse hat {printer} mit dem veralteten Fencing-Token {token} abgewiesen; das neueste ist {newest}.",
+      operator:
+        "Die Presse hat {printer} mit dem veralteten Fencing-Token {token} abgewiesen; das neueste ist {newest}.",
     },
   },
 };

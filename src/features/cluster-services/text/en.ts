@@ -6,7 +6,8 @@ import type { PRESS_EVENTS } from "../model/press.ts";
 export const en = {
   "press.refused": {
     importance: 3,
-    novice: "The press rejected a printer: its lock had expired, and another printer has used the press since.",
+    novice:
+      "The press rejected a printer: its lock had expired, and another printer has used the press since.",
     operator: "The press rejected {printer} with stale fencing token {token}; the latest is {newest}.",
   },
 } satisfies MessagesFor<typeof PRESS_EVENTS>;

@@ -46,10 +46,7 @@ function jobsText(nodes: readonly ClusterNode[], jobs: readonly ClusterJob[]): s
   const running = jobs.filter(({ copies }) => Object.values(copies).includes("running")).length;
   const without = nodes.filter(({ hasLease, status }) => hasLease === false && status === "up");
   const names = without.map(({ id }) => id);
-  const idle =
-    names.length === 0
-      ? ""
-      : `; ${listed(names)} cannot run any without a lease from a majority`;
+  const idle = names.length === 0 ? "" : `; ${listed(names)} cannot run any without a lease from a majority`;
   return `${running} of ${jobs.length} jobs are running${idle}.`;
 }
 

@@ -93,7 +93,10 @@ export const stragglerLesson: Lesson = {
       title: { en: "Updates, synchronous", de: "Updates, synchron" },
       unit: "per s",
       band: [2.2, 2.6],
-      theory: { value: 2.5, text: { en: "1 s / 400 ms: the straggler sets the pace.", de: "1 s / 400 ms: der Langsamste." } },
+      theory: {
+        value: 2.5,
+        text: { en: "1 s / 400 ms: the straggler sets the pace.", de: "1 s / 400 ms: der Langsamste." },
+      },
     },
     seven: {
       title: { en: "Updates, backup worker", de: "Updates, Backup-Worker" },

@@ -89,7 +89,10 @@ export const readElsewhereLesson: Lesson = {
       },
       options: [
         { id: "new", text: { en: "The new price", de: "Der neue Preis" } },
-        { id: "mixed", text: { en: "Sometimes the new price, sometimes the old", de: "Mal der neue, mal der alte" } },
+        {
+          id: "mixed",
+          text: { en: "Sometimes the new price, sometimes the old", de: "Mal der neue, mal der alte" },
+        },
         { id: "old", text: { en: "The old price, every time", de: "Jedes Mal der alte Preis" } },
       ],
     },

@@ -10,8 +10,7 @@ export const LOAD_EVENTS = {
     metadata: ["lane"],
   },
   "load.call_timed_out": {
-    description:
-      "the first call timed out; its request stays in the mailbox and will still be processed",
+    description: "the first call timed out; its request stays in the mailbox and will still be processed",
     importance: 3,
     measurements: ["sentUs", "waitedUs", "waiting"],
     metadata: ["lane"],

@@ -24,8 +24,7 @@ export const de: Translation = {
     },
     "load.call_lost": {
       novice: "{lane} hat keinen Platz mehr: Von jetzt an werden manche Nachrichten verworfen.",
-      operator:
-        "Die Mailbox von {lane} auf {node} ist voll und verwirft Nachrichten.",
+      operator: "Die Mailbox von {lane} auf {node} ist voll und verwirft Nachrichten.",
     },
     "load.source_held": {
       novice: "{lane} hat keinen Platz mehr: Wer etwas schickt, muss warten, bis wieder welcher da ist.",
@@ -45,8 +44,7 @@ export const de: Translation = {
     },
     "load.own_change_missed": {
       novice: "Ein Client hat bei {lane} einen Wert geändert, sofort nachgelesen und den alten erhalten.",
-      operator:
-        "Erste Read-your-writes-Verletzung bei {lane} auf {node}.",
+      operator: "Erste Read-your-writes-Verletzung bei {lane} auf {node}.",
     },
   },
 };

@@ -82,7 +82,11 @@ export const lettersLesson: Lesson = {
       unit: "",
       band: { is: ["n3#22", "n1#26", "n1#29"] },
     },
-    pairs: { title: { en: "Causally ordered pairs", de: "Kausal geordnete Paare" }, unit: "", band: [10, 28] },
+    pairs: {
+      title: { en: "Causally ordered pairs", de: "Kausal geordnete Paare" },
+      unit: "",
+      band: [10, 28],
+    },
     misordered: {
       title: { en: "Misordered by wall clocks", de: "Von Uhren falsch geordnet" },
       unit: "",

@@ -22,8 +22,7 @@ export const MARKET_EVENTS = {
     metadata: ["rule"],
   },
   "market.agent_lies": {
-    description:
-      "an agent changed its bid shading; 0 per cent means truthful bidding",
+    description: "an agent changed its bid shading; 0 per cent means truthful bidding",
     importance: 3,
     measurements: ["percent"],
     metadata: ["agent"],

@@ -58,7 +58,9 @@ const onceOnly = letterRule(
     source: "Idempotent receiver (Hohpe and Woolf 2003)",
   },
   ({ letters: before }, { letters: after, orderId }) =>
-    totalOf(after) > totalOf(before) ? undefined : `order ${orderId} comes from a request that was already executed`,
+    totalOf(after) > totalOf(before)
+      ? undefined
+      : `order ${orderId} comes from a request that was already executed`,
 );
 
 const notCrossed = letterRule(

@@ -50,8 +50,7 @@ export const en = {
   "exchange.resumed": {
     importance: 3,
     novice: "The exchange is back and has recovered all orders and trades.",
-    operator:
-      "A new matching engine took over: {orders:order|orders} resting, {trades:trade|trades} booked.",
+    operator: "A new matching engine took over: {orders:order|orders} resting, {trades:trade|trades} booked.",
   },
   "exchange.strategy_changed": {
     importance: 3,

@@ -20,11 +20,15 @@ export function AgentTable({ agents, selection, select, act }: AgentTableProps) 
           <tr>
             <th scope="col">Agent</th>
             <th scope="col">Bid strategy</th>
-            <th scope="col" className="market-aside">Demand</th>
+            <th scope="col" className="market-aside">
+              Demand
+            </th>
             <th scope="col">Won</th>
             <th scope="col">Paid</th>
             <th scope="col">Surplus</th>
-            <th scope="col" className="market-aside">Balance</th>
+            <th scope="col" className="market-aside">
+              Balance
+            </th>
           </tr>
         </thead>
         <tbody>

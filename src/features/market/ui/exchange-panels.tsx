@@ -24,7 +24,10 @@ export function ExchangePanels({ children, ...props }: ExchangePanelsProps) {
   return (
     <>
       <header className="market-head">
-        <p>GPU hours trade continuously. New jobs arrive in {exchange.newJobsInS} s and change the traders' values.</p>
+        <p>
+          GPU hours trade continuously. New jobs arrive in {exchange.newJobsInS} s and change the traders'
+          values.
+        </p>
         <Button disabled={pid === null} onPress={() => act({ kind: "kill_process", target, reason: "kill" })}>
           Kill the exchange
         </Button>

@@ -13,7 +13,9 @@ export function HoursGrid({ hours, order }: HoursGridProps) {
     <figure className="chart market-hours" aria-label="Allocation of hours">
       <figcaption className="chart-head">
         <h3 className="chart-title">Who got which hours</h3>
-        <span className="chart-hint">Filled: a complete bundle, so the job runs. Outlined: an incomplete bundle, paid for but unusable.</span>
+        <span className="chart-hint">
+          Filled: a complete bundle, so the job runs. Outlined: an incomplete bundle, paid for but unusable.
+        </span>
       </figcaption>
       <table>
         <thead>

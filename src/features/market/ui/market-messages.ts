@@ -11,7 +11,10 @@ interface RuleWords {
 
 const RULES: Readonly<Record<string, RuleWords>> = {
   equal_share: { name: "Equal share", what: "Every agent gets the same amount, free of charge." },
-  first_come: { name: "First come, first served", what: "Agents take all they want in arrival order, free of charge." },
+  first_come: {
+    name: "First come, first served",
+    what: "Agents take all they want in arrival order, free of charge.",
+  },
   pay_as_bid: { name: "Pay as bid", what: "The highest bids win, and each winner pays its own bid." },
   uniform_price: {
     name: "Uniform price",
@@ -19,7 +22,10 @@ const RULES: Readonly<Record<string, RuleWords>> = {
   },
   vcg: { name: "VCG", what: "The highest bids win, and each winner pays the loss it causes the others." },
   english: { name: "English auction", what: "The price rises until demand meets supply." },
-  dutch: { name: "Dutch auction", what: "The price falls, and each unit goes to the first bidder to accept." },
+  dutch: {
+    name: "Dutch auction",
+    what: "The price falls, and each unit goes to the first bidder to accept.",
+  },
   hour_by_hour: {
     name: "Separate auctions",
     what: "Each hour is sold in its own second-price auction. A bidder that misses one hour still pays for the others.",

@@ -34,7 +34,10 @@ export function OrderBook({ exchange }: { readonly exchange: ExchangeAssigns }) 
     <figure className="chart market-book" aria-label="Order book">
       <figcaption className="chart-head">
         <h3 className="chart-title">Order book</h3>
-        <span className="chart-hint">Bids on the left and asks on the right, in hours. The best prices, in the middle, trade first. Supply meets demand at the equilibrium price, which no trader knows.</span>
+        <span className="chart-hint">
+          Bids on the left and asks on the right, in hours. The best prices, in the middle, trade first.
+          Supply meets demand at the equilibrium price, which no trader knows.
+        </span>
       </figcaption>
       <table>
         <thead>

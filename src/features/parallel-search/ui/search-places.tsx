@@ -46,7 +46,12 @@ function placesData(
 ): XyData {
   const rows = Math.min(trialsMax, Math.max(places.length, SHOWN_MIN));
   return {
-    x: { title: "learning rate", domain: [0, 1], ticks: [0, 1], format: (place) => (place === 0 ? "low" : "high") },
+    x: {
+      title: "learning rate",
+      domain: [0, 1],
+      ticks: [0, 1],
+      format: (place) => (place === 0 ? "low" : "high"),
+    },
     y: { title: "trial", domain: [0, rows], ticks: [0, Math.round(rows / 2), rows], reversed: true },
     series: [],
     dots: places.map((x, index) => {

@@ -120,7 +120,10 @@ export const greenForYearsLesson: Lesson = {
       mean: { band: [3, 9] },
     },
     rough: {
-      title: { en: "Seeds to first failure, high fault rate", de: "Seeds bis zum Fehlschlag, hohe Fehlerrate" },
+      title: {
+        en: "Seeds to first failure, high fault rate",
+        de: "Seeds bis zum Fehlschlag, hohe Fehlerrate",
+      },
       unit: "",
       band: [1, 10],
       mean: { band: [1, 2.5] },

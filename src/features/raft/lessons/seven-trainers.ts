@@ -134,7 +134,10 @@ export const sevenTrainersLesson: Lesson = {
       band: [2_200, 3_200],
     },
     leftOut: {
-      title: { en: "Steps skipped by a minority of three", de: "Von einer Dreier-Minderheit ausgelassene Schritte" },
+      title: {
+        en: "Steps skipped by a minority of three",
+        de: "Von einer Dreier-Minderheit ausgelassene Schritte",
+      },
       unit: "",
       band: [100, 420],
     },

@@ -27,8 +27,7 @@ export const de: Translation = {
   },
   events: {
     "trainer.change_agreed": {
-      novice:
-        "Eine Mehrheit hat {variable} = {value} gespeichert. Alle wechseln zum vereinbarten Zeitpunkt.",
+      novice: "Eine Mehrheit hat {variable} = {value} gespeichert. Alle wechseln zum vereinbarten Zeitpunkt.",
       operator: "{variable} = {value} ist committet und gilt ab {fromUs}.",
     },
     "trainer.change_refused": {

@@ -23,8 +23,7 @@ export const en = {
 
 export const TRAINER_OUTCOMES = {
   some_switched: "{some} of {count} trainers use {variable} {value}…",
-  all_switched:
-    "All {count} trainers changed to {variable} {value} {together}, {after} after the proposal.",
+  all_switched: "All {count} trainers changed to {variable} {value} {together}, {after} after the proposal.",
   at_once: "simultaneously",
   apart: "within {time} of each other",
   change_agreed: "A majority agreed after {after}. All trainers switch {later} later…",

@@ -28,13 +28,20 @@ function ServerTable({ assigns, onServer }: Pick<ConsensusTablesProps, "assigns"
       <caption>Servers</caption>
       <thead>
         <tr>
-          {["Server", "Role", "Term", "Vote", "Last index", "Commit index", "Applied", "Replication progress"].map(
-            (title) => (
-              <th key={title} scope="col">
-                {title}
-              </th>
-            ),
-          )}
+          {[
+            "Server",
+            "Role",
+            "Term",
+            "Vote",
+            "Last index",
+            "Commit index",
+            "Applied",
+            "Replication progress",
+          ].map((title) => (
+            <th key={title} scope="col">
+              {title}
+            </th>
+          ))}
         </tr>
       </thead>
       <tbody>

@@ -26,9 +26,7 @@ export function ConsensusToolbar(props: ConsensusToolbarProps) {
     <header className="consensus-toolbar">
       <Button
         disabled={election === null}
-        hint={
-          election === null ? "There has been no election yet" : "Go to just before the last election"
-        }
+        hint={election === null ? "There has been no election yet" : "Go to just before the last election"}
         shortcut="E"
         onPress={onRewind}
       >

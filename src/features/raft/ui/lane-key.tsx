@@ -53,12 +53,18 @@ export function LaneKey() {
         </svg>
         applied
       </li>
-      <li><svg width="14" height="16" aria-hidden="true">
+      <li>
+        <svg width="14" height="16" aria-hidden="true">
           <path d="M9 1h1v14H9zM9 1v7L2 4.5z" />
-        </svg>snapshot</li>
-      <li data-accent={true}><svg width="14" height="16" aria-hidden="true">
+        </svg>
+        snapshot
+      </li>
+      <li data-accent={true}>
+        <svg width="14" height="16" aria-hidden="true">
           <path d="M3 4h8l-4 7z" />
-        </svg>match index</li>
+        </svg>
+        match index
+      </li>
     </ul>
   );
 }

@@ -64,7 +64,11 @@ export function Lanes(props: LanesProps) {
           <canvas ref={canvases.cells} />
           <canvas ref={canvases.timers} />
         </div>
-        <p id={hintId} className="visually-hidden">Arrow keys move between entries and servers. Enter shows the entry and selects its server. Page Up and Page Down scroll, Home goes to the oldest entry and End follows the newest. The tables show the same data.</p>
+        <p id={hintId} className="visually-hidden">
+          Arrow keys move between entries and servers. Enter shows the entry and selects its server. Page Up
+          and Page Down scroll, Home goes to the oldest entry and End follows the newest. The tables show the
+          same data.
+        </p>
         <p className="visually-hidden" aria-live="polite">
           {cursor === null ? "" : placeWords(assigns, cursor)}
         </p>

@@ -72,7 +72,10 @@ function Round({ round }: { readonly round: ConsensusRound }) {
   const asks = kind === "pre_vote" ? `PreVote for term ${term}` : `RequestVote for term ${term}`;
   return (
     <div className="election-round">
-      <p><strong className="data">{candidate}</strong> sent {asks} <span className="number">{formatTime(atUs)}</span></p>
+      <p>
+        <strong className="data">{candidate}</strong> sent {asks}{" "}
+        <span className="number">{formatTime(atUs)}</span>
+      </p>
       <ul>
         {ballots.map(({ from, answer, why }) => (
           <li key={from} data-answer={answer}>

@@ -69,7 +69,9 @@ function ServerActions({ assigns, server, isSelected, act }: ServerPanelProps) {
           disabled={isDown}
           hint={isDown ? "The node is down" : "Cut all its links"}
           onPress={() => act({ kind: "partition", target: "network", group: [id] })}
-        >Isolate</Button>
+        >
+          Isolate
+        </Button>
       )}
       {isDown ? (
         <Button shortcut={key("X")} onPress={() => act({ kind: "restart_node", target: id })}>
@@ -104,7 +106,9 @@ function ServerActions({ assigns, server, isSelected, act }: ServerPanelProps) {
         disabled={!assigns.canOrder || isDown || assigns.leader === null || assigns.leader === id}
         hint={ordered(assigns.leader !== id, "It is already the leader") || `Transfer leadership to ${id}`}
         onPress={() => act(transferOrder(id))}
-      >Make leader</Button>
+      >
+        Make leader
+      </Button>
     </div>
   );
 }

@@ -248,8 +248,7 @@ export function newsText(event: DomainEvent): string {
 type Facts = Readonly<Record<string, unknown>>;
 
 const NEWS: Readonly<Record<string, (data: Facts) => string>> = {
-  pre_vote_started: ({ term }) =>
-    `timed out and started a PreVote for term ${Number(term) + 1}`,
+  pre_vote_started: ({ term }) => `timed out and started a PreVote for term ${Number(term) + 1}`,
   stepped_down: ({ reason }) =>
     `stepped down: ${STEP_DOWN[String(reason)] ?? String(reason).replaceAll("_", " ")}`,
   snapshot_taken: ({ index }) => `took a snapshot and compacted its log up to entry ${index}`,

@@ -57,7 +57,9 @@ test("a leader cut off is said to step down only where it does so by itself", ()
   };
   const texts = [minority("cluster-services", 8_100_000), minority("figure-8", 2_200_000)];
   expect(texts).toEqual([
-    expect.stringMatching(/n5 still considers itself the leader of term 1\..* It steps down when it notices\./),
+    expect.stringMatching(
+      /n5 still considers itself the leader of term 1\..* It steps down when it notices\./,
+    ),
     expect.stringMatching(/n5 still considers itself the leader of term 2\..* until it sees a higher term\./),
   ]);
 });

@@ -17,7 +17,8 @@ export const de: Translation = {
     "desk.handed_over": {
       novice:
         "Zwei Prozesse hatten den Namen {desk}. Der auf {node} übergibt seine Arbeit und gibt ihn frei.",
-      operator: "{node} hat den Namenskonflikt um {desk} verloren und {done:Aufgabe|Aufgaben} an {to:node} übergeben.",
+      operator:
+        "{node} hat den Namenskonflikt um {desk} verloren und {done:Aufgabe|Aufgaben} an {to:node} übergeben.",
     },
   },
 };

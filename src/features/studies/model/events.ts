@@ -4,8 +4,7 @@ import type { DomainEvent } from "../../../engine/otp/index.ts";
 
 export const STUDY_EVENTS = {
   "study.trial_complete": {
-    description:
-      "a trial completed; errorPercent is its validation error",
+    description: "a trial completed; errorPercent is its validation error",
     importance: 1,
     measurements: ["trial", "errorPercent"],
     metadata: ["agent"],

@@ -21,14 +21,11 @@ export const de: Translation = {
         "Trial {trial} auf {agent} nach {reports:Auswertung|Auswertungen} abgebrochen: Validierungsfehler {errorPercent} %.",
     },
     "study.trial_failed": {
-      novice:
-        "{agent} ist ausgefallen, Trial {trial} ist verloren. Der nächste freie Agent wiederholt ihn.",
-      operator:
-        "Trial {trial} auf {agent} ist fehlgeschlagen; seine Hyperparameter werden erneut versucht.",
+      novice: "{agent} ist ausgefallen, Trial {trial} ist verloren. Der nächste freie Agent wiederholt ihn.",
+      operator: "Trial {trial} auf {agent} ist fehlgeschlagen; seine Hyperparameter werden erneut versucht.",
     },
     "study.improved": {
-      novice:
-        "Neuer Bestwert: Trial {trial} erkennt nur {errorPercent} % der Validierungsziffern falsch.",
+      novice: "Neuer Bestwert: Trial {trial} erkennt nur {errorPercent} % der Validierungsziffern falsch.",
       operator: "Trial {trial} auf {agent} ist der bisher beste: Validierungsfehler {errorPercent} %.",
     },
     "study.ended": {
@@ -44,8 +41,7 @@ export const de: Translation = {
           settled:
             "Alle Agenten nutzen die neuen Hyperparameter: Ihre Genauigkeit liegt bei {accuracyPercent} %[, vorher bei {beforePercent} %].",
           refused: "Über die neuen Hyperparameter kann nicht abgestimmt werden: {reason}.",
-          rolled_back:
-            "Die neuen Hyperparameter wurden ausprobiert und zurückgerollt.",
+          rolled_back: "Die neuen Hyperparameter wurden ausprobiert und zurückgerollt.",
         },
         otherwise: "Die Agenten haben die neuen Hyperparameter abgelehnt; nichts ändert sich.",
       },

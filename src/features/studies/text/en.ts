@@ -10,7 +10,8 @@ export const en = {
   },
   "study.trial_pruned": {
     novice: "Trial {trial} on {agent} was stopped early: other trials were better at this point.",
-    operator: "Trial {trial} on {agent} pruned after {reports:evaluation|evaluations}: validation error {errorPercent} %.",
+    operator:
+      "Trial {trial} on {agent} pruned after {reports:evaluation|evaluations}: validation error {errorPercent} %.",
   },
   "study.trial_failed": {
     importance: 3,
@@ -19,8 +20,7 @@ export const en = {
   },
   "study.improved": {
     importance: 2,
-    novice:
-      "New best: trial {trial} misclassifies only {errorPercent} % of the validation digits.",
+    novice: "New best: trial {trial} misclassifies only {errorPercent} % of the validation digits.",
     operator: "Trial {trial} on {agent} is the best so far: validation error {errorPercent} %.",
   },
   "study.ended": {

@@ -14,7 +14,9 @@ export function StudyImportances({ study }: { readonly study: StudyRow }) {
     <figure className="chart" aria-label={TITLE}>
       <figcaption className="chart-head">
         <h3 className="chart-title">{TITLE}</h3>
-        <span className="chart-hint">How much a hyperparameter's values in the best 20% of trials differ from those in all trials.</span>
+        <span className="chart-hint">
+          How much a hyperparameter's values in the best 20% of trials differ from those in all trials.
+        </span>
       </figcaption>
       <dl className="study-bars">
         {bars.map(({ name, share }) => (

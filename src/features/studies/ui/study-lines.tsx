@@ -38,7 +38,9 @@ export function StudyLines({ study, ranked, picked, onPick }: StudyPartProps) {
     <figure className="chart" aria-label={TITLE}>
       <figcaption className="chart-head">
         <h3 className="chart-title">{TITLE}</h3>
-        <span className="chart-hint">One line per trial. <span className="study-scale" aria-hidden="true" /> from worst to best.</span>
+        <span className="chart-hint">
+          One line per trial. <span className="study-scale" aria-hidden="true" /> from worst to best.
+        </span>
       </figcaption>
       <div className="study-lines">
         <Ends names={[...study.order.map(parameterText), "validation error"]} values={highs(study)} isTop />

@@ -51,7 +51,9 @@ export function StudyPath({ assigns, study, isSearch, onSwitch, onTrial, onPropo
             "when the study finishes"
           ) : (
             <span>
-              <button type="button" className="study-link" onClick={() => onProposal(proposal.id)}>Hyperparameters</button>
+              <button type="button" className="study-link" onClick={() => onProposal(proposal.id)}>
+                Hyperparameters
+              </button>
               {`: ${proposal.changes.map(({ variable, to }) => `${parameterText(variable)} ${valueText(Number(to))}`).join(", ")}`}
             </span>
           )}

@@ -36,7 +36,11 @@ export function StudyView({ study, picked, onPick, select }: StudyProps) {
   return (
     <div className="study">
       <header className="study-head">
-        <p>{study.pid === null ? "The study server is down. Showing its last known state." : plannerText(study)}</p>
+        <p>
+          {study.pid === null
+            ? "The study server is down. Showing its last known state."
+            : plannerText(study)}
+        </p>
         <Standing study={study} best={ranked[0]?.error ?? null} />
       </header>
       <p className="study-picked" aria-live="polite">

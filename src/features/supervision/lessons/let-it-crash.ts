@@ -84,7 +84,11 @@ export const letItCrashLesson: Lesson = {
     },
   ],
   gates: [
-    whoGoes("one_for_one", { en: "each child stands alone.", de: "Jedes Kind steht für sich." }, ["<n1.4>", "<n1.5>", "<n1.6>"]),
+    whoGoes("one_for_one", { en: "each child stands alone.", de: "Jedes Kind steht für sich." }, [
+      "<n1.4>",
+      "<n1.5>",
+      "<n1.6>",
+    ]),
     whoGoes("rest_for_one", { en: "one child, and the rest.", de: "Ein Kind, und der Rest." }, [
       "<n1.8>",
       "<n1.9>",

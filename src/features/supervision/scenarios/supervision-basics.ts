@@ -103,7 +103,13 @@ export const supervisionBasics: Scenario = {
   schedulers: 2,
   handlerCostUs: 20,
   parameters: [
-    { name: "poisonPerMille", title: "Jobs that crash their worker (per 1,000)", initial: 4, min: 0, max: 1_000 },
+    {
+      name: "poisonPerMille",
+      title: "Jobs that crash their worker (per 1,000)",
+      initial: 4,
+      min: 0,
+      max: 1_000,
+    },
     { name: "bareWorkers", title: "Unsupervised workers", initial: 0, min: 0, max: 19, isWhole: true },
   ],
   resources: [],

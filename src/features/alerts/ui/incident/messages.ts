@@ -73,14 +73,12 @@ const de: Words = {
   play: "Weiter",
   leave: "Verlassen",
   called: "Du wirst alarmiert.",
-  measured:
-    "Die p99-Latenz liegt bei {value} ms; die Schwelle ist {threshold} ms.",
+  measured: "Die p99-Latenz liegt bei {value} ms; die Schwelle ist {threshold} ms.",
   still:
     "Ein Dispatcher auf n1 verteilt Aufrufe auf vier Server. Die Zeit steht still bei {time}. Jede Prüfung zeigt eine Metrik der letzten 3 s.",
   left: "Prüfungen übrig",
   lost: "Verlorene Zeit",
-  rules:
-    "Eine richtige Diagnose bringt 100 Punkte. Jede Prüfung kostet 10, jede Sekunde Warten 1.",
+  rules: "Eine richtige Diagnose bringt 100 Punkte. Jede Prüfung kostet 10, jede Sekunde Warten 1.",
   wait: "10 s verstreichen lassen",
   waitHint: "Kostet 10 Punkte und keine Prüfung; deine bisherigen Prüfungen werden aktualisiert",
   look: "Prüfen",
