@@ -237,7 +237,7 @@ describe("outcomes", () => {
     expect(texts(3)).toEqual([
       expect.stringMatching(/on its way/),
       expect.stringMatching(/^A majority agreed after [\d.]+ ms. All trainers switch/),
-      expect.stringMatching(/^All 4 trainers changed to batch_size 128, at the same moment, [\d.]+ ms after/),
+      expect.stringMatching(/^All 4 trainers changed to batch_size 128 simultaneously, [\d.]+ ms after/),
     ]);
     expect(texts(4)[2]).toMatch(/^The change has been refused \d+ times so far/);
   });

@@ -34,7 +34,7 @@ function cellsOf(row: string): readonly string[] {
 describe("the cluster lens", () => {
   test("says who thinks what of whom, whom each follows, and what runs where", () => {
     renderLens();
-    expect(cellsOf("n1 thinks")).toEqual(["self", "alive", "suspect"]);
+    expect(cellsOf("seen by n1")).toEqual(["self", "alive", "suspect"]);
     expect(cellsOf("follows")).toEqual(["itselfterm 4", "n1term 4", "nobodyasks"]);
     expect(cellsOf("billing")).toEqual(["runs", "", ""]);
     expect(cellsOf("mailer")).toEqual(["", "assigned", "stopping"]);

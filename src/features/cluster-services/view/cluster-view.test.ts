@@ -15,7 +15,7 @@ test("in a sound cluster all are alive to all, one leads, and each job runs wher
   const { standing, jobs, nodes } = clusterAt("cluster-services", 3);
   expect(standing.alive).toBe("Every node sees all the others as alive.");
   expect(standing.leader).toMatch(/^n\d leads term 1\.$/);
-  expect(standing.jobs).toBe("6 of 6 jobs run.");
+  expect(standing.jobs).toBe("6 of 6 jobs are running.");
   for (const { node, copies } of jobs) expect(copies).toEqual({ [node as string]: "running" });
   expect(Object.keys(nodes["n1"]?.opinions ?? {})).toEqual(["n2", "n3", "n4", "n5"]);
 });
@@ -23,7 +23,7 @@ test("in a sound cluster all are alive to all, one leads, and each job runs wher
 test("under a cut each side doubts the other, and the smaller one runs nothing", () => {
   const { standing, nodes } = clusterAt("cluster-services", 12);
   expect(standing.alive).toBe(
-    "n4 and n5 doubt that n1, n2 and n3 live; n1, n2 and n3 doubt that n4 and n5 live. All nodes are up.",
+    "n4 and n5 suspect n1, n2 and n3; n1, n2 and n3 suspect n4 and n5. All nodes are up.",
   );
   expect(nodes["n4"]?.opinions["n1"]).toEqual({ member: "dead", suspicion: 10 });
   expect(standing.leader).toMatch(/; n4 and n5 know no leader\.$/);

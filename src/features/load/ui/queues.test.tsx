@@ -39,7 +39,7 @@ test("a lane says who waits, how long, and selects the server that is waited for
   const select = vi.fn();
   renderLens({ order: ["counter"], lanes: { counter: LANE }, timeS: [], series: {} }, select);
   const lane = within(screen.getByRole("list", { name: "Servers" })).getByRole("listitem");
-  expect(lane.textContent?.replaceAll("\u00a0", " ")).toContain("waiting2 500oldest4.20 scome in600 /s");
+  expect(lane.textContent?.replaceAll("\u00a0", " ")).toContain("waiting2 500oldest4.20 sarrival rate600 /s");
   fireEvent.click(screen.getByRole("button", { name: "counter" }));
   expect(select).toHaveBeenCalledWith("<n1.5>");
 });

@@ -53,12 +53,12 @@ const ladder = () =>
 
 test("the book as a ladder, with the competitive price where it belongs", () => {
   renderPanels(EXCHANGE);
-  expect(ladder()).toEqual(["WantedPriceOffered", "441", "spread 4", "240competitive 35", "531"]);
+  expect(ladder()).toEqual(["BidsPriceAsks", "441", "spread 4", "240equilibrium 35", "531"]);
 });
 
 test("a price that is found stands in the gap; a book with one side says so", () => {
   renderPanels({ ...EXCHANGE, competitivePrice: 42 });
-  expect(ladder()).toContain("spread 4competitive 42");
+  expect(ladder()).toContain("spread 4equilibrium 42");
   cleanup();
   renderPanels({ ...EXCHANGE, asks: [], competitivePrice: null });
   expect(ladder()).toContain("one side is empty");

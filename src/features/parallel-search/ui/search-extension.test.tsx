@@ -19,9 +19,9 @@ function renderSearches() {
 describe("teams that search", () => {
   test("say how far they are; the table twin has what is left to lose", () => {
     renderSearches();
-    expect(screen.getByRole("figure", { name: "Random search" }).textContent).toContain("loses 69\u00a0%");
+    expect(screen.getByRole("figure", { name: "Random search" }).textContent).toContain("regret 69\u00a0%");
     expect(screen.getByRole("figure", { name: "Coordinated search" }).textContent).toContain(
-      "loses < 1\u00a0%",
+      "regret < 1\u00a0%",
     );
     expect(screen.getByText("target not reached")).toBeDefined();
     expect(screen.getByText("reached after 4")).toBeDefined();

@@ -5,7 +5,7 @@ import type { Translation } from "../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     registers:
-      "Zehn Clients lesen und schreiben Register auf fünf Raft-Knoten, auch per Compare-and-Set. Injiziere Fehler und prüfe die Historie auf Linearisierbarkeit.",
+      "Zehn Clients lesen und schreiben Register auf fünf Raft-Knoten. Injiziere Fehler und prüfe die Historie auf Linearisierbarkeit.",
     "asymmetric-cut":
       "Bei 3 s kann der Leader n1 senden, aber nicht empfangen; bei 10 s kann n5 empfangen, aber nicht senden. Wer ist Leader, und wer wird gestört?",
     "flapping-link":

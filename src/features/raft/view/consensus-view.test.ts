@@ -41,7 +41,7 @@ describe("who lags behind", () => {
     const cut = leader === "n5" ? "n4" : "n5";
     giveInput(run.world, { kind: "partition", target: "network", group: [cut] });
     run.advance(run.world.nowUs + 50_000, MANY);
-    expect(looked(run).standing).toMatch(/keeps up with it\.$/);
+    expect(looked(run).standing).toMatch(/all followers are up to date\.$/);
     run.advance(run.world.nowUs + 300_000, MANY);
     expect(looked(run).standing).toContain(`${cut} lags behind.`);
   });
@@ -92,7 +92,7 @@ describe("five servers at rest", () => {
   test("may decide, all together, and nothing stands in the way", () => {
     expect(assigns.why).toBeNull();
     expect(assigns.sides).toMatchObject([{ hasQuorum: true, title: "All connected" }]);
-    expect(assigns.configuration?.text).toContain("3 of 5 voters decide");
+    expect(assigns.configuration?.text).toContain("quorum is 3 of 5 voters");
   });
 
   test("tell how the leader was elected: who asked, and every answer", () => {
@@ -135,7 +135,7 @@ describe("a leader that is cut off", () => {
   const after = looked(run);
 
   test("is said to lead without a quorum, and the others to be about to elect", () => {
-    expect(cut.why).toMatch(new RegExp(`^${first} leads term 1 but no longer reaches a quorum`));
+    expect(cut.why).toMatch(new RegExp(`^${first} leads term 1 but can no longer reach a quorum`));
     const minority = cut.sides.find(({ nodes }) => nodes.includes(first));
     expect(minority).toMatchObject({ hasQuorum: false, title: "Minority side", nodes: [first] });
     expect(minority?.text).toContain("still considers itself the leader of term 1");

@@ -63,7 +63,7 @@ test("it says when it is built, and when a rumour starts", () => {
   advance(run, 6_000_000);
   const told = run.domain.since(0).flatMap((event) => narrate(event, String, "operator", { en })?.text ?? []);
   expect(told).toContain("n1 has started 1\u00a0000 processes in 16 districts.");
-  expect(told).toContain("On n1, rumour 1 starts in 4 houses.");
+  expect(told).toContain("On n1, gossip round 1 starts in 4 groups.");
 });
 
 test("some leave and some crash; their houses are given to others, and the keepers know", () => {

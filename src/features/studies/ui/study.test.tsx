@@ -76,7 +76,7 @@ describe("where its best settings are put to the vote", () => {
 
   test("the way there is seen before there is a proposal", () => {
     const { setParams } = renderStudy({}, { ...base, study });
-    expect(way().textContent).toContain("Trial 2 reads 3\u00a0% wrongly");
+    expect(way().textContent).toContain("Trial 2, validation error 3\u00a0%");
     expect(way().textContent).toContain("when the study finishes");
     fireEvent.click(screen.getByRole("button", { name: "Show variables" }));
     expect(setParams).toHaveBeenLastCalledWith({ part: "agreed" });
