@@ -35,8 +35,8 @@ describe("the cluster lens", () => {
   test("says who thinks what of whom, whom each follows, and what runs where", () => {
     renderLens();
     expect(cellsOf("seen by n1")).toEqual(["self", "alive", "suspect"]);
-    expect(cellsOf("follows")).toEqual(["itselfterm 4", "n1term 4", "nobodyasks"]);
-    expect(cellsOf("billing")).toEqual(["runs", "", ""]);
+    expect(cellsOf("follows")).toEqual(["selfterm 4", "n1term 4", "nonepolling"]);
+    expect(cellsOf("billing")).toEqual(["running", "", ""]);
     expect(cellsOf("mailer")).toEqual(["", "assigned", "stopping"]);
     expect(cellsOf("cashier")).toEqual(["n1", "", "n3"]);
     expect(screen.getByText("n1 and n2 doubt that n3 lives.")).toBeDefined();

@@ -26,8 +26,8 @@ test("under a cut each side doubts the other, and the smaller one runs nothing",
     "n4 and n5 suspect n1, n2 and n3; n1, n2 and n3 suspect n4 and n5. All nodes are up.",
   );
   expect(nodes["n4"]?.opinions["n1"]).toEqual({ member: "dead", suspicion: 10 });
-  expect(standing.leader).toMatch(/; n4 and n5 know no leader\.$/);
-  expect(standing.jobs).toBe("6 of 6 jobs run; n4 and n5 may run none: no majority has heard of them.");
+  expect(standing.leader).toMatch(/; n4 and n5 have no leader\.$/);
+  expect(standing.jobs).toBe("6 of 6 jobs are running; n4 and n5 cannot run any without a lease from a majority.");
 });
 
 test("a scenario without such services says so", () => {
