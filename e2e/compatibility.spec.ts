@@ -20,6 +20,7 @@ interface ReleasedLink {
 /** Today's wording of a text in the fixtures. Add a row when a text is reworded; the fixtures never change. */
 const LATER_WORDING: Readonly<Record<string, string>> = {
   "Go on: Two halves of a cluster": "Go on: Raft under a network partition",
+  "Who else has to go": "Which siblings restart with it",
 };
 
 const worded = (released: string): string => LATER_WORDING[released] ?? released;
