@@ -27,7 +27,9 @@ test("under a cut each side doubts the other, and the smaller one runs nothing",
   );
   expect(nodes["n4"]?.opinions["n1"]).toEqual({ member: "dead", suspicion: 10 });
   expect(standing.leader).toMatch(/; n4 and n5 have no leader\.$/);
-  expect(standing.jobs).toBe("6 of 6 jobs are running; n4 and n5 cannot run any without a lease from a majority.");
+  expect(standing.jobs).toBe(
+    "6 of 6 jobs are running; n4 and n5 cannot run any without a lease from a majority.",
+  );
 });
 
 test("a scenario without such services says so", () => {
