@@ -6,6 +6,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { build, checkBudget, isBuilt } from "./build.mjs";
 import { runSpecs } from "./e2e.mjs";
+import { ensureElixir } from "./elixir.mjs";
 import { installed, root, run } from "./project.mjs";
 import { pathWithPromtool } from "./promtool.mjs";
 import { countPlaywright, countStage, countVitest, readReport } from "./test-report.mjs";
@@ -48,7 +49,10 @@ export const shortStages = [
 export const longStages = [
   [
     "sweeps and outside programs",
-    async (file) => vitest(file, [".long.test."], { PATH: pathWithPromtool() }),
+    async (file) => {
+      ensureElixir();
+      return vitest(file, [".long.test."], { PATH: pathWithPromtool() });
+    },
   ],
   ["campaign", () => cli("campaign", "--seeds", String(campaignSeeds))],
   ["browser", (file) => browser(file, longSpecs)],

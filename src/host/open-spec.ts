@@ -34,6 +34,8 @@ export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promi
   const resources = await resourcesOf(resourceNamesOf(scenario, parameters.value), loadResource);
   if (!resources.ok) return resources;
   const { value } = parameters;
+  const fileProblem = scenario.checkFiles?.(value, resources.value);
+  if (fileProblem !== undefined) return { ok: false, error: fileProblem };
   const options = {
     scenario,
     seed: seed.value,

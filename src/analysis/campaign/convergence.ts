@@ -67,9 +67,10 @@ export class Convergence {
 export function complaintsOf(world: World): readonly Complaint[] {
   // A world of one node may lose it by the scenario's own faults; nobody would start it again.
   if (world.nodes.length === 1 && world.nodes[0]?.up === false) return [];
+  const startUpUs = world.scenario.startUpUs?.(world.parameters, world.resources) ?? 0;
   return [
     ...aboutTraffic(world),
-    ...world.nodes.flatMap(aboutNode),
+    ...world.nodes.flatMap((node) => aboutNode(node, RESTART_US + startUpUs)),
     ...aboutLogs(world),
     ...world.nodes.flatMap((node) => aboutMembers(world, node)),
     ...aboutProposals(world),
@@ -87,8 +88,7 @@ function aboutTraffic(world: World): readonly Complaint[] {
   return [{ checker: "messages_conserved", key: "", graceUs: 0, text }];
 }
 
-function aboutNode(node: Node): readonly Complaint[] {
-  const graceUs = RESTART_US;
+function aboutNode(node: Node, graceUs: number): readonly Complaint[] {
   if (!node.up) {
     const text = `${node.name} is down although nothing harms it any more`;
     return [{ checker: "converges_nodes", key: node.name, graceUs, text }];

@@ -11,6 +11,7 @@ import { manifest as of_learning } from "../../features/learning/manifest.ts";
 import { manifest as of_load } from "../../features/load/manifest.ts";
 import { manifest as of_logical_clocks } from "../../features/logical-clocks/manifest.ts";
 import { manifest as of_market } from "../../features/market/manifest.ts";
+import { manifest as of_own_tree } from "../../features/own-tree/manifest.ts";
 import { manifest as of_parallel_search } from "../../features/parallel-search/manifest.ts";
 import { manifest as of_platform } from "../../features/platform/manifest.ts";
 import { manifest as of_raft } from "../../features/raft/manifest.ts";
@@ -33,6 +34,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_load,
   of_logical_clocks,
   of_market,
+  of_own_tree,
   of_parallel_search,
   of_platform,
   of_raft,

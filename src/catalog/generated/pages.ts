@@ -6,6 +6,7 @@ import { PAGES as of_black_box } from "../../features/black-box/ui/index.ts";
 import { PAGES as of_cluster_services } from "../../features/cluster-services/ui/index.ts";
 import { PAGES as of_load } from "../../features/load/ui/index.ts";
 import { PAGES as of_market } from "../../features/market/ui/index.ts";
+import { PAGES as of_own_tree } from "../../features/own-tree/ui/index.ts";
 import { PAGES as of_parallel_search } from "../../features/parallel-search/ui/index.ts";
 import { PAGES as of_platform } from "../../features/platform/ui/index.ts";
 import { PAGES as of_raft } from "../../features/raft/ui/index.ts";
@@ -19,6 +20,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "cluster-services": of_cluster_services,
   "load": of_load,
   "market": of_market,
+  "own-tree": of_own_tree,
   "parallel-search": of_parallel_search,
   "platform": of_platform,
   "raft": of_raft,

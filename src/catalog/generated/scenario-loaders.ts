@@ -13,6 +13,7 @@ export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Sc
   "load": async () => (await import("../../features/load/scenarios/index.ts")).SCENARIOS,
   "logical-clocks": async () => (await import("../../features/logical-clocks/scenarios/index.ts")).SCENARIOS,
   "market": async () => (await import("../../features/market/scenarios/index.ts")).SCENARIOS,
+  "own-tree": async () => (await import("../../features/own-tree/scenarios/index.ts")).SCENARIOS,
   "parallel-search": async () => (await import("../../features/parallel-search/scenarios/index.ts")).SCENARIOS,
   "platform": async () => (await import("../../features/platform/scenarios/index.ts")).SCENARIOS,
   "raft": async () => (await import("../../features/raft/scenarios/index.ts")).SCENARIOS,

@@ -11,6 +11,7 @@ import { SCENARIOS as of_learning } from "../../features/learning/scenarios/inde
 import { SCENARIOS as of_load } from "../../features/load/scenarios/index.ts";
 import { SCENARIOS as of_logical_clocks } from "../../features/logical-clocks/scenarios/index.ts";
 import { SCENARIOS as of_market } from "../../features/market/scenarios/index.ts";
+import { SCENARIOS as of_own_tree } from "../../features/own-tree/scenarios/index.ts";
 import { SCENARIOS as of_parallel_search } from "../../features/parallel-search/scenarios/index.ts";
 import { SCENARIOS as of_platform } from "../../features/platform/scenarios/index.ts";
 import { SCENARIOS as of_raft } from "../../features/raft/scenarios/index.ts";
@@ -32,6 +33,7 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_load,
   of_logical_clocks,
   of_market,
+  of_own_tree,
   of_parallel_search,
   of_platform,
   of_raft,

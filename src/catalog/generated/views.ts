@@ -6,6 +6,7 @@ import { VIEWS as of_black_box } from "../../features/black-box/view/index.ts";
 import { VIEWS as of_cluster_services } from "../../features/cluster-services/view/index.ts";
 import { VIEWS as of_load } from "../../features/load/view/index.ts";
 import { VIEWS as of_market } from "../../features/market/view/index.ts";
+import { VIEWS as of_own_tree } from "../../features/own-tree/view/index.ts";
 import { VIEWS as of_parallel_search } from "../../features/parallel-search/view/index.ts";
 import { VIEWS as of_platform } from "../../features/platform/view/index.ts";
 import { VIEWS as of_raft } from "../../features/raft/view/index.ts";
@@ -19,6 +20,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "cluster-services": of_cluster_services,
   "load": of_load,
   "market": of_market,
+  "own-tree": of_own_tree,
   "parallel-search": of_parallel_search,
   "platform": of_platform,
   "raft": of_raft,

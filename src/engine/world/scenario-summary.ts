@@ -8,7 +8,8 @@ export type ScenarioGroup =
   | "Distributed systems"
   | "Load and resilience"
   | "Monitoring and alerts"
-  | "Auctions and markets";
+  | "Auctions and markets"
+  | "Bring your own";
 
 export interface ScenarioSummary {
   /** Also the name of its golden trace, route and browser test. */

@@ -98,7 +98,14 @@ export interface Scenario extends ScenarioSummary {
   /** What the feature's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */
   readonly sample?: (nodes: readonly Node[]) => unknown;
   /** The results of a run as JSON data, for `run --summary`. Must not touch the nodes. */
-  readonly summarize?: (nodes: readonly Node[]) => unknown;
+  readonly summarize?: (
+    nodes: readonly Node[],
+    given: { readonly parameters: Parameters; readonly resources: Resources },
+  ) => unknown;
+  /** What is wrong with the user's files, as a sentence. Hosts ask before they call `code`. */
+  readonly checkFiles?: (parameters: Parameters, resources: Resources) => string | undefined;
+  /** How long its processes take to start, where the user sets that; campaigns allow restarts so much longer. */
+  readonly startUpUs?: (parameters: Parameters, resources: Resources) => number;
   /** Whether clients emit `client.invoked` and `client.returned`, so that a history can be checked for linearizability. */
   readonly recordsHistory?: boolean;
   /** Whether members join and leave during a run; campaigns then interrupt such changes on purpose. */

@@ -1,0 +1,43 @@
+// A user's supervision tree: pasted, edited, crashed, and passed on as a link and a journal.
+
+import { expect, test } from "playwright/test";
+import { anotherPerson, closeOthers } from "./another-person.ts";
+import { axeFindings } from "./axe.ts";
+import { chooseFromMenu } from "./frame.ts";
+import { headless } from "./headless.ts";
+import { openPage } from "./page.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+test.afterEach(closeOthers);
+
+test("pasted code becomes a tree that can be edited, crashed and shared", async ({ page, browser }, info) => {
+  await openPage(page, "#/run/own-tree");
+  await page.getByRole("button", { name: "Paste Elixir code" }).click();
+  const code = page.getByRole("textbox", { name: /children list/ });
+  await code.fill("children = [Db, Jobs");
+  await page.getByRole("button", { name: "Import", exact: true }).click();
+  await expect(page.getByRole("alert").filter({ hasText: "line 1: the code ends too early" })).toBeVisible();
+  await code.fill("children = [Db, Jobs] ++ extra()\nSupervisor.init(children, strategy: :rest_for_one)");
+  await page.getByRole("button", { name: "Import", exact: true }).click();
+  await expect(page.getByText(/left out extra\(\)/)).toBeVisible();
+
+  const tree = page.getByRole("region", { name: "Supervision tree", exact: true });
+  await page.getByLabel("max_restarts").fill("1");
+  await page.getByRole("button", { name: "Apply and restart" }).click();
+  await tree.getByText("Db", { exact: true }).click();
+  const sentence = "A crash of Db restarts Db, Jobs. 2 crashes in a row bring the application down.";
+  await expect(tree.getByText(sentence)).toBeVisible();
+  expect(await axeFindings(page)).toEqual([]);
+
+  await tree.getByRole("button", { name: "Crash it now" }).click();
+  await expect(page).toHaveURL(/do=.*file=/);
+  const other = await anotherPerson(browser);
+  await other.goto(page.url());
+  await expect(other.getByLabel("max_restarts")).toHaveValue("1");
+
+  const download = page.waitForEvent("download");
+  await chooseFromMenu(page, "Share", /^Journal/);
+  const path = info.outputPath("journal.json");
+  await (await download).saveAs(path);
+  expect(headless("run", "--input", path)["hashMatchesJournal"]).toBe(true);
+});

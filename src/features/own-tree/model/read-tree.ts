@@ -1,0 +1,201 @@
+/** Reads a tree from JSON, as the dump script, the Elixir importer and the editor write it. Every refusal names the process. */
+
+import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
+import type { Shutdown } from "../../../engine/otp/index.ts";
+import {
+  AUTO_SHUTDOWNS,
+  CRASHES_PER_MINUTE_MAX,
+  DEPTH_MAX,
+  INTENSITY_MAX,
+  PERIOD_MAX_S,
+  PROCESSES_MAX,
+  type ProcessSpec,
+  processesOf,
+  RESTART_TYPES,
+  START_MAX_MS,
+  STRATEGIES,
+  type SupervisorSpec,
+  type Tree,
+  type WorkerSpec,
+} from "./tree.ts";
+
+type Fields = Readonly<Record<string, unknown>>;
+
+interface Reading {
+  readonly ids: Set<string>;
+  readonly assumptions: string[];
+}
+
+class Refusal extends Error {}
+
+const TEXT_LENGTH_MAX = 5_000_000;
+const ID_LENGTH_MAX = 80;
+/** Further children of a dynamic supervisor behave like the first ones. */
+const DYNAMIC_CHILDREN_MAX = 20;
+const CHILD_KEYS = ["id", "type", "restart", "shutdown", "significant", "assumptions", "modules", "alive"];
+const WORKER_KEYS = [...CHILD_KEYS, "crashesPerMinute", "startMs", "dependsOn"];
+const SUPERVISOR_KEYS = [...CHILD_KEYS, "strategy", "intensity", "period", "autoShutdown", "children"];
+
+export function readTreeText(text: string): Result<Tree> {
+  if (text.length > TEXT_LENGTH_MAX) return err(`a tree may have at most ${TEXT_LENGTH_MAX / 1e6} MB`);
+  try {
+    return readTree(JSON.parse(text));
+  } catch (error) {
+    if (error instanceof SyntaxError) return err(`the tree is not valid JSON: ${error.message}`);
+    throw error;
+  }
+}
+
+export function readTree(value: unknown): Result<Tree> {
+  if (!isFields(value) || !("children" in value))
+    return err('this is not a supervision tree: expected an object with "strategy" and "children"');
+  const given = Array.isArray(value["assumptions"]) ? value["assumptions"] : [];
+  const reading: Reading = { ids: new Set(), assumptions: given.filter((line) => typeof line === "string") };
+  try {
+    const root = readProcess({ id: "Application", ...value }, 0, reading) as SupervisorSpec;
+    checkDependencies(root, reading.ids);
+    return ok({ ...root, assumptions: reading.assumptions });
+  } catch (error) {
+    if (error instanceof Refusal) return err(error.message);
+    throw error;
+  }
+}
+
+/** An id such as `:cache` or `{Worker, 1}` as a name that plans can use. */
+export function nameOf(id: string): string {
+  const name = id.replace(/[^\w.@/-]+/g, "_").replace(/^_|_$/g, "");
+  return (/^[A-Za-z_]/.test(name) && name !== "undefined" ? name : `child_${name}`).slice(0, ID_LENGTH_MAX);
+}
+
+export function unusedName(name: string, taken: ReadonlySet<string>): string {
+  let candidate = name;
+  for (let i = 2; taken.has(candidate); i++) candidate = `${name}_${i}`;
+  return candidate;
+}
+
+function readProcess(fields: Fields, depth: number, reading: Reading): ProcessSpec {
+  if (reading.ids.size >= PROCESSES_MAX) refuse(`the tree has more than ${PROCESSES_MAX} processes`);
+  if (depth > DEPTH_MAX) refuse(`the tree is more than ${DEPTH_MAX} levels deep`);
+  const id = unusedName(nameOf(String(fields["id"])), reading.ids);
+  reading.ids.add(id);
+  const isSupervisor = "children" in fields || "strategy" in fields;
+  const known = isSupervisor ? SUPERVISOR_KEYS : WORKER_KEYS;
+  const unknown = Object.keys(fields).find((key) => !known.includes(key));
+  if (unknown !== undefined)
+    refuse(
+      `${id}: a ${isSupervisor ? "supervisor" : "worker"} has no field "${unknown.slice(0, 40)}"; did you mean ${nearestName(unknown.slice(0, 40), known)}?`,
+    );
+  if (!isSupervisor && fields["type"] === "supervisor")
+    reading.assumptions.push(`${id} is a supervisor whose children are not known; it runs as one process.`);
+  const significant = fields["significant"] ?? false;
+  if (typeof significant !== "boolean") refuse(`${id}: significant must be true or false`);
+  const common = {
+    id,
+    restart: choice(id, fields, "restart", RESTART_TYPES),
+    shutdown: shutdownOf(id, fields["shutdown"] ?? (isSupervisor ? "infinity" : 5_000)),
+    significant,
+  };
+  if (significant && common.restart === "permanent") refuse(`${id}: a permanent child cannot be significant`);
+  return {
+    ...common,
+    ...(isSupervisor ? supervisorFields(id, fields, depth, reading) : workerFields(id, fields)),
+  };
+}
+
+type Own<Spec> = Omit<Spec, "id" | "restart" | "shutdown" | "significant">;
+
+function workerFields(id: string, fields: Fields): Own<WorkerSpec> {
+  const dependsOn = fields["dependsOn"] ?? [];
+  if (!Array.isArray(dependsOn) || dependsOn.some((name) => typeof name !== "string"))
+    refuse(`${id}: dependsOn must be a list of ids`);
+  return {
+    type: "worker",
+    crashesPerMinute: number(id, fields, "crashesPerMinute", [0, 0, CRASHES_PER_MINUTE_MAX]),
+    startMs: number(id, fields, "startMs", [0, 0, START_MAX_MS]),
+    dependsOn: [...new Set(dependsOn.map(nameOf))],
+  };
+}
+
+function supervisorFields(id: string, fields: Fields, depth: number, reading: Reading): Own<SupervisorSpec> {
+  const strategy =
+    fields["strategy"] === "simple_one_for_one" ? "dynamic" : choice(id, fields, "strategy", STRATEGIES);
+  const given = fields["children"] ?? [];
+  if (!Array.isArray(given)) refuse(`${id}: children must be a list`);
+  const kept = strategy === "dynamic" ? given.slice(0, DYNAMIC_CHILDREN_MAX) : given;
+  if (kept.length < given.length)
+    reading.assumptions.push(
+      `${id} has ${given.length} dynamic children; the first ${kept.length} are simulated.`,
+    );
+  const children = kept.map((child: unknown, i) => {
+    if (!isFields(child) || !["string", "number"].includes(typeof child["id"]))
+      refuse(`${id}: child ${i + 1} must be an object with an "id"`);
+    return readProcess(child, depth + 1, reading);
+  });
+  const autoShutdown = strategy === "dynamic" ? "never" : choice(id, fields, "autoShutdown", AUTO_SHUTDOWNS);
+  const significant = children.find((child) => child.significant);
+  if (significant !== undefined && autoShutdown === "never")
+    refuse(`${significant.id}: a significant child needs a supervisor with autoShutdown`);
+  return {
+    type: "supervisor",
+    strategy,
+    intensity: number(id, fields, "intensity", [0, 3, INTENSITY_MAX]),
+    period: number(id, fields, "period", [1, 5, PERIOD_MAX_S]),
+    autoShutdown,
+    children,
+  };
+}
+
+function checkDependencies(root: SupervisorSpec, ids: ReadonlySet<string>): void {
+  for (const { spec } of processesOf(root)) {
+    for (const name of spec.type === "worker" ? spec.dependsOn : []) {
+      if (name === spec.id) refuse(`${spec.id} depends on itself`);
+      if (!ids.has(name))
+        refuse(
+          `${spec.id} depends on ${name}, which is not in the tree; did you mean ${nearestName(name, [...ids])}?`,
+        );
+    }
+  }
+}
+
+/** The first word is the default. Atoms may keep their colon. */
+function choice<Word extends string>(id: string, fields: Fields, key: string, words: readonly Word[]): Word {
+  const given = fields[key] ?? words[0];
+  const word = words.find(
+    (known) => typeof given === "string" && known === given.replace(/^:/, "").toLowerCase(),
+  );
+  return word ?? refuse(`${id}: ${key} must be one of ${words.join(", ")}; got ${shown(given)}`);
+}
+
+function number(
+  id: string,
+  fields: Fields,
+  key: string,
+  [min, initial, max]: readonly [number, number, number],
+): number {
+  const isWhole = key !== "crashesPerMinute";
+  const value = fields[key] ?? initial;
+  if (typeof value === "number" && value >= min && value <= max && (!isWhole || Number.isInteger(value)))
+    return value;
+  return refuse(
+    `${id}: ${key} must be a ${isWhole ? "whole " : ""}number from ${min} to ${max}; got ${shown(value)}`,
+  );
+}
+
+function shutdownOf(id: string, value: unknown): Shutdown {
+  if (value === "infinity" || value === "brutal_kill") return value;
+  if (typeof value === "number" && Number.isInteger(value) && value >= 0 && value <= 0xffff_ffff)
+    return value;
+  return refuse(`${id}: shutdown must be milliseconds, brutal_kill or infinity; got ${shown(value)}`);
+}
+
+function shown(value: unknown): string {
+  return typeof value === "object" ? "a list or object" : JSON.stringify(value).slice(0, 40);
+}
+
+function isFields(value: unknown): value is Fields {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+function refuse(reason: string): never {
+  throw new Refusal(reason);
+}

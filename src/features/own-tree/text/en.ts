@@ -1,0 +1,6 @@
+/** English sentences for the events of this feature. */
+
+export const en = {
+  "tree.application_down": "The root supervisor has exited: the application is down.",
+  "tree.start_failed": "The application did not start: a worker depends on a process that starts after it.",
+};
