@@ -45,7 +45,11 @@ const architecture: Architecture = {
     "feature view": layer("features/[^/]+/view/", [...analysis, "feature", "host"], []),
     feature: layer("features/", analysis),
     catalog: layer("catalog/", [...analysis, "feature", "feature view", "feature ui", "host", "web"], []),
-    host: layer("host/", [...analysis, "catalog"], ["comlink", "@noble/hashes", "valibot", "virtual:*"]),
+    host: layer(
+      "host/",
+      [...analysis, "catalog"],
+      ["comlink", "@noble/hashes", "lezer-elixir", "valibot", "virtual:*"],
+    ),
     web: layer("web/", [...analysis, "catalog", "host"], [...screen, ...editor]),
     dev: layer("dev/", [...analysis, "feature"]),
     api: layer(

@@ -181,3 +181,23 @@ describe("journals", { timeout: 60_000 }, () => {
     expect((await json("run --input j.json --no-limits")).inputs).toBe(10_001);
   });
 });
+
+describe("a user's supervision tree", () => {
+  it("runs from Elixir code, and its journal replays without the file", async () => {
+    writeFileSync(
+      join(folder, "app.ex"),
+      "children = [Db, Jobs]\nSupervisor.init(children, max_restarts: 1)",
+    );
+    const { summary } = JSON.parse((await cli("run --tree app.ex --until 1s --summary --json")).stdout);
+    expect(summary.impacts[1]).toMatchObject({ id: "Db", restarts: ["Db"], crashes: 2 });
+    await cli("export --tree app.ex --until 1s --format journal --out tree-run.json");
+    rmSync(join(folder, "app.ex"));
+    expect(JSON.parse((await cli("run --input tree-run.json --json")).stdout).hashMatchesJournal).toBe(true);
+  });
+
+  it("is refused with the process and the field that are wrong", async () => {
+    writeFileSync(join(folder, "bad.json"), '{"children": [{"id": "a", "restart": "always"}]}');
+    const { code, stderr } = await cli("run --tree bad.json");
+    expect([code, stderr]).toEqual([2, expect.stringContaining("a: restart must be one of permanent")]);
+  });
+});

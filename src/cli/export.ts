@@ -5,6 +5,7 @@ import { join } from "node:path";
 import type { ExportFile } from "../analysis/exports/export-format.ts";
 import { EXPORTS, exportRun, findExport } from "../analysis/exports/exports.ts";
 import { err, type Result } from "../engine/base/index.ts";
+import { FILE_OPTIONS } from "./file-parameters.ts";
 import { userPath } from "./files.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, runPlan } from "./run-plan.ts";
 import { fail, messageOf, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
@@ -24,7 +25,7 @@ The same run gives the same bytes. Traces hold the newest events; how many older
 Exit code 0 when written, 1 when the file cannot be written, 2 for a wrong command.`;
 
 const OPTIONS = {
-  values: ["format", "out", "seed", "until", "input", "faults"],
+  values: ["format", "out", "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
   lists: ["set", "defect"],
   flags: ["no-limits", "allow-code"],
   takesScenario: true,

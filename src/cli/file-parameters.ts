@@ -1,15 +1,29 @@
 /** File parameters on the command line: paths become references, and a journal's embedded files are unpacked. */
 
-import { attachText, hasResource } from "../api/resources.ts";
+import { attachText, hasResource, readResources } from "../api/resources.ts";
 import { ATTACHMENT_BYTES_MAX, decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { type Attachments, fileNameOf, isReference } from "../engine/world/attachments.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { treeJsonOf } from "../host/elixir/tree-source.ts";
 import { readBytes } from "./files.ts";
 
-export function attachFile(path: string): Result<string> {
+/** Options that set the file parameter of their name, each with the scenario that it implies. */
+export const FILE_OPTIONS: Readonly<Record<string, string>> = { tree: "own-tree" };
+
+export function impliedScenario(values: ReadonlyMap<string, string>): string | undefined {
+  return Object.entries(FILE_OPTIONS).find(([name]) => values.has(name))?.[1];
+}
+
+export function fileSettings(values: ReadonlyMap<string, string>): Parameters {
+  return Object.fromEntries([...values].filter(([name]) => Object.hasOwn(FILE_OPTIONS, name)));
+}
+
+/** `convert` brings the text into the form that the scenario reads. */
+export function attachFile(path: string, convert: (text: string) => Result<string> = ok): Result<string> {
   const bytes = readBytes(path, ATTACHMENT_BYTES_MAX);
   if (!bytes.ok) return err(`${path}: ${bytes.error.replace(/ \(--no-limits.*/, "")}`);
-  return ok(attachText(path, decodeBytes(bytes.value)));
+  const text = convert(decodeBytes(bytes.value));
+  return text.ok ? ok(attachText(path, text.value)) : err(`${path}: ${text.error}`);
 }
 
 /** The user's settings with each path replaced by a reference. A path that does not exist may name a shipped file. */
@@ -18,7 +32,7 @@ export function attachSettings(scenario: Scenario, settings: Parameters): Result
   for (const { name, file } of scenario.parameters) {
     const path = String(settings[name] ?? "");
     if (file === undefined || path === "") continue;
-    const reference = attachFile(path);
+    const reference = attachFile(path, name === "tree" ? treeJsonOf : undefined);
     if (reference.ok) attached[name] = reference.value;
     else if (!hasResource(path)) return reference;
   }
@@ -29,13 +43,13 @@ export function attachEmbedded(attachments: Attachments = {}): void {
   for (const [reference, text] of Object.entries(attachments)) attachText(fileNameOf(reference), text);
 }
 
-/** A journal names files by content, never by path, so it cannot make the command read a file. */
-export function missingFile(scenario: Scenario, parameters: Parameters): string | undefined {
+/** A missing or invalid file. A journal names files by content, never by path, so it cannot make the command read one. */
+export function fileProblem(scenario: Scenario, parameters: Parameters): string | undefined {
   for (const { name, file } of scenario.parameters) {
     const value = String(parameters[name] ?? "");
     if (file === undefined || value === "" || hasResource(value)) continue;
     const fileName = isReference(value) ? fileNameOf(value) : value;
     return `the run needs the file ${fileName}, which the journal does not hold unchanged; give it with --set ${name}=FILE`;
   }
-  return undefined;
+  return scenario.checkFiles?.(parameters, readResources(scenario, parameters));
 }

@@ -28,7 +28,13 @@ import { type Journal, otherEngineNote, parseJournal, parseSeed } from "../engin
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { CODE_PARAMETER, codeIn } from "../host/user-code.ts";
 import { isCodeFile, scenarioOfFile, scenarioOfJournal } from "./code-file.ts";
-import { attachEmbedded, attachSettings, missingFile } from "./file-parameters.ts";
+import {
+  attachEmbedded,
+  attachSettings,
+  fileProblem,
+  fileSettings,
+  impliedScenario,
+} from "./file-parameters.ts";
 import { readBytes } from "./files.ts";
 import { startProgress } from "./progress.ts";
 import { durationOption, type ParsedOptions, parseNumber } from "./subcommand.ts";
@@ -49,6 +55,7 @@ export interface RunPlan extends RunSetup {
 export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295 (default 42)
   --until TIME      virtual time to reach, e.g. 60s, 1500ms, 2min (default 60s, or the journal's)
   --input FILE      replay a journal exported from the page; SCENARIO may be left out
+  --tree FILE       your supervision tree as Elixir code or JSON (docs/your-tree.md); SCENARIO may be left out
   --faults FILE     a plan as sentences, e.g. "at 5 s: cut n1 from n2 for 3 s", one a line
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
   --defect NAME     switch on a planted defect (see docs/defects.md); may be repeated
@@ -68,7 +75,7 @@ export function planOf(
   const journal = readJournal(values.get("input"), limits);
   if (!journal.ok) return journal;
   const recorded = journal.value;
-  const id = positional[0] ?? recorded?.scenario;
+  const id = positional[0] ?? recorded?.scenario ?? impliedScenario(values);
   if (id === undefined) return err("which scenario? name one, or give --input FILE; see --help");
   const scenario = isCodeFile(id)
     ? scenarioOfFile(id)
@@ -80,7 +87,7 @@ export function planOf(
   if (!untilUs.ok) return untilUs;
   const settings = parseSettings(values.get("set"));
   if (!settings.ok) return settings;
-  const parameters = parametersOf(scenario.value, settings.value, recorded);
+  const parameters = parametersOf(scenario.value, { ...settings.value, ...fileSettings(values) }, recorded);
   if (!parameters.ok) return parameters;
   const defects = checkDefects(values.get("defect")?.split(",") ?? recorded?.defects ?? []);
   if (!defects.ok) return defects;
@@ -117,8 +124,8 @@ export function parametersOf(
   if (CODE_PARAMETER in settings) return err("give the code as FILE.ts in place of SCENARIO, not with --set");
   const { [CODE_PARAMETER]: _code, ...ofJournal } = recorded?.parameters ?? {};
   const parameters = resolveParameters(scenario, { ...ofJournal, ...attached.value });
-  const missing = parameters.ok ? missingFile(scenario, parameters.value) : undefined;
-  return missing === undefined ? parameters : err(missing);
+  const problem = parameters.ok ? fileProblem(scenario, parameters.value) : undefined;
+  return problem === undefined ? parameters : err(problem);
 }
 
 /** The run at its beginning. */

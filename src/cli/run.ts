@@ -4,6 +4,7 @@ import { readResources } from "../api/resources.ts";
 import { reportOf } from "../api/run-report.ts";
 import type { RunReport } from "../api/run-scenario.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
+import { FILE_OPTIONS } from "./file-parameters.ts";
 import { withElapsedTime } from "./progress.ts";
 import {
   impossibleInputs,
@@ -31,7 +32,7 @@ ${PLAN_USAGE}
 Exit code 0 when every invariant held (and the hash equals the journal's, if this engine made it), 1 when not, 2 for a wrong command.`;
 
 const OPTIONS = {
-  values: ["seed", "until", "input", "faults", "workers"],
+  values: ["seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS), "workers"],
   lists: ["set", "defect"],
   flags: ["json", "summary", "no-checks", "no-limits", "allow-code"],
   takesScenario: true,
@@ -87,7 +88,9 @@ function execute(plan: Plan, flags: ReadonlySet<string>): number {
   const violation = run.checks.firstViolation;
   const hashMatches = plan.expectedHash === undefined ? undefined : plan.expectedHash === result.hash;
   const report = { ...result, ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }) };
-  const summary = flags.has("summary") ? run.world.scenario.summarize?.(run.world.nodes) : undefined;
+  const summary = flags.has("summary")
+    ? run.world.scenario.summarize?.(run.world.nodes, run.world)
+    : undefined;
   const summaryText = summary === undefined ? "" : `summary ${JSON.stringify(summary, null, 2)}\n`;
   const output = flags.has("json") ? { ...report, summary } : asText(report, wallMs) + summaryText;
   print(output, notesOf(plan, run.skipped));

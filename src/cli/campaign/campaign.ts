@@ -20,6 +20,7 @@ const USAGE = `usage: npm run -s cli -- campaign [SCENARIO] [options]
   --faults TIME   length of the phase with faults (default 8s)
   --healthy TIME  length of the healthy phase (default 4s)
   --threads N     seeds side by side (default: one for each processor)
+  --tree FILE     your supervision tree, as for run
   --plant NAME    switch on a planted defect (docs/defects.md): its checker must find it
   --plant all     every planted defect in its turn, and a canary: a table of what was found, and how fast
   --page FILE     with --plant all: write the page of the catalogue, docs/planted-defects.md

@@ -9,6 +9,13 @@ import { err, ok, type Result } from "../../engine/base/index.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import { type Parameters, resolveParameters } from "../../engine/world/scenario.ts";
 import { isCodeFile, scenarioOfFile } from "../code-file.ts";
+import {
+  attachSettings,
+  FILE_OPTIONS,
+  fileProblem,
+  fileSettings,
+  impliedScenario,
+} from "../file-parameters.ts";
 import { outputPath } from "../files.ts";
 import { parseSettings } from "../run-plan.ts";
 import { durationOption, type ParsedOptions, wholeNumbers } from "../subcommand.ts";
@@ -48,6 +55,7 @@ export const OPTIONS = {
     "save",
     "threads",
     "set",
+    ...Object.keys(FILE_OPTIONS),
   ],
   flags: ["json"],
   takesScenario: true,
@@ -63,7 +71,7 @@ export function planOf({ positional, values, flags }: ParsedOptions): Result<Pla
   const plant = name === undefined || name === ALL ? undefined : findSeededBug(name);
   if (plant?.ok === false) return err(unknownDefect(name ?? ""));
   if (positional.length > 0 && values.has("scenario")) return err("give SCENARIO or --scenario, not both");
-  const chosen = positional[0] ?? values.get("scenario");
+  const chosen = positional[0] ?? values.get("scenario") ?? impliedScenario(values);
   const scenarios = scenariosOf(chosen ?? plant?.value.scenario);
   if (!scenarios.ok) return scenarios;
   const parameters = parametersOf(values, name === ALL ? [] : scenarios.value);
@@ -86,7 +94,9 @@ export function planOf({ positional, values, flags }: ParsedOptions): Result<Pla
   if (!page.ok) return page;
   if (!faults.ok) return faults;
   if (!healthy.ok) return healthy;
-  const given = ["faults", "healthy", "set"].filter((option) => values.has(option));
+  const given = ["faults", "healthy", "set", ...Object.keys(FILE_OPTIONS)].filter((option) =>
+    values.has(option),
+  );
   return ok({
     scenarios: scenarios.value,
     file: isCodeFile(chosen) ? chosen : undefined,
@@ -107,12 +117,17 @@ export function planOf({ positional, values, flags }: ParsedOptions): Result<Pla
 
 function parametersOf(values: ParsedOptions["values"], scenarios: readonly string[]): Result<Parameters> {
   const text = values.get("set");
-  if (text === undefined) return ok({});
+  if (text === undefined && impliedScenario(values) === undefined) return ok({});
   const scenario = findScenario(scenarios.length === 1 ? (scenarios[0] as string) : "");
   if (!scenario.ok) return err("--set needs one --scenario, and does not go with --plant all");
-  const given = parseSettings(text);
+  const settings = parseSettings(text);
+  const given = settings.ok
+    ? attachSettings(scenario.value, { ...settings.value, ...fileSettings(values) })
+    : settings;
   const resolved = given.ok ? resolveParameters(scenario.value, given.value) : given;
-  return resolved.ok ? given : resolved;
+  if (!resolved.ok) return resolved;
+  const problem = fileProblem(scenario.value, resolved.value);
+  return problem === undefined ? given : err(problem);
 }
 
 function scenariosOf(id: string | undefined): Result<readonly string[]> {

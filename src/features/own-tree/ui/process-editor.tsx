@@ -79,13 +79,15 @@ export function ProcessEditor({ tree, placed: { spec, parent }, apply }: Process
   const place = parent?.children.indexOf(spec) ?? 0;
   return (
     <Card title={`Edit ${id}`} hint={spec.type}>
-      <Form
-        label={`Settings of ${id}`}
-        fields={[NAME, ...(parent === undefined ? [] : [RESTART]), ...OWN_FIELDS[spec.type]]}
-        values={valuesOf(spec)}
-        submitLabel="Apply and restart"
-        onSubmit={submit}
-      />
+      <div className="own-tree-form">
+        <Form
+          label={`Settings of ${id}`}
+          fields={[NAME, ...(parent === undefined ? [] : [RESTART]), ...OWN_FIELDS[spec.type]]}
+          values={valuesOf(spec)}
+          submitLabel="Apply and restart"
+          onSubmit={submit}
+        />
+      </div>
       <div className="own-tree-buttons">
         <Button onPress={() => add("worker")} hint={`Under ${supervisorId}`}>
           Add worker
