@@ -4,6 +4,7 @@
  */
 
 import { Run } from "../analysis/run/run.ts";
+import { BUDGET_BYTES } from "../analysis/timeline/recorder.ts";
 import type { Target } from "../analysis/timeline/target.ts";
 import { Timeline } from "../analysis/timeline/timeline.ts";
 import { readResources } from "../api/resources.ts";
@@ -29,7 +30,7 @@ const USAGE = `usage: npm run -s cli -- travel SCENARIO [options]
   --until TIME  how far to run first (default 600s)
   --events N    run at least so many events first, however long that takes
   --moves N     random moves (default 400): half seeks, half single steps back
-  --budget MB   what the checkpoints may weigh (default 64)
+  --budget MB   what the checkpoints may weigh (default 64; 256 for platform)
   --every-kind  not timed: seek, step, step back, act, fork, undo, redo and change of branch at random, 200 moves a
                 seed from --seed on; every moment must have one hash (here --until is 3s when left out)
   --json        one JSON object
@@ -70,7 +71,7 @@ export const travelCommand: Subcommand = {
       seed: { initial: 42, min: 0, max: SEED_MAX },
       events: { initial: 0, min: 0 },
       moves: { initial: 400, min: 0 },
-      budget: { initial: 64, min: 0 },
+      budget: { initial: (scenario.value.checkpointBudgetBytes ?? BUDGET_BYTES) / 1024 / 1024, min: 0 },
     });
     if (!counts.ok) return fail(counts.error);
     const { seed, events, moves, budget } = counts.value;

@@ -29,8 +29,10 @@ import { InputEffects } from "./input-effects.ts";
 import { type InputNote, noteInput, type SkippedInput } from "./input-note.ts";
 import { type Sample, takeSample } from "./samples.ts";
 import { Scoreboard, type ScoreboardCapture } from "./scoreboard.ts";
+import { traceTailsOf } from "./trace-tails.ts";
 
 export const SECOND_US = 1_000_000;
+const KNOWN_HASHES_UNTIL_US = 10_000 * SECOND_US;
 const SAMPLES_MAX = 1_200;
 /** With more processes the whole state is digested only when the run rests, and with more than the second not then. */
 const HASH_EACH_SECOND_MAX = 20_000;
@@ -61,9 +63,6 @@ export interface RunCapture {
   readonly sampleDueUs: number;
 }
 
-/** Records of all nodes together that a capture brings along, and the least of each. */
-const TAIL_RECORDS = 1_024;
-const TAIL_RECORDS_MIN = 8;
 /** Flights that arrived longer ago are not captured: nothing draws them. */
 const FLIGHTS_KEPT_US = 500_000;
 
@@ -77,6 +76,8 @@ export class Run {
   readonly checks: Checks;
   hash: string;
   hashAtUs = 0;
+  /** Hashes at whole seconds, by time, which a replay of the same inputs need not compute again. */
+  knownHashes: Map<number, string> | undefined = undefined;
   #samples: readonly Sample[];
   readonly #notes = new AppendLog<InputNote>();
   readonly #skipped = new AppendLog<SkippedInput>();
@@ -219,7 +220,7 @@ export class Run {
       scoreboard: this.scoreboard.capture(),
       checks: this.checks.capture(),
       flights: world.flights.capture(world.nowUs - FLIGHTS_KEPT_US),
-      traces: this.#tails(),
+      traces: traceTailsOf(world),
       samples: this.#samples,
       notes: this.#notes.capture(),
       skipped: this.#skipped.capture(),
@@ -244,12 +245,6 @@ export class Run {
     this.hash = capture.hash;
     this.hashAtUs = capture.hashAtUs;
     this.#sampleDueUs = capture.sampleDueUs;
-  }
-
-  #tails(): readonly TraceTail[] {
-    const { nodes } = this.world;
-    const count = Math.max(TAIL_RECORDS_MIN, Math.floor(TAIL_RECORDS / nodes.length));
-    return nodes.map((node) => node.trace.tail(count));
   }
 
   #noteInput(record: InputRecord, number: number): void {
@@ -280,7 +275,15 @@ export class Run {
       this.#samples.length < SAMPLES_MAX || first === undefined
         ? [...this.#samples, sample]
         : [first, ...rest, sample];
-    this.refreshHash(HASH_EACH_SECOND_MAX);
+    this.#hashSecond(untilUs);
+  }
+
+  #hashSecond(atUs: number): void {
+    const { knownHashes } = this;
+    const known = knownHashes?.get(atUs);
+    if (known !== undefined) [this.hash, this.hashAtUs] = [known, atUs];
+    else this.refreshHash(HASH_EACH_SECOND_MAX);
+    if (this.hashAtUs === atUs && atUs <= KNOWN_HASHES_UNTIL_US) knownHashes?.set(atUs, this.hash);
   }
 }
 

@@ -20,7 +20,9 @@ const SAMPLE_BYTES = 320;
 export function captureBytes(capture: RunCapture, previous: RunCapture | undefined): number {
   const { world, domain, samples } = capture;
   let bytes = FIXED_BYTES;
-  for (const [i, node] of world.nodes.entries()) bytes += snapshotBytes(node, previous?.world.nodes[i]);
+  // Messages carry models by reference, so nodes and trace records share them.
+  const seen = new Set<object>();
+  for (const [i, node] of world.nodes.entries()) bytes += snapshotBytes(node, previous?.world.nodes[i], seen);
 
   const events = domain.chunks.reduce((sum, chunk) => sum + chunk.length, domain.tail.length);
   bytes += EVENT_BYTES * Math.min(events, domain.count - (previous?.domain.count ?? 0));
@@ -29,7 +31,6 @@ export function captureBytes(capture: RunCapture, previous: RunCapture | undefin
   if (capture.inputEffects !== previous?.inputEffects) bytes += WORD_BYTES * capture.inputEffects.length;
 
   // A trace record often holds the present state of a process, which the snapshot has counted.
-  const seen = new Set<object>();
   for (const node of world.nodes) for (const process of node.slots) markFields(process?.state, seen);
   reachableBytes([previous?.scoreboard, previous?.checks], seen);
   return bytes + reachableBytes([capture.traces, capture.flights, capture.scoreboard, capture.checks], seen);

@@ -1,7 +1,6 @@
 /** A checkpoint: a run's state at one moment, with its position and size. */
 
 import type { Run, RunCapture } from "../run/run.ts";
-import { captureBytes } from "./capture-bytes.ts";
 
 /** A place in a run. Steps name it exactly; the time may lie after the last step, while nothing happens. */
 export interface Moment {
@@ -43,12 +42,9 @@ export function markPlace(run: Run, work: number): Checkpoint {
   };
 }
 
-/** `previous`: the one before it, with which it shares what has not changed. */
-export function takeCheckpoint(run: Run, previous: Checkpoint | undefined, work: number): Checkpoint {
-  return weighAgainst(markPlace(run, work), previous);
-}
-
-/** The same checkpoint weighed against another one before it. */
-export function weighAgainst(checkpoint: Checkpoint, previous: Checkpoint | undefined): Checkpoint {
-  return { ...checkpoint, bytes: captureBytes(checkpoint.capture, previous?.capture) };
-}
+/** The same checkpoint with its size beyond `previous`; `guessBytes` may stand in for a measurement. */
+export type Weigh = (
+  checkpoint: Checkpoint,
+  previous: Checkpoint | undefined,
+  guessBytes: number | undefined,
+) => Checkpoint;

@@ -6,7 +6,7 @@
  * - The one whose removal leaves the smallest gap goes first, so seeking back costs about the same everywhere.
  */
 
-import { type Checkpoint, isBefore, type Moment, weighAgainst } from "./checkpoint.ts";
+import { type Checkpoint, isBefore, type Moment, type Weigh } from "./checkpoint.ts";
 
 export class Checkpoints {
   #line: Checkpoint[] = [];
@@ -58,12 +58,14 @@ export class Checkpoints {
     return best;
   }
 
-  giveUp(at: number): void {
+  giveUp(at: number, weigh: Weigh): void {
     const [gone] = this.#line.splice(at, 1);
     const after = this.#line[at];
     this.#bytes -= gone?.bytes ?? 0;
     if (after === undefined) return;
-    const reweighed = weighAgainst(after, this.#line[at - 1]);
+    // Of what changed before the evicted checkpoint, most has changed again since.
+    const sizes = [after.bytes, gone?.bytes ?? 0];
+    const reweighed = weigh(after, this.#line[at - 1], Math.max(...sizes) + Math.min(...sizes) / 8);
     this.#bytes += reweighed.bytes - after.bytes;
     this.#line[at] = reweighed;
   }

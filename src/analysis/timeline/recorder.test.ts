@@ -1,15 +1,19 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { resolveParameters } from "../../engine/world/scenario.ts";
 import { supervisionBasics as scenario } from "../../features/supervision/scenarios/supervision-basics.ts";
 import { Run } from "../run/run.ts";
 import { Recorder } from "./recorder.ts";
 import { Timeline } from "./timeline.ts";
 
-/** Whether 500 events of known ground leave a near checkpoint, after checkpoints that have cost so many events each. */
-function leavesNearOne(costs: readonly number[]): boolean {
+function openRun(): Run {
   const parameters = resolveParameters(scenario, {});
   if (!parameters.ok) throw new Error(parameters.error);
-  const run = new Run({ scenario, seed: 1, parameters: parameters.value, resources: {} });
+  return new Run({ scenario, seed: 1, parameters: parameters.value, resources: {} });
+}
+
+/** Whether 500 events of known ground leave a near checkpoint, after checkpoints that have cost so many events each. */
+function leavesNearOne(costs: readonly number[]): boolean {
+  const run = openRun();
   const { branch } = new Timeline({ run });
   let paused = 0;
   const meter = () => run.world.events + paused;
@@ -34,4 +38,50 @@ test("one pause of the machine in the last checkpoint does not make all steps ba
 
 test("checkpoints that have become expensive for good are left less often", () => {
   expect(leavesNearOne([1, 1_000, 1_000, 1_000, 1_000])).toBe(false);
+});
+
+test("a replay shows the hashes of the first run without computing them, and a branch has its own", () => {
+  const timeline = new Timeline({ run: openRun(), interval: 1e9 });
+  const { run } = timeline;
+  const hashAt = (us: number): string => {
+    timeline.seek({ kind: "time", us });
+    timeline.advance(us, Number.POSITIVE_INFINITY);
+    return run.hash;
+  };
+  hashAt(4e6);
+  const computed = vi.spyOn(run.world, "hash");
+  const shown = hashAt(3e6);
+  expect(computed).not.toHaveBeenCalled();
+  expect(shown).toBe(run.world.hash());
+  hashAt(1.5e6);
+  expect(timeline.act({ kind: "slow_node", target: "n1", factor: 2 }).ok).toBe(true);
+  expect(hashAt(3e6)).toBe(run.world.hash());
+  expect(run.hash).not.toBe(shown);
+});
+
+test("checkpoints stay dense, and within their budget, when measuring their size is expensive", () => {
+  const run = openRun();
+  let paused = 0;
+  const capture = run.capture.bind(run);
+  run.capture = () => {
+    const taken = capture();
+    // Only measuring reads the traces of a checkpoint that is never restored.
+    return Object.defineProperty({ ...taken }, "traces", {
+      get() {
+        paused += 1_000;
+        return taken.traces;
+      },
+    });
+  };
+  const timeline = new Timeline({
+    run,
+    meter: () => run.world.events + paused,
+    interval: 100,
+    budgetBytes: 200_000,
+  });
+  while (run.world.events < 5_000) timeline.advance(Number.POSITIVE_INFINITY, 100);
+  const { checkpoints, thinned, bytes } = timeline.recording();
+  expect(checkpoints + thinned).toBeGreaterThan(40);
+  expect(paused).toBeLessThanOrEqual(3_000);
+  expect(bytes).toBeLessThanOrEqual(200_000);
 });

@@ -6,12 +6,14 @@
  *
  * Invariants
  * - All checkpoints together stay within the budget; what had to be given up is counted, never silent.
- * - Taking checkpoints costs at most a twentieth of the work of the run.
+ * - Taking checkpoints costs at most a twentieth of the work of the run, and so does measuring their size. Measuring
+ *   can cost several times as much as taking; between measurements, sizes are extrapolated.
  */
 
 import type { Run } from "../run/run.ts";
 import type { Branch } from "./branch.ts";
-import { type Checkpoint, isBefore, momentOf, takeCheckpoint } from "./checkpoint.ts";
+import { captureBytes } from "./capture-bytes.ts";
+import { type Checkpoint, isBefore, markPlace, momentOf, type Weigh } from "./checkpoint.ts";
 import { Near } from "./near.ts";
 
 export interface RecorderOptions {
@@ -36,10 +38,16 @@ const COST_SHARE = 20;
 /** On the way over known ground they are left more densely, and may cost an eighth of it. */
 const NEAR_SHARE = 0.1;
 const NEAR_COST_SHARE = 8;
-/** That goes by the cheapest of so many: a pause that fell into the last one of a run would count for every way back. */
+/** The cost is the least of so many, so that a garbage collection during one checkpoint does not delay the next. */
 const COSTS_KEPT = 4;
 /** On known ground checkpoints are only added while there is plenty of room. */
 const ROOM_SHARE = 0.75;
+
+export const BUDGET_BYTES = 64 * 1024 * 1024;
+
+export function budgetOf({ world }: Run): number {
+  return world.scenario.checkpointBudgetBytes ?? BUDGET_BYTES;
+}
 
 export class Recorder {
   readonly #run: Run;
@@ -53,6 +61,10 @@ export class Recorder {
   #workThen = 0;
   /** What the last checkpoints have cost, the newest first. */
   #costs: readonly number[] = [];
+  /** Reading of the meter from which the next measurement of a size is affordable. */
+  #weighFrom = Number.NEGATIVE_INFINITY;
+  /** Size of the newest checkpoint when it was taken. */
+  #newestBytes: number | undefined;
 
   /** `branches`: the living list of all of them. */
   constructor(run: Run, branches: readonly Branch[], options: RecorderOptions) {
@@ -72,7 +84,7 @@ export class Recorder {
   afterWork(branch: Branch, previous: Checkpoint | undefined): void {
     const { interval, budgetBytes } = this.#options;
     const work = this.#work();
-    if (work - (previous?.work ?? 0) < Math.max(interval, COST_SHARE * (this.#costs[0] ?? 0))) return;
+    if (work - (previous?.work ?? 0) < Math.max(interval, COST_SHARE * this.#cost())) return;
     const isKnown = isBefore(momentOf(this.#run), branch.frontier);
     if (isKnown && this.#bytes() > ROOM_SHARE * budgetBytes) return;
     this.take(branch, previous);
@@ -81,7 +93,7 @@ export class Recorder {
   /** Leaves a checkpoint near the present moment if it is a good way from the last one. */
   afterReplay(branch: Branch, previous: Checkpoint | undefined): void {
     if (this.#off !== null) return;
-    const gap = Math.max(this.#options.interval * NEAR_SHARE, NEAR_COST_SHARE * Math.min(...this.#costs));
+    const gap = Math.max(this.#options.interval * NEAR_SHARE, NEAR_COST_SHARE * this.#cost());
     this.#near.leave(this.#run, branch, previous, { work: this.#work(), gap });
   }
 
@@ -94,9 +106,25 @@ export class Recorder {
   take(branch: Branch, previous: Checkpoint | undefined): void {
     if (this.#isTooLarge()) return;
     const startedAt = this.#options.meter();
-    branch.checkpoints.add(takeCheckpoint(this.#run, previous, this.#work()));
-    this.#keepWithinBudget();
+    const checkpoint = markPlace(this.#run, this.#work());
     this.#costs = [this.#options.meter() - startedAt, ...this.#costs].slice(0, COSTS_KEPT);
+    const weighed = this.#weigh(checkpoint, previous, this.#newestBytes);
+    this.#newestBytes = previous === undefined ? undefined : weighed.bytes;
+    branch.checkpoints.add(weighed);
+    this.#keepWithinBudget();
+  }
+
+  readonly #weigh: Weigh = (checkpoint, previous, guessBytes) => {
+    const { meter } = this.#options;
+    const startedAt = meter();
+    if (guessBytes !== undefined && startedAt < this.#weighFrom) return { ...checkpoint, bytes: guessBytes };
+    const bytes = captureBytes(checkpoint.capture, previous?.capture);
+    this.#weighFrom = startedAt + COST_SHARE * (meter() - startedAt);
+    return { ...checkpoint, bytes };
+  };
+
+  #cost(): number {
+    return this.#costs.length === 0 ? 0 : Math.min(...this.#costs);
   }
 
   #work(): number {
@@ -132,7 +160,7 @@ export class Recorder {
       const [first, ...others] = candidates;
       if (first === undefined) return;
       const { checkpoints, at } = others.reduce((best, one) => (one.gap < best.gap ? one : best), first);
-      checkpoints.giveUp(at);
+      checkpoints.giveUp(at, this.#weigh);
       this.#thinned++;
     }
   }

@@ -19,7 +19,7 @@ import { type Branch, commonSeqs, makeBranch } from "./branch.ts";
 import { type Checkpoint, isBefore, type Moment, momentOf } from "./checkpoint.ts";
 import { pushFrontier } from "./frontier.ts";
 import { firstOf, nearestIn } from "./past.ts";
-import { Recorder, type Recording } from "./recorder.ts";
+import { budgetOf, Recorder, type Recording } from "./recorder.ts";
 import { goTowards, isAhead, isBehind, isReached, type Target } from "./target.ts";
 
 export interface TimelineOptions {
@@ -31,7 +31,6 @@ export interface TimelineOptions {
   readonly budgetBytes?: number;
 }
 
-export const BUDGET_BYTES = 64 * 1024 * 1024;
 const INTERVAL_EVENTS = 2_000;
 /** Where a change of branch or an undo leads, and what to do on arrival. */
 export interface Move {
@@ -48,9 +47,10 @@ export class Timeline {
   #undone: { readonly branch: Branch; readonly moment: Moment }[] = [];
   readonly #recorder: Recorder;
 
-  constructor({ run, meter, interval = INTERVAL_EVENTS, budgetBytes = BUDGET_BYTES }: TimelineOptions) {
+  constructor({ run, meter, interval = INTERVAL_EVENTS, budgetBytes = budgetOf(run) }: TimelineOptions) {
     this.run = run;
     this.#branch = makeBranch(run, "main", "main", undefined);
+    run.knownHashes = this.#branch.hashes;
     this.branches.push(this.#branch);
     const work = meter ?? (() => run.world.events);
     this.#recorder = new Recorder(run, this.branches, { meter: work, interval, budgetBytes });
@@ -185,6 +185,7 @@ export class Timeline {
     const parent = this.#branch;
     parent.left = momentOf(this.run);
     this.#branch = makeBranch(this.run, `b${this.branches.length + 1}`, name, parent);
+    this.run.knownHashes = this.#branch.hashes;
     this.branches.push(this.#branch);
     this.#recorder.take(this.#branch, parent.checkpoints.previous(momentOf(this.run)));
     return this.#branch;
@@ -195,6 +196,7 @@ export class Timeline {
     const from = this.#branch;
     from.left = momentOf(this.run);
     this.#branch = branch;
+    this.run.knownHashes = branch.hashes;
     const target: Target = us === undefined ? { kind: "moment", moment: branch.left } : { kind: "time", us };
     const best = this.#nearest((checkpoint) => isAhead(target, checkpoint)) ?? firstOf(this.#branch);
     this.#restore(best, commonSeqs(from, branch));

@@ -17,10 +17,13 @@ const FRAME_BYTES = 160;
 const ENTRY_BYTES = 72;
 const ROW_BYTES = 48;
 
-/** Bytes that `snapshot` holds beside what it shares with `other`. */
-export function snapshotBytes(snapshot: NodeSnapshot, other: NodeSnapshot | undefined): number {
+/** Bytes that `snapshot` holds beside what it shares with `other`. Typed arrays in `seen` are counted already. */
+export function snapshotBytes(
+  snapshot: NodeSnapshot,
+  other: NodeSnapshot | undefined,
+  seen: Seen = new Set(),
+): number {
   const { watches } = snapshot;
-  const seen: Seen = new Set();
   const entries =
     snapshot.inbound.length +
     snapshot.later.length +

@@ -95,6 +95,8 @@ export interface Scenario extends ScenarioSummary {
   readonly variables?: readonly ScenarioVariable[];
   /** Registered names that no process has right after boot, but one may have later. */
   readonly laterProcesses?: readonly string[];
+  /** Memory for time travel, if the default of 64 MB holds too few checkpoints of this scenario. */
+  readonly checkpointBudgetBytes?: number;
   /** What the feature's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */
   readonly sample?: (nodes: readonly Node[]) => unknown;
   /** The results of a run as JSON data, for `run --summary`. Must not touch the nodes. */

@@ -44,6 +44,8 @@ export const platform: Scenario = {
     { name: "weight_decay", example: 0.000_1 },
     { name: MAX_LEARNING_RATE, example: 0.1 },
   ],
+  // A checkpoint holds about 2 MB of models that no other one shares.
+  checkpointBudgetBytes: 256 * 1024 * 1024,
   laterProcesses: Array.from({ length: MEMBERS_MAX }, (_, index) => agentName(index)),
   whyExpected,
   checkers: [
