@@ -14,7 +14,7 @@ export const PLATFORM_EVENTS = {
     description: "A request to add, start, stop, suspend, resume, migrate or retire an agent was committed.",
     importance: 3,
     measurements: [],
-    metadata: ["verb", "agent"],
+    metadata: ["verb", "agent", "home"],
   },
   "roster.request_refused": {
     description: "A lifecycle request was refused, or got no answer.",

@@ -183,11 +183,12 @@ function conclude(
   ctx: Context,
   state: ManagerState,
   one: Pending,
-  [outcome, said]: readonly Term[],
+  [outcome, said, home]: readonly Term[],
 ): ManagerState {
   const { request } = one;
   const type = outcome === "ok" ? "roster.changed" : "roster.request_refused";
-  const data = outcome === "ok" ? { verb: request.verb, agent: said } : { verb: request.verb, reason: said };
+  const data =
+    outcome === "ok" ? { verb: request.verb, agent: said, home } : { verb: request.verb, reason: said };
   record(ctx, type, data);
   const pending = state.pending.filter((other) => other !== one);
   return published(ctx, { ...state, pending }, [{ type, source: AGENT_MANAGER, data }]);

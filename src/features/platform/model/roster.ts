@@ -6,7 +6,7 @@ import {
   type PlacementState,
 } from "../../../platform/foundation/distributed-supervision/index.ts";
 import type { AgentStatus } from "../../../platform/mabeam/agents/index.ts";
-import type { VariablesState } from "../../../platform/mabeam/variables/index.ts";
+import type { VariablesState, VariableValue } from "../../../platform/mabeam/variables/index.ts";
 
 export type Member = {
   readonly agent: string;
@@ -17,10 +17,20 @@ export type Member = {
   readonly desired: "running" | "suspended" | "stopped" | "retired";
 };
 
+/** A change that a user proposed and the log refused. The variables' own state keeps no trace of it. */
+export type RefusedChange = {
+  readonly variable: string;
+  readonly value: VariableValue;
+  /** How many proposals had been opened before. */
+  readonly opened: number;
+};
+
 /** Everything the Raft log replicates. Retired agents stay in the roster, so that no name is used twice. */
 export type TeamState = VariablesState & {
   readonly roster: readonly Member[];
   readonly placement: PlacementState;
+  /** The newest ones, oldest first. */
+  readonly refused: readonly RefusedChange[];
 };
 
 /** Bounds the roster, retired agents included. */

@@ -18,6 +18,8 @@ import {
   createVariablesMachine,
   MACHINE_DEFECTS,
   NO_VARIABLES,
+  type OpenCommand,
+  type VariableValue,
 } from "../../../platform/mabeam/variables/index.ts";
 import type { LifecycleRequest } from "./requests.ts";
 import { agentName, MEMBERS_MAX, type Member, memberOf, statusOf, type TeamState } from "./roster.ts";
@@ -43,7 +45,7 @@ export function createTeamMachines(layout: TeamLayout): readonly Module[] {
         if (isTagged(entry.command, PLACEMENT)) return applyPlacement(state, entry);
         if (isTagged(entry.command, ROSTER)) return applyLifecycle(layout, state, entry);
         // The variables machine copies the fields that it does not know.
-        return variables.apply(state, entry) as Applied<TeamState>;
+        return noteRefusal(variables.apply(state, entry) as Applied<TeamState>, entry);
       },
     };
     return { name: machine.name, callbacks: memoized(machine) };
@@ -77,7 +79,22 @@ function initialTeam({ nodes, agentsPerNode, childFor }: TeamLayout): TeamState 
   const roster = Array.from({ length: nodes * agentsPerNode }, (_, index): Member => {
     return { agent: agentName(index), index, home: Math.floor(index / agentsPerNode), desired: "running" };
   });
-  return { ...NO_VARIABLES, roster, placement: initialPlacements(roster.map(childFor), nodes) };
+  return { ...NO_VARIABLES, roster, refused: [], placement: initialPlacements(roster.map(childFor), nodes) };
+}
+
+const REFUSED_KEPT = 50;
+
+function noteRefusal(applied: Applied<TeamState>, entry: AppliedEntry): Applied<TeamState> {
+  const command = entry.command as Partial<OpenCommand> | null;
+  const isUsers = command?.kind === "open" && command.proposer === "person";
+  if (!isUsers || !isTagged(applied.answer, "refused")) return applied;
+  const { state } = applied;
+  const changes = (command.changes ?? []).map(({ variable, value }) => ({
+    variable,
+    value: value as VariableValue,
+    opened: state.opened,
+  }));
+  return { ...applied, state: { ...state, refused: [...state.refused, ...changes].slice(-REFUSED_KEPT) } };
 }
 
 function applyPlacement(state: TeamState, entry: AppliedEntry): Applied<TeamState> {
@@ -85,7 +102,7 @@ function applyPlacement(state: TeamState, entry: AppliedEntry): Applied<TeamStat
   return { ...applied, state: { ...state, placement: applied.state } };
 }
 
-/** Answers `["ok", agent]` or `["refused", sentence]`. */
+/** Answers `["ok", agent, home]` or `["refused", sentence]`. */
 function applyLifecycle(layout: TeamLayout, state: TeamState, entry: AppliedEntry): Applied<TeamState> {
   const request = (entry.command as readonly Term[])[1] as LifecycleRequest;
   const planned =
@@ -100,7 +117,7 @@ function applyLifecycle(layout: TeamLayout, state: TeamState, entry: AppliedEntr
     next = applied.state;
     notices.push(...applied.notices);
   }
-  return { state: next, answer: ["ok", member.agent], notices };
+  return { state: next, answer: ["ok", member.agent, `n${member.home + 1}`], notices };
 }
 
 /** The member as it is to be, and the placement commands that make it so. */

@@ -6,6 +6,7 @@ import type { ProposalState, VariableValue } from "../../../platform/mabeam/vari
 import { readAlertHistory, readConfig, readEventTotals, readHealth } from "../foundation/index.ts";
 import { readProposals, readVariableValues } from "./proposals.ts";
 import { takePlatformSample } from "./sample.ts";
+import { readTeam } from "./team.ts";
 
 export interface PlatformSummary {
   /** From 0 to 1. */
@@ -25,7 +26,7 @@ export interface PlatformSummary {
     readonly by: string;
     readonly for: number;
     readonly against: number;
-    readonly outcome: Exclude<ProposalState, "active" | "settled">;
+    readonly outcome: Exclude<ProposalState, "active" | "settled"> | "refused";
   }[];
   readonly alerts: readonly {
     readonly rule: string;
@@ -40,7 +41,6 @@ export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
   const { accuracy, baseline } = takePlatformSample(nodes);
   const { cacheHits, queued, drained } = readConfig(nodes);
   const variables = readVariableValues(nodes).map(({ name, value, version }) => [name, { value, version }]);
-  const proposals = readProposals(nodes).toReversed();
   return {
     health: readHealth(nodes).health,
     orphans: nodes.flatMap((node) => node.slots.filter(readTree(node).isOrphan)).length,
@@ -49,10 +49,7 @@ export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
     accuracy: accuracy?.mean ?? null,
     baselineAccuracy: baseline?.mean ?? null,
     variables: Object.fromEntries(variables),
-    proposals: proposals.flatMap(({ changes, by, state, against, for: inFavour }) => {
-      const outcome = state === "active" || state === "settled" ? "accepted" : state;
-      return changes.map(({ variable, value }) => ({ variable, value, by, for: inFavour, against, outcome }));
-    }),
+    proposals: proposalRows(nodes),
     alerts: readAlertHistory(nodes).map(({ rule, firedAtUs, resolvedAtUs }) => ({
       rule,
       firedAtUs,
@@ -60,4 +57,24 @@ export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
     })),
     config: { cacheHits, queued, drained },
   };
+}
+
+function proposalRows(nodes: readonly Node[]): PlatformSummary["proposals"] {
+  type Placed = { readonly position: number; readonly row: PlatformSummary["proposals"][number] };
+  const opened = readProposals(nodes).flatMap(
+    ({ number, changes, by, state, against, for: inFavour }): Placed[] => {
+      const outcome = state === "active" || state === "settled" ? "accepted" : state;
+      return changes.map(({ variable, value }) => ({
+        position: number,
+        row: { variable, value, by, for: inFavour, against, outcome },
+      }));
+    },
+  );
+  const refused = readTeam(nodes).refused.map(({ variable, value, opened }): Placed => {
+    return {
+      position: opened + 0.5,
+      row: { variable, value, by: "user", for: 0, against: 0, outcome: "refused" },
+    };
+  });
+  return [...opened, ...refused].sort((a, b) => a.position - b.position).map(({ row }) => row);
 }

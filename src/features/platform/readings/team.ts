@@ -9,7 +9,7 @@ import type { TeamState } from "../model/roster.ts";
 
 /** As the most advanced Raft server has it; empty while none is running. */
 export function readTeam(nodes: readonly Node[]): TeamState {
-  return { roster: [], placement: NO_PLACEMENTS, ...readVariables(nodes) };
+  return { roster: [], refused: [], placement: NO_PLACEMENTS, ...readVariables(nodes) };
 }
 
 /** Undefined while the node is down, or the server is not running or still starting. */

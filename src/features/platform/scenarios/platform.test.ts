@@ -56,6 +56,19 @@ describe("variables", () => {
     expect(story.filter((text) => text?.includes("votes against batch_size = 128"))).toHaveLength(10);
   });
 
+  test("the summary lists a user's proposal that was refused while another was open", () => {
+    const { nodes, until } = open(`
+      at 2 s: propose learning_rate = 0.05
+      at 2.1 s: propose learning_rate = 0.2
+      at 3 s: propose weight_decay = 0.001`);
+    until(3.5);
+    expect(summarizePlatform(nodes).proposals).toMatchObject([
+      { value: 0.05, outcome: "accepted" },
+      { variable: "learning_rate", value: 0.2, by: "user", for: 0, against: 0, outcome: "refused" },
+      { value: 0.001, outcome: "accepted" },
+    ]);
+  });
+
   test("the control equals the team bit for bit until a variable changes, and gets as many examples", () => {
     const { run, nodes, until } = open("at 4 s: propose batch_size = 8");
     const checkpoints = () => [...readAgentStates(nodes).values()].map(({ learnt }) => learnt);
@@ -166,6 +179,7 @@ describe("lifecycle", () => {
     expect(["agent_01", "agent_02", "agent_04"].map(hosts)).toEqual([[1], [], [2]]);
     expect(agent("agent_02")).toBeUndefined();
     expect(agent("agent_04")?.tasks).toBeGreaterThan(3);
+    expect(sentences({ type: "roster.changed" })[0]).toBe("Request committed: add agent_04 on n3");
     expect(sentences({ type: "roster.request_refused" })).toEqual([
       "Request refused: cannot start agent_02: it is retired",
       "Request refused: cannot resume agent_03: it is running",

@@ -10,12 +10,12 @@ export const en = {
     operator: {
       by: "verb",
       cases: {
-        add: "{agent} was added to the team.",
+        add: "{agent} was added to the team on {home}.",
         start: "{agent} is starting from its saved state.",
         stop: "{agent} is stopping and will not be restarted.",
         suspend: "{agent} is suspended: it neither trains nor votes.",
         resume: "{agent} trains and votes again.",
-        migrate: "{agent} is moving to another node with its state.",
+        migrate: "{agent} is moving to {home} with its state.",
         retire: "{agent} has retired from the team.",
       },
       otherwise: "The request to {verb} {agent} was committed.",

@@ -20,7 +20,7 @@ import {
   readProposals,
   readVariableValues,
 } from "../readings/proposals.ts";
-import { takePlatformSample } from "../readings/sample.ts";
+import { type PlatformSample, takePlatformSample } from "../readings/sample.ts";
 import { readTeam } from "../readings/team.ts";
 import type { AgentFigure, ClusterNode, Figures, OverviewData, StoredEventRow } from "./assigns.ts";
 import { readHistory } from "./history.ts";
@@ -68,15 +68,21 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   };
 }
 
-function figuresOf({ world }: Run, agents: readonly AgentReading[], { health }: HealthReading): Figures {
+function figuresOf(
+  { world, samples }: Run,
+  agents: readonly AgentReading[],
+  { health }: HealthReading,
+): Figures {
   const { nodes, nowUs } = world;
   const sample = takePlatformSample(nodes);
+  // The newest point of the chart, so that the two agree.
+  const charted = samples.at(-1)?.custom as PlatformSample | undefined;
   const timesUs = readDecisionTimesUs(nodes).toSorted((a, b) => a - b);
   return {
     health: health === 0 && nowUs < 1_000_000 ? null : health,
     alertsFiring: readAlertHistory(nodes).filter(({ resolvedAtUs }) => resolvedAtUs === null).length,
-    accuracy: sample.accuracy?.mean ?? null,
-    baseline: sample.baseline?.mean ?? null,
+    accuracy: charted?.accuracy?.mean ?? null,
+    baseline: charted?.baseline?.mean ?? null,
     running: sample.running,
     agents: sample.agents,
     failed: agents.filter(({ status }) => status === "failed").length,
