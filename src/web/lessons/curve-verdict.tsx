@@ -2,7 +2,9 @@
 
 import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { CurveGate, Figure } from "../../analysis/lessons/lesson.ts";
-import { CurveFrame, curvePoints } from "./curve-frame.tsx";
+import type { XyAxis, XySeries } from "../charts/chart-types.ts";
+import { XyChart } from "../charts/xy-chart.tsx";
+import { CURVE } from "./curve-frame.tsx";
 import { useLesson, useQuantity, useText } from "./lesson-context.ts";
 
 interface CurveVerdictProps {
@@ -12,10 +14,16 @@ interface CurveVerdictProps {
   readonly guess: readonly number[] | undefined;
 }
 
+const STYLES = {
+  formula: { colour: "var(--text-secondary)", dash: "3 3" },
+  measured: { colour: "var(--text)" },
+  you: { colour: "var(--accent)" },
+} as const;
+
 export function CurveVerdict({ gate, figure, stated, guess }: CurveVerdictProps) {
   const { messages } = useLesson();
   const text = useText();
-  const { write } = useQuantity();
+  const { write, unitOf } = useQuantity();
   const { theory, unit } = figure;
   const curves = (
     [
@@ -26,17 +34,32 @@ export function CurveVerdict({ gate, figure, stated, guess }: CurveVerdictProps)
   ).flatMap(([mark, name, heights]) =>
     heights === undefined ? [] : [{ mark, name, heights: heights as readonly number[] }],
   );
+  // The points are evenly spaced whatever their x values, as in the field where the guess was drawn.
+  const ticks = gate.x.values.map((_, i) => i);
+  const xAxis: XyAxis = {
+    domain: [0, ticks.length - 1],
+    title: text(gate.x.title),
+    ticks,
+    format: (i) => String(gate.x.values[i] ?? ""),
+  };
+  const yAxis: XyAxis = {
+    domain: [gate.min, gate.max],
+    title: unitOf(unit),
+    ticks: [gate.min, (gate.min + gate.max) / 2, gate.max],
+    format: (value) => write(value),
+  };
+  const series = curves.map(({ mark, name, heights }): XySeries => {
+    return {
+      id: mark,
+      label: name,
+      kind: "line",
+      points: heights.map((y, x) => ({ x, y })),
+      ...STYLES[mark],
+    };
+  });
   return (
     <>
-      <CurveFrame gate={gate} title={text(figure.title)}>
-        {curves.map(({ mark, heights }) => (
-          <polyline
-            key={mark}
-            className={`lesson-curve-${mark}`}
-            points={curvePoints(gate, heights).join(" ")}
-          />
-        ))}
-      </CurveFrame>
+      <XyChart data={{ x: xAxis, y: yAxis, series }} height={CURVE.height} />
       <table className="lesson-verdict-options">
         <thead>
           <tr>

@@ -37,9 +37,9 @@ test("says how far it is; who was stopped early comes after who was not", () => 
   expect(lens.textContent).toContain("best validation error3\u00a0%");
   const rows = within(screen.getByRole("region", { name: "Best trials" })).getAllByRole("rowheader");
   expect(rows.map((row) => row.textContent)).toEqual(["2", "1", "3"]);
-  expect(screen.getByRole("figure", { name: "Hyperparameter importance" }).textContent).toContain(
-    "learning rate75\u00a0%",
-  );
+  const importances = screen.getByRole("figure", { name: "Hyperparameter importance" });
+  fireEvent.click(within(importances).getByRole("button"));
+  expect(importances.textContent).toMatch(/learning rate75\s?%/);
 });
 
 test("a trial is picked in the table, among the dots, or by arrow keys from the best on", async () => {
