@@ -1,9 +1,10 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
+import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { runFixture } from "../../../dev/testkit/assigns/run.ts";
 import { stageFixture } from "../../../dev/testkit/assigns/stage.ts";
 import type { StageAssigns, StageLink, StageNode } from "../../../host/assigns/views.ts";
+import "../../aria/context-menu.tsx";
 import type { LensProps } from "../../lens.ts";
 import { runStore } from "../../state/hooks.ts";
 import { EMPTY_RUN } from "../../state/run-store.ts";
@@ -47,6 +48,12 @@ const thing = (id: string): HTMLElement => {
 };
 const words = (id: string) => thing(id).getAttribute("aria-label");
 const focused = () => document.activeElement?.getAttribute("data-entity");
+/** The menu, once its code has been fetched and it has the focus. */
+async function findMenu(name: string | RegExp = /^Actions on/): Promise<HTMLElement> {
+  const menu = await screen.findByRole("menu", { name });
+  await waitFor(() => expect(menu.contains(document.activeElement)).toBe(true));
+  return menu;
+}
 const press = (key: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key });
 const picture = () => document.querySelector<HTMLElement>("[role=tree]") as HTMLElement;
 
@@ -125,28 +132,29 @@ describe("the keyboard", () => {
     expect(focused()).toBe("n1-n2");
     expect(document.querySelectorAll("[data-entity][tabindex='0']")).toHaveLength(1);
   });
-  test("M opens the menu, arrows move in it, Escape gives the focus back", () => {
+  test("M opens the menu, arrows move in it, Escape gives the focus back", async () => {
     renderLens();
     thing("n2").focus();
     press("m");
-    const menu = screen.getByRole("menu", { name: "Actions on n2" });
+    const menu = await findMenu("Actions on n2");
     const items = [...menu.querySelectorAll("[role=menuitem]")];
-    expect(document.activeElement).toBe(items[0]);
+    await waitFor(() => expect(document.activeElement).toBe(items[0]));
     press("ArrowDown");
-    expect(document.activeElement).toBe(items[1]);
+    await waitFor(() => expect(document.activeElement).toBe(items[1]));
     press("End");
-    expect(document.activeElement).toBe(items.at(-1));
+    await waitFor(() => expect(document.activeElement).toBe(items.at(-1)));
     press("Escape");
     expect(document.querySelector("[role=menu]")).toBeNull();
     expect(focused()).toBe("n2");
   });
-  test("keys of the actions work on the focused thing and inside the menu", () => {
+  test("keys of the actions work on the focused thing and inside the menu", async () => {
     const { act } = renderLens();
     thing("n1-n2").focus();
     press("c");
     expect(act).toHaveBeenLastCalledWith({ kind: "cut_link", target: "n1-n2" });
     thing("<n2.11>").focus();
     press("m");
+    await findMenu();
     press("k");
     expect(act).toHaveBeenLastCalledWith({ kind: "kill_process", target: "<n2.11>", reason: "kill" });
     expect(document.querySelector("[role=menu]")).toBeNull();
@@ -177,13 +185,13 @@ describe("the pointer", () => {
     fireEvent.click(picture(), { clientX: 2, clientY: 2 });
     expect(select).toHaveBeenLastCalledWith(null);
   });
-  test("a right press opens the menu of the thing, or of the network", () => {
+  test("a right press opens the menu of the thing, or of the network", async () => {
     const { act } = renderLens();
     fireEvent.contextMenu(thing("<n1.11>"));
-    expect(screen.getByRole("menu", { name: "Actions on consensus <n1.11>" })).toBeTruthy();
+    await findMenu("Actions on consensus <n1.11>");
     press("Escape");
     fireEvent.contextMenu(picture(), { clientX: 2, clientY: 2 });
-    fireEvent.click(within(screen.getByRole("menu")).getByRole("menuitem"));
+    fireEvent.click(within(await findMenu()).getByRole("menuitem"));
     expect(act).toHaveBeenCalledWith({ kind: "heal_all", target: "network" });
   });
   test("a line drawn right across the ring parts the cluster in one action", () => {
@@ -239,13 +247,13 @@ describe("the list twin", () => {
     expect(links?.textContent).toContain("cut");
     expect(processes?.textContent).toContain("<n5.18>");
   });
-  test("its rows select, and open the same menu", () => {
+  test("its rows select, and open the same menu", async () => {
     const { select, act } = renderLens();
     fireEvent.click(screen.getByRole("button", { name: "List" }));
     fireEvent.click(screen.getByRole("button", { name: "n2" }));
     expect(select).toHaveBeenCalledWith("n2");
     fireEvent.click(screen.getByRole("button", { name: "Actions on n1 – n2" }));
-    fireEvent.click(within(screen.getByRole("menu")).getByText("Cut link"));
+    fireEvent.click(within(await findMenu()).getByText("Cut link"));
     expect(act).toHaveBeenCalledWith({ kind: "cut_link", target: "n1-n2" });
   });
 });

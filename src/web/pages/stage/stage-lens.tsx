@@ -10,10 +10,9 @@ import type { LensProps } from "../../lens.ts";
 import { useRun } from "../../state/hooks.ts";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { useMedia } from "../../widgets/use-media.ts";
-import { ActionMenu, MENU_WIDTH, menuHeight } from "./action-menu.tsx";
+import { ActionMenu } from "./action-menu.tsx";
 import { FlightCanvas } from "./flight-canvas.tsx";
 import { InvitationButton } from "./invitation-button.tsx";
-import type { Point } from "./plane.ts";
 import { actionsFor, findProcess } from "./stage-actions.ts";
 import { StageBar } from "./stage-bar.tsx";
 import { StageKey } from "./stage-key.tsx";
@@ -79,15 +78,13 @@ export function Lens(props: LensProps<"stage">) {
             {invitation === null ? null : <InvitationButton {...{ invitation, stage, scene, act }} />}
           </>
         )}
-        {menu === null ? null : (
-          <ActionMenu
-            title={menuTitle(menu.target, stage)}
-            actions={entries}
-            at={menuPlace(menu.at, entries.length, size)}
-            onAct={act}
-            onClose={closeMenu}
-          />
-        )}
+        <ActionMenu
+          at={menu?.at ?? null}
+          title={menuTitle(menu?.target ?? null, stage)}
+          actions={entries}
+          onAct={act}
+          onClose={closeMenu}
+        />
       </div>
       {isKeyOpen && !isList ? (
         <StageKey
@@ -105,12 +102,4 @@ function menuTitle(target: string | null, stage: StageAssigns): string {
   if (target === null) return "the network";
   const process = findProcess(target, stage);
   return process === null ? target : `${process.label} ${target}`;
-}
-
-/** Keeps the menu inside the container. */
-function menuPlace(at: Point, entries: number, size: { width: number; height: number }): Point {
-  return {
-    x: Math.max(4, Math.min(at.x, size.width - MENU_WIDTH - 4)),
-    y: Math.max(4, Math.min(at.y, size.height - menuHeight(entries) - 4)),
-  };
 }

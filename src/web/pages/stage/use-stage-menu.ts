@@ -1,12 +1,10 @@
 /** The open action menu of the stage: where it is, what it acts on, and where the focus goes back to. */
-import { type RefObject, useCallback, useState } from "react";
-import { MENU_WIDTH } from "./action-menu.tsx";
+import { type RefObject, useCallback, useEffect, useRef, useState } from "react";
 import type { Point } from "./plane.ts";
 
 export interface OpenMenu {
   readonly target: string | null;
   readonly at: Point;
-  readonly returnTo: Element | null;
 }
 
 export interface StageMenu {
@@ -19,21 +17,22 @@ export interface StageMenu {
 
 export function useStageMenu(room: RefObject<HTMLElement | null>): StageMenu {
   const [menu, setMenu] = useState<OpenMenu | null>(null);
+  const returnTo = useRef<Element | null>(null);
   const openMenu = useCallback((target: string | null, at: Point) => {
-    setMenu({ target, at, returnTo: document.activeElement });
+    returnTo.current = document.activeElement;
+    setMenu({ target, at });
   }, []);
-  const closeMenu = useCallback(() => {
-    setMenu((open) => {
-      if (open?.returnTo instanceof HTMLElement || open?.returnTo instanceof SVGElement)
-        open.returnTo.focus();
-      return null;
-    });
-  }, []);
+  const closeMenu = useCallback(() => setMenu(null), []);
+  // React Aria restores the focus only a frame later, and a key pressed meanwhile would be lost.
+  useEffect(() => {
+    const element = returnTo.current;
+    if (menu === null && (element instanceof HTMLElement || element instanceof SVGElement)) element.focus();
+  }, [menu]);
   const openMenuAt = (target: string, trigger: HTMLElement) => {
     const outer = room.current?.getBoundingClientRect();
     const inner = trigger.getBoundingClientRect();
     openMenu(target, {
-      x: inner.left - (outer?.left ?? 0) - MENU_WIDTH,
+      x: inner.left - (outer?.left ?? 0),
       y: inner.bottom - (outer?.top ?? 0),
     });
   };
