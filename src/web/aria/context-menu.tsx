@@ -48,8 +48,8 @@ export function ContextMenu({ title, entries, at, onClose }: ContextMenuProps): 
         <div className="context-menu" onKeyDownCapture={onKey}>
           <Menu
             aria-label={label}
-            className="menu" autoFocus="first"
-            
+            className="menu"
+            autoFocus="first"
             shouldFocusWrap={true}
             onClose={onClose}
           >
