@@ -1,0 +1,32 @@
+/** What the experiments on supervision and operations have in common. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { ObservedRun } from "../criteria/criterion.ts";
+
+/** Only the plan proposes anything. */
+export const THREE_AGENTS = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };
+
+export function named({ events }: ObservedRun, name: string, fields: object = {}): readonly DomainEvent[] {
+  const wanted = Object.entries(fields);
+  return events.filter((event) => event.name === name && wanted.every(([key, value]) => fieldOf(event, key) === value));
+}
+
+export function fieldOf({ data }: Pick<DomainEvent, "data">, key: string): unknown {
+  return (data as Readonly<Record<string, unknown>>)[key];
+}
+
+/** Advances to `untilS`, looking every 10 ms. The time in ms from now until `isTrue` first held; null if it never did. */
+export function msUntil(observed: ObservedRun, untilS: number, isTrue: () => boolean): number | null {
+  const fromMs = observed.run.world.nowUs / 1_000;
+  let found: number | null = null;
+  for (let ms = 10; fromMs + ms <= untilS * 1_000; ms += 10) {
+    observed.runTo((fromMs + ms) / 1_000);
+    if (isTrue()) found ??= ms;
+  }
+  return found;
+}
+
+export function copiesOf(nodes: readonly Node[], agent: string): number {
+  return nodes.filter(({ up, names }) => up && names.has(agent)).length;
+}
