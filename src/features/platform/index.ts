@@ -1,7 +1,11 @@
 /** What other features may use of the platform: its scenario, stages and flags. */
 
+export { readHealth, readStoredEvents } from "./foundation/index.ts";
 export type { Ballot, Vote } from "./model/voting-policy.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
+export { readAgents } from "./readings/agents.ts";
+export { readProposals, readVariableValues } from "./readings/proposals.ts";
+export { readTeam } from "./readings/team.ts";
 export { LEGACY_FAULTS } from "./registry/faults.ts";
 export { SCENARIOS } from "./scenarios/index.ts";
 export { platform } from "./scenarios/platform.ts";
@@ -10,3 +14,4 @@ export { LAST_STAGE } from "./stages/flag.ts";
 export { FLAGS, flagsAtStage } from "./stages/flags.ts";
 export type { StageReading } from "./stages/read-stage.ts";
 export { readStage } from "./stages/read-stage.ts";
+export { readCensus } from "./stages/read-supervision.ts";

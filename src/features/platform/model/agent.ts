@@ -50,8 +50,9 @@ import {
 import { type Proposal, variableOf } from "../../../platform/mabeam/variables/index.ts";
 import type { AgentState, Checkpoint, Evaluation, JobResult, PlatformAgentSpec } from "./agent-state.ts";
 import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
+import { selectModel } from "./model-selection.ts";
 import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
-import { bestReplicaHere, newestCheckpoint, replicate } from "./replicas.ts";
+import { newestCheckpoint, replicate } from "./replicas.ts";
 import { desiredStatus, ROSTER_CHANGED } from "./roster-server.ts";
 import { finishTrial, retryLater, SEARCH_STEPS, startTrial } from "./search.ts";
 import { refreshSettings } from "./settings.ts";
@@ -70,7 +71,7 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
   const isMigration = found !== undefined && found.stoppedOn !== null && found.stoppedOn !== ctx.node;
   const learnt: Checkpoint =
     found === undefined
-      ? firstCheckpoint(ctx, spec, incarnation)
+      ? yield* firstCheckpoint(ctx, spec, incarnation)
       : { ...found, incarnation, restarts: found.restarts + (isMigration ? 0 : 1), stoppedOn: null };
   const { tasks, steps, restarts } = learnt;
   const from = found === undefined ? null : found.model === local?.model ? restored?.from : "replica";
@@ -101,10 +102,9 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
   return started(followRoster(ctx, retryLater(ctx, announced)));
 }
 
-/** A late joiner copies a teammate's models: averaging with an untrained one would set its peers back. */
-function firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: number): Checkpoint {
+function* firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: number): Blocking<Checkpoint> {
   const fresh = newLearnt(ctx, spec, incarnation);
-  const teammate = bestReplicaHere(ctx);
+  const teammate = yield* selectModel(ctx, spec);
   const learnt = { ...fresh, model: teammate?.model ?? fresh.model };
   const control = { model: teammate?.control.model ?? fresh.model, cursor: learnt.cursor, examples: 0 };
   return {

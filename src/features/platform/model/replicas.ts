@@ -113,7 +113,3 @@ export const replicasModule: Module = defineServer<null>(AGENT_REPLICAS, {
     return noreply(null);
   },
 });
-
-export function bestReplicaHere(ctx: Context): Checkpoint | undefined {
-  return replicasHere(ctx)[0];
-}

@@ -2,7 +2,11 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { readSupervision, supervisorsOf } from "../../../engine/world/read-tree.ts";
-import { COORDINATION_MONITOR, type MonitorState, type ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
+import {
+  COORDINATION_MONITOR,
+  type MonitorState,
+  type ProposalHealth,
+} from "../../../platform/mabeam/coordination/index.ts";
 import { readServerState } from "../readings/team.ts";
 
 export interface Census {
@@ -14,7 +18,10 @@ export interface Census {
 export function readCensus(nodes: readonly Node[]): Census {
   const running = nodes.filter(({ up }) => up);
   return {
-    processes: running.reduce((sum, { slots }) => sum + slots.filter((process) => process !== undefined).length, 0),
+    processes: running.reduce(
+      (sum, { slots }) => sum + slots.filter((process) => process !== undefined).length,
+      0,
+    ),
     orphans: running
       .flatMap((node) => node.slots.filter(readSupervision(node, supervisorsOf(node)).isOrphan))
       .map(({ pid, label }) => ({ pid: pid.toString(), label })),

@@ -2,10 +2,20 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
+import { reportOf } from "../../../api/run-report.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import { FLAGS, flagsAtStage, platform, readStage } from "../index.ts";
+import {
+  FLAGS,
+  flagsAtStage,
+  platform,
+  readAgents,
+  readCensus,
+  readHealth,
+  readProposals,
+  readStage,
+} from "../index.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };
 
@@ -38,4 +48,51 @@ test("a node that was down gets the changes from its peers, and keeps them over 
   const { world } = runFor(3.5, plan, { stage: 2 });
   const flags = { ...flagsAtStage(3), distributed_supervision: true };
   for (const node of world.nodes) expect(readStage([node])).toEqual({ stage: 3, flags });
+});
+
+function orphansOf({ world }: Run): readonly string[] {
+  return readCensus(world.nodes).orphans.map(({ label }) => label);
+}
+
+test("at stage 0 the agents train and vote, and the orphans are an expected failure", () => {
+  const run = runFor(4, "at 2 s: propose learning_rate = 0.03", { stage: 0 });
+  expect(run.stopped).toBe(false);
+  expect(readProposals(run.world.nodes)[0]?.state).toBe("settled");
+  for (const { tasks } of readAgents(run.world.nodes)) expect(tasks).toBeGreaterThan(2);
+  const { invariants } = reportOf(run, { untilUs: 0, inputs: [] });
+  expect(invariants.filter(({ violation }) => violation !== null)).toEqual([]);
+  expect(invariants.find(({ id }) => id === "no_orphan")?.expectedFailure).toMatch(
+    /nobody supervises it \(expected: /,
+  );
+});
+
+test("a seeded bug still stops a run that has expected failures", () => {
+  const options = optionsFor("platform", 1, { ...SMALL, stage: 0 });
+  const run = new Run({ ...options, defects: ["foundation_ignores_dependencies"] });
+  run.advance(1_000_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.firstViolation?.checker).toBe("services_start_in_order");
+});
+
+test("stages can be rolled back and applied on the running system, which revives what had died", () => {
+  const run = runFor(3, "at 1 s: apply stage 0\nat 2 s: kill n2:health_monitor\nat 3.1 s: apply stage 4");
+  expect(orphansOf(run)).toEqual(expect.arrayContaining(["alerts", "health_monitor", "service_registry"]));
+  run.advance(7_000_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.firstViolation).toBeUndefined();
+  expect(orphansOf(run)).toEqual([]);
+  expect(readHealth(run.world.nodes).health).toBe(1);
+});
+
+test.each([
+  ["assignment_placeholder", 3, 4],
+  ["registration_placeholder", 3, 4],
+  ["stop_placeholder", 0, 1],
+])("%s leaks until its flag is switched on", (kind, atBoot, afterMove) => {
+  const run = runFor(1, `at 1.5 s: migrate agent_01 to n2\nat 2.5 s: switch no_${kind} on`, {
+    [`no_${kind}`]: "off",
+  });
+  expect(orphansOf(run)).toEqual(Array(atBoot).fill(kind));
+  run.advance(2_400_000, Number.POSITIVE_INFINITY);
+  expect(orphansOf(run)).toEqual(Array(afterMove).fill(kind));
+  run.advance(2_600_000, Number.POSITIVE_INFINITY);
+  expect(orphansOf(run)).toEqual([]);
 });

@@ -10,6 +10,7 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import type { ConfigReading, ServiceRow } from "../foundation/index.ts";
 import type { ServicesData } from "../view/assigns.ts";
 import { healthStat, NoPlatform, Status } from "./page-elements.tsx";
+import { SupervisionCards } from "./supervision-cards.tsx";
 
 /** The instances of one service on all nodes. */
 interface Service {
@@ -54,7 +55,7 @@ const INSTANCE_COLUMNS: readonly Column<ServiceRow>[] = [
 export function Lens(props: LensProps<"services">): ReactNode {
   const { assigns, act, selection, select, params, setParams } = props;
   if (assigns.data === null) return <NoPlatform />;
-  const { services: rows, config } = assigns.data;
+  const { services: rows, config, census, proposals } = assigns.data;
   const services = [...new Set(rows.map(({ name }) => name))].map((name) => {
     return { name, instances: rows.filter((row) => row.name === name) };
   });
@@ -89,6 +90,7 @@ export function Lens(props: LensProps<"services">): ReactNode {
           />
         </Card>
       </Grid>
+      <SupervisionCards census={census} proposals={proposals} selection={selection} select={select} />
       <Card title="Configuration" hint="the config server validates a change and spreads it to all nodes">
         <Settings settings={config.settings} act={act} />
       </Card>

@@ -13,7 +13,9 @@ const TONES = { healthy: undefined, ended: undefined, "at risk": "warning", stal
 
 function describe({ agent, owes, delayUs, hasAnswered }: Suspicion): string {
   const what = owes === "vote" ? "vote" : "ack";
-  return hasAnswered ? `${agent}: ${what} came late` : `${agent}: no ${what} after ${(delayUs / 1e6).toFixed(1)} s`;
+  return hasAnswered
+    ? `${agent}: ${what} came late`
+    : `${agent}: no ${what} after ${(delayUs / 1e6).toFixed(1)} s`;
 }
 
 const PROPOSAL_COLUMNS: readonly Column<ProposalHealth>[] = [
@@ -21,12 +23,15 @@ const PROPOSAL_COLUMNS: readonly Column<ProposalHealth>[] = [
   {
     title: "Health",
     value: ({ status }) => status,
-    render: ({ status, state }) => <Status tone={TONES[status]}>{status === "ended" ? state.replace("_", " ") : status}</Status>,
+    render: ({ status, state }) => (
+      <Status tone={TONES[status]}>{status === "ended" ? state.replace("_", " ") : status}</Status>
+    ),
     widthPx: 104,
   },
   {
     title: "Participants",
-    value: ({ participants, suspicions }) => suspicions.map(describe).join("; ") || `${participants}, none suspected`,
+    value: ({ participants, suspicions }) =>
+      suspicions.map(describe).join("; ") || `${participants}, none suspected`,
   },
 ];
 
@@ -42,13 +47,21 @@ interface Props {
   readonly select: (pid: string) => void;
 }
 
-export function SupervisionCards({ census: { processes, orphans }, proposals, selection, select }: Props): ReactNode {
+export function SupervisionCards({
+  census: { processes, orphans },
+  proposals,
+  selection,
+  select,
+}: Props): ReactNode {
   const suspicions = proposals.flatMap((proposal) => proposal.suspicions);
   const late = suspicions.filter(({ hasAnswered }) => hasAnswered).length;
   const coverage = Math.floor((100 * (processes - orphans.length)) / Math.max(1, processes));
   return (
     <Grid columnMinPx={440}>
-      <Card title="Coordination health" hint={`${suspicions.length} suspected, of whom ${late} answered after all`}>
+      <Card
+        title="Coordination health"
+        hint={`${suspicions.length} suspected, of whom ${late} answered after all`}
+      >
         <Table
           label="Health of proposals"
           columns={PROPOSAL_COLUMNS}

@@ -2,6 +2,7 @@
 
 import type { StageAssigns } from "../../../host/assigns/views.ts";
 import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
+import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type {
   AlertRecord,
   ConfigReading,
@@ -11,6 +12,7 @@ import type {
 } from "../foundation/index.ts";
 import type { AgentReading } from "../readings/agents.ts";
 import type { ProposalReading, VariableReading, VoteReading } from "../readings/proposals.ts";
+import type { Census } from "../stages/read-supervision.ts";
 import type { Verb } from "./lifecycle.ts";
 
 type Values = readonly (number | null)[];
@@ -138,6 +140,8 @@ export interface ServicesData {
   readonly services: readonly ServiceRow[];
   readonly config: ConfigReading;
   readonly fallback: Fallback;
+  readonly census: Census;
+  readonly proposals: readonly ProposalHealth[];
 }
 
 /** Agents by where their last read of the settings was answered from, and the writes that wait for a config server. */

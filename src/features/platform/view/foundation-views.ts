@@ -16,6 +16,7 @@ import {
 import { AGENT_MANAGER } from "../model/requests.ts";
 import type { ManagerState } from "../model/roster-server.ts";
 import { readAgentStates, readServerState, readTeam } from "../readings/team.ts";
+import { readCensus, readProposalHealth } from "../stages/read-supervision.ts";
 import type { Fallback, ServicesData, StoreData } from "./assigns.ts";
 import { createPacedReading } from "./paced-reading.ts";
 import { storedEventRow } from "./rows.ts";
@@ -27,7 +28,14 @@ const CORRELATED_EVENTS_SHOWN = 600;
 export function createServicesView(): LiveView<"services"> {
   const read = createPacedReading(({ world: { nodes } }): ServicesData => {
     const [services, config] = [readServices(nodes), readConfig(nodes)];
-    return { health: readHealth(nodes).health, services, config, fallback: readFallback(nodes) };
+    return {
+      health: readHealth(nodes).health,
+      services,
+      config,
+      fallback: readFallback(nodes),
+      census: readCensus(nodes),
+      proposals: readProposalHealth(nodes),
+    };
   });
   return { name: "services", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
 }

@@ -5,7 +5,12 @@ import { monitorKills } from "../experiments/monitor-kills.ts";
 import { processCensus } from "../experiments/process-census.ts";
 import { type Criterion, defineCriterion } from "./criterion.ts";
 
-const MONITOR_FLAGS = ["supervised_alert_loop", "supervised_monitor_starter", "supervised_health_loop", "supervised_dependency_loop"];
+const MONITOR_FLAGS = [
+  "supervised_alert_loop",
+  "supervised_monitor_starter",
+  "supervised_health_loop",
+  "supervised_dependency_loop",
+];
 const WORKER_FLAGS = ["supervised_model_selection", "supervised_proposal_runner"];
 const PRIMITIVE_FLAGS = [
   "supervised_leader_announcer",
@@ -24,7 +29,8 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
   defineCriterion({
     id: "no_unsupervised_critical_processes",
     title: "Zero unsupervised critical processes",
-    method: "The agents vote, one joins and one stops. Every 5 ms, monitors, heavy work and proposal runners without a supervisor are counted.",
+    method:
+      "The agents vote, one joins and one stops. Every 5 ms, monitors, heavy work and proposal runners without a supervisor are counted.",
     phase: 1,
     kind: "simulated",
     unit: "orphans",
@@ -39,7 +45,8 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
   defineCriterion({
     id: "monitors_restart",
     title: "Monitoring and coordination restart by themselves",
-    method: "The monitors' starter crashes on n1, and six monitoring and coordination servers of n2 are killed. Each must be back within 250 ms and run on every node.",
+    method:
+      "The monitors' starter crashes on n1, and six monitoring and coordination servers of n2 are killed. Each must be back within 250 ms and run on every node.",
     phase: 1,
     kind: "simulated",
     unit: "%",
@@ -50,14 +57,20 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
     combine: "min",
     details: [
       { reading: "slowestMs", title: "Slowest restart, polled every 10 ms", unit: "ms", combine: "max" },
-      { reading: "healthLoops", title: "Nodes that still make health checks, of 3", unit: "nodes", combine: "min" },
+      {
+        reading: "healthLoops",
+        title: "Nodes that still make health checks, of 3",
+        unit: "nodes",
+        combine: "min",
+      },
     ],
     shownAt: { seconds: 5, page: "services" },
   }),
   defineCriterion({
     id: "primitives_supervised",
     title: "Coordination primitives run on supervised tasks",
-    method: "The first helper process of each kind crashes on each node: announcement, proposal, vote, commit, barrier and others. Operations that do not complete within 2 s are counted.",
+    method:
+      "The first helper process of each kind crashes on each node: announcement, proposal, vote, commit, barrier and others. Operations that do not complete within 2 s are counted.",
     phase: 3,
     kind: "simulated",
     unit: "failed operations",
@@ -78,7 +91,8 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
   defineCriterion({
     id: "supervision_coverage",
     title: "100% supervision coverage",
-    method: "The lowest share of processes, counted every 5 ms, that have a supervisor or are linked to their spawner.",
+    method:
+      "The lowest share of processes, counted every 5 ms, that have a supervisor or are linked to their spawner.",
     phase: "global",
     kind: "simulated",
     unit: "%",

@@ -66,7 +66,9 @@ at 4.6 s: propose momentum = 0.6`,
     const electorate = Object.values(readTeam(nodes).agents).filter(({ isUp }) => isUp);
     const ofAgents = {
       hungCallers: agents.filter(({ status }) => status === "starting").length,
-      unenrolledAgents: agents.filter(({ agent, status }) => status === "running" && !electorate.some((one) => one.agent === agent)).length,
+      unenrolledAgents: agents.filter(
+        ({ agent, status }) => status === "running" && !electorate.some((one) => one.agent === agent),
+      ).length,
       // The plan kills one agent.
       killedCallers: Math.max(0, named(observed, "agent.failed").length - 1),
     };

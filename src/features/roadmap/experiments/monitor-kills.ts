@@ -3,11 +3,20 @@
 import type { Experiment } from "../criteria/criterion.ts";
 import { msUntil, THREE_AGENTS } from "./observe.ts";
 
-const VICTIMS = ["alerts", "health_monitor", "service_registry", "coordination_monitor", "variables", "consensus"];
+const VICTIMS = [
+  "alerts",
+  "health_monitor",
+  "service_registry",
+  "coordination_monitor",
+  "variables",
+  "consensus",
+];
 const FIRST_MS = 1_000;
 const GAP_MS = 250;
 
-export const monitorKills: Experiment<"restartedPercent" | "slowestMs" | "alertLoops" | "healthLoops" | "dependencyLoops"> = {
+export const monitorKills: Experiment<
+  "restartedPercent" | "slowestMs" | "alertLoops" | "healthLoops" | "dependencyLoops"
+> = {
   id: "monitor_kills",
   setup: {
     parameters: THREE_AGENTS,

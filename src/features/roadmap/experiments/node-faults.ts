@@ -50,8 +50,13 @@ export const partition: Experiment<PartitionReading> = {
       minorityCommits: minorityIndex() - indexAtCut,
     };
     observed.runTo(9);
-    const isHealed = (): boolean => new Set(commitIndexes()).size === 1 && agents.every((agent) => copiesOf(nodes, agent) === 1);
+    const isHealed = (): boolean =>
+      new Set(commitIndexes()).size === 1 && agents.every((agent) => copiesOf(nodes, agent) === 1);
     const healMs = msUntil(observed, 13, isHealed);
-    return { ...during, healMs, violations: checks.states().filter(({ violation }) => violation !== undefined).length };
+    return {
+      ...during,
+      healMs,
+      violations: checks.states().filter(({ violation }) => violation !== undefined).length,
+    };
   },
 };

@@ -9,7 +9,9 @@ export const THREE_AGENTS = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };
 
 export function named({ events }: ObservedRun, name: string, fields: object = {}): readonly DomainEvent[] {
   const wanted = Object.entries(fields);
-  return events.filter((event) => event.name === name && wanted.every(([key, value]) => fieldOf(event, key) === value));
+  return events.filter(
+    (event) => event.name === name && wanted.every(([key, value]) => fieldOf(event, key) === value),
+  );
 }
 
 export function fieldOf({ data }: Pick<DomainEvent, "data">, key: string): unknown {

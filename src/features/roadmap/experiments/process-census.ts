@@ -8,9 +8,18 @@ const STEP_MS = 5;
 const END_MS = 3_500;
 
 /** Monitoring, heavy work and the protocol runner: what the roadmap wants supervised first. */
-const CRITICAL = ["alerts", "monitor_starter", "health_monitor", "service_registry", "model_selection", "proposal_runner"];
+const CRITICAL = [
+  "alerts",
+  "monitor_starter",
+  "health_monitor",
+  "service_registry",
+  "model_selection",
+  "proposal_runner",
+];
 
-export const processCensus: Experiment<"criticalOrphans" | "orphans" | "orphansAtEnd" | "coverage" | "processes"> = {
+export const processCensus: Experiment<
+  "criticalOrphans" | "orphans" | "orphansAtEnd" | "coverage" | "processes"
+> = {
   id: "process_census",
   setup: {
     parameters: { ...THREE_AGENTS, taskEveryMs: 400 },
@@ -35,6 +44,12 @@ at 3 s: stop agent_03`,
       coverage = Math.min(coverage, 100 * (1 - lasting.length / census.processes));
     }
     const criticalOrphans = [...seen.values()].filter((label) => CRITICAL.includes(label)).length;
-    return { criticalOrphans, orphans: seen.size, orphansAtEnd: census.orphans.length, coverage, processes: census.processes };
+    return {
+      criticalOrphans,
+      orphans: seen.size,
+      orphansAtEnd: census.orphans.length,
+      coverage,
+      processes: census.processes,
+    };
   },
 };

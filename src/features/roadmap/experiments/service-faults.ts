@@ -51,7 +51,8 @@ export const faultSeries: Experiment<"recoveredPercent" | "faults"> = {
   measure(lab) {
     const observed = lab.open();
     const { nodes } = observed.run.world;
-    const isHealthy = (): boolean => readHealth(nodes).health === 1 && readAgents(nodes).every(({ status }) => status === "running");
+    const isHealthy = (): boolean =>
+      readHealth(nodes).health === 1 && readAgents(nodes).every(({ status }) => status === "running");
     const recovered = FAULTS.filter((_, i) => {
       const endS = FIRST_FAULT_S + (i + 1) * RECOVERY_S;
       // Late enough that a report from before the fault has expired.
@@ -81,13 +82,16 @@ export const serviceOutages: Experiment<"worstPercent" | "meanPercent" | "tasksP
   id: "service_outages",
   setup: {
     parameters: { ...THREE_AGENTS, taskEveryMs: 250 },
-    plan: SERVICES.flatMap((name, i) => ["n1", "n2", "n3"].map((node) => `at ${FIRST_OUTAGE_S + i} s: suspend ${node}:${name} for 990 ms`)).join("\n"),
+    plan: SERVICES.flatMap((name, i) =>
+      ["n1", "n2", "n3"].map((node) => `at ${FIRST_OUTAGE_S + i} s: suspend ${node}:${name} for 990 ms`),
+    ).join("\n"),
   },
   measure(lab) {
     const observed = lab.open();
     observed.runTo(FIRST_OUTAGE_S + SERVICES.length);
     const tasks = named(observed, "agent.task_finished");
-    const tasksIn = (second: number): number => tasks.filter(({ atUs }) => Math.floor(atUs / 1_000_000) === second).length;
+    const tasksIn = (second: number): number =>
+      tasks.filter(({ atUs }) => Math.floor(atUs / 1_000_000) === second).length;
     const tasksPerSecond = tasksIn(FIRST_OUTAGE_S - 1);
     if (tasksPerSecond === 0) return { worstPercent: null, meanPercent: null, tasksPerSecond };
     const shares = SERVICES.map((_, i) => (100 * tasksIn(FIRST_OUTAGE_S + i)) / tasksPerSecond);

@@ -8,18 +8,31 @@ import { fieldOf, named, THREE_AGENTS } from "./observe.ts";
 const OPENED = "variables.proposal_opened";
 const END_S = 4;
 
-type WorkflowReading = "traceEvents" | "withoutParent" | "overheadPercent" | "lagMs" | "states" | "tracedPercent";
+type WorkflowReading =
+  | "traceEvents"
+  | "withoutParent"
+  | "overheadPercent"
+  | "lagMs"
+  | "states"
+  | "tracedPercent";
 
 export const workflow: Experiment<WorkflowReading> = {
   id: "workflow",
-  setup: { parameters: THREE_AGENTS, plan: "at 1.5 s: propose learning_rate = 0.03\nat 2.7 s: propose batch_size = 128" },
+  setup: {
+    parameters: THREE_AGENTS,
+    plan: "at 1.5 s: propose learning_rate = 0.03\nat 2.7 s: propose batch_size = 128",
+  },
   measure(lab) {
     const observed = lab.open();
     const { world } = observed.run;
     const lagMs = metricsLagMs(observed);
     const stored = readStoredEvents(world.nodes, { limit: 1_000 });
     const steps = ["agent.voted", "variables.proposal_decided", "agent.applied"];
-    const trace = stored.filter((event) => steps.includes(event.type) || (event.type === "variables.version_created" && fieldOf(event, "version") !== 1));
+    const trace = stored.filter(
+      (event) =>
+        steps.includes(event.type) ||
+        (event.type === "variables.version_created" && fieldOf(event, "version") !== 1),
+    );
     const roots = new Set(stored.filter(({ type }) => type === OPENED).map(({ id }) => id));
     const traced = tracedStates(observed);
     return {
@@ -42,21 +55,35 @@ function metricsLagMs(observed: ObservedRun): number | null {
   });
   const votes = named(observed, "variables.vote_cast");
   if (votes.length === 0 || (counts.at(-1) ?? 0) < votes.length) return null;
-  return Math.max(...votes.map(({ atUs }, i) => 1_000 * counts.findIndex((count) => count > i) - atUs / 1_000));
+  return Math.max(
+    ...votes.map(({ atUs }, i) => 1_000 * counts.findIndex((count) => count > i) - atUs / 1_000),
+  );
 }
 
 /** For each fact that the Overview and Agents pages show, whether following its correlation id leads to its event. */
 function tracedStates({ run: { world } }: ObservedRun): readonly boolean[] {
   const has = (query: { readonly correlation?: string }, type: string, source?: string): boolean =>
-    readStoredEvents(world.nodes, { ...query, limit: 1_000 }).some((event) => event.type === type && event.source === (source ?? event.source));
+    readStoredEvents(world.nodes, { ...query, limit: 1_000 }).some(
+      (event) => event.type === type && event.source === (source ?? event.source),
+    );
   const agents = readAgents(world.nodes).map(({ agent }) => agent);
   const ofProposals = readProposals(world.nodes).flatMap(({ id: correlation, state, votes }) => [
     has({ correlation }, OPENED),
     has({ correlation }, "variables.proposal_decided"),
-    ...votes.filter(({ decision }) => decision !== null).map(({ agent }) => has({ correlation }, "agent.voted", agent)),
-    ...(state === "settled" ? [has({ correlation }, "variables.version_created"), ...agents.map((agent) => has({ correlation }, "agent.applied", agent))] : []),
+    ...votes
+      .filter(({ decision }) => decision !== null)
+      .map(({ agent }) => has({ correlation }, "agent.voted", agent)),
+    ...(state === "settled"
+      ? [
+          has({ correlation }, "variables.version_created"),
+          ...agents.map((agent) => has({ correlation }, "agent.applied", agent)),
+        ]
+      : []),
   ]);
-  return [...ofProposals, ...agents.flatMap((agent) => ["agent.started", "agent.evaluated"].map((type) => has({}, type, agent)))];
+  return [
+    ...ofProposals,
+    ...agents.flatMap((agent) => ["agent.started", "agent.evaluated"].map((type) => has({}, type, agent))),
+  ];
 }
 
 const SILENT = ["agent_02", "agent_03"];
@@ -78,7 +105,9 @@ at 5 s: propose batch_size = 16`,
     const observed = lab.open();
     observed.runTo(7.5);
     const alarms = named(observed, "coordination.participant_suspected");
-    const right = alarms.filter((alarm) => alarm.atUs > SILENT_FROM_US && SILENT.includes(String(fieldOf(alarm, "agent"))));
+    const right = alarms.filter(
+      (alarm) => alarm.atUs > SILENT_FROM_US && SILENT.includes(String(fieldOf(alarm, "agent"))),
+    );
     const isComplete = new Set(right.map((alarm) => fieldOf(alarm, "agent"))).size === SILENT.length;
     return {
       detectionMs: isComplete ? (Math.max(...right.map(({ atUs }) => atUs)) - SILENT_FROM_US) / 1_000 : null,
