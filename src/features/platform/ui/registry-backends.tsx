@@ -49,7 +49,7 @@ const COLUMNS: readonly Column<Row>[] = [
     render: ({ status }) => (
       <Status tone={status === null ? "bad" : TONES[status.health.status]}>{healthText(status)}</Status>
     ),
-    widthPx: 250,
+    widthPx: 280,
   },
   {
     title: "Entries",
@@ -140,7 +140,7 @@ export function RegistryBackends({ data, act, params, setParams }: Props): React
   const isSick = status !== null && status.sick !== null;
   return (
     <>
-      <StatCards label="Registry backends" stats={statsOf(backends)} />
+      <StatCards label="Summary" stats={statsOf(backends)} />
       <Card title="Backends" hint="select a node for the test bench">
         <Table
           label="Backends"
