@@ -153,8 +153,8 @@ test("one is not many, in both languages", () => {
   };
   expect(tell(1, "operator")).toBe("Team alone is within 90 % of the optimum after 1 trial.");
   expect(tell(2, "operator")).toBe("Team alone is within 90 % of the optimum after 2 trials.");
-  expect(tell(1, "operator_de")).toBe("Team alone ist nach 1 Versuch noch 90 % vom Optimum entfernt.");
-  expect(tell(2, "operator_de")).toBe("Team alone ist nach 2 Versuchen noch 90 % vom Optimum entfernt.");
+  expect(tell(1, "operator_de")).toBe("Team alone ist nach 1 Trial noch 90 % vom Optimum entfernt.");
+  expect(tell(2, "operator_de")).toBe("Team alone ist nach 2 Trials noch 90 % vom Optimum entfernt.");
 });
 
 test("routine steps of a chain are folded in German words", () => {
