@@ -24,7 +24,7 @@ test.each([
 test.each([
   [undefined, []],
   ["model_selection", ["hungCallers"]],
-  ["leader_announcer", ["undeclaredVariables"]],
+  ["leader_announcer", ["undeclaredVariables", "lostProposals"]],
   ["proposal_carrier", ["lostProposals"]],
   ["evaluation_courier", ["unaskedAgents", "uncountedBallots"]],
   ["vote_carrier", ["uncountedBallots"]],

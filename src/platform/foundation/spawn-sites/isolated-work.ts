@@ -50,9 +50,12 @@ export function* runIsolated(ctx: Context, work: IsolatedWork): Blocking<readonl
   const replyTo = ctx.alias();
   const state: Coordinator = { replyTo, jobs, deadlineUs: ctx.now() + limitUs, workers: [] };
   const patienceUs = isUnsupervised(ctx, kind) ? Number.POSITIVE_INFINITY : limitUs + GRACE_US;
+  // As in Task.await, a linked caller exits with its task even if it traps exits.
+  const wasTrapping = link && isUnsupervised(ctx, kind) && ctx.trapExit(false);
   const isStarted = startHelper(ctx, kind, state, { link });
   const answer = yield* receiveWithin(isStarted ? patienceUs : 0, (message) => isTagged(message, replyTo));
   ctx.unalias(replyTo);
+  if (wasTrapping) ctx.trapExit(true);
   if (answer === TIMEOUT) return jobs.map(() => ["error", isStarted ? "timeout" : "unavailable"]);
   return (answer as readonly Term[])[1] as readonly WorkOutcome[];
 }
