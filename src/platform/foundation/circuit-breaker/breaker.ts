@@ -1,7 +1,8 @@
 /**
  * The circuit breaker as a state machine without a process (Nygard, Release It!): closed, open, half-open.
  *
- * Closed, it lets calls through and counts failures; too many within the window open it. Open, it refuses at once. After a
+ * Closed, it lets calls through and counts failures; too many within the window open it, or too large a share.
+ * Open, it refuses at once. After a
  * while it is half-open: a few calls are let through as trials; when all succeed it closes, when one fails it opens again.
  *
  * Invariants
@@ -19,7 +20,12 @@ export type BreakerConfig = {
   readonly openUs: number;
   /** Calls let through while half-open, all of which have to succeed. */
   readonly trials: number;
+  /** It also opens when this share of the calls within `windowUs` have failed, once there are `callsMin` of them. */
+  readonly errorRate?: { readonly percent: number; readonly callsMin: number };
 };
+
+/** The error rate is that of the newest calls, so that the state of a busy breaker stays small. */
+const OUTCOMES_KEPT = 100;
 
 /** Five failures within a minute, a trial after half a minute. */
 export const BREAKER_DEFAULTS: BreakerConfig = {
@@ -40,6 +46,8 @@ export type Breaker = {
   /** Half-open: trials let through, and trials that succeeded. */
   readonly admitted: number;
   readonly succeeded: number;
+  /** Closed, and only with `errorRate`: the last calls. */
+  readonly outcomes?: readonly (readonly [atUs: number, isFailure: boolean])[];
 };
 
 export const CLOSED_BREAKER: Breaker = {
@@ -79,9 +87,24 @@ export function settle(
     const succeeded = breaker.succeeded + 1;
     return succeeded >= config.trials ? enter(breaker, "closed", nowUs) : { ...breaker, succeeded };
   }
-  if (!call.isFailure) return breaker;
+  const next = withOutcome(breaker, config, call.isFailure, nowUs);
+  if (!call.isFailure) return next;
   const failuresUs = [...breaker.failuresUs.filter((atUs) => atUs > nowUs - config.windowUs), nowUs];
-  return failuresUs.length >= config.failuresMax ? enter(breaker, "open", nowUs) : { ...breaker, failuresUs };
+  const isTripped = failuresUs.length >= config.failuresMax || isErrorRateReached(next, config);
+  return isTripped ? enter(breaker, "open", nowUs) : { ...next, failuresUs };
+}
+
+function withOutcome(breaker: Breaker, config: BreakerConfig, isFailure: boolean, nowUs: number): Breaker {
+  const { errorRate, windowUs } = config;
+  if (errorRate === undefined) return breaker;
+  const recent = (breaker.outcomes ?? []).filter(([atUs]) => atUs > nowUs - windowUs);
+  const kept = Math.max(OUTCOMES_KEPT, errorRate.callsMin);
+  return { ...breaker, outcomes: [...recent, [nowUs, isFailure] as const].slice(-kept) };
+}
+
+function isErrorRateReached({ outcomes = [] }: Breaker, { errorRate }: BreakerConfig): boolean {
+  if (errorRate === undefined || outcomes.length < errorRate.callsMin) return false;
+  return 100 * outcomes.filter(([, isFailure]) => isFailure).length >= errorRate.percent * outcomes.length;
 }
 
 function enter({ epoch }: Breaker, phase: Breaker["phase"], nowUs: number): Breaker {

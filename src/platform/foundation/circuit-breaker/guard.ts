@@ -8,7 +8,7 @@
  */
 
 import { err, type Result } from "../../../engine/base/index.ts";
-import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
+import type { Blocking, Context, Node, Term } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, started } from "../../../engine/otp/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { admit, type Breaker, type BreakerConfig, CLOSED_BREAKER, settle } from "./breaker.ts";
@@ -56,6 +56,12 @@ export function* throughBreaker<T>(
 
 export function readBreaker(ctx: Context, name: string): Breaker {
   return (ctx.tableGet(CIRCUITS, name) as Breaker | undefined) ?? CLOSED_BREAKER;
+}
+
+/** For observers. Undefined on a node without breakers. */
+export function breakerOn(node: Node, name: string): Breaker | undefined {
+  const rows = node.tables.get(CIRCUITS)?.rows;
+  return rows && ((rows.get(name) as Breaker | undefined) ?? CLOSED_BREAKER);
 }
 
 function keep(ctx: Context, name: string, breaker: Breaker, { openUs }: BreakerConfig): void {

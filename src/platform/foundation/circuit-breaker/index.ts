@@ -4,4 +4,4 @@ export type { Breaker, BreakerConfig } from "./breaker.ts";
 export { BREAKER_DEFAULTS } from "./breaker.ts";
 export { CIRCUIT_EVENTS } from "./events.ts";
 export type { Answer } from "./guard.ts";
-export { circuitChild, circuitModule, orLastAnswer, throughBreaker } from "./guard.ts";
+export { breakerOn, circuitChild, circuitModule, orLastAnswer, throughBreaker } from "./guard.ts";

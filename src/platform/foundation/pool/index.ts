@@ -2,4 +2,4 @@
 
 export type { PoolReading } from "./pool.ts";
 export { poolChild, poolModule, readPool, withSlot } from "./pool.ts";
-export type { PoolConfig } from "./pool-state.ts";
+export type { PoolConfig, PoolState } from "./pool-state.ts";

@@ -2,4 +2,4 @@
 
 export type { Limit } from "./limiter.ts";
 export type { RateCheck } from "./rate-limiter.ts";
-export { checkRate, rateLimiterChild, rateLimiterModule } from "./rate-limiter.ts";
+export { checkRate, RATE_LIMITS, rateLimiterChild, rateLimiterModule } from "./rate-limiter.ts";

@@ -8,7 +8,8 @@ import { type ChildSpec, defineServer, started } from "../../../engine/otp/index
 import type { Limit, LimiterPolicy } from "./limiter.ts";
 import { LIMITER_POLICIES } from "./policies.ts";
 
-const RATE_LIMITS = "rate_limits";
+/** Name of the module, of the process and of its table. */
+export const RATE_LIMITS = "rate_limits";
 
 export const rateLimiterModule = defineServer<null>(RATE_LIMITS, {
   init(ctx) {

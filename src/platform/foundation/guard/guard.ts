@@ -1,0 +1,42 @@
+/** One guard for calls to an outside service: a rate limiter, then a circuit breaker, then a pool. */
+
+import { err, type Result } from "../../../engine/base/index.ts";
+import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
+import { type BreakerConfig, throughBreaker } from "../circuit-breaker/index.ts";
+import { withSlot } from "../pool/index.ts";
+import { checkRate, type Limit } from "../rate-limiter/index.ts";
+
+export type GuardConfig = {
+  /** The key of the rate limit, and the name of the breaker. */
+  readonly name: string;
+  readonly limit: Limit;
+  readonly breaker: BreakerConfig;
+  /** The local name of the pool. */
+  readonly pool: string;
+  readonly poolTimeoutUs: number;
+};
+
+type Guarded<T> = Blocking<Result<T, Term>>;
+
+/** Runs `body` in the caller. The guard's own errors are `rate_limited`, `circuit_open` and `pool_timeout`. */
+export function* throughGuard<T>(
+  ctx: Context,
+  config: GuardConfig,
+  body: (slot: number) => Guarded<T>,
+): Guarded<T> {
+  const { isAllowed } = checkRate(ctx, config.name, config.limit);
+  return yield* afterRateCheck(ctx, config, isAllowed, () =>
+    withSlot(ctx, config.pool, config.poolTimeoutUs, body),
+  );
+}
+
+/** The guard, for a caller that asks the limiter and takes its slot in a way of its own. */
+export function* afterRateCheck<T>(
+  ctx: Context,
+  { name, breaker }: GuardConfig,
+  isAllowed: boolean,
+  pooled: () => Guarded<T>,
+): Guarded<T> {
+  // A refusal by the limiter says nothing about the service, so the breaker does not count it.
+  return isAllowed ? yield* throughBreaker(ctx, name, breaker, pooled) : err("rate_limited");
+}

@@ -1,0 +1,4 @@
+/** A guard for calls to an outside service: rate limiter, circuit breaker and pool. */
+
+export type { GuardConfig } from "./guard.ts";
+export { afterRateCheck, throughGuard } from "./guard.ts";
