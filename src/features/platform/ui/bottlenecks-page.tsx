@@ -1,0 +1,137 @@
+/** The Bottlenecks page: each hot call as a blocking call and cured, the requests through Comms, and the data service. */
+import type { ReactNode } from "react";
+import type { LensProps } from "../../../web/lens.ts";
+import { Form } from "../../../web/parts/form.tsx";
+import type { Field } from "../../../web/parts/form-fields.ts";
+import { Card, Grid, Page } from "../../../web/parts/page.tsx";
+import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
+import type { CallsReading, HotCallReading } from "../calls/read-calls.ts";
+import { counted, NoPlatform, Status } from "./page-elements.tsx";
+
+function durationColumn<Row>(title: string, ms: (row: Row) => number | null): Column<Row> {
+  const render = (row: Row): string => {
+    const value = ms(row);
+    return formatDuration(value === null ? null : Math.round(1_000 * value));
+  };
+  return { title, value: ms, render, numeric: true, widthPx: 112 };
+}
+
+const HOT_CALL_COLUMNS: readonly Column<HotCallReading>[] = [
+  { title: "Hot call", value: ({ number, operation }) => `${number} ${operation}`, widthPx: 200 },
+  {
+    title: "Runs as",
+    value: ({ isCured, cure }) => (isCured ? cure : "blocking call"),
+    render: ({ isCured, cure }) => (isCured ? cure : <Status tone="warning">blocking call</Status>),
+    widthPx: 130,
+  },
+  { title: "Server", value: ({ server }) => server },
+  { title: "Blocking calls", value: ({ blocking }) => blocking.count, numeric: true, widthPx: 120 },
+  durationColumn("p99 blocking", ({ blocking }) => blocking.p99Ms),
+  { title: "Cured uses", value: ({ cured }) => cured.count, numeric: true, widthPx: 104 },
+  durationColumn("p99 cured", ({ cured }) => cured.p99Ms),
+  { title: "Mailbox", value: ({ mailbox }) => mailbox, numeric: true, widthPx: 88 },
+  durationColumn("Staleness", ({ stalenessMs }) => stalenessMs),
+];
+
+const REQUEST_COLUMNS: readonly Column<CallsReading["requests"][number]>[] = [
+  { title: "Request", value: ({ tag }) => tag, widthPx: 90 },
+  { title: "Outcome", value: ({ outcome }) => outcome },
+  { title: "Count", value: ({ count }) => count, numeric: true, widthPx: 76 },
+  durationColumn("p99", ({ p99Ms }) => p99Ms),
+];
+
+const DATA_FIELDS: readonly Field[] = [
+  { name: "ms", label: "Latency (ms)", type: "integer", min: 0, max: 60_000 },
+  { name: "percent", label: "Error rate (%)", type: "integer", min: 0, max: 100 },
+];
+
+function statsOf({ hotCalls, comms, data }: CallsReading): readonly Stat[] {
+  const blocking = hotCalls.filter(({ isCured }) => !isCured).length;
+  return [
+    {
+      label: "Hot calls that block",
+      value: `${blocking} of ${hotCalls.length}`,
+      detail: `${counted(
+        hotCalls.reduce((sum, call) => sum + call.blocking.count, 0),
+        "blocking call",
+      )} made`,
+    },
+    { label: "Requests under way", value: `${comms.underWay}`, detail: `${comms.deduplicated} de-duplicated` },
+    {
+      label: "Open circuit breakers",
+      value: `${data.openBreakers}`,
+      detail: `${counted(data.connections, "connection")} in use`,
+      tone: data.openBreakers === 0 ? undefined : "warning",
+    },
+    {
+      label: "Tasks on repeated data",
+      value: formatCount(data.echoedTasks),
+      detail: `${formatCount(data.freshTasks)} on fresh data`,
+      hint: "An agent whose next load has not arrived trains on its last examples again",
+    },
+  ];
+}
+
+export function Lens({ assigns, act, params, setParams }: LensProps<"bottlenecks">): ReactNode {
+  if (assigns.data === null) return <NoPlatform />;
+  const { hotCalls, requests, data } = assigns.data;
+  const chosen = hotCalls.find(({ id }) => id === params["call"]) ?? (hotCalls[0] as HotCallReading);
+  const target = "world";
+  return (
+    <Page
+      label="Bottlenecks"
+      lead="Staleness is the age of the oldest message in the server's mailbox. Suspend a server on the Services page to see who waits for it."
+    >
+      <StatCards label="Summary" stats={statsOf(assigns.data)} />
+      <Card title="Hot calls" hint="Select one to switch it">
+        <Table
+          label="Hot calls"
+          columns={HOT_CALL_COLUMNS}
+          rows={hotCalls}
+          rowId={({ id }) => id}
+          selected={chosen.id}
+          onSelect={({ id }) => setParams({ ...params, call: id })}
+          visibleRowsMax={hotCalls.length}
+          empty="No hot calls."
+        />
+      </Card>
+      <Grid>
+        <Card title={`${chosen.number} ${chosen.operation}`}>
+          <Form
+            key={chosen.id}
+            label={`Switch ${chosen.number}`}
+            fields={[{ name: "isCured", label: chosen.title, hint: chosen.what, type: "boolean" }]}
+            values={{ isCured: chosen.isCured }}
+            submitLabel="Switch"
+            onSubmit={({ isCured }) =>
+              void act({ kind: "switch_flag", target, flag: chosen.id, to: isCured ? "on" : "off" })
+            }
+          />
+        </Card>
+        <Card title="Data service" hint="Behind a rate limiter, a circuit breaker and a pool">
+          <Form
+            label="Data service"
+            fields={DATA_FIELDS}
+            values={{ ms: data.latencyMs, percent: data.errorPercent }}
+            submitLabel="Apply"
+            onSubmit={(_, { ms, percent }) => {
+              if (ms !== undefined) act({ kind: "delay_data_service", target, ms: Number(ms) });
+              if (percent !== undefined) act({ kind: "fail_data_service", target, percent: Number(percent) });
+            }}
+          />
+        </Card>
+        <Card title="Requests through Comms">
+          <Table
+            label="Requests through Comms"
+            columns={REQUEST_COLUMNS}
+            rows={requests}
+            rowId={({ tag, outcome }) => `${tag} ${outcome}`}
+            empty="No request has finished yet."
+          />
+        </Card>
+      </Grid>
+    </Page>
+  );
+}
