@@ -63,7 +63,7 @@ test.each(["fail 100% of data loads", "delay data loads by 5 s"])(
 );
 
 test("an agent that has loaded nothing does not train", () => {
-  const at = open("at 50 ms: fail 100% of data loads for 2 s");
+  const at = open("at 1 ms: fail 100% of data loads for 2 s");
   expect(at(2).agents.map(({ learnt }) => learnt.tasks)).toEqual([0, 0, 0]);
   expect(at(6).agents.filter(({ learnt }) => learnt.tasks > 0)).toHaveLength(3);
 });
