@@ -13,6 +13,7 @@ import {
   type FieldSpec,
 } from "../../engine/world/faults/action-spec.ts";
 import { nodeIndexOf } from "../../engine/world/faults/targets.ts";
+import { DATA_ACTIONS } from "./calls/actions.ts";
 import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest } from "./model/requests.ts";
 import { REGISTRY_ACTIONS } from "./registry/actions.ts";
 import { STAGE_ACTIONS } from "./stages/actions.ts";
@@ -134,5 +135,6 @@ export const ACTIONS: readonly ActionSpec[] = [
     narration: { en: ({ path, value }, who) => `${who} asked to set ${path} to ${value}` },
   }),
   ...STAGE_ACTIONS,
+  ...DATA_ACTIONS,
   ...REGISTRY_ACTIONS,
 ];

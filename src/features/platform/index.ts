@@ -1,6 +1,7 @@
 /** What other features may use of the platform: its scenario, stages and flags. */
 
-export { readHealth, readStoredEvents } from "./foundation/index.ts";
+export { readBacklog, readCalls } from "./calls/read-calls.ts";
+export { readEventTotals, readHealth, readStoredEvents } from "./foundation/index.ts";
 export type { Ballot, Vote } from "./model/voting-policy.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { readAgents } from "./readings/agents.ts";

@@ -57,6 +57,14 @@ export const manifest = {
       position: 50,
     },
     {
+      id: "bottlenecks",
+      title: "Bottlenecks",
+      hint: "Hot calls with their latency, mailbox depth and staleness; Comms; the data service",
+      icon: "M3 4h14l-5.5 6.5V16h-3v-5.5z",
+      group: "Runtime",
+      position: 55,
+    },
+    {
       id: "alerts",
       title: "Alerts",
       hint: "Alerts on coordination, firing and resolved",

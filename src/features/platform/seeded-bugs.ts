@@ -1,10 +1,12 @@
 /** Seeded bugs of the platform. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { CALL_SEEDED_BUGS } from "./calls/invariants.ts";
 import { FOUNDATION_SEEDED_BUGS } from "./foundation/index.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
   ...FOUNDATION_SEEDED_BUGS,
+  ...CALL_SEEDED_BUGS,
   {
     id: "placement_keeps_fenced_copies",
     component: "distributed supervision",

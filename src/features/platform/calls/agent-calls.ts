@@ -14,7 +14,7 @@ import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import type { VariablesState } from "../../../platform/mabeam/variables/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import { backupsOf } from "../model/replicas.ts";
-import { mergeModels, MODELS, startTask } from "../model/training.ts";
+import { MODELS, mergeModels, startTask } from "../model/training.ts";
 import { LOAD_TIMEOUT_US } from "./data-service.ts";
 import { hotCall, type Operation, recordHotCall } from "./hot-call.ts";
 import { DATA_SERVICE } from "./names.ts";

@@ -46,7 +46,8 @@ export const FETCH: Operation<number, Loaded> = {
     const latencyUs = 1_000 * Number(flagValue(ctx, DATA_LATENCY_MS) ?? USUAL_LATENCY_MS);
     yield* receiveWithin(Math.min(latencyUs, FETCH_TIMEOUT_US), () => false);
     if (latencyUs > FETCH_TIMEOUT_US) return err("timeout");
-    const isFailing = ctx.drawBetween(DATA_SERVICE, 1, 100) <= Number(flagValue(ctx, DATA_ERROR_PERCENT) ?? 0);
+    const isFailing =
+      ctx.drawBetween(DATA_SERVICE, 1, 100) <= Number(flagValue(ctx, DATA_ERROR_PERCENT) ?? 0);
     return isFailing ? err("service_error") : ok(tasks);
   },
 };

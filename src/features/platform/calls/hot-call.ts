@@ -44,7 +44,7 @@ export function* hotCall<A, R>(
   const startUs = ctx.now();
   const result = isBlocked
     ? yield* tryCall(ctx, SERVERS.get(id) as string, [TAG, id, argument as Term], timeoutUs)
-    : ok(yield* (cure?.() ?? perform(ctx, operation, argument)));
+    : ok(yield* cure?.() ?? perform(ctx, operation, argument));
   recordHotCall(ctx, id, isBlocked, ctx.now() - startUs);
   return result as Result<R, Term>;
 }
@@ -76,7 +76,9 @@ export function withHotCalls(modules: readonly Module[], operations: readonly An
     function handleCall(ctx: Context, request: Term, from: From, state: Term) {
       const operation = isTagged(request, TAG) ? own.find(({ id }) => id === request[1]) : undefined;
       if (operation !== undefined) return answer(ctx, operation, (request as readonly Term[])[2], state);
-      return inner.handleCall?.(ctx, request as never, from, state) ?? reply(["error", "unknown_request"], state);
+      return (
+        inner.handleCall?.(ctx, request as never, from, state) ?? reply(["error", "unknown_request"], state)
+      );
     }
     return { ...module, callbacks: { ...inner, handleCall } };
   });

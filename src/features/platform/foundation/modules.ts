@@ -11,9 +11,10 @@ import { asService, HEALTHY, type ServiceHooks } from "../../../platform/foundat
 import { serviceRegistryModule } from "../../../platform/foundation/service-registry/index.ts";
 import { FLAGGED_SERVER_MODULES } from "../../../platform/foundation/spawn-sites/index.ts";
 import { telemetryModule } from "../../../platform/foundation/telemetry/index.ts";
-import { AGENT_DIRECTORY, AGENT_STATES, listAgents } from "../../../platform/mabeam/agents/index.ts";
+import { AGENT_DIRECTORY, AGENT_STATES } from "../../../platform/mabeam/agents/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { isUndecidedOrPending } from "../../../platform/mabeam/variables/index.ts";
+import { HEALTH_CALLS } from "../calls/health-calls.ts";
 import { MANAGED_REGISTRY_MODULES } from "../registry/modules.ts";
 import { foundationSupervisor } from "./supervisor.ts";
 
@@ -73,8 +74,6 @@ export const PLATFORM_FOUNDATION_MODULES: readonly Module[] = [
   serviceRegistryModule,
   eventStoreService,
   configServerModule,
-  createHealthMonitor((ctx) =>
-    listAgents(ctx).map(({ spec, pid, restarts }) => ({ name: spec.id, pid, restarts })),
-  ),
+  createHealthMonitor(HEALTH_CALLS),
   asService(createAlertsModule(healthAlertsSource)),
 ];

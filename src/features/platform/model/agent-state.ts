@@ -4,6 +4,7 @@ import type { Term } from "../../../engine/kernel/index.ts";
 import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
 import type { EventBuffer } from "../../../platform/foundation/event-store/index.ts";
 import type { AgentSpec, LearnerState, Plain, SavedAgent } from "../../../platform/mabeam/agents/index.ts";
+import type { CommsClient } from "../../../platform/mabeam/comms/index.ts";
 import type { BatchCursor, Comparison, PackedModel } from "../../../platform/mabeam/learning/index.ts";
 import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";
@@ -95,4 +96,11 @@ export type AgentState = LearnerState & {
   readonly settings: AgentSettings;
   readonly client: ConfigClient;
   readonly events: EventBuffer;
+  readonly comms: CommsClient;
+  readonly data: {
+    /** For how many tasks examples are loaded. The last task's are kept until more arrive. */
+    readonly tasks: number;
+    /** Set when the next task repeats the examples of the last: the seed that shuffled them. */
+    readonly echoSeed: number | null;
+  };
 };

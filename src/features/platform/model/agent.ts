@@ -3,7 +3,7 @@
  * hyperparameters, replicated checkpoints and the Foundation services.
  *
  * It has the learner's module name and a superset of its state, so every checker and view of learners applies to it.
- * Like the learner, it waits for nothing once it has started.
+ * With every hot call cured, it waits for nothing once it has started.
  */
 
 import {
@@ -11,14 +11,14 @@ import {
   type Context,
   isTagged,
   type Module,
-  type Pid,
   type Term,
 } from "../../../engine/kernel/index.ts";
 import {
-  cast,
   defineServer,
   type InitResult,
+  type NoreplyResult,
   noreply,
+  reply,
   started,
   stopInit,
 } from "../../../engine/otp/index.ts";
@@ -26,7 +26,6 @@ import { createConfigClient, handleConfigMessage } from "../../../platform/found
 import { createEventBuffer, syncEvents } from "../../../platform/foundation/event-store/index.ts";
 import { record } from "../../../platform/foundation/telemetry/index.ts";
 import {
-  AGENT_DIRECTORY,
   applyVersions,
   askForTurn,
   castVote,
@@ -41,22 +40,27 @@ import {
   stayEnrolled,
   VOTES_KEPT,
 } from "../../../platform/mabeam/agents/index.ts";
-import {
-  type AgentAway,
-  type AppliedValue,
-  localView,
-  VARIABLES,
-} from "../../../platform/mabeam/coordination/index.ts";
+import { publicationOf, subscribeTo, takeResult } from "../../../platform/mabeam/comms/index.ts";
+import { type AppliedValue, localView, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { type Proposal, variableOf } from "../../../platform/mabeam/variables/index.ts";
+import {
+  beginTask,
+  hasEventsToStore,
+  onResult,
+  prefetch,
+  shareTask,
+  storeHeldEvents,
+} from "../calls/agent-calls.ts";
 import type { AgentState, Checkpoint, Evaluation, JobResult, PlatformAgentSpec } from "./agent-state.ts";
+import { followRoster, refreshStatus } from "./follow-roster.ts";
 import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
 import { selectModel } from "./model-selection.ts";
 import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
-import { newestCheckpoint, replicate } from "./replicas.ts";
-import { desiredStatus, ROSTER_CHANGED } from "./roster-server.ts";
+import { newestCheckpoint, replicateFinal } from "./replicas.ts";
+import { desiredStatus, rosterTopic } from "./roster-server.ts";
 import { finishTrial, retryLater, SEARCH_STEPS, startTrial } from "./search.ts";
 import { refreshSettings } from "./settings.ts";
-import { finishTask, mergeModels, sendModels, startTask, validate } from "./training.ts";
+import { finishTask, MODELS, modelsOf, validate } from "./training.ts";
 import { withPolicy } from "./voting-policy.ts";
 
 const MILLIONTHS = 1_000_000;
@@ -91,6 +95,8 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     settings: spec.settings,
     client: createConfigClient(),
     events: createEventBuffer(EVENT_BUFFER_CAPACITY),
+    comms: [],
+    data: { tasks: 0, echoSeed: null },
   };
   ctx.send(ctx.self, "validate");
   const announced = publishAsAgent(ctx, state, "agent.started", {
@@ -99,7 +105,8 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     tasks,
     restarts,
   });
-  return started(followRoster(ctx, retryLater(ctx, announced)));
+  subscribeTo(ctx, rosterTopic(spec.id));
+  return started(followRoster(ctx, prefetch(ctx, retryLater(ctx, announced)), desiredStatus(ctx, spec.id)));
 }
 
 function* firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: number): Blocking<Checkpoint> {
@@ -126,22 +133,16 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
       return validate(ctx, state);
     case "trial":
       return requestTrial(ctx, state);
-    case ROSTER_CHANGED:
-      return followRoster(ctx, state);
     default:
   }
   const client = handleConfigMessage(ctx, state.client, message);
   if (client !== undefined) return { ...state, client };
-  if (isTagged(message, "timeout")) return tick(ctx, state);
+  const result = takeResult(ctx, state.comms, message);
+  if (result !== undefined) return onResult(ctx, state, result);
   if (isTagged(message, "trial")) return onTurn(ctx, state, message);
   if (isTagged(message, VARIABLES)) {
     if (message[1] === "evaluate") return startVote(ctx, state, message[2] as Proposal);
     if (message[1] === "apply") return apply(ctx, state, message[2] as readonly AppliedValue[]);
-  }
-  if (isTagged(message, "gossip")) {
-    const [, kind, ...body] = message;
-    if (kind === "model") return mergeModels(state, body);
-    sendModels(ctx, state, body[0] as Pid, body[1]);
   }
   return state;
 }
@@ -162,28 +163,24 @@ function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentSta
   }
 }
 
-function tick(ctx: Context, before: AgentState): AgentState {
+function* tick(ctx: Context, before: AgentState): Blocking<AgentState> {
   const state = refreshSettings(ctx, before);
   ctx.startTimer(state.settings.taskEveryMs * 1_000, ctx.self, "task");
   stayEnrolled(ctx, state);
-  return startTask(ctx, followRoster(ctx, { ...state, events: syncEvents(ctx, state.events) }));
+  subscribeTo(ctx, rosterTopic(state.spec.id));
+  const next = yield* refreshStatus(ctx, { ...state, events: syncEvents(ctx, state.events) });
+  return yield* beginTask(ctx, next);
 }
 
-/** Suspension is part of the replicated roster, so it outlasts a restart or a move of the agent. */
-function followRoster(ctx: Context, state: AgentState): AgentState {
-  const { id: agent } = state.spec;
-  const desired = desiredStatus(ctx, agent);
-  if (desired !== (state.isSuspended ? "running" : "suspended")) return state;
-  const isSuspended = desired === "suspended";
-  const away: AgentAway = { agent, incarnation: state.incarnation, isAway: isSuspended };
-  cast(ctx, VARIABLES, ["away", away]);
-  cast(ctx, AGENT_DIRECTORY, ["move", agent, isSuspended ? "suspend" : "resume"]);
-  return publishAsAgent(
-    ctx,
-    { ...state, isSuspended },
-    isSuspended ? "agent.suspended" : "agent.resumed",
-    {},
-  );
+/** The steps that contain a hot call, and so may have to wait. */
+const STEPS = { tick, status: refreshStatus, share: shareTask, events: storeHeldEvents } as const;
+
+function handleInfo(ctx: Context, message: Term, before: AgentState): NoreplyResult<AgentState> {
+  if (isTagged(message, "timeout") && message[2] === "task") return noreply(before, { continue: "tick" });
+  if (publicationOf(message) !== undefined) return noreply(before, { continue: "status" });
+  const state = handle(ctx, message, before);
+  if (state.learnt.tasks > before.learnt.tasks) return noreply(state, { continue: "share" });
+  return hasEventsToStore(ctx, state) ? noreply(state, { continue: "events" }) : noreply(state);
 }
 
 /** One agent of a node runs a trial at a time. The turn is a name in the process registry. */
@@ -250,12 +247,21 @@ function apply(ctx: Context, state: AgentState, values: readonly AppliedValue[])
 
 function terminate(ctx: Context, reason: Term, state: AgentState): void {
   saveAgent(ctx, state.learnt, true);
-  replicate(ctx, { ...state.learnt, stoppedOn: reason === "shutdown" ? ctx.node : null }, true);
-  publishAsAgent(ctx, state, "agent.stopped", { node: ctx.nodeName, tasks: state.learnt.tasks });
+  replicateFinal(ctx, { ...state.learnt, stoppedOn: reason === "shutdown" ? ctx.node : null });
+  const stopped = publishAsAgent(ctx, state, "agent.stopped", {
+    node: ctx.nodeName,
+    tasks: state.learnt.tasks,
+  });
+  syncEvents(ctx, stopped.events);
 }
 
 export const agentModule: Module = defineServer<AgentState>(LEARNER, {
   init,
-  handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state)),
+  handleCall: (_ctx: Context, request: Term, _from, state) =>
+    reply(request === MODELS ? modelsOf(state) : ["error", "unknown_request"], state),
+  handleInfo,
+  *handleContinue(ctx: Context, step: keyof typeof STEPS, state: AgentState) {
+    return noreply(yield* storeHeldEvents(ctx, yield* STEPS[step](ctx, state)));
+  },
   terminate,
 });

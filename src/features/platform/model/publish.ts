@@ -1,8 +1,14 @@
 /** How agents and the agent manager write to the event store, and which correlation id an event gets. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
-import { createEvent, type EventBuffer, offerEvent } from "../../../platform/foundation/event-store/index.ts";
+import {
+  createEvent,
+  type EventBuffer,
+  holdEvent,
+  offerEvent,
+} from "../../../platform/foundation/event-store/index.ts";
 import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
+import { recordHotCall } from "../calls/hot-call.ts";
 
 /** Events that wait in their source while the store is down; the oldest are dropped beyond that. */
 export const EVENT_BUFFER_CAPACITY = 64;
@@ -19,16 +25,21 @@ export interface Publication {
 
 export const PROPOSAL_OPENED = "variables.proposal_opened";
 
-export function publish(ctx: Context, buffer: EventBuffer, publication: Publication): EventBuffer {
+export function publish(
+  ctx: Context,
+  buffer: EventBuffer,
+  publication: Publication,
+  offer = offerEvent,
+): EventBuffer {
   const { type } = publication;
   const proposal = isFlagOff(ctx, "coordination_tracing") ? null : publication.proposal;
   const event = createEvent(ctx, publication);
   const correlation = proposal ?? publication.correlation ?? event.id;
-  if (proposal == null) return offerEvent(ctx, buffer, { ...event, correlation });
+  if (proposal == null) return offer(ctx, buffer, { ...event, correlation });
   // Derived from the proposal, so that agents on other nodes can name it without having seen it.
   const opening = `${proposal}/opened`;
   const link = type === PROPOSAL_OPENED ? { id: opening } : { parent: opening };
-  return offerEvent(ctx, buffer, { ...event, correlation, ...link });
+  return offer(ctx, buffer, { ...event, correlation, ...link });
 }
 
 interface Publisher {
@@ -47,6 +58,10 @@ export function publishAsAgent<S extends Publisher>(
   const { id: source } = state.spec;
   const proposal = data["proposal"] as string | null | undefined;
   const correlation = `${source}#${state.incarnation}`;
-  const events = publish(ctx, state.events, { type, source, data, proposal, correlation });
+  // Held events are stored by blocking calls when the handler is over.
+  const isHeld = isFlagOff(ctx, "cast_events");
+  if (!isHeld) recordHotCall(ctx, "cast_events", false, 0);
+  const publication = { type, source, data, proposal, correlation };
+  const events = publish(ctx, state.events, publication, isHeld ? holdEvent : offerEvent);
   return events === state.events ? state : { ...state, events };
 }

@@ -12,10 +12,12 @@ import {
   type Context,
   isTagged,
   type Module,
+  type RemoteName,
   type Term,
 } from "../../../engine/kernel/index.ts";
-import { cast, defineServer, multiCall, noreply, reply, started } from "../../../engine/otp/index.ts";
+import { defineServer, noreply, reply, started } from "../../../engine/otp/index.ts";
 import { defineCoordinator, runIsolated } from "../../../platform/foundation/spawn-sites/index.ts";
+import { broadcast, notify } from "../../../platform/mabeam/comms/index.ts";
 import type { Checkpoint } from "./agent-state.ts";
 
 /** Name of the module, of the registered process and of its table. */
@@ -28,12 +30,19 @@ const REPLICA_BARRIER = "replica_barrier";
 const BACKUP_NODES = 2;
 const FETCH_TIMEOUT_US = 200_000;
 
-/** A final checkpoint goes to the agent's own node too, which has it before the agent can be placed elsewhere. */
-export function replicate(ctx: Context, checkpoint: Checkpoint, isFinal = false): void {
+export function backupsOf(ctx: Context): readonly RemoteName[] {
   const peers = ctx.connectedNodes();
   const ring = [...peers.filter((node) => node > ctx.node), ...peers.filter((node) => node < ctx.node)];
-  for (const node of [...(isFinal ? [ctx.node] : []), ...ring.slice(0, BACKUP_NODES)])
-    cast(ctx, { name: AGENT_REPLICAS, node }, ["put", checkpoint]);
+  return ring.slice(0, BACKUP_NODES).map(storeOn);
+}
+
+function storeOn(node: number): RemoteName {
+  return { name: AGENT_REPLICAS, node };
+}
+
+/** A final checkpoint goes to the agent's own node too, which has it before the agent can be placed elsewhere. */
+export function replicateFinal(ctx: Context, checkpoint: Checkpoint): void {
+  notify(ctx, [storeOn(ctx.node), ...backupsOf(ctx)], ["put", checkpoint]);
 }
 
 /** The newest checkpoint among the local one and all replicas that can be reached; of equals, a final one. */
@@ -64,9 +73,8 @@ export function* newestCheckpoint(
 
 /** Waits until every reachable store has answered, or the time is over. */
 function* fetchReplicas(ctx: Context, agent: string): Blocking<readonly Term[]> {
-  const servers = { name: AGENT_REPLICAS, nodes: ctx.connectedNodes() };
-  const [replies] = yield* multiCall(ctx, servers, ["get", agent], FETCH_TIMEOUT_US);
-  return replies.map(([, one]) => one);
+  const answers = yield* broadcast(ctx, ctx.connectedNodes().map(storeOn), ["get", agent], FETCH_TIMEOUT_US);
+  return answers.map((answer) => (answer.ok ? answer.value : undefined));
 }
 
 export const replicaBarrierModule: Module = {

@@ -2,11 +2,26 @@
  * The agent manager of a node. It submits users' lifecycle requests to the Raft log, keeps the roster in a table for the
  * local agents, and on the leader's node writes what happens to the variables into the event store.
  *
- * Invariant: handlers never wait. A request keeps its sequence number when it is resubmitted, so it takes effect once.
+ * Invariant: a request keeps its sequence number when it is resubmitted, so it takes effect once.
  */
 
-import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { ok } from "../../../engine/base/index.ts";
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  type Ref,
+  receiveWithin,
+  type Term,
+} from "../../../engine/kernel/index.ts";
+import {
+  CALL_TIMEOUT_US,
+  defineServer,
+  type NoreplyResult,
+  noreply,
+  started,
+} from "../../../engine/otp/index.ts";
 import {
   type ConfigClient,
   createConfigClient,
@@ -24,16 +39,20 @@ import {
   syncEvents,
 } from "../../../platform/foundation/event-store/index.ts";
 import { record } from "../../../platform/foundation/telemetry/index.ts";
+import { publishTo } from "../../../platform/mabeam/comms/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { type Notice, variablesOf } from "../../../platform/mabeam/variables/index.ts";
+import { hotCall, type Operation, waitUnlessCured } from "../calls/hot-call.ts";
 import { EVENT_BUFFER_CAPACITY, type Publication, publish } from "./publish.ts";
 import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest } from "./requests.ts";
 import type { Member, TeamState } from "./roster.ts";
 import { ROSTER } from "./team-machine.ts";
-import { needsSnapshot, PUBLISHED_NOTICES, publicationsOf, snapshotOf } from "./variable-events.ts";
+import { NEEDS_SNAPSHOT, PUBLISHED_NOTICES, publicationsOf, snapshotOf } from "./variable-events.ts";
 
-/** Tells a local agent to look at its row of the table. */
-export const ROSTER_CHANGED = "roster_changed";
+/** The topic that tells a local agent to look at its row of the table. */
+export function rosterTopic(agent: string): string {
+  return `roster/${agent}`;
+}
 
 const TICK_US = 1_000_000;
 const GIVE_UP_US = 10_000_000;
@@ -69,6 +88,11 @@ export function desiredStatus(ctx: Context, agent: string): Member["desired"] | 
   if (!ctx.tableExists(AGENT_MANAGER)) return undefined;
   return ctx.tableGet(AGENT_MANAGER, agent) as Member["desired"] | undefined;
 }
+
+export const READ_STATUS: Operation<string, Member["desired"] | undefined> = {
+  id: "roster_read_table",
+  run: desiredStatus,
+};
 
 function init(ctx: Context) {
   ctx.tableNew(AGENT_MANAGER);
@@ -112,10 +136,31 @@ function tick(ctx: Context, state: ManagerState): ManagerState {
     if (ctx.now() - one.sinceUs < GIVE_UP_US) submit(ctx, next.pending, one);
     else next = conclude(ctx, next, one, ["refused", "no answer from the Raft log; the outcome is unknown"]);
   }
-  if (!next.isLeader) return next;
+  return next;
+}
+
+function* renewSnapshot(ctx: Context, state: ManagerState): Blocking<ManagerState> {
+  const isDue = state.hasSnapshot ? yield* hotCall(ctx, NEEDS_SNAPSHOT, null) : ok(true);
   const view = localView(ctx);
-  if (variablesOf(view).length === 0 || (next.hasSnapshot && !needsSnapshot(ctx))) return next;
-  return published(ctx, { ...next, hasSnapshot: true }, [snapshotOf(view)]);
+  if (variablesOf(view).length === 0 || !isDue.ok || !isDue.value) return state;
+  return published(ctx, { ...state, hasSnapshot: true }, [snapshotOf(view)]);
+}
+
+function* awaitCommit(ctx: Context, state: ManagerState): Blocking<ManagerState> {
+  const isAnswer = (message: Term): boolean =>
+    isTagged(message, CONSENSUS) && message[1] === "answer" && message[2] === state.sequence;
+  const answer = yield* waitUnlessCured(ctx, "async_lifecycle", () =>
+    receiveWithin(CALL_TIMEOUT_US, isAnswer),
+  );
+  return Array.isArray(answer) ? onConsensus(ctx, state, answer) : state;
+}
+
+/** What may have to wait follows in `handleContinue`. */
+function handleInfo(ctx: Context, message: Term, before: ManagerState): NoreplyResult<ManagerState> {
+  const state = handle(ctx, message, before);
+  if (state.sequence > before.sequence) return noreply(state, { continue: "commit" });
+  const isLeadersTick = state.isLeader && isTagged(message, "timeout") && message[2] === "tick";
+  return isLeadersTick ? noreply(state, { continue: "snapshot" }) : noreply(state);
 }
 
 function submit(ctx: Context, pending: readonly Pending[], { sequence, request }: Pending): void {
@@ -157,7 +202,7 @@ function withRoster(
   for (const { agent, desired } of roster) {
     if (desiredStatus(ctx, agent) === desired) continue;
     ctx.tablePut(AGENT_MANAGER, agent, desired);
-    if (ctx.whereis(agent) !== undefined) ctx.send(agent, ROSTER_CHANGED);
+    publishTo(ctx, rosterTopic(agent));
   }
   return { ...state, rosterIndex: index };
 }
@@ -201,5 +246,8 @@ function published(ctx: Context, state: ManagerState, publications: readonly Pub
 
 export const agentManagerModule: Module = defineServer<ManagerState>(AGENT_MANAGER, {
   init,
-  handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state)),
+  handleInfo,
+  *handleContinue(ctx: Context, step: Term, state: ManagerState) {
+    return noreply(yield* (step === "commit" ? awaitCommit : renewSnapshot)(ctx, state));
+  },
 });

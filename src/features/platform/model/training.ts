@@ -6,7 +6,7 @@
  */
 
 import { createPrng } from "../../../engine/base/index.ts";
-import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { endTask, getDataset, optionsOf, takeModel } from "../../../platform/mabeam/agents/index.ts";
 import {
@@ -18,16 +18,18 @@ import {
 } from "../../../platform/mabeam/learning/index.ts";
 import type { AgentState, Track } from "./agent-state.ts";
 import { queueJob } from "./jobs.ts";
-import { replicate } from "./replicas.ts";
 import { validationPauseUs } from "./settings.ts";
 
 /** Computes a task. Its outcome counts when its virtual time has passed; see `finishTask`. */
 export function startTask(ctx: Context, state: AgentState): AgentState {
   const options = optionsOf(state);
-  if (state.isSuspended || state.training !== null || options === undefined) return state;
+  if (state.isSuspended || state.training !== null || options === undefined || state.data.tasks === 0)
+    return state;
   const { spec, learnt } = state;
   const dataset = getDataset(ctx, spec.config.dataset);
-  const seed = ctx.draw(`agent:${spec.id}`);
+  const seed = state.data.echoSeed ?? ctx.draw(`agent:${spec.id}`);
+  // With nothing further loaded, both cursors stay where they are.
+  const isLast = state.data.tasks === 1;
   const budget = (learnt.tasks + 1) * spec.examplesPerTask;
   const train = ({ model, cursor, examples }: Track, settings: StepOptions) => {
     // What does not fill a batch is carried over to the next task.
@@ -36,7 +38,11 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
       steps === 0
         ? { model, cursor, diverged: false as const, lossMean: learnt.lastLoss ?? 0, flops: 0 }
         : trainSteps(model, dataset, { ...settings, steps, cursor }, createPrng("task", seed));
-    return { outcome, steps, examples: examples + steps * settings.batchSize };
+    return {
+      outcome: isLast ? { ...outcome, cursor } : outcome,
+      steps,
+      examples: examples + steps * settings.batchSize,
+    };
   };
   const own = train(learnt, options);
   const twin = train(learnt.control, spec.initial);
@@ -47,32 +53,31 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
     training: own.outcome,
     pending: { examples: own.examples, control },
     gossip: null,
+    data: isLast ? { tasks: 1, echoSeed: seed } : { tasks: state.data.tasks - 1, echoSeed: null },
   };
   return queueJob(ctx, next, own.outcome.flops + twin.outcome.flops, { kind: "task" });
 }
 
 export function finishTask(ctx: Context, state: AgentState): AgentState {
   if (state.pending === null) return state;
-  const next: AgentState = endTask(ctx, {
-    ...state,
-    learnt: { ...state.learnt, ...state.pending },
-    pending: null,
-  });
-  const { tasks } = next.learnt;
-  if (tasks % next.settings.replicateEveryTasks === 0) replicate(ctx, next.learnt);
+  const trained = { ...state, learnt: { ...state.learnt, ...state.pending }, pending: null };
+  // Sharing may have to wait, so it follows in `shareTask`.
+  const next = endTask<AgentState>(ctx, trained, (_ctx, ended) => ended);
   if (ctx.now() - next.validatedUs >= validationPauseUs(next.settings, next.spec.teamSize))
     ctx.send(ctx.self, "validate");
   return next;
 }
 
-export function sendModels(ctx: Context, { learnt }: AgentState, asker: Pid, round: Term): void {
-  const { agent, model, control } = learnt;
-  ctx.send(asker, ["gossip", "model", agent, round, model.weights, control.model.weights]);
+/** The request that a peer answers with `modelsOf`. */
+export const MODELS = "models";
+
+export function modelsOf({ learnt: { agent, model, control } }: AgentState): Term {
+  return [MODELS, agent, model.weights, control.model.weights];
 }
 
 /** Averages both models with the peer's, or neither. */
 export function mergeModels(state: AgentState, answer: readonly Term[]): AgentState {
-  const next = takeModel(state, answer);
+  const next = takeModel(state, [answer[1], state.gossip?.round, answer[2]]);
   if (next.learnt === state.learnt) return next;
   const { control } = next.learnt;
   const model = averageWeights(control.model, answer[3] as Float32Array);

@@ -15,6 +15,7 @@ import {
   type VariableValue,
   variablesOf,
 } from "../../../platform/mabeam/variables/index.ts";
+import type { Operation } from "../calls/hot-call.ts";
 import { PROPOSAL_OPENED, type Publication } from "./publish.ts";
 
 const SOURCE = "variables";
@@ -71,8 +72,10 @@ function aboutProposal(type: string, { id, number, changes, proposer, state, vot
   return { type, source: SOURCE, proposal: id, data };
 }
 
+export const NEEDS_SNAPSHOT: Operation<null, boolean> = { id: "events_read_table", run: needsSnapshot };
+
 /** Whether this node's store is running and has no recent snapshot. */
-export function needsSnapshot(ctx: Context): boolean {
+function needsSnapshot(ctx: Context): boolean {
   const page = queryEvents(ctx, { order: "descending", limit: SNAPSHOT_EVERY_EVENTS });
   if (!page.ok) return false;
   const { events, hasMore } = page.value;

@@ -43,6 +43,15 @@ import {
 } from "../../../platform/mabeam/coordination/index.ts";
 import { DIGITS_SHAPE, digitsOf } from "../../../platform/mabeam/learning/index.ts";
 import { VARIABLE_EVENTS } from "../../../platform/mabeam/variables/index.ts";
+import { withHotCalls } from "../calls/hot-call.ts";
+import {
+  CALL_CATALOGUE,
+  CALL_CHILDREN,
+  CALL_METRICS,
+  CALL_MODULES,
+  CALL_SERVICES,
+  OPERATIONS,
+} from "../calls/wiring.ts";
 import {
   PLATFORM_FOUNDATION_MODULES,
   platformFoundationChildren,
@@ -92,6 +101,7 @@ const RAFT_TIMES = { heartbeatUs: 200_000, electionTimeoutMinUs: 500_000, electi
 /** The services above the Foundation, which its registry lists and its health monitor probes. */
 const SERVICES: readonly ServiceSpec[] = [
   { name: CONSENSUS, dependsOn: [] },
+  ...CALL_SERVICES,
   { name: AGENT_REPLICAS, dependsOn: [] },
   { name: AGENT_MANAGER, dependsOn: [CONSENSUS] },
   { name: AGENT_DIRECTORY, dependsOn: [] },
@@ -113,6 +123,7 @@ function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
     ...AGENT_EVENTS,
     ...PLACEMENT_EVENTS,
     ...PLATFORM_EVENTS,
+    ...CALL_CATALOGUE,
     ...BENCH_EVENTS,
     ...COORDINATION_HEALTH_EVENTS,
   };
@@ -132,10 +143,11 @@ function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
     ...platformFoundationChildren({
       nodes: nodes.length,
       catalogue,
-      metrics: PLATFORM_METRICS,
+      metrics: [...PLATFORM_METRICS, ...CALL_METRICS],
       settings: settingsSchema(initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks)),
       services: SERVICES,
     }),
+    ...CALL_CHILDREN,
     consensus,
     server(AGENT_REPLICAS),
     server(AGENT_MANAGER),
@@ -212,13 +224,14 @@ export function clusterCode(given: Parameters, resources: Resources): readonly M
     ...DISTRIBUTED_SUPERVISION_MODULES,
     ...AGENT_MODULES.filter(({ name }) => !extended.some((module) => module.name === name)),
     ...extended,
+    ...CALL_MODULES,
     replicasModule,
     agentManagerModule,
     ...createShardModules("digits", train, shardCount(parameters)),
     createDatasetModule(VALIDATION_SET, heldOut),
   ];
   return withServiceBehaviour(
-    modules,
+    withHotCalls([...new Set(modules)], OPERATIONS),
     SERVICES.map(({ name }) => name),
   );
 }

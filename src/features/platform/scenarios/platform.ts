@@ -10,6 +10,7 @@ import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/c
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
 import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { ACTIONS } from "../actions.ts";
+import { CALL_CHECKERS } from "../calls/invariants.ts";
 import { FOUNDATION_CHECKERS } from "../foundation/index.ts";
 import { manifest } from "../manifest.ts";
 import { resumesFromReplica } from "../model/checkers.ts";
@@ -54,6 +55,7 @@ export const platform: Scenario = {
     ...FENCED_PLACEMENT_CHECKERS,
     resumesFromReplica,
     ...FOUNDATION_CHECKERS,
+    ...CALL_CHECKERS,
     ...REGISTRY_CHECKERS,
     ...SUPERVISION_CHECKERS,
     ...NETWORK_CHECKERS,

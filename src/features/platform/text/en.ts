@@ -1,6 +1,8 @@
 /** English sentences for the events of this feature. */
 
 import type { MessagesFor } from "../../../engine/world/messages.ts";
+import type { COMMS_EVENTS } from "../../../platform/mabeam/comms/index.ts";
+import type { CALL_EVENTS } from "../calls/events.ts";
 import type { PLATFORM_EVENTS } from "../model/events.ts";
 
 export const en = {
@@ -22,4 +24,11 @@ export const en = {
     },
   },
   "roster.request_refused": { importance: 3, operator: "The request was refused: {reason}." },
-} as const satisfies MessagesFor<typeof PLATFORM_EVENTS>;
+  "hot_call.finished": "The hot call {call} on {node} took {waitedUs} ({mode}).",
+  "agent.data_used": "An agent on {node} began a task on {data} data.",
+  "comms.request_finished": "A {tag} request on {node} ended after {durationUs}: {outcome}.",
+  "comms.helper_crashed": {
+    importance: 2,
+    operator: "A Comms helper on {node} crashed ({reason}), and its caller got an error.",
+  },
+} as const satisfies MessagesFor<typeof CALL_EVENTS & typeof COMMS_EVENTS & typeof PLATFORM_EVENTS>;

@@ -58,7 +58,11 @@ function statsOf({ hotCalls, comms, data }: CallsReading): readonly Stat[] {
         "blocking call",
       )} made`,
     },
-    { label: "Requests under way", value: `${comms.underWay}`, detail: `${comms.deduplicated} de-duplicated` },
+    {
+      label: "Requests under way",
+      value: `${comms.underWay}`,
+      detail: `${comms.deduplicated} de-duplicated`,
+    },
     {
       label: "Open circuit breakers",
       value: `${data.openBreakers}`,

@@ -8,6 +8,7 @@ export const PAGES: FeaturePages = {
     agents: () => import("./agents-page.tsx"),
     registry: () => import("./registry-page.tsx"),
     services: () => import("./services-page.tsx"),
+    bottlenecks: () => import("./bottlenecks-page.tsx"),
     alerts: () => import("./alerts-page.tsx"),
   },
   extensions: { events: () => import("./events-extension.tsx") },

@@ -8,6 +8,7 @@ export const VIEWS: FeatureViews = {
     agents: async () => (await import("./agents-view.ts")).createAgentsView,
     registry: async () => (await import("./registry-view.ts")).createRegistryView,
     services: async () => (await import("./foundation-views.ts")).createServicesView,
+    bottlenecks: async () => (await import("./calls-view.ts")).createBottlenecksView,
     alerts: async () => (await import("./foundation-views.ts")).createAlertsView,
   },
   extensions: {

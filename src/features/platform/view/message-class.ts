@@ -1,7 +1,9 @@
 /** The three kinds of message that the overview tells apart: votes, model weights, and everything else. */
 
+import { isTagged } from "../../../engine/kernel/index.ts";
 import type { Flight } from "../../../engine/world/flights.ts";
 import { FLIGHT_CLASS } from "../../../host/assigns/views.ts";
+import { MODELS } from "../model/training.ts";
 
 /** Deep enough for a command inside an entry inside a Raft message inside a cast. */
 const DEPTH_MAX = 8;
@@ -16,7 +18,7 @@ export function messageClassOf(flight: Flight): number {
 }
 
 function classify(body: unknown): number {
-  if (Array.isArray(body) && body[0] === "gossip" && body[1] === "model") return FLIGHT_CLASS.append;
+  if (Array.isArray(body) && isTagged(body[1], MODELS)) return FLIGHT_CLASS.append;
   return carriesVote(body, DEPTH_MAX) ? FLIGHT_CLASS.vote : FLIGHT_CLASS.heartbeat;
 }
 

@@ -28,7 +28,7 @@ export type EventBuffer = {
 const record = recorder(EVENT_STORE_EVENTS);
 
 /** Events sent to an unresponsive store would pile up in its mailbox without a bound. */
-function isStoreAvailable(ctx: Context): boolean {
+export function isStoreAvailable(ctx: Context): boolean {
   const pid = ctx.whereis(EVENT_STORE);
   return pid !== undefined && !isUnresponsive(ctx, EVENT_STORE, pid);
 }
@@ -40,11 +40,15 @@ export function createEventBuffer(capacity: number, policy: OverflowPolicy = "dr
 
 /** Gives an event to the store, after all that still wait; or keeps it. The buffer after it. */
 export function offerEvent(ctx: Context, buffer: EventBuffer, event: StoreEvent): EventBuffer {
+  if (!isStoreAvailable(ctx)) return holdEvent(ctx, buffer, event);
   countOnNode(ctx, "events.emitted");
-  if (isStoreAvailable(ctx)) {
-    storeEvents(ctx, [...buffer.waiting, event]);
-    return buffer.waiting.length === 0 ? buffer : { ...buffer, waiting: [] };
-  }
+  storeEvents(ctx, [...buffer.waiting, event]);
+  return buffer.waiting.length === 0 ? buffer : { ...buffer, waiting: [] };
+}
+
+/** Keeps an event in the buffer, for its owner to store later. */
+export function holdEvent(ctx: Context, buffer: EventBuffer, event: StoreEvent): EventBuffer {
+  countOnNode(ctx, "events.emitted");
   if (buffer.waiting.length < buffer.capacity) return { ...buffer, waiting: [...buffer.waiting, event] };
   countOnNode(ctx, "events.dropped");
   const dropped = buffer.dropped + 1;

@@ -3,7 +3,7 @@
 export type { EventFacts, EventProblem, StoredEvent, StoreEvent } from "./event.ts";
 export { createEvent, DATA_WEIGHT_MAX } from "./event.ts";
 export type { EventBuffer, OverflowPolicy } from "./event-buffer.ts";
-export { createEventBuffer, offerEvent, syncEvents } from "./event-buffer.ts";
+export { createEventBuffer, holdEvent, isStoreAvailable, offerEvent, syncEvents } from "./event-buffer.ts";
 export type { AppendError, EventStoreConfig } from "./event-store.ts";
 export { EVENT_STORE, eventStoreModule, HOT_LIMIT } from "./event-store.ts";
 export { EVENT_STORE_EVENTS } from "./events.ts";

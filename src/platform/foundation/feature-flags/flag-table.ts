@@ -31,6 +31,11 @@ export function isFlagOff(ctx: Context, id: string): boolean {
   return isInstalled(ctx) && ctx.tableGet(FEATURE_FLAGS, id) === false;
 }
 
+/** The value of a flag or a label; undefined where it is not set. */
+export function flagValue(ctx: Context, id: string): FlagValue | undefined {
+  return isInstalled(ctx) ? (ctx.tableGet(FEATURE_FLAGS, id) as FlagValue | undefined) : undefined;
+}
+
 /** From now on the caller gets a message after each change on its node; see `changedFlags`. Ends with the process. */
 export function subscribeToFlags(ctx: Context): void {
   if (!isInstalled(ctx)) return;

@@ -2,4 +2,12 @@
 
 export { deployFlags, flagServerChild, flagServerModule, installFlags, takesFlags } from "./flag-server.ts";
 export type { FlagValues } from "./flag-table.ts";
-export { changedFlags, isFlagOff, isFlagOn, readFlag, readWasOff, subscribeToFlags } from "./flag-table.ts";
+export {
+  changedFlags,
+  flagValue,
+  isFlagOff,
+  isFlagOn,
+  readFlag,
+  readWasOff,
+  subscribeToFlags,
+} from "./flag-table.ts";

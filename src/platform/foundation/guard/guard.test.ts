@@ -14,7 +14,14 @@ const BREAKER = { failuresMax: 1_000, windowUs: 1_000, openUs: 1_000, trials: 1 
 
 function open(changes: Partial<GuardConfig>) {
   const limit = { calls: 100, windowUs: 1_000_000 };
-  const config: GuardConfig = { name: "x", limit, breaker: BREAKER, pool: "p", poolTimeoutUs: 10, ...changes };
+  const config: GuardConfig = {
+    name: "x",
+    limit,
+    breaker: BREAKER,
+    pool: "p",
+    poolTimeoutUs: 10,
+    ...changes,
+  };
   const children = [rateLimiterChild(), circuitChild(), poolChild("p", { size: 1 })];
   const root = defineSupervisor("root", () => ["ok", [{}, children]]);
   const world = otpWorld([rateLimiterModule, circuitModule, poolModule, root]);
@@ -32,7 +39,10 @@ function open(changes: Partial<GuardConfig>) {
 }
 
 test("the limiter comes first, and its refusals do not open the breaker", () => {
-  const { world, use } = open({ limit: { calls: 1, windowUs: 100 }, breaker: { ...BREAKER, failuresMax: 1 } });
+  const { world, use } = open({
+    limit: { calls: 1, windowUs: 100 },
+    breaker: { ...BREAKER, failuresMax: 1 },
+  });
   expect([use("ok"), use("ok")]).toEqual(["ok", "rate_limited"]);
   world.run(100);
   expect([use("bad"), use("ok")]).toEqual(["bad", "rate_limited"]);

@@ -3,8 +3,17 @@
  * reports to the two connected nodes with the lowest index. Those two roll up the cluster, and so also watch each other.
  */
 
-import { type Context, isTagged, type Module, Pid, type Term } from "../../../engine/kernel/index.ts";
-import { cast, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  Pid,
+  receiveWithin,
+  type Term,
+  type TIMEOUT as TIMED_OUT,
+} from "../../../engine/kernel/index.ts";
+import { cast, defineServer, type NoreplyResult, noreply, started } from "../../../engine/otp/index.ts";
 import type { ConfigSchema } from "../config/index.ts";
 import {
   asService,
@@ -24,7 +33,7 @@ import {
   type HealthState,
   type PublishedConditions,
 } from "./health-state.ts";
-import { isOverdue, probe, type WatchedAgent } from "./probes.ts";
+import { isOverdue, type Probe, probe, type WatchedAgent } from "./probes.ts";
 import { type NodeHealth, rollUp } from "./roll-up.ts";
 
 const INTERVAL = "health.interval_ms";
@@ -65,8 +74,18 @@ const AGGREGATORS = 2;
 
 const record = recorder(HEALTH_EVENTS);
 
-/** Start argument: `{ services, nodes }`. `agentsOf` lists the agents of the node without waiting. */
-export function createHealthMonitor(agentsOf: (ctx: Context) => readonly WatchedAgent[]): Module {
+/** Where the monitor may have to wait for another process. */
+export interface HealthCalls {
+  /** Lists the agents of the node. */
+  agentsOf(ctx: Context): Blocking<readonly WatchedAgent[]>;
+  /** Runs after each probe is sent. Returning the result of `awaitAnswer` makes the checks serial. */
+  afterProbe(ctx: Context, awaitAnswer: () => Blocking<Answer>): Blocking<Answer | undefined>;
+}
+
+type Answer = Term | typeof TIMED_OUT;
+
+/** Start argument: `{ services, nodes }`. */
+export function createHealthMonitor(calls: HealthCalls): Module {
   const server = defineServer<HealthState>(HEALTH_MONITOR, {
     init(ctx, args: HealthArgs) {
       ctx.tableNew(HEALTH_MONITOR);
@@ -88,11 +107,9 @@ export function createHealthMonitor(agentsOf: (ctx: Context) => readonly Watched
       noreply(isTagged(request, "report") ? aggregate(ctx, state, request[1] as NodeHealth) : state),
     handleInfo(ctx, message, state) {
       if (isTagged(message, "timeout") && message[1] === state.timer)
-        return noreply(message[2] === "probe" ? sendProbes(ctx, state, agentsOf(ctx)) : publish(ctx, state));
+        return message[2] === "probe" ? sendProbes(ctx, state, calls) : noreply(publish(ctx, state));
       if (!Array.isArray(message) || !(message[0] instanceof Pid)) return noreply(state);
-      const [pid, answer] = message;
-      const check = Array.isArray(answer) ? HEALTHY : (answer as HealthCheck);
-      const probes = state.probes.map((one) => (one.pid === pid ? { ...one, askedUs: null, check } : one));
+      const probes = state.probes.map((one) => (one.pid === message[0] ? answered(one, message[1]) : one));
       return noreply({ ...state, probes });
     },
   });
@@ -115,19 +132,37 @@ function withWatchdog(ctx: Context, state: HealthState): HealthState {
   return { ...state, watchdog };
 }
 
-function sendProbes(ctx: Context, state: HealthState, agents: readonly WatchedAgent[]): HealthState {
+function answered(one: Probe, answer: Term): Probe {
+  return { ...one, askedUs: null, check: Array.isArray(answer) ? HEALTHY : (answer as HealthCheck) };
+}
+
+function* sendProbes(
+  ctx: Context,
+  state: HealthState,
+  calls: HealthCalls,
+): Blocking<NoreplyResult<HealthState>> {
+  const agents = yield* calls.agentsOf(ctx);
   const nowUs = ctx.now();
   const last = new Map(state.probes.map((one) => [one.name, one]));
-  const services = state.services.map(({ name }) =>
-    probe(ctx, "service", { name, pid: ctx.whereis(name) ?? null, restarts: 0 }, last.get(name)),
-  );
+  const services = state.services.map(({ name }) => ({ name, pid: ctx.whereis(name) ?? null, restarts: 0 }));
   // A service that does not follow the behaviour does not announce its own start.
   if (services.some(({ name, pid }) => pid !== last.get(name)?.pid)) cast(ctx, SERVICE_REGISTRY, "changed");
   const agentRestartsUs = state.agentRestartsUs.filter((atUs) => atUs > nowUs - RESTART_WINDOW_US);
   const newRestarts = agents.map(({ name, restarts }) => restarts - (last.get(name)?.restarts ?? restarts));
   for (let left = Math.max(0, ...newRestarts); left > 0; left--) agentRestartsUs.push(nowUs);
-  const probes = [...services, ...agents.map((agent) => probe(ctx, "agent", agent, last.get(agent.name)))];
-  return { ...state, probes, agentRestartsUs, timer: ctx.startTimer(COLLECT_US, ctx.self, "publish") };
+  const probes: Probe[] = [];
+  for (const [i, target] of [...services, ...agents].entries()) {
+    const known = last.get(target.name);
+    const one = probe(ctx, i < services.length ? "service" : "agent", target, known);
+    const isAsked = one.askedUs !== null && one.askedUs !== known?.askedUs && one.pid !== ctx.self;
+    const isAnswer = (message: Term): boolean => Array.isArray(message) && message[0] === one.pid;
+    const answer = isAsked
+      ? yield* calls.afterProbe(ctx, () => receiveWithin(state.timeoutUs, isAnswer))
+      : undefined;
+    probes.push(Array.isArray(answer) ? answered(one, answer[1]) : one);
+  }
+  const timer = ctx.startTimer(COLLECT_US, ctx.self, "publish");
+  return noreply({ ...state, probes, agentRestartsUs, timer });
 }
 
 function publish(ctx: Context, before: HealthState): HealthState {

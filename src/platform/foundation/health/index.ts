@@ -3,6 +3,7 @@
 export { healthAlertsSource, readAlertBook } from "./alerts-source.ts";
 export { silenceIsUnhealthy } from "./checker.ts";
 export { HEALTH_EVENTS } from "./events.ts";
+export type { HealthCalls } from "./health-monitor.ts";
 export { createHealthMonitor, HEALTH_SETTINGS } from "./health-monitor.ts";
 export type { HealthState } from "./health-state.ts";
 export { HEALTH_MONITOR, healthStateOf } from "./health-state.ts";

@@ -7,26 +7,31 @@
  * Silence is normal (a peer is dead, busy or cut off): an answer counts only until the next task begins.
  */
 
-import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Pid, RemoteName, Term } from "../../../engine/kernel/index.ts";
 import { localView } from "../coordination/index.ts";
 import { areWeightsOf, averageWeights } from "../learning/index.ts";
-import { agentsUp } from "../variables/index.ts";
+import { agentsUp, type VariablesState } from "../variables/index.ts";
 import type { LearnerState } from "./learner-state.ts";
 import { isEnrolled } from "./presence.ts";
 
-/** Asks a random agent that is up and in contact, if there is one. */
-export function askPeer<S extends LearnerState>(ctx: Context, state: S): S {
+/** A random agent that is up and in contact, if there is one. */
+export function choosePeer(ctx: Context, state: LearnerState, view: VariablesState): RemoteName | undefined {
   const { id } = state.spec;
   const connected = ctx.connectedNodes();
-  const peers = agentsUp(localView(ctx)).filter(({ agent, node }) => {
+  const peers = agentsUp(view).filter(({ agent, node }) => {
     return agent !== id && (node === ctx.node ? isEnrolled(ctx, agent) : connected.includes(node));
   });
-  if (peers.length === 0) return state;
+  if (peers.length === 0) return undefined;
   const peer = peers[ctx.drawBetween(`agent:${id}`, 0, peers.length - 1)];
+  return peer && { name: peer.agent, node: peer.node };
+}
+
+export function askPeer<S extends LearnerState>(ctx: Context, state: S): S {
+  const peer = choosePeer(ctx, state, localView(ctx));
   if (peer === undefined) return state;
   const round = state.learnt.tasks;
-  ctx.send({ name: peer.agent, node: peer.node }, ["gossip", "ask", ctx.self, round]);
-  return { ...state, gossip: { peer: peer.agent, round } };
+  ctx.send(peer, ["gossip", "ask", ctx.self, round]);
+  return { ...state, gossip: { peer: peer.name, round } };
 }
 
 /** A peer asks: it gets the weights as they are. */

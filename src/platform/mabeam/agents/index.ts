@@ -17,7 +17,7 @@ export { ACCURACIES, AGENT_STATES, saveAgent } from "./agent-states.ts";
 export { createDatasetModule, createShardModules, getDataset } from "./dataset-resource.ts";
 export { AGENT_EVENTS } from "./events.ts";
 export { askForTurn, endTurn } from "./experiment-turn.ts";
-export { takeModel } from "./gossip.ts";
+export { choosePeer, takeModel } from "./gossip.ts";
 export { applyVersions, enter, joinCluster, LEARNER } from "./learner.ts";
 export type { LearnerConfig } from "./learner-config.ts";
 export { LEARNER_PACE } from "./learner-config.ts";

@@ -30,8 +30,12 @@ export function beginTask(ctx: Context, state: LearnerState): LearnerState {
   return { ...state, training, gossip: null };
 }
 
-/** The time of the task is over: its outcome counts. */
-export function endTask<S extends LearnerState>(ctx: Context, state: S): S {
+/** The time of the task is over: its outcome counts. `share` begins the exchange with a peer. */
+export function endTask<S extends LearnerState>(
+  ctx: Context,
+  state: S,
+  share: (ctx: Context, state: S) => S = askPeer,
+): S {
   const { training, spec, incarnation } = state;
   if (training === null) return state;
   const { config, id: agent } = spec;
@@ -51,7 +55,7 @@ export function endTask<S extends LearnerState>(ctx: Context, state: S): S {
   record(ctx, "agent.task_finished", { agent, tasks, steps: learnt.steps, loss: lastLoss, learningRate });
   if (training.diverged) record(ctx, "agent.diverged", { agent, learningRate, step: training.step });
   saveAgent(ctx, learnt);
-  const next = askPeer(ctx, { ...state, learnt, training: null });
+  const next = share(ctx, { ...state, learnt, training: null });
   if (tasks % config.evaluateEveryTasks === 0) ctx.send(ctx.self, "measure");
   if (config.trialEveryTasks > 0 && tasks >= state.trials.dueTask) ctx.send(ctx.self, "trial");
   return next;

@@ -3,7 +3,14 @@
 import { expect, test } from "vitest";
 import { otpWorld } from "../../../dev/testkit/otp-world.ts";
 import { type Context, error, receive, receiveWithin, type Term } from "../../../engine/kernel/index.ts";
-import { defineServer, defineSupervisor, reply, start, started, supervisor } from "../../../engine/otp/index.ts";
+import {
+  defineServer,
+  defineSupervisor,
+  reply,
+  start,
+  started,
+  supervisor,
+} from "../../../engine/otp/index.ts";
 import { type FlagValues, flagServerModule, installFlags } from "../../foundation/feature-flags/index.ts";
 import {
   broadcast,
@@ -47,7 +54,8 @@ function open(flags: FlagValues = {}, limits = { runningMax: 8, queuedMax: 8 }) 
       return null;
     });
   const labelled = (label: string) => world.node.processes().filter((one) => one.label === label);
-  const kill = (label: string) => world.perform((ctx) => void ctx.exit(labelled(label)[0]?.pid as never, "kill"));
+  const kill = (label: string) =>
+    world.perform((ctx) => void ctx.exit(labelled(label)[0]?.pid as never, "kill"));
   const results = () => {
     world.run(2_000 * MS);
     return world.told("result");
