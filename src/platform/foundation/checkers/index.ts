@@ -10,5 +10,4 @@ export {
   SERVICE_CHECKERS,
   SHARED_DATA_CHECKERS,
 } from "./services/index.ts";
-export { releasesDead } from "./services/releases-dead.ts";
 export { serverRule, serviceChanges, serviceChecker } from "./services/service-checker.ts";

@@ -1,12 +1,17 @@
-/** The invariants of the Comms hub. */
+/** The invariants of the Comms hub. They look after each of its turns, and so need no change detector. */
 
+import type { Node, Pid, Process } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
-import { releasesDead, serviceChanges, serviceChecker } from "../../foundation/checkers/index.ts";
+import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
+import { watch } from "../../../engine/world/checkers/watch.ts";
 import type { HubState } from "./hub.ts";
 import { COMMS } from "./protocol.ts";
 
-const hubChanges = serviceChanges(COMMS, (process) => serverStateOf(process)?.state as HubState | undefined);
+/** The hub's state, if it has just had a turn. */
+function hubAfterTurn({ ran }: Node): HubState | undefined {
+  return ran?.name === COMMS && ran.alive ? (serverStateOf(ran)?.state as HubState | undefined) : undefined;
+}
 
 function problemOf({ jobs, received, answered, runningMax, queuedMax }: HubState): string | undefined {
   const missing = received - answered - jobs.reduce((sum, { callers }) => sum + callers.length, 0);
@@ -18,27 +23,45 @@ function problemOf({ jobs, received, answered, runningMax, queuedMax }: HubState
   return new Set(keys).size < keys.length ? "runs two requests with the same key" : undefined;
 }
 
-export const commsAnswersAll: Checker = serviceChecker<HubState>(
-  {
-    id: "comms_answers_all",
-    title: "Comms has answered every request or still holds it, once and within its limits.",
-    source: "Request-reply with backpressure",
-  },
-  hubChanges,
-  () => ({
-    memory: [],
-    inspect({ node, after }) {
-      const problem = after && problemOf(after);
-      return problem && `Comms on ${node.name} ${problem}`;
-    },
-  }),
-);
+export const commsAnswersAll: Checker = {
+  id: "comms_answers_all",
+  title: "Comms has answered every request or still holds it, once and within its limits.",
+  source: "Request-reply with backpressure",
+  create: () =>
+    watch({
+      memory: [],
+      look(node, compared) {
+        const hub = hubAfterTurn(node);
+        if (hub === undefined) return undefined;
+        compared();
+        const problem = problemOf(hub);
+        return problem && `Comms on ${node.name} ${problem}`;
+      },
+    }),
+};
 
-export const subscribersAreAlive: Checker = releasesDead<HubState>(
-  {
-    id: "comms_subscribers_alive",
-    title: "Comms removes the subscriptions of a process that has ended.",
-    source: "Publish/subscribe",
+/** A dead subscriber may stay listed until the hub has emptied its mailbox at a later instant. */
+export const subscribersAreAlive: Checker = {
+  id: "comms_subscribers_alive",
+  title: "Comms removes the subscriptions of a process that has ended.",
+  source: "Publish/subscribe",
+  create() {
+    const noticed = new SmallMap<number, { readonly pid: Pid; readonly atUs: number } | undefined>();
+    return watch({
+      memory: [noticed],
+      look(node, compared) {
+        const hub = hubAfterTurn(node);
+        if (hub === undefined) return undefined;
+        compared();
+        const pid = hub.subscriptions.find((one) => node.find(one.pid) === undefined)?.pid;
+        const known = noticed.get(node.index);
+        if (known?.pid !== pid) noticed.set(node.index, pid && { pid, atUs: node.nowUs });
+        if (known === undefined || known.pid !== pid || known.atUs === node.nowUs) return undefined;
+        // While a handler is under way, the state is still that from before its message.
+        const { mailboxLength, isHandling } = node.ran as Process;
+        if (mailboxLength > 0 || isHandling) return undefined;
+        return `Comms on ${node.name} still lists the subscriber ${known.pid.toString()}, which has ended`;
+      },
+    });
   },
-  { server: COMMS, changes: hubChanges, pidsOf: ({ subscriptions }) => subscriptions.map(({ pid }) => pid) },
-);
+};

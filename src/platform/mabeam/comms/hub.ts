@@ -31,7 +31,7 @@ import {
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { recorder } from "../../foundation/telemetry/index.ts";
 import { COMMS_EVENTS } from "./events.ts";
-import { startHelper } from "./helper.ts";
+import { startHelper } from "./request-worker.ts";
 import {
   COMMS,
   CONCURRENT_REQUESTS,

@@ -3,7 +3,7 @@
 import type { Module } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
 import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
-import { helperModule } from "./helper.ts";
+import { helperModule } from "./request-worker.ts";
 import { type HubLimits, hubModule } from "./hub.ts";
 import { COMMS, COMMS_HELPERS } from "./protocol.ts";
 
