@@ -31,7 +31,6 @@ import {
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { recorder } from "../../foundation/telemetry/index.ts";
 import { COMMS_EVENTS } from "./events.ts";
-import { startHelper } from "./request-worker.ts";
 import {
   COMMS,
   CONCURRENT_REQUESTS,
@@ -41,6 +40,7 @@ import {
   SUPERVISED_ASYNC_REQUESTS,
   type Submission,
 } from "./protocol.ts";
+import { startHelper } from "./request-worker.ts";
 
 export type HubLimits = { readonly runningMax: number; readonly queuedMax: number };
 

@@ -3,9 +3,9 @@
 import type { Module } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
 import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
-import { helperModule } from "./request-worker.ts";
 import { type HubLimits, hubModule } from "./hub.ts";
 import { COMMS, COMMS_HELPERS } from "./protocol.ts";
+import { helperModule } from "./request-worker.ts";
 
 const SUPERVISOR = "comms_sup";
 const DEFAULT_LIMITS: HubLimits = { runningMax: 16, queuedMax: 50 };
