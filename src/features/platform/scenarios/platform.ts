@@ -47,7 +47,11 @@ export const platform: Scenario = {
   ],
   // A checkpoint holds about 2 MB of models that no other one shares.
   checkpointBudgetBytes: 256 * 1024 * 1024,
-  laterProcesses: Array.from({ length: MEMBERS_MAX }, (_, index) => agentName(index)),
+  laterProcesses: [
+    ...Array.from({ length: MEMBERS_MAX }, (_, index) => agentName(index)),
+    "lookup_storm",
+    "namespace_cleanup",
+  ],
   whyExpected,
   checkers: [
     ...RAFT_CHECKERS,
