@@ -96,7 +96,7 @@ test("a run on paper: axe finds nothing", async ({ page }) => {
   });
   await openPage(page, "#/run/learning-cluster?seed=42&t=6&do=4:kill:n5");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 6_000_000);
-  await chooseFromMenu(page, "Share", /One page to print/);
+  await chooseFromMenu(page, "Share", /Printable summary/);
   await expect(page.locator("html[data-asked]")).toBeAttached();
   await page.emulateMedia({ media: "print" });
   await expect(page.getByRole("article")).toBeVisible();
@@ -106,7 +106,9 @@ test("a run on paper: axe finds nothing", async ({ page }) => {
 test("the words of a run that is told in German are German to a screen reader", async ({ page }) => {
   await openAtRest(page);
   const details = await openPopover(page, "Run details");
-  await details.getByRole("combobox", { name: "Words" }).selectOption({ label: "Deutsch, einfach" });
+  await details
+    .getByRole("combobox", { name: "Narration style" })
+    .selectOption({ label: "Deutsch, einfach" });
   await closePopover(details);
   await expect(page.getByText(/trainieren einen Ziffernklassifikator/)).toHaveJSProperty("lang", "");
   await expect(page.locator("[lang=de]", { hasText: /trainieren einen Ziffernklassifikator/ })).toBeVisible();

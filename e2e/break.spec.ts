@@ -11,22 +11,22 @@ test("a fault now, painted, and planned as sentences; the link brings all of it 
   await openPage(page, "#/run/learning-cluster?seed=42&t=3&sel=n1-n2");
   await page.keyboard.press("d");
   const panel = page.getByRole("complementary", { name: "Inject fault" });
-  await panel.getByRole("button", { name: /^Bad link/ }).click();
+  await panel.getByRole("button", { name: /^Degraded link/ }).click();
   await expect(panel.getByRole("status")).toHaveText("now: disturb n1 - n2, delay 50 ms");
   expect(await axeFindings(page)).toEqual([]);
-  await panel.getByRole("button", { name: "Let it happen now" }).click();
+  await panel.getByRole("button", { name: "Inject now" }).click();
   await waitForRun(page, (run) => run.nowUs === 3_000_001);
 
   await panel.getByRole("button", { name: "Node", exact: true }).click();
   await panel.getByRole("button", { name: /^Pause a node/ }).click();
-  await panel.getByLabel("For").fill("0.5");
-  await panel.getByRole("button", { name: "Paint" }).click();
+  await panel.getByLabel("Duration").fill("0.5");
+  await panel.getByRole("button", { name: "Click to inject" }).click();
   await page.getByRole("button", { name: "List" }).click();
   await page.getByRole("main").getByText("n3", { exact: true }).first().click();
   await waitForRun(page, (run) => run.nowUs === 3_000_002);
 
   await panel.getByRole("tab", { name: "Plan" }).click();
-  const text = panel.getByLabel("To come, a sentence a line");
+  const text = panel.getByLabel("Scheduled faults, one per line");
   await expect(text).toHaveValue(/resume n3/);
   await text.fill("at 3.6 s: n1 > n4 loses 30 %\nat 4 s: crash n5 for 1 s");
   await panel.getByRole("button", { name: "Apply" }).click();
@@ -53,7 +53,9 @@ test("an impossible action is skipped in a link and refused in a plan", async ({
   await expect(panel.getByRole("status")).toHaveText("now: propose batch_size = 128");
   await panel.getByRole("tab", { name: "Plan" }).click();
   await expect(panel.getByRole("listitem")).toContainText("Skipped: there is no node");
-  await panel.getByLabel("To come, a sentence a line").fill("- At 5s: Crash N1.\nat 3 s: kill n1:concensus");
+  await panel
+    .getByLabel("Scheduled faults, one per line")
+    .fill("- At 5s: Crash N1.\nat 3 s: kill n1:concensus");
   await panel.getByRole("button", { name: "Apply" }).click();
   await expect(page.getByText(/line 2: .*the nearest is "n1:consensus"/)).toBeVisible();
 });

@@ -15,11 +15,11 @@ async function compareLearningRate(page: Page, value: string): Promise<void> {
   await page.keyboard.press("b");
   const panel = page.getByRole("main", { name: "Compare" });
   await expect(panel).toBeFocused();
-  await panel.getByLabel("Different in B").selectOption({ label: "Initial learning rate" });
-  await expect(panel.getByLabel("Different in B")).toContainText("The quorum is one server too small");
+  await panel.getByLabel("Change in B").selectOption({ label: "Initial learning rate" });
+  await expect(panel.getByLabel("Change in B")).toContainText("The quorum is one server too small");
   await panel.getByLabel("Value in B").fill(value);
   await panel.getByRole("button", { name: "Compare", exact: true }).click();
-  await expect(panel.getByText("Both have come to where the screen is.")).toBeVisible({ timeout: 90_000 });
+  await expect(panel.getByText("Both runs have reached the current time.")).toBeVisible({ timeout: 90_000 });
 }
 
 test("another learning rate: the table differs, the first difference is jumped to, ghost lines stay", async ({
@@ -32,14 +32,14 @@ test("another learning rate: the table differs, the first difference is jumped t
   const accuracy = panel.getByRole("row", { name: /Held-out accuracy, mean/ });
   await expect(accuracy).toHaveText(/points/);
   await expect(panel.getByText(/run B/).first()).toBeVisible();
-  const first = panel.getByRole("region", { name: "First other event" });
+  const first = panel.getByRole("region", { name: "First diverging event" });
   const moment = Number(/t\s([\d.]+)\ss/.exec((await first.innerText()).replaceAll("\u00a0", " "))?.[1]);
-  await first.getByRole("button", { name: "Jump to the first difference" }).click();
+  await first.getByRole("button", { name: "Jump to the first divergence" }).click();
   // On the way there the page shows the moments in between.
   await waitForRun(page, (run) => !run.playing && Math.abs(run.nowUs - moment * 1e6) < 1_000);
   await page.keyboard.press("Escape");
   await expect(panel).toHaveCount(0);
-  await page.getByRole("slider", { name: "Moment of the run" }).focus();
+  await page.getByRole("slider", { name: "Timeline position" }).focus();
   await page.keyboard.press("End");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 8_000_000);
   const chart = page.getByRole("figure", { name: "Held-out accuracy" });

@@ -19,7 +19,11 @@ interface ReleasedLink {
 
 /** Today's wording of a text in the fixtures. Add a row when a text is reworded; the fixtures never change. */
 const LATER_WORDING: Readonly<Record<string, string>> = {
-  "Go on: Two halves of a cluster": "Go on: Raft under a network partition",
+  "Go on: Two halves of a cluster": "Continue: Raft under a network partition",
+  Lenses: "Pages",
+  "Or from a link you gave to a class": "Or import a class link",
+  "Take over": "Import",
+  "Student by student": "Answers by student",
   "Who else has to go": "Which siblings restart with it",
 };
 

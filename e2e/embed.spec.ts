@@ -36,13 +36,13 @@ test("in a frame of another page: lens, play, time, and the whole page one press
   await expect(time).toHaveText("t 2.000 s", { timeout: 60_000 });
   await expect(figure.getByRole("navigation")).toBeHidden();
   await expect(figure.getByRole("banner")).toBeHidden();
-  await figure.getByRole("button", { name: "100 ms on" }).click();
+  await figure.getByRole("button", { name: "Forward 100 ms" }).click();
   await expect(time).toHaveText("t 2.100 s");
   const opened = context.waitForEvent("page");
-  await figure.getByRole("button", { name: "Open full" }).click();
+  await figure.getByRole("button", { name: "Open dashboard" }).click();
   const full = await opened;
   await waitForRun(full, (run) => !run.playing && run.nowUs === 2_100_000);
-  await expect(full.getByRole("navigation", { name: "Lenses" })).toBeVisible();
+  await expect(full.getByRole("navigation", { name: "Pages" })).toBeVisible();
   expect(errors.filter((text) => !text.includes("favicon"))).toEqual([]);
 });
 
@@ -51,11 +51,11 @@ test("locks hold against keys and buttons, and say whose they are", async ({ pag
   await waitForRun(page, (run) => !run.playing && run.nowUs === 2_000_000);
   await expect(page.getByRole("button", { name: "Kill the leader" })).toBeHidden();
   await page.keyboard.press("x");
-  await expect(page.getByText("Whoever made this link has locked interventions.")).toBeVisible();
+  await expect(page.getByText("The author of this link has locked interventions.")).toBeVisible();
   await page.keyboard.press("ArrowRight");
-  await expect(page.getByText("Whoever made this link has locked going through time.")).toBeVisible();
+  await expect(page.getByText("The author of this link has locked time travel.")).toBeVisible();
   await page.keyboard.press("3");
-  await expect(page.getByText("Whoever made this link has locked the lens.")).toBeVisible();
+  await expect(page.getByText("The author of this link has locked the page.")).toBeVisible();
   expect((await readRun(page))?.nowUs).toBe(2_000_000);
   const details = await openPopover(page, "Run details");
   await expect(details.getByLabel("Seed")).toHaveCount(0);

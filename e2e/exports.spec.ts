@@ -76,8 +76,8 @@ test("the replay page opens from a file, asks nothing of any network, and moves 
   await replay.keyboard.press("Home");
   await expect(replay.locator("#time")).toHaveText(/^t 0\.000\ss$/);
   expect(await replay.locator("#now").textContent()).not.toBe(late);
-  await expect(replay.locator("#states tr").first()).toContainText("up, following");
-  await replay.getByRole("button", { name: "Later moment" }).click();
+  await expect(replay.locator("#states tr").first()).toContainText("follower");
+  await replay.getByRole("button", { name: "Next event" }).click();
   await expect(replay.locator("#time")).not.toHaveText(/^t 0\.000\ss$/);
   const saved = replay.waitForEvent("download");
   await replay.getByRole("link", { name: "Save the journal" }).click();

@@ -18,23 +18,23 @@ test("a mistake is hunted down from the lesson, made small and explained", async
   // Its own run, in which nodes crash by script, is not taken for another one, and does not break.
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
   await expect(lesson.getByText("every invariant holds")).toBeVisible();
-  await expect(lesson.getByRole("button", { name: /Play on|Back to the lesson/ })).toHaveCount(0);
+  await expect(lesson.getByRole("button", { name: /Play until|Back to the lesson/ })).toHaveCount(0);
 
   const hunt = lesson.getByRole("listitem").filter({ hasText: "a random fault every few seconds" });
-  await hunt.getByRole("button", { name: "Open this hunt" }).click();
+  await hunt.getByRole("button", { name: "Open this seed search" }).click();
   const panel = page.getByRole("complementary", { name: "Measure" });
-  await expect(panel.getByLabel("Planted defect")).toHaveValue("raft_small_quorum", PATIENT);
+  await expect(panel.getByLabel("Seeded bug")).toHaveValue("raft_small_quorum", PATIENT);
   await expect(panel.getByLabel("Random faults")).toHaveValue("few");
-  await panel.getByRole("button", { name: "Hunt", exact: true }).click();
-  const found = panel.getByRole("region", { name: "What was found" });
-  await expect(found).toContainText(/Seed \d+ breaks raft_commit_durable at t/, PATIENT);
-  await found.getByRole("button", { name: "Shrink its inputs" }).click();
+  await panel.getByRole("button", { name: "Search seeds", exact: true }).click();
+  const found = panel.getByRole("region", { name: "Failing run" });
+  await expect(found).toContainText(/Seed \d+ violates raft_commit_durable at t/, PATIENT);
+  await found.getByRole("button", { name: "Shrink inputs" }).click();
   await expect(found).toContainText(/(?<!\d)1 of \d+ inputs needed/, PATIENT);
   await found.getByRole("button", { name: "Open the shrunk run" }).click();
   await expect(panel.getByRole("status").first()).toContainText(/the same state/, PATIENT);
   await page.keyboard.press("Escape");
 
-  await lesson.getByRole("button", { name: "Play on until it breaks" }).click();
+  await lesson.getByRole("button", { name: "Play until the violation" }).click();
   await expect(lesson.getByText(/while only 2 servers have it on disk/)).toBeVisible();
   await lesson.getByRole("button", { name: "Show the causes" }).click();
   await expect(page.getByRole("list", { name: "Causes, effect first" })).toContainText("append_reply");

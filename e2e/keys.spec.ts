@@ -21,7 +21,7 @@ async function tabTo(page: Page, wanted: Locator): Promise<void> {
 /** Opens a lens by its key and puts the focus at its edge, by the first stop of the page. */
 async function enter(page: Page, key: string): Promise<void> {
   await page.keyboard.press(key);
-  await tabTo(page, page.getByRole("button", { name: "Skip to the lens" }));
+  await tabTo(page, page.getByRole("button", { name: "Skip to main content" }));
   await page.keyboard.press("Enter");
   await expect(page.getByRole("main")).toBeFocused();
 }
@@ -66,7 +66,7 @@ test("stage: to a neighbour, into a process, its menu, and all as a list", async
   await enter(page, "1");
   await tabTo(page, page.getByRole("button", { name: "List", exact: true }));
   await press(page, "Enter");
-  await expect(page.getByRole("region", { name: "The stage as tables" })).toBeVisible();
+  await expect(page.getByRole("region", { name: "Topology as tables" })).toBeVisible();
 });
 
 test("supervision, processes and events are lists already: arrows move, Enter opens", async ({ page }) => {
@@ -94,9 +94,9 @@ test("supervision, processes and events are lists already: arrows move, Enter op
 test("pictures: space-time, consensus and density are walked in, and have tables", async ({ page }) => {
   await openAtRest(page, "learning-cluster", 4);
   for (const [key, picture, button, table] of [
-    ["8", "Space-time picture", "Table", page.getByRole("grid", { name: "Events in order" })],
+    ["8", "Space-time diagram", "Table", page.getByRole("grid", { name: "Events in order" })],
     ["9", "Server logs", "Tables", page.getByRole("region", { name: "Entries" })],
-    ["7", "All processes as a picture", "Table", page.getByRole("region", { name: "The picture as tables" })],
+    ["7", "Process map", "Table", page.getByRole("region", { name: "Process map as tables" })],
   ] as const) {
     await enter(page, key);
     await tabTo(page, page.getByRole("application", { name: picture }));

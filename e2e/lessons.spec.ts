@@ -20,7 +20,7 @@ test("a lesson by keys only, left and taken up again", async ({ page }) => {
   await expect(panel(page)).toBeHidden();
   await page.keyboard.press("l");
   await panel(page)
-    .getByRole("button", { name: /^Go on: Restart strategies/ })
+    .getByRole("button", { name: /^Continue: Restart strategies/ })
     .press("Enter");
   await expect(panel(page).getByRole("checkbox", { name: "a" }).first()).toBeChecked();
   await page.getByRole("combobox", { name: "Language" }).selectOption("de");
@@ -34,7 +34,7 @@ test("a word that somebody does not know is explained where it stands, and in th
   const word = panel(page).getByRole("button", { name: "supervisors", exact: true }).first();
   await word.press("Enter");
   const glossary = page.getByRole("dialog", { name: "Glossary" });
-  await expect(glossary.getByText(/starts? it again by a fixed rule/)).toBeVisible();
+  await expect(glossary.getByText(/restarts them according to its strategy/)).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(word).toBeFocused();
@@ -43,14 +43,16 @@ test("a word that somebody does not know is explained where it stands, and in th
   await command.fill("glossar vektoruhr");
   await expect(page.getByRole("option", { name: /Vektoruhr/ })).toBeVisible();
   await command.press("Enter");
-  await expect(page.getByRole("dialog", { name: "Glossar" }).getByText(/davor von danach/)).toBeVisible();
+  await expect(
+    page.getByRole("dialog", { name: "Glossar" }).getByText(/vor dem anderen geschah/),
+  ).toBeVisible();
 });
 
 for (const theme of ["light", "dark"] as const) {
   test(`axe finds nothing in catalogue, questions and answers, ${theme}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
     await openPage(page, "#/?lesson=all");
-    await expect(panel(page).getByRole("heading", { name: "Paths" })).toBeVisible();
+    await expect(panel(page).getByRole("heading", { name: "Learning paths" })).toBeVisible();
     expect(await axeFindings(page)).toEqual([]);
     await panel(page)
       .getByRole("button", { name: /Eight agents/ })
@@ -58,7 +60,7 @@ for (const theme of ["light", "dark"] as const) {
       .click();
     await expect(panel(page).getByRole("slider").first()).toBeVisible();
     expect(await axeFindings(page)).toEqual([]);
-    await panel(page).getByRole("button", { name: "I’d rather watch" }).click();
+    await panel(page).getByRole("button", { name: "Skip prediction" }).click();
     await panel(page).getByRole("button", { name: "Show the result now" }).click();
     await expect(panel(page).getByRole("heading", { name: "Why" })).toBeVisible();
     expect(await axeFindings(page)).toEqual([]);
@@ -79,7 +81,7 @@ test("the prediction screen shows no answer, and the run shows each node's batch
   await expect(page.getByRole("main")).toContainText("7 nodes up");
   await expect(page.getByRole("main")).not.toContainText("4 of 7");
   await expect(page.locator(".headline")).toBeHidden();
-  await panel(page).getByRole("button", { name: "I’d rather watch" }).click();
+  await panel(page).getByRole("button", { name: "Skip prediction" }).click();
   const sizes = panel(page)
     .getByRole("table", { name: /Batch size/ })
     .getByRole("cell");

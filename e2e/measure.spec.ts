@@ -17,8 +17,8 @@ test("many seeds give a table with intervals, and each seed opens at the state t
   const panel = page.getByRole("complementary", { name: "Measure" });
   const start = panel.getByRole("button", { name: "Run 10 seeds" });
   await expect(start).toBeEnabled(PATIENT);
-  await expect(panel.getByLabel("Up to, in s")).toHaveValue("10");
-  await panel.getByLabel("Up to, in s").fill("3");
+  await expect(panel.getByLabel("Duration (s)")).toHaveValue("10");
+  await panel.getByLabel("Duration (s)").fill("3");
   await start.press("Enter");
   await expect(panel.getByRole("progressbar", { name: "Seeds" })).toHaveAttribute(
     "aria-valuetext",
@@ -28,7 +28,7 @@ test("many seeds give a table with intervals, and each seed opens at the state t
   const row = panel.getByRole("row", { name: /^Events handled/ });
   await expect(row).toContainText(/ to /);
   expect(await axeFindings(page)).toEqual([]);
-  await panel.getByText("Every run (10)").press("Enter");
+  await panel.getByText("All runs (10)").press("Enter");
   await panel.getByRole("button", { name: "Open seed 9", exact: true }).press("Enter");
   await expect(panel.getByRole("status").first()).toContainText(/seed 9 at t 3 s, the same state/, PATIENT);
   await page.keyboard.press("Escape");
@@ -40,14 +40,14 @@ test("a hunt finds a planted defect, and shrinks its inputs to ten or fewer", as
   await openPage(page, "#/run/supervision-basics?seed=1&t=1");
   await chooseFromMenu(page, "Analyse", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
-  await panel.getByRole("tab", { name: "Seed hunt" }).click();
-  await panel.getByLabel("Planted defect").selectOption("supervisor_orphans_child");
-  await panel.getByRole("button", { name: "Hunt", exact: true }).click();
-  const found = panel.getByRole("region", { name: "What was found" });
-  await expect(found).toContainText(/Seed \d+ breaks no_orphan at t\s.*after \d+ inputs/, PATIENT);
-  const [, seed] = /Seed (\d+) breaks/.exec((await found.textContent()) ?? "") ?? [];
-  await expect(found).toContainText("This run has a planted defect: supervisor_orphans_child.");
-  await found.getByRole("button", { name: "Shrink its inputs" }).click();
+  await panel.getByRole("tab", { name: "Seed search" }).click();
+  await panel.getByLabel("Seeded bug").selectOption("supervisor_orphans_child");
+  await panel.getByRole("button", { name: "Search seeds", exact: true }).click();
+  const found = panel.getByRole("region", { name: "Failing run" });
+  await expect(found).toContainText(/Seed \d+ violates no_orphan at t\s.*after \d+ inputs/, PATIENT);
+  const [, seed] = /Seed (\d+) violates/.exec((await found.textContent()) ?? "") ?? [];
+  await expect(found).toContainText("This run has a seeded bug: supervisor_orphans_child.");
+  await found.getByRole("button", { name: "Shrink inputs" }).click();
   await expect(found).toContainText(/(?<!\d)(\d|10) of \d+ inputs needed/, PATIENT);
   expect(await axeFindings(page)).toEqual([]);
   await found.getByRole("button", { name: "Open the shrunk run" }).click();
@@ -62,12 +62,12 @@ test("a hunt can be stopped, and what it has seen stays", async ({ page }) => {
   await openPage(page, "#/run/supervision-basics?seed=1&t=1");
   await chooseFromMenu(page, "Analyse", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
-  await panel.getByRole("tab", { name: "Seed hunt" }).click();
+  await panel.getByRole("tab", { name: "Seed search" }).click();
   await panel.getByLabel("At most").selectOption("10000");
-  await panel.getByRole("button", { name: "Hunt", exact: true }).click();
-  await expect(panel.getByText(/^[1-9]\d* seeds?, .*events, none broken$/)).toBeVisible(PATIENT);
+  await panel.getByRole("button", { name: "Search seeds", exact: true }).click();
+  await expect(panel.getByText(/^[1-9]\d* seeds?, .*events, no violation$/)).toBeVisible(PATIENT);
   await panel.getByRole("button", { name: "Stop" }).click();
-  await expect(panel.getByText(/^[1-9]\d* seeds?, .*events, none broken, stopped$/)).toBeVisible();
+  await expect(panel.getByText(/^[1-9]\d* seeds?, .*events, no violation, stopped$/)).toBeVisible();
 });
 
 test("a world is measured on one worker and on two, and the page says which serves it and why", async ({
@@ -87,13 +87,13 @@ test("a world is measured on one worker and on two, and the page says which serv
   expect(await page.evaluate(() => crossOriginIsolated)).toBe(false);
   await chooseFromMenu(page, "Analyse", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
-  await panel.getByRole("tab", { name: "× N seeds" }).press("ArrowLeft");
+  await panel.getByRole("tab", { name: "Multi-seed run" }).press("ArrowLeft");
   const tab = panel.getByRole("tabpanel", { name: "Workers" });
-  await expect(tab).toContainText("The run you watch lives in one worker");
-  await tab.getByRole("button", { name: /on one and on two workers$/ }).press("Enter");
-  const verdict = panel.getByRole("region", { name: "Which mode serves this world" });
-  await expect(verdict).toContainText(/(One worker|2 workers) for .*two workers pay from \d+/, PATIENT);
-  await expect(verdict).toContainText("Both came to the same state hash.");
+  await expect(tab).toContainText("The interactive run always uses one worker");
+  await tab.getByRole("button", { name: /on one and two workers$/ }).press("Enter");
+  const verdict = panel.getByRole("region", { name: "Recommended worker count" });
+  await expect(verdict).toContainText(/(One worker|2 workers) for .*two workers break even at \d+/, PATIENT);
+  await expect(verdict).toContainText("Both reached the same state hash.");
   expect(await axeFindings(page)).toEqual([]);
   const screens = process.env["SCREENS"];
   if (screens !== undefined) await page.screenshot({ path: `${screens}/workers.png` });

@@ -50,7 +50,7 @@ async function waitForAssigns<T>(page: Page, view: string, isReached: (assigns: 
 const paused = (page: Page, untilUs: number) =>
   waitForRun(page, (run) => !run.playing && run.nowUs >= untilUs);
 
-const picture = (page: Page) => page.getByRole("application", { name: "All processes as a picture" });
+const picture = (page: Page) => page.getByRole("application", { name: "Process map" });
 
 test("million opens as a picture of all processes, to the hash of the headless runtime", async ({ page }) => {
   await openPage(page, "#/run/million?set=processes:2000&speed=max&until=8");
@@ -121,7 +121,7 @@ for (const theme of ["light", "dark"] as const) {
     await paused(page, 7_000_000);
     await page.getByLabel("Colour by").selectOption("handled");
     await page.getByRole("button", { name: "Table" }).click();
-    await expect(page.getByRole("table", { name: "Cells that stand out" })).toBeVisible();
+    await expect(page.getByRole("table", { name: "Outlier cells" })).toBeVisible();
     expect(await axeFindings(page)).toEqual([]);
   });
 }
@@ -136,7 +136,7 @@ test("on a phone the picture, its legend and the figures have room, and a finger
   expect(
     await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth),
   ).toBeLessThanOrEqual(0);
-  await expect(page.getByText(/B per process|being measured|not measurable in this browser/)).toBeVisible();
+  await expect(page.getByText(/B per process|measuring…|not measurable in this browser/)).toBeVisible();
   const box = await picture(page).boundingBox();
   expect(box?.height ?? 0).toBeGreaterThan(200);
   const at = [(box?.x ?? 0) + (box?.width ?? 0) / 2, (box?.y ?? 0) + 80] as const;

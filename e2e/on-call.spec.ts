@@ -19,7 +19,7 @@ test("from the palette to the verdict, with looks that are counted", async ({ pa
   expect(await axeFindings(page)).toEqual([]);
 
   // What would tell is out of sight and out of reach.
-  for (const name of ["Lenses", "Narration", "Timeline"]) await expect(page.getByLabel(name)).toBeHidden();
+  for (const name of ["Pages", "Narration", "Timeline"]) await expect(page.getByLabel(name)).toBeHidden();
   for (const key of ["d", "l", "6", "Control+k", "ArrowLeft"]) await page.keyboard.press(key);
   await expect(page.getByRole("complementary")).toHaveCount(0);
   await expect(page.getByRole("dialog")).toHaveCount(0);

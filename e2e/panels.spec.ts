@@ -37,7 +37,7 @@ test("panels open beside Compare, and Measure gives way to what is opened after 
 test("on a phone the menu closes when a panel is chosen in it", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAtRest(page);
-  const more = page.getByRole("button", { name: "More about this run" });
+  const more = page.getByRole("button", { name: "About this run" });
   await more.click();
   await page.getByRole("menuitem", { name: "Compare" }).click();
   await expect(compare(page)).toBeVisible();
@@ -51,10 +51,10 @@ test("on a phone a long sentence can be read to its end", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page, "#/run/figure-8?speed=max&until=5");
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 5_000_000);
-  const sentence = page.getByText(/nobody had been promised it\.$/);
+  const sentence = page.getByText(/never committed or acknowledged\.$/);
   const isWhole = () => sentence.evaluate((element) => element.scrollHeight <= element.clientHeight + 1);
   expect(await isWhole()).toBe(false);
-  await page.getByRole("button", { name: "The whole sentence" }).click();
+  await page.getByRole("button", { name: "Show full text" }).click();
   expect(await isWhole()).toBe(true);
   expect(await isInFront(sentence)).toBe(true);
 });

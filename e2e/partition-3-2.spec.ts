@@ -7,7 +7,7 @@ test("during the cut the proposal made on the smaller side waits", async ({ page
   await openPage(page, "#/run/partition-3-2?speed=max&until=12");
   const run = await waitForRun(page, (now) => !now.playing && now.nowUs === 12_000_000);
   expect(run.outcome?.pending).toBe(true);
-  await expect(page.getByText(/island/i).first()).toBeVisible();
+  await expect(page.getByText(/^partition [AB]: /).first()).toBeVisible();
 });
 
 test("after the heal all nodes agree again, and no invariant was broken", async ({ page }) => {

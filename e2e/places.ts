@@ -36,7 +36,7 @@ export const LENS_PLACES: readonly Place[] = LENSES.map(([key, name]) => ({
   name,
   open: byKey(key),
   sign: (page) =>
-    page.getByRole("main", { name: `${name} lens` }).locator(".lens-room > :not(.lens-waiting)"),
+    page.getByRole("main", { name: `${name} page` }).locator(".lens-room > :not(.lens-waiting)"),
   leaveKey: "Shift",
 }));
 
@@ -92,7 +92,7 @@ const menu = (name: string): Place => ({
   open: (page) =>
     page
       .getByRole("banner")
-      .getByRole("button", { name: new RegExp(`^(${name}|More about this run)$`) })
+      .getByRole("button", { name: new RegExp(`^(${name}|About this run)$`) })
       .click(),
   sign: (page) => page.getByRole("menu"),
   leaveKey: "Escape",
@@ -105,7 +105,7 @@ export const OTHER_PLACES: readonly Place[] = [
       await page.keyboard.press("1");
       await page.getByRole("button", { name: "List", exact: true }).click();
     },
-    sign: (page) => page.getByRole("region", { name: "The stage as tables" }),
+    sign: (page) => page.getByRole("region", { name: "Topology as tables" }),
     leaveKey: "2",
   },
   panel("Inject fault", "d"),
@@ -115,7 +115,7 @@ export const OTHER_PLACES: readonly Place[] = [
   dialog("Help", "?"),
   dialog("Command palette", "Control+k"),
   ...["Analyse", "Learn", "Share"].map(menu),
-  ...[/^Scenario/, /^Parameters$/, /^Moments/, /^Invariants/, /^Run details$/].map(popover),
+  ...[/^Scenario/, /^Parameters$/, /^Key events/, /^Invariants/, /^Run details$/].map(popover),
   {
     name: "Menu of the stage",
     open: async (page) => {

@@ -12,7 +12,7 @@ async function openAt(page: Page, scenario: string, lens: string): Promise<void>
 
 test.setTimeout(180_000);
 
-const picture = (page: Page) => page.getByRole("application", { name: "Space-time picture" });
+const picture = (page: Page) => page.getByRole("application", { name: "Space-time diagram" });
 
 test("an event is selected by keys, its cones and its relation to another are said, and the hash is that of the run", async ({
   page,

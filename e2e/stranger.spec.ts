@@ -63,11 +63,11 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   const wait = lesson.getByRole("region", { name: /How long after/ });
   await expect(wait.getByText(/\d\sms too much/)).toBeVisible();
   await expect(lesson.getByText(/“The leader decides.”/)).toBeVisible();
-  await expect(lesson.getByText(/Measuring in spare workers/)).toBeHidden({ timeout: 200_000 });
+  await expect(lesson.getByText(/Measuring in background workers/)).toBeHidden({ timeout: 200_000 });
 
   await page.getByRole("treeitem", { name: /^n3\b/ }).getByText("n3").click();
-  await lesson.getByRole("button", { name: "Copy link with my guess" }).click();
-  await expect(page.getByText(/^Copied: whoever opens it/)).toBeVisible();
+  await lesson.getByRole("button", { name: "Copy link with my prediction" }).click();
+  await expect(page.getByText(/^Copied\. The link opens this lesson/)).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
   const other = await anotherPerson(browser);

@@ -25,15 +25,17 @@ test("foretells who goes down with b, then it comes to pass: rings, budget, stor
   await lookAt(page, "one_for_all/b");
   for (const id of ["a", "b", "c"])
     await expect(row(page, `one_for_all/${id}`)).toContainText("would be: restarted");
-  await expect(part(page, "If b ends now")).toContainText(
+  await expect(part(page, "If b exits now")).toContainText(
     "c and a are stopped first, then a, b and c are started",
   );
-  await part(page, "If b ends now").getByRole("button", { name: "Kill b" }).click();
-  await expect(row(page, "one_for_all/b")).toContainText("1 restart, incarnation 2; 1 after its own end");
-  await expect(row(page, "one_for_all/a")).toContainText("1 restart, incarnation 2; 1 taken along");
+  await part(page, "If b exits now").getByRole("button", { name: "Kill b" }).click();
+  await expect(row(page, "one_for_all/b")).toContainText("1 restart, incarnation 2; 1 after its own exit");
+  await expect(row(page, "one_for_all/a")).toContainText(
+    "1 restart, incarnation 2; 1 caused by another exit",
+  );
   await expect(row(page, "one_for_all")).toContainText("1 of 4 restarts used within 10 s");
   await expect(row(page, "one_for_all").locator(".budget-tick")).toHaveCount(1);
-  const story = part(page, "What happened last");
+  const story = part(page, "Last exit and restart");
   await expect(story).toContainText(/You: kill .* cannot be trapped/);
   await expect(story).toContainText("one_for_all decided: a permanent child is always restarted");
   await expect(part(page, "Incarnations of b")).toContainText("killed");
@@ -46,7 +48,7 @@ test("a spent budget: the supervisor gives up with reason shutdown, and its own 
 }) => {
   await openTable(page, "speed=0.1");
   await lookAt(page, "one_for_one/b");
-  const exit = part(page, "If b ends now");
+  const exit = part(page, "If b exits now");
   for (let kill = 1; kill <= 4; kill++) {
     await exit.getByRole("button", { name: "Kill b" }).click();
     await expect(row(page, "one_for_one")).toContainText(`${kill} of 4 restarts used`);
@@ -54,14 +56,14 @@ test("a spent budget: the supervisor gives up with reason shutdown, and its own 
   await expect(exit).toContainText("one_for_one gives up: this would be restart 5 in 10 s, 4 allowed");
   await expect(row(page, "one_for_one")).toContainText("would be: giving up, and restarted");
   await exit.getByRole("button", { name: "Kill b" }).click();
-  await expect(part(page, "What happened last")).toContainText(
+  await expect(part(page, "Last exit and restart")).toContainText(
     "one_for_one reached its restart intensity and gave up: it exits with reason shutdown",
   );
-  await expect(part(page, "What happened last")).toContainText(
+  await expect(part(page, "Last exit and restart")).toContainText(
     "root decided: a permanent child is always restarted",
   );
   await lookAt(page, "one_for_one");
-  await expect(part(page, "Restart budget of one_for_one")).toContainText("gave up at restart 5 in 10 s");
+  await expect(part(page, "Restart intensity of one_for_one")).toContainText("gave up at restart 5 in 10 s");
 });
 
 test("keys alone: down to a transient child, another reason, and the run still replays exactly", async ({
@@ -77,7 +79,7 @@ test("keys alone: down to a transient child, another reason, and the run still r
   await page.keyboard.press("Tab");
   await page.keyboard.press("ArrowRight");
   await expect(page.getByRole("radio", { name: "normal" })).toBeChecked();
-  await expect(part(page, "If transient ends now")).toContainText("not restarted after an orderly normal");
+  await expect(part(page, "If transient exits now")).toContainText("not restarted after exit reason normal");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");

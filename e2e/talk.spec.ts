@@ -18,9 +18,9 @@ test("moments are put in order, presented with arrow keys, and the address leads
   const panel = page.getByRole("complementary", { name: "Teach" });
   await panel.getByRole("tab", { name: "Talk" }).click();
   await panel.getByRole("button", { name: /^Add t 2\.000 s/ }).click();
-  await panel.getByLabel("Add a moment worth seeing").selectOption("A stale leader after a GC pause");
-  await panel.getByRole("button", { name: "Earlier" }).nth(1).click();
-  await panel.getByLabel("Caption of moment 2").fill("Nothing is wrong: a day in the life");
+  await panel.getByLabel("Add a featured moment").selectOption("A stale leader after a GC pause");
+  await panel.getByRole("button", { name: "Move up" }).nth(1).click();
+  await panel.getByLabel("Caption of slide 2").fill("Nothing is wrong: a day in the life");
   expect(await axeFindings(page)).toEqual([]);
   await panel.getByRole("button", { name: "Present", exact: true }).click();
   const talk = page.getByRole("region", { name: "Talk" });
@@ -37,9 +37,9 @@ test("moments are put in order, presented with arrow keys, and the address leads
   await openPage(other, page.url());
   expect((await waitForRun(other, (run) => run.nowUs === 5_000_300)).hash).toBe(hash);
   await expect(other.getByRole("region", { name: "Talk" })).toContainText("1 / 2");
-  await other.getByRole("button", { name: "Leave: show the whole page" }).click();
+  await other.getByRole("button", { name: "Exit to the full dashboard" }).click();
   await expect(other.getByRole("button", { name: "Back to the talk" })).toBeVisible();
-  await expect(other.getByRole("navigation", { name: "Lenses" })).toBeVisible();
+  await expect(other.getByRole("navigation", { name: "Pages" })).toBeVisible();
 });
 
 test("a run on one page: what was done, what came of it, and the link", async ({ page }) => {
@@ -48,7 +48,7 @@ test("a run on one page: what was done, what came of it, and the link", async ({
   });
   await openPage(page, "#/run/learning-cluster?seed=42&t=6&do=4:kill:n5");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 6_000_000);
-  await chooseFromMenu(page, "Share", /One page to print/);
+  await chooseFromMenu(page, "Share", /Printable summary/);
   await expect(page.locator("html[data-asked]")).toBeAttached();
   await page.emulateMedia({ media: "print" });
   const sheet = page.getByRole("article");

@@ -28,10 +28,10 @@ async function placeQuestions(page: Page): Promise<string> {
   await waitForRun(page, (run) => run.nowUs === 5_100_000);
   await page.keyboard.press("e");
   await panel.getByRole("button", { name: "Ask at t 5.100 s" }).click();
-  await panel.getByRole("combobox", { name: "Kind of question 2" }).selectOption("number");
+  await panel.getByRole("combobox", { name: "Type of question 2" }).selectOption("number");
   await panel.getByRole("textbox", { name: "Question 2" }).fill("How many votes does it take?");
   await panel.getByLabel("To", { exact: true }).fill("5");
-  await panel.getByLabel("Right is").fill("3");
+  await panel.getByLabel("Correct answer").fill("3");
   expect(await axeFindings(page)).toEqual([]);
   await panel.getByRole("tab", { name: "Link" }).click();
   const link = await panel.getByRole("link", { name: "Try it as a student" }).getAttribute("href");
@@ -71,7 +71,7 @@ async function answer(browser: Browser, link: string, name: string, option: stri
     timeout: 60_000,
   });
   await panel.getByRole("button", { name: "Answer" }).click();
-  await panel.getByLabel(/Name before the code/).fill(name);
+  await panel.getByLabel(/Name to add to the code/).fill(name);
   expect(await axeFindings(page)).toEqual([]);
   return { page, code: (await panel.getByRole("status").first().textContent()) ?? "" };
 }
@@ -91,11 +91,11 @@ test("questions on a run, a link and its QR code, two students, and what they sa
   const damaged = ben.code.replace(/.$/, (letter) => (letter === "A" ? "B" : "A"));
   await panel.getByRole("textbox").fill(`${ana.code}\n${ben.code.toLowerCase()}\n${damaged}`);
   await expect(panel.getByText("Two halves: 2 codes read, 1 not:")).toBeVisible();
-  await expect(panel.getByText(/^Line 3, .*: group \d \(.{4}\) is misread\.$/)).toBeVisible();
+  await expect(panel.getByText(/^Line 3, .*: group \d \(.{4}\) has a typo\.$/)).toBeVisible();
   await expect(panel.getByRole("img", { name: "n5: 0, one of the other three: 1, nobody: 1" })).toBeVisible();
   await panel.getByRole("button", { name: "Table" }).first().click();
   await expect(panel.getByRole("row", { name: /nobody 1 50 %/ })).toBeVisible();
-  await panel.getByText("Student by student").click();
+  await panel.getByText("Answers by student").click();
   await expect(panel.getByRole("row", { name: /^Ben nobody 4$/i })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -34,7 +34,7 @@ test("keys alone: one event and 100 ms back and forth end in the hash they began
   await expect(page.getByText(/in the past/i).first()).toBeVisible();
   await page.keyboard.press("Shift+ArrowRight");
   await settled(page, ({ nowUs }) => nowUs === back.nowUs + 100_000);
-  await page.getByRole("slider", { name: "Moment of the run" }).focus();
+  await page.getByRole("slider", { name: "Timeline position" }).focus();
   await page.keyboard.press("End");
   const again = await settled(page, ({ nowUs }) => nowUs === 5_000_000);
   expect(again.hash).toBe(before.hash);
@@ -46,7 +46,7 @@ test("acting on a past moment keeps the old future under its name; undo leads ba
 }) => {
   await openPage(page, "#/run/learning-cluster?seed=42&t=4");
   const main = await settled(page, ({ nowUs }) => nowUs === 4_000_000);
-  await page.getByRole("slider", { name: "Moment of the run" }).click({ position: { x: 60, y: 20 } });
+  await page.getByRole("slider", { name: "Timeline position" }).click({ position: { x: 60, y: 20 } });
   const past = await settled(page, ({ nowUs }) => nowUs < 4_000_000);
   await page.getByRole("button", { name: "Kill the leader" }).click();
   await expect.poll(async () => (await timelineOf(page)).branchOrder).toEqual(["main", "b2"]);
@@ -61,7 +61,7 @@ test("acting on a past moment keeps the old future under its name; undo leads ba
   await page.getByRole("button", { name: /^main/ }).first().click();
   await expect.poll(async () => (await timelineOf(page)).branch).toBe("main");
   await page.keyboard.press("Escape");
-  await page.getByRole("slider", { name: "Moment of the run" }).focus();
+  await page.getByRole("slider", { name: "Timeline position" }).focus();
   await page.keyboard.press("End");
   const again = await settled(page, ({ nowUs }) => nowUs === 4_000_000);
   expect(again.hash).toBe(main.hash);
@@ -92,12 +92,12 @@ test("the browser's Back undoes the change of lens and leaves the moment alone",
   // Written by the page itself: before that there is nothing to go back to.
   await expect.poll(() => page.url()).toContain("lens=stage");
   await page.keyboard.press("6");
-  await expect(page.getByRole("heading", { name: "Events lens" })).toBeAttached();
+  await expect(page.getByRole("heading", { name: "Events page" })).toBeAttached();
   await expect.poll(() => page.url()).toContain("lens=events");
   await page.keyboard.press("Shift+ArrowRight");
   await settled(page, ({ nowUs }) => nowUs === 2_100_000);
   await page.goBack();
-  await expect(page.getByRole("heading", { name: "Topology lens" })).toBeAttached();
+  await expect(page.getByRole("heading", { name: "Topology page" })).toBeAttached();
   expect((await settled(page)).nowUs).toBe(2_100_000);
 });
 

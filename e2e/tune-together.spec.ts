@@ -18,7 +18,7 @@ test("from the best trial to the proposal, its votes and the gain, and back", as
   expect(await axeFindings(page)).toEqual([]);
 
   await way.getByRole("button", { name: "Hyperparameters" }).press("Enter");
-  await expect(page.getByText("Settled: every agent that is up applies it")).toBeVisible();
+  await expect(page.getByText("Settled: every live agent has applied it")).toBeVisible();
   await expect(page.getByRole("complementary").filter({ hasText: "Proposal 1" })).toContainText("study");
   expect(await axeFindings(page)).toEqual([]);
 

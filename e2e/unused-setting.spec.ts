@@ -21,6 +21,6 @@ test("the lesson measures what was guessed", async ({ page }) => {
   await lesson.getByRole("button", { name: "Run it" }).click();
   await lesson.getByRole("button", { name: "Show the result now" }).click();
   await expect(lesson.getByRole("region", { name: /Of 10,000 lookups/ })).toContainText("Not quite");
-  await expect(lesson.getByRole("region", { name: /Where does it pass/ })).toContainText("Right");
+  await expect(lesson.getByRole("region", { name: /Where does it pass/ })).toContainText("Correct");
   await expect(lesson.getByText(/A setting is only a value/)).toBeVisible();
 });

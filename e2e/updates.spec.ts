@@ -86,7 +86,7 @@ async function expireHttpCache(page: Page): Promise<void> {
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
 }
 
-const useIt = (page: Page) => page.getByRole("button", { name: "Use it" }).click({ timeout: 60_000 });
+const useIt = (page: Page) => page.getByRole("button", { name: "Update" }).click({ timeout: 60_000 });
 
 test("a new version comes when asked for and outlasts the HTTP cache; another tab keeps the old one", async ({
   page,
@@ -100,7 +100,7 @@ test("a new version comes when asked for and outlasts the HTTP cache; another ta
   expect(await update(page)).toBe("installed");
   await expectRunning(page, "old");
   // A tab looks for updates some seconds after it has started, and offers only one that is still waiting.
-  await expect(other.getByRole("button", { name: "Use it" })).toBeVisible({ timeout: 60_000 });
+  await expect(other.getByRole("button", { name: "Update" })).toBeVisible({ timeout: 60_000 });
   await useIt(page);
   await expectRunning(page, "new");
   await expireHttpCache(page);

@@ -8,9 +8,11 @@ test("the guard takes back what the agents had agreed on, and the lens says why"
   await openPage(page, "#/run/variable-rollback?speed=max&until=6");
   await waitForRun(page, (now) => !now.playing && now.nowUs === 6_000_000);
   const versions = page.getByRole("region", { name: "Versions of learning_rate" });
-  await expect(versions.getByText("the guard took v2 back: value of v1")).toBeVisible();
-  await expect(page.getByText("Rolled back: the earlier value is in force again")).toBeVisible();
-  await expect(page.getByText(/of 120 reports; \d+ agents do clearly worse, 3 take it back/)).toBeVisible();
+  await expect(versions.getByText("the rollback guard rolled back v2: value of v1")).toBeVisible();
+  await expect(page.getByText("Rolled back: the previous value is restored")).toBeVisible();
+  await expect(
+    page.getByText(/of 120 reports; \d+ agents do clearly worse, 3 trigger a rollback/),
+  ).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });
 
@@ -20,7 +22,7 @@ test("an operator freezes a variable with the keyboard, and proposals are refuse
   const freeze = page.getByRole("button", { name: "Freeze learning_rate" });
   await freeze.focus();
   await page.keyboard.press("Enter");
-  await expect(page.getByText("Frozen: new proposals are refused until it is released.")).toBeVisible();
+  await expect(page.getByText("Frozen: new proposals are refused until it is unfrozen.")).toBeVisible();
   const frozen = await waitForRun(page, (run) => run.outcome?.pending === false);
   expect(frozen.outcome?.text).toMatch(/^learning_rate was frozen .* later\./);
 });

@@ -14,7 +14,7 @@ test("a hung worker is noticed, and reopening brings the run back to where it wa
       for (;;);
     })
     .catch(() => undefined);
-  await expect(page.getByText(/has not answered/).first()).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/has not responded/).first()).toBeVisible({ timeout: 60_000 });
   const before = await readRun(page);
   await page
     .getByRole("button", { name: /reopen/i })

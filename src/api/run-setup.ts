@@ -72,5 +72,5 @@ export function unknownDefect(name: string): string {
     name,
     SEEDED_BUGS.map(({ id }) => id),
   );
-  return `there is no planted defect "${name}"; did you mean ${nearest}? docs/planted-defects.md lists them all`;
+  return `there is no seeded bug "${name}"; did you mean ${nearest}? docs/planted-defects.md lists them all`;
 }

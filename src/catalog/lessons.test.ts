@@ -79,7 +79,7 @@ it("lists the lessons of a topic path in curriculum order", () => {
     ["Distributed systems", [7, 8, 9, 16]],
     ["Learning agents", [9, 10, 11, 12, 17]],
     ["Operations", [3, 5, 13, 14]],
-    ["A class of 90 minutes", [1, 3, 7, 10, 14]],
+    ["A 90-minute class", [1, 3, 7, 10, 14]],
   ]);
 });
 

@@ -13,5 +13,5 @@ export function findSeededBug(id: string): Result<SeededBug> {
     id,
     SEEDED_BUGS.map((known) => known.id),
   );
-  return err(`there is no planted defect "${id}"; did you mean "${nearest}"?`);
+  return err(`there is no seeded bug "${id}"; did you mean "${nearest}"?`);
 }

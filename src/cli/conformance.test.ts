@@ -52,12 +52,15 @@ test("answers each scenario on a line of its own, and what it cannot run with an
 });
 
 test.each([
-  ["[]", "the line is no JSON object"],
-  ['{"scenario":3}', "the scenario is no JSON object"],
+  ["[]", "the line is not a JSON object"],
+  ['{"scenario":3}', "the scenario is not a JSON object"],
   ['{"scenario":{"steps":[]}}', "the scenario has no list of actors"],
   ['{"scenario":{"actors":["a"]}}', "the scenario has no list of steps"],
   ['{"scenario":{"actors":[{}],"steps":[]}}', "actor 0 has no name"],
-  ['{"scenario":{"actors":["a"],"steps":[{"advance":-1}]}}', "step 0 advances by -1, which is no time in ms"],
+  [
+    '{"scenario":{"actors":["a"],"steps":[{"advance":-1}]}}',
+    "step 0 advances by -1, which is not a time in ms",
+  ],
   ['{"scenario":{"actors":["a"],"steps":[{"p":"a"}]}}', "step 0 has no list of operations"],
   [
     '{"scenario":{"actors":["a"],"steps":[{"advance":1},{"ops":[]}]}}',

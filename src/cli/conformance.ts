@@ -18,7 +18,7 @@ export function answerLine(line: string): Answer | undefined {
   let id: unknown = null;
   try {
     const request: unknown = JSON.parse(line);
-    if (!isObject(request)) throw new Error("the line is no JSON object");
+    if (!isObject(request)) throw new Error("the line is not a JSON object");
     id = request["id"] ?? null;
     const scenario = checkedScenario(request["scenario"]);
     return { line: JSON.stringify({ id, trace: runConformanceScenario(scenario) }), failure: undefined };
@@ -44,7 +44,7 @@ function isObject(value: unknown): value is Fields {
 
 function checkedScenario(scenario: unknown): ConformanceScenario {
   if (scenario === undefined) throw new Error("the line has no scenario");
-  if (!isObject(scenario)) throw new Error("the scenario is no JSON object");
+  if (!isObject(scenario)) throw new Error("the scenario is not a JSON object");
   const { actors, steps } = scenario;
   if (!Array.isArray(actors)) throw new Error("the scenario has no list of actors");
   if (!Array.isArray(steps)) throw new Error("the scenario has no list of steps");
@@ -60,11 +60,11 @@ function checkedScenario(scenario: unknown): ConformanceScenario {
 }
 
 function wrongWithStep(step: unknown): string | undefined {
-  if (!isObject(step)) return "is no JSON object";
+  if (!isObject(step)) return "is not a JSON object";
   const { advance, p, ops } = step;
   if (advance !== undefined) {
     const isTime = typeof advance === "number" && Number.isFinite(advance) && advance >= 0;
-    return isTime ? undefined : `advances by ${JSON.stringify(advance)}, which is no time in ms`;
+    return isTime ? undefined : `advances by ${JSON.stringify(advance)}, which is not a time in ms`;
   }
   if (typeof p !== "string") return "neither advances nor names a process";
   if (!Array.isArray(ops)) return "has no list of operations";

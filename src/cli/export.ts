@@ -15,14 +15,14 @@ const FORMATS = EXPORTS.map(({ id, opensIn }) => `  ${id.padEnd(24)}${opensIn}`)
 const USAGE = `usage: npm run -s cli -- export SCENARIO --format FORMAT [options]
 
   --format FORMAT   what to write; see below
-  --out FILE        write to this file instead of standard output; into a folder, under the format's own name
+  --out FILE        write to this file instead of standard output; for a folder, use the format's default file name
 ${PLAN_USAGE}
 
 Formats:
 ${FORMATS}
 
-The same run gives the same bytes. Traces hold the newest events; how many older ones were left out stands in the file.
-Exit code 0 when written, 1 when the file cannot be written, 2 for a wrong command.`;
+The same run gives the same bytes. Traces contain the newest events and state how many older ones were omitted.
+Exit code 0 when written, 1 when the file cannot be written, 2 for a usage error.`;
 
 const OPTIONS = {
   values: ["format", "out", "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
@@ -33,7 +33,7 @@ const OPTIONS = {
 
 export const exportCommand: Subcommand = {
   name: "export",
-  summary: "write a run for another program: replay page, Perfetto, ShiViz, CSV, Prometheus, OTLP",
+  summary: "export a run: replay page, Perfetto, ShiViz, CSV, Prometheus, OTLP",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

@@ -21,21 +21,21 @@ const NAMES = SCENARIOS_WITH_CLIENTS.map(({ id }) => id).join(", ");
 
 const USAGE = `usage: npm run -s cli -- history SCENARIO [options]
 
-Writes one JSON object a line: {client, op, key, value, result, call, return}, in the order of calls. Times are µs of
+Writes one JSON object per line: {client, op, key, value, result, call, return}, in the order of calls. Times are µs of
 virtual time. Without "return" the outcome is unknown: the operation may take effect at any time after its call, or
-never. Operations that certainly did not happen are left out. Operations of registers: read (result: the value, null at
+never. Operations that certainly did not happen are left out. Register operations: read (result: the value, null at
 first), write (value: the new one), cas (value: [expected, new]; result: true or false), read_stale (as read, but from
-the server next door).
+the local replica).
 
 Scenarios that have clients: ${NAMES}
 
 ${PLAN_USAGE}
-  --check           judge the history and print the verdict instead
-  --lag TIME        how old a read_stale may be when judged (default ${LAG_US / 1_000_000}s)
-  --browser         with --check: judge in Chromium, and say how long it took (needs the development tools)
+  --check           check the history for linearizability and print the verdict instead
+  --lag TIME        staleness allowed for a read_stale (default ${LAG_US / 1_000_000}s)
+  --browser         with --check: run the check in Chromium and time it (needs the development tools)
   --json            with --check: the verdict as one JSON object
 
-Exit code 0; with --check 1 when the history is not linearizable or cannot be decided; 2 for a wrong command.`;
+Exit code 0; with --check 1 when the history is not linearizable or cannot be decided; 2 for a usage error.`;
 
 const OPTIONS = {
   values: ["seed", "until", "input", "faults", "lag"],
@@ -46,7 +46,7 @@ const OPTIONS = {
 
 export const historyCommand: Subcommand = {
   name: "history",
-  summary: "write what the clients of a run saw as JSON lines, or judge whether it is linearizable",
+  summary: "export a run's client history as JSON lines, or check it for linearizability",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

@@ -75,5 +75,5 @@ export async function main(argv: readonly string[]): Promise<number> {
 
 function overview(): string {
   const lines = SUBCOMMANDS.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`);
-  return `usage: ${commandName()} SUBCOMMAND [options]\n\n${lines.join("\n")}\n\nEach subcommand explains itself with --help.\n`;
+  return `usage: ${commandName()} SUBCOMMAND [options]\n\n${lines.join("\n")}\n\nRun a subcommand with --help for its options.\n`;
 }

@@ -121,10 +121,15 @@ function textOf({ sampler, trials, a, b, c, rows, costs }: ReturnType<typeof rep
     const cells = ours.map((value, i) =>
       `${value.toPrecision(3)} (${(optuna[i] as number).toPrecision(3)}) ${standings[i]}`.padEnd(32),
     );
-    lines.push(`  ${objective.padEnd(18)}${cells.join("")}${row.beatsChance ? "" : "no better than chance"}`);
+    lines.push(
+      `  ${objective.padEnd(18)}${cells.join("")}${row.beatsChance ? "" : "no better than random search"}`,
+    );
   }
   for (const { objective, trials: known, oursMs, optunaMs } of costs)
     lines.push(`  ${objective.padEnd(18)}trial ${known}: ${oursMs.toFixed(2)} ms (${optunaMs.toFixed(2)})`);
-  lines.push(`  A beats chance: ${verdict(a)}; B as good: ${verdict(b)}; C as quick: ${verdict(c)}`, "");
+  lines.push(
+    `  A beats random search: ${verdict(a)}; B matches Optuna's regret: ${verdict(b)}; C matches its speed: ${verdict(c)}`,
+    "",
+  );
   return lines.join("\n");
 }

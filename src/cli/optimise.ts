@@ -21,18 +21,18 @@ const USAGE = `usage: npm run -s cli -- optimise [options]
   --sampler S    ${SAMPLERS.map(({ id }) => id).join(", ")} (default: all of them)
   --trials T     evaluations in each search (default 100)
   --seeds N      searches, with seeds 0 to N−1 (default 20)
-  --gates        holds tpe, gp and cmaes to Optuna's figures on all objectives: do they beat chance, are they as good, are they
-                 as quick? Three minutes, and ten more for gp; of the other options only --sampler and --json count
+  --gates        compare tpe, gp and cmaes with random search and with Optuna's regret and speed on all objectives.
+                 Takes three minutes, and ten more for gp; of the other options only --sampler and --json apply
   --json         one JSON object: for each sampler the regret after each trial as [q25, median, q75]
 
-Regret is the best value found minus the optimum. Exit code 0, 1 when a gate is missed, or 2 for a wrong command.`;
+Regret is the best value found minus the optimum. Exit code 0, 1 when a gate is missed, or 2 for a usage error.`;
 
 const OPTIONS = { values: ["objective", "sampler", "trials", "seeds"], flags: ["gates", "json"] };
 const WORK_MAX = 10_000_000;
 
 export const optimiseCommand: Subcommand = {
   name: "optimise",
-  summary: "samplers on objectives with a known optimum: regret after each trial over many seeds",
+  summary: "benchmark hyperparameter samplers on test functions: regret per trial over many seeds",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);
@@ -88,7 +88,7 @@ function planOf(values: ReadonlyMap<string, string>): Result<Plan> {
   const counts = wholeNumbers(values, { trials: { initial: 100, min: 1 }, seeds: { initial: 20, min: 1 } });
   if (!counts.ok) return counts;
   const { trials, seeds } = counts.value;
-  if (trials * seeds > WORK_MAX) return err(`trials times seeds may be ${WORK_MAX} at most`);
+  if (trials * seeds > WORK_MAX) return err(`trials × seeds must be at most ${WORK_MAX}`);
   const samplers = sampler.value === undefined ? SAMPLERS : [sampler.value];
   return ok({ objective: objective.value, samplers, trials, seeds });
 }

@@ -7,10 +7,10 @@ import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
 const USAGE = `usage: npm run -s cli -- raft < script.jsonl
 
-Drives the replicated log by hand: no clock, no network but what the commands say. One command a line, in either spelling:
+Drives a Raft cluster step by step: only commands advance time or deliver messages. One command per line, in either form:
   {"cmd": "add-nodes", "args": "3 voters=(1, 2, 3) index=10"}
   {"cmd": "add-nodes", "count": 3, "voters": [1, 2, 3], "index": 10}
-Other fields are passed over, except "file": where it changes, a new cluster begins.
+Other fields are ignored, except "file": where it changes, a new cluster begins.
 
   add-nodes N [voters=(…) learners=(…) index=I prevote=true checkquorum=true step-down-on-removal=true inflight=M
                read-only=lease-based]
@@ -20,13 +20,13 @@ Other fields are passed over, except "file": where it changes, a new cluster beg
   transfer from=ID to=ID · forget-leader ID · report-unreachable ID PEER · read-index ID TAG [lease]
   compact ID INDEX · send-snapshot ID PEER · crash ID · restart ID [lose=ENTRIES]
 
-Every line is answered with {"cmd", "result", "nodes", "network"}: "ok" or why not, each server with role, term, vote, log,
-configuration and followers, and the messages under way. Ticks are heartbeats; the shortest election timeout is three.
+Every line is answered with {"cmd", "result", "nodes", "network"}: "ok" or an error, each server with role, term, vote, log,
+configuration and followers, and the messages in flight. Ticks are heartbeats; the shortest election timeout is three.
 Exit code 0 when every line could be read, 1 otherwise.`;
 
 export const raftCommand: Subcommand = {
   name: "raft",
-  summary: "drive the replicated log command by command, as scripts for Raft libraries do",
+  summary: "drive a Raft cluster from a script, one command at a time",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, { values: [], flags: [] });

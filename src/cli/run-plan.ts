@@ -56,9 +56,9 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --until TIME      virtual time to reach, e.g. 60s, 1500ms, 2min (default 60s, or the journal's)
   --input FILE      replay a journal exported from the page; SCENARIO may be left out
   --tree FILE       your supervision tree as Elixir code or JSON (docs/your-tree.md); SCENARIO may be left out
-  --faults FILE     a plan as sentences, e.g. "at 5 s: cut n1 from n2 for 3 s", one a line
+  --faults FILE     a fault plan, e.g. "at 5 s: cut n1 from n2 for 3 s", one fault per line
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
-  --defect NAME     switch on a planted defect (see docs/defects.md); may be repeated
+  --defect NAME     enable a seeded bug (see docs/defects.md); may be repeated
   --allow-code      run the code that a journal contains. Like FILE.ts, it runs with your rights, without a sandbox
   --no-limits       accept a plan or journal above ${INPUT_LIMITS.inputs} inputs or ${INPUT_LIMITS.bytes / 1e6} MB (see docs/limits.md)`;
 
@@ -76,7 +76,7 @@ export function planOf(
   if (!journal.ok) return journal;
   const recorded = journal.value;
   const id = positional[0] ?? recorded?.scenario ?? impliedScenario(values);
-  if (id === undefined) return err("which scenario? name one, or give --input FILE; see --help");
+  if (id === undefined) return err("no scenario given; name one, or pass --input FILE; see --help");
   const scenario = isCodeFile(id)
     ? scenarioOfFile(id)
     : ((recorded && scenarioOfJournal(recorded, flags.has("allow-code"))) ?? find(id));

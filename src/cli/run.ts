@@ -24,12 +24,12 @@ SCENARIO is the id of a built-in scenario, or your own FILE.ts (docs/code.md).
 
 ${PLAN_USAGE}
   --no-checks       do not check invariants (for timing)
-  --workers K       spread the world over K threads (default 1), or "auto": as many as a measured prefix says will pay.
+  --workers K       shard the cluster across K threads (default 1), or "auto" to choose from a short trial run.
                     The hash does not depend on it. Checks need one worker: with more, no invariant is checked
   --summary         add the scenario's own results, where it has any (platform: health, accuracy, variables, alerts …)
   --json            print one JSON object
 
-Exit code 0 when every invariant held (and the hash equals the journal's, if this engine made it), 1 when not, 2 for a wrong command.`;
+Exit code 0 when every invariant held (and the hash equals the journal's, if this engine made it), 1 when not, 2 for a usage error.`;
 
 const OPTIONS = {
   values: ["seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS), "workers"],

@@ -10,7 +10,7 @@ const USAGE = `usage: npm run -s cli -- serve [options]
   --port N      the port; 0 takes any free one (default: the first free one from 4173)
   --host HOST   the address to listen on (default 127.0.0.1, this machine only)
 
-Runs until Ctrl-C. Exit code 1 when the page cannot be served, 2 for a wrong command.`;
+Runs until Ctrl-C. Exit code 1 when the page cannot be served, 2 for a usage error.`;
 
 interface PageBuilder {
   ensureBuilt(): Promise<void>;

@@ -18,7 +18,7 @@ const USAGE = `usage: npm run -s cli -- speed SCENARIO [options]
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
   --json            print one JSON object
 
-Exit code 0 when every invariant held and checkers changed no hash, 1 when not, 2 for a wrong command.`;
+Exit code 0 when every invariant held and checkers changed no hash, 1 when not, 2 for a usage error.`;
 
 const LEGS = 40;
 
@@ -29,7 +29,7 @@ interface Leg {
 
 export const speedCommand: Subcommand = {
   name: "speed",
-  summary: "time a scenario against real time, with and without its checkers",
+  summary: "measure a scenario's speed against real time, with and without invariant checks",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, {
@@ -82,15 +82,15 @@ function timeMs(run: Run, untilUs: number): number {
 
 function asText(report: ReturnType<typeof measureSpeed>): string {
   if (report.violation !== null)
-    return `Nothing is measured, since an invariant is broken: ${report.violation}`;
+    return `Nothing was measured, because an invariant is violated: ${report.violation}`;
   const spread = (quartiles: readonly number[]): string => {
     const [low, median, high] = quartiles.map(Math.round);
     return `${median} (${low} to ${high})`;
   };
   return [
-    `${report.scenario}: ${report.events} events in ${report.untilUs / 1e6} virtual s; median (and half) of ${LEGS} legs`,
-    `  with all checkers  ${spread(report.timesRealTime)} times real time, ${Math.round(report.timesRealTimeInAll)} in all`,
-    `  checkers cost      ${spread(report.checkersPercent)} % of the events a second`,
+    `${report.scenario}: ${report.events} events in ${report.untilUs / 1e6} virtual s; median (interquartile range) of ${LEGS} intervals`,
+    `  with all checkers  ${spread(report.timesRealTime)} times real time, ${Math.round(report.timesRealTimeInAll)} overall`,
+    `  checkers cost      ${spread(report.checkersPercent)} % of event throughput`,
     `  hash               ${report.isEqual ? "the same" : "DIFFERENT"} without them`,
   ].join("\n");
 }

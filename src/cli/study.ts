@@ -23,7 +23,7 @@ import {
 const USAGE = `usage: npm run -s cli -- study [options]
 
   --scenario ID  default learning-cluster
-  --seeds N      how many seeds (default 20), from 1 on
+  --seeds N      how many seeds (default 20), starting at 1
   --until TIME   virtual time of each run (default 60s)
   --accuracy A   held-out accuracy to reach (default 0.9)
   --need N       seeds that must reach it and end with a better value (default 19 of 20, in proportion)
@@ -36,7 +36,7 @@ const NO_TRIALS: Parameters = { trialEveryTasks: 0 };
 
 export const studyCommand: Subcommand = {
   name: "study",
-  summary: "many seeds of learning with and without agreement: accuracy and agreed values",
+  summary: "compare training with and without learning-rate voting over many seeds",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);
@@ -141,5 +141,5 @@ function finish(scenario: Scenario, seed: number, given: Parameters, untilUs: nu
 function lineOf(result: SeedResult): string {
   const { seed, accuracy, startAccuracy, startValue, agreedValue, version, reached, better } = result;
   const verdict = `${reached ? "reached" : "MISSED"}, ${better ? "better" : "NOT better"}`;
-  return `seed ${seed}: accuracy ${accuracy.toFixed(3)} (start value kept: ${startAccuracy.toFixed(3)}), learning_rate ${startValue} → ${Number(agreedValue.toPrecision(3))} (version ${version}): ${verdict}`;
+  return `seed ${seed}: accuracy ${accuracy.toFixed(3)} (with the initial value: ${startAccuracy.toFixed(3)}), learning_rate ${startValue} → ${Number(agreedValue.toPrecision(3))} (version ${version}): ${verdict}`;
 }

@@ -1,4 +1,4 @@
-/** What a subcommand of the headless runtime is, and how its options are read. */
+/** The interface of a CLI subcommand, and option parsing. */
 
 import { parseArgs } from "node:util";
 import { parseDuration } from "../api/run-setup.ts";

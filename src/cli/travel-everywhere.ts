@@ -75,8 +75,10 @@ export function everywhereText(result: EverywhereResult): string {
   return [
     `${scenario}: ${moves} moves in ${seeds} runs, ${branches} branches, ${wallS} s`,
     `moves        ${kinds}`,
-    `compared     ${compared} stops at moments seen before, ${fresh} moments made again from the start`,
-    differing.length === 0 ? "every moment has one hash" : `DIFFERENT ${differing.length} times`,
+    `compared     ${compared} revisited points, ${fresh} points replayed from the start`,
+    differing.length === 0
+      ? "every revisited point has the same hash"
+      : `DIFFERENT ${differing.length} times`,
     ...differing.slice(0, TOLD_MAX),
     "",
   ].join("\n");

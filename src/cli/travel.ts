@@ -28,14 +28,14 @@ const USAGE = `usage: npm run -s cli -- travel SCENARIO [options]
 
   --seed N      default 42
   --until TIME  how far to run first (default 600s)
-  --events N    run at least so many events first, however long that takes
+  --events N    run at least N events first, however long that takes
   --moves N     random moves (default 400): half seeks, half single steps back
-  --budget MB   what the checkpoints may weigh (default 64; 256 for platform)
-  --every-kind  not timed: seek, step, step back, act, fork, undo, redo and change of branch at random, 200 moves a
-                seed from --seed on; every moment must have one hash (here --until is 3s when left out)
+  --budget MB   memory budget for checkpoints (default 64; 256 for platform)
+  --every-kind  not timed: seek, step, step back, act, fork, undo, redo and branch switch at random, 200 moves per
+                seed from --seed on; every revisited point must have the same hash (--until defaults to 3s)
   --json        one JSON object
 
-Exit code 0 when the hash after all moves is the one of before, 1 otherwise.`;
+Exit code 0 when the hash after all moves is unchanged, 1 otherwise.`;
 
 const OPTIONS = {
   values: ["seed", "until", "events", "moves", "budget"],
@@ -57,7 +57,7 @@ interface Plan {
 
 export const travelCommand: Subcommand = {
   name: "travel",
-  summary: "how long seeks and steps back take, and whether they end where they began",
+  summary: "benchmark time travel (seek, step back) and check that it preserves the state hash",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

@@ -192,7 +192,7 @@ describe("requests", () => {
     const { client } = await started(fakeWorker({ journal: never }));
     const reply = client.journal();
     await pass(DEADLINE_MS);
-    expect(await reply).toEqual({ ok: false, error: "The worker did not answer within 10 s." });
+    expect(await reply).toEqual({ ok: false, error: "The worker did not respond within 10 s." });
   });
 
   test("without a worker every request says how to go on", async () => {
@@ -270,7 +270,7 @@ describe("heartbeat", () => {
     await pass(SILENCE_MAX_MS + PING_EVERY_MS);
     expect(statuses.at(-1)).toMatchObject({
       kind: "unresponsive",
-      cause: expect.stringContaining("has not answered for"),
+      cause: expect.stringContaining("has not responded for"),
       lastEvents: ["t 1.500 s  n1 was elected leader"],
     });
     mute = false;

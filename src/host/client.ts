@@ -135,7 +135,7 @@ async function start(memory: Memory, options: ClientOptions): Promise<Reply<Hell
     onMessage: (message) => receive(memory, options, link, message),
     isPlaying: () => memory.run?.playing === true,
     onSilence: (silentMs) => {
-      const cause = `The worker has not answered for ${Math.round(silentMs / 1000)} s.`;
+      const cause = `The worker has not responded for ${Math.round(silentMs / 1000)} s.`;
       options.onStatus({ kind: "unresponsive", cause, lastEvents: lastEvents(memory) });
     },
     onSoundAgain: () => options.onStatus({ kind: "live" }),
@@ -154,7 +154,7 @@ async function start(memory: Memory, options: ClientOptions): Promise<Reply<Hell
 
 function versionProblem(hello: Hello): string | null {
   if (hello.protocolVersion === PROTOCOL_VERSION) return null;
-  const versions = `the page speaks ${PROTOCOL_VERSION}, the worker ${hello.protocolVersion}`;
+  const versions = `the page uses protocol ${PROTOCOL_VERSION}, the worker ${hello.protocolVersion}`;
   return `Page and worker come from different versions (${versions}). Reload the page.`;
 }
 

@@ -35,14 +35,12 @@ export function createCompareClient(
     worker.terminate();
     for (const settle of [...pending]) settle(cause);
   };
-  worker.addEventListener("error", () =>
-    end("The worker that compares has failed; start the comparison again."),
-  );
+  worker.addEventListener("error", () => end("The comparison worker failed; start the comparison again."));
 
   const ask = <T>(call: (remote: Remote<CompareApi>) => Promise<Reply<T>>): Promise<Reply<T>> =>
     new Promise((resolve) => {
       if (ended !== null) return resolve({ ok: false, error: ended });
-      const late = `The worker that compares did not answer within ${deadlineMs / 1000} s.`;
+      const late = `The comparison worker did not respond within ${deadlineMs / 1000} s.`;
       const timer = setTimeout(() => end(late), deadlineMs);
       const finish = (reply: Reply<T>): void => {
         clearTimeout(timer);
@@ -51,7 +49,7 @@ export function createCompareClient(
       };
       const settle = (error: string): void => finish({ ok: false, error });
       pending.add(settle);
-      call(api).then(finish, (error: unknown) => settle(`This could not be compared: ${String(error)}`));
+      call(api).then(finish, (error: unknown) => settle(`The comparison failed: ${String(error)}`));
     });
 
   return {

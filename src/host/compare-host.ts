@@ -41,7 +41,7 @@ const PIECE_MS = 100;
 const PIECE_EVENTS = 2_000;
 /** Two more worlds beside the one on the screen have to fit into the memory of a tab. */
 const PROCESSES_MAX = 100_000;
-const TOO_LARGE = `This world has more than ${PROCESSES_MAX} processes: too large to be run twice more beside the one on the screen.`;
+const TOO_LARGE = `This run has more than ${PROCESSES_MAX} processes: too large to compare, which needs two more copies in memory.`;
 const NONE_OPEN = { ok: false, error: "Nothing is being compared; choose what to change first." } as const;
 
 export class CompareHost implements CompareApi {
@@ -115,7 +115,7 @@ export class CompareHost implements CompareApi {
     } catch (error) {
       this.#lockstep = undefined;
       const why = error instanceof Error ? error.message : String(error);
-      return { ok: false, error: `One of the runs stopped by an error of the program: ${why}` };
+      return { ok: false, error: `One of the runs stopped with an internal error: ${why}` };
     }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What the page and the worker that compares two runs say to each other. Requests and replies only: the page asks for
- * pieces of work and for the facts as it likes, so it can stop at any time by asking no more.
+ * The protocol between the UI and the comparison worker. The UI pulls work in requests, so it can cancel by sending no
+ * more.
  *
  * Invariant: plain, structured-cloneable data; every reply is a `Reply`.
  */

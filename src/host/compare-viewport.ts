@@ -1,6 +1,5 @@
 /**
- * What a lens shows of run B at any moment: a run of its own that can go back and forth, beside the two in lockstep.
- * It is made when somebody wants to see it, and costs nothing before.
+ * A seekable copy of run B for side-by-side pages, separate from the two lockstep runs. Created on first use.
  *
  * Invariants
  * - B is drawn by the same live views as the run on the screen, from a run without anything taken away.

@@ -36,8 +36,8 @@ export interface DriverOptions {
   readonly branches?: BranchesRequest | undefined;
 }
 
-const ON_THE_WAY = "The moment is still being reached; act when it is shown.";
-const REGROWING = "The run is being made again with its branches; it can be moved when it is there.";
+const ON_THE_WAY = "Still seeking; try again when the seek has finished.";
+const REGROWING = "The run and its branches are being restored; try again when that has finished.";
 
 /** A seek in progress. */
 interface Going extends Seek {
@@ -259,12 +259,12 @@ export class Driver {
     this.#going = undefined;
     const hasStepped = this.timeline.stepBack();
     this.#rest();
-    return hasStepped ? undefined : (this.timeline.recording().off ?? "This is where the run begins.");
+    return hasStepped ? undefined : (this.timeline.recording().off ?? "Already at the start of the run.");
   }
 
   #runUntil(us: number): string | undefined {
     const { nowUs } = this.run.world;
-    if (!(us > nowUs)) return `run until a time after now (t ${nowUs / 1e6} s)`;
+    if (!(us > nowUs)) return `the stop time must be later than now (t ${nowUs / 1e6} s)`;
     this.#untilUs = us;
     this.#play();
     return undefined;

@@ -99,7 +99,7 @@ export function createExperimentPool(start: () => ExperimentWorker, size: number
     seat.worker.end();
     const { job } = seat;
     if (job !== undefined && ++job.deaths < DEATHS_MAX) queue.unshift(job);
-    else job?.settle({ ok: false, error: `A spare worker failed: ${cause}` });
+    else job?.settle({ ok: false, error: `A background worker failed: ${cause}` });
     assign();
   }
 

@@ -113,7 +113,7 @@ describe("a worker that dies", () => {
     const { seeds: _seeds, ...rest } = plan;
     const run = (seed: number) => pool.run({ kind: "trial", ...rest, seed });
     const [first, second, third] = await Promise.all([run(1), run(2), run(3)]);
-    expect(second).toEqual({ ok: false, error: "A spare worker failed: out of memory" });
+    expect(second).toEqual({ ok: false, error: "A background worker failed: out of memory" });
     expect([first?.ok, third?.ok]).toEqual([true, true]);
   });
 });

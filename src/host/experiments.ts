@@ -130,7 +130,7 @@ export async function shrinkFound(
   { scenario, defects, found }: Pick<RunOrder, "scenario" | "defects"> & { readonly found: SeedResult },
   onProgress: (progress: ShrinkProgress) => void,
 ): Promise<Reply<Shrunken>> {
-  if (found.violation === null) return { ok: false, error: "Nothing is broken in this run." };
+  if (found.violation === null) return { ok: false, error: "No invariant is violated in this run." };
   const run: RunOrder = { scenario, defects, seed: found.seed, parameters: found.parameters };
   let state = startShrink(found.violation.isOfCampaign ? found.faults : found.inputs, found.violation);
   while (!state.isDone) {

@@ -14,10 +14,10 @@ export type { FaultFacts, FaultParameter } from "../engine/world/faults/catalogu
 /** Partial partitions by name: the links to cut among these nodes. */
 const SHAPES = {
   "ring of overlapping majorities": majoritiesRing,
-  "bridge in the first node": (nodes: readonly string[]) => bridge(nodes, nodes[0] ?? ""),
+  "bridge through the first node": (nodes: readonly string[]) => bridge(nodes, nodes[0] ?? ""),
   "chain of neighbours": chain,
-  "the first node hears nobody": (nodes: readonly string[]) => deafOrMute(nodes, nodes[0] ?? "", "deaf"),
-  "nobody hears the first node": (nodes: readonly string[]) => deafOrMute(nodes, nodes[0] ?? "", "mute"),
+  "the first node cannot receive": (nodes: readonly string[]) => deafOrMute(nodes, nodes[0] ?? "", "deaf"),
+  "the first node cannot send": (nodes: readonly string[]) => deafOrMute(nodes, nodes[0] ?? "", "mute"),
 } as const;
 
 /** The inputs of a plan in order of time, each with its line. */

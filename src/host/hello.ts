@@ -6,7 +6,7 @@ import { type Hello, PROTOCOL_VERSION, type Reply } from "./protocol.ts";
 
 export function greet(version: number): Reply<Hello> {
   if (version !== PROTOCOL_VERSION) {
-    const error = `this worker speaks version ${PROTOCOL_VERSION}, not ${version}; reload the page`;
+    const error = `this worker uses protocol version ${PROTOCOL_VERSION}, not ${version}; reload the page`;
     return { ok: false, error };
   }
   const value = { protocolVersion: PROTOCOL_VERSION, engineVersion: ENGINE_VERSION, scenarios: SUMMARIES };

@@ -1,4 +1,4 @@
-/** What the Break panel needs to know of the open run: which inputs were skipped, and which variables can be proposed. */
+/** Run data for the fault panel: skipped inputs, and the variables that can be proposed. */
 
 import type { Run } from "../analysis/run/run.ts";
 import { actionsOf } from "../engine/world/faults/core-actions.ts";

@@ -1,4 +1,4 @@
-/** What the worker measures of its own work by the wall clock: time spent running, and events per second. */
+/** The worker's wall-clock statistics: busy time and events per second. */
 
 /** Milliseconds spent in measured work; time between the pieces of work does not count. */
 export interface Meter {

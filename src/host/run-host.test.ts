@@ -45,7 +45,7 @@ describe("run host", () => {
     const hello = await host.hello(PROTOCOL_VERSION);
     expect(hello.ok && hello.value.scenarios.map(({ id }) => id)).toContain("learning-cluster");
     const other = await host.hello(99);
-    expect(other.ok ? "" : other.error).toContain("speaks version");
+    expect(other.ok ? "" : other.error).toContain("uses protocol version");
   });
 
   test("plays at the chosen speed: half a wall second at speed 1 is half a virtual second", async () => {

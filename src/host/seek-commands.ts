@@ -51,9 +51,9 @@ export function seekOf(timeline: Timeline, transport: Transport): Answer {
       return HERE;
     }
     case "undo":
-      return moved(timeline.undo(), "There is no intervention to take back.");
+      return moved(timeline.undo(), "There is no intervention to undo.");
     case "redo":
-      return moved(timeline.redo(), "There is nothing to bring back.");
+      return moved(timeline.redo(), "There is nothing to redo.");
     default:
       return refuse(`${transport.kind} is not a command of the timeline`);
   }
@@ -82,7 +82,7 @@ function goToMark(timeline: Timeline, direction: -1 | 1, importance: number): An
   const mark =
     direction > 0 ? marks.find(({ atUs }) => atUs > nowUs) : marks.findLast(({ atUs }) => atUs < nowUs);
   if (mark !== undefined) return goTo(timeline, { kind: "time", us: mark.atUs });
-  return refuse(direction > 0 ? "Nothing later is marked yet." : "Nothing earlier is marked.");
+  return refuse(direction > 0 ? "No later key event yet." : "No earlier key event.");
 }
 
 function moved(move: Move | undefined, otherwise: string): Answer {

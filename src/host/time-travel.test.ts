@@ -51,7 +51,7 @@ describe("going back", () => {
     const { give } = paused();
     expect(give({ kind: "seek", us: 0 })).toBeUndefined();
     while (give({ kind: "step_event_back" }) === undefined);
-    expect(give({ kind: "step_event_back" })).toBe("This is where the run begins.");
+    expect(give({ kind: "step_event_back" })).toBe("Already at the start of the run.");
   });
 
   test("from mark to mark", () => {
@@ -59,7 +59,7 @@ describe("going back", () => {
     const [first] = look().marks.filter(({ importance }) => importance >= 2);
     while (give({ kind: "seek_mark", direction: -1, importance: 2 }) === undefined);
     expect(driver.run.world.nowUs).toBe(first?.atUs);
-    expect(give({ kind: "seek_mark", direction: -1, importance: 2 })).toBe("Nothing earlier is marked.");
+    expect(give({ kind: "seek_mark", direction: -1, importance: 2 })).toBe("No earlier key event.");
   });
 
   test("what makes no sense is refused in words", () => {
@@ -67,7 +67,7 @@ describe("going back", () => {
     expect(give({ kind: "seek", us: -1 })).toContain("0 or later");
     expect(give({ kind: "seek_event", event: "n9#1" })).toContain("is not an event of this run");
     expect(give({ kind: "branch", id: "b9" })).toContain('no branch "b9"');
-    expect(give({ kind: "redo" })).toContain("nothing to bring back");
+    expect(give({ kind: "redo" })).toContain("nothing to redo");
   });
 
   test("an event that has not happened yet ends at what is known", () => {

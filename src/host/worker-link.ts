@@ -66,15 +66,15 @@ export function createLink(options: LinkOptions): WorkerLink {
       };
       const settle = (error: string): void => finish({ ok: false, error });
       pending.add(settle);
-      if (ended) return settle("The worker is not running any more.");
+      if (ended) return settle("The worker is no longer running.");
       const waitMs = Math.max(deadlineMs ?? 0, options.deadlineMs);
-      timer = setTimeout(() => settle(`The worker did not answer within ${waitMs / 1000} s.`), waitMs);
+      timer = setTimeout(() => settle(`The worker did not respond within ${waitMs / 1000} s.`), waitMs);
       call(api).then(
         (reply) => {
           watch.heard();
           finish(reply);
         },
-        (error: unknown) => settle(`The worker could not carry this out: ${messageOf(error)}`),
+        (error: unknown) => settle(`The request failed in the worker: ${messageOf(error)}`),
       );
     });
   }
@@ -91,7 +91,7 @@ export function createLink(options: LinkOptions): WorkerLink {
     if (!ended) options.onDeath(`The worker failed: ${messageOf(event)}`);
   });
   worker.addEventListener("messageerror", () => {
-    if (!ended) options.onDeath("A message of the worker could not be read.");
+    if (!ended) options.onDeath("A message from the worker could not be read.");
   });
   void ask((remote) => remote.connect(transfer(farPort, [farPort])));
 

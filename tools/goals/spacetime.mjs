@@ -75,7 +75,7 @@ async function openLens(page) {
  * @param {import("playwright").Page} page
  */
 async function pan(page) {
-  const picture = page.getByRole("application", { name: "Space-time picture" });
+  const picture = page.getByRole("application", { name: "Space-time diagram" });
   // Everything in sight, and a little nearer, so that there is room to move.
   await picture.press("Home");
   await picture.press("+");

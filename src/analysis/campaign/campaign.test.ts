@@ -76,7 +76,7 @@ describe("the catalogue of planted defects", () => {
   it("refuses a name it does not know, and suggests the nearest", () => {
     const found = findSeededBug("raft_small_quorums");
     expect(found.ok ? "" : found.error).toMatch(
-      /no planted defect "raft_small_quorums"; did you mean "raft_small_quorum"/,
+      /no seeded bug "raft_small_quorums"; did you mean "raft_small_quorum"/,
     );
   });
 });

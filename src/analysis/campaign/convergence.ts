@@ -84,13 +84,13 @@ function aboutTraffic(world: World): readonly Complaint[] {
   const { sent, duplicated, delivered, lost, underWay } = readTraffic(world);
   const missing = sent + duplicated - delivered - lost - underWay;
   if (missing === 0) return [];
-  const text = `${missing} signals between nodes are neither delivered nor lost nor under way`;
+  const text = `${missing} signals between nodes are neither delivered, lost nor in flight`;
   return [{ checker: "messages_conserved", key: "", graceUs: 0, text }];
 }
 
 function aboutNode(node: Node, graceUs: number): readonly Complaint[] {
   if (!node.up) {
-    const text = `${node.name} is down although nothing harms it any more`;
+    const text = `${node.name} is still down after all faults have ended`;
     return [{ checker: "converges_nodes", key: node.name, graceUs, text }];
   }
   const { rows } = readTree(node);
@@ -99,7 +99,7 @@ function aboutNode(node: Node, graceUs: number): readonly Complaint[] {
     .map(({ path, parentPath }) => {
       // A supervisor that works off a flood comes to its child in its turn.
       const waiting = rows.find((row) => row.path === parentPath)?.process?.mailboxLength ?? 0;
-      const text = `${path} is permanent and still does not run`;
+      const text = `${path} is permanent but still not running`;
       return { checker: "converges_children", key: `${path} behind ${waiting}`, graceUs, text };
     });
 }
@@ -138,7 +138,7 @@ function aboutMembers({ nodes }: World, node: Node): readonly Complaint[] {
     return status !== "alive" && status !== "left";
   });
   if (missed === undefined) return [];
-  const text = `${node.name} still does not take ${missed.name} for a living member`;
+  const text = `${node.name} still does not see ${missed.name} as a live member`;
   return [{ checker: "converges_members", key: `${node.name} ${missed.name}`, graceUs: MEETING_US, text }];
 }
 
@@ -178,7 +178,7 @@ function aboutVersions({ nodes }: World, node: Node): readonly Complaint[] {
     return newest.flatMap(({ spec: { name }, version }) => {
       const used = agent.applied.find(({ variable }) => variable === name)?.version ?? 0;
       if (used >= version) return [];
-      const text = `${spec.id} goes on with version ${used} of ${name}; the newest is ${version}`;
+      const text = `${spec.id} still uses version ${used} of ${name}; the newest is ${version}`;
       const key = `${spec.id} ${name} ${used}`;
       return [{ checker: "converges_versions", key, graceUs: CATCH_UP_US, text }];
     });

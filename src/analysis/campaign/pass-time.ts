@@ -18,6 +18,6 @@ export function passTime(run: Run, untilUs: number, eventsMax = INSTANT_EVENTS_M
 
 /** What is said of a run whose time stands still. */
 export function standstillOf({ world: { nowUs } }: Run): FirstViolation {
-  const text = `more than ${INSTANT_EVENTS_MAX} events at one instant: something goes round in a circle`;
+  const text = `more than ${INSTANT_EVENTS_MAX} events at one instant: probably a livelock`;
   return { atUs: nowUs, text, event: undefined, checker: "time_passes" };
 }

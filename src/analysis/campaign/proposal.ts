@@ -1,4 +1,4 @@
-/** What a campaign proposes: a variable that the scenario has, with a value of the right type. */
+/** Draws a campaign's random proposal: one of the scenario's variables, with a value of the right type. */
 
 import type { Prng } from "../../engine/base/index.ts";
 import type { ProposalValue } from "../../engine/world/faults/action.ts";

@@ -79,10 +79,10 @@ function figuresOf(run: Run): readonly Figure[] {
     figure("network.lost", "Messages lost", sample.messagesLost),
     figure("kernel.events", "Events handled", sample.events),
     figure("kernel.processes", "Processes alive", sample.processes),
-    figure("kernel.mailboxes", "Waiting messages", sample.mailboxTotal),
+    figure("kernel.mailboxes", "Queued messages", sample.mailboxTotal),
     figure(
       "checks.first",
-      "First violation of an invariant",
+      "First invariant violation",
       violation === undefined ? null : violation.atUs / US_PER_S,
       "s",
     ),

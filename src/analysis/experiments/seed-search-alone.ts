@@ -37,7 +37,7 @@ export function searchSerially(
   const hunt = new SeedSearch({ first, count, checker });
   for (let seed = hunt.hand(); seed !== undefined; seed = hunt.hand()) {
     const result = searchSeed(scenario, { ...order, kind: "seed", seed }, resources);
-    assert(result.ok, `the hunt cannot begin: ${result.ok ? "" : result.error}`);
+    assert(result.ok, `the seed search cannot start: ${result.ok ? "" : result.error}`);
     hunt.take(result.value);
   }
   return { seeds: hunt.seeds, found: hunt.found };

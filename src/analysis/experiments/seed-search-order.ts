@@ -27,7 +27,7 @@ export class SeedSearch {
   #others = 0;
 
   constructor(plan: SeedSearchPlan) {
-    assert(plan.count >= 1, "a hunt has at least one seed");
+    assert(plan.count >= 1, "a seed search needs at least one seed");
     this.#plan = plan;
     this.#next = plan.first;
     this.#settled = plan.first;

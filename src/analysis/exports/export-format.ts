@@ -1,5 +1,5 @@
 /**
- * What an export is: a run as text in a format that some program outside reads.
+ * The interface of an export format: renders a run as text for an external tool.
  *
  * Invariants
  * - `write` reads the run and touches nothing: the hash is the same with and without exports.

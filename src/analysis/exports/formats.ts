@@ -20,14 +20,14 @@ export const EXPORT_FORMATS = [
   {
     id: "journal",
     title: "Journal",
-    opensIn: "Everything to have the same run again: this page, the command line",
+    opensIn: "Replays this exact run: the dashboard, the CLI",
     ending: ".json",
     mime: JSON_TYPE,
   },
   {
     id: "html",
     title: "Replay page",
-    opensIn: "Story, states and curves in one file: any browser, no network",
+    opensIn: "Events, node states and charts in one file: any browser, offline",
     ending: "-replay.html",
     mime: "text/html",
   },
@@ -55,7 +55,7 @@ export const EXPORT_FORMATS = [
   {
     id: "metrics-csv",
     title: "Metrics, CSV",
-    opensIn: "One line per series as it stands: spreadsheets, pandas, R",
+    opensIn: "One line per metric, current values: spreadsheets, pandas, R",
     ending: "-metrics.csv",
     mime: "text/csv",
   },

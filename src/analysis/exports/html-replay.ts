@@ -36,27 +36,27 @@ ${figures(data, run.world.events)}
 <main>
 <div class="bar" role="group" aria-label="Time">
 <output id="time" for="slider">t 0 s</output>
-<button type="button" id="earlier">Earlier moment</button>
+<button type="button" id="earlier">Previous event</button>
 <input id="slider" type="range" min="0" max="1" value="0" aria-label="Virtual time">
-<button type="button" id="later">Later moment</button>
+<button type="button" id="later">Next event</button>
 </div>
 <p class="now" id="now" aria-live="polite"></p>
 <h2>Nodes over time</h2>
-<svg id="strips" role="img" aria-label="What each node was over time; the table below says it for the chosen time"></svg>
+<svg id="strips" role="img" aria-label="Node states over time; the table below lists them at the selected time"></svg>
 ${phaseKey()}
 <table><thead><tr><th scope="col">Node</th><th scope="col">At this time</th></tr></thead><tbody id="states"></tbody></table>
 <section id="curves">
-<div class="head"><h2>Curves</h2><output id="value"></output><label>Show <select id="curve"></select></label></div>
-<svg id="chart" role="img" aria-label="The chosen curve over virtual time; its value at the chosen time stands above"></svg>
+<div class="head"><h2>Metrics</h2><output id="value"></output><label>Show <select id="curve"></select></label></div>
+<svg id="chart" role="img" aria-label="The selected metric over virtual time; its value at the selected time is shown above"></svg>
 </section>
-<h2>Moments</h2>
-${data.momentsLeftOut > 0 ? `<p>${data.momentsLeftOut} older moments are left out.</p>` : ""}
-<div class="moments" role="region" aria-label="Moments" tabindex="0"><ol id="moments"></ol></div>
+<h2>Key events</h2>
+${data.momentsLeftOut > 0 ? `<p>${data.momentsLeftOut} older events are omitted.</p>` : ""}
+<div class="moments" role="region" aria-label="Key events" tabindex="0"><ol id="moments"></ol></div>
 <h2>Invariants</h2>
 ${invariantList(data)}
 <h2>Run it again</h2>
-<p>This page shows what was recorded; it does not simulate. The journal below holds everything the run is made of: open it
-in MABEAM Live with “Open a journal file”, or replay it without a screen, and the same run ends with the same hash.</p>
+<p>This page shows what was recorded; it does not simulate. The journal below defines the whole run: open it
+in MABEAM Live with “Open a journal file”, or replay it with the CLI, and the same run ends with the same hash.</p>
 <p><a class="button" id="journal" download="${escapeText(journalName(data))}" href="#journal">Save the journal</a></p>
 <p><code>npm run -s cli -- run --input ${escapeText(journalName(data))}</code></p>
 </main>
@@ -87,9 +87,9 @@ function figures({ journal }: ReplayData, events: number): string {
 
 function phaseKey(): string {
   const entries = [
-    ["up", "up, following"],
+    ["up", "follower"],
     ["leader", "L leader"],
-    ["candidate", "C stands for election"],
+    ["candidate", "C candidate"],
     ["paused", "P paused"],
     ["down", "x down"],
   ];
@@ -102,7 +102,9 @@ function phaseKey(): string {
 
 function invariantList({ invariants }: ReplayData): string {
   const broken = invariants.flatMap(({ title, broken: how }) =>
-    how === null ? [] : [`<li class="broken">${escapeText(sentence(title))} Broken: ${escapeText(how)}</li>`],
+    how === null
+      ? []
+      : [`<li class="broken">${escapeText(sentence(title))} Violated: ${escapeText(how)}</li>`],
   );
   const held = invariants.filter((invariant) => invariant.broken === null);
   const items = held.map(({ title }) => `<li>${escapeText(sentence(title))}</li>`);

@@ -1,5 +1,5 @@
 /**
- * What each node was, and from when: down, paused, or up and following, standing for election or leading.
+ * Each node's state over time: down, paused, follower, candidate or leader.
  *
  * Put together from inputs, the trace (a node whose first process ends goes down by itself) and the domain events of
  * the replicated log. Where the beginning of the run is no longer kept, the first phase is what the later events imply.

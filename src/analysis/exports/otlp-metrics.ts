@@ -86,7 +86,7 @@ function samplesOf(samples: readonly Sample[]): unknown[] {
     return { name: `mabeam.world.${name}`, description, unit: "", gauge: { dataPoints } };
   };
   return [
-    gauge("processes", "Living processes on all nodes.", ({ processes }) => processes),
+    gauge("processes", "Live processes on all nodes.", ({ processes }) => processes),
     gauge("messages_waiting", "Messages in all mailboxes.", ({ mailboxTotal }) => mailboxTotal),
     gauge("messages_sent", "Messages sent between nodes so far.", ({ messagesSent }) => messagesSent),
     gauge("messages_lost", "Messages lost between nodes so far.", ({ messagesLost }) => messagesLost),

@@ -65,7 +65,7 @@ function worldFamilies({ world }: Run): Family[] {
     ["seed", String(world.seed)],
   ];
   return [
-    family("mabeam_run_info", "gauge", "The run these figures are of.", [line("mabeam_run_info", run, 1)]),
+    family("mabeam_run_info", "gauge", "Identifies the exported run.", [line("mabeam_run_info", run, 1)]),
     family("mabeam_virtual_time_seconds", "gauge", "Virtual time since the start of the run.", [
       line("mabeam_virtual_time_seconds", [], world.nowUs / 1_000_000),
     ]),

@@ -1,4 +1,4 @@
-/** What the one-file replay of a run holds: its story, its states and curves over time, and the journal to run it again. */
+/** The data of the single-file HTML replay: narration, node states, metric series and the journal. */
 
 import type { Pid } from "../../engine/kernel/index.ts";
 import { describeExpectedFailure } from "../../engine/world/checks.ts";
@@ -52,12 +52,10 @@ export function replayData(run: Run): ReplayData {
     momentsLeftOut: Math.max(0, moments.length - MOMENTS_MAX),
     sampleTimesUs: run.samples.map(({ atUs }) => atUs),
     curves: curvesOf(run),
-    invariants: run.checks
-      .states()
-      .map(({ title: name, violation, expectedFailure }) => ({
-        title: name,
-        broken: expectedFailure ? describeExpectedFailure(expectedFailure) : (violation?.text ?? null),
-      })),
+    invariants: run.checks.states().map(({ title: name, violation, expectedFailure }) => ({
+      title: name,
+      broken: expectedFailure ? describeExpectedFailure(expectedFailure) : (violation?.text ?? null),
+    })),
     journal: journalOf(world),
   };
 }
@@ -90,7 +88,7 @@ function momentsOf(run: Run): Moment[] {
   const { firstViolation } = run.checks;
   if (firstViolation !== undefined) {
     const { text, atUs } = firstViolation;
-    moments.push({ atUs, kind: "violation", importance: 3, text: `Invariant broken: ${text}`, id: "" });
+    moments.push({ atUs, kind: "violation", importance: 3, text: `Invariant violated: ${text}`, id: "" });
   }
   return moments.sort((a, b) => a.atUs - b.atUs);
 }
@@ -101,7 +99,7 @@ function curvesOf({ samples, world }: Run): ReplayCurve[] {
   const all: ReplayCurve[] = [
     { title: "Held-out accuracy", unit: "%", values: values(({ accuracy }) => percentOf(accuracy?.mean)) },
     { title: "Commit index", unit: "entries", values: values(({ committed }) => committed) },
-    { title: "Messages waiting", unit: "messages", values: values(({ mailboxTotal }) => mailboxTotal) },
+    { title: "Queued messages", unit: "messages", values: values(({ mailboxTotal }) => mailboxTotal) },
     { title: "Processes", unit: "processes", values: values(({ processes }) => processes) },
     { title: "Messages between nodes", unit: "messages", values: values(({ messagesSent }) => messagesSent) },
     { title: "Messages lost", unit: "messages", values: values(({ messagesLost }) => messagesLost) },

@@ -11,7 +11,7 @@ export const REPLAY_SCRIPT = `
   const { journal, moments, nodes, sampleTimesUs, curves } = data;
   const endUs = Math.max(1, journal.untilUs);
   const seconds = (us) => "t " + (us / 1e6).toFixed(3) + "\\u00a0s";
-  const NAMES = { up: "up, following", leader: "leader", candidate: "stands for election", paused: "paused", down: "down" };
+  const NAMES = { up: "follower", leader: "leader", candidate: "candidate", paused: "paused", down: "down" };
   const MARKS = { up: "", leader: "L", candidate: "C", paused: "P", down: "x" };
   const SPACE = "http://www.w3.org/2000/svg";
   const make = (name, attributes, text) => {
@@ -151,7 +151,7 @@ export const REPLAY_SCRIPT = `
       if (i === current) button.setAttribute("aria-current", "true");
       else button.removeAttribute("aria-current");
     });
-    byId("now").textContent = current < 0 ? "Nothing has been told yet." : moments[current].text;
+    byId("now").textContent = current < 0 ? "No events yet." : moments[current].text;
     const box = list.parentElement;
     const focus = buttons[Math.max(0, current)];
     if (focus !== undefined) box.scrollTop = focus.offsetTop - box.offsetTop - box.clientHeight / 2;

@@ -1,5 +1,5 @@
 /**
- * How long a process was occupied by one turn, as far as the trace and the living processes know it.
+ * The duration of one process activation, derived from the trace and the live processes.
  *
  * Known are: turns that worked and were resumed when the work was done (a `finished` event names the turn as its
  * cause), and turns of processes that still live and did no work, which cost what each of their turns costs. For all

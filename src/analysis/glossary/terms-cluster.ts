@@ -8,21 +8,25 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "node",
       "nodes",
-      "One machine of the cluster. It shares nothing with the others but the network between them.",
+      "One machine in the cluster. Nodes share no memory and communicate only over the network.",
     ],
-    ["Knoten", "", "Ein Rechner des Clusters. Mit den anderen teilt er nichts als das Netz zwischen ihnen."],
+    [
+      "Knoten",
+      "",
+      "Ein Rechner im Cluster. Knoten teilen keinen Speicher und kommunizieren nur über das Netzwerk.",
+    ],
   ),
   term(
     "leader",
     [
       "leader",
       "leaders",
-      "The node through which all decisions go. It holds that place as long as the others hear from it.",
+      "The elected node that orders all writes and replicates them to its followers. It stays leader while they receive its heartbeats.",
     ],
     [
-      "Anführer",
-      "Anführern, Anführers",
-      "Der Knoten, über den alle Entscheidungen laufen. Er bleibt es, solange die anderen von ihm hören.",
+      "Leader",
+      "Leaders, Anführer, Anführern, Anführers",
+      "Der gewählte Knoten, der alle Schreibzugriffe ordnet und an die Follower repliziert. Er bleibt Leader, solange sie seine Heartbeats empfangen.",
     ],
   ),
   term(
@@ -30,12 +34,12 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "term",
       "terms",
-      "The number of an election. In each term there is one leader at most, and who has seen a higher number believes that one.",
+      "Raft's election counter. Each term has at most one leader, and a node that sees a higher term adopts it.",
     ],
     [
-      "Amtszeit",
-      "Amtszeiten",
-      "Die Nummer einer Wahl. In jeder Amtszeit gibt es höchstens einen Anführer, und wer eine höhere Nummer kennt, glaubt dieser.",
+      "Term",
+      "Terms, Amtszeit, Amtszeiten",
+      "Der Wahlzähler von Raft. Jeder Term hat höchstens einen Leader, und ein Knoten übernimmt jeden höheren Term, den er sieht.",
     ],
   ),
   term(
@@ -43,12 +47,12 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "majority",
       "majorities, quorum",
-      "More than half. Two majorities always have a member in common, so they cannot decide against each other.",
+      "More than half of the nodes, also called a quorum. Any two majorities overlap, so they cannot make conflicting decisions.",
     ],
     [
       "Mehrheit",
       "Mehrheiten, Quorum",
-      "Mehr als die Hälfte. Zwei Mehrheiten haben immer ein gemeinsames Mitglied und können nicht gegeneinander entscheiden.",
+      "Mehr als die Hälfte der Knoten, auch Quorum genannt. Zwei Mehrheiten überschneiden sich immer und können sich daher nicht widersprechen.",
     ],
   ),
   term(
@@ -56,12 +60,12 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "log",
       "logs, log entry",
-      "The list of all decisions in their order. Every node keeps a copy and carries out the same entries.",
+      "The ordered list of commands that Raft replicates. Every node keeps a copy and applies the same entries in the same order.",
     ],
     [
       "Log",
       "Logs, Log-Eintrag, Protokoll",
-      "Die Liste aller Entscheidungen in ihrer Reihenfolge. Jeder Knoten hat eine Abschrift und führt dieselben Einträge aus.",
+      "Die geordnete Liste der Befehle, die Raft repliziert. Jeder Knoten hält eine Kopie und wendet dieselben Einträge in derselben Reihenfolge an.",
     ],
   ),
   term(
@@ -69,12 +73,12 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "committed",
       "commit, commits",
-      "Decided for good: a leader has seen in its own term that a majority has written it down. It is never taken back.",
+      "A log entry is committed once the leader has replicated it, or a later entry, to a majority in its own term. It is never lost or overwritten.",
     ],
     [
-      "festgeschrieben",
-      "festschreiben, festgeschriebene, festgeschriebenen",
-      "Endgültig entschieden: Ein Anführer hat in seiner eigenen Amtszeit gesehen, dass eine Mehrheit es aufgeschrieben hat. Es wird nie zurückgenommen.",
+      "committet",
+      "committen, committete, committeten, committeter, festgeschrieben",
+      "Ein Log-Eintrag ist committet, sobald der Leader ihn oder einen späteren Eintrag im eigenen Term auf eine Mehrheit repliziert hat. Er geht nie mehr verloren.",
     ],
   ),
   term(
@@ -82,12 +86,12 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "heartbeat",
       "heartbeats",
-      "A short message that only says: I am still here. When it stays away, the others act.",
+      "A periodic message that shows that its sender is alive. When heartbeats stop, the other nodes suspect a failure.",
     ],
     [
-      "Lebenszeichen",
-      "Heartbeat, Heartbeats",
-      "Eine kurze Nachricht, die nur sagt: Ich bin noch da. Bleibt sie aus, handeln die anderen.",
+      "Heartbeat",
+      "Heartbeats, Lebenszeichen",
+      "Eine regelmäßige Nachricht, die zeigt, dass ihr Absender läuft. Bleibt sie aus, vermuten die anderen Knoten einen Ausfall.",
     ],
   ),
   term(
@@ -95,21 +99,25 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "vector clock",
       "vector clocks",
-      "Counts what each node has done, as far as one knows. It tells before from after without any time of day.",
+      "One event counter per node, carried on messages. Comparing two shows whether one event happened before the other or they are concurrent.",
     ],
     [
       "Vektoruhr",
       "Vektoruhren",
-      "Zählt, was jeder Knoten getan hat, soweit man davon weiß. Sie trennt davor von danach, ganz ohne Uhrzeit.",
+      "Ein Ereigniszähler je Knoten, der mit Nachrichten übertragen wird. Der Vergleich zeigt, ob ein Ereignis vor dem anderen geschah oder beide nebenläufig sind.",
     ],
   ),
   term(
     "agent",
-    ["agent", "agents", "A process that learns: it trains a small model on data and tries other settings."],
+    [
+      "agent",
+      "agents",
+      "A process that trains a small model, tries other hyperparameters and votes on proposals.",
+    ],
     [
       "Agent",
       "Agenten",
-      "Ein Prozess, der lernt: Er trainiert ein kleines Modell mit Daten und probiert andere Einstellungen.",
+      "Ein Prozess, der ein kleines Modell trainiert, andere Hyperparameter ausprobiert und über Vorschläge abstimmt.",
     ],
   ),
   term(
@@ -117,12 +125,12 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "variable",
       "variables, universal variable",
-      "A setting that all agents share. It changes only when they have agreed.",
+      "A setting shared by all agents, such as a hyperparameter. It is versioned and normally changes by vote.",
     ],
     [
       "Variable",
       "Variablen",
-      "Eine Einstellung, die alle Agenten teilen. Sie ändert sich nur, wenn sie sich geeinigt haben.",
+      "Eine Einstellung aller Agenten, etwa ein Hyperparameter. Sie ist versioniert und ändert sich in der Regel per Abstimmung.",
     ],
   ),
   term(
@@ -130,21 +138,21 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "learning rate",
       "learning rates, learning_rate",
-      "How far a model moves in each step. Too small is slow, too large never arrives.",
+      "The step size of gradient descent. If it is too small, training is slow; if it is too large, training diverges.",
     ],
     [
       "Lernrate",
       "Lernraten, learning_rate",
-      "Wie weit sich ein Modell mit jedem Schritt bewegt. Zu klein ist langsam, zu groß kommt nie an.",
+      "Die Schrittweite des Gradientenabstiegs. Ist sie zu klein, dauert das Training lange; ist sie zu groß, divergiert es.",
     ],
   ),
   term(
     "batch-size",
-    ["batch size", "batch_size, batch sizes", "How many examples a model looks at before it takes one step."],
+    ["batch size", "batch_size, batch sizes", "The number of training examples used for one gradient step."],
     [
       "Batch-Größe",
       "batch_size, batch size",
-      "Wie viele Beispiele ein Modell ansieht, bevor es einen Schritt macht.",
+      "Die Anzahl der Trainingsbeispiele für einen Gradientenschritt.",
     ],
   ),
   term(
@@ -152,12 +160,12 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "seed",
       "seeds",
-      "The number from which all chance of a run is made. The same seed and the same interventions give the same run, to the last event.",
+      "The number that initialises a run's random number generators. The same seed and interventions reproduce the run exactly.",
     ],
     [
       "Seed",
       "Seeds",
-      "Die Zahl, aus der aller Zufall eines Laufs entsteht. Derselbe Seed und dieselben Eingriffe geben denselben Lauf, bis zum letzten Ereignis.",
+      "Der Startwert der Zufallsgeneratoren eines Laufs. Derselbe Seed und dieselben Eingriffe reproduzieren den Lauf exakt.",
     ],
   ),
   term(
@@ -165,12 +173,12 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "median",
       "medians",
-      "The value in the middle: half are smaller, half are larger. A few extreme ones do not move it.",
+      "The middle value (p50): half of the values are smaller and half are larger. Outliers barely affect it.",
     ],
     [
       "Median",
       "Mediane",
-      "Der Wert in der Mitte: Die Hälfte ist kleiner, die Hälfte größer. Ein paar extreme verschieben ihn nicht.",
+      "Der mittlere Wert (p50): Die Hälfte der Werte ist kleiner, die Hälfte größer. Ausreißer beeinflussen ihn kaum.",
     ],
   ),
 ];

@@ -8,21 +8,25 @@ export const RUNTIME_TERMS: readonly GlossaryTerm[] = [
     [
       "process",
       "processes",
-      "A small program with a memory of its own. Processes share nothing: they only send each other messages.",
+      "A lightweight, isolated unit of execution with its own state. Processes share no memory and communicate by messages.",
     ],
     [
       "Prozess",
       "Prozesse, Prozessen, Prozesses",
-      "Ein kleines Programm mit eigenem Gedächtnis. Prozesse teilen nichts, sie schicken einander nur Nachrichten.",
+      "Eine leichtgewichtige, isolierte Ausführungseinheit mit eigenem Zustand. Prozesse teilen keinen Speicher und kommunizieren über Nachrichten.",
     ],
   ),
   term(
     "mailbox",
-    ["mailbox", "mailboxes", "Where messages to a process wait until it takes them, one after the other."],
     [
-      "Postfach",
-      "Postfächer, Postfächern, Postfachs",
-      "Dort warten Nachrichten an einen Prozess, bis er sie nimmt, eine nach der anderen.",
+      "mailbox",
+      "mailboxes",
+      "The queue in which a process's incoming messages wait until it receives them, one at a time.",
+    ],
+    [
+      "Mailbox",
+      "Mailboxen, Postfach, Postfächer",
+      "Die Warteschlange, in der eingehende Nachrichten liegen, bis der Prozess sie nacheinander empfängt.",
     ],
   ),
   term(
@@ -30,12 +34,12 @@ export const RUNTIME_TERMS: readonly GlossaryTerm[] = [
     [
       "pid",
       "pids",
-      "The address of one process. Who is started anew gets a new one, and letters to the old one are lost.",
+      "A process identifier. A restarted process has a new pid, and messages sent to the old one are dropped.",
     ],
     [
       "Pid",
       "Pids",
-      "Die Adresse eines Prozesses. Wer neu gestartet wird, bekommt eine neue, und Post an die alte geht verloren.",
+      "Die Kennung eines Prozesses. Ein neu gestarteter Prozess hat eine neue Pid; Nachrichten an die alte werden verworfen.",
     ],
   ),
   term(
@@ -43,12 +47,12 @@ export const RUNTIME_TERMS: readonly GlossaryTerm[] = [
     [
       "supervisor",
       "supervisors",
-      "A process with one task: to start others, to notice when one ends, and to start it again by a fixed rule.",
+      "A process that starts child processes, detects their exits and restarts them according to its strategy.",
     ],
     [
       "Supervisor",
       "Supervisoren, Supervisors, Aufseher, Aufsehern, Aufsehers",
-      "Ein Prozess mit einer Aufgabe: andere starten, ihr Ende bemerken und sie nach fester Regel neu starten.",
+      "Ein Prozess, der Kindprozesse startet, ihr Ende erkennt und sie gemäß seiner Strategie neu startet.",
     ],
   ),
   term(
@@ -56,12 +60,12 @@ export const RUNTIME_TERMS: readonly GlossaryTerm[] = [
     [
       "strategy",
       "strategies, one_for_one, rest_for_one, one_for_all",
-      "Says who is started anew when one child ends: only that one, also those started after it, or all.",
+      "Which children a supervisor restarts when one exits: only that one (one_for_one), also those started after it (rest_for_one), or all (one_for_all).",
     ],
     [
       "Strategie",
       "Strategien, one_for_one, rest_for_one, one_for_all",
-      "Sagt, wer neu gestartet wird, wenn ein Kind endet: nur dieses, auch die nach ihm gestarteten, oder alle.",
+      "Welche Kindprozesse ein Supervisor neu startet, wenn einer endet: nur diesen (one_for_one), auch die später gestarteten (rest_for_one) oder alle (one_for_all).",
     ],
   ),
   term(
@@ -69,12 +73,12 @@ export const RUNTIME_TERMS: readonly GlossaryTerm[] = [
     [
       "restart intensity",
       "intensity, intensity reached",
-      "How many restarts a supervisor may make within a period. One more, and it gives up and ends itself.",
+      "The most restarts a supervisor allows within a period (max_restarts in max_seconds). Beyond that it stops its children and exits.",
     ],
     [
-      "Neustart-Grenze",
-      "Intensität",
-      "Wie viele Neustarts ein Supervisor in einer Zeitspanne machen darf. Einer mehr, und er gibt auf und beendet sich.",
+      "Restart-Intensität",
+      "Intensität, Neustart-Grenze",
+      "Die Höchstzahl an Neustarts in einem Zeitraum (max_restarts in max_seconds). Wird sie überschritten, beendet der Supervisor seine Kindprozesse und sich selbst.",
     ],
   ),
   term(
@@ -82,12 +86,12 @@ export const RUNTIME_TERMS: readonly GlossaryTerm[] = [
     [
       "call",
       "calls",
-      "A message whose sender waits for the answer, but not for ever: after a while it gives up.",
+      "A synchronous request, as in GenServer.call: the caller blocks until the reply arrives or the call times out.",
     ],
     [
       "Aufruf",
       "Aufrufe, Aufrufen, Aufrufs",
-      "Eine Nachricht, deren Absender auf die Antwort wartet, aber nicht ewig: Nach einer Weile gibt er auf.",
+      "Eine synchrone Anfrage wie GenServer.call: Der Aufrufer blockiert, bis die Antwort kommt oder das Timeout abläuft.",
     ],
   ),
   term(
@@ -95,25 +99,25 @@ export const RUNTIME_TERMS: readonly GlossaryTerm[] = [
     [
       "timeout",
       "timeouts, timed out, time-out",
-      "The moment at which somebody stops waiting. It says nothing about whether the work is still being done.",
+      "The longest time a caller waits for a reply. After a timeout, the server may still be working on the request.",
     ],
     [
-      "Zeitüberschreitung",
-      "Timeout, Timeouts, abgelaufen",
-      "Der Augenblick, in dem jemand aufhört zu warten. Ob die Arbeit noch getan wird, sagt er nicht.",
+      "Timeout",
+      "Timeouts, Zeitüberschreitung, abgelaufen",
+      "Die längste Zeit, die ein Aufrufer auf eine Antwort wartet. Der Server kann die Anfrage danach trotzdem noch bearbeiten.",
     ],
   ),
   term(
     "back-pressure",
     [
-      "back-pressure",
       "backpressure",
-      "Whoever sends too much has to wait until there is room: the queue grows at the source, not at the server.",
+      "back-pressure",
+      "Slowing producers down to the rate a consumer can handle, so that work waits at the source instead of in the server's queue.",
     ],
     [
+      "Backpressure",
       "Gegendruck",
-      "Gegendrucks",
-      "Wer zu viel schickt, muss warten, bis Platz ist: Die Schlange wächst an der Quelle, nicht beim Server.",
+      "Produzenten werden auf das Tempo des Konsumenten gebremst, sodass Arbeit an der Quelle wartet statt in der Warteschlange des Servers.",
     ],
   ),
   term(
@@ -121,17 +125,21 @@ export const RUNTIME_TERMS: readonly GlossaryTerm[] = [
     [
       "circuit breaker",
       "circuit breakers, breaker",
-      "Stops asking somebody who does not answer, and tries again after a while. Nobody waits for nothing meanwhile.",
+      "Rejects calls to a failing dependency immediately instead of waiting for timeouts, and lets a trial call through after a delay.",
     ],
     [
       "Circuit Breaker",
       "Sicherung, Sicherungen",
-      "Fragt jemanden nicht mehr, der nicht antwortet, und versucht es nach einer Weile wieder. So lange wartet niemand umsonst.",
+      "Weist Aufrufe an einen gestörten Dienst sofort ab, statt auf Timeouts zu warten, und lässt nach einer Pause einen Probeaufruf durch.",
     ],
   ),
   term(
     "registry",
-    ["registry", "registries", "The directory that knows which process has which name."],
-    ["Registry", "Verzeichnis der Namen", "Das Verzeichnis, das weiß, welcher Prozess welchen Namen hat."],
+    ["registry", "registries", "A service that maps names to pids, so that a process can be found by name."],
+    [
+      "Registry",
+      "Verzeichnis der Namen",
+      "Ein Dienst, der Namen auf Pids abbildet, damit ein Prozess über seinen Namen gefunden wird.",
+    ],
   ),
 ];

@@ -34,7 +34,7 @@ export function measureLesson(lesson: LessonMeasure, seed: number, material: Les
   const figures = lesson.measure(open, searchesFrom(seed, material));
   for (const { checks } of runs) {
     const text = checks.firstViolation?.text;
-    assert(text === undefined, `lesson ${lesson.id}, seed ${seed}: an invariant is broken: ${text}`);
+    assert(text === undefined, `lesson ${lesson.id}, seed ${seed}: an invariant is violated: ${text}`);
   }
   return figures;
 }

@@ -14,7 +14,7 @@ export const LEARNING_AGENTS_PATH: LessonPath = {
 export const OPERATIONS_PATH: LessonPath = { position: 40, title: { en: "Operations", de: "Betrieb" } };
 export const ONE_CLASS_PATH: LessonPath = {
   position: 50,
-  title: { en: "A class of 90 minutes", de: "Eine Doppelstunde" },
+  title: { en: "A 90-minute class", de: "Eine Doppelstunde" },
 };
 
 /** The paths that these lessons name, sorted by position, each with its lessons in the given order. */

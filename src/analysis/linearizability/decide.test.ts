@@ -117,9 +117,9 @@ describe("the decider on registers", () => {
     if (verdict.kind !== "violation") throw new Error(verdict.kind);
     expect(verdict.evidence.prefix).toEqual(history.slice(0, 2));
     expect(verdictText(verdict)).toBe(
-      "violation: c read x → 1 (called at 0.000005 s, answered at 0.000006 s) cannot follow on x: 2 operations before " +
-        'it can be put in order, the last of them: a write x 1 → "ok"; b write x 2 → "ok"; in none of the states it ' +
-        "can meet is this the answer: 2",
+      "violation: c read x → 1 (called at 0.000005 s, returned at 0.000006 s) cannot be linearized on x: 2 operations before " +
+        'it can be linearized, ending with: a write x 1 → "ok"; b write x 2 → "ok"; no reachable state ' +
+        "gives this result: 2",
     );
   });
 

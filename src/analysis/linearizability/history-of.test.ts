@@ -58,10 +58,10 @@ describe("the history of a run", () => {
   });
 
   it("takes a client that tells nonsense for a mistake in the program", () => {
-    expect(() => historyOf([returned(1, "a", 1, "ok")])).toThrow("a has an answer to operation 1");
+    expect(() => historyOf([returned(1, "a", 1, "ok")])).toThrow("a has a response to operation 1");
     expect(() => historyOf([invoked(1, "a", 1), returned(2, "a", 2, "ok")])).toThrow("operation 2");
     expect(() => historyOf([invoked(1, "a", 1), invoked(2, "a", 2)])).toThrow(
-      "before the last one has ended",
+      "before its previous one has returned",
     );
   });
 });

@@ -19,13 +19,13 @@ export function historyOf(events: readonly DomainEvent[]): readonly Operation[] 
   for (const { name, data, atUs } of events) {
     if (name === "client.invoked") {
       const { client, id, op, key, value } = data as Invoked;
-      assert(!open.has(client), `${client} asks for operation ${id} before the last one has ended`);
+      assert(!open.has(client), `${client} invokes operation ${id} before its previous one has returned`);
       open.set(client, { id, place: operations.length });
       operations.push({ client, op, key, value, result: null, call: atUs });
     } else if (name === "client.returned") {
       const { client, id, outcome, result } = data as Returned;
       const asked = open.get(client);
-      assert(asked?.id === id, `${client} has an answer to operation ${id}, which is not under way`);
+      assert(asked?.id === id, `${client} has a response to operation ${id}, which is not pending`);
       open.delete(client);
       operations[asked.place] = ended(operations[asked.place] as Operation, outcome, { result, atUs });
     }

@@ -47,9 +47,9 @@ describe("histories as lines", () => {
   it.each([
     ["{", "this is not JSON"],
     ["[1]", "an operation is an object with client, op, key, value, result, call, return"],
-    [{ ...LINE, client: 1 }, "client must be a text; got 1"],
-    [{ ...LINE, op: undefined }, "op must be a text; got nothing"],
-    [{ ...LINE, key: null }, "key must be a text; got null"],
+    [{ ...LINE, client: 1 }, "client must be a string; got 1"],
+    [{ ...LINE, op: undefined }, "op must be a string; got nothing"],
+    [{ ...LINE, key: null }, "key must be a string; got null"],
     [{ ...LINE, call: -1 }, "call must be a whole number of µs from 0; got -1"],
     [{ ...LINE, return: 0.5 }, "return must be a whole number of µs from 0; got 0.5"],
     [{ ...LINE, return: 4 }, "return (4) is before call (5)"],

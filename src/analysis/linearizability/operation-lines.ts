@@ -43,9 +43,9 @@ function readOperation(line: string): Result<Operation> {
   const unknown = Object.keys(fields).find((name) => !FIELDS.includes(name));
   if (unknown !== undefined) return err(`there is no field "${unknown}"; known: ${FIELDS.join(", ")}`);
   const { client, op, key, value = null, result = null, call, return: returned } = fields;
-  if (typeof client !== "string") return err(`client must be a text; got ${shown(client)}`);
-  if (typeof op !== "string") return err(`op must be a text; got ${shown(op)}`);
-  if (typeof key !== "string") return err(`key must be a text; got ${shown(key)}`);
+  if (typeof client !== "string") return err(`client must be a string; got ${shown(client)}`);
+  if (typeof op !== "string") return err(`op must be a string; got ${shown(op)}`);
+  if (typeof key !== "string") return err(`key must be a string; got ${shown(key)}`);
   if (!isTime(call)) return err(`call must be a whole number of µs from 0; got ${shown(call)}`);
   const operation = { client, op, key, value, result, call };
   if (returned === undefined) return ok(operation);

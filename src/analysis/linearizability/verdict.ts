@@ -43,15 +43,15 @@ const SECOND_US = 1_000_000;
 /** The sentences of a piece of evidence. */
 export function evidenceText(evidence: Omit<Evidence, "text">): string {
   const { key, operation, prefix, states } = evidence;
-  const when = `called at ${seconds(operation.call)}, answered at ${seconds(operation.return)}`;
+  const when = `called at ${seconds(operation.call)}, returned at ${seconds(operation.return)}`;
   const told = prefix.slice(-TOLD).map(operationText).join("; ");
   const before =
     prefix.length === 0
-      ? "nothing before it could explain the answer"
-      : `${prefix.length} operations before it can be put in order, the last of them: ${told}`;
-  const found = `in none of the states it can meet is this the answer: ${states.join(" | ")}`;
+      ? "no earlier operation can explain the result"
+      : `${prefix.length} operations before it can be linearized, ending with: ${told}`;
+  const found = `no reachable state gives this result: ${states.join(" | ")}`;
   const where = key === undefined ? "" : ` on ${key}`;
-  return `${operationText(operation)} (${when}) cannot follow${where}: ${before}; ${found}`;
+  return `${operationText(operation)} (${when}) cannot be linearized${where}: ${before}; ${found}`;
 }
 
 /** A verdict as one line. */
@@ -66,7 +66,7 @@ export function verdictText(verdict: Verdict): string {
       return `violation: ${verdict.evidence.text}`;
     case "undecided": {
       const where = verdict.key === undefined ? "" : ` on ${verdict.key}`;
-      return `undecided: ${verdict.ordered} of ${verdict.of} operations${where} put in order after ${verdict.steps} steps`;
+      return `undecided: ${verdict.ordered} of ${verdict.of} operations${where} linearized after ${verdict.steps} steps`;
     }
   }
 }

@@ -14,15 +14,14 @@ const ENDS: Readonly<Record<Language, Ends>> = {
   en: {
     start: "“{title}” starts",
     not_here: "This event has not happened in this branch.",
-    too_large: "This world is too large to run a part of it again beside the one that is shown.",
-    forgotten: "Earlier causes are no longer kept.",
+    too_large: "This run is too large to replay in the background.",
+    forgotten: "Earlier causes are no longer retained.",
   },
   de: {
     start: "„{title}“ beginnt",
-    not_here: "Dieses Ereignis hat es in diesem Zweig nicht gegeben.",
-    too_large:
-      "Diese Welt ist zu groß, um einen Teil davon neben der gezeigten noch einmal laufen zu lassen.",
-    forgotten: "Frühere Ursachen werden nicht mehr aufbewahrt.",
+    not_here: "Dieses Ereignis gibt es in diesem Branch nicht.",
+    too_large: "Dieser Lauf ist zu groß, um ihn im Hintergrund erneut abzuspielen.",
+    forgotten: "Frühere Ursachen sind nicht mehr gespeichert.",
   },
 };
 

@@ -45,23 +45,23 @@ export function describeRecord(record: TraceRecord): string {
     case EVENT_KIND.message:
       return `handled ${what}`;
     case EVENT_KIND.resumed:
-      return "began to run";
+      return "started running";
     case EVENT_KIND.timed_out:
-      return "waited in vain: receive timeout";
+      return "receive timed out";
     case EVENT_KIND.exited:
       return `exited with reason ${what}`;
     case EVENT_KIND.exit_signal:
       return `got an exit signal: ${formatTerm((record.payload as readonly Term[])[2])}`;
     case EVENT_KIND.down:
-      return `was told that a monitored process is down: ${what}`;
+      return `got a DOWN message: ${what}`;
     case EVENT_KIND.dropped:
-      return `nobody was there to receive ${what}`;
+      return `dropped, no such process: ${what}`;
     case EVENT_KIND.timer_fired:
       return `timer fired: ${what}`;
     case EVENT_KIND.net_sent:
       return `sent to n${record.peerNode + 1}: ${what}`;
     case EVENT_KIND.net_lost:
-      return `lost on the way to n${record.peerNode + 1}: ${what}`;
+      return `lost in transit to n${record.peerNode + 1}: ${what}`;
     case EVENT_KIND.node_down:
       return record.peerNode === record.node
         ? "node crashed"
@@ -71,13 +71,13 @@ export function describeRecord(record: TraceRecord): string {
     case EVENT_KIND.limit:
       return `hit its ${what} limit`;
     case EVENT_KIND.input:
-      return `from outside: ${what}`;
+      return `external input: ${what}`;
     case EVENT_KIND.emitted: {
       const [event, data] = record.payload as readonly [string, Term];
       return `${event} ${formatTerm(data)}`;
     }
     case EVENT_KIND.finished:
-      return "finished the work it was doing";
+      return "finished its computation";
     case EVENT_KIND.link:
     case EVENT_KIND.unlink:
     case EVENT_KIND.monitor:

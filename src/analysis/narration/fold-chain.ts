@@ -73,18 +73,18 @@ type RoutineWords = Partial<Readonly<Record<EventKind, string>>> & { readonly an
 /** In plain words; those who know such systems are told the kinds, as the log has them. */
 const PLAIN: Partial<Readonly<Record<Level, RoutineWords>>> = {
   novice: {
-    [EVENT_KIND.timer_fired]: "routine: alarms that go off and are set again",
-    [EVENT_KIND.message]: "routine: messages that were dealt with",
+    [EVENT_KIND.timer_fired]: "routine: recurring timers",
+    [EVENT_KIND.message]: "routine: handled messages",
     [EVENT_KIND.net_sent]: "routine: messages between nodes",
-    [EVENT_KIND.spawned]: "routine: programs that start other programs",
-    any: "routine: steps of everyday work",
+    [EVENT_KIND.spawned]: "routine: process spawns",
+    any: "routine: background activity",
   },
   novice_de: {
-    [EVENT_KIND.timer_fired]: "Alltag: Wecker, die klingeln und neu gestellt werden",
-    [EVENT_KIND.message]: "Alltag: Nachrichten, die bearbeitet wurden",
-    [EVENT_KIND.net_sent]: "Alltag: Nachrichten zwischen Knoten",
-    [EVENT_KIND.spawned]: "Alltag: Programme, die andere Programme starten",
-    any: "Alltag: Schritte der täglichen Arbeit",
+    [EVENT_KIND.timer_fired]: "Routine: wiederkehrende Timer",
+    [EVENT_KIND.message]: "Routine: verarbeitete Nachrichten",
+    [EVENT_KIND.net_sent]: "Routine: Nachrichten zwischen Knoten",
+    [EVENT_KIND.spawned]: "Routine: Prozessstarts",
+    any: "Routine: Hintergrundaktivität",
   },
 };
 

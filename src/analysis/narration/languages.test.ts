@@ -98,7 +98,7 @@ describe("killing the leader", () => {
     const figures = (text: string) => text.replaceAll(",", ".").match(/[\d.]+ m?s/g);
     for (const { en, de } of outcomes) {
       expect(figures(de)).toEqual(figures(en));
-      expect(de).toMatch(/^n\d führt in Amtszeit \d+, .*; erwartet /);
+      expect(de).toMatch(/^n\d führt in Term \d+, .*; erwartet /);
     }
   });
 });
@@ -133,7 +133,7 @@ test("German figures with a unit have a comma, values of variables stay as they 
   const event = (name: string, data: Readonly<Record<string, number | string>>) =>
     tellEvent({ atUs: 0, node: 0, seq: 1, name, data }, String, "operator_de");
   expect(event("agent.evaluated", { agent: "agent_01", accuracy: 0.602 })).toBe(
-    "agent_01 liest 60,2 % der zurückgelegten Ziffern richtig.",
+    "agent_01 erreicht 60,2 % Genauigkeit auf den Validierungsdaten.",
   );
   const proposal = {
     number: 2,
@@ -142,7 +142,7 @@ test("German figures with a unit have a comma, values of variables stay as they 
     value: "0.018, 0.95",
   };
   expect(event("variables.proposal_opened", proposal)).toBe(
-    "Vorschlag 2, von außen: learning_rate = 0.018, momentum = 0.95. Die Agenten messen es.",
+    "Vorschlag 2, von einem Benutzer: learning_rate = 0.018, momentum = 0.95. Die Agenten evaluieren ihn.",
   );
 });
 
@@ -160,7 +160,7 @@ test("one is not many, in both languages", () => {
 test("routine steps of a chain are folded in German words", () => {
   const record = { node: 0, seq: 3, timeUs: 9, actor: 1, peerNode: 0, peer: 0, cause: undefined, payload: 0 };
   const { text } = foldOf([{ ...record, kind: 3 }], "novice_de");
-  expect(text).toMatch(/^Alltag: /);
+  expect(text).toMatch(/^Routine: /);
 });
 
 test("an invitation is one in both languages", () => {

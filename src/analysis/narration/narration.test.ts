@@ -62,11 +62,11 @@ describe("messages", () => {
     const where = { node: 3, seq: 3, timeUs: 9, actor: 4, peerNode: 4, peer: 0, cause: undefined };
     const payload = ["$gen_cast", ["raft", { kind: "vote_reply", granted: true }]];
     expect(tellRecord({ ...where, kind: EVENT_KIND.net_sent, payload }, byPid, "novice")).toBe(
-      "sent an answer to a request for votes to n5",
+      "sent a reply to a vote request to n5",
     );
     const tick = ["timeout", 7, "tick"];
     expect(tellRecord({ ...where, kind: EVENT_KIND.message, payload: tick }, byPid, "novice")).toBe(
-      "read its own alarm and dealt with it",
+      "processed a timer message",
     );
   });
 
@@ -147,7 +147,7 @@ describe("narration", () => {
         "novice",
       );
     expect(joined(1)).toBeUndefined();
-    expect(joined(2)).toEqual({ importance: 2, text: "n1 hears that n5 lives, and counts on it again." });
+    expect(joined(2)).toEqual({ importance: 2, text: "n1 learns that n5 is alive and has rejoined." });
   });
 
   test("no sentence of a real run has a hole in it", () => {
@@ -170,7 +170,7 @@ describe("narration", () => {
       data: { supervisor: new Pid(1, 7, 0), id: "agent_03", reason: "killed" },
     };
     expect(narrate(event, () => "agents")?.text).toBe(
-      "On n2, supervisor agents restarted agent_03 after it ended with killed.",
+      "On n2, supervisor agents restarted agent_03 after it exited with killed.",
     );
   });
 });
@@ -188,7 +188,7 @@ describe("outcomes", () => {
     run.advance(5_000_000, ALL);
     const outcome = outcomeOf(run.world, note, run.domain.since(note.domainFrom));
     expect(outcome.pending).toBe(false);
-    expect(outcome.text).toMatch(/^n\d became the leader of term \d+, [\d.]+ (ms|s) after n\d was crashed/);
+    expect(outcome.text).toMatch(/^n\d became the leader of term \d+, [\d.]+ (ms|s) after n\d crashed/);
   });
 
   test("where a service elects the leader, the sentence is about that one", () => {
@@ -201,11 +201,11 @@ describe("outcomes", () => {
       return note === undefined ? "" : outcomeOf(run.world, note, run.domain.since(note.domainFrom)).text;
     };
     expect(textAt(2_510_000, "n1")).toBe(
-      "n1 was crashed. n2, n3, n4 and n5 are still a majority (4 of 5) and can commit.",
+      "n1 crashed. n2, n3, n4 and n5 are still a majority (4 of 5) and can commit.",
     );
     // The script crashes n5 at 3 s.
-    expect(textAt(3_050_000, "n5")).toContain("wait for a heartbeat");
-    expect(textAt(5_000_000, "n5")).toBe("n4 was elected leader of term 8, 401 ms after n5 was crashed.");
+    expect(textAt(3_050_000, "n5")).toContain("get no more heartbeats");
+    expect(textAt(5_000_000, "n5")).toBe("n4 was elected leader of term 8, 401 ms after n5 crashed.");
   });
 
   test("cutting off a minority without the leader says who can still commit", () => {

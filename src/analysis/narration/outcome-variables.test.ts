@@ -33,7 +33,7 @@ function toldAt(run: Run, seconds: number, language: "en" | "de" = "en"): string
 
 test("a proposal that reaches no leader is pending, then lost, whatever the agents propose meanwhile", () => {
   const run = runWith([3, ISOLATE], [5, PROPOSE]);
-  expect(toldAt(run, 12)).toMatch(/^n1 has the proposal for learning_rate but reaches no majority/);
+  expect(toldAt(run, 12)).toMatch(/^n1 has the proposal for learning_rate but cannot reach a majority/);
   expect(run.inputEffects.some(({ name }) => name === "variables.proposal_decided")).toBe(true);
   expect(toldAt(run, 16)).toBe(
     "Your proposal learning_rate = 0.05 was lost: no leader answered it, and no vote was held.",
@@ -73,6 +73,6 @@ test("an order is not answered by an earlier one, and one that changes nothing s
     { kind: "freeze", target },
     { kind: "release", target },
   ] as const;
-  expect(toldAt(runWith([1.5, freeze], [1.501, release]), 2)).toMatch(/^learning_rate was released/);
+  expect(toldAt(runWith([1.5, freeze], [1.501, release]), 2)).toMatch(/^learning_rate was unfrozen/);
   expect(toldAt(runWith([1.5, freeze], [1.8, freeze]), 2.2)).toBe("learning_rate is already frozen.");
 });

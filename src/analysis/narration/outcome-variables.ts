@@ -1,5 +1,5 @@
 /**
- * What became of a user's proposal, a burst of them, or an operator's order about a variable.
+ * The outcome of a user's proposal, a burst of proposals, or an operator's request about a variable.
  *
  * Invariant: only events that answer this request are credited to it. Once a proposal is open it is followed by its id.
  */

@@ -43,26 +43,26 @@ test("figure 8 is told as what it shows: an entry on a majority that nobody was 
   expect(lastWords(openRun("figure-8", 1), 7_000_000)).toMatchObject({
     "0.2 s: let n1 stand for election": "n1 was elected and leads in term 1, 40 ms later.",
     "1 s: cut the links n1 > n3, n1 > n4, n1 > n5":
-      "The leader n1 no longer reaches a majority. The others are going to elect another one…",
+      "The leader n1 no longer reaches a majority. The others will elect a new one…",
     "1.1 s: propose colour = blue":
       "The write of blue is entry 2 on n1 and n2 (2 of 5), and not committed yet…",
-    "2.6 s: heal every link": "Enough nodes are there to decide, but none of them leads yet…",
+    "2.6 s: heal every link": "A quorum is available, but no leader has been elected yet…",
     "4 s: let n5 stand for election":
-      "n5 was elected and leads in term 4, 40 ms later. n5 has replaced entry 2 of term 1: it had reached 3 of 5 servers but was never committed, so nobody had been promised it.",
+      "n5 was elected and leads in term 4, 40 ms later. n5 has overwritten entry 2 of term 1: it had reached 3 of 5 servers but was never committed or acknowledged.",
     "6 s: restart node n1":
-      "All 5 nodes agree again 140 ms later: every log holds entry 3. n5 has replaced 2 entries that were never committed, so nobody had been promised them.",
+      "All 5 nodes agree again 140 ms later: every log holds entry 3. n5 has overwritten 2 entries that were never committed or acknowledged.",
   });
 });
 
 test("where a service elects a leader, that one is meant, and the log's is told apart", () => {
   const run = new Run(optionsFor("cluster-services", 42, {}));
   run.advance(2_000_000, ALL);
-  expect(told(run)).toMatch(/\. n2 has led all along\. The log has a leader of its own: n5\.$/);
+  expect(told(run)).toMatch(/\. n2 is still the leader\. The Raft log has its own leader: n5\.$/);
   expect(told(run, "de")).toMatch(
-    /\. n2 führt seitdem ununterbrochen\. Das Log hat einen eigenen Anführer: n5\.$/,
+    /\. n2 führt seitdem ununterbrochen\. Das Log hat einen eigenen Leader: n5\.$/,
   );
   run.advance(9_000_000, ALL);
-  expect(told(run)).toMatch(/n1, n2 and n3 .* can commit\. n2 has led all along\.$/);
+  expect(told(run)).toMatch(/n1, n2 and n3 .* can commit\. n2 is still the leader\.$/);
 });
 
 test("a proposal that the guard has taken back says so, and why", () => {
@@ -71,16 +71,16 @@ test("a proposal that the guard has taken back says so, and why", () => {
   expect(told(run)).toBe("The proposal learning_rate = 0.55 was accepted 212 ms later (6 for, 4 against).");
   run.advance(5_000_000, ALL);
   expect(told(run)).toBe(
-    "The proposal learning_rate = 0.55 was accepted, and taken back by the guard after 2.29 s, because 3 agents learnt clearly worse with it: learning_rate = 0.002 again.",
+    "The proposal learning_rate = 0.55 was accepted, then rolled back by the guard after 2.29 s, because 3 agents trained clearly worse with it: learning_rate = 0.002 again.",
   );
-  expect(told(run, "de")).toMatch(/nach 2,29 s vom Wächter zurückgenommen, weil 3 Agenten/);
+  expect(told(run, "de")).toMatch(/nach 2,29 s automatisch zurückgerollt, weil 3 Agenten/);
 });
 
 test("a proposal on the smaller side of a cut is not said to be on its way", () => {
   const run = openRun("partition-3-2", 42);
   run.advance(9_000_000, ALL);
   expect(told(run)).toBe(
-    "n1 has the proposal for learning_rate but reaches no majority: nobody can decide on it there…",
+    "n1 has the proposal for learning_rate but cannot reach a majority to decide on it…",
   );
 });
 
@@ -105,14 +105,14 @@ describe("a process that is killed", () => {
 
   test("where no supervisor looks after it stays dead", () => {
     expect(told(having("who-noticed", 500_000, kill("test_cleaner"), 500_000))).toBe(
-      "test_cleaner is dead. No supervisor has taken notice, so nobody starts it again.",
+      "test_cleaner has exited. It has no supervisor, so it is not restarted.",
     );
   });
 
   test("is not blamed for a supervisor elsewhere that gives up", () => {
     const run = having("supervision-strategies", 5_300_000, kill("temporary"), 500_000);
     expect(run.inputEffects.some(({ name }) => name === "otp.restart_intensity_reached")).toBe(true);
-    expect(told(run)).toBe("temporary ended with reason killed, and its supervisor does not start it again.");
+    expect(told(run)).toBe("temporary exited with reason killed, and its supervisor does not restart it.");
   });
 });
 
@@ -136,25 +136,25 @@ describe("a cut", () => {
     expect(told(cutOff(2))).toMatch(
       /^2 links are cut\. .* are still a majority \(3 of 5\) and can commit\.$/,
     );
-    expect(told(cutOff(3))).toMatch(
-      /^n\d led before, but no longer reaches a majority and can commit nothing/,
-    );
+    expect(told(cutOff(3))).toMatch(/^The old leader n\d no longer reaches a majority and cannot commit/);
   });
 
   test("where nothing is decided together only parts the sides, and names taken twice are told when it heals", () => {
     const run = openRun("split-heal-registry", 42);
     run.advance(5_000_000, ALL);
-    expect(told(run)).toBe("The network is cut. Each side goes on by itself: n1, n2 and n3 | n4 and n5.");
+    expect(told(run)).toBe(
+      "The network is partitioned. The partitions run independently: n1, n2 and n3 | n4 and n5.",
+    );
     run.advance(11_000_000, ALL);
     expect(told(run)).toBe(
-      "The nodes hear each other again. 3 names had been taken twice: each newer holder has given its name up.",
+      "The nodes are connected again. 3 names were registered twice: each newer registration was dropped.",
     );
   });
 
   test("that makes two leaders of a bully election says that there are two", () => {
     const run = openRun("bully-election", 42);
     run.advance(14_000_000, ALL);
-    expect(told(run)).toBe("The network is cut. n3 and n5 each believe that they lead.");
+    expect(told(run)).toBe("The network is partitioned. n3 and n5 each consider themselves the leader.");
   });
 });
 
@@ -164,7 +164,7 @@ test("a leader that is suspended is replaced; a server that stands against one t
     target: String(readLeader(world.nodes)?.process.pid),
   });
   expect(told(having("learning-cluster", 2_000_000, suspend, 20_000))).toMatch(
-    /heartbeat that does not come…$/,
+    /wait for their election timeouts…$/,
   );
   expect(told(having("learning-cluster", 2_000_000, suspend, 1_500_000))).toMatch(
     /wait in its mailbox\. The leader has changed once since: n\d leads now, in term 2\.$/,
@@ -181,5 +181,5 @@ test("a leader that is suspended is replaced; a server that stands against one t
 test("a link that comes and goes: whether the leader has stayed", () => {
   const run = openRun("flapping-link", 1);
   run.advance(6_000_000, ALL);
-  expect(told(run)).toMatch(/^Done: flap n1 - n2 .*\. n1 has led all along\.$/);
+  expect(told(run)).toMatch(/^Done: flap n1 - n2 .*\. n1 is still the leader\.$/);
 });

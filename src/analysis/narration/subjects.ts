@@ -7,31 +7,31 @@ type Subjects = Readonly<Record<string, string>>;
 
 /** In the order in which they are looked for: what is inside an envelope tells more than the envelope. */
 const ENGLISH: Subjects = {
-  timeout: "its own alarm",
-  EXIT: "the news that a process has ended",
-  DOWN: "the news that a process has ended",
-  append: "what is new from the leader",
-  heartbeat: "a sign of life of the leader",
-  append_reply: "an answer to the leader",
-  request_vote: "a request for its vote",
-  pre_vote: "the question whether it could win an election",
-  vote_reply: "an answer to a request for votes",
-  $gen_call: "a question that wants an answer",
-  $gen_cast: "a notice",
+  timeout: "a timer message",
+  EXIT: "a notice that a process has exited",
+  DOWN: "a notice that a process has exited",
+  append: "new log entries from the leader",
+  heartbeat: "a heartbeat from the leader",
+  append_reply: "a reply to the leader",
+  request_vote: "a vote request",
+  pre_vote: "a pre-vote request",
+  vote_reply: "a reply to a vote request",
+  $gen_call: "a call (a request that expects a reply)",
+  $gen_cast: "a cast (a one-way message)",
 };
 
 const GERMAN: Subjects = {
-  timeout: "den eigenen Wecker",
+  timeout: "eine Timer-Nachricht",
   EXIT: "die Nachricht vom Ende eines Prozesses",
   DOWN: "die Nachricht vom Ende eines Prozesses",
-  append: "Neues vom Anführer",
-  heartbeat: "ein Lebenszeichen des Anführers",
-  append_reply: "eine Antwort an den Anführer",
-  request_vote: "eine Bitte um Stimmen",
-  pre_vote: "die Frage, ob eine Wahl zu gewinnen wäre",
-  vote_reply: "eine Antwort auf die Bitte um Stimmen",
-  $gen_call: "eine Frage, die eine Antwort will",
-  $gen_cast: "eine Mitteilung",
+  append: "neue Log-Einträge vom Leader",
+  heartbeat: "einen Heartbeat des Leaders",
+  append_reply: "eine Antwort an den Leader",
+  request_vote: "eine Stimmanfrage",
+  pre_vote: "eine Pre-Vote-Anfrage",
+  vote_reply: "eine Antwort auf eine Stimmanfrage",
+  $gen_call: "einen Call (eine Anfrage mit Antwort)",
+  $gen_cast: "einen Cast (eine Nachricht ohne Antwort)",
 };
 
 const SUBJECTS: Readonly<Record<Language, Subjects>> = { en: ENGLISH, de: GERMAN };

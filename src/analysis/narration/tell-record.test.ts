@@ -16,9 +16,9 @@ const tell = (kind: EventKind, payload: Term) =>
 
 test("a spawned process did not spawn itself", () => {
   expect(tell(EVENT_KIND.spawned, "consensus")).toMatchObject({
-    novice: "was started, as a small program of its own",
+    novice: "was started as a new process",
     operator: "was spawned as consensus",
-    novice_de: "wurde gestartet, als eigenes kleines Programm",
+    novice_de: "wurde als neuer Prozess gestartet",
   });
 });
 
@@ -27,18 +27,18 @@ describe("a message", () => {
 
   test("is told by what it is about, in German too", () => {
     expect(tell(EVENT_KIND.net_sent, vote)).toMatchObject({
-      novice: "sent an answer to a request for votes to n5",
-      novice_de: "hat eine Antwort auf die Bitte um Stimmen an n5 geschickt",
+      novice: "sent a reply to a vote request to n5",
+      novice_de: "hat eine Antwort auf eine Stimmanfrage an n5 geschickt",
     });
     expect(tell(EVENT_KIND.message, vote)["novice_de"]).toBe(
-      "hat eine Antwort auf die Bitte um Stimmen gelesen und bearbeitet",
+      "hat eine Antwort auf eine Stimmanfrage verarbeitet",
     );
   });
 
   test("that nobody has words for is a message", () => {
     expect(tell(EVENT_KIND.message, 7)).toMatchObject({
-      novice: "read a message and dealt with it",
-      novice_de: "hat eine Nachricht gelesen und bearbeitet",
+      novice: "processed a message",
+      novice_de: "hat eine Nachricht verarbeitet",
     });
   });
 });

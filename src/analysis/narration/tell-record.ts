@@ -48,37 +48,37 @@ type Tell = (record: TraceRecord) => string;
 const to = ({ peerNode }: TraceRecord): string => nodeText(peerNode);
 
 const NOVICE: Readonly<Record<EventKind, Tell>> = {
-  [EVENT_KIND.boot]: ({ node }) => `the computer ${nodeText(node)} was switched on`,
-  [EVENT_KIND.spawned]: () => "was started, as a small program of its own",
-  [EVENT_KIND.message]: (record) => `read ${subjectOf(record.payload, "en")} and dealt with it`,
-  [EVENT_KIND.resumed]: () => "began to work",
-  [EVENT_KIND.timed_out]: () => "stopped waiting: no answer came in time",
-  [EVENT_KIND.exited]: ({ payload }) => `ended ${manner(payload)}`,
+  [EVENT_KIND.boot]: ({ node }) => `node ${nodeText(node)} was started`,
+  [EVENT_KIND.spawned]: () => "was started as a new process",
+  [EVENT_KIND.message]: (record) => `processed ${subjectOf(record.payload, "en")}`,
+  [EVENT_KIND.resumed]: () => "began its work",
+  [EVENT_KIND.timed_out]: () => "timed out: no reply came in time",
+  [EVENT_KIND.exited]: ({ payload }) => `exited ${manner(payload)}`,
   [EVENT_KIND.exit_signal]: () =>
-    "was told that a process it depends on has ended, or that it must end itself",
-  [EVENT_KIND.link]: () => "tied its fate to another process: if one fails, the other is told",
-  [EVENT_KIND.unlink]: () => "untied its fate from another process",
-  [EVENT_KIND.monitor]: () => "another process asked to be told when this one ends",
-  [EVENT_KIND.demonitor]: () => "another process no longer wants to be told when this one ends",
-  [EVENT_KIND.down]: () => "heard that a process it watched has ended",
-  [EVENT_KIND.dropped]: () => "a message came too late: the process it was for no longer exists",
-  [EVENT_KIND.timer_fired]: () => "an alarm it had set went off",
+    "got an exit signal: a linked process has exited, or it is being told to stop",
+  [EVENT_KIND.link]: () => "was linked to another process: if one fails, the other gets an exit signal",
+  [EVENT_KIND.unlink]: () => "was unlinked from another process",
+  [EVENT_KIND.monitor]: () => "is now monitored by another process",
+  [EVENT_KIND.demonitor]: () => "is no longer monitored by another process",
+  [EVENT_KIND.down]: () => "was notified that a process it monitors has exited",
+  [EVENT_KIND.dropped]: () => "a message was dropped: its recipient no longer exists",
+  [EVENT_KIND.timer_fired]: () => "a timer it had set expired",
   [EVENT_KIND.net_sent]: (record) => `sent ${subjectOf(record.payload, "en")} to ${to(record)}`,
   [EVENT_KIND.net_lost]: (record) =>
-    `${subjectOf(record.payload, "en")} got lost on the way to ${to(record)}`,
+    `${subjectOf(record.payload, "en")} was lost on the way to ${to(record)}`,
   [EVENT_KIND.node_down]: (record) =>
-    record.peerNode === record.node ? "the computer failed" : `can no longer reach ${to(record)}`,
+    record.peerNode === record.node ? "the node went down" : `can no longer reach ${to(record)}`,
   [EVENT_KIND.node_up]: (record) => `can reach ${to(record)}`,
-  [EVENT_KIND.limit]: () => "used more than it is allowed to",
-  [EVENT_KIND.input]: () => "somebody outside changed something",
-  [EVENT_KIND.emitted]: () => "told the observers something",
-  [EVENT_KIND.finished]: () => "finished what it was busy with",
+  [EVENT_KIND.limit]: () => "exceeded a resource limit",
+  [EVENT_KIND.input]: () => "a user or script intervened",
+  [EVENT_KIND.emitted]: () => "reported an event",
+  [EVENT_KIND.finished]: () => "finished the work it was doing",
 };
 
 function manner(reason: Term): string {
-  if (reason === "normal") return "by itself; its work was done";
+  if (reason === "normal") return "normally; its work was done";
   if (reason === "killed" || reason === "kill") return "because it was killed";
   const first = Array.isArray(reason) ? reason[0] : reason;
-  if (first === "shutdown") return "in good order, because it was asked to";
-  return "because something in it, or in what it depends on, went wrong";
+  if (first === "shutdown") return "because it was asked to shut down";
+  return "because of an error in it or in a linked process";
 }

@@ -1,4 +1,4 @@
-/** What is written down of a run at every whole virtual second, for curves over time. */
+/** Samples a run's metrics once per virtual second, for time series. */
 
 import type { World } from "../../engine/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";

@@ -1,6 +1,6 @@
 /**
- * How well the agents do: the newest held-out accuracy each has reported, and when the proposals came to what. Fed by
- * domain events, so that it knows times the replicated state rightly does not.
+ * Each agent's latest held-out accuracy, and the timing of proposals. Built from domain events, because the replicated
+ * state holds no timestamps.
  *
  * Invariant: what it holds is replaced, never changed, so that a capture is a handful of references.
  */

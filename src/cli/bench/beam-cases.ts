@@ -22,7 +22,7 @@ export const BEAM_SHAPES: Readonly<Record<string, BeamShape>> = {
   ping_pong_payload: {
     metric: "pingpong_payload.msgs",
     published: [1_400_000, 1_600_000],
-    note: "the BEAM copies the message, we share it",
+    note: "the BEAM copies the message; the simulator shares it",
   },
   ring: { metric: "ring.hops", published: [4_900_000, 5_650_000] },
   ring_1m: { metric: "bigring.hops", published: [1_360_000, 1_450_000] },
@@ -41,14 +41,14 @@ export const BEAM_SHAPES: Readonly<Record<string, BeamShape>> = {
   restarts_10k: {
     metric: "suprestart_burst.rate",
     published: [183_000, 187_000],
-    note: "the BEAM's best rate, from 100 children: at 10,000 it walks its list of restarts and makes 5 k per second",
+    note: "the BEAM's best rate, with 100 children: with 10,000 it scans its restart list and manages 5 k per second",
   },
   supervised_start: { metric: "supstart.rate", published: [91_000, 105_000] },
   supervised_stop: { metric: "supstart.stop", secondsFor: 100_000, published: [167_000, 200_000] },
   timers_1m: {
     metric: "timers.cpu",
     published: [650_000, 650_000],
-    note: "by processor time, since real timers are due in real time",
+    note: "in CPU time, since real timers fire in real time",
   },
   timers_cancelled: { metric: "timer_cancel.rate" },
   table_lookup: { metric: "ets.lookup", published: [3_100_000, 4_400_000] },
@@ -66,7 +66,7 @@ export const BEAM_SHAPES: Readonly<Record<string, BeamShape>> = {
   idle_servers_1m: {
     metric: "spawn1m.rate",
     published: [500_000, 500_000],
-    note: "started and answered here, only spawned there",
+    note: "started and acknowledged here, only spawned on the BEAM",
   },
   idle_generators_1m: { metric: "spawn1m.rate", published: [500_000, 500_000] },
 };

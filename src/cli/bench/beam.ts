@@ -68,7 +68,7 @@ function answersOf(child: ChildProcess): { next(): Promise<readonly string[]> } 
   let wake: (() => void) | undefined;
   let ended: Error | undefined;
   const end = (reason: string): void => {
-    ended ??= new Error(`the BEAM ended: ${reason}`);
+    ended ??= new Error(`the BEAM exited: ${reason}`);
     wake?.();
   };
   child.once("error", ({ message }) => end(message));

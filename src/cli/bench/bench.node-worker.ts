@@ -1,4 +1,4 @@
-/** An isolate in Node: a process of its own, so that its processor time and its heap are nobody else's. */
+/** A benchmark isolate in Node: a separate process, so that its CPU time and heap are measured alone. */
 
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";

@@ -79,7 +79,7 @@ describe("measuring a shape", () => {
 
   test("answers with what went wrong instead of ending the isolate", async () => {
     const answer = await carryOut({ kind: "measure", order: order("rong") }, steppingHost());
-    expect(answer).toMatchObject({ error: expect.stringContaining('no shape "rong"') });
+    expect(answer).toMatchObject({ error: expect.stringContaining('no benchmark case "rong"') });
   });
 });
 
@@ -307,8 +307,8 @@ describe("a session", () => {
     const { json, text, differing } = reportOf(options("--shape", "ring,network"), outcome, beam.title);
     expect(differing).toEqual([]);
     expect(text).toMatch(/^ring +hops\/s +50\.0 +2x or 11\.0 M +4x +100 +2\.00x +4\.00x +floor/m);
-    expect(text).toContain("a: geometric mean over 1 shapes, by the wall: 2.00x the BEAM.");
-    expect(text).toContain("Every shape has one hash");
+    expect(text).toContain("a: geometric mean over 1 cases, by wall time: 2.00x the BEAM.");
+    expect(text).toContain("Every case has the same hash");
     expect(json).toMatchObject({ version: 2, method: { isolates: "mixed", runs: 2 }, differing: [] });
   });
 

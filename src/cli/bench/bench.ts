@@ -13,20 +13,20 @@ import { runSession, type SessionOutcome } from "./session.ts";
 
 const USAGE = `usage: npm run -s cli -- bench [options]
 
-  --shape ID[,ID]   only these shapes
+  --shape ID[,ID]   only these benchmark cases
   --engine NAME     node (default), chromium, firefox, both (node and chromium), or all; browsers need the development
-                    tools; CHROMIUM_PATH and FIREFOX_PATH name their program files
-  --beam            measure the BEAM in the same session; done anyway when erl is there, unless --quick or --slopes
+                    tools; CHROMIUM_PATH and FIREFOX_PATH name their executables
+  --beam            measure the BEAM in the same session; the default when erl is installed, unless --quick or --slopes
   --no-beam         quote the published BEAM figures instead
-  --runs N          whole runs, each in isolates of its own: 3, or 1 with --quick or --slopes
-  --by CLOCK        what rates and verdicts go by: wall (default), or cpu, processor time, for a machine with neighbours
-  --fresh           a new isolate for every shape: the best case; otherwise all shapes share one, as in a real program
+  --runs N          complete runs, each in fresh isolates: 3, or 1 with --quick or --slopes
+  --by CLOCK        clock for rates and verdicts: wall (default), or cpu for a machine under other load
+  --fresh           a new isolate for every case (most favourable); otherwise all cases share one, as in a real program
   --slopes          ns per operation with 1,000 to 1,000,000 processes, timers or rows
-  --quick           smaller worlds: seconds instead of minutes, and rougher figures
+  --quick           smaller workloads: seconds instead of minutes, and noisier results
   --json            print one JSON object, {version: 2, ...}
 
-A figure is the median over whole runs of the median over their passes, with the spread over the runs. Exit code 0; 1
-when hashes differ between passes or engines, 2 for a wrong command. docs/benchmarks.md says how to read the table.`;
+A result is the median over runs of each run's median pass, with the spread across runs. Exit code 0; 1
+when hashes differ between passes or engines, 2 for a usage error. docs/benchmarks.md says how to read the table.`;
 
 /** A full session with everything stays below this. */
 const LIMIT_MS = 12 * 60_000;
@@ -39,7 +39,7 @@ const ENGINES: Readonly<Record<EngineName, () => Engine>> = {
 
 export const benchCommand: Subcommand = {
   name: "bench",
-  summary: "measure messages, calls, spawns, restarts, timers and tables per second, beside the BEAM",
+  summary: "benchmark messages, calls, spawns, restarts, timers and ETS tables against the BEAM",
   usage: USAGE,
   async run(args) {
     const read = readOptions(args);

@@ -73,7 +73,7 @@ export function warmUpAll(): void {
 export async function measure(order: Order, host: Host): Promise<Sample> {
   const shape = ensure(
     BENCH_CASES.find(({ id }) => id === order.id),
-    `there is no shape "${order.id}"`,
+    `there is no benchmark case "${order.id}"`,
   );
   const taken: Taken[] = [];
   const startMs = host.nowMs();

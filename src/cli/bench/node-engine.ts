@@ -27,7 +27,7 @@ export function nodeEngine(): Engine {
         end();
         resolve({ isLate: true });
       };
-      current.once("exit", (code) => settle(() => reject(new Error(`Node ended with ${code}`))));
+      current.once("exit", (code) => settle(() => reject(new Error(`Node exited with ${code}`))));
       current.once("message", (answer: Answer) => settle(() => resolve(answer)));
       current.send(task);
     });

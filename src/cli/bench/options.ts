@@ -60,7 +60,9 @@ export function shapesNamed(ids: readonly string[] | undefined): Result<readonly
   if (ids === undefined) return ok(BENCH_CASES);
   const unknown = ids.find((id) => !BENCH_CASES.some((shape) => shape.id === id));
   if (unknown !== undefined) {
-    return err(`there is no shape "${unknown}"; known: ${BENCH_CASES.map(({ id }) => id).join(", ")}`);
+    return err(
+      `there is no benchmark case "${unknown}"; known: ${BENCH_CASES.map(({ id }) => id).join(", ")}`,
+    );
   }
   return ok(BENCH_CASES.filter(({ id }) => ids.includes(id)));
 }

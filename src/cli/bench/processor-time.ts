@@ -1,4 +1,4 @@
-/** Processor time of a process and its descendants, read from Linux's /proc; elsewhere nobody can tell. */
+/** CPU time of a process and its descendants, read from Linux's /proc; unavailable elsewhere. */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 

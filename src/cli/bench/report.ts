@@ -55,10 +55,10 @@ export function reportOf(
 const isMeasured = (samples: readonly Sample[]): boolean => samples.length > 0;
 
 function hashSentence(engines: number, differing: readonly string[]): string {
-  if (differing.length > 0) return `The hashes of these shapes differ: ${differing.join(", ")}.`;
+  if (differing.length > 0) return `The hashes of these cases differ: ${differing.join(", ")}.`;
   return engines > 1
-    ? "Every shape has one hash, in all passes of all engines."
-    : "Every shape has one hash in all passes.";
+    ? "Every case has the same hash in all passes of all engines."
+    : "Every case has the same hash in all passes.";
 }
 
 function slopeReport({ samples, titles }: SessionOutcome, method: object): Report {

@@ -42,7 +42,7 @@ export async function runSession(plan: SessionPlan, nowMs: () => number): Promis
   while (runs < plan.runs) {
     const elapsedMs = nowMs() - startMs;
     if (runs > 0 && elapsedMs + elapsedMs / runs > plan.limitMs) {
-      plan.say(`stopped after ${runs} of ${plan.runs} whole runs: another would take too long`);
+      plan.say(`stopped after ${runs} of ${plan.runs} runs: another would take too long`);
       break;
     }
     const isOver = (): boolean => nowMs() - startMs > plan.limitMs;
@@ -63,7 +63,7 @@ async function wholeRun(
   if (!plan.isFresh) for (const engine of plan.engines) await openWarm(engine);
   for (const order of plan.orders) {
     if (isOver()) {
-      plan.say(`stopped before ${order.id}: the time is over; --shape measures some shapes only`);
+      plan.say(`stopped before ${order.id}: out of time; use --shape to measure fewer cases`);
       break;
     }
     const name = nameFor(order.id);
@@ -86,7 +86,7 @@ async function measureWith(engine: Engine, order: Order, plan: SessionPlan, samp
   const sample = await engine.measure(order);
   const what = `${engine.title()} ${order.id}${order.ofPopulation ? ` of ${order.size}` : ""}`;
   own.set(order, sample === undefined ? [] : [...(before ?? []), sample]);
-  plan.say(sample === undefined ? `${what}: given up after ${order.timeoutMs / 1_000} s` : what);
+  plan.say(sample === undefined ? `${what}: timed out after ${order.timeoutMs / 1_000} s` : what);
   if (sample === undefined && !plan.isFresh) await openWarm(engine);
 }
 

@@ -1,4 +1,4 @@
-/** The little statistics that figures need: quantiles by rank, spreads, and the mean of ratios. */
+/** Benchmark statistics: rank quantiles, spreads and the geometric mean. */
 
 /** The value at a share of the sorted values, an actual one of them; NaN when there are none. */
 export function quantileOf(values: readonly number[], share: number): number {

@@ -75,7 +75,7 @@ export function remarks(
 ): readonly string[] {
   const lines =
     title === undefined
-      ? ["BEAM: published figures (*), not measured here; ratios below 2 say nothing."]
+      ? ["BEAM: published figures (*), not measured here; ratios below 2 are not meaningful."]
       : [
           `BEAM: ${title}, one scheduler, measured in this session${runs.length === 0 ? "" : "; * published"}.`,
         ];
@@ -83,17 +83,15 @@ export function remarks(
     const { engine } = figures;
     const reached = rows.flatMap(({ entries }) => entries.filter((entry) => entry.engine === engine));
     const count = (verdict: string): number => reached.filter((entry) => entry.verdict === verdict).length;
-    const asked = engine.startsWith("Firefox") ? ", asked for half of each floor" : "";
+    const asked = engine.startsWith("Firefox") ? ", with each floor halved" : "";
     lines.push(
       `${engine}: ${count("target")} at the target, ${count("floor")} at the floor, ${count("below")} below${asked}.`,
     );
     for (const clock of ["wall", "cpu"] as const) {
       const { mean, shapes } = meanRatio(rows, engine, clock);
-      const by = clock === "wall" ? "the wall" : "processor time";
+      const by = clock === "wall" ? "wall time" : "CPU time";
       if (shapes > 0)
-        lines.push(
-          `${engine}: geometric mean over ${shapes} shapes, by ${by}: ${mean.toFixed(2)}x the BEAM.`,
-        );
+        lines.push(`${engine}: geometric mean over ${shapes} cases, by ${by}: ${mean.toFixed(2)}x the BEAM.`);
     }
     for (const [shape, ns] of payloadCost(figures))
       lines.push(`${engine}: keeping payloads costs ${ns.toFixed(1)} ns a record in ${shape}.`);

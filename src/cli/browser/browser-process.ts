@@ -29,7 +29,7 @@ export async function startBrowser(
   const detached = process.platform !== "win32";
   const child = spawn(file, browser.args(folder, url), { stdio: "ignore", detached, env });
   child.once("error", (error) => onEnd(`${file}: ${error.message}`));
-  child.once("exit", (code) => onEnd(`${file} ended with ${code}`));
+  child.once("exit", (code) => onEnd(`${file} exited with ${code}`));
   return {
     pid: child.pid,
     title,
@@ -53,7 +53,7 @@ async function startScreen(
       reject(new Error(`${file} did not start`));
     }, SCREEN_TIMEOUT_MS);
     child.once("error", reject);
-    child.once("exit", (code) => reject(new Error(`${file} ended with ${code}`)));
+    child.once("exit", (code) => reject(new Error(`${file} exited with ${code}`)));
     child.stdout?.once("data", (number: Buffer) => {
       clearTimeout(late);
       resolve(`:${number.toString("utf8").trim()}`);

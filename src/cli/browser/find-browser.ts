@@ -1,5 +1,5 @@
 /**
- * Where a browser is on this machine, and how it is started on a page without anybody looking.
+ * Locates an installed browser and gives the arguments to start it headless.
  *
  * CHROMIUM_PATH, FIREFOX_PATH and WEBKIT_PATH name another file. WebKit is the MiniBrowser of WebKitGTK (Debian:
  * libwebkit2gtk-4.1-0); it has no mode without a screen, so it is given one that nobody sees, Xvfb, where there is one.

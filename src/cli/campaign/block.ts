@@ -1,6 +1,5 @@
 /**
- * A block: seeds of one scenario, one after the other. It is plain data, so that any thread can carry it out, and the
- * report is the same whoever did.
+ * A block of consecutive seeds of one scenario. It is plain data, so any thread can run it and produce the same report.
  */
 
 import { runSeed, type SeedOptions, type SeedOutcome } from "../../analysis/campaign/seed-run.ts";

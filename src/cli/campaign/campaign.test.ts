@@ -68,14 +68,12 @@ describe("campaign", () => {
     await campaignCommand.run(["--plant", "supervisor_ignores_intensity", "--seeds", "10", "--threads", "1"]);
     expect(out).toMatch(/^FAILED supervision-basics seed \d+: restart_intensity at t \d+\.\d{6} s$/m);
     expect(out).toMatch(/^ {2}\d+ faults, \d+ after shrinking:$/m);
-    expect(out).toMatch(/again: .* --first \d+ --seeds 1 --plant supervisor_ignores_intensity$/m);
+    expect(out).toMatch(/reproduce: .* --first \d+ --seeds 1 --plant supervisor_ignores_intensity$/m);
     expect(out).toMatch(/supervisor_ignores_intensity found by restart_intensity$/m);
   });
 
   it("refuses an unknown defect by naming the nearest one and the page that lists them", async () => {
     expect(await campaignCommand.run(["--plant", "raft_small_qourum"])).toBe(2);
-    expect(complaints).toMatch(
-      /no planted defect "raft_small_qourum"; did you mean raft_small_quorum\? docs/,
-    );
+    expect(complaints).toMatch(/no seeded bug "raft_small_qourum"; did you mean raft_small_quorum\? docs/);
   });
 });

@@ -12,22 +12,22 @@ import { employ } from "./thread-pool.ts";
 const USAGE = `usage: npm run -s cli -- campaign [SCENARIO] [options]
 
   --scenario ID   the same as SCENARIO: a built-in one, or your own FILE.ts, which runs with your rights
-                  (default: every one; with --plant: the defect's)
+                  (default: every one; with --plant: the bug's)
   --seeds N       how many seeds of each (default 200)
   --first N       first seed (default 1)
   --set K=V,...   parameters of the scenario; needs --scenario
   --minutes M     stop after M minutes of wall time
   --faults TIME   length of the phase with faults (default 8s)
   --healthy TIME  length of the healthy phase (default 4s)
-  --threads N     seeds side by side (default: one for each processor)
+  --threads N     seeds run in parallel (default: one per CPU core)
   --tree FILE     your supervision tree, as for run
-  --plant NAME    switch on a planted defect (docs/defects.md): its checker must find it
-  --plant all     every planted defect in its turn, and a canary: a table of what was found, and how fast
-  --page FILE     with --plant all: write the page of the catalogue, docs/planted-defects.md
+  --plant NAME    enable a seeded bug (docs/defects.md): its checker must find it
+  --plant all     each seeded bug in turn, plus a canary; prints which were found and how quickly
+  --page FILE     with --plant all: write the bug catalogue, docs/planted-defects.md
   --save FILE     write the journal of the first failure, shrunk
-  --json          one JSON object per seed (with --plant all: per defect) and a last one with the totals
+  --json          one JSON object per seed (with --plant all: per bug) and a final one with the totals
 
-Exit code 0 when no seed failed (with --plant: when the defect's own checker found it; with --plant all: when 95 % of
+Exit code 0 when no seed failed (with --plant: when the bug's own checker found it; with --plant all: when 95 % of
 them and the canary were found), 1 otherwise.`;
 
 /** Failures told in full: shrinking one takes up to a hundred runs. */
@@ -37,7 +37,7 @@ const BLOCK_SEEDS = 5;
 
 export const campaignCommand: Subcommand = {
   name: "campaign",
-  summary: "run many seeds under random faults with all checkers on",
+  summary: "fuzz many seeds with random faults while checking all invariants",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

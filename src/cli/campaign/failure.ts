@@ -29,7 +29,7 @@ export function failureText(
     `  ${violation?.text}`,
     `  ${faults.length} faults, ${left.length} after shrinking:`,
     ...left.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
-    `  again: ${commandName()} campaign --scenario ${file ?? scenario} --first ${seed} --seeds 1${phaseOptions}${planted}`,
+    `  reproduce: ${commandName()} campaign --scenario ${file ?? scenario} --first ${seed} --seeds 1${phaseOptions}${planted}`,
   ].join("\n");
 }
 

@@ -2,13 +2,13 @@
 
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 
-const HEAD = `# Every planted defect, and the seed that finds it
+const HEAD = `# Seeded bugs and the seeds that find them
 
-Written by \`npm run campaign -- --plant all --page docs/planted-defects.md\`; [defects.md](defects.md) tells what it is about.
-To see one: \`npm run -s cli -- campaign --plant DEFECT --first SEED --seeds 1\`. Seeds hold for the default phases of a
-campaign, and change with whatever changes the runs.
+Written by \`npm run campaign -- --plant all --page docs/planted-defects.md\`; [defects.md](defects.md) explains them.
+To see one: \`npm run -s cli -- campaign --plant DEFECT --first SEED --seeds 1\`. The seeds apply to a campaign's
+default phases, and change when the simulation does.
 
-| defect | what it does | invariant | checker | scenario | seed |
+| bug | what it does | invariant | checker | scenario | seed |
 |---|---|---|---|---|---|
 `;
 

@@ -1,4 +1,4 @@
-/** What a campaign is asked to do, from the options of the command. */
+/** Parses a campaign's command-line options. */
 
 import { availableParallelism } from "node:os";
 import type { SeededBug } from "../../analysis/seeded-bug.ts";

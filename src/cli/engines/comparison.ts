@@ -1,4 +1,4 @@
-/** What came of the runs in each engine, compared and put into words. */
+/** Compares the results of the JavaScript engines and formats the report. */
 
 import type { RunAnswer } from "./perform.ts";
 import type { EngineName } from "./places.ts";
@@ -46,7 +46,7 @@ function nothing(outcomes: readonly EngineOutcome[], run: EngineRun): readonly s
 const TOLD_MAX = 5;
 
 const HINTS: Readonly<Record<EngineName, string>> = {
-  node: "it is what runs this",
+  node: "it runs this command",
   chromium: "install Chromium, or set CHROMIUM_PATH",
   firefox: "install firefox or firefox-esr, or set FIREFOX_PATH",
   webkit: "install WebKitGTK's MiniBrowser (Debian: libwebkit2gtk-4.1-0) and xvfb, or set WEBKIT_PATH",
@@ -107,13 +107,13 @@ function differenceOf(run: EngineRun, outcomes: readonly EngineOutcome[]): reado
   while (parting < moments - 1 && new Set(all.map((answer) => answer?.hashes[parting])).size === 1) parting++;
   const names = outcomes.map(({ name }) => name).join(",");
   return [
-    `run ${run.number} (${run.scenario}, ${run.way}, seed ${run.seed}) differs from look ${parting + 1} of ${moments} on:`,
+    `run ${run.number} (${run.scenario}, ${run.way}, seed ${run.seed}) differs from checkpoint ${parting + 1} of ${moments} on:`,
     ...outcomes.map(({ title }, i) => {
       const answer = all[i];
       return answer === undefined
         ? `  ${title}: no answer`
         : `  ${title}: hash ${answer.hashes[parting] ?? "none"}, ${answer.events} events at the end`;
     }),
-    `  again: npm run -s cli -- engines --only ${run.number} --engine ${names}`,
+    `  reproduce: npm run -s cli -- engines --only ${run.number} --engine ${names}`,
   ];
 }

@@ -10,18 +10,17 @@ import { type EngineRun, RUNS, runList } from "./run-list.ts";
 
 const USAGE = `usage: npm run -s cli -- engines [options]
 
-  --runs N         the first N runs of the list (default ${RUNS}); it has as many as are asked for
-  --only N,N       only the runs of these numbers
-  --engine NAMES   node, chromium, firefox, webkit, several separated by commas, or all (default): those that are there;
-                   what is named must be there, also beside all, as in chromium,all
+  --runs N         the first N runs of the list (default ${RUNS}); the list is unbounded
+  --only N,N       only the runs with these numbers
+  --engine NAMES   node, chromium, firefox, webkit, several separated by commas, or all (default): those installed;
+                   a named engine is required, even alongside all, as in chromium,all
   --json           print one JSON object, {version: 1, ...}
 
-The list is fixed: every scenario in turn, as a visitor meets it, under random faults, with interventions, over several
-shards, and taken back in time, aside and forward again. An engine agrees when hash, number of events and everything
-seen on the way are the same. FIREFOX_PATH, CHROMIUM_PATH and WEBKIT_PATH name other programs.
+The list is fixed: every scenario in turn, with its defaults, under random faults, with interventions, over several
+shards, and with rewinds and branches. Engines agree when the final hash, the event count and all
+intermediate hashes match. FIREFOX_PATH, CHROMIUM_PATH and WEBKIT_PATH override the executables.
 
-Exit code 0 when all are equal, 1 when not, or when an engine that was asked for by its name is not there, 2 for a wrong
-command.`;
+Exit code 0 when all are equal, 1 when not, or when a named engine is not installed, 2 for a usage error.`;
 
 const OPTIONS = { values: ["runs"], lists: ["only", "engine"], flags: ["json"] };
 const RUNS_MAX = 100_000;
@@ -35,7 +34,7 @@ interface Plan {
 
 export const enginesCommand: Subcommand = {
   name: "engines",
-  summary: "the same runs in Node, Chromium, Firefox and WebKit: equal hashes",
+  summary: "check that Node, Chromium, Firefox and WebKit give identical hashes",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

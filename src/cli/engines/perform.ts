@@ -134,7 +134,7 @@ function travel(order: Order): RunAnswer {
   };
   const middleHash = look(middle);
   const endHash = look(end);
-  if (look(middle) !== middleHash) problems.push("the middle has another hash when it is come back to");
+  if (look(middle) !== middleHash) problems.push("the midpoint has a different hash when revisited");
   stepBack();
   const victim = victimOf(run.world, order.run.seed);
   const given = victim && timeline.act({ kind: "kill_process", target: victim, reason: "crash" });
@@ -146,11 +146,11 @@ function travel(order: Order): RunAnswer {
   }
   const redo = timeline.redo();
   if (redo !== undefined && look(redo.target) !== asideHash)
-    problems.push("the branch aside has another hash when it is come back to");
+    problems.push("the side branch has a different hash when revisited");
   timeline.open(main, order.run.untilUs);
-  if (look(end) !== endHash) problems.push("the end has another hash when it is come back to");
+  if (look(end) !== endHash) problems.push("the end has a different hash when revisited");
   stepBack();
-  if (look(end) !== endHash) problems.push("the end has another hash after steps back");
+  if (look(end) !== endHash) problems.push("the end has a different hash after stepping back");
   return answerOf(run, { hashes, problems, notes: given && !given.ok ? [given.error] : [] });
 }
 

@@ -23,18 +23,18 @@ import { startExperimentThread, watchProcess } from "./threads.ts";
 
 const USAGE = `usage: npm run -s cli -- experiments [options]
 
-  --scenario ID  which runs (default learning-cluster)
-  --seeds N      seeds of an experiment (default 30)
-  --until TIME   virtual time of each run (default 10s); hunts have phases of their own
-  --hunt         a seed hunt that finds nothing instead of "× N seeds"
-  --workers K    a pool of so many workers against one of one (default 2)
-  --rounds N     how often both make the whole experiment, in turns, after one that is not counted (default 7)
-  --shrink NAME  instead: hunt for this planted defect and shrink what is found; all: every one of docs/defects.md
-  --browser      in Chromium, with the workers of the page (needs the development tools)
-  --json         one JSON object (with --shrink: one per defect)
+  --scenario ID  the scenario (default learning-cluster)
+  --seeds N      seeds per experiment (default 30)
+  --until TIME   virtual time of each run (default 10s); seed searches use their own phases
+  --hunt         time a seed search that finds nothing, instead of a multi-seed run
+  --workers K    compare a pool of K workers with a single worker (default 2)
+  --rounds N     alternating repetitions of the experiment, after one warm-up (default 7)
+  --shrink NAME  instead: search for this seeded bug and shrink the failing run; all: every bug in docs/defects.md
+  --browser      in Chromium, with the dashboard's workers (needs the development tools)
+  --json         one JSON object (with --shrink: one per bug)
 
-Threads of Node run the very code of the page's workers. Exit code 0 when outcomes do not depend on the pool; with --shrink
-when every defect was found and needs at most ten inputs, shrunk in less than a minute.`;
+Node threads run the same code as the dashboard's workers. Exit code 0 when outcomes do not depend on the pool; with --shrink
+when every bug was found and shrunk to at most ten inputs in under a minute.`;
 
 const OPTIONS = {
   values: ["scenario", "seeds", "until", "workers", "rounds", "shrink"],
@@ -47,7 +47,7 @@ const SHRINK_MS_MAX = 60_000;
 
 export const experimentsCommand: Subcommand = {
   name: "experiments",
-  summary: "the pool of spare workers: what a second one gains; how small planted bugs shrink",
+  summary: "benchmark the background worker pool, or the shrinking of seeded bugs",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);
@@ -79,7 +79,7 @@ async function speed(
   const figures = flags.has("browser")
     ? (await askInPage<PoolOrder, PoolAnswer>("src/cli/experiments/pool.worker.ts", [plan]))[0]
     : await withElapsedTime(measurePool(startExperimentThread, watchProcess, plan));
-  if (figures === undefined) return fail("the browser gave no figures");
+  if (figures === undefined) return fail("the browser returned no results");
   process.stdout.write(
     flags.has("json") ? `${JSON.stringify({ version: 1, ...plan, ...figures })}\n` : speedText(plan, figures),
   );
@@ -90,12 +90,12 @@ function speedText({ scenario, seeds, isHunt, workers }: PoolPlan, figures: Pool
   const { ratio, range, firstRatio, rounds, disturbed, isCalm, isEqual } = figures;
   const middle = range.map((one) => one.toFixed(2)).join(" to ");
   return [
-    `${scenario}, ${isHunt ? "a hunt over" : "×"} ${seeds} seeds`,
+    `${scenario}, ${isHunt ? "a seed search over" : "×"} ${seeds} seeds`,
     `  1 worker   ${timesText(rounds, ({ alone }) => alone)}`,
     `  ${workers} workers  ${timesText(rounds, ({ shared }) => shared)}`,
-    `  ${ratio.toFixed(2)} times as fast (${middle} in half of the rounds); the first time, when workers start, ${firstRatio.toFixed(2)}`,
+    `  ${ratio.toFixed(2)} times as fast (interquartile range ${middle}); ${firstRatio.toFixed(2)} on the first run, including worker startup`,
     isCalm
-      ? `  ${disturbed} rounds left out, because other programs used the machine`
+      ? `  ${disturbed} rounds excluded because of other load on the machine`
       : "  ALL rounds disturbed by other programs",
     isEqual ? "  the same outcomes" : "  outcomes DIFFER",
     "",
@@ -108,7 +108,7 @@ function timesText(rounds: readonly PoolRound[], pick: (round: PoolRound) => Tak
     values.map((value) => Math.round(value ?? 0)).join(" ");
   const onProcessors = taken.some(({ cpuMs }) => cpuMs === null)
     ? ""
-    : `; on processors ${list(taken.map(({ cpuMs }) => cpuMs))} ms`;
+    : `; CPU time ${list(taken.map(({ cpuMs }) => cpuMs))} ms`;
   return `${list(taken.map(({ ms }) => ms))} ms${onProcessors}`;
 }
 

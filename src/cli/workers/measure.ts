@@ -1,4 +1,4 @@
-/** How long a world takes on so many threads, leg by leg, in wall and processor time. */
+/** Times a sharded run interval by interval, in wall and CPU time. */
 
 import type { WorldOrder } from "../../engine/world/shards/order.ts";
 import type { ShardMetrics } from "../../host/shard-server.ts";

@@ -1,4 +1,4 @@
-/** How busy a world is and what an event costs, measured on one worker over the beginning of a run. */
+/** Measures event density and cost per event on one worker, over the start of a run. */
 
 import { findScenario } from "../../catalog/scenarios.ts";
 import type { WindowMetrics } from "../../engine/world/shards/mode.ts";

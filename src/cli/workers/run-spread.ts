@@ -1,4 +1,4 @@
-/** `run … --workers K`: a run on several threads, and the choice of how many when nobody says. */
+/** `run … --workers K`: a run sharded across threads, and the automatic choice of their number. */
 
 import { availableParallelism } from "node:os";
 import { nodeCountOf, type Scenario } from "../../engine/world/scenario.ts";
@@ -52,6 +52,6 @@ export async function chooseByPrefix(
   const figures = { ...prefix, exchangeUs: await measureExchangeUs(2, THREADS) };
   const shards = chooseShards(most, figures);
   const from = Math.ceil(breakEvenEvents(2, figures));
-  const why = `${Math.round(figures.eventsPerWindow)} events per window of ${figures.eventUs.toFixed(1)} µs each, an exchange takes ${figures.exchangeUs.toFixed(0)} µs: two workers pay from ${from}`;
+  const why = `${Math.round(figures.eventsPerWindow)} events per window of ${figures.eventUs.toFixed(1)} µs each, an exchange takes ${figures.exchangeUs.toFixed(0)} µs: two workers break even at ${from}`;
   return { shards, why };
 }

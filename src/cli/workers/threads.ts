@@ -23,7 +23,7 @@ export function startThread(): ShardWorker {
     onDeath(hear) {
       worker.on("error", (error) => hear(error.message));
       worker.on("exit", (code) => {
-        if (!isEnded) hear(`a thread ended with ${code}`);
+        if (!isEnded) hear(`a thread exited with ${code}`);
       });
     },
     end() {

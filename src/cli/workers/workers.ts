@@ -38,18 +38,18 @@ const USAGE = `usage: npm run -s cli -- workers [options]
   --first N         first seed (default 1)
   --scenario ID     only this scenario
   --faults TIME     length of the phase with faults (default 2s)
-  --speed           instead: time the large world (thousand-nodes) on one worker and on several
-  --browser         instead: run the large world on 1, 2 and 4 workers in Chromium, on a page without isolation headers,
+  --speed           instead: time the large cluster (thousand-nodes) on one worker and on several
+  --browser         instead: run the large cluster on 1, 2 and 4 workers in Chromium, on a page without isolation headers,
                     and compare with Node (needs the development tools)
-  --break-even      instead: the events per window from which several workers pay
-  --shards K        how many are several (default 2)
-  --nodes N         nodes of the large world (default 1000)
+  --break-even      instead: find the events per window at which several workers become faster
+  --shards K        number of workers to compare with one (default 2)
+  --nodes N         nodes of the large cluster (default 1000)
   --set NAME=VALUE  its parameters: processes (per node), farPercent, wakeEveryMs; may be repeated
   --until TIME      virtual time to measure (default 1s)
   --json            one JSON object
 
-Windows are as long as the smallest delay between nodes. Shards exchange messages, no shared memory. Exit code 0 when all
-hashes are equal, 1 when not, 2 for a wrong command. docs/benchmarks.md has the figures.`;
+Windows are as long as the smallest delay between nodes. Shards exchange messages and share no memory. Exit code 0 when all
+hashes are equal, 1 when not, 2 for a usage error. docs/benchmarks.md has the figures.`;
 
 const OPTIONS = {
   values: ["seeds", "first", "scenario", "faults", "shards", "nodes", "until"],
@@ -64,7 +64,7 @@ const SEEDS_MAX = 1_000_000;
 
 export const workersCommand: Subcommand = {
   name: "workers",
-  summary: "spread one world over several workers: equal hashes, speed, break-even",
+  summary: "shard one simulation across workers: check hashes, measure speedup and break-even",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);
@@ -111,7 +111,7 @@ function compare(options: ParsedOptions): number {
   if (isJson) process.stdout.write(`${JSON.stringify({ version: 1, shards: SHARD_COUNTS, verdicts })}\n`);
   else if (different.length === 0) {
     const runs = verdicts.length * SHARD_COUNTS.length;
-    process.stdout.write(`${verdicts.length} seeds, ${runs} spread runs: every hash equals one worker's\n`);
+    process.stdout.write(`${verdicts.length} seeds, ${runs} sharded runs: every hash equals one worker's\n`);
   }
   return different.length === 0 ? 0 : 1;
 }
@@ -238,9 +238,8 @@ function breakEvenText(shards: number, found: BreakEven): string {
     ({ eventsPerWindow, wallRatio }) =>
       `  ${Math.round(eventsPerWindow).toString().padStart(5)} events per window: ${wallRatio.toFixed(2)} times as fast on ${shards} workers\n`,
   );
-  const measured =
-    measuredEvents === undefined ? "nowhere on this ladder" : `from ${Math.ceil(measuredEvents)}`;
-  return `${steps.join("")}${shards} workers pay ${measured}; expected from ${Math.ceil(expectedEvents)}, with ${eventUs.toFixed(1)} µs an event and ${exchangeUs.toFixed(0)} µs an exchange\n`;
+  const measured = measuredEvents === undefined ? "nowhere in this range" : `at ${Math.ceil(measuredEvents)}`;
+  return `${steps.join("")}${shards} workers break even ${measured}; predicted at ${Math.ceil(expectedEvents)}, with ${eventUs.toFixed(1)} µs per event and ${exchangeUs.toFixed(0)} µs per exchange\n`;
 }
 
 function speedText({ nodes, parameters, shards }: SpeedPlan, figures: SpeedFigures): string {
@@ -248,16 +247,17 @@ function speedText({ nodes, parameters, shards }: SpeedPlan, figures: SpeedFigur
   const total = (pick: (leg: Leg) => number): number => legs.reduce((sum, leg) => sum + pick(leg), 0);
   const events = total(({ alone }) => alone.events);
   const rounds = total(({ alone }) => alone.rounds);
-  const exchanged = `${total(({ spread }) => spread.letters)} letters, ${Math.round(total(({ spread }) => spread.bytes) / 1_000)} kB exchanged`;
-  const byCpu = cpuRatio === undefined ? "" : `, ${cpuRatio.toFixed(2)} by the processor time of the busiest`;
+  const exchanged = `${total(({ spread }) => spread.letters)} messages, ${Math.round(total(({ spread }) => spread.bytes) / 1_000)} kB exchanged`;
+  const byCpu =
+    cpuRatio === undefined ? "" : `, ${cpuRatio.toFixed(2)} by the CPU time of the busiest worker`;
   return [
     `thousand-nodes, ${nodes} nodes × ${parameters["processes"]} processes on ${availableParallelism()} cores: ${events} events in ${rounds} windows, ${Math.round(events / rounds)} each`,
     `  1 worker   ${timesText(legs.map(({ alone }) => alone))}`,
     `  ${shards} workers  ${timesText(legs.map(({ spread }) => spread))}; ${exchanged}`,
-    `  ${wallRatio.toFixed(2)} times as fast by the wall clock (${wallRange.map((ratio) => ratio.toFixed(2)).join(" to ")} in half of the legs)${byCpu}`,
+    `  ${wallRatio.toFixed(2)} times as fast by the wall clock (interquartile range ${wallRange.map((ratio) => ratio.toFixed(2)).join(" to ")})${byCpu}`,
     isCalm
-      ? `  ${legs.length} legs; ${disturbed} more are left out, because other programs used the machine`
-      : `  ${legs.length} legs, ALL disturbed by other programs: the times by the wall clock say more of them than of us`,
+      ? `  ${legs.length} intervals; ${disturbed} more excluded because of other load on the machine`
+      : `  ${legs.length} intervals, ALL disturbed by other programs: wall-clock times are unreliable`,
     isEqual ? `  hash ${hash}, equal` : "  hashes DIFFER",
     "",
   ].join("\n");
@@ -267,5 +267,5 @@ function timesText(samples: readonly LegSample[]): string {
   const sum = (pick: (sample: LegSample) => number): number =>
     Math.round(samples.reduce((total, sample) => total + pick(sample), 0));
   const cpuMs = sum((sample) => sample.cpuMs ?? Number.NaN);
-  return `${sum(({ wallMs }) => wallMs)} ms of wall time; the busiest worked ${sum(({ busyMs }) => busyMs)} ms${Number.isNaN(cpuMs) ? "" : `, ${cpuMs} ms of them on a processor`}`;
+  return `${sum(({ wallMs }) => wallMs)} ms of wall time; the busiest worked ${sum(({ busyMs }) => busyMs)} ms${Number.isNaN(cpuMs) ? "" : `, ${cpuMs} ms of it CPU time`}`;
 }

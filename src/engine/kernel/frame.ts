@@ -87,19 +87,22 @@ function rebuild(node: Node, process: Process, frame: Frame): Blocking<unknown> 
   if (frame.injectedFailures !== undefined) frame.injectedFailures.writes = 0;
   node.replayCursor = 0;
   const generator = enter(node, process, frame);
-  assert(isBlocking(generator), `${process.label} cannot be rebuilt: its code did not wait this time`);
+  assert(
+    isBlocking(generator),
+    `${process.label} cannot be restored: on replay its code did not block (it is not deterministic)`,
+  );
   frame.hold(generator);
   let step = generator.next();
   while (node.replayCursor < frame.answers.length) {
     assert(
       step.done !== true,
-      `${process.label} cannot be rebuilt: its code took another way than it did before`,
+      `${process.label} cannot be restored: on replay its code took a different path (it is not deterministic)`,
     );
     step = generator.next(frame.answers[node.replayCursor++]);
   }
   assert(
     step.done !== true,
-    `${process.label} cannot be rebuilt: its code ended before all answers were used`,
+    `${process.label} cannot be restored: on replay its code returned early (it is not deterministic)`,
   );
   const request = step.value as Request;
   frame.waiting = request.us === undefined ? request : undefined;

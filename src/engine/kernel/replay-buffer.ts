@@ -45,7 +45,7 @@ export class ReplayBuffer {
   checkWhole(label: string): void {
     if (this.count > KEPT)
       mistake(
-        `${label} asked its context more than ${KEPT} times before it came to wait: make that callback a generator`,
+        `${label} made more than ${KEPT} context calls before blocking: make that callback a generator`,
       );
   }
 }

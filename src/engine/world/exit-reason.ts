@@ -14,7 +14,7 @@ const TUPLE_MAX = 4;
 export function parseExitReason(text: unknown): Result<Term> {
   if (typeof text !== "string") return err("exit_process needs a reason, e.g. normal or {shutdown, done}");
   const trimmed = text.trim();
-  if (trimmed === "kill") return err("kill is an exit signal, not a reason to end with; use kill_process");
+  if (trimmed === "kill") return err("kill is an exit signal, not an exit reason; use kill_process");
   if (ATOM.test(trimmed)) return ok(trimmed);
   const atoms = /^\{(.*)\}$/
     .exec(trimmed)?.[1]
@@ -23,6 +23,6 @@ export function parseExitReason(text: unknown): Result<Term> {
   if (atoms !== undefined && atoms.length <= TUPLE_MAX && atoms.every((atom) => ATOM.test(atom)))
     return ok(atoms);
   return err(
-    `"${trimmed}" is no exit reason; write an atom such as oops or a tuple such as {shutdown, done}`,
+    `"${trimmed}" is not an exit reason; write an atom such as oops or a tuple such as {shutdown, done}`,
   );
 }

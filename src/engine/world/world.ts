@@ -217,7 +217,7 @@ export class World {
     while (common < this.scheduled.length && this.scheduled[common] === given[common - scripted]) common++;
     assert(
       this.controls.pendingInputsAfter(common) === this.scheduled.length - common,
-      "an input that has taken effect cannot be taken back; go back before it first",
+      "an input that has taken effect cannot be removed; rewind to before it first",
     );
     this.controls.dropInputsAfter(common);
     this.scheduled.length = common;

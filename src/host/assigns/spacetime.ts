@@ -1,5 +1,5 @@
 /**
- * What the space-time lens draws: lines (nodes or processes), the newest events on them, and the messages between them.
+ * The data of the space-time page: lanes (nodes or processes), their newest events, and the messages between them.
  *
  * Events are named on their way to the page by ordinals that go on counting. They travel in chunks that never change
  * once they are full, so that a playing run sends only what is new.

@@ -1,5 +1,5 @@
 /**
- * Where a process has its place in the density picture: for life, and near those that were born around the same time.
+ * Assigns each process a fixed slot in the process map, near those spawned at about the same time.
  *
  * Every node has a tile. A tile is rows of square blocks in reading order; inside a block the slots follow a Hilbert
  * curve. So a square of places that lies on the grid of a power of two is a run of consecutive slots, and adding up a

@@ -1,4 +1,4 @@
-/** A cell of the density picture in words and numbers, the processes one by one where they are few, and the summary. */
+/** Details of a process map cell: its statistics, its processes if they are few, and the overall summary. */
 
 import type { Node, Process } from "../../engine/kernel/index.ts";
 import type {

@@ -1,6 +1,6 @@
 /**
- * What would follow if a process ended now: asked of the very decision tables the supervisors use, with the children,
- * flags and restarts as they are at this moment. Nothing is changed by asking.
+ * Predicts the effects of a process exiting now, from the supervisors' own decision tables and current state. Has no
+ * side effects.
  *
  * The answer is a list of decisions from the process's own supervisor upwards: a supervisor that ends hands the
  * question to its own with reason `shutdown`.

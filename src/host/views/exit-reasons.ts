@@ -5,38 +5,38 @@ import { decideRestart } from "../../engine/otp/index.ts";
 
 /** Errors of the runtime by name (Erlang reference manual, "Exit Reasons"). */
 const ERRORS: Readonly<Record<string, string>> = {
-  badarg: "a function got an argument it cannot use",
-  badarith: "it calculated with something that is not a number",
+  badarg: "a function was called with an invalid argument",
+  badarith: "an arithmetic operation had an invalid operand",
   badmatch: "a value did not match the expected pattern",
-  case_clause: "no branch of a case fitted",
-  function_clause: "no clause of a function fitted its arguments",
-  if_clause: "no branch of an if was true",
+  case_clause: "no case clause matched",
+  function_clause: "no function clause matched the arguments",
+  if_clause: "no if clause was true",
   undef: "it called a function that does not exist",
-  system_limit: "a limit of the system was reached",
+  system_limit: "a system limit was reached",
 };
 
 const ATOMS: Readonly<Record<string, string>> = {
-  normal: "It had finished and ended by itself; nothing went wrong.",
-  shutdown: "An orderly stop, as a supervisor asks for it; nothing went wrong.",
-  killed: "Somebody sent exit(pid, kill). It cannot be trapped, and terminate does not run.",
-  kill: "It ended with the word kill as its reason; unlike the signal this can be trapped.",
+  normal: "It finished its work and exited normally.",
+  shutdown: "An orderly shutdown, usually requested by its supervisor.",
+  killed: "It was sent exit(pid, kill), which cannot be trapped; terminate does not run.",
+  kill: "It exited with reason kill. Unlike the kill signal, linked processes can trap this.",
   noproc: "It was linked to, or called, a process that does not exist.",
   noconnection: "The connection to another node was lost.",
-  timeout: "It waited for an answer that did not come in time.",
+  timeout: "It timed out waiting for a reply.",
 };
 
 /** One sentence. `undefined` stands for a reason nobody was left to hear. */
 export function explainReason(reason: Term): string {
-  if (reason === undefined) return "Nobody was left to be told why.";
+  if (reason === undefined) return "The exit reason is unknown.";
   if (typeof reason === "string") return ATOMS[reason] ?? abnormal(reason);
   if (!Array.isArray(reason)) return abnormal(reason);
   const [first, second] = reason as readonly Term[];
   if (first === "shutdown" && reason.length === 2)
-    return `An orderly stop that says why: ${formatTerm(second, 60)}. It counts as shutdown.`;
+    return `An orderly shutdown with details: ${formatTerm(second, 60)}. Supervisors treat it as shutdown.`;
   if (second === "$stack") return raised(first);
   if (first === "noproc") return "It called a process that does not exist.";
-  if (first === "timeout") return "It called a process that did not answer in time.";
-  if (first === "nodedown" || first === "noconnection") return "It called a process on a node that was lost.";
+  if (first === "timeout") return "Its call to another process timed out.";
+  if (first === "nodedown" || first === "noconnection") return "It called a process on a disconnected node.";
   return abnormal(reason);
 }
 
@@ -48,12 +48,12 @@ export function isOrderly(reason: Term): boolean {
 function raised(error: Term): string {
   const text = formatTerm(error, 60);
   const known = ERRORS[typeof error === "string" ? error : formatTerm((error as readonly Term[])[0] ?? "")];
-  if (Array.isArray(error) && error[0] === "nocatch") return `It threw ${text}, and nobody caught it.`;
+  if (Array.isArray(error) && error[0] === "nocatch") return `It crashed with an uncaught throw: ${text}.`;
   return known === undefined
-    ? `Its code raised the error ${text}, and nothing caught it: a crash.`
-    : `Its code crashed: ${known} (${text}).`;
+    ? `It crashed with an uncaught error: ${text}.`
+    : `It crashed: ${known} (${text}).`;
 }
 
 function abnormal(reason: Term): string {
-  return `It ended with a reason of its own, ${formatTerm(reason, 60)}: abnormal, like a crash.`;
+  return `It exited with a custom reason, ${formatTerm(reason, 60)}, which counts as abnormal.`;
 }

@@ -21,7 +21,7 @@ export function inspectEvent(context: WhyContext, event: EventId): InspectorAssi
       subtitle: "",
       gone:
         why.end === "searching"
-          ? "The trace no longer holds this event. This part of the past is being run again to find it."
+          ? "This event is no longer in the trace. Replaying that part of the run to find it."
           : "This event has not happened in this branch, or the trace no longer holds it.",
       facts: [],
       sections: [],
@@ -49,9 +49,9 @@ export function inspectEvent(context: WhyContext, event: EventId): InspectorAssi
       },
     ],
     sections: [
-      { title: "What happened", rows: [{ text: row.text, detail: null, target: null }], empty: "" },
+      { title: "Description", rows: [{ text: row.text, detail: null, target: null }], empty: "" },
       {
-        title: "Content",
+        title: "Payload",
         rows: [{ text: formatTerm(record.payload, 2_000), detail: null, target: null }],
         empty: "Nothing.",
       },

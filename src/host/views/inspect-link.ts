@@ -20,15 +20,15 @@ export function inspectLink(run: Run, [a, b]: readonly [number, number]): Inspec
     target: id,
     kind: "link",
     title: `Link ${id}`,
-    subtitle: cut ? "Cut: nothing passes in either direction" : "Up",
+    subtitle: cut ? "Cut: all messages are dropped in both directions" : "Up",
     gone: null,
     facts: [
-      { name: "Mean delay", value: formatUs(network.meanLatencyUs(a, b)), target: null },
+      { name: "Mean latency", value: formatUs(network.meanLatencyUs(a, b)), target: null },
       { name: "Loss", value: formatPercent(forward.model.lossPpm / 1e6), target: null },
       { name: `Sent n${a + 1} → n${b + 1}`, value: `${forward.sent}, lost ${forward.lost}`, target: null },
       { name: `Sent n${b + 1} → n${a + 1}`, value: `${back.sent}, lost ${back.lost}`, target: null },
-      { name: "Under way now", value: String(underWay.length), target: null },
-      { name: "Ends", value: `n${a + 1}`, target: `n${a + 1}` },
+      { name: "In flight", value: String(underWay.length), target: null },
+      { name: "Endpoints", value: `n${a + 1}`, target: `n${a + 1}` },
       { name: "", value: `n${b + 1}`, target: `n${b + 1}` },
     ],
     sections: [],
@@ -37,9 +37,14 @@ export function inspectLink(run: Run, [a, b]: readonly [number, number]): Inspec
         ? { label: "Heal link", key: "C", danger: false, action: { kind: "heal_link", target: id } }
         : { label: "Cut link", key: "C", danger: true, action: { kind: "cut_link", target: id } },
       forward.model.lossPpm === 0
-        ? { label: "Lose 20 %", key: null, danger: true, action: { kind: "loss", target: id, percent: 20 } }
+        ? {
+            label: "Add 20 % loss",
+            key: null,
+            danger: true,
+            action: { kind: "loss", target: id, percent: 20 },
+          }
         : {
-            label: "Stop losing",
+            label: "Remove loss",
             key: null,
             danger: false,
             action: { kind: "loss", target: id, percent: 0 },

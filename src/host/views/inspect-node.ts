@@ -12,16 +12,14 @@ export function inspectNode(run: Run, index: number): InspectorAssigns {
   const server = readServer(node);
   const elected = run.world.scenario.election?.(node);
   // Where a service elects the leader, that of the log is told apart.
-  const inLog = elected === undefined ? "" : " in the log";
+  const inLog = elected === undefined ? "" : " in Raft";
   const state = !node.up ? "down" : node.paused ? "paused" : "up";
   return {
     target: node.name,
     kind: "node",
     title: `Node ${node.name}`,
     subtitle:
-      server === undefined
-        ? state
-        : `${state}, ${server.role} in term ${server.term}${inLog && " of the log"}`,
+      server === undefined ? state : `${state}, ${server.role} in term ${server.term}${inLog && " in Raft"}`,
     gone: null,
     facts: [
       { name: "State", value: state, target: null },
@@ -37,7 +35,7 @@ export function inspectNode(run: Run, index: number): InspectorAssigns {
             { name: `Role${inLog}`, value: server.role, target: null },
             { name: `Term${inLog}`, value: String(server.term), target: null },
             leaderFact(`Follows${inLog}`, server.leader),
-            { name: "Committed up to", value: `${server.commitIndex} of ${server.lastIndex}`, target: null },
+            { name: "Commit index", value: `${server.commitIndex} of ${server.lastIndex}`, target: null },
           ]),
     ],
     sections: [processesOf(node), linksOf(run, node)],
@@ -48,7 +46,7 @@ export function inspectNode(run: Run, index: number): InspectorAssigns {
 
 function connectedTo(node: Node): string {
   const names = Array.from(node.connected).sort((a, b) => a - b);
-  return names.length === 0 ? "nobody" : names.map((peer) => `n${peer + 1}`).join(", ");
+  return names.length === 0 ? "none" : names.map((peer) => `n${peer + 1}`).join(", ");
 }
 
 function leaderFact(name: string, leader: number | null | undefined): InspectorAssigns["facts"][number] {
@@ -78,7 +76,7 @@ function furtherRow(node: Node): InspectorSection["rows"] {
   const more = node.processCount - PROCESSES_MAX;
   return more <= 0
     ? []
-    : [{ text: `and ${more} more`, detail: "the processes lens lists them all", target: null }];
+    : [{ text: `and ${more} more`, detail: "see the Processes page for all of them", target: null }];
 }
 
 function linksOf(run: Run, node: Node): InspectorSection {
@@ -95,7 +93,7 @@ function linksOf(run: Run, node: Node): InspectorSection {
         target: `${a.name}-${b.name}`,
       };
     }),
-    empty: "This world has a single node.",
+    empty: "This cluster has a single node.",
   };
 }
 
@@ -122,7 +120,7 @@ function actionsOf(run: Run, node: Node): InspectorAction[] {
             action: { kind: "heal_all", target: "network" },
           }
         : {
-            label: "Cut off from the rest",
+            label: "Isolate node",
             key: "C",
             danger: true,
             action: { kind: "partition", target: "network", group: [target] },

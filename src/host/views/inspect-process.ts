@@ -41,13 +41,13 @@ export function inspectProcess(context: WhyContext, target: string): InspectorAs
       { name: "Registered as", value: process.name ?? "no name", target: null },
       { name: "Mailbox", value: `${process.mailboxLength} waiting`, target: null },
       { name: "Handled", value: `${process.handled} messages`, target: null },
-      { name: "Busy for", value: formatUs(process.busyUs), target: null },
+      { name: "Busy time", value: formatUs(process.busyUs), target: null },
       { name: "Alive since", value: formatAt(process.spawnedAtUs), target: null },
       { name: "Restarts of this child", value: String(facts.restarts), target: null },
       { name: "Traps exits", value: process.trapExit ? "yes" : "no", target: null },
       ...(process.parent === undefined
         ? []
-        : [{ name: "Started by", value: process.parent.toString(), target: process.parent.toString() }]),
+        : [{ name: "Spawned by", value: process.parent.toString(), target: process.parent.toString() }]),
     ],
     sections: [...heldBy(process), mailboxOf(process), linksOf(process), eventsOf(context, recent)],
     actions: actionsOf(process, target),
@@ -69,8 +69,8 @@ function gone(
     subtitle: "not alive",
     gone:
       next === undefined
-        ? "This process is dead. A supervised child comes back under a new pid: see the supervision lens."
-        : "This process is dead. Its supervisor has started the child again, under a new pid.",
+        ? "This process has exited. A supervised child is restarted under a new pid: see the Supervision page."
+        : "This process has exited. Its supervisor has restarted it under a new pid.",
     facts: next === undefined ? [] : [{ name: "Restarted as", value: next, target: next }],
     sections: [eventsOf(context, recent)],
     actions: [],
@@ -127,7 +127,7 @@ function mailboxOf(process: Process): InspectorSection {
       detail: `${from === undefined ? "" : `from ${from.toString()}, `}arrived ${formatAt(atUs)}`,
       target: from?.toString() ?? null,
     })),
-    empty: "Empty: everything that arrived has been handled.",
+    empty: "Empty.",
   };
 }
 
@@ -152,7 +152,7 @@ function eventsOf({ run, params }: WhyContext, recent: readonly TraceRecord[]): 
       const row = toldRow(run, record, levelOf(params["level"]), nameOf);
       return { text: row.text, detail: `${row.kind}, ${formatAt(row.atUs)}`, target: row.id };
     }),
-    empty: "None in the part of the trace that is kept.",
+    empty: "None in the retained trace.",
   };
 }
 

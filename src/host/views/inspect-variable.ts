@@ -27,7 +27,7 @@ export function inspectVariable(run: Run, target: string): InspectorAssigns | un
     gone: null,
     facts: [
       { name: "Value", value: String(value), target: null },
-      { name: "Start value", value: String(spec.initial), target: null },
+      { name: "Initial value", value: String(spec.initial), target: null },
       { name: "Version", value: String(version), target: null },
       { name: "Fencing token", value: `log entry ${token}`, target: null },
     ],
@@ -39,7 +39,7 @@ export function inspectVariable(run: Run, target: string): InspectorAssigns | un
           detail: `${entry.rollback === null ? "" : `restores version ${entry.rollback.to}, `}log entry ${entry.index}`,
           target: entry.proposal,
         })),
-        empty: "Only the start value.",
+        empty: "Only the initial value.",
       },
       {
         title: "Proposals",
@@ -48,7 +48,7 @@ export function inspectVariable(run: Run, target: string): InspectorAssigns | un
           detail: proposal.state,
           target: proposal.id,
         })),
-        empty: "Nobody has proposed a change yet.",
+        empty: "No proposals yet.",
       },
     ],
     actions: [],
@@ -61,7 +61,7 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
   const proposal = findProposal(readVariables(run.world.nodes), target);
   if (proposal === undefined) return undefined;
   const times = run.scoreboard.proposals.get(target);
-  const opened = times === undefined ? "before the kept events" : formatAt(times.openedAtUs);
+  const opened = times === undefined ? "before the retained events" : formatAt(times.openedAtUs);
   const took =
     times?.decidedAtUs === undefined ? "not decided" : formatUs(times.decidedAtUs - times.openedAtUs);
   return {
@@ -77,7 +77,11 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
         target: change.variable,
       })),
       { name: "Proposer", value: proposal.proposer, target: null },
-      { name: "Rule", value: `${proposal.rule} of ${proposal.electorate.length} agents`, target: null },
+      {
+        name: "Voting rule",
+        value: `${proposal.rule} of ${proposal.electorate.length} agents`,
+        target: null,
+      },
       { name: "Opened", value: opened, target: null },
       { name: "Decided after", value: took, target: null },
     ],
@@ -105,7 +109,7 @@ function votesOf(proposal: Proposal): InspectorSection {
 
 function transitionsOf(proposal: Proposal): InspectorSection {
   return {
-    title: "What became of it",
+    title: "History",
     rows: proposal.transitions.map(({ state, index }) => ({
       text: state,
       detail: `log entry ${index}`,

@@ -18,7 +18,7 @@ const NOTHING: InspectorAssigns = {
   target: null,
   kind: null,
   title: "Nothing selected",
-  subtitle: "Select a node, process, link, variable or event to see inside it.",
+  subtitle: "Select a node, process, link, variable or event to inspect it.",
   gone: null,
   facts: [],
   sections: [],

@@ -1,4 +1,4 @@
-/** Figures of one process, for lenses that compare them. */
+/** Per-process metrics, for pages that compare processes. */
 
 import type { Process } from "../../engine/kernel/index.ts";
 

@@ -1,4 +1,4 @@
-/** What is said of single events: the selected one with its cones, a second one and how the two relate, rows of the list. */
+/** Details of the selected event: its causal past and future, its relation to a second event, and the table rows. */
 
 import { NO_EVENT } from "../../analysis/causality/causal-log.ts";
 import { coneSizes, futureCut, messagePath, relationOf } from "../../analysis/causality/relation.ts";
@@ -41,7 +41,7 @@ export function eventAt({ world, window, history }: Kept, at: number): Spacetime
     atUs,
     kind,
     parties,
-    text: event.lost ? `${text} (lost on the way)` : text,
+    text: event.lost ? `${text} (lost in transit)` : text,
     clock: Array.from(log.clockOf(at)),
   };
 }

@@ -1,5 +1,5 @@
 /**
- * What supervisors did: for each end of a child the decision that followed, as the domain events tell it.
+ * Each child exit and the supervisor decision that followed, reconstructed from domain events.
  *
  * An episode begins with a child that ends by itself and holds everything its supervisor did about it. Which ends were
  * a child's own and which the supervisor's doing is read from the chain of causes in the trace.

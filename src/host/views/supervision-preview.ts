@@ -1,4 +1,4 @@
-/** What would follow if the process of a row ended now: sentences from its supervisor upwards, and a mark per row. */
+/** Previews the exit of a row's process: one sentence per supervisor up the tree, and a mark per affected row. */
 
 import { formatTerm, type Term } from "../../engine/kernel/index.ts";
 import { parseExitReason } from "../../engine/world/exit-reason.ts";
@@ -25,8 +25,7 @@ export function previewOf(row: TreeRow, text: string, place: Place): ExitPreview
   const reason: Term = parsed?.ok === true ? parsed.value : "killed";
   const { steps, endsTop } = forecastExit(place.family, row, reason, place.nowUs);
   const lines = steps.map((step) => sentenceOf(step, place));
-  if (endsTop)
-    lines.push(`Above ${topName(row, steps, place)} there is no supervisor: the node ends with it.`);
+  if (endsTop) lines.push(`${topName(row, steps, place)} has no supervisor: the node stops with it.`);
   return {
     row: place.idOf(row),
     problem: parsed?.ok === false ? parsed.error : null,
@@ -49,26 +48,26 @@ function sentenceOf(step: ForecastStep, place: Place): string {
   const budget = `restart ${step.restartsInWindow} in ${step.view.period} s, ${step.view.intensity} allowed`;
   switch (step.decision) {
     case "let_go":
-      return `${supervisor} lets ${child} go: ${whyLetGo(type, step.reason)}.`;
+      return `${supervisor} does not restart ${child}: ${whyLetGo(type, step.reason)}.`;
     case "auto_shutdown":
-      return `${supervisor} lets ${child} go, but ${child} is significant and auto_shutdown is ${step.view.autoShutdown}: ${supervisor} ${stopsAll(step, place)}exits with reason shutdown.`;
+      return `${supervisor} does not restart ${child}, but ${child} is significant and auto_shutdown is ${step.view.autoShutdown}: ${supervisor} ${stopsAll(step, place)}exits with reason shutdown.`;
     case "give_up":
       return `${supervisor} gives up: this would be ${budget}. It ${stopsAll(step, place)}exits with reason shutdown.`;
     case "restart":
-      return `${supervisor} restarts ${child}: ${whyRestart(type, step.reason)}. ${groupSentence(step, place)}Budget: ${budget}.`;
+      return `${supervisor} restarts ${child}: ${whyRestart(type, step.reason)}. ${groupSentence(step, place)}Restart intensity: ${budget}.`;
   }
 }
 
 export function whyLetGo(type: string, reason: Term): string {
   return type === "temporary"
     ? "a temporary child is never restarted"
-    : `a ${type} child is not restarted after an orderly ${formatTerm(reason, 40)}`;
+    : `a ${type} child is not restarted after exit reason ${formatTerm(reason, 40)}`;
 }
 
 export function whyRestart(type: string, reason: Term): string {
   return type === "permanent"
     ? "a permanent child is always restarted"
-    : `a ${type} child is restarted after an abnormal end, and ${formatTerm(reason, 40)} is one`;
+    : `a ${type} child is restarted after an abnormal exit such as ${formatTerm(reason, 40)}`;
 }
 
 function stopsAll({ stopped }: ForecastStep, { nameOf }: Place): string {

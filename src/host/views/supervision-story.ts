@@ -1,6 +1,6 @@
 /**
- * What happened the last time something ended: the child's exit, the signal its supervisor got, and what that decided
- * and why, in OTP's words, each step with its event. A supervisor that ended goes on in the story of its own.
+ * Explains the latest exit step by step: the child's exit, the signal to its supervisor, and the supervisor's decision.
+ * If the supervisor exited too, the explanation continues with its parent.
  */
 
 import { eventIdText } from "../../analysis/narration/why.ts";
@@ -54,7 +54,7 @@ function stepsOf(run: Run, history: SupervisionHistory, episode: Episode): Story
     }),
     step(heard?.timeUs ?? child.atUs, eventOf(heard) ?? child.event, {
       text: `${chief} ${supervisor.toString()} got {'EXIT', ${pid}, ${reason}}`,
-      detail: "A supervisor traps exits: the exit signal of its child comes as a message.",
+      detail: "A supervisor traps exits, so its child's exit signal arrives as a message.",
     }),
     decisionStep(episode, chief),
     ...actionSteps(history, episode, chief),
@@ -65,14 +65,14 @@ function decisionStep(episode: Episode, chief: string): StoryStep {
   const { child, outcome, budget } = episode;
   const type = child.restart;
   const isLetGo = outcome === "let_go" || outcome === "auto_shutdown";
-  const unknown = isLetGo ? "it is not restarted" : "it is to be restarted";
+  const unknown = isLetGo ? "it is not restarted" : "it must be restarted";
   const known = isLetGo ? whyLetGo : whyRestart;
   const why = type === undefined ? unknown : known(type, child.reason);
   const counted =
     budget === undefined ? null : `Restart ${budget.used} in ${budget.periodS} s, ${budget.max} allowed.`;
   const verdict =
     outcome === "give_up"
-      ? "but not that often"
+      ? "but the restart limit is reached"
       : outcome === "auto_shutdown"
         ? "but it was significant"
         : null;
@@ -102,8 +102,8 @@ function actionSteps(history: SupervisionHistory, episode: Episode, chief: strin
         text: `${names(stopped)} ${stopped.length === 1 ? "was" : "were"} stopped`,
         detail:
           outcome === "restart"
-            ? "The strategy takes siblings along, last started first."
-            : "With their supervisor, last started first.",
+            ? "The strategy also stops siblings, in reverse start order."
+            : "With their supervisor, in reverse start order.",
       }),
     );
   if (delayUs !== undefined)
@@ -117,7 +117,7 @@ function actionSteps(history: SupervisionHistory, episode: Episode, chief: strin
     steps.push(
       step(failure.atUs, failure.event, {
         text: `${nameOf(history, failure)} could not be started; ${chief} tries again`,
-        detail: "Each try counts as a restart.",
+        detail: "Each attempt counts as a restart.",
       }),
     );
   const born = started[0];

@@ -77,7 +77,7 @@ describe("growth rings", () => {
     const { incarnations } = look({ at: id }).focus ?? { incarnations: [] };
     expect(incarnations.map(({ number }) => number)).toEqual([4, 3, 2, 1]);
     expect(incarnations[1]).toMatchObject({ reason: "{no_connection, $stack}", ended: "itself" });
-    expect(incarnations[1]?.explanation).toContain("raised the error no_connection");
+    expect(incarnations[1]?.explanation).toContain("uncaught error: no_connection");
     expect(incarnations[0]).toMatchObject({ diedUs: null, reason: null });
   });
   test("of children whose supervisor was killed under them: the trace knows the reason", () => {
@@ -108,7 +108,7 @@ describe("what would follow", () => {
     const { preview } = watched(1).look({ at: "n1/root/one_for_all/b" });
     expect(preview).toMatchObject({ reason: "killed", orderly: false });
     expect(preview?.lines).toEqual([
-      "one_for_all restarts b: a permanent child is always restarted. one_for_all: c and a are stopped first, then a, b and c are started. Budget: restart 1 in 10 s, 4 allowed.",
+      "one_for_all restarts b: a permanent child is always restarted. one_for_all: c and a are stopped first, then a, b and c are started. Restart intensity: restart 1 in 10 s, 4 allowed.",
     ]);
     expect(preview?.marks).toEqual({
       "n1/root/one_for_all/a": "restarts",
@@ -124,7 +124,7 @@ describe("what would follow", () => {
       orderly: true,
     });
     expect(look({ at, reason: "{shutdown, done}" }).preview?.marks).toEqual({ [at]: "ends" });
-    expect(look({ at, reason: "not a reason" }).preview?.reason).toBe("killed");
+    expect(look({ at, reason: "not an exit reason" }).preview?.reason).toBe("killed");
   });
   test("follows the hovered row, while the details stay with the focused one", () => {
     const at = "n1/root/one_for_all/b";
@@ -136,7 +136,7 @@ describe("what would follow", () => {
     const { preview } = watched(5).look({ at: "n1/root/escalation/fragile/crash_loop" });
     expect(preview?.lines).toEqual([
       "fragile gives up: this would be restart 3 in 5 s, 2 allowed. It stops bystander and exits with reason shutdown.",
-      "escalation restarts fragile: a permanent child is always restarted. Budget: restart 1 in 60 s, 3 allowed.",
+      "escalation restarts fragile: a permanent child is always restarted. Restart intensity: restart 1 in 60 s, 3 allowed.",
     ]);
     expect(preview?.marks).toMatchObject({
       "n1/root/escalation/fragile": "gives_up_restarts",
@@ -174,7 +174,7 @@ describe("what happened last", () => {
     expect(texts).toEqual([
       "crash_loop <pid> exited with reason {no_connection, $stack}",
       "fragile <pid> got {'EXIT', <pid>, {no_connection, $stack}}",
-      "fragile decided: a permanent child is always restarted, but not that often",
+      "fragile decided: a permanent child is always restarted, but the restart limit is reached",
       "fragile reached its restart intensity and gave up: it exits with reason shutdown",
       "bystander was stopped",
       "fragile <pid> exited with reason shutdown",
@@ -216,12 +216,12 @@ describe("what happened last", () => {
     const { look } = watched(7);
     const { last } = look({ at: "n1/root/job" }).focus ?? { last: [] };
     expect(last.map(({ text }) => text).slice(2, 5)).toEqual([
-      "job decided: a transient child is not restarted after an orderly normal, but it was significant",
+      "job decided: a transient child is not restarted after exit reason normal, but it was significant",
       "job shuts down automatically: it exits with reason shutdown",
       "helper was stopped",
     ]);
     expect(last.at(-1)?.text).toBe(
-      "root decided: a transient child is not restarted after an orderly shutdown",
+      "root decided: a transient child is not restarted after exit reason shutdown",
     );
   });
 });

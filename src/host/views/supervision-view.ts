@@ -1,6 +1,6 @@
 /**
- * Supervision: every node's tree, flattened, with its restarts and budgets, the processes nobody supervises, and for
- * the row that is looked at what would follow from its end and what has led to it.
+ * Every node's supervision tree, flattened, with restart counts and intensity, orphans, and the focused row's exit
+ * preview and history.
  */
 
 import { type Run, SECOND_US } from "../../analysis/run/run.ts";

@@ -194,7 +194,7 @@ function curvesOf(run: Run, defined: ReadonlySet<string>): Curves {
   const waiting = shown.map((sample) => sample.mailboxTotal);
   const processes = shown.map((sample) => sample.processes);
   add("otp", { id: "events", title: "Events handled", unit: "per s", lines: { events } });
-  add("otp", { id: "mailboxes", title: "Waiting messages", unit: "", lines: { waiting } });
+  add("otp", { id: "mailboxes", title: "Queued messages", unit: "", lines: { waiting } });
   add("otp", { id: "processes", title: "Processes alive", unit: "", lines: { processes } });
   return { timeS: timeOf(shown), series, groups };
 }

@@ -1,5 +1,5 @@
 /**
- * Why an event happened, for the page: the chain of causes in words, folded, with what it began with at its end.
+ * The causal chain of an event as rows of text, with routine steps collapsed and the root cause last.
  *
  * Causes the traces no longer hold are looked for a slice at each render. While that goes on the answer changes with
  * every frame (`searched` grows), and the page's receipt of a frame brings the next one: so the search needs nobody to

@@ -1,4 +1,4 @@
-/** What a person can do with spare workers, tied to the client and the stores of the page; fetched when it is first asked for. */
+/** Connects the experiment actions to the worker client and the stores. Loaded on first use. */
 
 import type { Client } from "../../host/client.ts";
 import { loadExperiments } from "../../host/load-experiments.ts";

@@ -6,7 +6,7 @@
  */
 import { addNotice, type UiStore } from "../state/ui-store.ts";
 
-const READY = "A new version of this page is ready. Your run opens in it at the address it has now.";
+const READY = "A new version of the app is available. Updating reopens the current run.";
 
 export async function keepOffline(uiStore: UiStore): Promise<void> {
   if (!("serviceWorker" in navigator)) return;
@@ -24,7 +24,7 @@ export async function keepOffline(uiStore: UiStore): Promise<void> {
   };
   const offer = (): void => {
     if (registration.waiting !== null && serviceWorker.controller !== null)
-      addNotice(uiStore, "info", READY, { label: "Use it", press });
+      addNotice(uiStore, "info", READY, { label: "Update", press });
   };
   const watchInstall = (): void => registration.installing?.addEventListener("statechange", offer);
   offer();

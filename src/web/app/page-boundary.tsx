@@ -23,9 +23,9 @@ export class PageBoundary extends Component<{ readonly children: ReactNode }, Pa
     const report = `${error.stack ?? error.message}\n${location.href}\n${navigator.userAgent}`;
     return (
       <main role="alert" className="page-trouble">
-        <h1>This page cannot be drawn</h1>
+        <h1>This page failed to render</h1>
         <p>{error.message}</p>
-        <p>The address bar holds the whole run: reloading brings it back.</p>
+        <p>The URL contains the whole run, so reloading restores it.</p>
         <button type="button" onClick={() => location.reload()}>
           Reload
         </button>{" "}

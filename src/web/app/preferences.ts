@@ -1,5 +1,5 @@
 /**
- * What a person has set for this browser: theme, shortcuts, panels. Kept in local storage, and applied to the page.
+ * Per-browser preferences (theme, shortcuts, panels): kept in local storage and applied to the page.
  *
  * Invariant: a browser without storage, or with rubbish in it, gets the defaults; nothing here ever throws.
  */

@@ -49,7 +49,7 @@ export function BreakPanel() {
         <TabList label="Inject fault" tabs={TABS} />
         <TabPanel key={tab} id={tab} className="break-body">
           {facade === null ? (
-            <p className="break-hint">Fetching the palette…</p>
+            <p className="break-hint">Loading faults…</p>
           ) : tab === "palette" ? (
             <PaletteTab facade={facade} />
           ) : (

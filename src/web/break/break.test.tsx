@@ -50,7 +50,7 @@ describe("a form means a sentence, or says what is missing", () => {
     expect(long).toEqual({ ok: false, error: expect.stringContaining("limit of 10,000 inputs") });
   });
   test("no target, a moment that has passed, a wrong number", () => {
-    expect(means(draft("pause_node"))).toContain("Which node?");
+    expect(means(draft("pause_node"))).toContain("Choose a node:");
     expect(means(draft("pause_node", { target: "n3", at: "1" }))).toContain("has passed");
     expect(means(draft("loss", { target: "n1-n2", values: { percent: "300" } }))).toContain("from 0 to 100");
     expect(means(draft("cut_link", { target: "n1-n2", lasting: "soon" }))).toContain("seconds");
@@ -111,8 +111,8 @@ describe("the panel", () => {
     uiStore.setState({ selection: "n1-n2" });
     await open();
     fireEvent.click(screen.getByRole("button", { name: /^Cut a link/ }));
-    fireEvent.change(screen.getByLabelText("For"), { target: { value: "2" } });
-    fireEvent.click(screen.getByRole("button", { name: "Let it happen now" }));
+    fireEvent.change(screen.getByLabelText("Duration"), { target: { value: "2" } });
+    fireEvent.click(screen.getByRole("button", { name: "Inject now" }));
     await waitFor(() => expect(calls).toEqual([["act", { kind: "cut_link", target: "n1-n2" }, 2_000_000]]));
   });
 
@@ -127,7 +127,7 @@ describe("the panel", () => {
     await open();
     fireEvent.click(screen.getByRole("button", { name: "Node" }));
     fireEvent.click(screen.getByRole("button", { name: /^Pause a node/ }));
-    fireEvent.click(screen.getByRole("button", { name: "Paint" }));
+    fireEvent.click(screen.getByRole("button", { name: "Click to inject" }));
     uiStore.setState({ selection: "n2" });
     uiStore.setState({ selection: "n1-n2" });
     uiStore.setState({ selection: "n5" });
@@ -142,7 +142,7 @@ describe("the panel", () => {
   test("a plan is written as sentences and becomes what is to come; a wrong line is named", async () => {
     await open();
     fireEvent.click(screen.getByRole("tab", { name: "Plan" }));
-    const text = screen.getByLabelText("To come, a sentence a line");
+    const text = screen.getByLabelText("Scheduled faults, one per line");
     fireEvent.change(text, { target: { value: "at 5 s: cut n1 from n2 for 3 s\nat 9 s: tickle n3" } });
     fireEvent.click(screen.getByRole("button", { name: "Apply" }));
     expect(screen.getByRole("alert").textContent).toContain("line 2");

@@ -89,8 +89,8 @@ export function meaningOf(facade: FaultFacade, draft: Draft, nowUs: number): Mea
       isUnfinished: true,
       error:
         fault.target === "variable"
-          ? "Which variable? The field lists those of this scenario, if it has any."
-          : `Which ${fault.target}? Select one, or write ${EXAMPLE[fault.target]}.`,
+          ? "Choose a variable. The field lists this scenario’s variables."
+          : `Choose a ${fault.target}: select one, or enter ${EXAMPLE[fault.target]}.`,
     };
   const given = fault.parameters.filter(({ name }) => (draft.values[name] ?? "").trim() !== "");
   const values = Object.fromEntries(
@@ -104,11 +104,15 @@ export function meaningOf(facade: FaultFacade, draft: Draft, nowUs: number): Mea
   const atUs = timeOf(facade, draft.at);
   const forUs = timeOf(facade, draft.lasting);
   if (Number.isNaN(atUs) || Number.isNaN(forUs))
-    return { ok: false, error: "Times are seconds, such as 2.5; empty is now, or until something ends it." };
+    return {
+      ok: false,
+      error:
+        "Enter times in seconds, such as 2.5. An empty start means now; an empty duration means indefinitely.",
+    };
   if (atUs !== null && atUs <= nowUs)
-    return { ok: false, error: "That moment has passed; leave it empty for now." };
+    return { ok: false, error: "That time has passed. Leave it empty to inject now." };
   if (forUs === 0)
-    return { ok: false, error: "It lasts longer than nothing; leave it empty if nothing ends it." };
+    return { ok: false, error: "The duration must be above 0. Leave it empty for a fault with no end." };
   const lasting = forUs === null || !fault.canLast ? {} : { forUs };
   const sentence = facade.sentence({ atUs: atUs ?? nowUs, action: made.value, ...lasting });
   const value = { action: made.value, atUs, forUs: fault.canLast ? forUs : null };

@@ -17,7 +17,7 @@ export function FaultFields({ facade, draft, onChange }: FaultFieldsProps) {
   return (
     <div className="break-fields">
       {fault.target === "world" ? null : (
-        <Field label={`Which ${fault.target}`}>
+        <Field label={`Target ${fault.target}`}>
           {(id) => (
             <TargetInput id={id} draft={draft} onType={(text) => onChange({ ...draft, target: text })} />
           )}
@@ -38,7 +38,7 @@ export function FaultFields({ facade, draft, onChange }: FaultFieldsProps) {
       {fault.parameters.some(({ type }) => type.is === "links") ? (
         <ShapeButtons facade={facade} onChoose={(links) => setValue("links", links.join(", "))} />
       ) : null}
-      <Field label="At" unit="s">
+      <Field label="Start time" unit="s">
         {(id) => (
           <TextInput
             id={id}
@@ -49,12 +49,12 @@ export function FaultFields({ facade, draft, onChange }: FaultFieldsProps) {
         )}
       </Field>
       {fault.canLast ? (
-        <Field label="For" unit="s">
+        <Field label="Duration" unit="s">
           {(id) => (
             <TextInput
               id={id}
               text={lasting}
-              placeholder="until ended"
+              placeholder="indefinite"
               onType={(text) => onChange({ ...draft, lasting: text })}
             />
           )}
@@ -183,7 +183,7 @@ function ShapeButtons({
   if (nodes.length === 0) return null;
   return (
     <>
-      <label htmlFor={id}>Shape</label>
+      <label htmlFor={id}>Preset</label>
       <select
         id={id}
         value=""

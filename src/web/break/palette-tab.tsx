@@ -42,7 +42,7 @@ export function PaletteTab({ facade }: { readonly facade: FaultFacade }) {
   return (
     <>
       <fieldset className="break-families">
-        <legend className="visually-hidden">Kind of fault</legend>
+        <legend className="visually-hidden">Fault category</legend>
         {FAMILIES.map(([value, title]) => (
           <Button key={value} pressed={value === family} onPress={() => show(value)}>
             {title}
@@ -106,7 +106,7 @@ function FaultForm({ facade, draft, onChange }: FaultFormProps) {
       <FaultFields facade={facade} draft={draft} onChange={onChange} />
       {fits(fault, selection) && selection !== draft.target ? (
         <Button onPress={() => onChange({ ...draft, target: selection ?? "" })}>
-          Take the selection: {selection}
+          Use selection: {selection}
         </Button>
       ) : null}
       <p className={CLASS_OF[meaning.ok ? "said" : meaning.isUnfinished ? "missing" : "wrong"]} role="status">
@@ -120,15 +120,15 @@ function FaultForm({ facade, draft, onChange }: FaultFormProps) {
             if (meaning.ok) void happen(meaning.value);
           }}
         >
-          {meaning.ok && meaning.value.atUs !== null ? "Add to the plan" : "Let it happen now"}
+          {meaning.ok && meaning.value.atUs !== null ? "Add to plan" : "Inject now"}
         </Button>
         {canPaint ? (
           <Button
             pressed={isPainting}
-            hint={`Every ${fault.target} you select gets it: ${EXAMPLE[fault.target]}`}
+            hint={`Inject this fault into every ${fault.target} you select: ${EXAMPLE[fault.target]}`}
             onPress={() => setIsPainting(!isPainting)}
           >
-            {isPainting ? `Painting: select a ${fault.target}` : "Paint"}
+            {isPainting ? `Click to inject: select a ${fault.target}` : "Click to inject"}
           </Button>
         ) : null}
       </div>
@@ -149,7 +149,7 @@ function useHappen(facade: FaultFacade): (fault: Fault) => Promise<void> {
     const coming = (inputs ?? []).filter((input) => input.atUs > nowUs);
     const planned = facade.compile([{ atUs, action, ...(forUs !== null && { forUs }) }]);
     const all = [...coming, ...planned].sort((a, b) => a.atUs - b.atUs);
-    if (await session.plan(all)) addNotice(uiStore, "info", "It is in the plan.");
+    if (await session.plan(all)) addNotice(uiStore, "info", "Added to the plan.");
   };
 }
 

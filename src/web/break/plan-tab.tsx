@@ -45,7 +45,7 @@ export function PlanTab({ facade }: { readonly facade: FaultFacade }) {
     <>
       <DoneList facade={facade} />
       <label htmlFor={id} className="break-label">
-        To come, a sentence a line
+        Scheduled faults, one per line
       </label>
       <textarea
         id={id}
@@ -73,7 +73,7 @@ export function PlanTab({ facade }: { readonly facade: FaultFacade }) {
             setProblem(null);
           }}
         >
-          Drop the changes
+          Discard changes
         </Button>
         <Button
           disabled={inputs.length === 0}
@@ -99,21 +99,21 @@ function DoneList({ facade }: { readonly facade: FaultFacade }) {
   const session = useSession();
   const { inputs, pastCount } = useInputs();
   const skipped = useRun((run) => run.skipped) ?? [];
-  if (pastCount === 0) return <p className="break-hint">Nothing has been done to this run so far.</p>;
+  if (pastCount === 0) return <p className="break-hint">No interventions in this run yet.</p>;
   const first = Math.max(0, pastCount - DONE_SHOWN_MAX);
   const reasons = new Map(skipped.map(({ index, reason }) => [index, reason]));
   const rows = inputs.slice(first, pastCount).map((input, i) => ({ input, index: first + i }));
   return (
     <>
       <h3 className="break-label">
-        So far{first > 0 ? ` (the last ${DONE_SHOWN_MAX} of ${pastCount})` : ""}
+        Applied so far{first > 0 ? ` (the last ${DONE_SHOWN_MAX} of ${pastCount})` : ""}
       </h3>
       <ol className="break-done">
         {rows.map(({ input, index }) => (
           <li key={index}>
             <button
               type="button"
-              title="To the moment before it"
+              title="Go to just before this"
               onClick={() => void session.transport({ kind: "seek", us: input.atUs - 1 })}
             >
               {facade.sentence(input)}
@@ -132,13 +132,13 @@ function LoadButton({ onFile }: { readonly onFile: (file: File) => void }) {
   const file = useRef<HTMLInputElement>(null);
   return (
     <>
-      <Button onPress={() => file.current?.click()}>Load a text…</Button>
+      <Button onPress={() => file.current?.click()}>Load from file…</Button>
       <input
         ref={file}
         type="file"
         accept=".txt,text/plain"
         hidden
-        aria-label="A plan as text"
+        aria-label="Fault plan file"
         onChange={(event) => {
           const chosen = event.currentTarget.files?.[0];
           event.currentTarget.value = "";
@@ -156,5 +156,5 @@ function dismissRefusals(): void {
 }
 
 function lateText(line: number | undefined, sentence: string, nowUs: number): string {
-  return `line ${line}: “${sentence}”: that has passed, it is ${formatTime(nowUs)}. Choose a later time, or go back on the timeline first.`;
+  return `line ${line}: “${sentence}”: that time has passed, it is now ${formatTime(nowUs)}. Choose a later time, or rewind the timeline first.`;
 }

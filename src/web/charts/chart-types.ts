@@ -1,6 +1,5 @@
 /**
- * What a chart is given, as plain data. A lens describes lines, bands and marks; how they are drawn, read aloud and
- * turned into a table is the business of `Chart`.
+ * The plain-data input of a chart: lines, bands and marks. `Chart` handles drawing, screen readers and the table view.
  *
  * Invariants
  * - `timeS` is ascending, in virtual seconds, and shared by every line and band of one chart.

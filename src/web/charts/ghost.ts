@@ -48,7 +48,7 @@ export function withGhost(data: ChartData, ghost: Ghost | null): ChartData {
 
 function divergenceMark(atS: number | null, { timeS, spanS }: ChartData): readonly ChartMark[] {
   const lastS = spanS?.[1] ?? timeS.at(-1) ?? 0;
-  return atS === null || atS > lastS ? [] : [{ id: DIVERGED_ID, atS, label: "runs part" }];
+  return atS === null || atS > lastS ? [] : [{ id: DIVERGED_ID, atS, label: "divergence" }];
 }
 
 /** A step line with further moments: its values hold there. */

@@ -1,7 +1,4 @@
-/**
- * What a chart says at one moment, as data: shown above the picture, read aloud at the cursor, and nowhere
- * formatted twice.
- */
+/** A chart's values at one time, formatted once for both the visible readout and screen readers. */
 import type { ChartData, ChartLine } from "./chart-types.ts";
 import { holdingIndex, nearestIndex } from "./cursor.ts";
 

@@ -9,7 +9,7 @@ import { seriesData } from "../pages/telemetry/series-chart.tsx";
 
 const EMPTY = {
   title: "No sample yet",
-  reason: "A sample is taken once per virtual second; the lines begin with the first one.",
+  reason: "Metrics are sampled once per virtual second.",
 };
 const US_PER_S = 1_000_000;
 

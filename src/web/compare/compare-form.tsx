@@ -47,7 +47,7 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
   return (
     <form className="compare-form" onSubmit={submit} key={scenario}>
       <label>
-        <span>Different in B</span>
+        <span>Change in B</span>
         <select value={choice} onChange={(event) => choose(event.currentTarget.value)}>
           {groups.map(({ title, entries }) => (
             <optgroup key={title} label={title}>

@@ -46,7 +46,7 @@ export function ComparePanel() {
       <header className="compare-header">
         <h2 id="compare-title">Compare</h2>
         <p className="compare-hint">
-          A is the run on the screen. B has the same scenario, seed and interventions, but for one thing.
+          A is the current run. B has the same scenario, seed and interventions, with one change.
         </p>
         <IconButton label="Close Compare" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
@@ -74,7 +74,7 @@ function CompareTools({ comparison }: { readonly comparison: ComparisonActions }
           <Button
             onPress={() => toggleSideBySide(compareStore)}
             pressed={isSideBySide}
-            hint="The open lens for A and for B at the same moment; the rail chooses another for both"
+            hint="Show the current page for A and B at the same virtual time"
           >
             Show side by side
           </Button>
@@ -82,11 +82,11 @@ function CompareTools({ comparison }: { readonly comparison: ComparisonActions }
             onPress={() => toggleGhosts(compareStore)}
             pressed={areGhostsOn}
             shortcut="G"
-            hint="Lines of B in the charts of the lenses"
+            hint="Draw run B in the charts of every page"
           >
-            Ghost lines
+            Overlay B on charts
           </Button>
-          <Button onPress={() => comparison.openB(false)}>Open B as the run</Button>
+          <Button onPress={() => comparison.openB(false)}>Switch to run B</Button>
           <Button onPress={() => comparison.openB(true)}>Swap</Button>
           <Button onPress={comparison.stop}>Stop comparing</Button>
         </>
@@ -102,7 +102,7 @@ function stageText(stage: CompareStage): string {
     case "running":
       return `Running both: ${stage.percent}\u00a0%`;
     case "ready":
-      return "Both have come to where the screen is.";
+      return "Both runs have reached the current time.";
     case "problem":
       return stage.text;
   }
@@ -123,8 +123,8 @@ function CompareBody({ comparison }: { readonly comparison: ComparisonActions })
     return (
       <div className="compare-empty">
         <EmptyState
-          title="Nothing is compared yet"
-          reason="Choose what is different in B and press Compare: both runs are computed in a worker of their own, as far as the run on the screen has come."
+          title="No comparison yet"
+          reason="Choose what to change in B and press Compare. Both runs are simulated in a background worker, up to the current time."
         />
       </div>
     );
@@ -141,7 +141,7 @@ function CompareBody({ comparison }: { readonly comparison: ComparisonActions })
       <div className="compare-facts">
         <SpecTable differences={differences} />
         {facts === null ? (
-          <p className="compare-hint">The first figures come in a moment.</p>
+          <p className="compare-hint">Waiting for the first results.</p>
         ) : (
           <>
             <DivergenceNote content={facts.content} course={facts.course} atUs={facts.atUs} onJump={jump} />
@@ -150,7 +150,7 @@ function CompareBody({ comparison }: { readonly comparison: ComparisonActions })
         )}
       </div>
       {facts === null ? null : (
-        <section className="compare-curves" aria-label="Curves of both runs">
+        <section className="compare-curves" aria-label="Charts of both runs">
           <p className="compare-hint">
             {`Solid: A, dashed: B, both up to ${formatTime(facts.atUs)}. All charts share one axis and one cursor.`}
           </p>

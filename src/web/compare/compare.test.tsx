@@ -64,7 +64,7 @@ describe("what may be different in B", () => {
       "t 2 s: crash node n3",
       "A vote is counted twice.",
     ]);
-    expect(choiceGroups({ ...a, inputs: [] }, null).map(({ title }) => title)).toEqual(["Chance"]);
+    expect(choiceGroups({ ...a, inputs: [] }, null).map(({ title }) => title)).toEqual(["Randomness"]);
   });
 
   test("is another branch of the run, too, with its own interventions", () => {
@@ -74,7 +74,7 @@ describe("what may be different in B", () => {
     const group = choiceGroups(a, null, branches).find(({ title }) => title === "Another branch of this run");
     expect(group?.entries).toEqual([{ id: "branch main", text: "main" }]);
     expect(variationOf("branch main", "", branches)).toMatchObject({ kind: "branch", inputs: a.inputs });
-    expect(variationOf("branch b9", "", branches)).toContain("not there any more");
+    expect(variationOf("branch b9", "", branches)).toContain("no longer exists");
   });
 
   test("begins with a value that is allowed and another one than the run has", () => {
@@ -97,7 +97,7 @@ describe("what may be different in B", () => {
     });
     expect(variationOf("input 0", "")).toEqual({ kind: "without_input", index: 0 });
     expect(variationOf("seed", "-1")).toMatch(/is not a seed/);
-    expect(variationOf("parameter learningRate", "")).toMatch(/Write a value/);
+    expect(variationOf("parameter learningRate", "")).toMatch(/Enter a value/);
   });
 });
 
@@ -106,10 +106,10 @@ describe("where the runs part", () => {
     const onJump = vi.fn();
     const [content, course] = [divergence(480_344), divergence(2_551_724, false)];
     render(<DivergenceNote content={content} course={course} atUs={8_000_000} onJump={onJump} />);
-    const first = screen.getByRole("region", { name: "First other event" });
+    const first = screen.getByRole("region", { name: "First diverging event" });
     expect(plain(first.textContent)).toContain("t 2.552 s on n2");
-    expect(first.textContent).toContain("nothing happens there at this moment");
-    fireEvent.click(within(first).getByRole("button", { name: "Jump to the first difference" }));
+    expect(first.textContent).toContain("no event at this time");
+    fireEvent.click(within(first).getByRole("button", { name: "Jump to the first divergence" }));
     expect(onJump).toHaveBeenCalledWith(course);
   });
 
@@ -159,7 +159,7 @@ describe("ghost lines", () => {
   test("stand on the chart's own time axis, with a mark where the runs part", () => {
     const drawn = withGhost(data, { timeS: [1, 2], lines, divergedS: 1.5 });
     expect(drawn.ghosts).toEqual([{ id: "ghost x", label: "run B", values: [5, 5, 6] }]);
-    expect(drawn.marks).toEqual([{ id: "diverged", atS: 1.5, label: "runs part" }]);
+    expect(drawn.marks).toEqual([{ id: "diverged", atS: 1.5, label: "divergence" }]);
     expect(withGhost(data, null)).toBe(data);
   });
 
@@ -196,7 +196,7 @@ describe("the panel", () => {
     );
     const panel = screen.getByRole("main", { name: "Compare" });
     expect(document.activeElement).toBe(panel);
-    expect(panel.textContent).toContain("Nothing is compared yet");
+    expect(panel.textContent).toContain("No comparison yet");
     act(() => void fireEvent.keyDown(panel, { key: "Escape" }));
     expect(compareStore.getState().isOpen).toBe(false);
   });

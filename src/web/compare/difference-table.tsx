@@ -1,4 +1,4 @@
-/** Both runs in figures at the moment up to which they are compared: A, B, and by how much B differs. */
+/** The metrics of runs A and B at the compared time, and their difference. */
 import type { DifferenceRow } from "../../host/compare-protocol.ts";
 import type { SpecDifference } from "../state/compare-messages.ts";
 import { formatCount, formatNumber, formatTime } from "../widgets/format.ts";
@@ -16,10 +16,10 @@ export function DifferenceTable({
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="compare-table" aria-label="Difference table" tabIndex={0}>
       <table>
-        <caption>{`Figures of both runs at ${formatTime(atUs)}`}</caption>
+        <caption>{`Metrics of both runs at ${formatTime(atUs)}`}</caption>
         <thead>
           <tr>
-            <th scope="col">figure</th>
+            <th scope="col">metric</th>
             <th scope="col">A</th>
             <th scope="col">B</th>
             <th scope="col">B − A</th>
@@ -46,7 +46,7 @@ export function DifferenceTable({
 export function SpecTable({ differences }: { readonly differences: readonly SpecDifference[] }) {
   return (
     <table className="compare-spec">
-      <caption>What is different</caption>
+      <caption>Setting</caption>
       <thead>
         <tr>
           <th scope="col">in the runs</th>

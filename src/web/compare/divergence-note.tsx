@@ -1,4 +1,6 @@
-/** Where the two runs part, in words: the moment, what each does there, and how much was the same before. */
+/**
+ * Describes the first divergence of two runs: its time, each run's event, and the number of identical events before it.
+ */
 
 import type { EventRow } from "../../host/assigns/views.ts";
 import type { DivergenceFacts } from "../../host/compare-protocol.ts";
@@ -23,22 +25,22 @@ export function DivergenceNote({ content, course, atUs, onJump }: DivergenceNote
   return (
     <>
       <Moment
-        title={isSilent ? "First other content" : "First difference"}
-        text={isSilent ? "The same event happens in both, but it carries something else." : ""}
+        title={isSilent ? "First payload difference" : "First divergence"}
+        text={isSilent ? "The same event occurs in both runs, with a different payload." : ""}
         divergence={content}
         onJump={onJump}
-        jump={isSilent ? "Jump to the first other content" : "Jump to the first difference"}
+        jump={isSilent ? "Jump to the first payload difference" : "Jump to the first divergence"}
       />
       {isSilent && course === null ? (
-        <p className="compare-same">{`Up to ${formatTime(atUs)} the same things happen at the same times.`}</p>
+        <p className="compare-same">{`Up to ${formatTime(atUs)} the same events occur at the same times.`}</p>
       ) : null}
       {isSilent && course !== null ? (
         <Moment
-          title="First other event"
-          text="From here on other things happen, or at other times."
+          title="First diverging event"
+          text="From here on, the events or their timing differ."
           divergence={course}
           onJump={onJump}
-          jump="Jump to the first difference"
+          jump="Jump to the first divergence"
         />
       ) : null}
     </>
@@ -60,7 +62,9 @@ function Moment({ title, text, divergence, jump, onJump }: MomentProps) {
       <h3>
         {title} <span className="number">{`${formatTime(atUs)} on ${node}`}</span>
       </h3>
-      <p className="compare-hint">{`${text} ${formatCount(common)} events before are the same.`.trim()}</p>
+      <p className="compare-hint">
+        {`${text} The ${formatCount(common)} earlier events are identical.`.trim()}
+      </p>
       {field === undefined ? null : (
         <p className="compare-field">
           <code>{field.path}</code> is <code>{field.a}</code> in A and <code>{field.b}</code> in B.
@@ -78,6 +82,6 @@ function Moment({ title, text, divergence, jump, onJump }: MomentProps) {
 }
 
 function eventText(event: EventRow | null): string {
-  if (event === null) return "nothing happens there at this moment";
+  if (event === null) return "no event at this time";
   return `${event.id} ${event.actor ?? event.node}: ${event.text}`;
 }

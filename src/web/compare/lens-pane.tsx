@@ -29,7 +29,7 @@ export function LensPane({ lens, assigns, act }: LensPaneProps) {
   const Lens = useLens(lens);
   const onSelect = useCallback((target: string | null) => select(uiStore, target), []);
   const onParams = useCallback((next: Params) => setParams(uiStore, lens, next), [lens]);
-  if (assigns === null) return <p className="compare-hint">B is on its way to this moment.</p>;
+  if (assigns === null) return <p className="compare-hint">Run B is catching up.</p>;
   if (Lens === undefined) return null;
   return (
     <Lens

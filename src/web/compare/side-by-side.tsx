@@ -23,7 +23,7 @@ import "./side-by-side.css";
 type Side = "a" | "b";
 const SIDES: readonly Side[] = ["a", "b"];
 const TABS = SIDES.map((side) => [side, `Run ${side.toUpperCase()}`] as const);
-const nameOf = (side: Side): string => (side === "a" ? "A, the run on the screen" : "B");
+const nameOf = (side: Side): string => (side === "a" ? "A, the current run" : "B");
 
 export function SideBySide({ comparison }: { readonly comparison: ComparisonActions }) {
   const isPhone = useMedia(PHONE);
@@ -88,7 +88,7 @@ function LensOfB({ lens }: { readonly lens: LensId }) {
 }
 
 const refuse = (): void =>
-  addNotice(uiStore, "info", "B is only looked at here. Open B as the run to intervene in it.");
+  addNotice(uiStore, "info", "B is read-only here. Switch to run B to intervene in it.");
 
 interface SideTitleProps {
   readonly side: Side;

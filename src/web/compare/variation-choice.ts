@@ -1,4 +1,4 @@
-/** What the form offers to make different in B, as entries of a list, and what a choice and a typed value mean. */
+/** The changes that the compare form offers for run B, and the parsing of a choice and its value. */
 
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
@@ -30,13 +30,13 @@ export function choiceGroups(
 ): readonly ChoiceGroup[] {
   const groups: ChoiceGroup[] = [
     {
-      title: "Parameter of the scenario",
+      title: "Scenario parameter",
       entries: (choices?.parameters ?? []).map(({ name, title }) => ({
         id: `parameter ${name}`,
         text: title,
       })),
     },
-    { title: "Chance", entries: [{ id: "seed", text: "Another seed" }] },
+    { title: "Randomness", entries: [{ id: "seed", text: "Another seed" }] },
     {
       title: "Another branch of this run",
       entries: branches.map(({ id, name }) => ({ id: `branch ${id}`, text: name })),
@@ -46,7 +46,7 @@ export function choiceGroups(
       entries: (a?.inputs ?? []).map((input, index) => ({ id: `input ${index}`, text: inputTitle(input) })),
     },
     {
-      title: "With a planted defect",
+      title: "With a seeded bug",
       entries: (choices?.defects ?? []).map(({ id, description }) => ({
         id: `defect ${id}`,
         text: description,
@@ -88,11 +88,11 @@ export function variationOf(
     return typeof seed === "string" ? seed : { kind: "seed", seed };
   }
   if (kind === "branch")
-    return branches.find((branch) => branch.id === name) ?? "This branch is not there any more.";
+    return branches.find((branch) => branch.id === name) ?? "This branch no longer exists.";
   if (kind === "input") return { kind: "without_input", index: Number(name) };
   if (kind === "defect") return { kind: "defect", id: name };
   const text = value.trim();
-  if (text === "") return "Write a value for the parameter.";
+  if (text === "") return "Enter a value for the parameter.";
   if (text === "true" || text === "false") return { kind: "parameter", name, value: text === "true" };
   return { kind: "parameter", name, value: Number.isFinite(Number(text)) ? Number(text) : text };
 }

@@ -11,8 +11,8 @@ import "./glossary-dialog.css";
 const MESSAGES: Readonly<
   Record<Language, { readonly title: string; readonly close: string; readonly all: string }>
 > = {
-  en: { title: "Glossary", close: "Close the glossary", all: "All words" },
-  de: { title: "Glossar", close: "Glossar schließen", all: "Alle Wörter" },
+  en: { title: "Glossary", close: "Close the glossary", all: "All terms" },
+  de: { title: "Glossar", close: "Glossar schließen", all: "Alle Begriffe" },
 };
 
 const close = () => uiStore.setState({ explained: null });

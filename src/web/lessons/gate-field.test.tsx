@@ -28,7 +28,7 @@ function Question({ language }: { readonly language: "en" | "de" }) {
 }
 
 test.each([
-  ["en", "Scale: 0 to 10,000", "That is not on the scale, which goes from 0 to 10,000."],
+  ["en", "Scale: 0 to 10,000", "Enter a value from 0 to 10,000."],
   ["de", "Skala: 0 bis 10.000", "Das liegt nicht auf der Skala, die von 0 bis 10.000 geht."],
 ] as const)("a prediction outside the scale stays to be corrected (%s)", (language, scale, outside) => {
   render(<Question language={language} />);

@@ -1,6 +1,6 @@
 /**
- * An open lesson: ask and predict, run, then compare and explain. Everything else of the page stays in reach meanwhile;
- * whoever wanders off finds the way back here.
+ * An open lesson: predict, run, explain. The rest of the dashboard stays usable, with a button that returns to the
+ * lesson's run.
  */
 import { useEffect, useRef } from "react";
 import type { LessonFacade } from "../../host/lesson-facade.ts";

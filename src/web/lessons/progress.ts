@@ -1,5 +1,5 @@
 /**
- * What somebody has done in the lessons, kept in this browser and nowhere else; can be saved as a file and loaded again.
+ * Lesson progress, kept only in this browser; it can be saved to and loaded from a file.
  *
  * Invariant: rubbish in the storage, or none at all, is an empty progress; nothing here throws.
  */

@@ -1,6 +1,6 @@
 /**
- * The single values of a figure on a line: a dot for each seed, the median as a tick, its 95 % interval as a band. For
- * the eye and the mouse; the keyboard finds the same runs as buttons in the list of runs.
+ * A dot plot of one metric: a dot per seed, a tick for the median, and a band for its 95 % interval. Keyboard users
+ * reach the same runs in the runs table.
  */
 import type { MouseEvent } from "react";
 import type { MetricSummary } from "../../analysis/experiments/summary.ts";

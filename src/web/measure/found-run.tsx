@@ -18,22 +18,22 @@ export function FoundRun({ found, defect }: { readonly found: SeedResult; readon
   if (violation === null) return null;
   const isShrinking = shrink?.status === "running";
   return (
-    <section className="measure-found" aria-label="What was found">
+    <section className="measure-found" aria-label="Failing run">
       <p role="status">
-        <strong>Seed {seed}</strong> breaks <span className="data">{violation.checker}</span> at{" "}
+        <strong>Seed {seed}</strong> violates <span className="data">{violation.checker}</span> at{" "}
         {formatTime(violation.atUs)}{" "}
         {inputs.length === 0 ? "without any input" : `after ${writeInputs(inputs.length)}`}: {violation.text}.
       </p>
       {defect === null ? null : (
         <p className="measure-planted">
-          This run has a planted defect: <span className="data">{defect}</span>.
+          This run has a seeded bug: <span className="data">{defect}</span>.
         </p>
       )}
       <div className="measure-buttons">
-        <Button onPress={() => open("whole")}>Open at the moment before</Button>
+        <Button onPress={() => open("whole")}>Open just before the violation</Button>
         {inputs.length === 0 || shrink?.status === "done" ? null : (
           <Button disabled={isShrinking} onPress={() => void experimentStore.getState().verbs?.shrink()}>
-            Shrink its inputs
+            Shrink inputs
           </Button>
         )}
       </div>
@@ -45,7 +45,7 @@ export function FoundRun({ found, defect }: { readonly found: SeedResult; readon
 function Shrinking({ shrink }: { readonly shrink: ShrinkRun }) {
   const { from, progress, status, result } = shrink;
   const left = progress.inputs.length;
-  const words = { running: "left so far", done: "needed", stopped: "left when it was stopped" }[status];
+  const words = { running: "left so far", done: "needed", stopped: "left when stopped" }[status];
   const text = `${left} of ${writeInputs(from)} ${words}, ${progress.tries} runs tried`;
   const isRunning = status === "running";
   return (

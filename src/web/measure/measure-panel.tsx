@@ -19,8 +19,8 @@ import { WorkersTab } from "./workers-tab.tsx";
 import "./measure.css";
 
 const TABS: readonly (readonly [ExperimentTab, string])[] = [
-  ["seeds", "× N seeds"],
-  ["hunt", "Seed hunt"],
+  ["seeds", "Multi-seed run"],
+  ["hunt", "Seed search"],
   ["workers", "Workers"],
 ];
 const BODIES: Readonly<Record<ExperimentTab, () => ReactNode>> = {
@@ -47,8 +47,8 @@ export function MeasurePanel() {
         <h2 id={`${id}-title`}>Measure</h2>
         <p className="measure-hint">
           {workers === null
-            ? "Fetching the spare workers…"
-            : `Computed in ${workers === 1 ? "1 spare worker" : `${workers} spare workers`}; the run here is not touched.`}
+            ? "Starting background workers…"
+            : `Runs in ${workers === 1 ? "1 background worker" : `${workers} background workers`}; the current run is not affected.`}
         </p>
         <IconButton label="Close Measure" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>

@@ -1,4 +1,4 @@
-/** Figures over many seeds: median, 95 % interval of the median, number of seeds, and every single value as a dot. */
+/** Metrics across seeds: median, its 95 % confidence interval, the number of seeds, and a dot plot. */
 import { useStore } from "zustand";
 import type { MetricFacts } from "../../analysis/experiments/metric-list.ts";
 import type { TrialOutcome } from "../../analysis/experiments/order.ts";
@@ -25,10 +25,10 @@ export function MetricsTable({ outcomes, figure, onOpen }: OutcomesProps) {
   return (
     <>
       <table className="measure-table">
-        <caption className="visually-hidden">Figures over the seeds</caption>
+        <caption className="visually-hidden">Metrics across seeds</caption>
         <thead>
           <tr>
-            <th scope="col">Figure</th>
+            <th scope="col">Metric</th>
             <th scope="col" className="measure-number">
               Median
             </th>
@@ -38,7 +38,7 @@ export function MetricsTable({ outcomes, figure, onOpen }: OutcomesProps) {
             <th scope="col" className="measure-number">
               N
             </th>
-            <th scope="col">Each seed</th>
+            <th scope="col">Per seed</th>
           </tr>
         </thead>
         <tbody>
@@ -48,11 +48,10 @@ export function MetricsTable({ outcomes, figure, onOpen }: OutcomesProps) {
         </tbody>
       </table>
       {without.length === 0 ? null : (
-        <p className="measure-hint">No value here: {without.map(({ facts }) => facts.title).join(", ")}.</p>
+        <p className="measure-hint">No data for: {without.map(({ facts }) => facts.title).join(", ")}.</p>
       )}
       <p className="measure-hint">
-        The interval is of the median, at 95&nbsp;%. It assumes nothing about how the values are distributed
-        and needs six seeds.
+        95&nbsp;% distribution-free confidence interval of the median. It needs at least six seeds.
       </p>
     </>
   );

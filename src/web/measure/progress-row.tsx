@@ -1,4 +1,4 @@
-/** How far an experiment is: a bar, the same in words, and the button that stops it. */
+/** An experiment's progress bar, status text and stop button. */
 import { experimentStore } from "../state/experiment-store.ts";
 import { Button } from "../widgets/button.tsx";
 

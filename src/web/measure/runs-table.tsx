@@ -11,9 +11,9 @@ export function RunsTable({ outcomes, figure, onOpen }: OutcomesProps) {
   const facts = useStore(experimentStore, (state) => state.facade?.figures.find(({ id }) => id === figure));
   return (
     <details className="measure-runs">
-      <summary>Every run ({outcomes.length})</summary>
+      <summary>All runs ({outcomes.length})</summary>
       <table className="measure-table">
-        <caption className="visually-hidden">Every run of this measurement</caption>
+        <caption className="visually-hidden">All runs of this experiment</caption>
         <thead>
           <tr>
             <th scope="col">Run</th>

@@ -34,14 +34,14 @@ export function SeedSearchForm() {
   return (
     <form className="measure-form" onSubmit={submit}>
       <p className="measure-what">
-        Each seed: 8 s in which faults may strike, then 4 s in which everything must become well again. Every
-        invariant is checked after every event. Scenario: {scenario ?? "none open yet"}.
+        Each seed runs 8 s with random faults, then 4 s without, in which the cluster must recover. All
+        invariants are checked after every event. Scenario: {scenario ?? "none open yet"}.
       </p>
       <CheckerSelect value={checker} onChange={(chosen) => change({ checker: chosen })} />
       <DefectSelect value={defectId} onChange={plant} defects={facade?.defects ?? []} />
       {defect === undefined ? null : <p className="measure-what">{defect.description}</p>}
       <FaultRateSelect value={strikes} onChange={(chosen) => change({ strikes: chosen })} />
-      <label htmlFor={`${id}-first`}>Seeds from</label>
+      <label htmlFor={`${id}-first`}>First seed</label>
       <input
         id={`${id}-first`}
         className="data"
@@ -65,7 +65,7 @@ export function SeedSearchForm() {
         ))}
       </select>
       <button type="submit" className="button button-primary" disabled={facade === null || isRunning}>
-        Hunt
+        Search seeds
       </button>
       {problem === null ? null : (
         <p className="measure-problem" role="alert">

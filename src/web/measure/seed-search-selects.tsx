@@ -11,7 +11,7 @@ export const NONE = "";
 const FAULT_RATES: Readonly<Record<FaultRate, string>> = {
   many: "Many: several a second",
   few: "Few: one every few seconds",
-  none: "None: only what the scenario does itself",
+  none: "None: only the scenario’s scripted faults",
 };
 
 interface ChoiceProps<T extends string> {
@@ -42,8 +42,8 @@ export function DefectSelect({
   ...props
 }: ChoiceProps<string> & { readonly defects: readonly SeededBug[] }) {
   return (
-    <Labelled label="Planted defect" {...props}>
-      <option value={NONE}>None: the code as it is</option>
+    <Labelled label="Seeded bug" {...props}>
+      <option value={NONE}>None</option>
       {defects.map(({ id }) => (
         <option key={id} value={id}>
           {id}

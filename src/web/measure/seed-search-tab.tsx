@@ -19,14 +19,14 @@ export function SeedSearchTab() {
 function SeedSearchOutcome({ hunt }: { readonly hunt: SeedSearchRun }) {
   const { status, request, progress } = hunt;
   const { seeds, events, others, found } = progress;
-  const verdict = found === null ? "none broken" : `seed ${found.seed} broken`;
-  const elsewhere = others === 0 ? "" : `, another invariant broke in ${formatCount(others)}`;
+  const verdict = found === null ? "no violation" : `seed ${found.seed} fails`;
+  const elsewhere = others === 0 ? "" : `, a different invariant was violated in ${formatCount(others)}`;
   const ending = status === "stopped" ? ", stopped" : "";
   const text = `${formatCount(seeds)} ${seeds === 1 ? "seed" : "seeds"}, ${formatNumber(events, "events")}, ${verdict}${elsewhere}${ending}`;
   const share = found === null ? seeds / request.count : 1;
   return (
     <>
-      <ProgressRow label="Seed hunt" share={share} text={text} isRunning={status === "running"} />
+      <ProgressRow label="Seed search" share={share} text={text} isRunning={status === "running"} />
       {found === null ? null : <FoundRun found={found} defect={request.defect} />}
     </>
   );

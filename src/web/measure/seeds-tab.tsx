@@ -52,9 +52,9 @@ function SeedsForm({ figure, setFigure }: SeedsFormProps) {
   return (
     <form className="measure-form" onSubmit={submit}>
       <p className="measure-what">
-        {title ?? "This run"} with {inputs === 0 ? "no interventions" : `its ${writeInputs(inputs)}`}, from
-        its own seed on.
-        {inputs === 0 ? "" : " An input whose target is not there in another seed does nothing in it."}
+        {title ?? "This run"} with {inputs === 0 ? "no interventions" : `its ${writeInputs(inputs)}`},
+        starting from its seed.
+        {inputs === 0 ? "" : " An input is skipped in seeds where its target does not exist."}
       </p>
       <label htmlFor={`${id}-count`}>Seeds</label>
       <select
@@ -66,7 +66,7 @@ function SeedsForm({ figure, setFigure }: SeedsFormProps) {
           <option key={choice}>{choice}</option>
         ))}
       </select>
-      <label htmlFor={`${id}-until`}>Up to, in s</label>
+      <label htmlFor={`${id}-until`}>Duration (s)</label>
       <input
         id={`${id}-until`}
         className="data"
@@ -78,9 +78,9 @@ function SeedsForm({ figure, setFigure }: SeedsFormProps) {
         aria-describedby={problem === null ? undefined : `${id}-problem`}
         onChange={(event) => setUntil(event.currentTarget.value)}
       />
-      <label htmlFor={`${id}-figure`}>Figure</label>
+      <label htmlFor={`${id}-figure`}>Metric</label>
       <select id={`${id}-figure`} value={figure} onChange={(event) => setFigure(event.currentTarget.value)}>
-        <option value={EVERY}>Every figure</option>
+        <option value={EVERY}>All metrics</option>
         {facade?.figures.map((entry) => (
           <option key={entry.id} value={entry.id}>
             {entry.title}
@@ -123,8 +123,8 @@ function MeasureResult({ run, figure }: { readonly run: MeasureRun; readonly fig
           <p role={broken === 0 ? undefined : "status"} className="measure-hint">
             {plan.scenario}, {writeInputs(plan.inputs.length)}, measured at t {writeSeconds(plan.untilUs)} s.{" "}
             {broken === 0
-              ? "No invariant broke in any of them."
-              : `An invariant broke in ${formatCount(broken)} of them; those stopped there and are not in the figures.`}
+              ? "No invariant was violated."
+              : `An invariant was violated in ${formatCount(broken)} of them; those runs stopped early and are excluded from the statistics.`}
           </p>
           <MetricsTable outcomes={outcomes} figure={figure} onOpen={open} />
           <RunsTable outcomes={outcomes} figure={figure} onOpen={open} />

@@ -12,17 +12,17 @@ const US_PER_MS = 1_000;
 export function WorkersTab() {
   const facade = useStore(experimentStore, (state) => state.facade);
   const modes = useStore(experimentStore, (state) => state.modes);
-  const title = useRun((run) => run.scenarioTitle) ?? "This world";
+  const title = useRun((run) => run.scenarioTitle) ?? "This scenario";
   const isRunning = modes?.status === "running";
   return (
     <>
       <p>
-        <strong>The run you watch lives in one worker</strong>, whatever its size: invariants, the record and
-        going back need the whole world in one place.
+        <strong>The interactive run always uses one worker</strong>, whatever its size: invariant checking,
+        tracing and time travel need the whole cluster in one place.
       </p>
       <p className="measure-what">
-        A world without a screen can be spread over several workers. They play one window, as long as the
-        shortest delay between nodes, and then tell each other what they sent. That pays when a window holds
+        A headless run can be sharded across several workers. Each simulates one time window, as long as the
+        minimum network latency, and then they exchange messages. This is faster only if a window contains
         enough events.
       </p>
       <div className="measure-buttons">
@@ -30,11 +30,11 @@ export function WorkersTab() {
           disabled={facade === null || isRunning}
           onPress={() => void experimentStore.getState().verbs?.compareModes()}
         >
-          Measure {title} on one and on two workers
+          Measure {title} on one and two workers
         </Button>
       </div>
       {isRunning ? (
-        <ProgressRow label="Workers" share={null} text="Playing it on both, in turns…" isRunning />
+        <ProgressRow label="Workers" share={null} text="Running both configurations alternately…" isRunning />
       ) : null}
       {modes?.figures == null ? null : <Verdict scenario={modes.scenario} figures={modes.figures} />}
     </>
@@ -45,15 +45,15 @@ function Verdict({ scenario, figures }: { readonly scenario: string; readonly fi
   const { workers, eventsPerWindow, breakEven, aloneMs, spreadMs, virtualUs, isEqual } = figures;
   const { eventUs, exchangeUs } = figures;
   const rows = [
-    ["Events in a window", writeCount(eventsPerWindow)],
-    ["One event", formatDuration(eventUs)],
-    ["One exchange between two workers", formatDuration(exchangeUs)],
-    ["Two workers pay from", `${Math.ceil(breakEven)} events in a window`],
-    [`${formatDuration(virtualUs)} of it on one worker`, formatDuration(aloneMs * US_PER_MS)],
+    ["Events per window", writeCount(eventsPerWindow)],
+    ["Time per event", formatDuration(eventUs)],
+    ["Time per exchange between workers", formatDuration(exchangeUs)],
+    ["Break-even for two workers", `${Math.ceil(breakEven)} events per window`],
+    [`Time to simulate ${formatDuration(virtualUs)} on one worker`, formatDuration(aloneMs * US_PER_MS)],
     ["The same on two workers", formatDuration(spreadMs * US_PER_MS)],
   ] as const;
   return (
-    <section className="measure-found" aria-label="Which mode serves this world">
+    <section className="measure-found" aria-label="Recommended worker count">
       <p role="status">
         <strong>{workers === 1 ? "One worker" : `${workers} workers`}</strong> for{" "}
         <span className="data">{scenario}</span>: {reasonOf(figures)}
@@ -71,8 +71,8 @@ function Verdict({ scenario, figures }: { readonly scenario: string; readonly fi
       </table>
       <p className="measure-hint">
         {isEqual
-          ? "Both came to the same state hash. Measured on this machine, just now, without shared memory."
-          : "The two came to different hashes. That must never happen: please report this run."}
+          ? "Both reached the same state hash. Measured on this machine, just now, without shared memory."
+          : "The state hashes differ. This is a bug in the simulator: please report this run."}
       </p>
     </section>
   );
@@ -80,12 +80,12 @@ function Verdict({ scenario, figures }: { readonly scenario: string; readonly fi
 
 /** Why so many: what a window holds, beside what it must hold. */
 function reasonOf({ workers, eventsPerWindow, breakEven }: ModeMetrics): string {
-  const holds = `a window holds ${writeCount(eventsPerWindow)} events`;
-  const needs = `two workers pay from ${Math.ceil(breakEven)}`;
+  const holds = `a window contains ${writeCount(eventsPerWindow)} events`;
+  const needs = `two workers break even at ${Math.ceil(breakEven)}`;
   if (workers > 1) return `${holds}, and ${needs}.`;
   return eventsPerWindow < breakEven
     ? `${holds}, but ${needs}.`
-    : `${holds}; ${needs}, but they would gain less than a fifth.`;
+    : `${holds}; ${needs}, but the speedup would be under 20%.`;
 }
 
 function writeCount(count: number): string {

@@ -22,7 +22,7 @@ export function BranchPanel() {
         <Button
           shortcut="F"
           disabled={!isKnown}
-          hint="Opens a new branch at the moment shown and keeps this one"
+          hint="Starts a new branch at the current time and keeps this one"
           onPress={() => void session.transport({ kind: "fork" })}
         >
           Fork here
@@ -45,7 +45,10 @@ function BranchList({ parent, order }: BranchListProps) {
   const children = order.flatMap((id) => branches[id] ?? []).filter((branch) => branch.parent === parent);
   if (children.length === 0) return null;
   return (
-    <ul className="branch-list" aria-label={parent === null ? "Branches" : `Left ${branches[parent]?.name}`}>
+    <ul
+      className="branch-list"
+      aria-label={parent === null ? "Branches" : `Forked from ${branches[parent]?.name}`}
+    >
       {children.map((branch) => (
         <li key={branch.id}>
           <BranchRow branch={branch} parent={branches[branch.parent ?? ""]} isOpen={branch.id === open} />

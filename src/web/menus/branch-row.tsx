@@ -31,7 +31,7 @@ export function BranchRow({ branch, parent, isOpen }: BranchRowProps) {
         type="button"
         className="branch-open"
         aria-current={isOpen ? "true" : undefined}
-        title={isOpen ? "This branch is open" : `Open ${name} where it was left`}
+        title={isOpen ? "This branch is open" : `Switch to ${name}`}
         onClick={() => void session.transport({ kind: "branch", id })}
       >
         <span className="branch-name">{name}</span>

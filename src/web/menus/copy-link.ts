@@ -6,7 +6,7 @@ import { LINK_LENGTH_MAX } from "../state/url-state.ts";
 import { formatTime } from "../widgets/format.ts";
 
 const TOO_LONG =
-  "This run has too many interventions for a link that mail and chat programs keep whole. Download the journal instead.";
+  "This run has too many interventions for a link: mail and chat apps may truncate it. Download the journal instead.";
 
 export async function copyLink(session: Session, uiStore: UiStore): Promise<void> {
   const hash = session.linkHash();
@@ -20,7 +20,7 @@ export async function copyLink(session: Session, uiStore: UiStore): Promise<void
       `Link copied. It opens this run at ${formatTime(session.drawTimeUs())}, paused.`,
     );
   } catch {
-    addNotice(uiStore, "problem", `This browser does not let the page copy. The link is ${link}`);
+    addNotice(uiStore, "problem", `The browser blocked clipboard access. The link is ${link}`);
   }
 }
 
@@ -34,6 +34,6 @@ export async function copyEmbedCode(session: Session, uiStore: UiStore): Promise
     await navigator.clipboard.writeText(code);
     addNotice(uiStore, "info", "Copied. Paste it into the source of your page.");
   } catch {
-    addNotice(uiStore, "problem", `This browser does not let a page copy; here is the code: ${code}`);
+    addNotice(uiStore, "problem", `The browser blocked clipboard access. The embed code is ${code}`);
   }
 }

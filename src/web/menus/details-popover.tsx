@@ -1,4 +1,4 @@
-/** What is one click away from the bottom bar: seed, stop time, hash and rates, branches, wording and theme. */
+/** The run details popover: seed, stop time, hash and rates, branches, narration style and theme. */
 import type { ReactNode } from "react";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { partsOff } from "../state/display.ts";
@@ -24,7 +24,7 @@ export function DetailsPopover(overlay: OverlayProps): ReactNode {
         {off.includes("strip") || off.includes("lock-time") ? null : <BranchPanel />}
         <div className="menu-panel-row">
           <div className="menu-field">
-            <span aria-hidden="true">Words</span>
+            <span aria-hidden="true">Narration style</span>
             <LevelSwitch />
           </div>
           <ThemeSwitch />

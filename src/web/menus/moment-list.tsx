@@ -27,9 +27,9 @@ export function MomentList() {
     <div className="moment-list">
       <KindFilter marks={marks} only={only} onOnly={setOnly} />
       {shown.length === 0 ? (
-        <p className="moment-none">Nothing worth a mark has happened yet.</p>
+        <p className="moment-none">No key events yet.</p>
       ) : (
-        <ol ref={list} aria-label="Moments, oldest first">
+        <ol ref={list} aria-label="Key events, oldest first">
           {shown.map((mark) => (
             <Moment key={mark.id} mark={mark} isHere={mark.id === hereId} />
           ))}

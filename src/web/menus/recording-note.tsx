@@ -1,4 +1,4 @@
-/** What is kept to go back with, in plain words: nothing is thinned or left out in silence. */
+/** Reports checkpoint memory use, and whether checkpoints were thinned or disabled. */
 import type { RecordingFacts } from "../../host/assigns/views.ts";
 import { useAssigns } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
@@ -22,5 +22,5 @@ export function recordingWords({ checkpoints, bytes, budgetBytes, thinned, off }
   if (off !== null) return off;
   const size = `${(bytes / BYTES_PER_MB).toFixed(1)}\u00a0MB of ${Math.round(budgetBytes / BYTES_PER_MB)}\u00a0MB`;
   const kept = `${checkpoints} ${checkpoints === 1 ? "checkpoint" : "checkpoints"}, ${size}`;
-  return thinned === 0 ? `${kept}.` : `${kept}; ${thinned} thinned: going back there takes longer.`;
+  return thinned === 0 ? `${kept}.` : `${kept}; ${thinned} thinned out, so seeking to those times is slower.`;
 }

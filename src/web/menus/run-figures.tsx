@@ -1,4 +1,4 @@
-/** What the run says about itself: events, rate, frames, and the hash that proves it is the same run elsewhere. */
+/** Run statistics: event count and rate, frame rate, and the state hash. */
 import { useRef } from "react";
 import { useRun } from "../state/hooks.ts";
 import { formatCount, formatNumber, formatTime } from "../widgets/format.ts";
@@ -28,7 +28,7 @@ export function RunFigures() {
         <FrameRate />
       </div>
       {planted.length === 0 ? null : (
-        <div title="A mistake is planted in the code of this run, so that an invariant breaks.">
+        <div title="This run has a deliberate bug that violates an invariant.">
           <dt>Seeded bugs</dt>
           <dd className="data">{planted.join(", ")}</dd>
         </div>

@@ -25,7 +25,7 @@ export function RunUntil() {
         placeholder="–"
         disabled={!isOpen}
         value={draft ?? (untilUs === null ? "" : writeSeconds(untilUs))}
-        title="Virtual seconds at which the run pauses by itself. Enter runs."
+        title="Virtual time in seconds at which the run pauses. Press Enter to run."
       />
       <span aria-hidden="true">s</span>
       {problem === null ? null : (

@@ -27,7 +27,7 @@ export function useShareGroups(): readonly MenuGroup[] {
       entries: [
         {
           title: "Copy link",
-          description: "Opens this run at this moment",
+          description: "Opens this run at the current time",
           isDisabled,
           run: () => copyLink(session, uiStore),
         },
@@ -43,9 +43,9 @@ export function useShareGroups(): readonly MenuGroup[] {
     {
       title: "Export this page",
       entries: [
-        saving("Picture, PNG", "At twice the size, for slides and documents", () => savePicture("png")),
-        saving("Picture, SVG", "As text and shapes, for any browser", () => savePicture("svg")),
-        saving("One page to print", "Picture, interventions, outcome, link and QR code: paper or PDF", () =>
+        saving("Image, PNG", "At 2× resolution, for slides and documents", () => savePicture("png")),
+        saving("Image, SVG", "Scalable, for any browser", () => savePicture("svg")),
+        saving("Printable summary", "One page with image, interventions, outcome, link and QR code", () =>
           print(session),
         ),
       ],
@@ -65,7 +65,7 @@ async function saveAndReport(title: string, save: Save): Promise<void> {
     if (name !== null) addNotice(uiStore, "info", `Saved ${name}.`);
   } catch (error) {
     const why = error instanceof Error ? error.message.replace(/\.$/, "") : String(error);
-    addNotice(uiStore, "problem", `${title} could not be written: ${why}.`);
+    addNotice(uiStore, "problem", `${title} could not be exported: ${why}.`);
   }
 }
 

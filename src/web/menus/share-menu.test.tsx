@@ -48,8 +48,8 @@ describe("the Share menu", () => {
     await open(recordingSession().subject);
     for (const { title, opensIn } of EXPORT_FORMATS)
       expect(screen.getByRole("menuitem", { name: `${title} ${opensIn}` })).toBeDefined();
-    expect(screen.getByRole("menuitem", { name: /^Picture, PNG/ })).toBeDefined();
-    expect(screen.getByRole("menuitem", { name: /^Picture, SVG/ })).toBeDefined();
+    expect(screen.getByRole("menuitem", { name: /^Image, PNG/ })).toBeDefined();
+    expect(screen.getByRole("menuitem", { name: /^Image, SVG/ })).toBeDefined();
   });
 
   test("saves the file, says its name, closes, and gives the focus back to its button", async () => {
@@ -75,6 +75,6 @@ describe("the Share menu", () => {
     await open({ ...subject, exportRun: () => Promise.reject(new Error("the disk is full.")) });
     fireEvent.click(screen.getByRole("menuitem", { name: /^Journal/ }));
     await waitFor(() => expect(uiStore.getState().notices.length).toBe(1));
-    expect(uiStore.getState().notices[0]?.text).toBe("Journal could not be written: the disk is full.");
+    expect(uiStore.getState().notices[0]?.text).toBe("Journal could not be exported: the disk is full.");
   });
 });

@@ -37,7 +37,7 @@ const ANALYSE: MenuGroup = {
     },
     {
       title: "Compare",
-      description: "This run beside one that differs in one thing",
+      description: "This run against a variant with one change",
       shortcut: "B",
       run: () => toggleCompare(compareStore),
     },
@@ -67,7 +67,7 @@ const LEARN: MenuGroup = {
     },
     {
       title: "Help and keyboard",
-      description: "Shortcuts, shapes and pages",
+      description: "Shortcuts, symbols and pages",
       shortcut: "?",
       run: () => uiStore.setState({ helpOpen: true }),
     },

@@ -22,7 +22,7 @@ const GENERIC_PAGES: readonly PageEntry[] = [
   {
     id: "supervision",
     title: "Supervision",
-    hint: "Who supervises whom, and what was restarted",
+    hint: "The supervision tree, its strategies and restarts",
     key: "2",
     icon: "M7.5 3h5v3.5h-5zM3 13.5h4V17H3zM13 13.5h4V17h-4zM10 6.5V10M5 13.5V10h10v3.5",
     group: "Runtime",
@@ -31,7 +31,7 @@ const GENERIC_PAGES: readonly PageEntry[] = [
   {
     id: "processes",
     title: "Processes",
-    hint: "Every process: mailbox, age of the oldest message, load",
+    hint: "Every process: mailbox length, oldest message and utilisation",
     key: "3",
     icon: "M3 5h14M3 10h14M3 15h14M7.5 5v10",
     group: "Runtime",
@@ -49,7 +49,7 @@ const GENERIC_PAGES: readonly PageEntry[] = [
   {
     id: "events",
     title: "Events",
-    hint: "What happened, newest first, and why",
+    hint: "Event log with causal chains",
     key: "6",
     icon: "M6 3v14M6 5.5h10M6 10h7M6 14.5h9M4.5 5.5h3M4.5 10h3M4.5 14.5h3",
     group: "Observe",
@@ -58,7 +58,7 @@ const GENERIC_PAGES: readonly PageEntry[] = [
   {
     id: "density",
     title: "Process map",
-    hint: "All processes as one picture, from a million down to one",
+    hint: "Heat map of all processes, zoomable from a million down to one",
     key: "7",
     icon: "M3 3h14v14H3zM7.7 3v14M12.3 3v14M3 7.7h14M3 12.3h14",
     group: "Runtime",
@@ -67,7 +67,7 @@ const GENERIC_PAGES: readonly PageEntry[] = [
   {
     id: "spacetime",
     title: "Space-time",
-    hint: "Lines of processes and the messages between them: before, after, or neither",
+    hint: "Lamport diagram: messages, happens-before and vector clocks",
     key: "8",
     icon: "M5 3v14M10 3v14M15 3v14M5 6l5 2.5M10 8.5l5 2.5M15 11L5 15",
     group: "Observe",
@@ -80,7 +80,7 @@ const SHARED_PAGES: readonly PageEntry[] = [
   {
     id: "variables",
     title: "Variables",
-    hint: "Universal variables, proposals and votes, and how well the agents learn",
+    hint: "Universal variables, proposals, votes and model accuracy",
     key: "4",
     icon: "M4 6h12M4 14h12M8 4v4M13 12v4",
     group: "Agents",

@@ -109,7 +109,7 @@ describe("by keys alone", () => {
     expect(chosen()?.textContent).not.toBe(first);
     fireEvent.keyDown(field, { key: "ArrowUp" });
     expect(chosen()?.textContent).toBe(first);
-    fireEvent.change(field, { target: { value: "one event back" } });
+    fireEvent.change(field, { target: { value: "step back" } });
     fireEvent.keyDown(field, { key: "Enter" });
     expect(calls).toEqual([["transport", { kind: "step_event_back" }]]);
     expect(uiStore.getState().paletteOpen).toBe(false);

@@ -1,4 +1,4 @@
-/** The figures of a run that stand for all its nodes, out of the table of its metrics. */
+/** Selects a run's cluster-wide metrics for the printable summary. */
 
 export interface KeyFigure {
   readonly name: string;

@@ -1,4 +1,4 @@
-/** What the open lens shows, as an image for paper: always on white. Null where no picture can be taken. */
+/** The open page as a printable image on white, or null if it cannot be captured. */
 
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import { takePicture } from "../shell/lens-picture.ts";

@@ -30,21 +30,18 @@ export function SummarySheet({ run, address, figures, picture, link }: Props) {
         <h1>{run.scenarioTitle}</h1>
         <p>{run.headline}</p>
       </header>
-      {picture === null ? null : <img src={picture.address} alt="What the open lens shows" />}
+      {picture === null ? null : <img src={picture.address} alt="The current page" />}
       <div className="print-columns">
         <div>
           <Facts run={run} address={address} />
-          <h2>What was done in it</h2>
-          <Lines
-            otherwise="Nothing: the run took its own course."
-            lines={run.inputs.filter(({ atUs }) => atUs <= run.nowUs)}
-          />
-          <h2>What came of it</h2>
+          <h2>Interventions</h2>
+          <Lines otherwise="None." lines={run.inputs.filter(({ atUs }) => atUs <= run.nowUs)} />
+          <h2>Outcome</h2>
           {run.outcome === null || run.outcome.pending ? null : <p>{run.outcome.text}</p>}
-          <Lines otherwise="Nothing to tell yet." lines={told} />
+          <Lines otherwise="No outcome yet." lines={told} />
         </div>
         <div>
-          <h2>Key figures</h2>
+          <h2>Key metrics</h2>
           <dl className="print-figures">
             {figures.map(({ name, value }) => (
               <Fact key={name} name={name}>
@@ -59,9 +56,9 @@ export function SummarySheet({ run, address, figures, picture, link }: Props) {
         </div>
       </div>
       <footer>
-        <QrCode text={link} label="The link to this moment" />
+        <QrCode text={link} label="Link to this run" />
         <div>
-          <h2>Open this very moment</h2>
+          <h2>Open this run at this time</h2>
           <p className="print-link">{link}</p>
         </div>
       </footer>
@@ -74,10 +71,10 @@ function Facts({ run, address }: Pick<Props, "run" | "address">) {
   return (
     <dl className="print-facts">
       <Fact name="Seed">{run.seed}</Fact>
-      <Fact name="Moment">{`t ${writeSeconds(run.nowUs)} s`}</Fact>
+      <Fact name="Time">{`t ${writeSeconds(run.nowUs)} s`}</Fact>
       <Fact name="State">{`hash ${run.hash} at t ${writeSeconds(run.hashAtUs)} s`}</Fact>
-      <Fact name="Parameters">{parameters.join(", ") || "all as the scenario has them"}</Fact>
-      {run.defects.length === 0 ? null : <Fact name="Planted defects">{run.defects.join(", ")}</Fact>}
+      <Fact name="Parameters">{parameters.join(", ") || "defaults"}</Fact>
+      {run.defects.length === 0 ? null : <Fact name="Seeded bugs">{run.defects.join(", ")}</Fact>}
     </dl>
   );
 }

@@ -36,8 +36,10 @@ describe("the tree", () => {
   test("shows each branch below the one it left, with where and how far", async () => {
     const { tree } = await open();
     expect(plain(tree.textContent)).toContain("mainreached t 30.000 s, hash 01234567");
-    const child = within(tree).getByRole("list", { name: "Left main" });
-    expect(plain(child.textContent)).toContain("after kill n3openleft main at t 5.000 s, reached t 20.000 s");
+    const child = within(tree).getByRole("list", { name: "Forked from main" });
+    expect(plain(child.textContent)).toContain(
+      "after kill n3openforked from main at t 5.000 s, reached t 20.000 s",
+    );
     expect(within(child).getByRole("button", { current: true }).textContent).toContain("after kill n3");
   });
 
@@ -92,7 +94,7 @@ describe("the recording", () => {
   test("says how much is kept of how much, and what is slower", () => {
     expect(plain(recordingWords(facts))).toBe("12 checkpoints, 3.2 MB of 64 MB.");
     expect(plain(recordingWords({ ...facts, checkpoints: 1, thinned: 4 }))).toBe(
-      "1 checkpoint, 3.2 MB of 64 MB; 4 thinned: going back there takes longer.",
+      "1 checkpoint, 3.2 MB of 64 MB; 4 thinned out, so seeking to those times is slower.",
     );
   });
 

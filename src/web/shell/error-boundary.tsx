@@ -34,7 +34,7 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundarySt
       <section className="trouble" role="alert">
         <h2>{this.props.title}</h2>
         <p>{error.message}</p>
-        <p className="trouble-quiet">The run itself is not touched by this.</p>
+        <p className="trouble-quiet">The run itself is not affected.</p>
         <div className="trouble-buttons">
           <Button variant="primary" onPress={this.props.onRetry}>
             Try again

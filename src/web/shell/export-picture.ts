@@ -13,7 +13,7 @@ export async function savePicture(ending: "png" | "svg"): Promise<string | null>
   const part = document.querySelector<HTMLElement>(".lens-room");
   if (run === undefined || part === null) return null;
   if (part.querySelector(":scope > .lens-waiting") !== null)
-    throw new Error("the lens is still being fetched; try again in a moment");
+    throw new Error("the page is still loading; try again in a moment");
   const { takePicture, drawPicture } = await import("./lens-picture.ts");
   const state = uiStore.getState();
   const title = `${LENSES[state.lens].title}: ${run.scenarioTitle}, seed ${run.seed}, ${formatTime(run.nowUs)}`;

@@ -31,12 +31,12 @@ function EmbedBar() {
     window.open(`${location.pathname}${location.search}${hash}`, "_blank", "noopener");
   };
   return (
-    <section className="embed-bar" aria-label="Transport">
+    <section className="embed-bar" aria-label="Playback controls">
       <PlayControls />
       <VirtualTime />
       <h1 className="embed-title">{title}</h1>
-      <Button onPress={openFull} hint="The whole page, at this very moment, in a tab of its own">
-        Open full
+      <Button onPress={openFull} hint="Open the full dashboard at this time in a new tab">
+        Open dashboard
       </Button>
     </section>
   );
@@ -81,7 +81,7 @@ function Presenter() {
       <div ref={ring} className="pointer-ring" aria-hidden="true" />
       <header className="present-leave">
         {deck === undefined ? <h1 className="visually-hidden">{title}</h1> : null}
-        <IconButton label="Leave: show the whole page" icon={<Icon name="close" />} onPress={leave} />
+        <IconButton label="Exit to the full dashboard" icon={<Icon name="close" />} onPress={leave} />
       </header>
       {deck === undefined ? null : (
         <Suspense fallback={null}>

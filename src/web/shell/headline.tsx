@@ -29,7 +29,7 @@ export function Headline() {
       ref={section}
       className="headline"
       data-whole={isWhole}
-      aria-label="What this is, and what your last intervention did"
+      aria-label="Scenario summary and result of your last intervention"
       lang={language}
     >
       {outcome === null ? (
@@ -50,7 +50,7 @@ export function Headline() {
         <button
           type="button"
           className="headline-more icon-button"
-          aria-label="The whole sentence"
+          aria-label="Show full text"
           aria-expanded={isWhole}
           onClick={() => setOpened(isWhole ? "" : text)}
         >

@@ -30,23 +30,23 @@ export function HelpDialog() {
         <IconButton label="Close help" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
       <p>
-        Everything here is simulated and really runs: processes with mailboxes, a replicated log, agents that
-        train models on data. One seed is one story: the same scenario, seed and interventions give the same
-        run everywhere.
+        This is a deterministic simulation of an Elixir/OTP cluster: processes with mailboxes, a replicated
+        Raft log, and agents that train real models. The same scenario, seed and interventions give the same
+        run on every machine.
       </p>
       <p>
         There are three ways back: the browser’s Back undoes <em>navigation</em>, Ctrl/⌘ Z undoes{" "}
-        <em>interventions</em>, ← rewinds <em>time</em>. Whoever acts on a past moment starts a new branch;
-        the old one is kept whole.
+        <em>interventions</em>, ← rewinds <em>time</em>. Intervening in the past starts a new branch and keeps
+        the old one.
       </p>
       <KeyboardSwitch />
       <div className="help-columns">
         <ShortcutGroup group="Time" />
         <ShortcutGroup group="Selection" />
-        <ShortcutGroup group="Lens" />
-        <ShortcutGroup group="Page" />
+        <ShortcutGroup group="Pages" />
+        <ShortcutGroup group="General" />
       </div>
-      <h3>Shapes</h3>
+      <h3>Symbols</h3>
       <ul className="help-shapes">
         {LEGEND.map(([kind, state, text]) => (
           <li key={text}>
@@ -55,7 +55,7 @@ export function HelpDialog() {
           </li>
         ))}
       </ul>
-      <h3>Lenses</h3>
+      <h3>Pages</h3>
       <dl className="help-list">
         {LENS_IDS.map((id) => (
           <div key={id}>

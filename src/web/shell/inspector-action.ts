@@ -38,6 +38,6 @@ export function pressInspectorAction(context: Context, key: string): void {
 
 function press({ session, uiStore }: Context, inspector: InspectorAssigns, key: string): void {
   const entry = inspector.actions.find((action) => action.key?.toUpperCase() === key);
-  if (entry === undefined) addNotice(uiStore, "info", `${key} does nothing to ${inspector.title} now.`);
+  if (entry === undefined) addNotice(uiStore, "info", `${key} has no effect on ${inspector.title} now.`);
   else void session.actFromInspector(entry);
 }

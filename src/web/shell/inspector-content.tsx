@@ -1,4 +1,4 @@
-/** What the inspector says of the selected thing: facts, what can be done, and why it came so. */
+/** The inspector's content for the selection: facts, actions and causes. */
 import type { InspectorAssigns } from "../../host/assigns/views.ts";
 import { useUi } from "../state/hooks.ts";
 import { Button } from "../widgets/button.tsx";

@@ -1,4 +1,4 @@
-/** Facts and lists of the inspector; whatever names another thing is a door to it. */
+/** The inspector's facts and lists. A reference to another entity links to it. */
 import type { ReactNode } from "react";
 import type { InspectorAssigns, InspectorSection } from "../../host/assigns/views.ts";
 import { uiStore } from "../state/hooks.ts";

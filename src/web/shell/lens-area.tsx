@@ -24,14 +24,14 @@ export function LensArea() {
   const isTroubled = useRunState(({ connection: { kind } }) => kind !== "connecting" && kind !== "live");
   const [attempt, setAttempt] = useState(0);
   return (
-    <main className="lens-area" id="lens" tabIndex={-1} aria-labelledby="lens-title">
+    <main className="lens-area" id="page" tabIndex={-1} aria-labelledby="lens-title">
       <h2 id="lens-title" className="visually-hidden">
-        {LENSES[lens].title} lens
+        {LENSES[lens].title} page
       </h2>
       <div className="lens-room" inert={isTroubled}>
         <ErrorBoundary
           key={`${lens} ${attempt}`}
-          title={`The ${LENSES[lens].title.toLowerCase()} lens cannot be drawn`}
+          title={`The ${LENSES[lens].title.toLowerCase()} page failed to render`}
           onRetry={() => setAttempt(attempt + 1)}
         >
           <LensHost lens={lens} />

@@ -33,7 +33,7 @@ export async function drawPicture(file: string, { width, height }: Picture): Pro
   context?.scale(SCALE, SCALE);
   context?.drawImage(image, 0, 0, width, height);
   return new Promise((resolve, reject) => {
-    canvas.toBlob((blob) => (blob === null ? reject(new Error("the picture is empty")) : resolve(blob)));
+    canvas.toBlob((blob) => (blob === null ? reject(new Error("the image is empty")) : resolve(blob)));
   });
 }
 

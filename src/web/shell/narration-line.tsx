@@ -18,7 +18,7 @@ import { PastNote } from "./past-note.tsx";
 import "./narration-line.css";
 
 /** A run without a story is not one in which nothing happens: its figures tell it. */
-const NO_STORY = "No news so far. Starts, failures and decisions are told here.";
+const NO_STORY = "No events yet. Starts, failures and decisions appear here.";
 
 const IMPORTANCE_MIN = 2;
 /** Virtual seconds per second up to which sentences come slowly enough to be spoken. */

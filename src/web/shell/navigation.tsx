@@ -14,7 +14,7 @@ export function Navigation(): ReactNode {
   // A link or a key can open a page that does not apply. It is listed while it is open.
   const listed = LENS_IDS.filter((id) => id === current || applicable.includes(id));
   return (
-    <nav className="navigation" aria-label="Lenses">
+    <nav className="navigation" aria-label="Pages">
       {PAGE_GROUPS.map((group) => (
         <Group key={group} group={group} pages={listed.filter((id) => LENSES[id].group === group)} />
       ))}

@@ -1,6 +1,6 @@
 /**
- * What one can do with what has just happened, in place: once more in slow motion, as a diagram, as if it had not been, or with a
- * lesson about it. In the language in which it was told.
+ * Follow-up actions for the last intervention (slow motion, space-time diagram, undo, lessons), in the narration's
+ * language.
  *
  * Invariant: each offer changes one thing only: the speed, the lens, or the intervention.
  */
@@ -19,10 +19,10 @@ const SLOW_MOTION = 0.1;
 /** Label and hint of each offer. */
 const en = {
   title: "What next?",
-  slow: ["Slow motion", "The same moment again, ten times slower"],
-  diagram: ["As a diagram", "Who could know of it, and when (8)"],
-  undo: ["Undo", "As if you had not done it (Ctrl/⌘ Z)"],
-  lessons: ["Understand it", "Lessons about what has just happened (L)"],
+  slow: ["Slow motion", "Replay the same events ten times slower"],
+  diagram: ["Space-time diagram", "See which nodes learned of it, and when (8)"],
+  undo: ["Undo", "Undo this intervention (Ctrl/⌘ Z)"],
+  lessons: ["Related lessons", "Lessons about what has just happened (L)"],
 } as const;
 
 type Words = { readonly [K in keyof typeof en]: K extends "title" ? string : readonly [string, string] };
@@ -31,10 +31,10 @@ const WORDS: Readonly<Record<Language, Words>> = {
   en,
   de: {
     title: "Was jetzt?",
-    slow: ["Zeitlupe", "Derselbe Augenblick noch einmal, zehnmal langsamer"],
-    diagram: ["Als Diagramm", "Wer davon wissen konnte, und wann (8)"],
-    undo: ["Rückgängig", "Als hättest du es nicht getan (Strg/⌘ Z)"],
-    lessons: ["Versteh es", "Lektionen zu dem, was gerade geschehen ist (L)"],
+    slow: ["Zeitlupe", "Dieselben Ereignisse noch einmal, zehnmal langsamer"],
+    diagram: ["Raum-Zeit-Diagramm", "Welche Knoten wann davon erfahren haben (8)"],
+    undo: ["Rückgängig", "Diesen Eingriff rückgängig machen (Strg/⌘ Z)"],
+    lessons: ["Passende Lektionen", "Lektionen zu dem, was gerade geschehen ist (L)"],
   },
 };
 

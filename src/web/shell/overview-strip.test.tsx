@@ -74,7 +74,7 @@ const change = (timeline: Partial<TimelineAssigns>, playing = false) =>
     const before = assigns.timeline ?? timelineFixture(10 * S);
     runStore.setState({ assigns: { ...assigns, run, timeline: { ...before, ...timeline } } });
   });
-const strip = () => screen.getByRole("slider", { name: "Moment of the run" });
+const strip = () => screen.getByRole("slider", { name: "Timeline position" });
 const seeks = (calls: readonly (readonly unknown[])[]) =>
   calls.map(([, command]) => (command as { kind: string; us: number }).us / S);
 const pace = () => act(() => vi.advanceTimersByTimeAsync(50));
@@ -86,7 +86,7 @@ describe("as a slider", () => {
   test("it says where one is, in words", async () => {
     await show();
     expect(plain(strip().getAttribute("aria-valuetext"))).toBe(
-      "t 10.000 s of 24 s known, branch after kill n3",
+      "t 10.000 s of 24 s simulated, branch after kill n3",
     );
     expect(strip().getAttribute("aria-valuenow")).toBe("10");
     expect(strip().getAttribute("aria-valuemax")).toBe("24");
@@ -175,7 +175,7 @@ describe("by hand", () => {
     pointer("pointerMove", 5.1);
     expect(tip()).toBe("t 5.000 s: crash node n3");
     pointer("pointerMove", 40);
-    expect(tip()).toBe("t 40.000 s, not run yet: click to run on to here");
+    expect(tip()).toBe("t 40.000 s, not simulated yet: click to run to here");
   });
 });
 
@@ -184,7 +184,7 @@ describe("in the past", () => {
     const calls = await show();
     expect(plain(screen.getByText(/In the past/).textContent)).toBe("In the past: 14 s behind;");
     expect(screen.getByText("acting here starts a new branch").getAttribute("role")).toBe("status");
-    fireEvent.click(screen.getByRole("button", { name: /return to the latest moment/ }));
+    fireEvent.click(screen.getByRole("button", { name: /return to the latest time/ }));
     expect(calls).toEqual([["transport", { kind: "seek", us: 24 * S }]]);
   });
 
@@ -198,7 +198,7 @@ describe("in the past", () => {
 describe("step back, undo, redo", () => {
   test("each has a button of its own", async () => {
     const calls = await show({ redo: "cut link n1–n2" });
-    for (const name of ["One event back", "100 ms back", "Undo: crash node n3", "Redo: cut link n1–n2"])
+    for (const name of ["Step back", "Back 100 ms", "Undo: crash node n3", "Redo: cut link n1–n2"])
       fireEvent.click(screen.getByRole("button", { name }));
     expect(calls.map(([, command]) => command)).toEqual([
       { kind: "step_event_back" },
@@ -210,12 +210,7 @@ describe("step back, undo, redo", () => {
 
   test("what cannot be done cannot be pressed", async () => {
     await show({ nowUs: 0, undo: null, redo: null });
-    for (const name of [
-      "One event back",
-      "100 ms back",
-      "No intervention to undo",
-      "No intervention to redo",
-    ])
+    for (const name of ["Step back", "Back 100 ms", "No intervention to undo", "No intervention to redo"])
       expect(screen.getByRole("button", { name }).hasAttribute("disabled")).toBe(true);
   });
 
@@ -250,8 +245,8 @@ describe("the list of moments", () => {
   async function open() {
     vi.useRealTimers();
     const calls = await show();
-    fireEvent.click(screen.getByRole("button", { name: "Moments: 2" }));
-    return { calls, list: await screen.findByRole("list", { name: "Moments, oldest first" }, PATIENT) };
+    fireEvent.click(screen.getByRole("button", { name: "Key events: 2" }));
+    return { calls, list: await screen.findByRole("list", { name: "Key events, oldest first" }, PATIENT) };
   }
 
   test("has a button for every mark, and shows where one is", async () => {

@@ -19,8 +19,8 @@ export function Moments(): ReactNode {
   const count = useAssigns("timeline", ({ marks }) => marks.length) ?? 0;
   return (
     <PopoverButton
-      label={`Moments: ${count}`}
-      hint="The moments of the timeline as a list"
+      label={`Key events: ${count}`}
+      hint="List the timeline’s key events"
       overlay="moments"
       className="icon-button"
     >

@@ -28,8 +28,8 @@ export function PastNote({ isNarrow = false }: { readonly isNarrow?: boolean }) 
         <button
           type="button"
           className="button past-note-now"
-          aria-label="Now: return to the latest moment"
-          title="Return to the latest moment"
+          aria-label="Now: return to the latest time"
+          title="Return to the latest time"
           onClick={goBack}
         >
           Now

@@ -1,4 +1,4 @@
-/** Hands the session (the verbs of a run) to the components; the app provides it, tests provide a recorder. */
+/** Provides the session (the commands of a run) to components; tests provide a recorder instead. */
 import { createContext, type ReactNode, use } from "react";
 import type { Session } from "../state/session.ts";
 

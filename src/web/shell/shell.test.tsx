@@ -84,9 +84,9 @@ describe("first contact", () => {
     const labels = within(offers).getAllByRole("button");
     expect(labels.map(({ textContent }) => textContent)).toEqual([
       "Zeitlupe",
-      "Als Diagramm",
+      "Raum-Zeit-Diagramm",
       "Rückgängig",
-      "Versteh es",
+      "Passende Lektionen",
     ]);
   });
 
@@ -98,8 +98,8 @@ describe("first contact", () => {
     const labels = within(offers).getAllByRole("button");
     expect(labels.map(({ textContent }) => textContent)).toEqual([
       "Slow motion",
-      "As a diagram",
-      "Understand it",
+      "Space-time diagram",
+      "Related lessons",
     ]);
   });
 
@@ -125,7 +125,7 @@ describe("transport", () => {
     const calls = show({ nowUs: 12_345_000, playing: false });
     expect(plain(screen.getByLabelText("Virtual time").textContent)).toBe("t 12.345 s");
     fireEvent.click(screen.getByRole("button", { name: "Play" }));
-    fireEvent.click(screen.getByRole("button", { name: "One event on" }));
+    fireEvent.click(screen.getByRole("button", { name: "Step forward" }));
     fireEvent.change(screen.getByLabelText(/^Speed/), { target: { value: "Infinity" } });
     expect(calls).toEqual([
       ["transport", { kind: "play" }],
@@ -249,7 +249,7 @@ describe("narration", () => {
     show();
     fireEvent.click(screen.getByRole("button", { name: "History" }));
     const rows = within(screen.getByRole("list", { name: /newest first/ })).getAllByRole("listitem");
-    expect(within(rows[0] as HTMLElement).getByLabelText("Words")).toBeDefined();
+    expect(within(rows[0] as HTMLElement).getByLabelText("Narration style")).toBeDefined();
     expect(rows).toHaveLength(1 + runFixture().narration.length);
     expect(rows[1]?.textContent).toContain("agent_05 moved");
   });
@@ -285,7 +285,7 @@ describe("trouble", () => {
     for (const text of [/commitIndex must not go back/, /n1 commit 118/])
       expect(within(panel).getByText(text)).toBeDefined();
     expect(plain(panel.textContent)).toContain("Seed 42, at t 12.346 s");
-    fireEvent.click(within(panel).getByRole("button", { name: "Reopen at the moment before" }));
+    fireEvent.click(within(panel).getByRole("button", { name: "Reopen just before the failure" }));
     expect(calls).toEqual([["reopen", 12_345_677]]);
   });
 

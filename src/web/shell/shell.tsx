@@ -47,7 +47,7 @@ function Frame() {
   return (
     <div className="shell" data-off={partsOff(display).join(" ")}>
       <button type="button" className="shell-skip" onClick={focusLens}>
-        Skip to the lens
+        Skip to main content
       </button>
       <TopBar />
       <Navigation />

@@ -130,7 +130,7 @@ describe("selection", () => {
     press("k");
     expect(uiStore.getState().notices.map((notice) => notice.text)).toEqual([
       "K acts on the selection: select a node, a process or a link first.",
-      "K does nothing to n1 now.",
+      "K has no effect on n1 now.",
     ]);
   });
 });

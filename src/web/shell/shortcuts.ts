@@ -31,7 +31,7 @@ export interface Shortcut {
   readonly ctrl?: true;
   /** How the key is written in the help sheet. */
   readonly face: string;
-  readonly group: "Time" | "Lens" | "Selection" | "Page";
+  readonly group: "Time" | "Pages" | "Selection" | "General";
   readonly text: string;
   /** A promise is settled when the worker has answered: until then a held key does not ask again. */
   readonly run: (context: ShortcutContext) => void | Promise<void>;
@@ -44,19 +44,19 @@ const MARK_IMPORTANCE = 2;
 
 const TIME: readonly Shortcut[] = [
   { key: " ", face: "Space", group: "Time", text: "Play or pause", run: togglePlay },
-  sending("ArrowLeft", "←", "One event back", { kind: "step_event_back" }),
-  sending("ArrowRight", "→", "One event on", { kind: "step_event" }),
+  sending("ArrowLeft", "←", "Step back", { kind: "step_event_back" }),
+  sending("ArrowRight", "→", "Step forward", { kind: "step_event" }),
   {
-    ...sending("ArrowLeft", "Shift ←", "100 ms back", { kind: "step_time", us: -STEP_US }),
+    ...sending("ArrowLeft", "Shift ←", "Back 100 ms", { kind: "step_time", us: -STEP_US }),
     shift: true,
   },
-  { ...sending("ArrowRight", "Shift →", "100 ms on", { kind: "step_time", us: STEP_US }), shift: true },
-  sending(",", ",", "Important event before", {
+  { ...sending("ArrowRight", "Shift →", "Forward 100 ms", { kind: "step_time", us: STEP_US }), shift: true },
+  sending(",", ",", "Previous key event", {
     kind: "seek_mark",
     direction: -1,
     importance: MARK_IMPORTANCE,
   }),
-  sending(".", ".", "Next important event", {
+  sending(".", ".", "Next key event", {
     kind: "seek_mark",
     direction: 1,
     importance: MARK_IMPORTANCE,
@@ -77,16 +77,16 @@ const LENS: readonly Shortcut[] = [
   ...LENS_IDS.flatMap((id: LensId): Shortcut | [] => {
     const { key, title } = LENSES[id];
     if (key === undefined) return [];
-    return { key, face: key, group: "Lens", text: title, run: ({ uiStore }) => setLens(uiStore, id) };
+    return { key, face: key, group: "Pages", text: title, run: ({ uiStore }) => setLens(uiStore, id) };
   }),
-  { key: "/", face: "/", group: "Lens", text: "Filter the lens", run: focusFilter },
+  { key: "/", face: "/", group: "Pages", text: "Filter the page", run: focusFilter },
 ];
 
 const SELECTION: readonly Shortcut[] = [
   pressing("k", "Kill the selected process or node"),
   pressing("p", "Pause, suspend or resume it"),
   pressing("x", "Crash the selected node, or restart it"),
-  pressing("c", "Cut or heal the selected link, or cut off the node"),
+  pressing("c", "Cut or heal the selected link, or isolate the node"),
   { key: "u", face: "U", group: "Selection", text: "Why it happened: the causes", run: openWhy },
 ];
 
@@ -94,50 +94,56 @@ const PAGE: readonly Shortcut[] = [
   {
     key: "l",
     face: "L",
-    group: "Page",
-    text: "Lessons: guess first, then see",
+    group: "General",
+    text: "Lessons: predict, run, explain",
     run: ({ uiStore }) => toggleLessons(uiStore),
   },
   {
     key: "i",
     face: "I",
-    group: "Page",
-    text: "Inspector open or closed",
+    group: "General",
+    text: "Toggle the inspector",
     run: ({ uiStore }) => uiStore.setState({ inspectorOpen: !uiStore.getState().inspectorOpen }),
   },
   {
     key: "d",
     face: "D",
-    group: "Page",
+    group: "General",
     text: "Inject fault: now or as a plan",
     run: ({ uiStore }) => toggleBreak(uiStore),
   },
   {
     key: "e",
     face: "E",
-    group: "Page",
+    group: "General",
     text: "Teach: ask a class",
     run: ({ uiStore }) => toggleTeach(uiStore),
   },
-  { key: "m", face: "M", group: "Page", text: "Measure: many seeds, seed hunt", run: toggleMeasure },
+  {
+    key: "m",
+    face: "M",
+    group: "General",
+    text: "Measure: multi-seed runs and seed search",
+    run: toggleMeasure,
+  },
   {
     key: "b",
     face: "B",
-    group: "Page",
+    group: "General",
     text: "Compare with another run",
     run: () => toggleCompare(compareStore),
   },
   {
     key: "g",
     face: "G",
-    group: "Page",
-    text: "Ghost lines of the compared run on or off",
+    group: "General",
+    text: "Toggle the compared run’s chart overlay",
     run: () => toggleGhosts(compareStore),
   },
   {
     key: "t",
     face: "T",
-    group: "Page",
+    group: "General",
     text: "Light, dark or system theme",
     run: ({ uiStore }) => nextTheme(uiStore),
   },
@@ -145,21 +151,21 @@ const PAGE: readonly Shortcut[] = [
     key: "k",
     ctrl: true,
     face: "Ctrl/⌘ K",
-    group: "Page",
-    text: "Command palette: everything by name",
+    group: "General",
+    text: "Search and command palette",
     run: ({ uiStore }) => uiStore.setState({ paletteOpen: true }),
   },
   {
     key: "?",
     face: "?",
-    group: "Page",
+    group: "General",
     text: "Help and keyboard",
     run: ({ uiStore }) => toggleHelp(uiStore),
   },
   {
     key: "Escape",
     face: "Esc",
-    group: "Page",
+    group: "General",
     text: "Close, or up one level",
     run: ({ uiStore }) => goUp(uiStore),
   },

@@ -1,5 +1,5 @@
 /**
- * What hands do on the overview strip: keys, press and drag.
+ * Keyboard and pointer input of the overview strip.
  *
  * Invariants
  * - A press on a mark goes to exactly its moment; a press beyond what is known runs on to there.

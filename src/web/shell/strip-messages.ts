@@ -1,11 +1,11 @@
-/** The timeline in words: for the strip's value, its tooltip and the note that one is in the past. */
+/** The timeline's text: the slider's value, its tooltip, and the note shown while viewing the past. */
 import type { BranchAssigns, TimelineAssigns, TimelineMark } from "../../host/assigns/views.ts";
 import { formatDuration, formatTime } from "../widgets/format.ts";
 
 /** "t 12.345 s of 60 s known, branch main". */
 export function valueWords({ frontierUs, branch, branches }: TimelineAssigns, atUs: number): string {
   const name = branches[branch]?.name ?? branch;
-  return `${formatTime(atUs)} of ${formatDuration(frontierUs)} known, branch ${name}`;
+  return `${formatTime(atUs)} of ${formatDuration(frontierUs)} simulated, branch ${name}`;
 }
 
 /** "In the past: 12.3 s behind"; null at the latest moment. */
@@ -26,6 +26,6 @@ export function markWords(mark: TimelineMark, count: number): string {
 
 /** Where a branch left and how far it came: "left main at t 6.000 s, reached t 24.690 s". */
 export function branchWords(branch: BranchAssigns, parent: BranchAssigns | undefined): string {
-  const left = parent === undefined ? "" : `left ${parent.name} at ${formatTime(branch.forkUs)}, `;
+  const left = parent === undefined ? "" : `forked from ${parent.name} at ${formatTime(branch.forkUs)}, `;
   return `${left}reached ${formatTime(branch.frontierUs)}`;
 }

@@ -181,5 +181,5 @@ function laneAt({ lanes }: Lanes, y: number, us: number): Lane | null {
 export function tipWords({ us, mark, lane, isKnown }: Probe): string {
   if (lane !== null) return `Branch ${lane.name}, reached ${formatTime(lane.toUs)}: click to open it`;
   if (mark !== null) return markWords(mark.mark, mark.count);
-  return isKnown ? formatTime(us) : `${formatTime(us)}, not run yet: click to run on to here`;
+  return isKnown ? formatTime(us) : `${formatTime(us)}, not simulated yet: click to run to here`;
 }

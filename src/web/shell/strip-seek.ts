@@ -1,5 +1,5 @@
 /**
- * Seeking while a hand moves: the worker is asked for one moment at a time, and always for the last one.
+ * Throttles seeks during a drag: one request at a time, always for the latest position.
  *
  * Invariants
  * - At most one request is under way, and none starts sooner than `SEEK_EVERY_MS` after the one before.

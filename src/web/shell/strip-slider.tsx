@@ -68,7 +68,7 @@ export function StripSlider() {
       data-lanes={lanes}
       role="slider"
       tabIndex={0}
-      aria-label="Moment of the run"
+      aria-label="Timeline position"
       aria-disabled={others === null}
       aria-valuemin={0}
       aria-valuemax={0}

@@ -30,7 +30,7 @@ export function TopBar(): ReactNode {
       </PopoverButton>
       <div className="top-bar-tools">
         {isNarrow ? (
-          <PopoverButton label="More about this run" overlay="allTools" isMenu={true} className="icon-button">
+          <PopoverButton label="About this run" overlay="allTools" isMenu={true} className="icon-button">
             <Icon name="menu" />
           </PopoverButton>
         ) : (

@@ -38,7 +38,7 @@ export function TransportBar() {
         <InvariantLights />
         <PopoverButton
           label="Run details"
-          hint="Run details: seed, stop time, hash, branches, wording and theme"
+          hint="Run details: seed, stop time, hash, branches, narration style and theme"
           overlay="details"
           className="icon-button details-button"
         >
@@ -69,16 +69,21 @@ interface Step {
 
 const STEPS_BACK: readonly Step[] = [
   {
-    label: "100 ms back",
+    label: "Back 100 ms",
     shortcut: "Shift ←",
     icon: "stepTimeBack",
     command: { kind: "step_time", us: -STEP_US },
   },
-  { label: "One event back", shortcut: "←", icon: "stepEventBack", command: { kind: "step_event_back" } },
+  { label: "Step back", shortcut: "←", icon: "stepEventBack", command: { kind: "step_event_back" } },
 ];
 const STEPS_ON: readonly Step[] = [
-  { label: "One event on", shortcut: "→", icon: "stepEvent", command: { kind: "step_event" } },
-  { label: "100 ms on", shortcut: "Shift →", icon: "stepTime", command: { kind: "step_time", us: STEP_US } },
+  { label: "Step forward", shortcut: "→", icon: "stepEvent", command: { kind: "step_event" } },
+  {
+    label: "Forward 100 ms",
+    shortcut: "Shift →",
+    icon: "stepTime",
+    command: { kind: "step_time", us: STEP_US },
+  },
 ];
 
 export function PlayControls() {

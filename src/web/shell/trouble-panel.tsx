@@ -1,6 +1,6 @@
 /**
- * What a person sees when the run has stopped or the worker is gone: the cause in a sentence, the seed and time to
- * find it again, the last events, and one button that leads on.
+ * The error panel for a halted run or a lost worker: the cause, the seed and time to reproduce it, the last events, and
+ * a recovery button.
  */
 
 import { runStore, useRun } from "../state/hooks.ts";
@@ -13,15 +13,15 @@ import "./trouble.css";
 type Trouble = Exclude<Connection, { readonly kind: "connecting" | "live" }>;
 
 const TITLES = {
-  halted: "The run stopped: an assertion of the engine does not hold",
-  unresponsive: "The worker does not answer",
-  lost: "The worker is gone",
+  halted: "The run stopped: an engine assertion failed",
+  unresponsive: "The simulation worker is not responding",
+  lost: "The simulation worker has crashed",
 } as const;
 
 const ADVICE = {
-  halted: "This is a fault of the engine, not of the system it simulates; the report reproduces it.",
-  unresponsive: "It may only be busy: this note goes away by itself when it answers.",
-  lost: "The same scenario, seed and interventions are replayed in a new worker, up to this moment.",
+  halted: "This is a bug in the simulator, not in the simulated system. The report reproduces it.",
+  unresponsive: "It may just be busy. This notice disappears when it responds.",
+  lost: "Reopening replays the same scenario, seed and interventions in a new worker, up to this time.",
 } as const;
 
 export function TroublePanel({ trouble }: { readonly trouble: Trouble }) {
@@ -48,7 +48,7 @@ export function TroublePanel({ trouble }: { readonly trouble: Trouble }) {
 }
 
 const REOPEN = {
-  halted: "Reopen at the moment before",
+  halted: "Reopen just before the failure",
   unresponsive: "Reopen the run where it was",
   lost: "Reopen the run where it was",
 } as const;

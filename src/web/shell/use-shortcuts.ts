@@ -36,7 +36,7 @@ export function useShortcuts(): void {
 }
 
 /** Opens a panel or a menu. */
-const isTool = ({ group, key }: Shortcut): boolean => group === "Page" && "ldembk".includes(key);
+const isTool = ({ group, key }: Shortcut): boolean => group === "General" && "ldembk".includes(key);
 
 const TYPING = "input, textarea, select, [contenteditable=true]";
 const PRESSABLE = "button, a[href], summary, [role=button], [role=menuitem], [role=option], [role=tab]";

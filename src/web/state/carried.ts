@@ -1,6 +1,6 @@
 /**
- * Parts of an address that only a room understands which is fetched when it is needed: the questions of a teacher
- * (`ask`), the moments of a talk (`deck`), which of them is on (`slide`), and how far an `incident` is. Here they are text.
+ * URL parameters that lazily loaded modules parse, kept here as text: a teacher's questions (`ask`), a talk's slides
+ * (`deck`), the current `slide`, and the progress of an `incident`.
  *
  * They stand at the end of a link: when a program cuts it off, they are damaged first, and they notice.
  */

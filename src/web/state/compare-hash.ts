@@ -1,7 +1,4 @@
-/**
- * After a journal was replayed: is the state at its last moment the state it was written down with? The answer is
- * the product's promise (one seed, one story), so it is said aloud in either case.
- */
+/** Compares the state hash after a journal's replay with the recorded one, and reports the result either way. */
 
 import type { RunStore } from "./run-store.ts";
 import { addNotice, type UiStore } from "./ui-store.ts";

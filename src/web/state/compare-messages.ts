@@ -1,4 +1,4 @@
-/** What differs between two runs, in words: one line for the seed, each parameter, each intervention, each defect. */
+/** Describes the differences between two runs: one line for the seed, each parameter, intervention and seeded bug. */
 
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { describeAction } from "../../engine/world/input.ts";
@@ -28,19 +28,18 @@ export function specDifferences(
   const names = new Set([...Object.keys(a.parameters ?? {}), ...Object.keys(b.parameters ?? {})]);
   for (const name of [...names].sort()) {
     const spec = specs.get(name);
-    const valueIn = (run: RunSpec): string =>
-      String(run.parameters?.[name] ?? spec?.initial ?? "as it comes");
+    const valueIn = (run: RunSpec): string => String(run.parameters?.[name] ?? spec?.initial ?? "default");
     add(spec?.title ?? name, valueIn(a), valueIn(b));
   }
   const has = (run: RunSpec, input: InputRecord): boolean =>
     run.inputs.some((other) => JSON.stringify(other) === JSON.stringify(input));
-  for (const input of a.inputs) if (!has(b, input)) add(inputTitle(input), "happens", "is left out");
-  for (const input of b.inputs) if (!has(a, input)) add(inputTitle(input), "is left out", "happens");
+  for (const input of a.inputs) if (!has(b, input)) add(inputTitle(input), "applied", "omitted");
+  for (const input of b.inputs) if (!has(a, input)) add(inputTitle(input), "omitted", "applied");
   const defects = new Set([...(a.defects ?? []), ...(b.defects ?? [])]);
   for (const id of defects) {
     const title = choices?.defects.find((defect) => defect.id === id)?.description ?? id;
-    const isIn = (run: RunSpec): string => ((run.defects ?? []).includes(id) ? "planted" : "not there");
-    add(`Defect: ${title}`, isIn(a), isIn(b));
+    const isIn = (run: RunSpec): string => ((run.defects ?? []).includes(id) ? "present" : "absent");
+    add(`Seeded bug: ${title}`, isIn(a), isIn(b));
   }
   return rows;
 }

@@ -1,6 +1,6 @@
 /**
- * What the page knows about the comparison of its run (A) with another one (B): what B is, how far both are compared,
- * where they part, and B's curves, which the charts of every lens draw as ghost lines.
+ * The state of a comparison between the open run (A) and a variant (B): B's definition, the progress, the first
+ * divergence, and B's series for chart overlays.
  *
  * Invariants
  * - `facts` belong to `a` and `b`: whenever one of them changes, the facts are gone until there are new ones.

@@ -147,8 +147,8 @@ describe("what differs, in words", () => {
     const without = runWith(A, { kind: "without_input", index: 0 });
     const defective = runWith(without, { kind: "defect", id: "vote_counted_twice" });
     expect(specDifferences(A, defective, choices).map(({ title, b }) => `${title} ${b}`)).toEqual([
-      "t 1 s: crash node n1 is left out",
-      "Defect: A vote is counted twice. planted",
+      "t 1 s: crash node n1 omitted",
+      "Seeded bug: A vote is counted twice. present",
     ]);
     expect(specDifferences(A, A, choices)).toEqual([]);
   });

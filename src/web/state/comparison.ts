@@ -83,7 +83,7 @@ async function ask<T>(
     memory.loading ??= loadClient();
     return await question(await memory.loading);
   } catch (error) {
-    return { ok: false, error: `Comparing could not be loaded (${String(error)}); reload the page.` };
+    return { ok: false, error: `The comparison could not be loaded (${String(error)}); reload the page.` };
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * How a link wants the page to stand and what it lets a person do: `embed=1`, `present=1`, `lock=speed,faults`,
- * `hide=seed,rail`, `theme=dark`. For those who put a run into their own page, before a class or on a wall.
+ * The display options of a link, for embedding, teaching and presenting: `embed=1`, `present=1`, `lock=speed,faults`,
+ * `hide=seed,rail`, `theme=dark`.
  *
  * Invariants
  * - parse(write(display)) equals the display; a word that is not known leaves a sentence and is left out.
@@ -54,7 +54,7 @@ export function parseDisplay(fields: ReadonlyMap<string, string>, problems: stri
     (fields.get(key) ?? "").split(",").flatMap((word) => {
       const found = known.find((one) => one === word);
       if (found === undefined && word !== "")
-        problems.push(`“${word}” cannot be given to ${key}; there are ${known.join(", ")}.`);
+        problems.push(`“${word}” is not a valid value for ${key}; valid values: ${known.join(", ")}.`);
       return found ?? [];
     });
   return {
@@ -77,16 +77,16 @@ export function partsOff({ frame, lock, hide }: Display): readonly string[] {
 }
 
 const LOCKED: Readonly<Record<Lock, string>> = {
-  time: "going through time",
+  time: "time travel",
   speed: "the speed",
   faults: "interventions",
   seed: "the seed",
   scenario: "the scenario",
-  lens: "the lens",
+  lens: "the page",
   tools: "the tools",
 };
 
 /** Why something is refused, in a sentence. */
 export function lockSentence(lock: Lock): string {
-  return `Whoever made this link has locked ${LOCKED[lock]}.`;
+  return `The author of this link has locked ${LOCKED[lock]}.`;
 }

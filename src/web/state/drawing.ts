@@ -1,6 +1,6 @@
 /**
- * What the page is drawing in slices just now. Frames of the run wait for it: each of them would begin the drawing anew.
- * Whoever presses something does not wait, and is heard between two slices.
+ * Tracks time-sliced renders in progress. Frames from the worker wait for them, since each would restart the render;
+ * user input is handled between slices.
  *
  * Invariant: everybody who waits is called once, when nothing is being drawn any more.
  */

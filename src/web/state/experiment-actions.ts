@@ -1,5 +1,5 @@
 /**
- * What a person can do with spare workers, as verbs over the experiment store.
+ * The actions that start and stop background experiments, over the experiment store.
  *
  * Invariants
  * - Starting one experiment stops the one before; an answer of a stopped one changes nothing (each has a number).
@@ -54,7 +54,7 @@ export function createExperimentActions(options: ExperimentOptions): ExperimentA
       return facade;
     } catch (error) {
       loading = undefined;
-      store.setState({ problem: `The experiments could not be fetched: ${String(error)}` });
+      store.setState({ problem: `The experiments could not be loaded: ${String(error)}` });
       return null;
     }
   };

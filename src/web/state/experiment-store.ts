@@ -1,5 +1,5 @@
 /**
- * What the page knows about experiments with spare workers: the panel, the experiment that runs, and what came out.
+ * The state of background experiments: the panel, the running experiment and its results.
  *
  * Invariants
  * - At most one experiment runs at a time; what it has found so far stays when it is stopped.

@@ -1,5 +1,5 @@
 /**
- * How far somebody is in an incident, as the part `incident` of an address: `7!open!0!calls!n3.mail`, and the link to a new one.
+ * An incident's progress as the URL parameter `incident` (`7!open!0!calls!n3.mail`), and the link to a new incident.
  *
  * Invariants
  * - parse(write(place)) equals the place.

@@ -67,7 +67,7 @@ export function parseInputs(text: string): Parsed<readonly TimedAction[]> {
     if (previous !== undefined && parsed.value.atUs < previous.atUs)
       return {
         ok: false,
-        error: `“${part}” comes before the intervention left of it; times must not go back.`,
+        error: `“${part}” is earlier than the intervention before it; times must be in order.`,
       };
     inputs.push(parsed.value);
   }
@@ -84,7 +84,7 @@ function parseInput(part: string): Parsed<TimedAction> {
     return { ok: false, error: `“${verb}” in “${part}” is not an intervention; use ${VERBS.join(", ")}.` };
   const action = object === "" ? null : parseAction(verb, object);
   if (action === null)
-    return { ok: false, error: `“${part}” does not name what to ${verb}, such as ${example(verb)}.` };
+    return { ok: false, error: `“${part}” has no target to ${verb}, as in ${example(verb)}.` };
   return { ok: true, value: { atUs, action } };
 }
 

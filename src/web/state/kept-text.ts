@@ -1,7 +1,4 @@
-/**
- * What the page keeps in this browser: a text under a key. Private windows may refuse storage; what was to be kept then
- * lasts as long as the page, and nobody is troubled with it.
- */
+/** Text in local storage. Private windows may refuse storage; values then last in memory until the page closes. */
 
 /** Null where nothing is kept. */
 export function readKept(key: string): string | null {

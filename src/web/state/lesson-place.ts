@@ -1,5 +1,5 @@
 /**
- * Where somebody is in the lessons, as part of an address: `lesson=two-halves&step=run&guess=wait:200;writers:n3!n4`.
+ * The position in a lesson as URL parameters: `lesson=two-halves&step=run&guess=wait:200;writers:n3!n4`.
  *
  * Invariants
  * - parse(write(place)) equals the place.

@@ -60,7 +60,7 @@ export function readLinkFields(hash: string, keys: readonly string[]): LinkField
     problems: [
       ...warning,
       ...unknown.map(
-        ([key]) => `“${key}” in the address is not known and was left out; known are ${keys.join(", ")}.`,
+        ([key]) => `Unknown URL parameter “${key}” was ignored; known parameters: ${keys.join(", ")}.`,
       ),
     ],
     lastKey: hasEnd || warning.length > 0 ? undefined : lastKey,

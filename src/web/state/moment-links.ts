@@ -17,7 +17,7 @@ const INCIDENT = {
   id: "incident",
   title: "You are on call",
   story:
-    "Something is wrong with one of four servers. When you are called, time stands still: find out what it is with a few looks.",
+    "One of four servers has a fault. When the alert fires, the run pauses: find the cause with a limited number of checks.",
 };
 
 export async function loadMomentLinks(engineVersion: string | null): Promise<readonly MomentLink[]> {

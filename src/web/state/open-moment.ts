@@ -1,7 +1,4 @@
-/**
- * Opens a moment that a spare worker has computed, and says whether the page arrives at the same state: the hash is
- * compared once, aloud in either case.
- */
+/** Opens a run that a background worker computed, and reports whether the replay reaches the same state hash. */
 
 import type { Client } from "../../host/client.ts";
 import type { InputRecord, Parameters, Reply } from "../../host/protocol.ts";
@@ -68,10 +65,10 @@ function compareOnArrival(
     stop();
     const isSame = run.hash === hash;
     const where = `Open: seed ${seed} at t ${writeSeconds(atUs)} s`;
-    const planted = defects.length === 0 ? "" : ` This run has a planted defect: ${defects.join(", ")}.`;
+    const planted = defects.length === 0 ? "" : ` This run has a seeded bug: ${defects.join(", ")}.`;
     const verdict = isSame
-      ? `the same state as in the spare worker, hash ${hash}.`
-      : `but the state differs from the spare worker’s, hash ${run.hash} instead of ${hash}.`;
+      ? `the same state as in the background worker, hash ${hash}.`
+      : `but the state differs from the background worker’s, hash ${run.hash} instead of ${hash}.`;
     onArrival({ isSame, text: `${where}, ${verdict}${planted}` });
   });
 }

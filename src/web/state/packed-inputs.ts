@@ -45,10 +45,10 @@ export function packInputs(inputs: readonly TimedAction[]): string {
 export function unpackInputs(text: string): Parsed<readonly TimedAction[]> {
   const bytes = fromBase64Url(text);
   if (bytes === undefined || bytes.length < 2)
-    return damaged("it has a wrong character or length; perhaps the link was cut off");
+    return damaged("it has an invalid character or length; perhaps the link was cut off");
   const body = bytes.slice(2);
   if (checksum(body) !== (((bytes[0] as number) << 8) | (bytes[1] as number)))
-    return damaged("its checksum does not fit; perhaps the link was cut off");
+    return damaged("its checksum does not match; perhaps the link was cut off");
   const reader: Reader = { bytes: body, at: 0 };
   const parts: string[] = [];
   let atUs = 0;

@@ -1,5 +1,5 @@
 /**
- * What the page knows about the run: the assigns of every mounted view, and how the worker is doing.
+ * The UI's copy of the run: the assigns of every mounted view, and the worker's status.
  *
  * Why a store of its own: frames arrive up to 60 times a second; everything a person sets (lens, selection, theme)
  * lives in the ui store, so that a frame never touches it.

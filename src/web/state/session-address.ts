@@ -24,7 +24,7 @@ const IMPLIED_SCENARIO = "learning-cluster";
 const DEFAULT_SEED = 42;
 /** Safari refuses more than a hundred address changes in thirty seconds. */
 const ADDRESS_DELAY_MS = 250;
-const NOT_IN_ADDRESS = `${TOO_MANY_INPUTS} The address no longer follows this run; download the journal to keep it.`;
+const NOT_IN_ADDRESS = `${TOO_MANY_INPUTS} The URL no longer tracks this run; download the journal to keep it.`;
 
 export function defaultAddress(scenarios: readonly string[]): Address {
   return {

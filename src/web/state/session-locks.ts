@@ -1,7 +1,4 @@
-/**
- * A session that keeps what the link of the run locks: whatever key, button or command asks for it, it is refused in
- * words.
- */
+/** Wraps a session to enforce a link's locks: a locked command is refused with a notice, whatever triggered it. */
 
 import type { Transport } from "../../host/protocol.ts";
 import type { Lock } from "./display.ts";

@@ -255,7 +255,7 @@ describe("what the link locks is refused in words, whoever asks", () => {
     const before = calls.length;
     await ask(session);
     expect(calls.length).toBe(before);
-    expect(texts(uiStore)).toEqual([expect.stringContaining("Whoever made this link has locked")]);
+    expect(texts(uiStore)).toEqual([expect.stringContaining("The author of this link has locked")]);
   });
 
   test("playing is not locked, and the whole page opens again from another link", async () => {
@@ -353,7 +353,7 @@ test("a run waits while its tab is hidden, and only if it was playing", () => {
   session.setHidden(true);
   session.setHidden(false);
   expect(named(calls, "transport")).toEqual([{ kind: "pause" }, { kind: "play" }]);
-  expect(texts(uiStore)).toEqual(["The run waited while this tab was hidden."]);
+  expect(texts(uiStore)).toEqual(["The run was paused while this tab was hidden."]);
 });
 
 test("reopening starts afresh when no run was open before", async () => {

@@ -1,6 +1,6 @@
 /**
- * What a person can do with the run, as verbs: open, act, play, share, import, reopen. Ties the client to the stores
- * and keeps the worker's views in step with what is on the screen.
+ * The commands on a run: open, act, play, share, import, reopen. Connects the client to the stores and keeps the
+ * worker's views in step with the screen.
  *
  * Invariants
  * - Exactly the views on the screen are mounted: run, timeline, the open lens, and the inspector (also while its
@@ -229,7 +229,7 @@ function waitWhileHidden({ client, runStore, uiStore }: SessionOptions): (hidden
     } else if (!hidden && isWaiting) {
       isWaiting = false;
       void client.transport({ kind: "play" });
-      addNotice(uiStore, "info", "The run waited while this tab was hidden.");
+      addNotice(uiStore, "info", "The run was paused while this tab was hidden.");
     }
   };
 }

@@ -1,5 +1,5 @@
 /**
- * What the person has set on this page: lens, selection, open panels, theme, keyboard. Nothing of the run.
+ * UI state that is not part of the run: page, selection, open panels, theme and keyboard settings.
  *
  * Invariants
  * - Changing the lens changes neither selection nor parameters of other lenses.

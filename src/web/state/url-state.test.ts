@@ -206,17 +206,17 @@ describe("what cannot be used is named, and the page opens all the same", () => 
     ["#/run/learning-cluster?t=1.2.3", "“1.2.3” is not a time for t"],
     ["#/run/learning-cluster?until=9999999", "seconds from 0 to 999999"],
     ["#/run/learning-cluster?speed=1000", "a number from 0.01 to 100, or max"],
-    ["#/run/learning-cluster?lens=tree", `There is no lens “tree”; there are ${LENS_IDS.join(", ")}.`],
-    ["#/run/learning-cluster?lock=sun", "“sun” cannot be given to lock; there are time, speed"],
-    ["#/run/learning-cluster?zoom=2", "“zoom” in the address is not known"],
-    ["#/run/learning-cluster?sel=%E0%A4", "does not name a thing"],
+    ["#/run/learning-cluster?lens=tree", `There is no page “tree”; available pages: ${LENS_IDS.join(", ")}.`],
+    ["#/run/learning-cluster?lock=sun", "“sun” is not a valid value for lock; valid values: time, speed"],
+    ["#/run/learning-cluster?zoom=2", "Unknown URL parameter “zoom”"],
+    ["#/run/learning-cluster?sel=%E0%A4", "is not a valid selection"],
     ["#/run/learning-cluster?do=kill:n3", "must start with a time in seconds"],
     ["#/run/learning-cluster?do=12:explode:n3", "“explode” in “12:explode:n3” is not an intervention"],
-    ["#/run/learning-cluster?do=12:kill", "does not name what to kill, such as kill:n3"],
-    ["#/run/learning-cluster?do=12:set:learning_rate", "such as set:learning_rate=0.05"],
-    ["#/run/learning-cluster?do=12:lose:n1-n2=101", "such as lose:n1-n2=10"],
-    ["#/run/learning-cluster?do=12:suspend:n3", "does not name what to suspend"],
-    ["#/run/learning-cluster?do=12:kill:n3;11:kill:n2", "times must not go back"],
+    ["#/run/learning-cluster?do=12:kill", "has no target to kill, as in kill:n3"],
+    ["#/run/learning-cluster?do=12:set:learning_rate", "as in set:learning_rate=0.05"],
+    ["#/run/learning-cluster?do=12:lose:n1-n2=101", "as in lose:n1-n2=10"],
+    ["#/run/learning-cluster?do=12:suspend:n3", "has no target to suspend"],
+    ["#/run/learning-cluster?do=12:kill:n3;11:kill:n2", "times must be in order"],
   ])("%s", (hash, sentence) => {
     const { address: opened, problems } = problemsOf(hash);
     expect(problems).toHaveLength(1);
@@ -314,7 +314,7 @@ describe("links of another engine", () => {
     const hash = writeAddress({ ...FALLBACK, seed: 7 }, "1");
     const { address, problems } = parseAddress(hash, SCENARIOS, FALLBACK, "2");
     expect(address.seed).toBe(7);
-    expect(problems).toEqual([expect.stringContaining("version 1 of the engine and this is version 2")]);
+    expect(problems).toEqual([expect.stringContaining("engine version 1 and this is version 2")]);
     expect(parseAddress(hash, SCENARIOS, FALLBACK, "1").problems).toEqual([]);
   });
 });

@@ -153,7 +153,7 @@ export function parseAddress(
   const version = decode(fields.get("v") ?? "");
   if (version !== "" && engineVersion !== undefined && version !== engineVersion)
     problems.push(
-      `This link was made with version ${version} of the engine and this is version ${engineVersion}: what happens may differ from what was meant.`,
+      `This link was made with engine version ${version} and this is version ${engineVersion}: the run may differ from the original.`,
     );
   return { address: lesson === undefined ? address : { ...address, lesson }, problems };
 }
@@ -218,14 +218,14 @@ function readLens(text: string | undefined, fallback: LensId, problems: string[]
   if (text === undefined) return fallback;
   const lens = LENS_IDS.find((id) => id === text);
   if (lens !== undefined) return lens;
-  problems.push(`There is no lens “${text}”; there are ${LENS_IDS.join(", ")}.`);
+  problems.push(`There is no page “${text}”; available pages: ${LENS_IDS.join(", ")}.`);
   return fallback;
 }
 
 function readSelection(text: string | undefined, problems: string[]): string | null {
   if (text === undefined) return null;
   const target = parseTarget(text);
-  if (target === null) problems.push(`“${text}” does not name a thing to select.`);
+  if (target === null) problems.push(`“${text}” is not a valid selection.`);
   return target;
 }
 
@@ -233,7 +233,7 @@ function readInputs(fields: ReadonlyMap<string, string>, problems: string[]): re
   const packed = fields.get("x");
   const parsed = packed === undefined ? parseInputs(fields.get("do") ?? "") : unpackInputs(packed);
   if (parsed.ok) return parsed.value;
-  problems.push(`The interventions in the address were left out. ${parsed.error}`);
+  problems.push(`The interventions in the URL were ignored. ${parsed.error}`);
   return [];
 }
 

@@ -1,4 +1,4 @@
-/** What the class has sent: pasted as it came, read line by line, counted by question. Nothing leaves this browser. */
+/** Reads pasted result codes and tallies them by question. Nothing leaves the browser. */
 import { useMemo } from "react";
 import { useStore } from "zustand";
 import { type ClassList, readClass } from "../state/teach/class-list.ts";
@@ -15,7 +15,7 @@ export function AnswersTab() {
   return (
     <>
       <label className="bench-field">
-        Paste the codes of your class, or the whole chat they are in
+        Paste your students’ result codes, or a chat log that contains them
         <textarea
           rows={6}
           className="data"
@@ -26,7 +26,7 @@ export function AnswersTab() {
         />
       </label>
       {found === null ? (
-        <p role="status">Write questions first; codes are read with the questions they answer.</p>
+        <p role="status">Add questions first: a result code can only be read with its questions.</p>
       ) : (
         <Results {...found} isEmpty={pasted.trim() === ""} />
       )}
@@ -63,7 +63,7 @@ function Results({ sheet, list, isEmpty }: Found & { readonly isEmpty: boolean }
       <p role="status" className="bench-count">
         {`${sheet.title || "Questions"}: ${students.length} ${students.length === 1 ? "code" : "codes"} read`}
         {repeated === 0 ? "" : `, ${repeated} sent twice`}
-        {misread.length === 0 ? "." : `, ${misread.length} not:`}
+        {misread.length === 0 ? "." : `, ${misread.length} unreadable:`}
       </p>
       {misread.length === 0 ? null : (
         <ul className="bench-misread">

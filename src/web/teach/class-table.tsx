@@ -24,12 +24,12 @@ export function ClassTable({ sheet, students }: Props) {
       await navigator.clipboard.writeText(text);
       addNotice(uiStore, "info", "Copied. Paste it into a spreadsheet.");
     } catch {
-      addNotice(uiStore, "problem", "This browser does not let the page copy. Select the table instead.");
+      addNotice(uiStore, "problem", "The browser blocked clipboard access. Select the table instead.");
     }
   };
   return (
     <details className="lesson-part">
-      <summary>Student by student</summary>
+      <summary>Answers by student</summary>
       <div className="bench-scroll">
         <table className="bench-table">
           <thead>

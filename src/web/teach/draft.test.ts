@@ -31,9 +31,9 @@ test("homework keeps the premise, takes the measured answers and names what it l
 });
 
 test.each([
-  [{ text: " " }, "write what you ask."],
-  [{ options: "n1" }, "write at least two answers, each on its own line."],
-  [{ kind: "number", min: "5", max: "1" }, "write a range that goes up, in at most 10,000 steps."],
+  [{ text: " " }, "enter the question text."],
+  [{ options: "n1" }, "enter at least two answers, one per line."],
+  [{ kind: "number", min: "5", max: "1" }, "enter an ascending range with at most 10,000 steps."],
   [{ kind: "number", right: "many" }, "“many” is not a number."],
 ])("%o lacks something", (change, error) => {
   expect(questionOf(draft(change))).toEqual({ ok: false, error });

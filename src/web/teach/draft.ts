@@ -31,7 +31,7 @@ export function sheetOf({
     if (!question.ok) return { ok: false, error: `Question ${i + 1}: ${question.error}` };
     made.push(question.value);
   }
-  if (made.length === 0) return { ok: false, error: "Place a question on the run first." };
+  if (made.length === 0) return { ok: false, error: "Add a question first." };
   const given = intro.trim() === "" ? {} : { intro: intro.trim() };
   return {
     ok: true,
@@ -42,12 +42,13 @@ export function sheetOf({
 export function questionOf(draft: DraftQuestion): Made<Question> {
   const { kind, atUs } = draft;
   const text = draft.text.trim();
-  if (text === "") return { ok: false, error: "write what you ask." };
+  if (text === "") return { ok: false, error: "enter the question text." };
   if (kind === "number") return numberOf(draft, text);
   const lines = draft.options.split("\n").flatMap((line) => line.trim() || []);
   const options = lines.map((line) => line.replace(/^\*\s*/, "").trim()).filter(Boolean);
-  if (options.length < 2) return { ok: false, error: "write at least two answers, each on its own line." };
-  if (options.length > OPTIONS_MAX) return { ok: false, error: `at most ${OPTIONS_MAX} answers fit.` };
+  if (options.length < 2) return { ok: false, error: "enter at least two answers, one per line." };
+  if (options.length > OPTIONS_MAX)
+    return { ok: false, error: `at most ${OPTIONS_MAX} answers are allowed.` };
   const right = lines.flatMap((line, i) => (line.startsWith("*") ? i : []));
   return { ok: true, value: { kind, atUs, text, options, right } };
 }
@@ -55,7 +56,7 @@ export function questionOf(draft: DraftQuestion): Made<Question> {
 function numberOf(draft: DraftQuestion, text: string): Made<Question> {
   const [min, max, step] = [draft.min, draft.max, draft.step].map(toNumber);
   if (min === undefined || max === undefined || step === undefined || !isRange({ min, max, step }))
-    return { ok: false, error: "write a range that goes up, in at most 10,000 steps." };
+    return { ok: false, error: "enter an ascending range with at most 10,000 steps." };
   const value = toNumber(draft.right);
   const tolerance = toNumber(draft.tolerance) ?? 0;
   if (draft.right.trim() !== "" && value === undefined)

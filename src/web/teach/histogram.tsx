@@ -31,7 +31,7 @@ export function Histogram({ place, question, answers }: Props) {
       </div>
       <p className="lesson-hint">
         {`${given} of ${answers.length} answered`}
-        {right === null ? "" : `, ${right} right`}
+        {right === null ? "" : `, ${right} correct`}
       </p>
       {isTable ? (
         <table className="bench-table">

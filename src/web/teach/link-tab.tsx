@@ -1,4 +1,4 @@
-/** What the class may not touch, and the link: to copy, and as a code to hold a phone to. */
+/** The class link and its QR code, with the options that lock or hide parts of the dashboard. */
 import { lazy, Suspense } from "react";
 import { useStore } from "zustand";
 import { useSession } from "../shell/session-context.tsx";
@@ -14,22 +14,22 @@ import { sheetOf } from "./draft.ts";
 const QrCode = lazy(async () => ({ default: (await import("./qr-code.tsx")).QrCode }));
 
 const LOCK_NAMES: Readonly<Record<Lock, string>> = {
-  time: "Going through time",
+  time: "Time travel",
   speed: "Speed",
   faults: "Interventions",
   seed: "Seed",
   scenario: "Other scenarios",
-  lens: "Other lenses",
+  lens: "Other pages",
   tools: "Panels and menus",
 };
 const PART_NAMES: Readonly<Record<Part, string>> = {
-  rail: "Lenses",
+  rail: "Navigation",
   headline: "Headline",
   inspector: "Inspector",
   narration: "Narration",
   strip: "Timeline",
   transport: "Transport",
-  figures: "Figures",
+  figures: "Run statistics",
   seed: "Seed",
   tools: "Top bar",
 };
@@ -42,15 +42,15 @@ export function LinkTab() {
   const hash = sheet.ok ? classHash(session.linkHash(), sheet.value, bench, runStore) : null;
   return (
     <>
-      <Boxes title="The class cannot change" names={LOCK_NAMES} all={LOCKS} part="lock" bench={bench} />
+      <Boxes title="Lock for students" names={LOCK_NAMES} all={LOCKS} part="lock" bench={bench} />
       <details>
-        <summary>Leave parts of the page out</summary>
-        <Boxes title="The class does not see" names={PART_NAMES} all={PARTS} part="hide" bench={bench} />
+        <summary>Hide parts of the page</summary>
+        <Boxes title="Hide from students" names={PART_NAMES} all={PARTS} part="hide" bench={bench} />
       </details>
       {sheet.ok && hash !== null ? (
         <>
           <p className="lesson-hint">
-            {`Opens “${scenario}” with all that you have done in it, and plays to the first question.`}
+            {`Opens “${scenario}” with your interventions and plays to the first question.`}
           </p>
           <p>{NOT_FOR_MARKS}</p>
           <ReadyLink hash={hash} />
@@ -71,7 +71,7 @@ function ReadyLink({ hash }: { readonly hash: string }) {
       await navigator.clipboard.writeText(link);
       addNotice(uiStore, "info", "Copied. Give this link to your class.");
     } catch {
-      addNotice(uiStore, "problem", `This browser does not let the page copy. The link is ${link}`);
+      addNotice(uiStore, "problem", `The browser blocked clipboard access. The link is ${link}`);
     }
   };
   return (
@@ -89,18 +89,18 @@ function ReadyLink({ hash }: { readonly hash: string }) {
         <p className="lesson-hint">{ONLY_HERE}</p>
       ) : null}
       <Suspense fallback={null}>
-        <QrCode text={link} label="The link for the class" onShown={keep} />
+        <QrCode text={link} label="Class link" onShown={keep} />
       </Suspense>
     </>
   );
 }
 
 const NOT_FOR_MARKS =
-  "For practice, not for marks: the right answers can be read in the link, and students can answer again after seeing them.";
+  "For practice, not for grading: the correct answers can be read in the link, and students can answer again after seeing them.";
 const TOO_LONG =
-  "This link is longer than some mail and chat programs keep whole. Ask fewer or shorter questions, or put the link on a page.";
+  "Some mail and chat apps may truncate a link this long. Use fewer or shorter questions, or put the link on a web page.";
 const ONLY_HERE =
-  "This page runs on your own machine, and so does this link. For a class put the page on a host; docs/deploy.md says how.";
+  "This link points to your own machine. To share it with a class, host the app; see docs/deploy.md.";
 
 interface BoxesProps<T extends string> {
   readonly title: string;

@@ -12,7 +12,7 @@ interface Props {
   readonly nowUs: number;
 }
 
-const KINDS = { one: "One answer", some: "Several answers", number: "A number" } as const;
+const KINDS = { one: "Single choice", some: "Multiple choice", number: "Number" } as const;
 
 export function QuestionForm({ place, draft, nowUs }: Props) {
   const { atUs, kind, text, options } = draft;
@@ -27,13 +27,13 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
         <span className="bench-place">{`${place + 1} · ${formatTime(atUs)}`}</span>
         <Button
           disabled={atUs === nowUs}
-          hint="Ask at the moment that is on the screen"
+          hint="Ask at the current time"
           onPress={() => change({ atUs: nowUs })}
         >
           Ask now
         </Button>
         <select
-          aria-label={`Kind of question ${place + 1}`}
+          aria-label={`Type of question ${place + 1}`}
           value={kind}
           onChange={(event) => change({ kind: event.currentTarget.value as DraftQuestion["kind"] })}
         >
@@ -59,7 +59,7 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
         <NumberFields draft={draft} change={change} />
       ) : (
         <label className="bench-field">
-          Answers, one to a line; a star before the right ones
+          Answers, one per line; mark correct ones with *
           <textarea
             rows={4}
             value={options}
@@ -68,7 +68,7 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
           />
         </label>
       )}
-      {question.ok ? null : <p className="lesson-hint" id={id}>{`Still missing: ${question.error}`}</p>}
+      {question.ok ? null : <p className="lesson-hint" id={id}>{`Incomplete: ${question.error}`}</p>}
     </li>
   );
 }
@@ -76,10 +76,10 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
 const FIELDS = [
   ["min", "From"],
   ["max", "To"],
-  ["step", "In steps of"],
+  ["step", "Step"],
   ["unit", "Unit"],
-  ["right", "Right is"],
-  ["tolerance", "Give or take"],
+  ["right", "Correct answer"],
+  ["tolerance", "Tolerance"],
 ] as const;
 
 function NumberFields({

@@ -29,7 +29,7 @@ export function QuestionsTab() {
   return (
     <>
       <p className="lesson-hint">
-        Go to a moment of the run and ask. For the class the run stops there until they have answered.
+        Go to a point in the run and add a question. For students, the run pauses there until they answer.
       </p>
       <label className="bench-field">
         Title
@@ -82,10 +82,10 @@ function FromLesson() {
     if (lesson === undefined || !(await openLessonRun(session, runToPredict(lesson), false))) return;
     let figures: LessonMeasurement["figures"] = null;
     setIsMeasuring(true);
-    setStatus("Measuring the right answers…");
+    setStatus("Measuring the correct answers…");
     const reply = await facade.measure(lesson, (progress) => {
       figures = progress.figures;
-      setStatus(`Measuring the right answers: ${progress.done} of ${progress.of} seeds…`);
+      setStatus(`Measuring the correct answers: ${progress.done} of ${progress.of} seeds…`);
     });
     facade.rest();
     setIsMeasuring(false);
@@ -120,7 +120,10 @@ function FromLesson() {
   );
 }
 
-const NO_QUESTIONS = { ok: false, error: "This link holds no questions; it may have been cut off." } as const;
+const NO_QUESTIONS = {
+  ok: false,
+  error: "This link contains no questions; it may have been cut off.",
+} as const;
 
 /** On another machine, or after a while: a link for the class holds all that the bench needs. */
 function FromLink() {
@@ -146,11 +149,11 @@ function FromLink() {
   return (
     <div className="bench-row">
       <label className="bench-field">
-        Or from a link you gave to a class
+        Or import a class link
         <input type="text" value={text} onChange={(event) => setText(event.currentTarget.value)} />
       </label>
       <Button disabled={linkIn(text) === undefined} onPress={() => void open()}>
-        Take over
+        Import
       </Button>
     </div>
   );

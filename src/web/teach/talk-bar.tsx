@@ -44,15 +44,15 @@ export function TalkBar({ deck }: { readonly deck: string }) {
   const damaged = talk.filter((slide) => slide === null).length;
   return (
     <section className="talk-bar" aria-label="Talk">
-      <IconButton label="Moment before" shortcut="←" icon={<Icon name="chevronLeft" />} {...go(-1)} />
+      <IconButton label="Previous slide" shortcut="←" icon={<Icon name="chevronLeft" />} {...go(-1)} />
       <h1 className="talk-caption" aria-live="polite">
-        {read.ok ? talk[place]?.caption || `Moment ${place + 1}` : read.error}
+        {read.ok ? talk[place]?.caption || `Slide ${place + 1}` : read.error}
       </h1>
       {damaged === 0 ? null : (
-        <span className="talk-damaged">{`${damaged} of ${talk.length} moments were damaged or cut off on the way`}</span>
+        <span className="talk-damaged">{`${damaged} of ${talk.length} slides in the link were damaged or cut off`}</span>
       )}
       <span className="number">{`${place + 1} / ${talk.length}`}</span>
-      <IconButton label="Next moment" shortcut="→" icon={<Icon name="chevronRight" />} {...go(1)} />
+      <IconButton label="Next slide" shortcut="→" icon={<Icon name="chevronRight" />} {...go(1)} />
     </section>
   );
 }

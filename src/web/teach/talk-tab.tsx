@@ -37,21 +37,21 @@ export function TalkTab() {
       addNotice(
         uiStore,
         "info",
-        isLong ? COPIED_LONG : "Copied. The link opens the talk at its first moment.",
+        isLong ? COPIED_LONG : "Copied. The link opens the talk at its first slide.",
       );
     } catch {
       addNotice(
         uiStore,
         "problem",
-        "This browser does not let the page copy. Present, and copy the address bar.",
+        "The browser blocked clipboard access. Start presenting, then copy the URL.",
       );
     }
   };
   return (
     <>
       <p className="lesson-hint">
-        Each moment is a run that rests where you left it. Arrow keys or a remote go from one to the next;
-        Space plays.
+        Each slide is a run paused at a chosen time. Use the arrow keys or a clicker to change slides; Space
+        plays.
       </p>
       <ol className="bench-questions">
         {talk.map((slide, i) => (
@@ -82,7 +82,7 @@ export function TalkTab() {
 }
 
 const COPIED_LONG =
-  "Copied. The link is longer than some mail and chat programs keep whole: put it on a page, or bookmark it.";
+  "Copied. Some mail and chat apps may truncate a link this long: put it on a web page, or bookmark it.";
 
 interface SlideRowProps {
   readonly place: number;
@@ -99,7 +99,7 @@ function SlideRow({ place, talk, slide }: SlideRowProps) {
     <li className="bench-row">
       <input
         type="text"
-        aria-label={`Caption of moment ${place + 1}`}
+        aria-label={`Caption of slide ${place + 1}`}
         value={slide.caption}
         maxLength={160}
         onChange={(event) => {
@@ -107,11 +107,11 @@ function SlideRow({ place, talk, slide }: SlideRowProps) {
           setTalk(talk.map((one, i) => (i === place ? { ...one, caption } : one)));
         }}
       />
-      <Button disabled={place === 0} hint={`Show moment ${place + 1} earlier`} onPress={up}>
-        Earlier
+      <Button disabled={place === 0} hint={`Move slide ${place + 1} up`} onPress={up}>
+        Move up
       </Button>
       <IconButton
-        label={`Remove moment ${place + 1}`}
+        label={`Remove slide ${place + 1}`}
         icon={<Icon name="close" />}
         onPress={() => setTalk(talk.filter((_, i) => i !== place))}
       />
@@ -137,7 +137,7 @@ function Gallery({ add }: { readonly add: (slide: Slide) => void }) {
   };
   return (
     <label className="bench-field">
-      Add a moment worth seeing
+      Add a featured moment
       <select value="" onChange={(event) => take(event.currentTarget.value)}>
         <option value="">Choose…</option>
         {links.map(({ id, title }) => (
@@ -167,7 +167,7 @@ function PastedLink({ add }: { readonly add: (slide: Slide) => void }) {
   return (
     <div className="bench-row">
       <label className="bench-field">
-        Or a link to a moment
+        Or add a link to a run
         <input type="text" value={text} onChange={(event) => setText(event.currentTarget.value)} />
       </label>
       <Button disabled={hash === undefined} onPress={take}>

@@ -1,11 +1,11 @@
-/** In which words events are told: one choice for the narration, the log, the causes and the screen reader. */
+/** Selects the narration style, which also applies to the event log, causal chains and screen readers. */
 import type { Level } from "../../host/assigns/views.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import "./level-switch.css";
 
 const LEVELS: readonly (readonly [Level, string])[] = [
-  ["novice", "Plain words"],
-  ["operator", "Operator"],
+  ["novice", "Beginner"],
+  ["operator", "Technical"],
   ["raw", "Raw"],
   ["novice_de", "Deutsch, einfach"],
   ["operator_de", "Deutsch, fachlich"],
@@ -16,8 +16,8 @@ export function LevelSwitch() {
   return (
     <select
       className="level-switch"
-      aria-label="Words"
-      title="In which words events are told"
+      aria-label="Narration style"
+      title="Language and level of detail of event descriptions"
       value={level}
       onChange={(event) => uiStore.setState({ level: event.target.value as Level })}
     >

@@ -1,6 +1,6 @@
 /**
- * What a panel beside the run does with focus and keys: the focus goes to it when it opens and back to where it was
- * when it closes; Escape closes it, unless something inside has used the key.
+ * Focus handling of a side panel: it takes the focus on opening and restores it on closing. Escape closes it unless a
+ * child handled the key.
  */
 import { type RefObject, useEffect, useRef } from "react";
 

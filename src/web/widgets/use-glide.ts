@@ -1,7 +1,4 @@
-/**
- * Entries of a list that others push away glide to their new place, so that an eye can follow the one it was reading.
- * For lists that grow at the top while somebody reads them.
- */
+/** Animates list entries to their new positions, so that a reader can follow one while the list grows at the top. */
 import { type RefObject, useLayoutEffect, useRef } from "react";
 
 export function useGlide<E extends HTMLElement>(): RefObject<E | null> {

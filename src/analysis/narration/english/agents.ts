@@ -4,7 +4,7 @@ import type { EventMessages } from "../../../engine/world/messages.ts";
 
 export const AGENTS_MESSAGES: EventMessages = {
   "agent.started": {
-    novice: "{agent} on {node} is ready to learn.",
+    novice: "{agent} on {node} is ready to train.",
     operator: "{agent} on {node} started, incarnation {incarnation}[, after {restarts:restart|restarts}].",
   },
   "agent.failed": {
@@ -13,30 +13,30 @@ export const AGENTS_MESSAGES: EventMessages = {
     operator: "{agent} on {node} failed: {reason}.",
   },
   "agent.stopped": {
-    novice: "{agent} on {node} has finished in good order.",
+    novice: "{agent} on {node} has stopped normally.",
     operator: "{agent} on {node} stopped with {reason}.",
   },
   "agent.restored": {
     importance: 2,
-    novice: "{agent} on {node} is back and has forgotten nothing it had learnt.",
-    operator: "{agent} on {node} is back and goes on from its saved state.",
+    novice: "{agent} on {node} has restarted with its trained model intact.",
+    operator: "{agent} on {node} restarted from its saved state.",
   },
   "agent.task_finished": {
-    novice: "{agent} has practised a little more.",
+    novice: "{agent} has finished another round of training.",
     operator:
       "{agent} finished task {tasks}: {steps:step|steps}[, loss {loss}] at learning rate {learningRate}.",
   },
   "agent.diverged": {
-    novice: "{agent} learnt in steps that were too large and went astray; it keeps what it knew before.",
+    novice: "Training of {agent} diverged because its steps were too large; it keeps its previous model.",
     operator: "{agent} diverged at step {step} with learning rate {learningRate}; the model was kept.",
   },
   "agent.evaluated": {
     importance: 1,
-    novice: "{agent} was tested: of digits it had never seen it read {accuracy:percent} correctly.",
-    operator: "{agent} reads {accuracy:percent} of the held-out digits correctly.",
+    novice: "{agent} classified {accuracy:percent} of unseen digits correctly.",
+    operator: "{agent} has a held-out accuracy of {accuracy:percent}.",
   },
   "agent.tried": {
-    novice: "{agent} has tried another way of learning to see whether it is better.",
+    novice: "{agent} has tested whether another learning rate works better.",
     operator: "{agent} tried learning rate {candidate}: {score:nats} better, verdict {verdict}.",
   },
   "agent.applied": {
@@ -44,20 +44,20 @@ export const AGENTS_MESSAGES: EventMessages = {
     operator: "{agent} switched to version {version} of {variable}, {value} (token {token}).",
   },
   "agent.save_refused": {
-    novice: "{agent} wanted to save something out of date; the store kept the newer one.",
-    operator: "A save of {agent} was refused: its incarnation {incarnation} is out of date.",
+    novice: "{agent} tried to save an outdated state; the store kept the newer one.",
+    operator: "A write by {agent} was rejected: its incarnation {incarnation} is stale.",
   },
   "variables.proposal_opened": {
     importance: 2,
     novice: {
       by: "proposer",
-      cases: { person: "Somebody suggests {settings}; every agent now tries it on its own data." },
-      otherwise: "{proposer} suggests {settings}; every agent now tries it on its own data.",
+      cases: { person: "A user proposes {settings}; every agent now tests it on its own data." },
+      otherwise: "{proposer} proposes {settings}; every agent now tests it on its own data.",
     },
     operator: {
       by: "proposer",
-      cases: { person: "Proposal {number}, from outside: {settings}. The agents measure it." },
-      otherwise: "Proposal {number}, by {proposer}: {settings}. The agents measure it.",
+      cases: { person: "Proposal {number}, by a user: {settings}. The agents evaluate it." },
+      otherwise: "Proposal {number}, by {proposer}: {settings}. The agents evaluate it.",
     },
   },
   "variables.vote_cast": {
@@ -65,10 +65,10 @@ export const AGENTS_MESSAGES: EventMessages = {
     novice: {
       by: "decision",
       cases: {
-        accept: "{agent} is for the suggestion: it works on its data.",
-        reject: "{agent} is against the suggestion: it does not help on its data.",
+        accept: "{agent} votes for the proposal: it works on its data.",
+        reject: "{agent} votes against the proposal: it does not help on its data.",
       },
-      otherwise: "{agent} keeps out of this vote.",
+      otherwise: "{agent} abstains from this vote.",
     },
     operator: {
       by: "decision",
@@ -85,7 +85,7 @@ export const AGENTS_MESSAGES: EventMessages = {
       by: "state",
       cases: {
         accepted: "The agents agree on {settings} ({accepts} for, {rejects} against).",
-        rejected: "The agents say no to {settings} ({accepts} for, {rejects} against): nothing changes.",
+        rejected: "The agents reject {settings} ({accepts} for, {rejects} against): nothing changes.",
       },
       otherwise: "The vote on {settings} ended without a decision: nothing changes.",
     },
@@ -104,7 +104,7 @@ export const AGENTS_MESSAGES: EventMessages = {
     operator: "{variable} is {value} from version {version} on.",
   },
   "variables.health_reported": {
-    novice: "{agent} says how it gets on with the new value of {variable}.",
+    novice: "{agent} reports how training goes with the new value of {variable}.",
     operator:
       "{agent} reports a loss {metric:nats} above its best with the new {variable} (report {report}).",
   },
@@ -114,9 +114,9 @@ export const AGENTS_MESSAGES: EventMessages = {
       by: "reason",
       cases: {
         guard:
-          "The new value did harm: {complaints:agent|agents} learnt clearly worse with it, so {variable} is {value} again.",
+          "The new value was rolled back: {complaints:agent|agents} trained clearly worse with it, so {variable} is {value} again.",
       },
-      otherwise: "Somebody took the last change back: {variable} is {value} again.",
+      otherwise: "An operator rolled back the last change: {variable} is {value} again.",
     },
     operator: {
       by: "reason",
@@ -132,27 +132,27 @@ export const AGENTS_MESSAGES: EventMessages = {
     importance: 2,
     novice: {
       by: "state",
-      cases: { frozen: "{variable} stays as it is for now: nobody may suggest another value." },
-      otherwise: "Suggestions for {variable} are welcome again.",
+      cases: { frozen: "{variable} is frozen for now: no other value can be proposed." },
+      otherwise: "New values for {variable} can be proposed again.",
     },
     operator: {
       by: "state",
       cases: { frozen: "{variable} is frozen: new proposals are refused." },
-      otherwise: "{variable} is released: proposals are taken again.",
+      otherwise: "{variable} is unfrozen: new proposals are allowed again.",
     },
   },
   "variables.order_refused": {
     importance: 2,
     novice: "That was not possible: {reason}.",
-    operator: "The order to {order} {variable} was refused: {reason}.",
+    operator: "The request to {order} {variable} was refused: {reason}.",
   },
   "variables.settled": {
     importance: 2,
-    novice: "Every agent uses what was agreed: {settings}.",
+    novice: "Every agent now uses the agreed {settings}.",
     operator: "Every agent has switched to {settings} (proposal {number}).",
   },
   "variables.proposal_refused": {
-    novice: "The suggestion {settings} was turned down before anybody was asked.",
+    novice: "The proposal {settings} was refused without a vote.",
     operator: "The proposal {settings} was refused: {reason}.",
   },
 };

@@ -4,59 +4,58 @@ import type { EventMessages } from "../../../engine/world/messages.ts";
 
 export const CONSENSUS_MESSAGES: EventMessages = {
   "raft.pre_vote_started": {
-    novice: "{node} has heard nothing from a leader for a while and asks whether it could become one.",
-    operator: "{node} starts a pre-vote in term {term}: no leader heard for an election timeout.",
+    novice: "{node} has not heard from a leader for a while and checks whether it could win an election.",
+    operator: "{node} starts a pre-vote in term {term}: its election timeout expired.",
   },
   "raft.election_started": {
     importance: 2,
-    novice: "{node} wants to lead and asks the others for their votes.",
-    operator: "{node} stands for election in term {term}.",
+    novice: "{node} starts an election and asks the others for their votes.",
+    operator: "{node} becomes a candidate in term {term}.",
   },
   "raft.leader_elected": {
     importance: 3,
-    novice: "{node} now leads: most nodes voted for it, and decisions go through it.",
+    novice: "{node} is now the leader: a majority voted for it, and all writes go through it.",
     operator:
-      "{node} is the leader of term {term}, elected with {votes:vote|votes}[ after {waitedUs} without a word from a leader].",
+      "{node} is the leader of term {term}, elected with {votes:vote|votes}[ after {waitedUs} without a leader].",
   },
   "raft.stepped_down": {
     importance: 3,
     novice: {
       by: "reason",
       cases: {
-        no_quorum_contact:
-          "{node} no longer leads: it does not hear from most of the nodes any more, so it may decide nothing.",
-        higher_term: "{node} no longer leads: it has heard of a newer election.",
-        newer_leader: "{node} no longer leads: it has heard of a newer leader.",
-        removed: "{node} no longer leads: it does not belong to the group any more.",
+        no_quorum_contact: "{node} is no longer the leader: it cannot reach a majority of the nodes.",
+        higher_term: "{node} is no longer the leader: it has learnt of a newer election.",
+        newer_leader: "{node} is no longer the leader: there is a newer one.",
+        removed: "{node} is no longer the leader: it was removed from the cluster.",
       },
-      otherwise: "{node} no longer leads.",
+      otherwise: "{node} is no longer the leader.",
     },
     operator: {
       by: "reason",
       cases: {
-        no_quorum_contact: "{node} stopped leading: it no longer hears a majority.",
-        higher_term: "{node} stopped leading: it met a newer term.",
-        newer_leader: "{node} stopped leading: it heard from a newer leader.",
-        removed: "{node} stopped leading: the configuration no longer has it.",
+        no_quorum_contact: "{node} stepped down: it lost contact with a quorum.",
+        higher_term: "{node} stepped down: it saw a higher term.",
+        newer_leader: "{node} stepped down: it heard from a newer leader.",
+        removed: "{node} stepped down: it was removed from the configuration.",
       },
-      otherwise: "{node} stopped leading: {reason}.",
+      otherwise: "{node} stepped down: {reason}.",
     },
   },
   "raft.committed": {
     novice:
-      "{node} knows that most nodes have written down {entries:more entry|more entries}: what they say is safe for good.",
-    operator: "{node} learned that its log is committed up to index {index} in term {term}.",
+      "{node} learns that a majority has stored {entries:more entry|more entries}: now committed, and safe from loss.",
+    operator: "{node} advanced its commit index to {index} in term {term}.",
   },
   "raft.snapshot_taken": {
-    novice: "{node} keeps the result of all it has carried out, so that it can forget the old entries.",
+    novice: "{node} saves a snapshot of its state, so that it can discard old log entries.",
     operator: "{node} took a snapshot up to log entry {index} and compacted its log.",
   },
   "raft.snapshot_installed": {
-    novice: "{node} goes on from a saved result instead of carrying out every old entry again.",
-    operator: "{node} goes on from a snapshot up to log entry {index} of term {term}.",
+    novice: "{node} loads a snapshot instead of replaying every old log entry.",
+    operator: "{node} restored a snapshot up to log entry {index} of term {term}.",
   },
   "raft.entry_applied": {
-    novice: "{node} carries out one of the agreed entries.",
+    novice: "{node} applies a committed log entry.",
     operator: "{node} applied log entry {index} of term {term}.",
   },
 };

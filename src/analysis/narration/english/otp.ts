@@ -4,7 +4,7 @@ import type { EventMessages } from "../../../engine/world/messages.ts";
 
 export const OTP_MESSAGES: EventMessages = {
   "otp.child_started": {
-    novice: "On {node}, {supervisor} starts {id} and watches over it from now on.",
+    novice: "On {node}, {supervisor} starts {id} and supervises it.",
     operator: "On {node}, supervisor {supervisor} started child {id}.",
   },
   "otp.child_start_failed": {
@@ -13,13 +13,13 @@ export const OTP_MESSAGES: EventMessages = {
     operator: "On {node}, {id} could not be started: {reason}.",
   },
   "otp.child_terminated": {
-    novice: "On {node}, {id} has ended; {supervisor}, which watches over it, decides what to do.",
-    operator: "On {node}, child {id} of supervisor {supervisor} ended with {reason}.",
+    novice: "On {node}, {id} has exited; its supervisor {supervisor} decides whether to restart it.",
+    operator: "On {node}, child {id} of supervisor {supervisor} exited with {reason}.",
   },
   "otp.child_restarted": {
     importance: 3,
-    novice: "{id} on {node} had stopped; {supervisor}, which watches over it, has started it afresh.",
-    operator: "On {node}, supervisor {supervisor} restarted {id} after it ended with {reason}.",
+    novice: "{id} on {node} had stopped; its supervisor {supervisor} has restarted it.",
+    operator: "On {node}, supervisor {supervisor} restarted {id} after it exited with {reason}.",
   },
   "otp.restart_delayed": {
     importance: 2,
@@ -29,19 +29,20 @@ export const OTP_MESSAGES: EventMessages = {
   },
   "otp.restart_intensity_reached": {
     importance: 3,
-    novice: "On {node}, things fail faster than {supervisor} may start them again, so it gives up.",
+    novice: "On {node}, processes crash more often than {supervisor} may restart them, so it gives up.",
     operator:
-      "On {node}, supervisor {supervisor} has seen more than {intensity} restarts in {period} s and gives up.",
+      "On {node}, supervisor {supervisor} exceeded its restart intensity ({intensity} in {period} s) and gives up.",
   },
   "otp.auto_shutdown": {
-    novice: "On {node}, {id} has ended, and without it {supervisor} has nothing left to do: it ends too.",
+    novice: "On {node}, {id} has exited, so its supervisor {supervisor} has no work left and shuts down too.",
     operator:
-      "On {node}, the end of significant child {id} shuts supervisor {supervisor} down (auto_shutdown).",
+      "On {node}, the exit of significant child {id} shuts supervisor {supervisor} down (auto_shutdown).",
   },
   "otp.supervisor_gave_up": {
     importance: 3,
-    novice: "On {node}, {supervisor} has stopped with all it watched over; the one above it decides now.",
-    operator: "On {node}, supervisor {supervisor} ended; its own supervisor decides now.",
+    novice:
+      "On {node}, {supervisor} has stopped with all its children; its own supervisor decides what happens next.",
+    operator: "On {node}, supervisor {supervisor} exited; the failure escalates to its parent.",
   },
   "otp.application_stopped": {
     importance: 3,

@@ -8,7 +8,7 @@ export const SERVICES_MESSAGES: EventMessages = {
     operator: "On {node}, {pid} is registered as {key} in {namespace}.",
   },
   "registry.metadata_updated": {
-    novice: "On {node}, what is known about {key} has been updated.",
+    novice: "On {node}, the details stored for {key} have been updated.",
     operator: "On {node}, the metadata of {key} in {namespace} was replaced.",
   },
   "registry.unregistered": {
@@ -16,43 +16,42 @@ export const SERVICES_MESSAGES: EventMessages = {
     operator: "On {node}, {key} in {namespace} was unregistered, cause {cause}[: {reason}].",
   },
   "registry.name_taken": {
-    novice: "On {node}, the name {key} was wanted but already belongs to another process.",
+    novice: "On {node}, the name {key} could not be registered: another process has it.",
     operator: "On {node}, {pid} could not register {key} in {namespace}: {holder} holds it.",
   },
   "registry.name_lost": {
     importance: 3,
-    novice: "On {node}, a process gives the name {key} up: another one has had it for longer.",
+    novice: "On {node}, a process loses the name {key}: another one registered it first.",
     operator: "On {node}, a process lost the name {key} in {namespace} to one on {winner:node}.",
   },
   "registry.recovered": {
     importance: 3,
-    novice: "On {node}, the directory of names is back and still knows everybody.",
-    operator: "On {node}, the process registry is back and has taken its entries over.",
+    novice: "On {node}, the process registry has restarted and still has all its names.",
+    operator: "On {node}, the process registry restarted and recovered its entries.",
   },
   "event_store.stored": {
-    novice: "On {node}, {events:more event|more events} went into the history.",
-    operator: "On {node}, the event store took {events:event|events}, newest sequence {newest}.",
+    novice: "On {node}, the event store saved {events:more event|more events}.",
+    operator: "On {node}, the event store appended {events:event|events}, newest sequence {newest}.",
   },
   "event_store.rejected": {
-    novice: "On {node}, the history refused an event that was not in order.",
+    novice: "On {node}, the event store rejected an invalid event.",
     operator: "On {node}, the event store rejected an event: {reason}[ (id {id})].",
   },
   "event_store.evicted": {
-    novice: "On {node}, the oldest events were dropped from the history to make room.",
+    novice: "On {node}, the event store dropped its oldest events to make room.",
     operator: "On {node}, the event store evicted {events:event|events}; the oldest is now {oldest}.",
   },
   "event_store.buffer_overflowed": {
-    novice: "On {node}, an event was lost: the history could not be reached and the waiting room was full.",
+    novice: "On {node}, an event was lost: the event store was unreachable and the buffer was full.",
     operator: "On {node}, the event buffer of {source} overflowed: {dropped} dropped, policy {policy}.",
   },
   "telemetry.metrics_reset": {
     novice: "On {node}, all counters start from zero again.",
-    operator: "On {node}, {series} metric series were emptied on request.",
+    operator: "On {node}, {series} metric series were reset on request.",
   },
   "circuit.opened": {
     importance: 3,
-    novice:
-      "Too many calls of {node} to {name} have failed: it stops asking for a while and makes do without.",
+    novice: "Too many calls from {node} to {name} have failed: it stops calling for a while.",
     operator: "The circuit breaker of {name} on {node} opened; it refuses calls for {openUs}.",
   },
   "circuit.half_opened": {
@@ -61,7 +60,7 @@ export const SERVICES_MESSAGES: EventMessages = {
   },
   "circuit.closed": {
     importance: 3,
-    novice: "{name} answers again, and {node} asks it as before.",
+    novice: "{name} is responding again, and {node} resumes calling it.",
     operator: "The circuit breaker of {name} on {node} closed.",
   },
   "alerts.raised": {
@@ -69,26 +68,25 @@ export const SERVICES_MESSAGES: EventMessages = {
     novice: {
       by: "when",
       cases: {
-        below:
-          "Somebody is woken ({rule}). {title}: only {value} {unit}, where {threshold} would be the least.",
+        below: "An alert is firing ({rule}). {title}: {value} {unit}, below the threshold of {threshold}.",
       },
-      otherwise: "Somebody is woken ({rule}). {title}: {value} {unit}, where {threshold} would be the most.",
+      otherwise: "An alert is firing ({rule}). {title}: {value} {unit}, above the threshold of {threshold}.",
     },
     operator:
       "Alert {rule} on {subject}: {title} at {value} {unit}, threshold {threshold} {unit}[, for {lastedUs}].",
   },
   "alerts.resolved": {
-    novice: "What somebody was woken for ({rule}) is over after {lastedUs}.",
+    novice: "The alert ({rule}) has cleared after {lastedUs}.",
     operator: "Alert {rule} on {subject} resolved after {lastedUs}.",
   },
   "alerts.silenced": {
     importance: 2,
-    novice: "For {silentUs} nobody is called for this: {title} ({subject}).",
+    novice: "This alert is muted for {silentUs}: {title} ({subject}).",
     operator: "Alert {rule} on {subject} is silenced for {silentUs}.",
   },
   "alerts.threshold_changed": {
     importance: 2,
-    novice: "From now on somebody is woken at another value ({rule}): {threshold} {unit}.",
+    novice: "The alert ({rule}) now fires at {threshold} {unit}.",
     operator: "Rule {rule} has a new threshold: {threshold} {unit}.",
   },
 };

@@ -4,7 +4,7 @@ import type { Translation } from "../../../engine/world/messages.ts";
 
 export const AGENTS_MESSAGES: Translation["events"] = {
   "agent.started": {
-    novice: "{agent} auf {node} ist bereit zu lernen.",
+    novice: "{agent} auf {node} ist bereit zum Training.",
     operator:
       "{agent} auf {node} gestartet, Inkarnation {incarnation}[, nach {restarts:Neustart|Neustarts}].",
   },
@@ -13,29 +13,29 @@ export const AGENTS_MESSAGES: Translation["events"] = {
     operator: "{agent} auf {node} ist ausgefallen: {reason}.",
   },
   "agent.stopped": {
-    novice: "{agent} auf {node} hat ordentlich aufgehört.",
+    novice: "{agent} auf {node} wurde normal beendet.",
     operator: "{agent} auf {node} endete mit {reason}.",
   },
   "agent.restored": {
-    novice: "{agent} auf {node} ist zurück und hat nichts Gelerntes vergessen.",
-    operator: "{agent} auf {node} ist zurück und macht mit dem gespeicherten Zustand weiter.",
+    novice: "{agent} auf {node} wurde neu gestartet; sein trainiertes Modell ist erhalten.",
+    operator: "{agent} auf {node} wurde aus dem gespeicherten Zustand neu gestartet.",
   },
   "agent.task_finished": {
-    novice: "{agent} hat wieder ein wenig geübt.",
+    novice: "{agent} hat eine weitere Trainingsrunde beendet.",
     operator:
-      "{agent} hat Aufgabe {tasks} beendet: {steps:Schritt|Schritte}[, Verlust {loss}] bei Lernrate {learningRate}.",
+      "{agent} hat Task {tasks} beendet: {steps:Schritt|Schritte}[, Loss {loss}] bei Lernrate {learningRate}.",
   },
   "agent.diverged": {
-    novice: "{agent} lernte in zu großen Schritten und kam vom Weg ab; was er vorher konnte, behält er.",
+    novice:
+      "Das Training von {agent} ist wegen zu großer Schritte divergiert; das bisherige Modell bleibt erhalten.",
     operator: "{agent} divergierte in Schritt {step} mit Lernrate {learningRate}; das Modell blieb erhalten.",
   },
   "agent.evaluated": {
-    novice:
-      "{agent} wurde geprüft: Von Ziffern, die er nie gesehen hatte, las er {accuracy:percent} richtig.",
-    operator: "{agent} liest {accuracy:percent} der zurückgelegten Ziffern richtig.",
+    novice: "{agent} hat {accuracy:percent} der unbekannten Ziffern richtig erkannt.",
+    operator: "{agent} erreicht {accuracy:percent} Genauigkeit auf den Validierungsdaten.",
   },
   "agent.tried": {
-    novice: "{agent} hat ausprobiert, ob eine andere Art zu lernen besser ist.",
+    novice: "{agent} hat getestet, ob eine andere Lernrate besser funktioniert.",
     operator: "{agent} hat Lernrate {candidate} ausprobiert: {score:nats} besser, Urteil {verdict}.",
   },
   "agent.applied": {
@@ -44,7 +44,7 @@ export const AGENTS_MESSAGES: Translation["events"] = {
   },
   "agent.save_refused": {
     novice: "{agent} wollte etwas Veraltetes speichern; der Speicher behielt das Neuere.",
-    operator: "Ein Stand von {agent} wurde abgelehnt: Seine Inkarnation {incarnation} ist veraltet.",
+    operator: "Ein Schreibzugriff von {agent} wurde abgelehnt: Seine Inkarnation {incarnation} ist veraltet.",
   },
   "variables.proposal_opened": {
     novice: {
@@ -54,8 +54,8 @@ export const AGENTS_MESSAGES: Translation["events"] = {
     },
     operator: {
       by: "proposer",
-      cases: { person: "Vorschlag {number}, von außen: {settings}. Die Agenten messen es." },
-      otherwise: "Vorschlag {number}, von {proposer}: {settings}. Die Agenten messen es.",
+      cases: { person: "Vorschlag {number}, von einem Benutzer: {settings}. Die Agenten evaluieren ihn." },
+      otherwise: "Vorschlag {number}, von {proposer}: {settings}. Die Agenten evaluieren ihn.",
     },
   },
   "variables.vote_cast": {
@@ -82,7 +82,7 @@ export const AGENTS_MESSAGES: Translation["events"] = {
       cases: {
         accepted: "Die Agenten einigen sich auf {settings} ({accepts} dafür, {rejects} dagegen).",
         rejected:
-          "Die Agenten sagen nein zu {settings} ({accepts} dafür, {rejects} dagegen): Alles bleibt, wie es war.",
+          "Die Agenten lehnen {settings} ab ({accepts} dafür, {rejects} dagegen): Nichts ändert sich.",
       },
       otherwise: "Die Abstimmung über {settings} endete ohne Entscheidung: Alles bleibt, wie es war.",
     },
@@ -103,7 +103,7 @@ export const AGENTS_MESSAGES: Translation["events"] = {
   "variables.health_reported": {
     novice: "{agent} berichtet, wie er mit dem neuen Wert von {variable} zurechtkommt.",
     operator:
-      "{agent} meldet einen Verlust {metric:nats} über seinem besten, mit dem neuen Wert von {variable} (Bericht {report}).",
+      "{agent} meldet einen Loss {metric:nats} über seinem Bestwert, mit dem neuen Wert von {variable} (Bericht {report}).",
   },
   "variables.rolled_back": {
     novice: {
@@ -118,7 +118,7 @@ export const AGENTS_MESSAGES: Translation["events"] = {
       by: "reason",
       cases: {
         guard:
-          "Der Wächter hat {variable} zurückgerollt: {complaints:Agent|Agenten} über der Grenze; Version {version} stellt {value} aus Version {restored} wieder her.",
+          "Automatischer Rollback von {variable}: {complaints:Agent|Agenten} über dem Grenzwert; Version {version} stellt {value} aus Version {restored} wieder her.",
       },
       otherwise:
         "{variable} wurde von Hand zurückgerollt: Version {version} stellt {value} aus Version {restored} wieder her.",
@@ -128,7 +128,7 @@ export const AGENTS_MESSAGES: Translation["events"] = {
     novice: {
       by: "state",
       cases: { frozen: "{variable} bleibt vorerst, wie es ist: Niemand darf etwas anderes vorschlagen." },
-      otherwise: "Vorschläge für {variable} sind wieder willkommen.",
+      otherwise: "Für {variable} sind wieder Vorschläge möglich.",
     },
     operator: {
       by: "state",
@@ -145,7 +145,7 @@ export const AGENTS_MESSAGES: Translation["events"] = {
     operator: "Alle Agenten sind auf {settings} gewechselt (Vorschlag {number}).",
   },
   "variables.proposal_refused": {
-    novice: "Der Vorschlag {settings} wurde abgewiesen, bevor jemand gefragt wurde.",
+    novice: "Der Vorschlag {settings} wurde ohne Abstimmung abgewiesen.",
     operator: "Der Vorschlag {settings} kam nicht zur Abstimmung: {reason}.",
   },
 };

@@ -25,30 +25,30 @@ export const SERVICES_MESSAGES: Translation["events"] = {
       "Auf {node} hat ein Prozess den Namen {key} in {namespace} an einen auf {winner:node} verloren.",
   },
   "registry.recovered": {
-    novice: "Auf {node} ist das Verzeichnis der Namen wieder da und kennt noch alle.",
+    novice: "Auf {node} wurde die Prozess-Registry neu gestartet und kennt noch alle Namen.",
     operator: "Auf {node} ist die Prozess-Registry zurück und hat ihre Einträge übernommen.",
   },
   "event_store.stored": {
-    novice: "Auf {node} kamen {events:weiteres Ereignis|weitere Ereignisse} in die Geschichte.",
+    novice: "Auf {node} hat der Event Store {events:weiteres Ereignis|weitere Ereignisse} gespeichert.",
     operator: "Auf {node} nahm der Event Store {events:Ereignis|Ereignisse} auf, neueste Sequenz {newest}.",
   },
   "event_store.rejected": {
-    novice: "Auf {node} hat die Geschichte ein Ereignis abgelehnt, das nicht in Ordnung war.",
+    novice: "Auf {node} hat der Event Store ein ungültiges Ereignis abgelehnt.",
     operator: "Auf {node} wies der Event Store ein Ereignis ab: {reason}[ (Id {id})].",
   },
   "event_store.evicted": {
-    novice: "Auf {node} mussten die ältesten Ereignisse der Geschichte Platz machen.",
+    novice: "Auf {node} hat der Event Store die ältesten Ereignisse verworfen, um Platz zu schaffen.",
     operator:
       "Auf {node} verwarf der Event Store {events:Ereignis|Ereignisse}; das älteste ist jetzt {oldest}.",
   },
   "event_store.buffer_overflowed": {
     novice:
-      "Auf {node} ging ein Ereignis verloren: Die Geschichte war nicht zu erreichen und das Wartezimmer voll.",
+      "Auf {node} ging ein Ereignis verloren: Der Event Store war nicht erreichbar und der Puffer voll.",
     operator: "Auf {node} lief der Puffer von {source} über: {dropped} verworfen, Regel {policy}.",
   },
   "telemetry.metrics_reset": {
     novice: "Auf {node} beginnen alle Zähler wieder bei null.",
-    operator: "Auf {node} wurden {series} Messreihen auf Wunsch geleert.",
+    operator: "Auf {node} wurden {series} Metriken auf Anforderung zurückgesetzt.",
   },
   "circuit.opened": {
     novice:
@@ -67,22 +67,22 @@ export const SERVICES_MESSAGES: Translation["events"] = {
     novice: {
       by: "when",
       cases: {
-        below: "Jemand wird geweckt ({rule}): nur {value} {unit}, und {threshold} wäre das Mindeste.",
+        below: "Ein Alarm wurde ausgelöst ({rule}): {value} {unit}, unter dem Schwellwert {threshold}.",
       },
-      otherwise: "Jemand wird geweckt ({rule}): {value} {unit}, und {threshold} wäre das Höchste.",
+      otherwise: "Ein Alarm wurde ausgelöst ({rule}): {value} {unit}, über dem Schwellwert {threshold}.",
     },
     operator: "Alarm {rule} für {subject}: {value} {unit}, Schwelle {threshold} {unit}[, seit {lastedUs}].",
   },
   "alerts.resolved": {
-    novice: "Weswegen jemand geweckt wurde ({rule}), ist nach {lastedUs} vorbei.",
+    novice: "Der Alarm ({rule}) ist nach {lastedUs} vorbei.",
     operator: "Alarm {rule} für {subject} ist nach {lastedUs} beendet.",
   },
   "alerts.silenced": {
-    novice: "Für {silentUs} wird deswegen niemand geweckt: {rule} ({subject}).",
+    novice: "Dieser Alarm ist für {silentUs} stummgeschaltet: {rule} ({subject}).",
     operator: "Alarm {rule} für {subject} ist für {silentUs} stumm.",
   },
   "alerts.threshold_changed": {
-    novice: "Ab jetzt wird bei einem anderen Wert geweckt ({rule}): {threshold} {unit}.",
+    novice: "Der Alarm ({rule}) wird jetzt bei {threshold} {unit} ausgelöst.",
     operator: "Regel {rule} hat eine neue Schwelle: {threshold} {unit}.",
   },
 };

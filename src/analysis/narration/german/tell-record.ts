@@ -24,36 +24,36 @@ type Tell = string | ((record: TraceRecord) => string);
 const peer = ({ peerNode }: TraceRecord): string => nodeText(peerNode);
 
 const PLAIN: Readonly<Record<EventKind, Tell>> = {
-  [EVENT_KIND.boot]: ({ node }) => `der Rechner ${nodeText(node)} wurde eingeschaltet`,
-  [EVENT_KIND.spawned]: "wurde gestartet, als eigenes kleines Programm",
-  [EVENT_KIND.message]: ({ payload }) => `hat ${subjectOf(payload, "de")} gelesen und bearbeitet`,
+  [EVENT_KIND.boot]: ({ node }) => `der Knoten ${nodeText(node)} wurde gestartet`,
+  [EVENT_KIND.spawned]: "wurde als neuer Prozess gestartet",
+  [EVENT_KIND.message]: ({ payload }) => `hat ${subjectOf(payload, "de")} verarbeitet`,
   [EVENT_KIND.resumed]: "hat zu arbeiten begonnen",
-  [EVENT_KIND.timed_out]: "hat vergeblich gewartet: Es kam keine Antwort",
-  [EVENT_KIND.exited]: ({ payload }) => `ist zu Ende${manner(payload)}`,
+  [EVENT_KIND.timed_out]: "hat ein Timeout erreicht: Es kam keine Antwort",
+  [EVENT_KIND.exited]: ({ payload }) => `wurde beendet${manner(payload)}`,
   [EVENT_KIND.exit_signal]:
-    "hat ein Exit-Signal bekommen: Ein verbundener Prozess ist zu Ende, oder er soll selbst enden",
-  [EVENT_KIND.link]: "hat sein Schicksal mit einem anderen Prozess verbunden",
-  [EVENT_KIND.unlink]: "hat sich von einem anderen Prozess gelöst",
-  [EVENT_KIND.monitor]: "ein anderer Prozess will erfahren, wann dieser endet",
-  [EVENT_KIND.demonitor]: "ein anderer Prozess will nicht mehr erfahren, wann dieser endet",
-  [EVENT_KIND.down]: "hat gehört, dass ein beobachteter Prozess zu Ende ist",
-  [EVENT_KIND.dropped]: "eine Nachricht kam zu spät: Ihren Empfänger gibt es nicht mehr",
-  [EVENT_KIND.timer_fired]: "ein gestellter Wecker hat geklingelt",
+    "hat ein Exit-Signal erhalten: Ein gelinkter Prozess wurde beendet, oder er soll selbst enden",
+  [EVENT_KIND.link]: "wurde mit einem anderen Prozess gelinkt",
+  [EVENT_KIND.unlink]: "hat den Link zu einem anderen Prozess gelöst",
+  [EVENT_KIND.monitor]: "wird jetzt von einem anderen Prozess überwacht",
+  [EVENT_KIND.demonitor]: "wird von einem anderen Prozess nicht mehr überwacht",
+  [EVENT_KIND.down]: "hat erfahren, dass ein überwachter Prozess beendet wurde",
+  [EVENT_KIND.dropped]: "eine Nachricht wurde verworfen: Ihren Empfänger gibt es nicht mehr",
+  [EVENT_KIND.timer_fired]: "ein Timer ist abgelaufen",
   [EVENT_KIND.net_sent]: (record) => `hat ${subjectOf(record.payload, "de")} an ${peer(record)} geschickt`,
   [EVENT_KIND.net_lost]: (record) =>
     `${subjectOf(record.payload, "de")} ging auf dem Weg zu ${peer(record)} verloren`,
   [EVENT_KIND.node_down]: (record) =>
-    record.peerNode === record.node ? "der Rechner ist ausgefallen" : `erreicht ${peer(record)} nicht mehr`,
+    record.peerNode === record.node ? "der Knoten ist abgestürzt" : `erreicht ${peer(record)} nicht mehr`,
   [EVENT_KIND.node_up]: (record) => `erreicht ${peer(record)}`,
-  [EVENT_KIND.limit]: "hat mehr verbraucht, als er darf",
+  [EVENT_KIND.limit]: "hat ein Ressourcenlimit überschritten",
   [EVENT_KIND.input]: "jemand hat von außen eingegriffen",
-  [EVENT_KIND.emitted]: "hat den Beobachtern etwas gemeldet",
+  [EVENT_KIND.emitted]: "hat ein Ereignis gemeldet",
   [EVENT_KIND.finished]: "ist mit seiner Arbeit fertig",
 };
 
 function manner(reason: Term): string {
   if (reason === "normal") return ", seine Arbeit war getan";
-  if (reason === "killed" || reason === "kill") return ", weil er getötet wurde";
+  if (reason === "killed" || reason === "kill") return ", durch ein Kill-Signal";
   const first = Array.isArray(reason) ? reason[0] : reason;
-  return first === "shutdown" ? ", weil er darum gebeten wurde" : ", weil etwas schiefging";
+  return first === "shutdown" ? ", auf Anforderung" : ", durch einen Fehler";
 }

@@ -38,7 +38,7 @@ export function inspectorFixture(): InspectorAssigns {
           detail: `${process.pid} · mailbox ${process.mailbox}`,
           target: process.pid,
         })),
-        empty: "No process runs here while the node is down.",
+        empty: "No running processes here while the node is down.",
       },
       { title: "Timers", rows: [], empty: "No timer is set." },
     ],
@@ -46,7 +46,7 @@ export function inspectorFixture(): InspectorAssigns {
       { label: "Crash node", key: "X", danger: true, action: { kind: "crash_node", target: LEADER } },
       { label: "Pause node", key: "P", danger: false, action: { kind: "pause_node", target: LEADER } },
       {
-        label: "Cut off from the others",
+        label: "Isolate node",
         key: "C",
         danger: true,
         action: { kind: "partition", target: LEADER, group: [LEADER] },

@@ -31,7 +31,7 @@ export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssig
       },
       {
         id: "mailbox",
-        title: "Messages waiting",
+        title: "Queued messages",
         kind: "gauge",
         value: 37,
         unit: "messages",
@@ -104,7 +104,7 @@ export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssig
       },
       mailbox: {
         id: "mailbox",
-        title: "Messages waiting",
+        title: "Queued messages",
         unit: "messages",
         lines: { total: wave(30, 18, 1).map((v) => Math.max(0, Math.round(v))) },
       },

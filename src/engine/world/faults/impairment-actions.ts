@@ -12,12 +12,12 @@ const optional = { optional: true };
 const ms = { unit: "ms", optional: true };
 const percent = { unit: "%", optional: true };
 const QUALITY = [
-  numberField("delayMs", "Added delay", [0, 50, 60_000], ms),
-  numberField("tailMs", "Mean of the heavy tail", [0, 20, 10_000], ms),
-  numberField("lossPercent", "Lost", [0, 10, 100], percent),
-  numberField("burst", "Lost in a row, on average", [1, 4, 1_000], optional),
-  numberField("duplicatePercent", "Doubled", [0, 20, 100], percent),
-  numberField("replayMs", "A copy comes up to … later", [0, 500, 600_000], ms),
+  numberField("delayMs", "Added latency", [0, 50, 60_000], ms),
+  numberField("tailMs", "Mean heavy-tail latency", [0, 20, 10_000], ms),
+  numberField("lossPercent", "Packet loss", [0, 10, 100], percent),
+  numberField("burst", "Mean loss burst length", [1, 4, 1_000], optional),
+  numberField("duplicatePercent", "Duplication", [0, 20, 100], percent),
+  numberField("replayMs", "Maximum delay of a duplicate", [0, 500, 600_000], ms),
   numberField("reorderMs", "Reordering window", [0, 30, 60_000], ms),
 ];
 
@@ -28,9 +28,9 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     ...inNetwork,
     kind: "loss",
     role: "fault",
-    title: "Lossy link",
-    what: "Signals are lost, each with this chance.",
-    fields: [numberField("percent", "Lost", [0, 30, 100], { unit: "%" })],
+    title: "Packet loss",
+    what: "Each message is dropped with this probability.",
+    fields: [numberField("percent", "Packet loss", [0, 30, 100], { unit: "%" })],
     phrases: [{ words: "{target} loses {percent} %" }],
     aliases: [{ words: "lose {percent} % on {target}" }, { words: "lose {target} = {percent} %" }],
     end: ({ target }) => ({ kind: "loss", target, percent: 0 }),
@@ -40,7 +40,7 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     },
     describe: ({ target, percent }) => `lose ${percent} % on link ${target}`,
     narration: {
-      en: ({ percent }, who, target) => `${who} let link ${target} lose ${percent} % of its messages`,
+      en: ({ percent }, who, target) => `${who} made link ${target} drop ${percent} % of its messages`,
       de: ({ percent }, who, target) =>
         `${who} Verbindung ${target} ${percent} % ihrer Nachrichten verlieren lassen`,
     },
@@ -49,8 +49,8 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     ...inNetwork,
     kind: "link_quality",
     role: "fault",
-    title: "Bad link",
-    what: "Delay, a heavy tail, loss in bursts, copies and reordering, whichever are given.",
+    title: "Degraded link",
+    what: "Any combination of added latency, tail latency, burst loss, duplication and reordering.",
     fields: QUALITY,
     needsOne: true,
     phrases: [{ words: "disturb {target}" }],
@@ -73,8 +73,8 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     ...inNetwork,
     kind: "calm_link",
     role: "cure",
-    title: "Calm a link",
-    what: "The link is as good as the scenario has it.",
+    title: "Reset a link",
+    what: "Restores the link's default latency and loss.",
     phrases: [{ words: "calm {target}" }],
     apply(world, { target }) {
       for (const [from, to] of waysOf(world, target)) world.network.setQuality(from, to, undefined);
@@ -84,8 +84,8 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     ...inNetwork,
     kind: "calm_all",
     role: "cure",
-    title: "Calm every link",
-    what: "Delays and losses are those of the scenario again.",
+    title: "Reset all links",
+    what: "Restores every link's default latency and loss.",
     target: "world",
     phrases: [{ words: "calm every link" }],
     apply: ({ network }) => network.reset(),
@@ -95,10 +95,10 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     kind: "flap_link",
     role: "fault",
     title: "Flapping link",
-    what: "The link is cut and healed in turn, faster than anybody can get used to.",
+    what: "The link is repeatedly cut and healed.",
     fields: [
-      numberField("periodMs", "Cut and healed every", [1, 400, 60_000], { unit: "ms" }),
-      numberField("count", "Times", [1, 10, 1_000], { whole: true }),
+      numberField("periodMs", "Flap period", [1, 400, 60_000], { unit: "ms" }),
+      numberField("count", "Repetitions", [1, 10, 1_000], { whole: true }),
     ],
     phrases: [{ words: "flap {target} every {periodMs} ms, {count} times" }],
     inputCount: ({ count }) => 2 * count,
@@ -109,9 +109,9 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     kind: "clog_link",
     role: "fault",
     title: "Clogged link",
-    what: "The link holds everything until it is unclogged; beyond its capacity signals are lost.",
+    what: "The link buffers all messages until it is unclogged, and drops those beyond its capacity.",
     fields: [
-      numberField("capacity", "Room for so many signals", [0, 100, 100_000], { whole: true, optional: true }),
+      numberField("capacity", "Capacity in messages", [0, 100, 100_000], { whole: true, optional: true }),
     ],
     phrases: [{ words: "clog {target}" }],
     clauses: { capacity: ["room for ", " signals"] },
@@ -125,7 +125,7 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     kind: "unclog_link",
     role: "cure",
     title: "Unclog a link",
-    what: "What the link has held goes on, in its order.",
+    what: "Delivers the buffered messages in order.",
     phrases: [{ words: "unclog {target}" }],
     apply(world, { target }) {
       for (const [from, to] of waysOf(world, target)) world.unclog(from, to);

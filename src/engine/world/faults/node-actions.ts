@@ -16,7 +16,7 @@ import { type ActionSpec, type Affected, choiceField, defineAction, numberField 
 import { nodeIndexOf } from "./targets.ts";
 
 export const STORAGE_FATES = ["lost_unsynced", "kept", "torn", "corrupt", "wiped"] as const;
-const STORAGE = choiceField("storage", "What is left of the disk", STORAGE_FATES, true);
+const STORAGE = choiceField("storage", "Disk state after the crash", STORAGE_FATES, true);
 const DISK_CLAUSE = { storage: ["disk ", ""] } as const;
 
 const ofNode = { family: "node", target: "node", fields: [] } as const;
@@ -27,7 +27,7 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     kind: "crash_node",
     role: "fault",
     title: "Crash a node",
-    what: "All its processes are gone at once; of its disk remains what was durable, or less.",
+    what: "All its processes stop at once. At most the data synced to disk survives.",
     fields: [STORAGE],
     phrases: [{ words: "crash {target}" }],
     aliases: [{ words: "kill {target}" }],
@@ -51,7 +51,7 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     kind: "restart_node",
     role: "cure",
     title: "Restart a node",
-    what: "The node starts again with what its disk holds.",
+    what: "The node boots again from what is on its disk.",
     fields: [STORAGE],
     phrases: [{ words: "restart {target}" }],
     clauses: DISK_CLAUSE,
@@ -75,7 +75,7 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     kind: "pause_node",
     role: "fault",
     title: "Pause a node",
-    what: "Nothing runs on the node and what arrives waits, as in a long collector stall; afterwards it knows nothing of it.",
+    what: "Nothing runs on the node and incoming messages queue up, as in a long GC pause.",
     phrases: [{ words: "pause {target}" }],
     end: ({ target }) => ({ kind: "resume_node", target }),
     whySkipped(world, { target }) {
@@ -97,7 +97,7 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     kind: "resume_node",
     role: "cure",
     title: "Resume a node",
-    what: "The node goes on with everything that has waited.",
+    what: "The node continues and handles its queued messages.",
     phrases: [{ words: "resume {target}" }],
     whySkipped(world, { target }) {
       const node = nodeNamed(world, target);
@@ -117,14 +117,14 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     ...ofNode,
     kind: "clock",
     role: "fault",
-    title: "Bad clock",
-    what: "The node's time of day is off, or its clock runs fast or slow, and its timers with it.",
+    title: "Clock skew",
+    what: "The node's wall clock is offset, or its clock and timers drift.",
     fields: [
-      numberField("offsetMs", "Time of day ahead by", [-86_400_000, 500, 86_400_000], {
+      numberField("offsetMs", "Clock offset", [-86_400_000, 500, 86_400_000], {
         unit: "ms",
         optional: true,
       }),
-      numberField("driftPpm", "Runs faster by", [-900_000, 100_000, 9_000_000], {
+      numberField("driftPpm", "Clock drift", [-900_000, 100_000, 9_000_000], {
         unit: "ppm",
         whole: true,
         optional: true,
@@ -142,8 +142,8 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     kind: "slow_node",
     role: "fault",
     title: "Slow node",
-    what: "Everything that costs time takes so many times as long.",
-    fields: [numberField("factor", "Times as long", [1, 10, 1_000])],
+    what: "All computation on the node takes longer by this factor.",
+    fields: [numberField("factor", "Slowdown factor", [1, 10, 1_000])],
     phrases: [{ words: "slow {target} by {factor}" }],
     end: ({ target }) => ({ kind: "slow_node", target, factor: 1 }),
     apply: (world, { target, factor }, inputSeq) => slowDown(nodeNamed(world, target), factor, inputSeq),
@@ -153,11 +153,11 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     kind: "storage",
     family: "storage",
     role: "fault",
-    title: "Bad disk",
-    what: "The disk is full, read-only, slow, or stuck: then nothing that was written becomes durable, and nothing sent after it leaves.",
+    title: "Disk fault",
+    what: "The disk is full, read-only, slow or stuck. On a stuck disk no write becomes durable, and messages sent after a write are held back.",
     fields: [
-      choiceField("state", "The disk is", ["full", "read_only", "stuck", "slow", "ok"]),
-      numberField("syncMs", "A write is durable after", [0, 20, 60_000], { unit: "ms", optional: true }),
+      choiceField("state", "Disk state", ["full", "read_only", "stuck", "slow", "ok"]),
+      numberField("syncMs", "Sync latency", [0, 20, 60_000], { unit: "ms", optional: true }),
     ],
     phrases: [{ words: "disk of {target} is {state}" }],
     clauses: { syncMs: ["sync ", " ms"] },

@@ -25,7 +25,7 @@ export function compilePlan(plan: FaultPlan, actions: ActionSet): readonly Input
     const begin = { atUs, action };
     if (forUs === undefined) return [begin];
     const end = actions.endOf(action);
-    assert(end !== undefined && forUs > 0, `${action.kind} does not last: leave out how long`);
+    assert(end !== undefined && forUs > 0, `${action.kind} has no duration: remove it`);
     return [begin, { atUs: atUs + forUs, action: end }];
   });
   return records.sort((a, b) => a.atUs - b.atUs);

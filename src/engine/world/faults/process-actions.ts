@@ -58,7 +58,7 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     kind: "kill_process",
     role: "fault",
     title: "Kill a process",
-    what: "It ends at once; its links and monitors hear of it.",
+    what: "It exits at once with reason killed; its links and monitors are notified.",
     fields: [choiceField("reason", "Reason", ["kill", "crash"])],
     phrases: [
       { words: "kill {target}", when: { reason: "kill" } },
@@ -77,8 +77,8 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     ...ofProcess,
     kind: "exit_process",
     role: "fault",
-    title: "End a process",
-    what: "It ends by itself with this reason, whether it traps exits or not.",
+    title: "Exit a process",
+    what: "It exits with this reason, whether or not it traps exits.",
     fields: [REASON],
     phrases: [{ words: "end {target} with reason {reason}" }],
     aliases: [{ words: "exit {target} with reason {reason}" }, { words: "exit {target} = {reason}" }],
@@ -90,7 +90,7 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     }),
     crossesNodes: true,
     narration: {
-      en: ({ reason }, who, target) => `${who} ended ${target} with reason ${reason}`,
+      en: ({ reason }, who, target) => `${who} made ${target} exit with reason ${reason}`,
       de: ({ reason }, who, target) => `${who} ${target} mit Grund ${reason} beendet`,
     },
   }),
@@ -114,7 +114,7 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     kind: "resume_process",
     role: "cure",
     title: "Resume a process",
-    what: "It works off what has waited.",
+    what: "It continues and works through its mailbox.",
     phrases: [{ words: "resume {target}" }],
     whySkipped: checkProcess(({ isHung, suspensions }, { target }) => {
       if (isHung) return `${target} hangs; only kill ends it`;
@@ -147,7 +147,7 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     kind: "flood_process",
     role: "fault",
     title: "Flood a mailbox",
-    what: "So many messages nobody has sent reach it at once.",
+    what: "It receives this many junk messages at once.",
     fields: [numberField("count", "Messages", [1, 1_000, 100_000], { whole: true })],
     phrases: [{ words: "flood {target} with {count} messages" }],
     inputCount: ({ count }) => Math.ceil(count / FLOOD_MESSAGES_PER_INPUT),
@@ -163,14 +163,14 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     kind: "limit_process",
     role: "fault",
     title: "Limit a process",
-    what: "Its mailbox takes only so many messages, or it ends when its state outgrows its memory.",
+    what: "Bounds its mailbox, or terminates it when its state exceeds a memory limit.",
     fields: [
-      numberField("mailbox", "Messages that may wait", [1, 10, 1_000_000], { whole: true, optional: true }),
-      numberField("memoryBytes", "Bytes of state", [1, 100_000, 1_000_000_000], {
+      numberField("mailbox", "Mailbox limit", [1, 10, 1_000_000], { whole: true, optional: true }),
+      numberField("memoryBytes", "Memory limit", [1, 100_000, 1_000_000_000], {
         whole: true,
         optional: true,
       }),
-      choiceField("policy", "A full mailbox", POLICIES, true),
+      choiceField("policy", "Overflow policy", POLICIES, true),
     ],
     needsOne: true,
     phrases: [{ words: "limit {target}" }],
@@ -185,8 +185,8 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     ...ofProcess,
     kind: "unlimit_process",
     role: "cure",
-    title: "Take limits away",
-    what: "Its mailbox and state may grow.",
+    title: "Remove limits",
+    what: "Removes its mailbox and memory limits.",
     phrases: [{ words: "unlimit {target}" }],
     whySkipped: whyNotAlive,
     apply: onProcess((node, pid, inputSeq) => limitFromOutside(node, pid, undefined, inputSeq)),
@@ -195,8 +195,8 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     ...ofProcess,
     kind: "send_message",
     role: "fault",
-    title: "Send a strange message",
-    what: "A message it does not know, or a request that makes no sense, reaches it.",
+    title: "Send an unexpected message",
+    what: "It receives an unknown message or a malformed request.",
     fields: [choiceField("message", "Message", ["unknown", "malformed"])],
     phrases: [{ words: "send {target} one message, {message}" }],
     whySkipped: whyNotAlive,
@@ -206,8 +206,8 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     ...ofProcess,
     kind: "double_messages",
     role: "fault",
-    title: "Double messages",
-    what: "The next messages reach it twice.",
+    title: "Duplicate messages",
+    what: "Its next messages are delivered twice.",
     fields: [numberField("count", "Messages", [1, 1, 10_000], { whole: true })],
     phrases: [{ words: "double {count} messages to {target}" }],
     whySkipped: whyNotAlive,
@@ -218,11 +218,11 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     kind: "fail_next",
     role: "fault",
     title: "Fail a callback",
-    what: "The next inits, handler calls or terminates of a process or a module raise injected_fault.",
+    what: "The next init, handler or terminate callbacks of a process or module raise injected_fault.",
     target: "module",
     fields: [
       choiceField("where", "Callback", FAULT_POINTS),
-      numberField("count", "Times", [1, 1, 10_000], { whole: true }),
+      numberField("count", "Repetitions", [1, 1, 10_000], { whole: true }),
     ],
     phrases: [{ words: "fail {where} of {target} {count} times" }],
     whySkipped: whyCannotFail,
@@ -232,8 +232,8 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     ...ofProcess,
     kind: "disarm_all",
     role: "cure",
-    title: "Disarm callbacks",
-    what: "No callback is going to fail any more.",
+    title: "Clear callback faults",
+    what: "Cancels all pending callback failures.",
     target: "world",
     phrases: [{ words: "disarm every callback" }],
     apply({ nodes }, _, inputSeq) {
@@ -277,7 +277,7 @@ function whyCannotFail(world: World, action: ActionOf<"fail_next">): string | un
   if (process === undefined && (parsePid(target) ?? parseRegistered(target)) !== undefined)
     return whyNotAlive(world, action);
   const module = process === undefined ? parseModule(target)?.module : serverModuleOf(process);
-  if (module === undefined) return `${target} is no gen_server, so it has no callbacks that could fail`;
+  if (module === undefined) return `${target} is not a gen_server, so it has no callbacks that could fail`;
   if (!world.code.has(module)) return unknownName("module", module, world.code.keys());
   const wanted = where === "handler" ? "handle" : where;
   const callbacks = Object.keys(world.code.get(module)?.callbacks ?? {});

@@ -62,7 +62,7 @@ test("at stage 0 the agents train and vote, and the orphans are an expected fail
   const { invariants } = reportOf(run, { untilUs: 0, inputs: [] });
   expect(invariants.filter(({ violation }) => violation !== null)).toEqual([]);
   expect(invariants.find(({ id }) => id === "no_orphan")?.expectedFailure).toMatch(
-    /nobody supervises it \(expected: /,
+    /has no supervisor \(expected: /,
   );
 });
 

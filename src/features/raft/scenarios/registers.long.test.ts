@@ -146,7 +146,7 @@ describe("registers", { timeout: 60_000 }, () => {
 
   it("shows two majorities that overlap in nobody: the defect raft_small_quorum", () => {
     expect(findViolation({ defects: ["raft_small_quorum"] }, 10)).toMatch(
-      /^violation: c\d+@.* cannot follow on r\d/,
+      /^violation: c\d+@.* cannot be linearized on r\d/,
     );
   });
 

@@ -36,27 +36,26 @@ export const ALERT_ACTIONS: readonly ActionSpec[] = [
   defineAction({
     ...ofAlerts,
     kind: "set_threshold",
-    title: "Another threshold",
-    what: "From its next look on the rule calls at this value; the other rules stay as they are.",
+    title: "Change an alert threshold",
+    what: "The rule uses this threshold from its next evaluation; other rules are unchanged.",
     fields: [RULE, numberField("threshold", "Threshold", [-1e9, 100, 1e9])],
     phrases: [{ words: "let {target} call {rule} at {threshold}" }],
     whySkipped: checkProcess(whyNoRule),
     apply: sendToProcess((action) => [action.kind, action]),
     narration: {
-      en: ({ rule, threshold }, who) => `${who} gave an alert another threshold: ${rule}, ${threshold}`,
-      de: ({ rule, threshold }, who) =>
-        `${who} einem Alarm eine andere Schwelle gegeben: ${rule}, ${threshold}`,
+      en: ({ rule, threshold }, who) => `${who} changed an alert threshold: ${rule}, ${threshold}`,
+      de: ({ rule, threshold }, who) => `${who} einen Alarm-Schwellwert geändert: ${rule}, ${threshold}`,
     },
   }),
   defineAction({
     ...ofAlerts,
     kind: "silence_alert",
-    title: "Silence",
-    what: "For so long nobody is called for this rule and subject; what is open stays open.",
+    title: "Silence an alert",
+    what: "Suppresses notifications for this rule and subject; a firing alert keeps firing.",
     fields: [
       RULE,
       nameField("subject", "Subject", "n1"),
-      numberField("seconds", "For", [1, 300, 86_400], { unit: "s" }),
+      numberField("seconds", "Duration", [1, 300, 86_400], { unit: "s" }),
     ],
     phrases: [{ words: "let {target} sleep {seconds} s over {rule} of {subject}" }],
     whySkipped: checkProcess(whyNoRule),
@@ -73,7 +72,7 @@ function whyNoRule(
   { target, rule }: ActionOf<"set_threshold" | "silence_alert">,
 ): string | undefined {
   const rules = readAlerts(process)?.rules;
-  if (rules === undefined) return `${target} calls nobody`;
+  if (rules === undefined) return `${target} has no alert rules`;
   const ids = rules.map(({ id }) => id);
   return ids.includes(rule)
     ? undefined

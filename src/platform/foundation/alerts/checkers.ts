@@ -10,28 +10,28 @@ const servers = serviceChanges(ALERTS, readAlerts);
 const calledOnce = serverRule<AlertsState>(
   {
     id: "alerts_called_once",
-    title: "There is one open alert of a rule and a subject, however often its trouble is seen.",
+    title: "Alert deduplication: at most one alert is firing per rule and subject.",
     source: "Deduplication (Prometheus Alertmanager)",
   },
   servers,
   (_before, { book }) => {
     const keys = book.open.map(keyOf);
     const again = keys.find((key, i) => keys.indexOf(key) < i);
-    return again === undefined ? undefined : `${again} is open more than once`;
+    return again === undefined ? undefined : `${again} is firing more than once`;
   },
 );
 
 const accountedFor = serverRule<AlertsState>(
   {
     id: "alerts_accounted_for",
-    title: "Every alert that was raised is open, or was resolved once.",
+    title: "Alert lifecycle: every raised alert is still firing or was resolved exactly once.",
     source: "Deduplication (Prometheus Alertmanager)",
   },
   servers,
   (_before, { book: { raised, resolved, open } }) =>
     raised === resolved + open.length
       ? undefined
-      : `${raised} alerts were raised, ${resolved} resolved, and ${open.length} are open`,
+      : `${raised} alerts were raised, ${resolved} resolved, and ${open.length} are firing`,
 );
 
 export const ALERT_CHECKERS: readonly Checker[] = [calledOnce, accountedFor];

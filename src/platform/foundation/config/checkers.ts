@@ -12,7 +12,7 @@ const servers = serviceChanges(CONFIG_SERVER, configStateOf);
 export const configIsValid = serviceChecker<ConfigState>(
   {
     id: "config_is_valid",
-    title: "Every published setting obeys the schema.",
+    title: "Config validity: every published setting satisfies the schema.",
     source: "Configuration rules",
   },
   servers,
@@ -34,7 +34,8 @@ type Persisted = { readonly incarnation: number; readonly overrides: Overrides }
 export const configSurvivesRestart = serviceChecker<ConfigState>(
   {
     id: "config_survives_restart",
-    title: "A setting never goes back to an older value, not even when the config server restarts.",
+    title:
+      "Config durability: a setting never reverts to an older value, even when the config server restarts.",
     source: "Last-writer-wins registers",
   },
   servers,

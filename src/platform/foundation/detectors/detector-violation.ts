@@ -21,15 +21,16 @@ export function detectorViolationOf(before: DetectorView, after: DetectorView): 
 }
 
 function ruleOfOne({ level, isSuspected, heardUs, judgedUs, heartbeats }: PeerView): string | undefined {
-  if (heartbeats > 0 && judgedUs < heardUs) return "D3: a heartbeat has counted without resetting the level";
-  if (isSuspected && level < 1) return "D4: suspected below the limit";
-  return !isSuspected && level >= 1 ? "D4: trusted above the limit" : undefined;
+  if (heartbeats > 0 && judgedUs < heardUs)
+    return "D3: a heartbeat was accepted without resetting the suspicion level";
+  if (isSuspected && level < 1) return "D4: suspected below the threshold";
+  return !isSuspected && level >= 1 ? "D4: trusted above the threshold" : undefined;
 }
 
 function ruleOfTwo(before: PeerView, after: PeerView): string | undefined {
   if (after.heartbeats === before.heartbeats)
     return after.level < before.level ? "D2: the level fell without a heartbeat" : undefined;
-  if (!isNewer(after.newest, before.newest)) return "D1: an old heartbeat has counted";
+  if (!isNewer(after.newest, before.newest)) return "D1: a stale heartbeat was accepted";
   const isJudgedThen = after.judgedUs === after.heardUs;
-  return isJudgedThen && after.level >= 1 ? "D3: suspicious at the moment of a heartbeat" : undefined;
+  return isJudgedThen && after.level >= 1 ? "D3: still suspected when a heartbeat arrived" : undefined;
 }

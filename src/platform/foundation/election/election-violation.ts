@@ -22,7 +22,7 @@ export function rememberLeader(history: LeaderHistory, view: ElectionView): Lead
   if (at < 0) return { terms: [...history.terms, view.term], leaders: [...history.leaders, view.leader] };
   const known = history.leaders[at] as number;
   if (known === view.leader) return history;
-  return `E1: term ${view.term} was led by n${known + 1}, and by n${view.leader + 1} as n${view.node + 1} has it`;
+  return `E1: term ${view.term} was led by n${known + 1}, but by n${view.leader + 1} according to n${view.node + 1}`;
 }
 
 /** E2 and E3, between two looks at one node. */
@@ -34,7 +34,7 @@ export function electionViolationOf(before: ElectionView, after: ElectionView): 
   if (isOther && after.term <= before.term) return `E2: ${name} follows another leader in term ${after.term}`;
   const isSameTerm = after.newestTerm === before.newestTerm;
   if (isSameTerm && before.votedFor !== null && after.votedFor !== before.votedFor)
-    return `E3: ${name} has taken back its vote in term ${after.newestTerm}`;
+    return `E3: ${name} has changed its vote in term ${after.newestTerm}`;
   return undefined;
 }
 

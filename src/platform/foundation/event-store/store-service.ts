@@ -77,7 +77,7 @@ export const eventStoreService = asService<EventStoreState>(server, {
 export const storeIsContiguous = serviceChecker<EventStoreState>(
   {
     id: "event_store_is_contiguous",
-    title: "The event store continues its sequence without a gap and keeps no more than its retention.",
+    title: "Event store integrity: sequence numbers have no gaps, and the retention limit holds.",
     source: "Append-only logs",
   },
   serviceChanges(EVENT_STORE, (process) => serverStateOf(process)?.state as EventStoreState | undefined),
@@ -89,7 +89,7 @@ export const storeIsContiguous = serviceChecker<EventStoreState>(
       const { oldest, newest, hotLimit } = after;
       const stored = rows.get(NEWEST_ROW) ?? 0;
       if (stored !== newest)
-        return `the store of ${node.name} goes on after ${newest}, but has events up to ${stored}`;
+        return `the store of ${node.name} continues after ${newest}, but has events up to ${stored}`;
       const retained = newest - oldest + 1;
       return retained > hotLimit
         ? `the store of ${node.name} keeps ${retained} events of ${hotLimit}`

@@ -6,7 +6,7 @@ import { HEALTH_MONITOR, type HealthState, healthStateOf } from "./health-state.
 export const silenceIsUnhealthy = serverRule<HealthState>(
   {
     id: "health_notices_silence",
-    title: "A service whose health check has timed out is reported as unhealthy.",
+    title: "Health check accuracy: a service whose check has timed out is reported as unhealthy.",
     source: "Liveness probes",
   },
   serviceChanges(HEALTH_MONITOR, healthStateOf),

@@ -111,7 +111,8 @@ function refreshed(ctx: Context, entry: Entry, all: readonly Entry[]): Entry {
 export const readyServicesAreAlive = serviceChecker<State>(
   {
     id: "services_ready_are_alive",
-    title: "After each of its turns, the service registry lists only live processes as ready.",
+    title:
+      "Service registry accuracy: after each message it handles, only live processes are listed as ready.",
     source: "Service discovery",
   },
   serviceChanges(SERVICE_REGISTRY, (process) => serverStateOf(process)?.state as State | undefined),
@@ -120,7 +121,7 @@ export const readyServicesAreAlive = serviceChecker<State>(
     inspect({ node, after, isSameServer }) {
       if (!isSameServer) return undefined;
       const dead = after?.entries.find(({ ready }) => ready !== null && node.find(ready.pid) === undefined);
-      return dead && `${dead.name} on ${node.name} has ended and is still listed as ready`;
+      return dead && `${dead.name} on ${node.name} has exited and is still listed as ready`;
     },
   }),
 );

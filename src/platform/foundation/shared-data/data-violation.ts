@@ -16,9 +16,9 @@ export function growthViolationOf(before: SharedDataView, after: SharedDataView)
   for (const item of before.items) {
     const now = after.items.find(({ name }) => name === item.name);
     if (now === item) continue;
-    if (now === undefined) return `K1: ${item.name} is forgotten`;
+    if (now === undefined) return `K1: ${item.name} was lost`;
     if (now.kind === item.kind && !sameTerm(kindNamed(item.kind).merge(now.state, item.state), now.state))
-      return `K1: something of ${item.name} is forgotten`;
+      return `K1: an update of ${item.name} was lost`;
   }
   return undefined;
 }
@@ -34,7 +34,7 @@ export function countViolationOf(
       const own = owner?.items.find(({ name }) => name === item.name);
       const known = own === undefined ? 0 : countOf(countsOf(own), actor);
       if (owner !== undefined && count > known)
-        return `K2: ${actor} is said to have counted ${count} for ${item.name}; it has counted ${known}`;
+        return `K2: a replica has count ${count} for ${actor} in ${item.name}; the actor's own count is ${known}`;
     }
   }
   return undefined;

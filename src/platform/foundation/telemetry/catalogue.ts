@@ -43,8 +43,8 @@ export function composeCatalogue(...parts: readonly Catalogue[]): Catalogue {
   const all: Record<string, EventSpec> = {};
   for (const part of parts) {
     for (const [name, spec] of Object.entries(part)) {
-      assert(NAME.test(name), `event "${name}": name it room.something_happened`);
-      assert(all[name] === undefined || all[name] === spec, `two rooms declare the event "${name}"`);
+      assert(NAME.test(name), `event "${name}": name it namespace.something_happened`);
+      assert(all[name] === undefined || all[name] === spec, `two modules declare the event "${name}"`);
       all[name] = spec;
     }
   }

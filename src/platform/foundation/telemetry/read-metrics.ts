@@ -9,6 +9,7 @@ import { type Histogram, mergeHistograms, quantileOfHistogram } from "../../../e
 import { readSupervisor } from "../../../engine/otp/index.ts";
 import { type MetricDefinition, type MetricKind, RETENTION_US } from "./metric.ts";
 import { METRIC_ROW, METRICS_TABLE, SERIES_ROW } from "./metric-table.ts";
+import { withDisplayText } from "./metric-text.ts";
 import { type Labels, type Series, seriesKey } from "./series.ts";
 
 /** One series as it stands. `value` is the sum of a counter, the last value of a gauge, the p50 of a histogram. */
@@ -47,7 +48,7 @@ export function readMetrics(node: Node): readonly MetricReading[] {
     const series = row as Series;
     const definition = rows?.get(METRIC_ROW + series.metric) as MetricDefinition | undefined;
     if (definition === undefined || isOutOfDate(series, node.nowUs)) continue;
-    readings.push(readingOf(definition, series));
+    readings.push(readingOf(withDisplayText(definition), series));
   }
   return [...readings, ...restartsOf(node)];
 }
@@ -57,7 +58,9 @@ export function definedMetrics(node: Node): readonly MetricDefinition[] {
   const rows = [...(node.tables.get(METRICS_TABLE)?.rows ?? [])];
   const definitions = rows.filter(([key]) => typeof key === "string" && key.startsWith(METRIC_ROW));
   // What no event feeds counts mistakes, and is of interest only once there is one.
-  return definitions.map(([, row]) => row as MetricDefinition).filter(({ event }) => event !== "");
+  return definitions
+    .map(([, row]) => withDisplayText(row as MetricDefinition))
+    .filter(({ event }) => event !== "");
 }
 
 function isOutOfDate({ labels, updatedUs }: Series, nowUs: number): boolean {
@@ -81,7 +84,7 @@ function restartsOf(node: Node): MetricReading[] {
     readings.push({
       id: "otp.restarts",
       title: "Restarts",
-      hint: "Restarts of the children of the supervisors that are alive.",
+      hint: "Child restarts, summed over all live supervisors.",
       unit: "",
       kind: "counter",
       labels: { supervisor: process.label },

@@ -7,8 +7,7 @@ import { firstProblem, variablesChecker } from "./variables-checker.ts";
 export const tokensNeverGoBack = variablesChecker(
   {
     id: "variables_tokens_never_go_back",
-    title:
-      "The store accepts no state made under an older version, or by an earlier incarnation, than one before.",
+    title: "Fencing: the store rejects state written with an older token or by an earlier incarnation.",
     source: "Agreement on variables, invariant V7",
   },
   () => {
@@ -41,11 +40,11 @@ export const tokensNeverGoBack = variablesChecker(
 function setback(before: SavedAgent, saved: SavedAgent): string | undefined {
   const { agent } = saved;
   if (saved.incarnation < before.incarnation) {
-    return `the store took a state of ${agent} by incarnation ${saved.incarnation} after one by ${before.incarnation}`;
+    return `the store accepted state of ${agent} from incarnation ${saved.incarnation} after one from ${before.incarnation}`;
   }
   return firstProblem(Object.values(before.applied), ({ variable, token }) => {
     const now = saved.applied[variable]?.token ?? 0;
     if (now >= token) return undefined;
-    return `the store took a state of ${agent} with token ${now} for ${variable} after one with ${token}`;
+    return `the store accepted state of ${agent} with token ${now} for ${variable} after one with ${token}`;
   });
 }

@@ -10,7 +10,8 @@ const SOURCE = "Agreement on variables, invariant";
 export const oneProposal = variablesChecker(
   {
     id: "variables_one_proposal",
-    title: "One request opens at most one proposal, and every server knows it by the same content.",
+    title:
+      "Proposal idempotency: a request opens at most one proposal, with the same content on every server.",
     source: `${SOURCE} V1`,
   },
   () => {
@@ -42,7 +43,7 @@ export const terminalIsFinal = variablesChecker(
   {
     id: "variables_terminal_is_final",
     title:
-      "A proposal that is settled, rolled back, rejected, expired, withdrawn or stale never changes again.",
+      "Proposal finality: a settled, rolled back, rejected, expired, withdrawn or stale proposal never changes.",
     source: `${SOURCE} V4`,
   },
   () => {
@@ -70,7 +71,7 @@ export const terminalIsFinal = variablesChecker(
 export const electorateIsFrozen = variablesChecker(
   {
     id: "variables_electorate_is_frozen",
-    title: "The electorate of a proposal is the same from its opening to its end.",
+    title: "Fixed electorate: a proposal's voters do not change while it is open.",
     source: `${SOURCE} V9`,
   },
   () => {

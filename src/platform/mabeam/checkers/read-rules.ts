@@ -9,7 +9,7 @@ export const readsAreCurrent = variablesChecker(
   {
     id: "variables_reads_are_current",
     title:
-      "A linearizable read answers with a version at least as new as any that was in force when it was asked.",
+      "Linearizable variable reads: a read returns a version at least as new as any that was active when it was requested.",
     source: "Agreement on variables, invariant V14",
   },
   () => {
@@ -43,7 +43,7 @@ export const readsAreCurrent = variablesChecker(
           compared();
           const floor = floors.get(node.index) ?? 0;
           if (state.seen >= floor) return undefined;
-          return `${name} read version ${state.seen} of ${variable} after version ${floor} was in force`;
+          return `${name} read version ${state.seen} of ${variable} after version ${floor} was active`;
         },
       },
     };

@@ -18,7 +18,7 @@ const SOURCE = "Agreement on variables, invariant";
 export const allOrNothing = variablesChecker(
   {
     id: "variables_all_or_nothing",
-    title: "Variables that were changed together are never seen apart, neither on a server nor by an agent.",
+    title: "Atomic changes: variables changed together are never seen apart, on a server or by an agent.",
     source: `${SOURCE} V11`,
   },
   () => {
@@ -56,7 +56,8 @@ export const allOrNothing = variablesChecker(
 export const rollbackRestores = variablesChecker(
   {
     id: "variables_rollback_restores",
-    title: "A rollback is a new version with exactly the value of the earlier version it names.",
+    title:
+      "Rollback correctness: a rollback is a new version with exactly the value of the version it restores.",
     source: `${SOURCE} V13`,
   },
   () => {
@@ -71,7 +72,7 @@ export const rollbackRestores = variablesChecker(
             if (values.get(key) === undefined) values.set(key, value);
             if (rollback === null) return undefined;
             if (rollback.to >= version)
-              return `${node.name} took ${name} back to version ${rollback.to} as version ${version}`;
+              return `${node.name} rolled ${name} back to version ${rollback.to} as version ${version}`;
             const earlier = values.get(`${name}:${rollback.to}`);
             if (earlier === undefined || earlier === value) return undefined;
             return `version ${version} of ${name} is ${String(value)} on ${node.name}, but version ${rollback.to}, which it restores, was ${String(earlier)}`;
@@ -85,7 +86,8 @@ export const rollbackRestores = variablesChecker(
 export const guardDecides = variablesChecker(
   {
     id: "variables_guard_decides",
-    title: "A guarded change is settled, or taken back by its guard, only as its rule says of the reports.",
+    title:
+      "Rollback guard: a guarded change settles or is rolled back only as its rule and the agents' reports require.",
     source: `${SOURCE} V3, V13`,
   },
   () => ({
@@ -100,7 +102,7 @@ export const guardDecides = variablesChecker(
           complainers < guard.complaints &&
           isTakenBackByGuard(after, proposal)
         ) {
-          return `${node.name} let the guard of proposal ${number} take it back with ${complainers} of ${guard.complaints} complaints`;
+          return `${node.name} let the guard of proposal ${number} roll it back with ${complainers} of ${guard.complaints} complaints`;
         }
         const isNews = state === "settled" && before !== undefined && isSameCrowd(before, after);
         if (!isNews || isPassed(after, proposal)) return undefined;

@@ -178,7 +178,7 @@ describe("fencing", () => {
       [
         "variables_tokens_never_go_back",
         expect.stringMatching(
-          /the store took a state of agent-1 with token \d+ for learning_rate after one with \d+/,
+          /the store accepted state of agent-1 with token \d+ for learning_rate after one with \d+/,
         ),
       ],
     ]);

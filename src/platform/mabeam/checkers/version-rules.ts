@@ -14,7 +14,7 @@ export const versionsWithoutGap = variablesChecker(
   {
     id: "variables_versions_without_gap",
     title:
-      "Versions are 1, 2, 3 … without gap, each made at one log index, with one value on all servers and agents.",
+      "Version agreement: versions are consecutive, and each has one log index and one value on all servers and agents.",
     source: `${SOURCE} V5`,
   },
   () => {
@@ -54,7 +54,7 @@ export const versionsWithoutGap = variablesChecker(
 export const compareAndSet = variablesChecker(
   {
     id: "variables_compare_and_set",
-    title: "Version k + 1 was proposed against version k, or takes it back.",
+    title: "Version lineage: version k + 1 was proposed against version k, or rolls it back.",
     source: `${SOURCE} V8`,
   },
   () => ({
@@ -79,7 +79,7 @@ export const agentsFollow = variablesChecker(
   {
     id: "variables_agents_follow",
     title:
-      "An agent's versions never go back, none is left out unless declared skippable, and what it acknowledges it uses.",
+      "Monotonic agent versions: an agent applies versions in order, skips only skippable ones, and uses what it acknowledges.",
     source: `${SOURCE} V6`,
   },
   (world) => {
@@ -113,7 +113,7 @@ export const agentsFollow = variablesChecker(
           if (version < before.version)
             return `${agent} went back from version ${before.version} of ${variable} to ${version}`;
           if (version === before.version + 1 || skippable.get(variable) === true) return undefined;
-          return `${agent} left out versions of ${variable}: from ${before.version} to ${version}`;
+          return `${agent} skipped versions of ${variable}: from ${before.version} to ${version}`;
         }),
     };
   },

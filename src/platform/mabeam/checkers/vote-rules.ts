@@ -9,7 +9,7 @@ const SOURCE = "Agreement on variables, invariant";
 export const votesCountOnce = variablesChecker(
   {
     id: "variables_votes_count_once",
-    title: "A vote counts only once per agent, and only as the incarnation in the frozen electorate.",
+    title: "One vote per agent: a vote counts once, and only from the incarnation in the electorate.",
     source: `${SOURCE} V2`,
   },
   () => ({
@@ -23,7 +23,7 @@ export const votesCountOnce = variablesChecker(
           voters.add(agent);
           return electors.get(agent) === incarnation
             ? undefined
-            : `${node.name} counts a vote of ${agent}, no elector of proposal ${number}`;
+            : `${node.name} counts a vote of ${agent}, which is not in the electorate of proposal ${number}`;
         });
       }),
   }),
@@ -33,7 +33,8 @@ export const votesCountOnce = variablesChecker(
 export const decisionFollowsRule = variablesChecker(
   {
     id: "variables_decision_follows_rule",
-    title: "Accepted and rejected are what the rule says of the votes counted up to the deciding entry.",
+    title:
+      "Vote tally: a proposal is accepted or rejected exactly as its voting rule and the counted votes require.",
     source: `${SOURCE} V3`,
   },
   () => ({

@@ -25,7 +25,7 @@ const REDRAWS = 20;
 
 export const cmaes: Sampler = {
   id: "cmaes",
-  title: "Covariance matrix adaptation",
+  title: "CMA-ES",
   suggest(space, trials, source) {
     const place = [...anywhere(space.length, source)];
     const told = trials.filter(isTold);

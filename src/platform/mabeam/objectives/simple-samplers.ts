@@ -33,7 +33,7 @@ function near(coordinate: number, deviation: number, source: UniformSource): num
 
 export const random: Sampler = {
   id: "random",
-  title: "Chance",
+  title: "Random search",
   suggest: (space, _trials, source) => anywhere(space.length, source),
 };
 
@@ -46,7 +46,7 @@ const SHRINKING = power(GROWTH, -0.25);
 
 export const hillClimb: Sampler = {
   id: "hill_climb",
-  title: "Hill-climb",
+  title: "Hill climbing",
   suggest(space, trials, source) {
     let best: ToldTrial | undefined;
     let step = FIRST_STEP;

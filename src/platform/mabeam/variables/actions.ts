@@ -59,7 +59,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     ...ofLoad,
     kind: "propose",
     title: "Propose",
-    what: "A proposal for a variable reaches the first node that takes proposals.",
+    what: "Submits a new value for a variable to the first node that accepts proposals.",
     fields: [VALUE, ALSO],
     phrases: [
       { words: "propose {target} = {value} together with {also}" },
@@ -84,7 +84,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     ...ofLoad,
     kind: "rollback",
     title: "Roll back",
-    what: "The newest change of a variable is taken back: its earlier value becomes the next version.",
+    what: "Reverts the latest change of a variable: its previous value becomes the next version.",
     fields: [],
     phrases: [{ words: "roll back {target}" }],
     aliases: [{ words: "rollback {target}" }, { words: "roll {target} back" }],
@@ -100,7 +100,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     ...ofLoad,
     kind: "freeze",
     title: "Freeze",
-    what: "New proposals on a variable are refused until it is released.",
+    what: "New proposals on a variable are refused until it is unfrozen.",
     fields: [],
     phrases: [{ words: "freeze {target}" }],
     end: ({ target }) => ({ kind: "release", target }),
@@ -116,15 +116,15 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     ...ofLoad,
     kind: "release",
     role: "cure",
-    title: "Release",
-    what: "Proposals on a frozen variable are taken again.",
+    title: "Unfreeze",
+    what: "Allows proposals on a frozen variable again.",
     fields: [],
     phrases: [{ words: "release {target}" }],
     whySkipped: whyNotManaged,
     apply: tellKind,
     canTake: takesProposals,
     narration: {
-      en: (_, who, target) => `${who} released ${target}`,
+      en: (_, who, target) => `${who} unfroze ${target}`,
       de: (_, who, target) => `${who} ${target} freigegeben`,
     },
   }),
@@ -132,7 +132,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     ...ofLoad,
     kind: "burst",
     title: "Burst of proposals",
-    what: "The same proposal over and over, evenly over a time.",
+    what: "Submits the same proposal repeatedly, spread evenly over a period.",
     fields: [VALUE, COUNT, numberField("overMs", "Within", [0, 1_000, 600_000], { unit: "ms" })],
     phrases: [{ words: "propose {target} = {value}, {count} times within {overMs} ms" }],
     inputCount: countOf,
@@ -153,7 +153,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     ...ofLoad,
     kind: "herd",
     title: "Thundering herd",
-    what: "Every node gets so many proposals at the same instant, as when all clients come back after a partition.",
+    what: "Every node receives this many proposals at the same instant, as when all clients reconnect after a partition.",
     fields: [VALUE, COUNT],
     phrases: [{ words: "propose {target} = {value} on every node, {count} times at once" }],
     inputCount: countOf,
@@ -193,7 +193,7 @@ function whyNotManaged(world: Affected): string | undefined {
 function whyNoTaker({ nodes }: Affected): string | undefined {
   return nodes.some(takesProposals)
     ? undefined
-    : "no node that is up runs the variables service, so nobody can take the proposal";
+    : "no live node runs the variables service, so the proposal cannot be submitted";
 }
 
 function propose(world: Affected, action: ActionOf<"propose">, inputSeq: number): void {

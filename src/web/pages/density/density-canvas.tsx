@@ -1,6 +1,6 @@
 /**
- * The picture itself: a canvas that is drawn when something changed, what the hand or keyboard points at in words
- * beside it, and the same words for screen readers.
+ * The process map's canvas, redrawn on change, with a description of the hovered or focused cell that screen readers
+ * also get.
  */
 import { type RefObject, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
 import type { DensityAssigns, DensityProbe } from "../../../host/assigns/views.ts";
@@ -46,7 +46,7 @@ export function DensityCanvas({ canvasController, density, theme, select }: Dens
       className="density-frame"
       ref={frame}
       role="application"
-      aria-label="All processes as a picture"
+      aria-label="Process map"
       aria-describedby={hintId}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the picture has keys of its own.
       tabIndex={0}
@@ -56,8 +56,8 @@ export function DensityCanvas({ canvasController, density, theme, select }: Dens
         <canvas ref={canvas} />
       </div>
       <p id={hintId} className="visually-hidden">
-        Arrows move, plus and minus zoom, Home shows everything, Enter opens the process in the middle. The
-        same figures are in the table.
+        Arrow keys pan, plus and minus zoom, Home fits everything, Enter opens the process at the centre. The
+        table has the same data.
       </p>
       <p className="visually-hidden" aria-live="polite">
         {canvasController.byKeyboard ? lines.join(". ") : ""}

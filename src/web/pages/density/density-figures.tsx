@@ -1,4 +1,4 @@
-/** What the page and the worker do just now: frames painted, events handled, memory held. No figure without a source. */
+/** Measured performance of the process map: frame rate, event rate and worker memory. */
 import { useRef } from "react";
 import { useRun } from "../../state/hooks.ts";
 import { formatCount, formatNumber } from "../../widgets/format.ts";
@@ -7,10 +7,9 @@ import { useWorkerMemory } from "./use-worker-memory.ts";
 
 const EVERY_MS = 500;
 const BYTES_PER_MB = 1_000_000;
-const NO_MEMORY =
-  "Browsers tell what a worker holds only to pages that are cross-origin isolated, and some never do. This page is not told.";
+const NO_MEMORY = "Browsers report worker memory only to cross-origin isolated pages, and some never do.";
 const MEMORY_SOURCE =
-  "Measured by the browser for the simulation's worker as a whole, divided by the processes that lived then.";
+  "Memory of the whole simulation worker as measured by the browser, divided by the number of live processes.";
 
 export interface DensityFiguresProps {
   readonly total: number;
@@ -24,7 +23,7 @@ export function DensityFigures({ total, cell }: DensityFiguresProps) {
     <dl className="density-figures">
       <div>
         <dt>one cell</dt>
-        <dd className="data">{cell === 1 ? "1 process" : `${formatCount(cell * cell)} places`}</dd>
+        <dd className="data">{cell === 1 ? "1 process" : `${formatCount(cell * cell)} slots`}</dd>
       </div>
       <div>
         <dt>page</dt>
@@ -46,7 +45,7 @@ function Memory({ total }: { readonly total: number }) {
     return (
       <div title={isRefused ? NO_MEMORY : MEMORY_SOURCE}>
         <dt>memory</dt>
-        <dd>{isRefused ? "not measurable in this browser" : "being measured"}</dd>
+        <dd>{isRefused ? "not measurable in this browser" : "measuring…"}</dd>
       </div>
     );
   }
@@ -62,9 +61,7 @@ function Memory({ total }: { readonly total: number }) {
 }
 
 function eachText(bytesEach: number | undefined): string {
-  return bytesEach === undefined
-    ? "per process being measured"
-    : `${formatNumber(bytesEach, "B")} per process`;
+  return bytesEach === undefined ? "measuring per process…" : `${formatNumber(bytesEach, "B")} per process`;
 }
 
 /** Frames painted per second, written past React. */

@@ -28,7 +28,7 @@ function StateLegend({ states }: { readonly states: DensityAssigns["states"] }) 
       ))}
       <li>
         <span className="density-swatch density-swatch-nobody" aria-hidden="true" />
-        nobody
+        empty
       </li>
     </ul>
   );
@@ -42,7 +42,7 @@ function ScaleLegend({ density: { measure, scale } }: { readonly density: Densit
     <div className="density-scale">
       <p>
         {MEASURE_TITLE[measure]}
-        {window}, {scale.of === "mean" ? "mean of a cell" : "largest in a cell"}
+        {window}, {scale.of === "mean" ? "mean per cell" : "maximum per cell"}
         {isUncounted ? "; counted from now on" : ""}
       </p>
       <div className="density-ramp" aria-hidden="true" />

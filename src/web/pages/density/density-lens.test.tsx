@@ -44,7 +44,7 @@ function renderLens(assigns: DensityAssigns = densityFixture(), over: Partial<Le
   return { ...calls, last };
 }
 
-const picture = () => screen.getByRole("application", { name: "All processes as a picture" });
+const picture = () => screen.getByRole("application", { name: "Process map" });
 
 describe("the density lens", () => {
   test("says how many live, in which states, and that memory cannot be measured here", () => {
@@ -64,7 +64,7 @@ describe("the density lens", () => {
     const scale = { max: 5, curve: "root", of: "mean", windowUs: 740_000 } as const;
     renderLens({ ...densityFixture(), measure: "activity", scale });
     const legend = screen.getByRole("region", { name: "Legend" });
-    expect(legend.textContent).toContain("over the last 740\u00a0ms, mean of a cell");
+    expect(legend.textContent).toContain("over the last 740\u00a0ms, mean per cell");
     expect(legend.textContent).toContain("≥\u00a05\u00a0messages/s");
   });
 
@@ -157,8 +157,8 @@ describe("the twin of the picture", () => {
     const { last } = renderLens({ ...densityFixture(), measure: "handled", summary });
     fireEvent.click(screen.getByRole("button", { name: "Table" }));
     expect(last()).toMatchObject({ table: true });
-    const tables = within(screen.getByRole("region", { name: "The picture as tables" }));
-    expect(tables.getByRole("rowheader", { name: "half have at most" }).parentElement?.textContent).toContain(
+    const tables = within(screen.getByRole("region", { name: "Process map as tables" }));
+    expect(tables.getByRole("rowheader", { name: "median" }).parentElement?.textContent).toContain(
       "2\u00a0messages",
     );
     fireEvent.click(tables.getByRole("button", { name: "<n1.40>" }));

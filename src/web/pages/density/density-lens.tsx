@@ -46,7 +46,7 @@ export function Lens(props: LensProps<"density">) {
   };
   const select = useCallback((pid: string) => props.select(pid), [props.select]);
   return (
-    <section className="density-lens" aria-label="Density">
+    <section className="density-lens" aria-label="Process map">
       <Toolbar
         density={read}
         canvasController={canvasController}

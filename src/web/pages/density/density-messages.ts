@@ -1,4 +1,4 @@
-/** The measures in words, and their values with units. */
+/** Titles, descriptions and units of the process map's metrics. */
 import type {
   DensityMeasure,
   DensityProbe,
@@ -14,27 +14,27 @@ export const MEASURE_TITLE: Readonly<Record<DensityMeasure, string>> = {
   activity: "Messages per second",
   mailbox: "Mailbox length",
   age: "Age",
-  handled: "Messages in all",
-  busy: "Busy, share of life",
-  held: "Things held",
+  handled: "Total messages",
+  busy: "Utilisation",
+  held: "Retained items",
 };
 
 /** What exactly is measured, under the menu and for screen readers. */
 export const MEASURE_HINT: Readonly<Record<DensityMeasure, string>> = {
-  state: "A cell shows the rarest state in it: suspended before running, ready, blocked, waiting.",
+  state: "Each cell shows its highest-priority state: suspended, then running, ready, blocked, waiting.",
   activity: "Messages handled per virtual second, counted over the last half to one second.",
-  mailbox: "Messages that wait in the mailbox or are about to arrive.",
+  mailbox: "Messages in the mailbox or about to be delivered.",
   age: "Virtual time since the process was spawned.",
   handled: "Messages and timeouts handled since the process was spawned.",
-  busy: "Share of its life that the process has spent on a scheduler.",
-  held: "Messages, links, monitors, aliases and recorded answers a process holds on to.",
+  busy: "Fraction of its lifetime that the process has spent running on a scheduler.",
+  held: "Messages, links, monitors, aliases and buffered replies that a process retains.",
 };
 
 const UNIT: Readonly<Record<Exclude<DensityMeasure, "state" | "age" | "busy">, string>> = {
   activity: "messages/s",
   mailbox: "messages",
   handled: "messages",
-  held: "things",
+  held: "items",
 };
 
 /** A value of a measure with its unit. */
@@ -68,13 +68,13 @@ export function statesText(states: DensityProbe["states"]): string {
 export function probeLines(measure: DensityMeasure, probe: DensityProbe): readonly string[] {
   const { count, places, first, last, top } = probe;
   if (count === 0)
-    return [places === 1 ? "Nobody lives here" : `Nobody lives in these ${formatCount(places)} places`];
+    return [places === 1 ? "No process here" : `No process in these ${formatCount(places)} slots`];
   if (count === 1 && top !== null) {
     const value = probe.most === null ? [] : [valueText(measure, probe.most)];
-    const where = places === 1 ? "" : `, alone in ${formatCount(places)} places`;
+    const where = places === 1 ? "" : `, the only process in ${formatCount(places)} slots`;
     return [`${top.label} ${top.pid}${where}`, [top.status, ...value].join(", ")];
   }
-  const head = `${formatCount(count)} of ${formatCount(places)} places live, ${first ?? ""} to ${last ?? ""}`;
+  const head = `${formatCount(count)} of ${formatCount(places)} slots in use, ${first ?? ""} to ${last ?? ""}`;
   return [head, rangeText(measure, probe)];
 }
 

@@ -11,13 +11,13 @@ export interface DensityTableProps {
 export function DensityTable({ density, onGo }: DensityTableProps) {
   const { summary } = density;
   return (
-    <section className="density-tables" aria-label="The picture as tables">
+    <section className="density-tables" aria-label="Process map as tables">
       <p className="density-tables-about">
-        {formatCount(density.shown)} of {formatCount(density.total)} processes are in this part; a cell is{" "}
-        {density.raster.cell} × {density.raster.cell} places.
+        {formatCount(density.shown)} of {formatCount(density.total)} processes are in view; a cell covers{" "}
+        {density.raster.cell} × {density.raster.cell} slots.
       </p>
       {summary === null ? (
-        <p className="density-tables-about">Being counted…</p>
+        <p className="density-tables-about">Counting…</p>
       ) : (
         <>
           <Spread density={density} />
@@ -38,7 +38,7 @@ function Spread({ density: { measure, states, summary } }: { readonly density: D
   return (
     <table>
       <caption>
-        {measure === "state" ? "Processes by state" : `${MEASURE_TITLE[measure]}, how it is spread`}
+        {measure === "state" ? "Processes by state" : `${MEASURE_TITLE[measure]}, distribution`}
       </caption>
       <tbody>
         {rows.map(([name, value]) => (
@@ -55,14 +55,14 @@ function Spread({ density: { measure, states, summary } }: { readonly density: D
 function quantileName(share: number): string {
   if (share === 0) return "least";
   if (share === 1) return "most";
-  return share === 0.5 ? "half have at most" : `${Math.round(100 * share)} % have at most`;
+  return share === 0.5 ? "median" : `${Math.round(100 * share)}th percentile`;
 }
 
 function TopCells({ density, onGo }: DensityTableProps) {
   const { measure, summary } = density;
   return (
     <table>
-      <caption>Cells that stand out</caption>
+      <caption>Outlier cells</caption>
       <thead>
         <tr>
           <th scope="col">Cell</th>
@@ -70,7 +70,7 @@ function TopCells({ density, onGo }: DensityTableProps) {
             Alive
           </th>
           <th scope="col" className="number">
-            {measure === "state" ? "States" : "Least to most"}
+            {measure === "state" ? "States" : "Range"}
           </th>
         </tr>
       </thead>

@@ -93,7 +93,7 @@ describe("a cell in words", () => {
   };
   test("says how many live there and from where to where their values go", () => {
     expect(probeLines("mailbox", cell)).toEqual([
-      "15 of 16 places live, <n1.17> to <n1.32>",
+      "15 of 16 slots in use, <n1.17> to <n1.32>",
       "0\u00a0messages to 7\u00a0messages, mean 2.50\u00a0messages",
     ]);
     expect(probeLines("state", { ...cell, least: null, mean: null, most: null })[1]).toBe(
@@ -103,7 +103,7 @@ describe("a cell in words", () => {
   test("names the only one, and says when there is nobody", () => {
     const one = { ...cell, cell: 1, count: 1, places: 1, least: 1, mean: 1, most: 1 };
     expect(probeLines("mailbox", one)).toEqual(["resident <n1.20>", "blocked, 1\u00a0message"]);
-    expect(probeLines("mailbox", { ...cell, count: 0 })).toEqual(["Nobody lives in these 16 places"]);
+    expect(probeLines("mailbox", { ...cell, count: 0 })).toEqual(["No process in these 16 slots"]);
   });
   test("carries the unit of its measure", () => {
     expect(valueText("activity", 12.34)).toBe("12.3\u00a0messages/s");

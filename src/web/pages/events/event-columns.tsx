@@ -9,7 +9,7 @@ export const WIDE_COLUMNS: readonly GridColumn<EventRow>[] = [
   column("node", "Node", "3.2rem", (row) => row.node),
   column("kind", "Kind", "7rem", (row) => <span className="event-kind">{row.kind}</span>),
   column("parties", "Actor → peer", "13rem", (row) => <span className="data">{partiesText(row)}</span>),
-  column("text", "What happened", "", (row) => <span title={row.text}>{row.text}</span>),
+  column("text", "Description", "", (row) => <span title={row.text}>{row.text}</span>),
 ];
 
 /** Beside the causes of an event, which name the parties: what happened keeps its room, and rows their height. */

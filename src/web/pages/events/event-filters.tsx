@@ -43,7 +43,7 @@ export function EventFilters({ assigns, params, onChange }: EventFiltersProps) {
       </div>
       <fieldset className="event-kinds">
         <legend className="visually-hidden">
-          {`Kinds of events; counts are of the newest ${formatCount(kept)}`}
+          {`Event kinds; counts cover the newest ${formatCount(kept)}`}
         </legend>
         <Chip
           label="all kinds"

@@ -60,25 +60,22 @@ function FollowBar({ log }: { readonly log: Log }) {
   return (
     <p className="event-follow event-follow-held">
       <span>{newerText(log.newer)}</span>
-      <Button onPress={log.follow}>Follow again</Button>
+      <Button onPress={log.follow}>Resume following</Button>
     </p>
   );
 }
 
 function newerText(newer: number): string {
-  if (newer === 0) return "Held where you read.";
-  return `${formatCount(newer)} newer ${newer === 1 ? "event" : "events"}. Held where you read.`;
+  if (newer === 0) return "Log paused.";
+  return `${formatCount(newer)} newer ${newer === 1 ? "event" : "events"}. Log paused.`;
 }
 
 function NoEvents({ filtered, onClear }: { readonly filtered: boolean; readonly onClear: () => void }) {
-  if (!filtered)
-    return (
-      <EmptyState title="No events yet" reason="The first ones appear as soon as the run has been started." />
-    );
+  if (!filtered) return <EmptyState title="No events yet" reason="Events appear once the run starts." />;
   return (
     <EmptyState
       title="No event matches"
-      reason="The filters above leave nothing of what is kept in the log."
+      reason="No retained event matches the filters."
       action={{ label: "Clear the filters", onPress: onClear }}
     />
   );

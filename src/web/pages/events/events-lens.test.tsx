@@ -85,9 +85,9 @@ describe("the log", () => {
     fireEvent.keyDown(grid(), { key: "ArrowDown" });
     show(later(eventsFixture()));
     expect(topRow()).toBe(before);
-    expect(screen.getByText("1 newer event. Held where you read.")).toBeDefined();
+    expect(screen.getByText("1 newer event. Log paused.")).toBeDefined();
     expect(setParams).not.toHaveBeenCalled();
-    fireEvent.click(screen.getByRole("button", { name: "Follow again" }));
+    fireEvent.click(screen.getByRole("button", { name: "Resume following" }));
     expect(topRow()).toContain("brand new");
   });
 
@@ -106,7 +106,7 @@ describe("the log", () => {
 describe("the filters", () => {
   test("offer each kind with its count, and all of them", () => {
     const { setParams } = renderLens();
-    const chips = within(screen.getByRole("group", { name: /Kinds of events/ })).getAllByRole("button");
+    const chips = within(screen.getByRole("group", { name: /Event kinds/ })).getAllByRole("button");
     expect(chips.map((chip) => chip.textContent)).toContain("send36");
     expect(chips[0]?.getAttribute("aria-pressed")).toBe("true");
     fireEvent.click(screen.getByRole("button", { name: /^exit/ }));
@@ -181,21 +181,25 @@ describe("why", () => {
     if (fixture.why === null) throw new Error("the fixture has a chain");
     const why = { ...fixture.why, end: "searching" as const, endText: "", searched: 1_234 };
     renderLens({ assigns: { ...fixture, why }, params: { select: "n1#2077" } });
-    const status = screen.getAllByRole("status").find(({ textContent }) => textContent?.includes("Looking"));
-    expect(status?.firstChild?.textContent).toBe("Looking further back…");
+    const status = screen
+      .getAllByRole("status")
+      .find(({ textContent }) => textContent?.includes("Searching"));
+    expect(status?.firstChild?.textContent).toBe("Searching earlier events…");
     expect(status?.lastElementChild?.getAttribute("aria-hidden")).toBe("true");
   });
 
   test("is told in the words that are chosen", () => {
     const { setParams } = renderLens({ params: { select: "n1#2077" } });
-    fireEvent.change(screen.getByRole("combobox", { name: "Words" }), { target: { value: "novice" } });
+    fireEvent.change(screen.getByRole("combobox", { name: "Narration style" }), {
+      target: { value: "novice" },
+    });
     expect(uiStore.getState().level).toBe("novice");
     expect(setParams).toHaveBeenLastCalledWith({ select: "n1#2077", level: "novice" });
   });
 
   test("does not show the answer to an older question", () => {
     renderLens({ params: { select: "n2#5" } });
-    expect(screen.getByText("Looking for the causes")).toBeDefined();
+    expect(screen.getByText("Tracing the causes")).toBeDefined();
   });
 
   test("copies as text and says so", async () => {

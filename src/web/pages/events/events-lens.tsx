@@ -1,6 +1,6 @@
 /**
- * The log of what happened, newest first, and beside it, for a selected event, why. It follows the run while nobody reads; as soon as the
- * reader scrolls or moves in it, it stands still and counts what is newer.
+ * The event log, newest first, beside the selected event's causal chain. It follows the run until the user scrolls or
+ * moves in it, then pauses and counts newer events.
  */
 import { useEffect } from "react";
 import type { WhyAssigns } from "../../../host/assigns/views.ts";

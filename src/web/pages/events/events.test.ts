@@ -114,7 +114,7 @@ describe("the why-chain", () => {
     expect(plain(endSentence(why))).toBe("It began with an input: You crashed n3 at t 10.200 s.");
     const start = { ...why, end: "start", endText: "Learning cluster starts" } as const;
     expect(endSentence(start)).toBe("It began with the start of the run: Learning cluster starts.");
-    expect(endSentence({ ...why, end: "searching", searched: 5 })).toBe("Looking further back…");
+    expect(endSentence({ ...why, end: "searching", searched: 5 })).toBe("Searching earlier events…");
     expect(endSentence({ ...why, end: "unknown", endText: "It is lost." })).toBe("It is lost.");
   });
 

@@ -1,6 +1,6 @@
 /**
- * The log follows the run until somebody reads: then the rows stand still, and what has happened since is only
- * counted. Reading on to older events still works while they are at hand.
+ * Follow mode of the event log: scrolling freezes the rows, and newer events are only counted. Older events stay
+ * reachable while they are retained.
  *
  * Invariant: while held, a row keeps its place; rows are only ever added at the old end.
  */

@@ -1,6 +1,6 @@
 /**
- * Why an event happened: the event on top, below it its cause, below that the cause of the cause, down to what began
- * it all. Every step leads to its moment; the chain stays.
+ * The causal chain of an event, from the event down to its root cause. Each step links to its time without closing the
+ * chain.
  */
 import { useEffect, useState } from "react";
 import { languageOf } from "../../../analysis/narration/language.ts";
@@ -27,7 +27,7 @@ export function WhyPanel({ event, why, onClose, ...list }: WhyPanelProps) {
     <aside className="why-panel" aria-label="Why it happened">
       <header className="why-head">
         <h3 lang={language}>{`${sayWhy(language, "why")} ${event}`}</h3>
-        <IconButton label="Close the chain" icon={<CloseIcon />} onPress={onClose} />
+        <IconButton label="Close the causal chain" icon={<CloseIcon />} onPress={onClose} />
       </header>
       {isKnown ? (
         <div className="why-body">
@@ -48,12 +48,9 @@ export function WhyPanel({ event, why, onClose, ...list }: WhyPanelProps) {
 function NotYet({ why }: { readonly why: WhyAssigns | null }) {
   if (why === null || why.end === "searching")
     return (
-      <EmptyState
-        title="Looking for the causes"
-        reason="The worker runs this part of the past again, beside the run that is shown; this takes a moment."
-      />
+      <EmptyState title="Tracing the causes" reason="Replaying this part of the run in the background." />
     );
-  return <EmptyState title="No causes to tell" reason={why.endText} />;
+  return <EmptyState title="No known causes" reason={why.endText} />;
 }
 
 const COPIED_MS = 2_000;

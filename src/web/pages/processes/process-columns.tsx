@@ -30,7 +30,7 @@ export const COLUMN_TITLE: Readonly<Record<ProcessColumn, string>> = {
   node: "Node",
   status: "State",
   mailbox: "Mailbox",
-  oldestAgeMs: "Oldest",
+  oldestAgeMs: "Oldest msg",
   handled: "Handled",
   busyPercent: "Busy",
   restarts: "Restarts",

@@ -1,6 +1,6 @@
 /**
- * The process the keyboard is on. It follows the process, not the place: rows change places all the time, and a key
- * that kills must never hit whoever has just moved there.
+ * The keyboard cursor of the process table. It tracks a process, not a row index, so that a kill key never hits a
+ * process that has just moved into the row.
  */
 import type { ProcessRow } from "../../../host/assigns/views.ts";
 

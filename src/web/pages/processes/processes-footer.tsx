@@ -48,8 +48,8 @@ function placeText({ index }: ProcessCursor, matching: number): string {
 
 function focusHint(cursor: ProcessCursor | null, isElsewhere: boolean, matching: number): string {
   if (cursor?.pid && isElsewhere)
-    return `${cursor.pid} is at ${placeText(cursor, matching)}; the arrow keys go on from there.`;
-  if (cursor?.pid) return `${cursor.pid} is no longer among these rows: it ended or does not match.`;
-  if (cursor !== null) return `The ${placeText(cursor, matching)} is on its way…`;
-  return "Click a row, or use the arrow keys in the table, to see and act on one process.";
+    return `${cursor.pid} is at ${placeText(cursor, matching)}; the arrow keys continue from there.`;
+  if (cursor?.pid) return `${cursor.pid} is no longer listed: it exited or does not match the filter.`;
+  if (cursor !== null) return `Loading ${placeText(cursor, matching)}…`;
+  return "Click a row, or use the arrow keys, to inspect or act on a process.";
 }

@@ -47,7 +47,7 @@ describe("the table of processes", () => {
       "Node",
       "State",
       "Mailbox↓",
-      "Oldest",
+      "Oldest msg",
       "Handled",
       "Busy",
       "Restarts",
@@ -195,7 +195,7 @@ describe("the keyboard in the table", () => {
     );
     const { rerender } = render(lens(empty));
     fireEvent.keyDown(grid(), { key: "ArrowDown" });
-    expect(screen.getByText(/row 1 of 32 is on its way/)).toBeDefined();
+    expect(screen.getByText(/Loading row 1 of 32/)).toBeDefined();
     rerender(lens(base));
     await waitFor(() => expect(activeText()).toContain("<n2.18>"));
     rerender(lens(turned));

@@ -105,8 +105,8 @@ function NoProcesses({ filter, onClear }: { readonly filter: string; readonly on
   if (filter === "")
     return (
       <EmptyState
-        title="No process runs"
-        reason="Every node is down. Restart a node, and its supervisor starts them again."
+        title="No running processes"
+        reason="Every node is down. Restart a node to start its supervision tree."
       />
     );
   return (

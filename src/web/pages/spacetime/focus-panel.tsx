@@ -1,6 +1,6 @@
 /**
- * What is selected, in words: the event, how much lies before and after it, its vector clock; and with a second event,
- * how the two relate and by which messages.
+ * Details of the selected event: the sizes of its causal past and future, its vector clock, and its relation and message
+ * path to a second event.
  */
 
 import type { SpacetimeFocus, SpacetimeLine, SpacetimePair } from "../../../host/assigns/spacetime.ts";
@@ -30,18 +30,17 @@ export function FocusPanel(props: FocusPanelProps) {
         <Focus {...props} focus={focus} other={other} />
       ) : missing !== null ? (
         <p className="spacetime-missing">
-          {missing} is not among the {countWords(assigns.to - assigns.from, "event")} kept here.{" "}
-          <Button onPress={() => onGo(missing)}>Go to this moment</Button>
+          {missing} is not among the {countWords(assigns.to - assigns.from, "event")} retained here.{" "}
+          <Button onPress={() => onGo(missing)}>Go to this time</Button>
         </p>
       ) : (
         <>
           <p>
-            Select an event to see what could have influenced it and what it could have influenced; with
-            Shift, select a second one to compare.
+            Select an event to see its causal past and future. Shift-click a second event to compare the two.
           </p>
           {isNarrow ? (
             <details>
-              <summary>Key to the marks</summary>
+              <summary>Legend</summary>
               <MarkKey />
             </details>
           ) : (
@@ -76,7 +75,7 @@ function Focus({ assigns, focus, other, onLine, onShow, onGo, onClear }: FocusPr
           {focus.text}
         </span>
         <span className="spacetime-actions">
-          <Button onPress={() => onGo(focus.id)}>Go to this moment</Button>
+          <Button onPress={() => onGo(focus.id)}>Go to this time</Button>
           <Button onPress={onClear}>Clear</Button>
         </span>
       </div>
@@ -103,7 +102,7 @@ function Clock({
   return (
     <dl
       className="spacetime-clock"
-      title="Vector clock: for each line the number of the newest event there that could have influenced this one"
+      title="Vector clock: for each lane, the number of its latest event that happened before this one"
     >
       <dt>Vector clock</dt>
       {clockParts(clock, lines).map(({ id, label, seq }) => (
@@ -128,7 +127,7 @@ function Pair({ focus, other, lines, onShow }: PairProps) {
         <strong>{pairSentence(focus, other)}</strong>
       </p>
       {other.path.length < 2 ? null : (
-        <ol aria-label="Shortest path of messages">
+        <ol aria-label="Shortest message path">
           {other.path.map(({ id, at, line, text }, i) => (
             <li key={id} data-across={i > 0 && other.path[i - 1]?.line !== line}>
               <button type="button" className="spacetime-link" title={text} onClick={() => onShow(at)}>

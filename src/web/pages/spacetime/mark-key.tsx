@@ -6,7 +6,7 @@ const SIZE = 14;
 
 export function MarkKey() {
   return (
-    <ul className="spacetime-key" aria-label="Key to the marks">
+    <ul className="spacetime-key" aria-label="Legend">
       {MARK_WORDS.map(([mark, words]) => (
         <li key={mark}>
           <svg width={SIZE} height={SIZE} viewBox={`0 0 ${SIZE} ${SIZE}`} aria-hidden="true" data-mark={mark}>
@@ -22,7 +22,7 @@ export function MarkKey() {
       ))}
       <li>
         <span className="spacetime-bar" aria-hidden="true" />
-        local events in a row
+        consecutive local events
       </li>
     </ul>
   );

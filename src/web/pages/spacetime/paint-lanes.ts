@@ -1,4 +1,4 @@
-/** What lies under the events: lanes with their names, the scale of time, and the cones as stretches of the lanes. */
+/** Paints the diagram's background: named lanes, the time axis, and the causal past and future. */
 import { formatTime } from "../../widgets/format.ts";
 import { extentOf } from "./camera.ts";
 import { UPRIGHT_PX } from "./layout.ts";
@@ -187,8 +187,8 @@ function paintScale(context: Context, look: Look): void {
   const y = size.height - layout.scaleBand / 2;
   if (axis === "order") {
     context.textAlign = "left";
-    if (layout.isVertical) paintUpright(context, look, "cause before effect →");
-    else context.fillText("order only: every cause left of its effect →", layout.gutter + 8, y);
+    if (layout.isVertical) paintUpright(context, look, "causal order →");
+    else context.fillText("logical time: causes are left of their effects →", layout.gutter + 8, y);
     return;
   }
   const gapPx = layout.isVertical ? TICK_GAP_PX.vertical : TICK_GAP_PX.horizontal;

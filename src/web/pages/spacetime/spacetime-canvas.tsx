@@ -1,7 +1,4 @@
-/**
- * The picture itself: a canvas that is drawn when something changed, what is pointed at in words beside it, and the
- * same words for screen readers.
- */
+/** The space-time canvas, redrawn on change, with a description of the hovered event that screen readers also get. */
 import { type RefObject, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
 import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
 import { useAnimationFrame } from "../../widgets/use-animation-frame.ts";
@@ -70,7 +67,7 @@ export function SpacetimeCanvas({
       className="spacetime-frame"
       ref={frame}
       role="application"
-      aria-label="Space-time picture"
+      aria-label="Space-time diagram"
       aria-describedby={hintId}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the picture has keys of its own.
       tabIndex={0}
@@ -80,9 +77,9 @@ export function SpacetimeCanvas({
         <canvas ref={canvas} />
       </div>
       <p id={hintId} className="visually-hidden">
-        Arrows go from event to event along a line, and along messages to other lines. Enter selects, Shift
-        and Enter the second of two. Plus and minus zoom, Home shows everything, End follows the newest. The
-        same events are in the table.
+        Arrow keys move between events along a lane, and along messages to other lanes. Enter selects,
+        Shift+Enter selects a second event. Plus and minus zoom, Home fits everything, End follows the newest
+        events. The table has the same events.
       </p>
       <p className="visually-hidden" aria-live="polite">
         {pointed?.by === "keyboard" ? lines.join(". ") : ""}

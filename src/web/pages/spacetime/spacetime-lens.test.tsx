@@ -51,7 +51,7 @@ function renderLens(first: string | null = null, over: Partial<LensProps<"spacet
   return { seen, calls: session.calls };
 }
 
-const picture = () => screen.getByRole("application", { name: "Space-time picture" });
+const picture = () => screen.getByRole("application", { name: "Space-time diagram" });
 const panel = () => within(screen.getByRole("region", { name: "Selected event" }));
 const press = (...keys: string[]) => {
   for (const key of keys) fireEvent.keyDown(picture(), { key });
@@ -116,7 +116,7 @@ describe("a selected event", () => {
 
   test("leads to its moment", () => {
     const { calls } = renderLens("n2#3");
-    fireEvent.click(panel().getByRole("button", { name: "Go to this moment" }));
+    fireEvent.click(panel().getByRole("button", { name: "Go to this time" }));
     expect(calls).toContainEqual(["transport", { kind: "seek_event", event: "n2#3" }]);
   });
 
@@ -132,8 +132,8 @@ describe("a selected event", () => {
 
   test("that is no longer kept is named, with the way to its moment", () => {
     const { calls } = renderLens("n1#99");
-    expect(panel().getByText(/n1#99 is not among the 19 events kept here/)).toBeDefined();
-    fireEvent.click(panel().getByRole("button", { name: "Go to this moment" }));
+    expect(panel().getByText(/n1#99 is not among the 19 events retained here/)).toBeDefined();
+    fireEvent.click(panel().getByRole("button", { name: "Go to this time" }));
     expect(calls).toContainEqual(["transport", { kind: "seek_event", event: "n1#99" }]);
   });
 });
@@ -154,9 +154,9 @@ describe("a second event", () => {
     fireEvent.keyDown(picture(), { key: "Enter", shiftKey: true });
     expect(seen.params["other"]).toBe("n2#3");
     expect(
-      panel().getByText(/n1#2 happened before n2#3: it could have influenced it, by 1 message\./),
+      panel().getByText(/n1#2 happened before n2#3: it could have influenced it, via 1 message\./),
     ).toBeDefined();
-    const path = within(panel().getByRole("list", { name: "Shortest path of messages" }));
+    const path = within(panel().getByRole("list", { name: "Shortest message path" }));
     expect(path.getAllByRole("button").map(({ textContent }) => textContent)).toEqual([
       "n1#2",
       "n1#5",
@@ -170,7 +170,7 @@ describe("the switches", () => {
     const { seen } = renderLens();
     fireEvent.click(screen.getByRole("button", { name: "Processes" }));
     expect(seen.params).toMatchObject({ mode: "processes", room: 26 });
-    fireEvent.click(screen.getByRole("button", { name: "Fold local" }));
+    fireEvent.click(screen.getByRole("button", { name: "Collapse local" }));
     expect(seen.params).toMatchObject({ fold: true });
   });
 

@@ -1,4 +1,4 @@
-/** What the lens says about events, in words: heads, cones, clocks, and how two events relate. */
+/** The space-time page's text: event headings, vector clocks and happens-before relations. */
 import {
   SPACETIME_CHUNK,
   SPACETIME_MARK,
@@ -73,8 +73,8 @@ export function pairSentence(focus: SpacetimeFocus, { id, relation, messages }: 
 }
 
 function byMessages(messages: number): string {
-  if (messages === 0) return "being earlier on the same line";
-  return messages === 1 ? "by 1 message" : `by ${formatCount(messages)} messages`;
+  if (messages === 0) return "by program order in the same lane";
+  return messages === 1 ? "via 1 message" : `via ${formatCount(messages)} messages`;
 }
 
 export function countWords(count: number, noun: string): string {
@@ -90,7 +90,7 @@ export function pointLines(
   const { focus } = answers;
   const relation =
     focus === null || focus.at === event.at ? "" : `, ${relationWords(relationTo(focus, event))}`;
-  const fold = size > 1 ? [`First of ${formatCount(size)} local events in a row`] : [];
+  const fold = size > 1 ? [`First of ${formatCount(size)} consecutive local events`] : [];
   return [
     `${event.id} · ${headOf(event, lines)}${relation}`,
     ...fold,
@@ -120,7 +120,7 @@ export const MARK_WORDS: readonly (readonly [mark: number, words: string])[] = [
   [SPACETIME_MARK.start, "start"],
   [SPACETIME_MARK.end, "exit"],
   [SPACETIME_MARK.connection, "connection"],
-  [SPACETIME_MARK.input, "from outside"],
+  [SPACETIME_MARK.input, "external input"],
   [SPACETIME_MARK.crash, "crash"],
-  [SPACETIME_MARK.trouble, "dropped, limit"],
+  [SPACETIME_MARK.trouble, "dropped or over limit"],
 ];

@@ -62,10 +62,10 @@ const relationCell = ({ relation }: SpacetimeRow) =>
 const WIDE: readonly GridColumn<SpacetimeRow>[] = [
   column("time", "Time", "7.6rem", (row) => <span className="number">{formatTime(row.atUs)}</span>),
   column("event", "Event", "6rem", (row) => <span className="data">{row.id}</span>),
-  column("line", "Line", "8rem", (row) => <span title={row.line}>{row.line}</span>),
+  column("line", "Lane", "8rem", (row) => <span title={row.line}>{row.line}</span>),
   column("kind", "Kind", "6.5rem", (row) => row.kind),
-  column("relation", "To selected", "7rem", relationCell),
-  column("text", "What happened", "", (row) => <span title={row.text}>{row.text}</span>),
+  column("relation", "Relation to selected", "7rem", relationCell),
+  column("text", "Description", "", (row) => <span title={row.text}>{row.text}</span>),
   column("clock", "Vector clock", "17rem", (row) => (
     <span className="data" title={row.clock}>
       {row.clock}

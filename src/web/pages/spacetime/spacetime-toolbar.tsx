@@ -24,7 +24,7 @@ export function SpacetimeToolbar(props: SpacetimeToolbarProps) {
   return (
     <header className="spacetime-toolbar">
       <fieldset className="spacetime-choice">
-        <legend>Lines</legend>
+        <legend>Lanes</legend>
         <Button pressed={assigns.mode === "nodes"} onPress={() => push({ mode: "nodes" })}>
           Nodes
         </Button>
@@ -39,18 +39,18 @@ export function SpacetimeToolbar(props: SpacetimeToolbarProps) {
         </Button>
         <Button
           pressed={axis === "order"}
-          hint="Every mark one step after all that happened before it"
+          hint="Logical time: each event is one step after its latest cause"
           onPress={() => push({ axis: "order" })}
         >
-          Order
+          Causal order
         </Button>
       </fieldset>
       <Button
         pressed={isFolded}
-        hint="Local events between two messages as one mark"
+        hint="Draw consecutive local events as one mark"
         onPress={() => push({ fold: !isFolded })}
       >
-        Fold local
+        Collapse local
       </Button>
       <span className="spacetime-zoom">
         <IconButton
@@ -65,7 +65,7 @@ export function SpacetimeToolbar(props: SpacetimeToolbarProps) {
           icon={<Icon name="minus" />}
           onPress={() => canvasController.zoom(1 / 1.6)}
         />
-        <Button hint="Everything that is kept (Home)" onPress={() => canvasController.fit()}>
+        <Button hint="Fit all retained events (Home)" onPress={() => canvasController.fit()}>
           Fit
         </Button>
       </span>
@@ -76,7 +76,7 @@ export function SpacetimeToolbar(props: SpacetimeToolbarProps) {
         <span>{assigns.held ? heldWords(assigns) : keptWords(assigns)}</span>
         <Button
           pressed={isFollowing}
-          hint="Keep the newest events in sight (End)"
+          hint="Keep the newest events in view (End)"
           onPress={() => (isFollowing ? canvasController.stay() : canvasController.follow())}
         >
           Follow
@@ -87,5 +87,5 @@ export function SpacetimeToolbar(props: SpacetimeToolbarProps) {
 }
 
 function heldWords({ newer }: SpacetimeAssigns): string {
-  return newer === 0 ? "Held where you read" : `Held, ${formatCount(newer)} newer`;
+  return newer === 0 ? "Not following" : `Not following, ${formatCount(newer)} newer`;
 }

@@ -1,5 +1,5 @@
 /**
- * What a line drawn across the stage cuts, and how to say it to the worker.
+ * Turns a line dragged across the topology into link cuts or a partition.
  *
  * Why not simply one action per link: a line that separates the cluster into two parts *is* a partition, and one
  * journal entry "partition n4 n5" reads better, undoes in one step and stays right for every link between the parts.

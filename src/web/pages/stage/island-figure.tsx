@@ -1,4 +1,4 @@
-/** The ground under an island of nodes: shaded and outlined differently from island to island, captioned in words. */
+/** The captioned background shape of one network partition, styled differently for each. */
 import { memo } from "react";
 import type { IslandShape } from "./islands.ts";
 

@@ -22,7 +22,7 @@ describe("islands", () => {
   test("a whole cluster has none to outline", () => expect(findIslands(stage([0, 0, 0, 0, 0]))).toEqual([]));
   test("are lettered in the order of their first nodes, with a caption in words", () => {
     const found = findIslands(stage([7, 7, 2, 2, 7]));
-    expect(found.map((island) => island.caption)).toEqual(["island A: n1 n2 n5", "island B: n3 n4"]);
+    expect(found.map((island) => island.caption)).toEqual(["partition A: n1 n2 n5", "partition B: n3 n4"]);
   });
   test("a node that is down is not called an island", () => {
     const data = stage([0, 0, 1, 0, 0]);

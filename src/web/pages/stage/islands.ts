@@ -13,7 +13,7 @@ export interface Island {
   /** "A", "B" … in the order in which the islands' first nodes stand on the ring. */
   readonly letter: string;
   readonly members: readonly string[];
-  /** "island A: n1 n2". */
+  /** "partition A: n1 n2". */
   readonly caption: string;
 }
 
@@ -44,7 +44,7 @@ export function findIslands(stage: Pick<StageAssigns, "order" | "nodes">): reado
   if (groups.size < 2) return [];
   return [...groups.values()].map((members, index) => {
     const letter = letterOf(index);
-    return { letter, members, caption: `island ${letter}: ${listed(members)}` };
+    return { letter, members, caption: `partition ${letter}: ${listed(members)}` };
   });
 }
 

@@ -12,12 +12,7 @@ function withNode(id: string, change: Partial<StageNode>) {
 
 describe("what can be done", () => {
   test("to the leader", () => {
-    expect(labels("n1")).toEqual([
-      "Crash the leader",
-      "Pause node",
-      "Cut off from the others",
-      "Heal all links",
-    ]);
+    expect(labels("n1")).toEqual(["Crash the leader", "Pause node", "Isolate node", "Heal all links"]);
   });
   test("to a node that is down: only a restart", () => {
     expect(labels("n3")).toEqual(["Restart node", "Heal all links"]);
@@ -28,7 +23,7 @@ describe("what can be done", () => {
     ).toContain("resume_node");
   });
   test("to a process, whether it runs or is suspended", () => {
-    expect(labels("<n1.11>")).toEqual(["Kill process", "Make it crash", "Suspend process"]);
+    expect(labels("<n1.11>")).toEqual(["Kill process", "Crash process", "Suspend process"]);
     expect(labels("<n5.18>")).toContain("Resume process");
   });
   test("to a table: nothing, it belongs to its owner", () => expect(labels("<n1.13>")).toEqual([]));

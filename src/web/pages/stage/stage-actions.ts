@@ -1,5 +1,5 @@
 /**
- * What can be done to a node, a process, a link or the network: the entries of the stage's menus and their keys.
+ * The actions on a node, process, link or the network: the topology's menu entries and their keys.
  *
  * Only what fits the present state is offered: a node that is down can be restarted and nothing else.
  * Invariant: within one menu no two entries share a key; every entry is one Action, hence one journal entry.
@@ -103,7 +103,7 @@ function nodeActions(node: StageNode, stage: Stage): readonly StageAction[] {
     action: { kind: "crash_node", target },
   };
   const isolate: StageAction = {
-    label: "Cut off from the others",
+    label: "Isolate node",
     key: "C",
     danger: true,
     action: { kind: "partition", target, group: [target] },
@@ -127,7 +127,7 @@ function processActions(process: StageProcess): readonly StageAction[] {
       action: { kind: "kill_process", target, reason: "kill" },
     },
     {
-      label: "Make it crash",
+      label: "Crash process",
       key: "X",
       danger: true,
       action: { kind: "kill_process", target, reason: "crash" },

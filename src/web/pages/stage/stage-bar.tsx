@@ -23,7 +23,7 @@ export function StageBar({ stage, isList, isKeyOpen, toggleList, toggleKey, act 
       {healAll === undefined ? null : <Button onPress={() => act(healAll.action)}>{healAll.label}</Button>}
       {isList ? null : (
         <Button pressed={isKeyOpen} onPress={toggleKey}>
-          Key
+          Legend
         </Button>
       )}
       <Button pressed={isList} onPress={toggleList}>

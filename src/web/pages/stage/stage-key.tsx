@@ -124,6 +124,6 @@ function KeyGroup({ title, entries }: { title: string; entries: readonly Entry[]
 
 function noteWords(reducedMotion: boolean): string {
   return reducedMotion
-    ? "Reduced motion: numbers count the messages of the last moment, ×n of them lost."
-    : `More than ${FLIGHTS_DRAWN_MAX} messages: line width stands for their number.`;
+    ? "Reduced motion: numbers count recent messages; ×n of them were lost."
+    : `More than ${FLIGHTS_DRAWN_MAX} messages in flight: line width shows their number.`;
 }

@@ -72,7 +72,7 @@ describe("what the stage tells", () => {
     expect(words("n1")).toMatch(
       /^n1 leader, term 4 · commit 131, node up, log length 131, .*messages waiting/,
     );
-    expect(words("n3")).toMatch(/^n3 down, its disk is kept, node down/);
+    expect(words("n3")).toMatch(/^n3 down, disk retained, node down/);
   });
   test("processes: kind, state and mailbox, one level below their node", () => {
     renderLens();
@@ -81,8 +81,8 @@ describe("what the stage tells", () => {
   });
   test("links: open or cut, how late, how surely", () => {
     renderLens();
-    expect(words("n2-n5")).toBe("link n2 – n5: cut, no message passes");
-    expect(words("n4-n5")?.replaceAll("\u00a0", " ")).toMatch(/open, \d ms one way, loses 10 %$/);
+    expect(words("n2-n5")).toBe("link n2 – n5: cut, all messages dropped");
+    expect(words("n4-n5")?.replaceAll("\u00a0", " ")).toMatch(/up, \d ms one way, 10 % loss$/);
   });
   test("the whole in one line", () => {
     renderLens();
@@ -97,22 +97,22 @@ describe("what the stage tells", () => {
     };
     renderLens({ assigns: { ...fixture, nodes } });
     expect(
-      screen.getByText("4 of 5 nodes up · leader n2 · term 4 · n1 leads the log · 1 link cut"),
+      screen.getByText("4 of 5 nodes up · leader n2 · term 4 · n1 is the Raft leader · 1 link cut"),
     ).toBeTruthy();
     expect([words("n1"), words("n2")]).toEqual([
-      expect.stringMatching(/^n1 leads the log, /),
+      expect.stringMatching(/^n1 Raft leader, /),
       expect.stringMatching(/^n2 leader, /),
     ]);
   });
   test("islands by name when the network is parted", () => {
     renderLens({ assigns: parted() });
-    expect(screen.getByText("island A: n1 n2")).toBeTruthy();
-    expect(screen.getByText("island B: n4 n5")).toBeTruthy();
-    expect(words("n4")).toMatch(/island B$/);
+    expect(screen.getByText("partition A: n1 n2")).toBeTruthy();
+    expect(screen.getByText("partition B: n4 n5")).toBeTruthy();
+    expect(words("n4")).toMatch(/partition B$/);
   });
   test("an empty stage says why", () => {
     renderLens({ assigns: { ...fixture, order: [], nodes: {}, links: {} } });
-    expect(screen.getByText("No node yet")).toBeTruthy();
+    expect(screen.getByText("No nodes yet")).toBeTruthy();
   });
 });
 

@@ -45,12 +45,7 @@ export function Lens(props: LensProps<"stage">) {
   const isKeyOpen = keyWish ?? (hasHeight && size.width >= KEY_WIDTH_MIN);
 
   if (stage.order.length === 0) {
-    return (
-      <EmptyState
-        title="No node yet"
-        reason="The stage fills as soon as the scenario has started its nodes."
-      />
-    );
+    return <EmptyState title="No nodes yet" reason="Nodes appear once the scenario starts them." />;
   }
   const entries = menu === null ? [] : actionsFor(menu.target, stage, invitation);
   return (

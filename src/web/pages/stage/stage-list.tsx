@@ -32,7 +32,7 @@ export function StageList(props: StageListProps) {
   };
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard (axe).
-    <section className="stage-list" aria-label="The stage as tables" tabIndex={0}>
+    <section className="stage-list" aria-label="Topology as tables" tabIndex={0}>
       <Table caption="Nodes" columns={NODE_COLUMNS}>
         {nodes.map((node) => (
           <Row
@@ -87,13 +87,13 @@ export function StageList(props: StageListProps) {
   );
 }
 
-const LINK_COLUMNS = ["Link", "State", "# Latency", "# Loss", "# Messages now"];
+const LINK_COLUMNS = ["Link", "State", "# Latency", "# Loss", "# In flight"];
 const PROCESS_COLUMNS = ["Process", "Pid", "Node", "Kind", "State", "# Mailbox", "# Restarts"];
 const NODE_COLUMNS = [
   "Node",
   "Status",
   "Role",
-  "Island",
+  "Partition",
   "# Term",
   "# Commit",
   "# Log",

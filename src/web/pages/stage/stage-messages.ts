@@ -26,7 +26,7 @@ export function stageSummary(stage: StageAssigns): string {
     ...(stage.hasConsensus
       ? [leaderWords(leaders.map((node) => node.id)), `term ${formatCount(term)}`]
       : [plural(processes, "process", "processes")]),
-    ...(apart === undefined ? [] : [`${apart.id} leads the log`]),
+    ...(apart === undefined ? [] : [`${apart.id} is the Raft leader`]),
     ...(cut > 0 ? [`${plural(cut, "link")} cut`] : []),
   ].join(" · ");
 }
@@ -38,7 +38,7 @@ export function roleWord(node: RoleFacts, hasConsensus: boolean): string {
   if (node.status === "down") return "down";
   if (!hasConsensus) return node.status === "paused" ? "paused" : "";
   if (node.status === "paused") return node.role === "leader" ? "leader, paused" : "paused";
-  if (leadsLogOnly(node)) return "leads the log";
+  if (leadsLogOnly(node)) return "Raft leader";
   return node.role === "unknown" ? "no role yet" : node.role;
 }
 
@@ -53,7 +53,7 @@ export function progressWords(
   hasConsensus: boolean,
 ): string {
   // A node that is down has no term to tell; what it wrote waits on its disk.
-  if (node.status === "down") return "its disk is kept";
+  if (node.status === "down") return "disk retained";
   if (!hasConsensus) return plural(node.processCount, "process", "processes");
   return `term ${formatCount(node.term)} · commit ${formatCount(node.commitIndex)}`;
 }
@@ -73,7 +73,7 @@ export function nodeWords(node: StageNode, island: string | null, hasConsensus: 
     if (hasConsensus) parts.push(plural(node.processCount, "process", "processes"));
     parts.push(`${plural(node.mailboxTotal, "message")} waiting`);
   }
-  if (island !== null) parts.push(`island ${island}`);
+  if (island !== null) parts.push(`partition ${island}`);
   return parts.join(", ");
 }
 
@@ -93,9 +93,9 @@ export function processWords(process: Omit<StageProcess, "supervisor">, node: st
 /** Accessible name and hover text of a link: whether messages pass, how late and how surely. */
 export function linkWords(link: StageLink): string {
   const name = `link ${link.from} – ${link.to}`;
-  if (link.cut) return `${name}: cut, no message passes`;
-  const loss = link.lossPercent > 0 ? `loses ${formatNumber(link.lossPercent, "%")}` : "loses nothing";
-  return `${name}: open, ${formatNumber(link.latencyMs, "ms")} one way, ${loss}`;
+  if (link.cut) return `${name}: cut, all messages dropped`;
+  const loss = link.lossPercent > 0 ? `${formatNumber(link.lossPercent, "%")} loss` : "no loss";
+  return `${name}: up, ${formatNumber(link.latencyMs, "ms")} one way, ${loss}`;
 }
 
 const STATUS_WORDS: Readonly<Record<NodeStatus, string>> = {

@@ -1,5 +1,5 @@
 /**
- * The words beside the thing under the pointer or with the focus; while a line is drawn, what it is about to cut.
+ * The tooltip of the hovered or focused element; during a drag, the links that it will cut.
  *
  * It repeats accessible names for the eye, so it is hidden from screen readers. Nodes with their own text need none.
  */
@@ -49,7 +49,7 @@ function Tip({ words, at, scene }: { words: string; at: Point; scene: StageScene
 
 /** The sentence for a line that is being drawn. */
 function cuttingWords(cutting: { crossed: readonly string[]; group: readonly string[] | null }): string {
-  if (cutting.crossed.length === 0) return "draw across links to cut them";
+  if (cutting.crossed.length === 0) return "drag across links to cut them";
   if (cutting.group !== null) return `cut off ${cutting.group.join(" ")}`;
   return `cut ${plural(cutting.crossed.length, "link")}`;
 }

@@ -1,4 +1,6 @@
-/** The restart budget of one supervisor over time, in full: the strip, its words, every restart in it, and its ends. */
+/**
+ * One supervisor's restart intensity in detail: the period's strip, a summary, each restart, and the supervisor's exits.
+ */
 import { useId } from "react";
 import type { SupervisionFocus, SupervisionRow } from "../../../host/assigns/views.ts";
 import { formatTime } from "../../widgets/format.ts";
@@ -24,7 +26,7 @@ export function BudgetPanel({ supervisor, giveUps, select, drawTimeUs, playing }
   if (budget === null && giveUps.length === 0) return null;
   return (
     <section className="detail-part" aria-labelledby={titleId}>
-      <h3 id={titleId}>Restart budget of {label}</h3>
+      <h3 id={titleId}>Restart intensity of {label}</h3>
       {budget === null ? null : (
         <>
           <div className="budget-axis">
@@ -35,7 +37,7 @@ export function BudgetPanel({ supervisor, giveUps, select, drawTimeUs, playing }
               height={HEIGHT}
             />
             <span className="budget-axis-ends number" aria-hidden="true">
-              <span>window of {budget.periodS} s, by whole seconds</span>
+              <span>window of {budget.periodS} s, in whole seconds</span>
               <span>now</span>
             </span>
           </div>
@@ -44,7 +46,7 @@ export function BudgetPanel({ supervisor, giveUps, select, drawTimeUs, playing }
           <ul className="visually-hidden">
             {counting(budget).map((atUs) => (
               <li key={atUs}>
-                {formatTime(atUs)}, counts until {formatTime(countsUntilUs(atUs, budget.periodS))}
+                {formatTime(atUs)}, expires at {formatTime(countsUntilUs(atUs, budget.periodS))}
               </li>
             ))}
           </ul>

@@ -120,21 +120,21 @@ describe("what if", () => {
   });
   test("kills by default", () => {
     const { act } = renderLens();
-    expect(part("If agent_07 ends now").textContent).toContain("a permanent child is always restarted");
-    fireEvent.click(within(part("If agent_07 ends now")).getByRole("button", { name: "Kill agent_07" }));
+    expect(part("If agent_07 exits now").textContent).toContain("a permanent child is always restarted");
+    fireEvent.click(within(part("If agent_07 exits now")).getByRole("button", { name: "Kill agent_07" }));
     expect(act).toHaveBeenCalledWith({ kind: "kill_process", target: "<n4.17>", reason: "kill" });
   });
   test("asks with another reason, and ends with just that", () => {
     const { act, setParams } = renderLens();
     fireEvent.click(screen.getByRole("radio", { name: "shutdown" }));
     expect(setParams).toHaveBeenLastCalledWith({ at: AT, hover: null, reason: "shutdown" });
-    fireEvent.click(screen.getByRole("button", { name: "End agent_07 with shutdown" }));
+    fireEvent.click(screen.getByRole("button", { name: "Exit agent_07 with shutdown" }));
     expect(act).toHaveBeenCalledWith({ kind: "exit_process", target: "<n4.17>", reason: "shutdown" });
   });
   test("says what is wrong with a reason, and does nothing with it", () => {
-    renderLens({ focus: { ...focus, exit: { ...exit, problem: '"Oops" is no exit reason' } } });
-    expect(part("If agent_07 ends now").textContent).toContain("is no exit reason");
-    const buttons = within(part("If agent_07 ends now")).getAllByRole("button");
+    renderLens({ focus: { ...focus, exit: { ...exit, problem: '"Oops" is not an exit reason' } } });
+    expect(part("If agent_07 exits now").textContent).toContain("is not an exit reason");
+    const buttons = within(part("If agent_07 exits now")).getAllByRole("button");
     expect(buttons.map((button) => (button as HTMLButtonElement).disabled)).toEqual([true]);
   });
 });
@@ -150,21 +150,21 @@ describe("the past", () => {
     const lives = within(part("Incarnations of agent_07")).getAllByRole("listitem");
     expect(lives[0]?.textContent).toContain("alive");
     expect(lives[1]?.textContent).toContain("shutdown");
-    expect(lives[1]?.textContent).toMatch(/lived 799\sms, taken along by a sibling/);
+    expect(lives[1]?.textContent).toMatch(/lived 799\sms, stopped after a sibling exited/);
   });
   test("says when there is none", () => {
     renderLens({ focus: { ...focus, last: [], incarnations: [] } });
-    expect(part("What happened last").textContent).toContain("Nothing has ended");
+    expect(part("Last exit and restart").textContent).toContain("No exits under");
   });
 });
 
 describe("the budget over time", () => {
   test("stands in words beside the picture: used, next, and until when each restart counts", () => {
     renderLens();
-    const text = part("Restart budget of agent_sup").textContent ?? "";
+    const text = part("Restart intensity of agent_sup").textContent ?? "";
     expect(text).toContain("2 of 3 restarts used within 5 s, one left");
     expect(text).toContain("would make agent_sup give up");
-    expect(text).toMatch(/t\s11\.402\ss, counts until t\s17\.000\ss/);
+    expect(text).toMatch(/t\s11\.402\ss, expires at t\s17\.000\ss/);
   });
   test("places ticks by virtual time, and tells which still count", () => {
     const restartsUs = [5_500_000, 11_402_000];
@@ -172,7 +172,7 @@ describe("the budget over time", () => {
     if (row === undefined) throw new Error("no supervisor");
     const budget = { used: 1, max: 3, periodS: 5, restartsUs };
     renderLens({ rows: { ...tree.rows, [SUPERVISOR]: { ...row, budget } } });
-    const ticks = [...part("Restart budget of agent_sup").querySelectorAll<SVGElement>(".budget-tick")];
+    const ticks = [...part("Restart intensity of agent_sup").querySelectorAll<SVGElement>(".budget-tick")];
     expect(ticks.map((tick) => tick.dataset["counts"])).toEqual(["false", "true"]);
     const [left = 0, right = 0] = ticks.map((tick) => Number(tick.getAttribute("x")));
     expect(left).toBeLessThan(right);

@@ -1,7 +1,4 @@
-/**
- * What if: a reason to end with, what would follow from it, and the button that does it. The forecast is the worker's;
- * this only asks for it.
- */
+/** Chooses an exit reason, shows the worker's preview of its effects, and triggers the exit. */
 import { useId, useState } from "react";
 import type { ExitPreview, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
@@ -24,7 +21,7 @@ export function ExitPanel({ row, exit, reason, setReason, act }: ExitPanelProps)
   const titleId = useId();
   return (
     <section className="detail-part" aria-labelledby={titleId}>
-      <h3 id={titleId}>If {row.label} ends now</h3>
+      <h3 id={titleId}>If {row.label} exits now</h3>
       {row.pid === null ? (
         <p className="detail-empty">{emptyWords(row)}</p>
       ) : (
@@ -35,7 +32,7 @@ export function ExitPanel({ row, exit, reason, setReason, act }: ExitPanelProps)
             disabled={exit === null || exit.problem !== null}
             onPress={() => act(exitAction(row.pid ?? "", reason))}
           >
-            {reason === "killed" ? `Kill ${row.label}` : `End ${row.label} with ${reason}`}
+            {reason === "killed" ? `Kill ${row.label}` : `Exit ${row.label} with ${reason}`}
           </Button>
           <Forecast exit={exit} />
         </>
@@ -45,10 +42,10 @@ export function ExitPanel({ row, exit, reason, setReason, act }: ExitPanelProps)
 }
 
 function emptyWords(row: SupervisionRow): string {
-  if (row.kind === "node") return "Move to a process of the tree to see who would go down with it.";
+  if (row.kind === "node") return "Hover over or focus a process to see what its exit would stop or restart.";
   return row.state === "restarting"
-    ? "It has no process now: its supervisor is about to start it again."
-    : "It has ended and is not started again.";
+    ? "Not running: its supervisor is about to restart it."
+    : "It has exited and will not be restarted.";
 }
 
 interface ReasonChoiceProps {
@@ -62,7 +59,7 @@ function ReasonChoice({ reason, setReason }: ReasonChoiceProps) {
   const [other, setOther] = useState(isOther ? reason : "{shutdown, done}");
   return (
     <fieldset className="reasons">
-      <legend className="visually-hidden">Reason to end with</legend>
+      <legend className="visually-hidden">Exit reason</legend>
       {REASONS.map((one) => (
         <label key={one} className="reason data">
           <input type="radio" name={name} checked={reason === one} onChange={() => setReason(one)} />
@@ -72,11 +69,11 @@ function ReasonChoice({ reason, setReason }: ReasonChoiceProps) {
       <span className="reason-other">
         <label className="reason">
           <input type="radio" name={name} checked={isOther} onChange={() => setReason(other)} />
-          <span className="visually-hidden">Another reason</span>
+          <span className="visually-hidden">Custom reason</span>
         </label>
         <input
           className="reason-text data"
-          aria-label="Another reason, an atom or a tuple"
+          aria-label="Custom reason, an atom or a tuple"
           value={other}
           spellCheck={false}
           autoComplete="off"
@@ -93,15 +90,15 @@ function ReasonChoice({ reason, setReason }: ReasonChoiceProps) {
 }
 
 function Forecast({ exit }: { readonly exit: ExitPreview | null }) {
-  if (exit === null) return <p className="detail-empty">It has no process now.</p>;
+  if (exit === null) return <p className="detail-empty">It is not running.</p>;
   if (exit.problem !== null) return <p className="detail-problem">{exit.problem}</p>;
   return (
     <div className="forecast">
       <p className="detail-note">
         It {exitWords(exit)}. {exit.explanation}{" "}
         {exit.orderly
-          ? "Orderly: a transient child has done its work."
-          : "Abnormal: a transient child is restarted."}
+          ? "Normal exit: a transient child is not restarted."
+          : "Abnormal exit: a transient child is restarted."}
       </p>
       <ol className="forecast-lines">
         {exit.lines.map((line) => (

@@ -18,7 +18,7 @@ export function LivesPanel({ row, focus, select }: LivesPanelProps) {
     <section className="detail-part" aria-labelledby={titleId}>
       <h3 id={titleId}>Incarnations of {row.label}</h3>
       {lives.length === 0 ? (
-        <p className="detail-empty">Its start is no longer in the kept events.</p>
+        <p className="detail-empty">Its start is older than the retained events.</p>
       ) : (
         <ol className="lives">
           {lives.map((life) => (
@@ -26,7 +26,9 @@ export function LivesPanel({ row, focus, select }: LivesPanelProps) {
           ))}
         </ol>
       )}
-      {older > 0 && lives.length > 0 ? <p className="detail-note">{older} earlier are not kept.</p> : null}
+      {older > 0 && lives.length > 0 ? (
+        <p className="detail-note">{older} earlier ones are not retained.</p>
+      ) : null}
     </section>
   );
 }
@@ -59,7 +61,7 @@ function Life({ life, select }: { readonly life: Incarnation; readonly select: L
 }
 
 const ENDED = {
-  sibling: "taken along by a sibling",
-  supervisor: "ended with its supervisor",
-  node: "ended with its node",
+  sibling: "stopped after a sibling exited",
+  supervisor: "stopped with its supervisor",
+  node: "lost with its node",
 } as const;

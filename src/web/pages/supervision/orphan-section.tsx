@@ -39,9 +39,9 @@ export function OrphanSection({ assigns, selection, select, act }: OrphanSection
           <WarningSign /> {count === 1 ? "1 orphan" : `${count} orphans`}
         </h3>
         <p>
-          {count === 1 ? "This process has" : "These processes have"} no living supervisor: after a crash
-          nobody restarts
-          {count === 1 ? " it" : " them"}, at shutdown nobody stops {count === 1 ? "it" : "them"}.
+          {count === 1 ? "This process has" : "These processes have"} no live supervisor: after a crash
+          nothing restarts
+          {count === 1 ? " it" : " them"}, and at shutdown nothing stops {count === 1 ? "it" : "them"}.
         </p>
       </div>
       <ul className="orphans-list">

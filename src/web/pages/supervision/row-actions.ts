@@ -1,6 +1,6 @@
 /**
- * What can be done to a row from the tree. Suspend and resume are the inspector's (key P): only it knows whether a
- * process is suspended now.
+ * The actions on a tree row. Suspend and resume belong to the inspector (key P), which knows whether a process is
+ * suspended.
  */
 
 import type { SupervisionRow } from "../../../host/assigns/views.ts";

@@ -22,17 +22,15 @@ export function nextRestartWords(budget: RestartBudget, name: string): string {
   const { used, max, periodS } = budget;
   const oldest = counting(budget)[0];
   const recovers =
-    oldest === undefined
-      ? ""
-      : ` The oldest stops counting at ${formatTime(countsUntilUs(oldest, periodS))}.`;
+    oldest === undefined ? "" : ` The oldest expires at ${formatTime(countsUntilUs(oldest, periodS))}.`;
   if (used < max) {
     const more = max - used + 1;
     const words = more === 2 ? "the one after the next" : `${more} more`;
     return used === 0 && max > 1
       ? `${name} would give up at ${max + 1} restarts within ${periodS} s.`
-      : `The next restart fits; ${words} within the window would make ${name} give up.${recovers}`;
+      : `The next restart is allowed; ${words} within the period would make ${name} give up.${recovers}`;
   }
-  return `At the next one ${name} gives up: it stops its children and exits with reason shutdown.${recovers}`;
+  return `At the next restart ${name} gives up: it stops its children and exits with reason shutdown.${recovers}`;
 }
 
 /** Whether a supervisor is about to give up: at most one more restart, and at least one used. */
@@ -73,7 +71,7 @@ export function restartHint(restart: string): string {
 /** How much time a child gets to end by itself. */
 export function shutdownHint(shutdown: string): string {
   if (shutdown === "brutal_kill") return "brutal_kill: its supervisor stops it with exit(pid, kill)";
-  if (shutdown === "infinity") return "infinity: its supervisor waits until it has ended";
+  if (shutdown === "infinity") return "infinity: its supervisor waits until it has exited";
   return `shutdown ${shutdown}: its supervisor sends exit(pid, shutdown) and kills it after that time`;
 }
 
@@ -83,12 +81,12 @@ export function shutdownShort(shutdown: string): string {
   return ms !== undefined && Number(ms) % 1000 === 0 ? `${Number(ms) / 1000} s` : shutdown;
 }
 
-export const SIGNIFICANT_HINT = "significant: its end may end its supervisor, see auto_shutdown there";
+export const SIGNIFICANT_HINT = "significant: its exit can shut down its supervisor (see auto_shutdown)";
 
 export function autoShutdownHint(mode: string): string {
   return mode === "any_significant"
-    ? "auto_shutdown any_significant: ends when one significant child has ended and is not restarted"
-    : "auto_shutdown all_significant: ends when the last significant child has ended and is not restarted";
+    ? "auto_shutdown any_significant: shuts down when any significant child exits and is not restarted"
+    : "auto_shutdown all_significant: shuts down when the last significant child exits and is not restarted";
 }
 
 /** "3 restarts", "1 restart", "no restarts". */
@@ -103,8 +101,8 @@ export function ringsWords(lives: number, rings: string): string {
   const along = [...rings].filter((ring) => ring === RING.along).length;
   const own = rings.length - along;
   const parts = [
-    ...(own > 0 ? [`${own} after its own end`] : []),
-    ...(along > 0 ? [`${along} taken along`] : []),
+    ...(own > 0 ? [`${own} after its own exit`] : []),
+    ...(along > 0 ? [`${along} caused by another exit`] : []),
   ];
   const among = rings.length < lives - 1 ? "of the latest, " : "";
   return `${words}, incarnation ${lives}${parts.length === 0 ? "" : `; ${among}${parts.join(", ")}`}`;
@@ -119,7 +117,7 @@ interface MarkWords {
 
 /** What would become of a row. */
 export const MARK_WORDS: Readonly<Record<PreviewMark, MarkWords>> = {
-  ends: { short: "would end", full: "gone" },
+  ends: { short: "would exit", full: "gone" },
   stops: { short: "would stop", full: "stopped" },
   restarts: { short: "would restart", full: "restarted" },
   gives_up: { short: "would give up", full: "giving up" },

@@ -14,9 +14,9 @@ export function StoryPanel({ label, focus, select }: StoryPanelProps) {
   const steps = focus?.last ?? [];
   return (
     <section className="detail-part" aria-labelledby={titleId}>
-      <h3 id={titleId}>What happened last</h3>
+      <h3 id={titleId}>Last exit and restart</h3>
       {steps.length === 0 ? (
-        <p className="detail-empty">Nothing has ended at {label} as far as the kept events tell.</p>
+        <p className="detail-empty">No exits under {label} in the retained events.</p>
       ) : (
         <ol className="story">
           {steps.map((step) => (
@@ -40,7 +40,7 @@ function Step({ step, select }: { readonly step: StoryStep; readonly select: Sto
           <button
             type="button"
             className="detail-door"
-            title="Show this event and why it came"
+            title="Show this event and its causes"
             onClick={() => select(event)}
           >
             {step.text}

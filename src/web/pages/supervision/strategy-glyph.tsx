@@ -1,6 +1,6 @@
 /**
- * What a strategy takes along, drawn: three siblings in start order, the middle one dies (crossed); filled are those
- * that are restarted with it. A dashed fourth stands for children added at run time.
+ * A diagram of a restart strategy: of three siblings the middle one exits (crossed), and the filled ones restart with
+ * it. A dashed fourth stands for dynamic children.
  */
 
 type Mark = "dies" | "along" | "stays";

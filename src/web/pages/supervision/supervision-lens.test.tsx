@@ -117,7 +117,7 @@ describe("the tree grid", () => {
     renderLens({ assigns: { ...fixture, rows: { ...fixture.rows, [id]: row } } });
     expect(rowOf(id).querySelectorAll(".growth-ring")).toHaveLength(6);
     expect(rowOf(id).textContent).toContain(
-      "14 restarts, incarnation 15; of the latest, 6 after its own end, 2 taken",
+      "14 restarts, incarnation 15; of the latest, 6 after its own exit, 2 caused by another exit",
     );
     const along = [...rowOf(id).querySelectorAll(".growth-ring")].map((ring) =>
       ring.getAttribute("data-along"),
@@ -247,7 +247,7 @@ describe("orphans", () => {
   test("stand in their own section with what that means, and can be selected and killed", () => {
     const { select, act } = renderLens();
     const section = screen.getByRole("region", { name: "2 orphans" });
-    expect(section.textContent).toContain("after a crash nobody restarts them");
+    expect(section.textContent).toContain("after a crash nothing restarts them");
     fireEvent.click(within(section).getByRole("button", { name: "<n2.31>" }));
     expect(select).toHaveBeenCalledWith("<n2.31>");
     fireEvent.click(within(section).getByRole("button", { name: "Kill <n4.29>" }));

@@ -120,16 +120,13 @@ function roomOf(width: number): "phone" | "tight" | "normal" | "wide" {
 function NoRows({ filter, onClear }: { readonly filter: string; readonly onClear: () => void }) {
   if (filter.trim() === "") {
     return (
-      <EmptyState
-        title="No supervision tree yet"
-        reason="It grows as soon as the scenario has started its nodes."
-      />
+      <EmptyState title="No supervision tree yet" reason="It appears once the scenario starts its nodes." />
     );
   }
   return (
     <EmptyState
       title={`No row matches “${filter.trim()}”`}
-      reason="The filter looks at names, pids, states, strategies and exit reasons."
+      reason="The filter matches names, pids, states, strategies and exit reasons."
       action={{ label: "Clear the filter", onPress: onClear }}
     />
   );

@@ -49,18 +49,18 @@ export const COLUMNS = [
   "Restarts",
   "Pid",
   "Strategy",
-  "As a child",
-  "Restart budget",
+  "Child spec",
+  "Restart intensity",
   "Last exit",
   "Actions",
 ] as const;
 
 /** What the drawn marks of a column mean. */
 export const COLUMN_HINTS: Readonly<Partial<Record<(typeof COLUMNS)[number], string>>> = {
-  Restarts: "A ring for each restart, the newest outside; dashed where it was taken along",
-  Strategy: "Crossed: the child that dies; filled: the siblings that are restarted with it",
-  "As a child": "Restart type and shutdown time; sig: a significant child",
-  "Restart budget": "Restarts within the sliding window, of those allowed; now is at the right",
+  Restarts: "One ring per restart, newest outermost; dashed if another process’s exit caused it",
+  Strategy: "Crossed: the child that exits; filled: the siblings restarted with it",
+  "Child spec": "Restart type and shutdown time; sig: a significant child",
+  "Restart intensity": "Restarts in the current period, out of max_restarts; the newest is on the right",
 };
 
 export const TreeRow = memo(function TreeRow(props: TreeRowProps) {

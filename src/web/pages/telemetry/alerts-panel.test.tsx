@@ -77,11 +77,11 @@ test("a threshold is ordered once, and only when it is another number", () => {
 
 test("a rule says what it looks at, and for how long it waits", () => {
   renderPanel();
-  expect(screen.getByRole("rowheader").textContent).toBe("fairSlowest answers in 30 s, if it lasts 5 s");
+  expect(screen.getByRole("rowheader").textContent).toBe("fairSlowest answers over 30 s, for 5 s");
 });
 
 test("without an open alert nobody is called", () => {
   renderPanel({ open: [], lately: [{ id: "b", rule: "fair", subject: "all", raisedUs: 1, resolvedUs: 9 }] });
-  expect(screen.getByText("Nobody is called.")).toBeDefined();
-  expect(screen.getByText("Over lately")).toBeDefined();
+  expect(screen.getByText("No alerts are firing.")).toBeDefined();
+  expect(screen.getByText("Recently resolved")).toBeDefined();
 });

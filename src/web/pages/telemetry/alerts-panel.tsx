@@ -24,8 +24,8 @@ export function AlertsPanel({ alerts: { rules, open, lately }, select, act }: Al
   return (
     <section className="alerts" aria-label="Alerts">
       <div className="alerts-now">
-        <h3>Open now</h3>
-        {open.length === 0 ? <p className="alerts-none">Nobody is called.</p> : null}
+        <h3>Firing</h3>
+        {open.length === 0 ? <p className="alerts-none">No alerts are firing.</p> : null}
         <ul>
           {open.map((alert) => (
             <OpenAlert key={alert.id} alert={alert} select={select} act={act} />
@@ -33,8 +33,8 @@ export function AlertsPanel({ alerts: { rules, open, lately }, select, act }: Al
         </ul>
         {lately.length === 0 ? null : <Lately alerts={lately} />}
         <p className="alerts-incident">
-          <IncidentLink>Take a call yourself</IncidentLink>
-          <span className="alert-why">Something is wrong, and you have a few looks to find out what.</span>
+          <IncidentLink>Try an on-call incident</IncidentLink>
+          <span className="alert-why">Diagnose a fault with a limited number of checks.</span>
         </p>
       </div>
       <Rules rules={rules} act={act} />
@@ -61,11 +61,15 @@ function OpenAlert({ alert, select, act }: OpenAlertProps) {
       </p>
       <span className="alert-acts">
         {event === null ? null : (
-          <Button onPress={() => select(event)} hint="Show the call and what led to it">
+          <Button onPress={() => select(event)} hint="Show the alert and its causes">
             Why?<span className="visually-hidden"> {about}</span>
           </Button>
         )}
-        <Button onPress={() => act(silence)} disabled={isSilent} hint="No new call for this for five minutes">
+        <Button
+          onPress={() => act(silence)}
+          disabled={isSilent}
+          hint="Suppress notifications for this alert for five minutes"
+        >
           {isSilent ? "Silenced" : "Silence"}
           <span className="visually-hidden">: {about}</span>
         </Button>
@@ -77,7 +81,7 @@ function OpenAlert({ alert, select, act }: OpenAlertProps) {
 function Lately({ alerts }: { readonly alerts: readonly PastAlertRow[] }) {
   return (
     <details className="alerts-lately">
-      <summary>Over lately</summary>
+      <summary>Recently resolved</summary>
       <ul>
         {alerts.map(({ id, rule, subject, raisedUs, resolvedUs }) => (
           <li key={id}>
@@ -98,8 +102,8 @@ function Rules({ rules, act }: Pick<AlertsPanelProps, "act"> & { readonly rules:
         <thead>
           <tr>
             <th scope="col">Rule</th>
-            <th scope="col">Now</th>
-            <th scope="col">Calls</th>
+            <th scope="col">Current</th>
+            <th scope="col">Threshold</th>
           </tr>
         </thead>
         <tbody>
@@ -122,9 +126,9 @@ function Rules({ rules, act }: Pick<AlertsPanelProps, "act"> & { readonly rules:
 }
 
 function watchText({ title, windowS, forS, silentUntilUs }: AlertRuleRow): string {
-  const lasting = forS === 0 ? "" : `, if it lasts ${forS} s`;
-  const until = silentUntilUs === null ? "" : `, silent until ${formatTime(silentUntilUs)}`;
-  return `${title} in ${windowS} s${lasting}${until}`;
+  const lasting = forS === 0 ? "" : `, for ${forS} s`;
+  const until = silentUntilUs === null ? "" : `, silenced until ${formatTime(silentUntilUs)}`;
+  return `${title} over ${windowS} s${lasting}${until}`;
 }
 
 /** A time in the unit that suits it; anything else as it is measured. */

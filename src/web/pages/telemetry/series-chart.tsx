@@ -23,8 +23,7 @@ export function SeriesChart({ series, timeS }: SeriesChartProps) {
       data={data}
       empty={{
         title: "No sample yet",
-        reason:
-          "A sample is taken once per virtual second; the line begins with the first one that has a value.",
+        reason: "Metrics are sampled once per virtual second.",
       }}
     />
   );

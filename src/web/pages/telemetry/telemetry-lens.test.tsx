@@ -55,7 +55,7 @@ describe("the telemetry lens", () => {
     const parts = [...document.querySelectorAll("h2, figure, ul")];
     expect(parts.map((part) => part.getAttribute("aria-label") ?? part.textContent)).toEqual([
       ...["Consensus", "Commit latency", "Consensus metrics"],
-      ...["Runtime", "Messages handled", "Messages waiting", "Runtime metrics"],
+      ...["Runtime", "Messages handled", "Queued messages", "Runtime metrics"],
     ]);
   });
 
@@ -71,7 +71,7 @@ describe("the telemetry lens", () => {
 
   test("says when the first sample will come", () => {
     renderLens({ subsystems: [], cards: [], timeS: [], series: {}, alerts: null, incident: null });
-    expect(screen.getByText("Nothing measured yet")).toBeDefined();
+    expect(screen.getByText("No metrics yet")).toBeDefined();
   });
 });
 

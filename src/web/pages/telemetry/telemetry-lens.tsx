@@ -1,6 +1,5 @@
 /**
- * What the platform measures about itself, by subsystem: charts first, then a card per metric. All charts share one time
- * axis and one cursor, so that a dip in one is read against all others.
+ * The platform's metrics by subsystem: charts first, then a card per metric. All charts share one time axis and cursor.
  */
 import { useThrottled } from "../../charts/use-throttled.ts";
 import type { LensProps } from "../../lens.ts";
@@ -22,8 +21,8 @@ export function Lens({ assigns, select, act }: LensProps<"telemetry">) {
       {leadsWithAlerts ? alertsPanel : null}
       {subsystems.length === 0 ? (
         <EmptyState
-          title="Nothing measured yet"
-          reason="The telemetry process of each node reports once per virtual second. Let the run go on for a second."
+          title="No metrics yet"
+          reason="Each node reports telemetry once per virtual second. Let the run play for a second."
         />
       ) : null}
       {subsystems.map(({ title, seriesIds, cardIds }) => (

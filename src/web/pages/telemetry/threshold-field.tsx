@@ -33,7 +33,7 @@ export function ThresholdField({ rule: { rule, target, when, threshold, unit }, 
         type="text"
         inputMode="decimal"
         autoComplete="off"
-        aria-label={`${rule} calls ${when}, in ${unit}`}
+        aria-label={`${rule} fires ${when}, in ${unit}`}
         aria-invalid={!isNumber}
         value={text}
         onChange={(event) => setText(event.currentTarget.value)}

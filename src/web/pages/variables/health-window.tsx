@@ -10,7 +10,7 @@ export function HealthWindow({ watch }: { readonly watch: WatchRow }) {
   const { agents, reports, limit } = watch;
   return (
     <div className="health-window">
-      <span className="health-title">Guard</span>
+      <span className="health-title">Rollback guard</span>
       <span className="health-agents" aria-hidden="true">
         {Object.entries(agents).map(([agent, metrics]) => (
           <span key={agent} className="health-agent" title={`${agent}: ${metricsText(metrics)}`}>

@@ -69,14 +69,14 @@ function NoProposals({ filter, onClear }: { readonly filter: string; readonly on
     return (
       <EmptyState
         title={`No proposal for ${filter}`}
-        reason="Other variables have some; this one has not been questioned yet."
+        reason="Only other variables have proposals so far."
         action={{ label: "Show all variables", onPress: onClear }}
       />
     );
   return (
     <EmptyState
       title="No proposals yet"
-      reason="An agent proposes once its own measurements favour another value; each step from vote to use will be shown here. With “Propose a value” above you can be first."
+      reason="An agent makes a proposal when its measurements favour another value. To make one yourself, use “Propose a value” above."
     />
   );
 }

@@ -1,7 +1,4 @@
-/**
- * What a proposal is doing, in words and numbers: the stages of its pipeline, the majority it needs, and the story
- * of each agent. No markup here.
- */
+/** Text and numbers for a proposal: its stages, the majority it needs, and each agent's status. */
 import type { AgentStage, ProposalRow, WatchRow } from "../../../host/assigns/views.ts";
 import { formatDuration } from "../../widgets/format.ts";
 
@@ -41,11 +38,11 @@ export function statusSentence(proposal: ProposalRow): string {
     case "active":
       return proposal.watch === null
         ? "Active: agents are applying it"
-        : "Active: its guard waits for the agents' reports";
+        : "Active: the rollback guard is waiting for the agents' reports";
     case "settled":
-      return "Settled: every agent that is up applies it";
+      return "Settled: every live agent has applied it";
     case "rolled_back":
-      return "Rolled back: the earlier value is in force again";
+      return "Rolled back: the previous value is restored";
     case "rejected":
       return "Rejected by the vote";
     case "expired":
@@ -53,7 +50,7 @@ export function statusSentence(proposal: ProposalRow): string {
     case "withdrawn":
       return "Withdrawn by its proposer";
     case "stale":
-      return `Stale: version ${proposal.changes[0]?.baseVersion} was replaced first`;
+      return `Stale: version ${proposal.changes[0]?.baseVersion} was superseded first`;
   }
 }
 
@@ -68,7 +65,7 @@ export function votesSentence({ accept, reject, abstain, electorate }: ProposalR
 
 /** How far apart the agents have switched. */
 export function skewSentence(skewUs: number): string {
-  return skewUs === 0 ? "all at one instant" : `${formatDuration(skewUs)} between first and last`;
+  return skewUs === 0 ? "all at the same time" : `${formatDuration(skewUs)} between first and last`;
 }
 
 /** Where the window of a guarded change stands: reports, and complaints against those that take it back. */
@@ -77,7 +74,7 @@ export function watchSentence({ agents, limit, reports, complaints }: WatchRow):
   const given = all.reduce((sum, metrics) => sum + metrics.length, 0);
   const against = all.filter((metrics) => metrics.some((metric) => metric > limit)).length;
   const who = against === 1 ? "1 agent does" : `${against} agents do`;
-  return `${given} of ${all.length * reports} reports; ${who} clearly worse, ${complaints} take it back`;
+  return `${given} of ${all.length * reports} reports; ${who} clearly worse, ${complaints} trigger a rollback`;
 }
 
 /** How many agents have applied the proposal, of all that were asked. */
@@ -87,7 +84,7 @@ export function appliedCount(proposal: ProposalRow): { readonly applied: number;
 }
 
 const STAGE_WORDS: Readonly<Record<AgentStage["stage"], string>> = {
-  asked: "asked, has not answered",
+  asked: "has not voted yet",
   accept: "voted for it, has not applied it yet",
   reject: "voted against it",
   abstain: "abstained",

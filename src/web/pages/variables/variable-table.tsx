@@ -31,7 +31,7 @@ export function VariableTable({ assigns, shown, onShow, onPropose }: VariableTab
         <tr>
           <th scope="col">Variable</th>
           <th scope="col">Value</th>
-          <th scope="col">Start</th>
+          <th scope="col">Initial</th>
           <th scope="col">Version</th>
           <th scope="col">Allowed</th>
           <th scope="col">Applied by</th>
@@ -90,7 +90,7 @@ function VariableLine({ row, shown, open, onShow, onToggle }: LineProps) {
         <span className="variable-type">{row.type}</span>
       </th>
       <td className="variable-value data">{valueText(row.value)}</td>
-      <td data-title="start" className="data">
+      <td data-title="initial" className="data">
         {valueText(row.initialValue)}
       </td>
       <td data-title="version">{`v${row.version}`}</td>

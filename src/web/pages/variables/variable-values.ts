@@ -64,10 +64,11 @@ function parseByType(variable: VariableRow, text: string): ParsedValue {
 }
 
 function parseNumber({ type, min, max }: VariableRow, text: string): ParsedValue {
-  if (text === "") return refuse("Type a number.");
+  if (text === "") return refuse("Enter a number.");
   const value = Number(text.replace("−", "-"));
-  if (!Number.isFinite(value)) return refuse(`“${text}” is not a number; write it like 0.05 or 5e-2.`);
-  if (type === "integer" && !Number.isInteger(value)) return refuse("Type a whole number.");
+  if (!Number.isFinite(value))
+    return refuse(`“${text}” is not a number; enter a value such as 0.05 or 5e-2.`);
+  if (type === "integer" && !Number.isInteger(value)) return refuse("Enter a whole number.");
   if (min !== null && value < min) return refuse(`Too small: the lowest allowed value is ${valueText(min)}.`);
   if (max !== null && value > max)
     return refuse(`Too large: the highest allowed value is ${valueText(max)}.`);

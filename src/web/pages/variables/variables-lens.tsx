@@ -81,12 +81,12 @@ function NoVariables({ mayCome }: { readonly mayCome: boolean }) {
       {mayCome ? (
         <EmptyState
           title="No universal variables yet"
-          reason="They are registered once the cluster has a leader; then their values, and who votes on them, appear here."
+          reason="They are registered once the cluster has elected a leader."
         />
       ) : (
         <EmptyState
           title="This scenario has no universal variables"
-          reason="Its processes have nothing to agree on: no agents that train, propose and vote. In the learning cluster ten agents do."
+          reason="It has no agents that train, propose and vote. The learning cluster has ten."
           action={{ label: "Open the learning cluster", onPress: open }}
         />
       )}
@@ -118,7 +118,7 @@ function VariableCharts({ assigns, variable }: ChartsProps) {
           empty={{
             title: "No accuracy measured yet",
             reason:
-              "Each agent tests itself on examples it never trained on; the first point comes with the first test.",
+              "Each agent evaluates its model on held-out data; the chart starts with the first evaluation.",
           }}
           format={(value) => (value === null ? formatNumber(null) : value.toFixed(1))}
         />
@@ -150,8 +150,7 @@ function HistoryChart({
       height={150}
       empty={{
         title: `No history of ${variable.name} yet`,
-        reason:
-          "Its first version is drawn as soon as it has been recorded; every agreed change adds a step.",
+        reason: "Each accepted change adds a step to this chart.",
       }}
       format={(value) => (value === null ? formatNumber(null) : (choices?.[value] ?? valueText(value)))}
     />

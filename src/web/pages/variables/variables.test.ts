@@ -37,12 +37,12 @@ describe("parseProposal", () => {
     expect(parseProposal(variable(name), text)).toEqual({ ok: true, value });
   });
   test.each([
-    ["learning_rate", "", "Type a number."],
-    ["learning_rate", "fast", "“fast” is not a number; write it like 0.05 or 5e-2."],
+    ["learning_rate", "", "Enter a number."],
+    ["learning_rate", "fast", "“fast” is not a number; enter a value such as 0.05 or 5e-2."],
     ["learning_rate", "2", "Too large: the highest allowed value is 1."],
     ["learning_rate", "0.00001", "Too small: the lowest allowed value is 0.0001."],
     ["learning_rate", "0.025", "learning_rate is 0.025 already; propose another value."],
-    ["batch_size", "12.5", "Type a whole number."],
+    ["batch_size", "12.5", "Enter a whole number."],
     ["optimiser", "rmsprop", "Choose one of sgd, momentum, adam."],
     ["momentum_on", "maybe", "Choose true or false."],
   ])("%s refuses “%s” with a sentence", (name, text, message) => {
@@ -80,7 +80,7 @@ describe("a proposal in words", () => {
     );
   });
   test("says why a stale proposal had no chance", () => {
-    expect(statusSentence(proposal({ status: "stale" }))).toBe("Stale: version 1 was replaced first");
+    expect(statusSentence(proposal({ status: "stale" }))).toBe("Stale: version 1 was superseded first");
   });
   test.each([
     ["open", "now", "pending", "pending"],

@@ -35,12 +35,12 @@ export function VersionList({ assigns, variable, select, act }: VersionListProps
           >{`Roll back to v${rollbackTo}`}</Button>
         )}
         <Button onPress={() => act({ kind: isFrozen ? "release" : "freeze", target: name })}>
-          {isFrozen ? "Release" : "Freeze"}
+          {isFrozen ? "Unfreeze" : "Freeze"}
           <span className="visually-hidden">{` ${name}`}</span>
         </Button>
       </header>
       {isFrozen ? (
-        <p className="versions-frozen">Frozen: new proposals are refused until it is released.</p>
+        <p className="versions-frozen">Frozen: new proposals are refused until it is unfrozen.</p>
       ) : null}
       <ol className="version-list" ref={list}>
         {versions.slice(0, SHOWN).map((version) => (
@@ -82,8 +82,8 @@ function Why({ version, assigns, select }: WhyProps) {
 }
 
 function whyText({ rollback, proposal, version }: VersionRow, proposer: string | undefined): string {
-  if (proposal === null) return "start value";
-  if (rollback === null) return proposer === undefined ? "agreed" : `agreed, proposed by ${proposer}`;
-  const who = rollback.reason === "guard" ? "the guard" : "an operator";
-  return `${who} took v${version - 1} back: value of v${rollback.to}`;
+  if (proposal === null) return "initial value";
+  if (rollback === null) return proposer === undefined ? "accepted" : `accepted, proposed by ${proposer}`;
+  const who = rollback.reason === "guard" ? "the rollback guard" : "an operator";
+  return `${who} rolled back v${version - 1}: value of v${rollback.to}`;
 }

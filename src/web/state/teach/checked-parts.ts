@@ -37,7 +37,7 @@ export function writeParts(version: number, texts: readonly string[]): string {
 export function readParts(version: number, written: string): Parsed<readonly (string | null)[]> {
   const semicolon = new RegExp(SEMICOLON).exec(written);
   const match = /^(\d{1,3})\.(\d{1,3})$/.exec(decodeFully(written.slice(0, semicolon?.index)));
-  if (match === null) return { ok: false, error: "its first letters are damaged, or the link was cut off" };
+  if (match === null) return { ok: false, error: "its header is damaged, or the link was cut off" };
   if (Number(match[1]) > version)
     return { ok: false, error: "it was made by a newer version of this page; reload the page" };
   const body = semicolon === null ? "" : written.slice(semicolon.index + semicolon[0].length);

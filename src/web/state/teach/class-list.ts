@@ -1,5 +1,5 @@
 /**
- * What a class has answered: reads codes out of whatever text a teacher pastes, such as a whole chat, and counts.
+ * Extracts result codes from pasted text, such as a chat log, and tallies the answers.
  *
  * Invariants
  * - Every code counts, however many share a line. Its name may stand before it, after it, or on the line above or below.
@@ -57,7 +57,7 @@ export function readClass(sheet: Sheet, pasted: string): ClassList {
   const seen = new Set<string>();
   let repeated = 0;
   for (const [i, { line, text, codes }] of lines.entries()) {
-    if (codes.length === 0 && !nameLines.has(i)) misread.push({ line, text, why: "there is no code in it" });
+    if (codes.length === 0 && !nameLines.has(i)) misread.push({ line, text, why: "it contains no code" });
     for (const [k, { start, end, answers }] of codes.entries()) {
       const name = names[i]?.[k] ?? "";
       if (!answers.ok) {

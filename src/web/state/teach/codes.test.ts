@@ -108,7 +108,7 @@ describe("codes of students", () => {
           for (const wrong of [group.slice(0, at) + letter + group.slice(at + 1), swapped]) {
             if (wrong === group) continue;
             const read = readCode(given.sheet, groups.with(place, wrong));
-            expect(read).toEqual({ ok: false, error: `group ${place + 1} (${wrong}) is misread` });
+            expect(read).toEqual({ ok: false, error: `group ${place + 1} (${wrong}) has a typo` });
           }
         },
       ),
@@ -165,10 +165,10 @@ describe("a pasted class", () => {
     ]);
     expect(repeated).toBe(1);
     expect(misread.map(({ line, why }) => `${line}: ${why}`)).toEqual([
-      "5: there is no code in it",
-      expect.stringMatching(/^6: group 2 \(.{4}\) is misread$/),
+      "5: it contains no code",
+      expect.stringMatching(/^6: group 2 \(.{4}\) has a typo$/),
       expect.stringMatching(/^7: it has \d of \d groups; the end is missing$/),
-      expect.stringMatching(/^8: it belongs to other questions: it begins with/),
+      expect.stringMatching(/^8: it belongs to a different question set: it begins with/),
     ]);
   });
 

@@ -37,7 +37,7 @@ export function writeDeck(slides: readonly Slide[]): string {
 
 export function readDeck(text: string): Parsed<readonly (Slide | null)[]> {
   const parts = readParts(DECK_VERSION, text);
-  if (!parts.ok) return { ok: false, error: `The moments of this talk cannot be read: ${parts.error}.` };
+  if (!parts.ok) return { ok: false, error: `The slides of this talk cannot be read: ${parts.error}.` };
   return {
     ok: true,
     value: parts.value.slice(0, SLIDES_MAX).map((part) => (part === null ? null : readSlide(part))),

@@ -1,5 +1,5 @@
 /**
- * What a checked text may have been before a mail or chat program re-encoded it. The checksum picks the right one.
+ * Candidate originals of a text that a mail or chat app re-encoded. The checksum picks the right one.
  *
  * Invariant: only readings for which the text shows a sign are offered, and few, because each has a small chance of
  * passing the checksum by accident.

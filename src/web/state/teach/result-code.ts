@@ -61,8 +61,7 @@ export function readCode(sheet: Sheet, typed: readonly string[]): Parsed<readonl
   const written = data.slice(GROUP_DATA, GROUP_DATA + answerLetters);
   const isOurs =
     data.slice(GROUP_DATA + answerLetters) === sheetSeal(sheet, shapeOf(sheet).sealLetters, written);
-  if (!isOurs)
-    return { ok: false, error: foreignOr(sheet, groups[0] ?? "", "its groups do not fit each other") };
+  if (!isOurs) return { ok: false, error: foreignOr(sheet, groups[0] ?? "", "its checksum does not match") };
   let value = fromLetters(written);
   const answers = sheet.questions.toReversed().map((question) => {
     const choices = BigInt(choicesOf(question));
@@ -81,7 +80,7 @@ function damageOf(sheet: Sheet, groups: readonly string[], typed: readonly strin
     if (group.length !== GROUP_LENGTH)
       return `group ${i + 1} (${as}) has ${group.length} letters instead of ${GROUP_LENGTH}`;
     if (!isWholeGroup(group, i))
-      return foreignOr(sheet, groups[0] ?? "", `group ${i + 1} (${as}) is misread`);
+      return foreignOr(sheet, groups[0] ?? "", `group ${i + 1} (${as}) has a typo`);
   }
   if (groups.length === wanted) return undefined;
   const count = `it has ${groups.length} of ${wanted} groups`;
@@ -94,7 +93,7 @@ function foreignOr(sheet: Sheet, head: string, otherwise: string): string {
   if (head === ours || !isWholeGroup(head, 0)) return otherwise;
   if (LETTERS.indexOf(head[0] ?? "") > CODE_VERSION)
     return "it was made by a newer version of this page; reload the page";
-  return `it belongs to other questions: it begins with ${head}, codes of these with ${ours}`;
+  return `it belongs to a different question set: it begins with ${head}, but codes for this set begin with ${ours}`;
 }
 
 function headOf(sheet: Sheet): string {

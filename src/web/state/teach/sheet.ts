@@ -79,18 +79,18 @@ export function readSheet(text: string): Parsed<ReadSheet> {
 export function wholeSheet({ title, intro, questions }: ReadSheet): Parsed<Sheet> {
   const whole = questions.flatMap((question) => question ?? []);
   if (questions.length === 0)
-    return { ok: false, error: "This link holds no questions; it may have been cut off." };
+    return { ok: false, error: "This link contains no questions; it may have been cut off." };
   if (whole.length === questions.length)
     // Codes are sealed with the title too, so the teacher could not read one made without it.
     return title === null
-      ? { ok: false, error: "The title is damaged: a part of the link was changed on its way." }
+      ? { ok: false, error: "The title is damaged: part of the link was altered." }
       : { ok: true, value: { title, ...(intro && { intro }), questions: whole } };
   const damaged = questions.flatMap((question, i) => (question === null ? i + 1 : []));
   const which =
     damaged.length === 1
       ? `Question ${damaged[0]} of ${questions.length} is`
       : `Questions ${damaged.join(", ")} of ${questions.length} are`;
-  return { ok: false, error: `${which} damaged: a part of the link was changed or cut off on its way.` };
+  return { ok: false, error: `${which} damaged: part of the link was altered or cut off.` };
 }
 
 /** Two sheets with the same letters are the same, but for one in 32 to the power of `length`. */

@@ -17,7 +17,7 @@ const GRACE_US = 200_000;
 
 export const connectionsAgree: Checker = {
   id: "connections_agree",
-  title: "Both ends of a connection agree on it",
+  title: "Connection symmetry: both ends of a connection agree that it is up.",
   source: "Naming invariant N7",
   create: (world) => createConnectionChecking(world),
 };
@@ -51,7 +51,7 @@ function createConnectionChecking({ nodes }: WorldView): RunningChecker {
       const sinceUs = other === last.other ? last.sinceUs : nowUs;
       cell.value = { atUs: nowUs, other, sinceUs };
       if (other < 0 || nowUs - sinceUs <= GRACE_US) return undefined;
-      return `${node.name} takes itself for connected with n${other + 1}, which is down or does not`;
+      return `${node.name} considers itself connected to n${other + 1}, which is down or disagrees`;
     },
   });
 }

@@ -11,13 +11,13 @@ export { noOrphan };
 /** S2 and S3: after a restart is over, every child that must run does. */
 export const permanentChildrenRun = treeChecker({
   id: "permanent_children_run",
-  title: "Every permanent child of a live supervisor runs",
+  title: "Permanent children: every permanent child of a live supervisor is running.",
   source: "OTP supervisor, restart strategies (S2, S3)",
   problem({ children }, node) {
     for (const { id, pid, restart } of children) {
       if (restart !== "permanent" || (pid instanceof Pid ? node.find(pid) : pid) !== undefined) continue;
       const was = pid === undefined ? "it has no process" : `its pid ${pid.toString()} is dead`;
-      return `/${formatTerm(id, 40)} is permanent, but ${was} and no restart is under way on ${node.name}`;
+      return `/${formatTerm(id, 40)} is permanent, but ${was} and no restart is pending on ${node.name}`;
     }
     return undefined;
   },
@@ -26,18 +26,18 @@ export const permanentChildrenRun = treeChecker({
 /** S5: a supervisor that is alive has not used more restarts than its intensity allows within the period. */
 export const intensityKept = treeChecker({
   id: "restart_intensity",
-  title: "No supervisor outlives its restart intensity",
+  title: "Restart intensity: a supervisor that exceeds it terminates.",
   source: "OTP supervisor, maximum restart intensity (S5)",
   problem({ restartsUs, intensity }, node) {
     if (restartsUs.length <= intensity) return undefined;
-    return ` on ${node.name} lives on after ${restartsUs.length} restarts within its period; ${intensity} are allowed`;
+    return ` on ${node.name} is still alive after ${restartsUs.length} restarts within its period; ${intensity} are allowed`;
   },
 });
 
 /** S2: whoever is restarted takes along the siblings that were started after it, or all of them. */
 export const groupsRestart = treeChecker({
   id: "restart_group",
-  title: "One_for_all and rest_for_one restart the group",
+  title: "Restart strategy: one_for_all and rest_for_one restart the affected siblings.",
   source: "OTP supervisor, restart strategies (S2)",
   problem({ strategy, children }, node) {
     if (strategy !== "one_for_all" && strategy !== "rest_for_one") return undefined;
@@ -57,11 +57,11 @@ export const groupsRestart = treeChecker({
 /** S3: a temporary child is never started again. */
 export const temporaryStayAway = treeChecker({
   id: "temporary_children_stay_away",
-  title: "No temporary child is restarted",
+  title: "Temporary children: a temporary child is never restarted.",
   source: "OTP supervisor, restart types (S3)",
   problem({ children }, node) {
     const back = children.find(({ restart, restarts }) => restart === "temporary" && restarts > 0);
-    return back && `/${formatTerm(back.id, 40)} on ${node.name} is temporary and was restarted all the same`;
+    return back && `/${formatTerm(back.id, 40)} on ${node.name} is temporary but was restarted`;
   },
 });
 

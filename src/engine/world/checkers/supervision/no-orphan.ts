@@ -9,7 +9,7 @@ import { settledTrees } from "./settled.ts";
 
 export const noOrphan: Checker = {
   id: "no_orphan",
-  title: "Every process has a supervisor",
+  title: "No orphans: every process has a supervisor.",
   source: "OTP design principles, supervision trees (S13)",
   create(world) {
     const trees = settledTrees(world);
@@ -26,8 +26,7 @@ export const noOrphan: Checker = {
       look(node) {
         const orphan = orphansIn(node).find((process) => !isToHearOfIt(process));
         return (
-          orphan &&
-          `${orphan.label} ${orphan.pid.toString()} on ${node.name} is alive and nobody supervises it`
+          orphan && `${orphan.label} ${orphan.pid.toString()} on ${node.name} is alive but has no supervisor`
         );
       },
     });

@@ -19,7 +19,7 @@ const joinDeadHolders = censusReaders({ after: "rest", hasBirths: false }, () =>
 
 export const deadHoldNothing: Checker = {
   id: "dead_hold_nothing",
-  title: "A dead process holds no name",
+  title: "No stale registrations: a dead process holds no name.",
   source: "Naming invariant N2",
   create(world) {
     const dead = joinDeadHolders(world);

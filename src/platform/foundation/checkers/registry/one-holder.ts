@@ -18,7 +18,7 @@ const joinMisnamed = censusReaders({ after: "dirty", hasBirths: false }, () => f
 
 export const oneHolder: Checker = {
   id: "one_holder",
-  title: "A name has at most one living holder",
+  title: "Unique registration: a name belongs to at most one live process.",
   source: "Naming invariant N1",
   create(world) {
     const names = joinMisnamed(world);
@@ -66,7 +66,7 @@ function secondHolder(node: Node): string | undefined {
     for (const place of places) {
       const other = holders.get(place);
       if (other !== undefined) {
-        return `${place.join("/")} on ${node.name} has two living holders: ${other.toString()} and ${pid.toString()}`;
+        return `${place.join("/")} on ${node.name} is registered to two live processes: ${other.toString()} and ${pid.toString()}`;
       }
       holders.set(place, pid);
     }
@@ -78,7 +78,7 @@ function secondHolder(node: Node): string | undefined {
 function misnamed(node: Node): string | undefined {
   for (const [name, pid] of node.names) {
     const process = node.find(pid);
-    if (process === undefined) return `the name ${name} of ${node.name} is that of a dead process`;
+    if (process === undefined) return `the name ${name} on ${node.name} belongs to a dead process`;
     if (process.name !== name) {
       return `${pid.toString()} holds the name ${name} of ${node.name} and the name ${process.name ?? "none"}`;
     }

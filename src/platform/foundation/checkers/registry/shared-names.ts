@@ -16,7 +16,7 @@ const registries = serviceChanges(PROCESS_REGISTRY, readSharedNames);
 const replicasAgree = serviceChecker(
   {
     id: "registry_replicas_agree",
-    title: "Registries that have heard the same know the same names.",
+    title: "Registry convergence: replicas that received the same updates hold the same names.",
     source: "Naming invariant N5",
   },
   registries,
@@ -36,7 +36,7 @@ const replicasAgree = serviceChecker(
 const oneGivesWay = serviceChecker(
   {
     id: "registry_one_gives_way",
-    title: "Of two holders of one name all but the first give way when they meet.",
+    title: "Name conflict resolution: after a netsplit, only the earliest registration of a name survives.",
     source: "Naming invariant N6",
   },
   registries,

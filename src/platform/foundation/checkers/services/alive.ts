@@ -17,7 +17,8 @@ const membership = serviceChanges(MEMBERSHIP, readMembership);
 export const detectorRules = serverRule(
   {
     id: "detector_rules",
-    title: "Suspicion only grows in silence and ends with a new sign of life.",
+    title:
+      "Failure detector monotonicity: suspicion rises only during silence, and a new heartbeat resets it.",
     source: "Phi accrual failure detector (N10)",
   },
   detectors,
@@ -27,7 +28,7 @@ export const detectorRules = serverRule(
 export const deadIsFinal = serverRule(
   {
     id: "membership_order",
-    title: "Dead is final for an incarnation, and every suspicion has an end.",
+    title: "SWIM suspicion: dead is final for an incarnation, and every suspicion is resolved.",
     source: "SWIM §4.2 (N8, N9)",
   },
   membership,
@@ -37,7 +38,7 @@ export const deadIsFinal = serverRule(
 export const ownIncarnation = serviceChecker(
   {
     id: "membership_incarnation",
-    title: "Only a member itself takes a new incarnation.",
+    title: "SWIM incarnations: only a member itself increments its incarnation number.",
     source: "SWIM §4.2 (N8)",
   },
   membership,

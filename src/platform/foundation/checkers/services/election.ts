@@ -20,7 +20,7 @@ const elections = serviceChanges(ELECTION, readElection);
 export const oneLeaderPerTerm = serviceChecker(
   {
     id: "election_one_leader_per_term",
-    title: "A term names at most one leader, ever.",
+    title: "Election Safety (election service): each term has at most one leader.",
     source: "Leader election, E1",
   },
   elections,
@@ -42,7 +42,8 @@ export const oneLeaderPerTerm = serviceChecker(
 export const termsAndVotes = serviceChecker(
   {
     id: "election_terms_and_votes",
-    title: "On a node terms only rise, also across restarts, and a vote is not taken back.",
+    title:
+      "Monotonic terms (election service): a node's term never decreases and its vote never changes, even across restarts.",
     source: "Leader election, E2 and E3",
   },
   elections,
@@ -65,7 +66,7 @@ export const termsAndVotes = serviceChecker(
 export const oneLeaderAtATime = serviceChecker(
   {
     id: "election_one_leader",
-    title: "With leases, no two nodes lead at one instant.",
+    title: "Leader lease exclusivity: with leases, no two nodes lead at the same time.",
     source: "Leader election, E4",
   },
   elections,

@@ -29,7 +29,7 @@ const servers = serviceChanges(PRIMITIVES, readPrimitives);
 const tokensRise = serverRule(
   {
     id: "lock_tokens_rise",
-    title: "A lock goes to another holder only under a larger token.",
+    title: "Monotonic fencing tokens: each new lock holder gets a larger token.",
     source: "Naming invariant N3",
   },
   machines,
@@ -39,7 +39,7 @@ const tokensRise = serverRule(
 const oneHolder = serviceChecker(
   {
     id: "lock_one_holder",
-    title: "No two processes hold one lock, as long as clocks run alike.",
+    title: "Mutual exclusion: no two processes hold the same lock, given bounded clock drift.",
     source: "Leases (Gray and Cheriton 1989)",
   },
   servers,
@@ -63,7 +63,7 @@ const oneHolder = serviceChecker(
 const nobodyOverstays = serviceChecker(
   {
     id: "lock_lease",
-    title: "Nobody holds a lock beyond its lease.",
+    title: "Lease expiry: no process holds a lock beyond its lease.",
     source: "Leases (Gray and Cheriton 1989)",
   },
   servers,

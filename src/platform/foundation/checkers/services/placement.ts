@@ -19,7 +19,7 @@ const supervisors = serviceChanges(DISTRIBUTED_SUPERVISOR, readSupervision);
 export const epochsRise = serverRule(
   {
     id: "placement_epochs",
-    title: "A child of the cluster changes its node only with a larger epoch.",
+    title: "Failover epochs: a distributed child moves to another node only with a larger epoch.",
     source: "Distributed supervision, P1",
   },
   supervisors,
@@ -33,7 +33,7 @@ export const epochsRise = serverRule(
 export const oneCopy = serviceChecker(
   {
     id: "placement_one_copy",
-    title: "No child of the cluster runs twice.",
+    title: "Cluster singleton: no distributed child runs on two nodes at once.",
     source: "Distributed supervision, P2",
   },
   supervisors,
@@ -57,7 +57,7 @@ export const oneCopy = serviceChecker(
 export const nothingWithoutLease = serviceChecker(
   {
     id: "placement_lease",
-    title: "A node that has lost its lease runs no child of the cluster.",
+    title: "Self-fencing: a node that has lost its lease runs no distributed child.",
     source: "Distributed supervision, P3",
   },
   supervisors,
@@ -78,7 +78,7 @@ export const nothingWithoutLease = serviceChecker(
 export const noFencedCopy = serviceChecker(
   {
     id: "placement_fenced",
-    title: "After a partition heals, a node stops the copies that were restarted elsewhere.",
+    title: "Fencing after a partition: a node stops its children that were restarted elsewhere.",
     source: "Distributed supervision, P4",
   },
   supervisors,

@@ -16,7 +16,7 @@ const servers = serviceChanges(SHARED_DATA, readSharedData);
 const nothingForgotten = serverRule(
   {
     id: "shared_data_grows",
-    title: "What a node has heard of shared data it does not forget.",
+    title: "CRDT monotonicity: a replica never loses an update that it has merged.",
     source: "State-based CRDTs (N5)",
   },
   servers,
@@ -26,7 +26,7 @@ const nothingForgotten = serverRule(
 const countedOnce = serviceChecker(
   {
     id: "shared_data_counted_once",
-    title: "Nobody knows more of what an actor has counted than the actor itself.",
+    title: "CRDT counter validity: no replica has a higher count for an actor than the actor itself.",
     source: "State-based CRDTs (N5)",
   },
   servers,

@@ -7,7 +7,7 @@ import { raftComparison } from "./raft-checker.ts";
 export const boundedMemory = raftComparison(
   {
     id: "raft_memory_is_bounded",
-    title: "Logs, streams and uncommitted entries keep to their limits.",
+    title: "Bounded memory: logs, in-flight appends and uncommitted entries stay within their limits.",
     source: "Raft paper §7, dissertation §10.2",
     changeBits: CHANGE.role | CHANGE.streams | CHANGE.afterCommit,
   },
@@ -26,6 +26,6 @@ export const boundedMemory = raftComparison(
     const full = role.progress.find(({ inFlight }) => inFlight.length > config.inFlightAppendsMax);
     return full === undefined
       ? undefined
-      : `${node.name} has ${full.inFlight.length} appends on their way to n${full.peer + 1}`;
+      : `${node.name} has ${full.inFlight.length} appends in flight to n${full.peer + 1}`;
   },
 );

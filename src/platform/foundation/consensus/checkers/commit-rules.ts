@@ -11,7 +11,7 @@ import { raftChecker, raftComparison } from "./raft-checker.ts";
 export const commitDurable = raftChecker(
   {
     id: "raft_commit_durable",
-    title: "When an entry is first declared committed, a quorum has it on disk.",
+    title: "Quorum commit: an entry is committed only once a quorum has it on disk.",
     source: "Raft paper §5.3, §5.4",
     changeBits: CHANGE.decision,
   },
@@ -40,7 +40,7 @@ export const commitDurable = raftChecker(
 export const currentTermCommit = raftComparison(
   {
     id: "raft_current_term_commit",
-    title: "A leader commits by counting only up to an entry of its own term.",
+    title: "Current-term commit: a leader commits by counting replicas only for entries of its own term.",
     source: "Raft paper §5.4.2, figure 8",
     changeBits: CHANGE.decision,
   },

@@ -63,7 +63,7 @@ function currentReads(
           );
         committed.value = Math.max(committed.value, after.raft.commitIndex);
         if (stale === undefined || (by === "lease" && node.nowUs < wildUntilUs.value)) return undefined;
-        return `${node.name} answered a read after entry ${stale.index}; ${stale.floor} was committed when it was asked`;
+        return `${node.name} served a read at entry ${stale.index}; ${stale.floor} was committed when the read was requested`;
       },
     };
   };
@@ -84,12 +84,13 @@ function currentReads(
 
 export const indexReadsAreCurrent = currentReads("read_index", {
   id: "raft_index_reads_are_current",
-  title: "A read by read index shows everything that was committed when it was asked for.",
+  title: "Linearizable reads (ReadIndex): a read sees every entry committed before it was requested.",
   source: "Raft dissertation §6.4",
 });
 
 export const leaseReadsAreCurrent = currentReads("lease", {
   id: "raft_lease_reads_are_current",
-  title: "So does a read by lease, as long as the clocks keep to their bound.",
+  title:
+    "Linearizable reads (lease): a read sees every entry committed before it was requested, given bounded clock drift.",
   source: "Raft dissertation §6.4.1",
 });

@@ -20,13 +20,13 @@ export const RAFT_DEFECT_CASES: readonly DefectCase[] = [
     defect: "raft_small_quorum",
     checker: "raft_election_safety",
     seed: 47,
-    description: "One server too few is taken for a majority, in elections and in commits.",
+    description: "The quorum is one server too small, for both elections and commits.",
   },
   {
     defect: "raft_vote_lost_on_restart",
     checker: "raft_one_vote",
     seed: 5,
-    description: "A restarted server has forgotten whom it voted for in the running term.",
+    description: "A server does not persist its vote, so it can vote twice in a term after a restart.",
   },
   {
     defect: "raft_vote_ignores_log",
@@ -38,44 +38,42 @@ export const RAFT_DEFECT_CASES: readonly DefectCase[] = [
     defect: "raft_commit_without_quorum",
     checker: "raft_commit_durable",
     seed: 15,
-    description: "A leader declares an entry committed as soon as it has written it itself.",
+    description: "A leader commits an entry as soon as it is in its own log.",
   },
   {
     defect: "raft_no_consistency_check",
     checker: "raft_log_matching",
     seed: 47,
-    description: "A follower takes entries without checking that the entry before them is the leader's.",
+    description: "A follower appends entries without the AppendEntries consistency check.",
   },
   {
     defect: "raft_old_term_append_accepted",
     checker: "raft_no_truncation_below_commit",
     seed: 198,
-    description: "A follower takes entries from a leader of a term that is over.",
+    description: "A follower accepts entries from the leader of an old term.",
   },
   {
     defect: "raft_conflict_keeps_tail",
     checker: "raft_log_matching",
     seed: 1,
-    description: "A conflicting entry is replaced, but the entries behind it stay.",
+    description: "A conflicting entry is replaced, but the entries after it are not truncated.",
   },
   {
     defect: "raft_double_apply_on_retry",
     checker: "raft_exactly_once",
     seed: 29,
-    description: "Sessions are ignored: a command that was sent twice is performed twice.",
+    description: "Client sessions are ignored: a retried command is applied twice.",
   },
   {
     defect: "raft_snapshot_without_sessions",
     checker: "raft_snapshot_fidelity",
     seed: 2,
-    description:
-      "A snapshot leaves out the sessions: a command that was performed before it may be performed again.",
+    description: "Snapshots omit client sessions: a command applied before a snapshot may be applied again.",
   },
   {
     defect: "raft_snapshot_not_applied",
     checker: "raft_exactly_once",
     seed: 2,
-    description:
-      "A follower puts the leader's snapshot before its log, but its state machine stays as it was.",
+    description: "A follower installs the leader's snapshot in its log, but not in its state machine.",
   },
 ];

@@ -7,7 +7,7 @@ import { raftChecker } from "./raft-checker.ts";
 export const electionSafety = raftChecker(
   {
     id: "raft_election_safety",
-    title: "In every term at most one server ever leads.",
+    title: "Election Safety: at most one leader is elected in a term.",
     source: "Raft paper §5.2, figure 3",
     changeBits: CHANGE.role,
   },

@@ -90,7 +90,7 @@ class Expected {
 export const exactlyOnce = raftChecker(
   {
     id: "raft_exactly_once",
-    title: "A command is performed once, however often it is retried.",
+    title: "Exactly-once semantics: a command is applied once, however often it is retried.",
     source: "Raft paper §8, dissertation §6.3",
     changeBits: CHANGE.commit,
   },
@@ -109,7 +109,7 @@ export const exactlyOnce = raftChecker(
         }
         const right = expected.at(index);
         if (right === undefined || performed === right) return undefined;
-        return `${node.name} performed ${performed} commands up to entry ${index}; ${right} were asked for`;
+        return `${node.name} applied ${performed} commands up to entry ${index}; ${right} were requested`;
       },
     };
   },

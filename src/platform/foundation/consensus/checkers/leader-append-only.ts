@@ -7,7 +7,7 @@ import { raftComparison } from "./raft-checker.ts";
 export const leaderAppendOnly = raftComparison(
   {
     id: "raft_leader_append_only",
-    title: "A leader never deletes or overwrites entries of its own log.",
+    title: "Leader Append-Only: a leader never overwrites or deletes entries in its log.",
     source: "Raft paper §5.3, figure 3",
     changeBits: CHANGE.rewrite,
   },

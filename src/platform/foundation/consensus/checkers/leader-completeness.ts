@@ -23,7 +23,7 @@ interface Committed {
 export const leaderCompleteness = raftChecker(
   {
     id: "raft_leader_completeness",
-    title: "A new leader's log holds every entry that was declared committed in an earlier term.",
+    title: "Leader Completeness: a new leader's log contains every entry committed in an earlier term.",
     source: "Raft paper §5.4, figure 3",
     changeBits: CHANGE.role | CHANGE.decision,
   },

@@ -58,7 +58,7 @@ interface Stall {
 export function livenessOf(host: RaftHost): Checker {
   return {
     id: "raft_liveness",
-    title: `A running, connected majority elects a leader and commits within ${LIVENESS_TIMEOUTS} election timeouts.`,
+    title: `Liveness: a running, connected majority elects a leader and commits within ${LIVENESS_TIMEOUTS} election timeouts.`,
     source: "Raft paper §5.6, dissertation §4.2.2",
     create: (world) => watchLiveness(world, host),
   };

@@ -52,7 +52,8 @@ class Prefixes {
 export const logMatching = raftChecker(
   {
     id: "raft_log_matching",
-    title: "Logs that hold an entry of the same index and term are equal up to that entry.",
+    title:
+      "Log Matching: logs that contain an entry with the same index and term are identical up to that entry.",
     source: "Raft paper §5.3, figure 3",
     changeBits: CHANGE.log,
   },
@@ -74,7 +75,7 @@ export const logMatching = raftChecker(
         for (let index = from; index <= lastIndexOf(log); index++) {
           const entry = entryAt(log, index) as LogEntry;
           if (prefixes.agree(index, entry, termAt(log, index - 1) as number)) continue;
-          return `${node.name} has entry ${index} of term ${entry.term} behind other entries than another server had`;
+          return `${node.name} has entry ${index} of term ${entry.term} after a different log prefix than another server`;
         }
         return undefined;
       },

@@ -9,7 +9,7 @@ export const onePendingConfiguration = raftComparison(
   {
     id: "raft_one_pending_configuration",
     title:
-      "A leader changes the members only when the last change and an entry of its own term are committed.",
+      "Membership change safety: a leader starts a change only after the previous one and an entry of its own term are committed.",
     source: "Raft paper §6, dissertation §4.1 with the correction of 2015",
     changeBits: CHANGE.members,
   },
@@ -27,7 +27,8 @@ export const onePendingConfiguration = raftComparison(
 export const removedLeaderStepsDown = raftComparison(
   {
     id: "raft_removed_leader_steps_down",
-    title: "A leader that the committed configuration leaves out steps down with its next step.",
+    title:
+      "Removed leader steps down: a leader that is not in the committed configuration steps down at its next step.",
     source: "Raft paper §6",
     changeBits: CHANGE.role | CHANGE.members | CHANGE.afterCommit,
   },

@@ -7,7 +7,7 @@ import { raftComparison } from "./raft-checker.ts";
 export const indexOrder = raftComparison(
   {
     id: "raft_index_order",
-    title: "Applied ≤ committed ≤ last index, and neither of the first two goes back before a restart.",
+    title: "Index order: applied ≤ committed ≤ last index, and the first two decrease only on restart.",
     source: "Raft paper §5.3, figure 2",
     changeBits: CHANGE.rewrite | CHANGE.commit,
   },
@@ -30,7 +30,7 @@ export const indexOrder = raftComparison(
 export const noTruncationBelowCommit = raftComparison(
   {
     id: "raft_no_truncation_below_commit",
-    title: "An entry that a server knows to be committed is never removed from its log.",
+    title: "Committed entry durability: a server never removes an entry that it knows to be committed.",
     source: "Raft paper §5.4",
     changeBits: CHANGE.rewrite,
   },

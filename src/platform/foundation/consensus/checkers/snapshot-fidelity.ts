@@ -21,7 +21,7 @@ const taken = new WeakSet<Snapshot>();
 export const snapshotFidelity = raftChecker(
   {
     id: "raft_snapshot_fidelity",
-    title: "A snapshot holds exactly what applying its entries from the start gives.",
+    title: "Snapshot correctness: a snapshot equals the result of applying its entries from the start.",
     source: "Raft paper §7",
     changeBits: CHANGE.snapshot,
   },
@@ -43,7 +43,7 @@ export const snapshotFidelity = raftChecker(
         const wantedLast = known === undefined ? undefined : rightAt(last?.index);
         // By its digest a NaN equals itself.
         if (!isUnchanged(data, wanted, last?.data, wantedLast) && !hasSameDigest(data, wanted))
-          return `${node.name} has a snapshot at ${index} that its entries do not lead to`;
+          return `${node.name} has a snapshot at ${index} that does not match its entries`;
         taken.add(snapshot);
         if (index > (right.value[0]?.index ?? 0)) right.value = [snapshot, ...right.value.slice(0, 1)];
         return undefined;

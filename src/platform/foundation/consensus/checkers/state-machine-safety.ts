@@ -11,7 +11,7 @@ import { raftChecker } from "./raft-checker.ts";
 export const stateMachineSafety = raftChecker(
   {
     id: "raft_state_machine_safety",
-    title: "No two servers ever apply different entries at one index.",
+    title: "State Machine Safety: no two servers apply different entries at the same index.",
     source: "Raft paper §5.4.3, figure 3",
     changeBits: CHANGE.commit,
   },

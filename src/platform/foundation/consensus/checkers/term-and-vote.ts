@@ -27,7 +27,7 @@ function durableMetaOf({ disk }: Node): Meta | undefined {
 export const termMonotonic = raftChecker(
   {
     id: "raft_term_monotonic",
-    title: "The term on a server's disk never goes back.",
+    title: "Monotonic terms: a server's persisted term never decreases.",
     source: "Raft paper §5.1, figure 2",
     changeBits: CHANGE.role | CHANGE.disk,
   },
@@ -52,7 +52,7 @@ export const termMonotonic = raftChecker(
 export const oneVote = raftChecker(
   {
     id: "raft_one_vote",
-    title: "In one term a server votes for one candidate; a restart does not free the vote.",
+    title: "One vote per term: a server votes for at most one candidate in a term, even across restarts.",
     source: "Raft paper §5.2, figure 2",
     changeBits: CHANGE.role | CHANGE.disk,
   },

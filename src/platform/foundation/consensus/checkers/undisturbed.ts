@@ -17,7 +17,7 @@ const LATE_TIMEOUTS = 2;
 export const leaderUndisturbed = raftChecker(
   {
     id: "raft_leader_undisturbed",
-    title: "No server that comes back deposes a leader that a majority follows.",
+    title: "No disruptive servers: a rejoining server does not depose a leader that a majority follows.",
     source: "Raft dissertation §9.6",
     changeBits: CHANGE.role,
   },

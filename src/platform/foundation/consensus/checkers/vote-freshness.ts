@@ -19,7 +19,8 @@ function endOf({ durable }: RaftState): LogEnd {
 export const voteFreshness = raftChecker(
   {
     id: "raft_vote_freshness",
-    title: "A granted vote means that the candidate's log was at least as up to date as the voter's.",
+    title:
+      "Election restriction: a server votes only for a candidate whose log is at least as up to date as its own.",
     source: "Raft paper §5.4.1",
     changeBits: CHANGE.role,
   },
