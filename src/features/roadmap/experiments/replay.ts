@@ -1,14 +1,17 @@
-/** Runs one seed twice, in slices of different sizes, and compares the state hashes at each second. */
+/** Runs one seed twice, in slices of different sizes, with concurrent tests and a fault, and compares the state hashes. */
 
 import type { Experiment } from "../criteria/criterion.ts";
+import { QUIET_CLUSTER, resultsOf, totalOf } from "./test-results.ts";
 
 const SECONDS = 4;
 
-export const replay: Experiment<"differingHashes" | "events"> = {
+export const replay: Experiment<"differingHashes" | "events" | "tests" | "failures" | "foreignServers"> = {
   id: "replay",
   setup: {
-    parameters: { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 },
-    plan: "at 2 s: kill agent_01\nat 2500 ms: propose batch_size = 8",
+    parameters: QUIET_CLUSTER,
+    plan: `at 2 s: run the fixture tests on n1
+at 2 s: run the fixture tests on n2
+at 3 s: kill agent_01`,
   },
   measure(lab) {
     const [whole, sliced] = [lab.open(), lab.open()];
@@ -18,6 +21,13 @@ export const replay: Experiment<"differingHashes" | "events"> = {
       for (const beforeS of [0.75, 0.125, 0]) sliced.runTo(second - beforeS);
       if (whole.run.world.hash() !== sliced.run.world.hash()) differingHashes++;
     }
-    return { differingHashes, events: whole.run.world.events };
+    const results = resultsOf(whole, "fixture");
+    return {
+      differingHashes,
+      events: whole.run.world.events,
+      tests: totalOf(results, "runs"),
+      failures: totalOf(results, "failures"),
+      foreignServers: totalOf(results, "foreignServers"),
+    };
   },
 };
