@@ -1,0 +1,36 @@
+/** Opens a criterion's paired runs in Compare, and the tour as a talk. */
+
+import type { ComparisonActions } from "../../../web/compare/use-comparison.ts";
+import type { LensId } from "../../../web/pages/index.ts";
+import { compareStore } from "../../../web/state/compare-store.ts";
+import { runStore } from "../../../web/state/hooks.ts";
+import type { Session } from "../../../web/state/session.ts";
+import { type Address, writeAddress } from "../../../web/state/url-state.ts";
+import { beginTalk } from "../../../web/teach/talk.ts";
+import type { RoadmapAssigns, ShownRun } from "../view/assigns.ts";
+
+/** Seed 1 is the first sample of every criterion. */
+function addressOf({ parameters, inputs, atUs, page }: ShownRun): Address {
+  const lens = page as LensId;
+  return { scenario: "platform", seed: 1, lens, selection: null, atUs, untilUs: null, speed: null, inputs, parameters };
+}
+
+export async function openPairedRuns(
+  session: Session,
+  comparison: ComparisonActions,
+  shown: ShownRun,
+  stageOfB: number,
+): Promise<void> {
+  comparison.stop();
+  if (!(await session.openLink(addressOf(shown), false))) return;
+  compareStore.setState({ isOpen: true, isSideBySide: true });
+  await comparison.start({ kind: "parameter", name: "stage", value: stageOfB });
+}
+
+export function beginTour(session: Session, comparison: ComparisonActions, tour: RoadmapAssigns["tour"]): Promise<void> {
+  comparison.stop();
+  compareStore.setState({ isOpen: false });
+  const version = runStore.getState().engineVersion ?? undefined;
+  const slides = tour.map((stop) => ({ caption: stop.caption, hash: writeAddress(addressOf(stop), version) }));
+  return beginTalk(session, slides);
+}

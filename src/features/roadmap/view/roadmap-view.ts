@@ -1,0 +1,67 @@
+/** The Roadmap page: the running stage, and the criteria evaluated on the readings that the page has collected. */
+
+import { SECOND_US } from "../../../analysis/run/run.ts";
+import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { type LiveView, numberParam, type ViewParams } from "../../../host/live-view.ts";
+import { FLAGS, LAST_STAGE, platform, readStage } from "../../platform/index.ts";
+import { CRITERIA } from "../criteria/all.ts";
+import type { Criterion, ShownAt } from "../criteria/criterion.ts";
+import { evaluate, jobKey, planJobs, type Results } from "../measure/evaluate.ts";
+import { formatTarget, formatValue } from "../measure/format.ts";
+import { TOUR } from "../tour.ts";
+import type { Cell, Measurement, Report, ShownRun } from "./assigns.ts";
+
+const SEEDS_MAX = 100;
+
+export function createRoadmapView(): LiveView<"roadmap"> {
+  const tour = TOUR.map(({ caption, stage, ...shown }) => ({ caption, ...shownRun(shown, stage) }));
+  let last: { readonly params: ViewParams; readonly report: Report } | undefined;
+  return {
+    name: "roadmap",
+    render({ world }, _driving, params) {
+      if (last?.params !== params) last = { params, report: reportOf(params) };
+      return { running: readStage(world.nodes) ?? null, flags: FLAGS, report: last.report, tour };
+    },
+  };
+}
+
+function shownRun({ setup, seconds, page }: Required<ShownAt>, stage: number): ShownRun {
+  return {
+    parameters: { ...setup.parameters, stage },
+    inputs: setup.plan === "" ? [] : scriptOf(setup.plan, platform.actions),
+    atUs: Math.round(seconds * SECOND_US),
+    page,
+  };
+}
+
+function cellOf(criterion: Criterion, stage: number, seeds: number, results: Results): Cell | null {
+  const verdict = evaluate(criterion, { stage, flags: {} }, seeds, results);
+  if (verdict === undefined) return null;
+  const details = (criterion.details ?? []).map(({ unit }, at) => formatValue(verdict.details[at] ?? null, unit));
+  return { value: formatValue(verdict.value, criterion.unit), met: verdict.met, details };
+}
+
+function reportOf(params: ViewParams): Report {
+  const whole = (name: string, min: number, max: number, fallback: number): number =>
+    Math.min(max, Math.max(min, Math.round(numberParam(params, name, fallback))));
+  const [before, after] = [whole("before", 0, LAST_STAGE, 0), whole("after", 0, LAST_STAGE, LAST_STAGE)];
+  const seeds = whole("seeds", 1, SEEDS_MAX, 1);
+  const results = new Map(Object.entries((params["results"] ?? {}) as Measurement["results"]));
+  const rows = CRITERIA.map((criterion) => {
+    const { id, title, method, phase, kind, flags, details = [], experiment, shownAt } = criterion;
+    return {
+      ...{ id, title, method, phase, kind, flags },
+      target: formatTarget(criterion),
+      detailTitles: details.map((detail) => detail.title),
+      before: cellOf(criterion, before, seeds, results),
+      after: cellOf(criterion, after, seeds, results),
+      shown: shownRun({ setup: experiment.setup, ...shownAt }, before),
+    };
+  });
+  const planned = CRITERIA.flatMap((criterion) =>
+    [before, after].flatMap((stage) => planJobs([criterion], { stage, flags: {} }, seeds)),
+  );
+  const jobs = new Map(planned.map((job) => [jobKey(job), job]));
+  const missing = [...jobs].filter(([key]) => !results.has(key)).map(([key, job]) => ({ key, job }));
+  return { rows, jobs: jobs.size, missing };
+}
