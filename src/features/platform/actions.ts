@@ -16,6 +16,7 @@ import { nodeIndexOf } from "../../engine/world/faults/targets.ts";
 import { DATA_ACTIONS } from "./calls/actions.ts";
 import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest } from "./model/requests.ts";
 import { REGISTRY_ACTIONS } from "./registry/actions.ts";
+import { RUN_TESTS } from "./test-suites/action.ts";
 import { STAGE_ACTIONS } from "./stages/actions.ts";
 
 declare module "../../engine/world/faults/action.ts" {
@@ -136,5 +137,6 @@ export const ACTIONS: readonly ActionSpec[] = [
   }),
   ...STAGE_ACTIONS,
   ...DATA_ACTIONS,
+  RUN_TESTS,
   ...REGISTRY_ACTIONS,
 ];

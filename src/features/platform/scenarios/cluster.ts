@@ -71,6 +71,8 @@ import { createTeamMachines } from "../model/team-machine.ts";
 import { BENCH_EVENTS } from "../registry/events.ts";
 import { REGISTRY_BENCH } from "../registry/fixture.ts";
 import { BENCH_MODULES } from "../registry/modules.ts";
+import { TEST_RUNNER } from "../test-suites/result.ts";
+import { TEST_MODULES } from "../test-suites/runner.ts";
 import { flagsAtBoot } from "../stages/parameters.ts";
 import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
@@ -153,6 +155,7 @@ function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
     server(AGENT_MANAGER),
     agentLayer,
     server(COORDINATION_MONITOR),
+    server(TEST_RUNNER),
     server(REGISTRY_BENCH),
   ];
 }
@@ -227,6 +230,7 @@ export function clusterCode(given: Parameters, resources: Resources): readonly M
     ...CALL_MODULES,
     replicasModule,
     agentManagerModule,
+    ...TEST_MODULES,
     ...createShardModules("digits", train, shardCount(parameters)),
     createDatasetModule(VALIDATION_SET, heldOut),
   ];

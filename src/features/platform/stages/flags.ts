@@ -4,6 +4,7 @@ import { CALL_FLAGS } from "./call-flags.ts";
 import type { Flag } from "./flag.ts";
 import { OPERATIONS_FLAGS } from "./operations-flags.ts";
 import { REGISTRY_FLAGS } from "./registry-flags.ts";
+import { TESTING_FLAGS } from "./testing-flags.ts";
 import { SUPERVISION_FLAGS } from "./supervision-flags.ts";
 
 /** In order of phase. */
@@ -11,6 +12,7 @@ export const FLAGS: readonly Flag[] = [
   ...REGISTRY_FLAGS,
   ...CALL_FLAGS,
   ...SUPERVISION_FLAGS,
+  ...TESTING_FLAGS,
   ...OPERATIONS_FLAGS,
 ].sort((a, b) => a.phase - b.phase);
 

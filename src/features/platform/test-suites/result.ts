@@ -2,6 +2,7 @@
 
 import { type Blocking, type Context, type Mfa, receiveWithin, type Term } from "../../../engine/kernel/index.ts";
 import { taskAsync, taskAwait } from "../../../engine/otp/index.ts";
+import type { MessagesFor } from "../../../engine/world/messages.ts";
 import type { Catalogue } from "../../../platform/foundation/telemetry/index.ts";
 
 /** Module and registered name. */
@@ -32,6 +33,10 @@ export const TEST_EVENTS = {
     metadata: ["suite", "test", "verdict"],
   },
 } as const satisfies Catalogue;
+
+export const TEST_MESSAGES = {
+  "test.finished": { operator: "Test “{test}” of the {suite} suite: {verdict}." },
+} as const satisfies MessagesFor<typeof TEST_EVENTS>;
 
 export function report(ctx: Context, outcome: Outcome): void {
   ctx.send(TEST_RUNNER, ["outcome", outcome]);

@@ -1,0 +1,36 @@
+// Every value is measured: with one flag off alone, the criteria that depend on it fail.
+
+import { describe, expect, test } from "vitest";
+import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { FLAGS, LAST_STAGE } from "../platform/index.ts";
+import { CRITERIA } from "./criteria/all.ts";
+import type { Configuration, Criterion, Readings } from "./criteria/criterion.ts";
+import { evaluate, jobKey, planJobs } from "./measure/evaluate.ts";
+import { runJob } from "./measure/job.ts";
+import { CONTRASTS } from "./tour.ts";
+
+const host = { resources: optionsFor("platform", 1).resources, wallClockMs: () => 0 };
+const results = new Map<string, Readings>();
+
+function isMet(criterion: Criterion, configuration: Configuration): boolean | undefined {
+  for (const job of planJobs([criterion], configuration, 1))
+    if (!results.has(jobKey(job))) results.set(jobKey(job), runJob(job, host));
+  return evaluate(criterion, configuration, 1, results)?.met;
+}
+
+describe("on seed 1", { timeout: 180_000 }, () => {
+  test.each(CRITERIA)("$id is met at the last stage", (criterion) => {
+    expect(isMet(criterion, { stage: LAST_STAGE, flags: {} })).toBe(true);
+  });
+
+  test.each(FLAGS)("$id off alone fails the criteria that depend on it", ({ id }) => {
+    const dependents = CRITERIA.filter(({ flags }) => flags.includes(id));
+    expect(dependents).not.toEqual([]);
+    const stillMet = dependents.filter((one) => isMet(one, { stage: LAST_STAGE, flags: { [id]: false } }));
+    expect(stillMet.map((one) => one.id)).toEqual([]);
+  });
+
+  test.each(CONTRASTS)("the tour shows $criterion.id missed, then met", ({ criterion, stage }) => {
+    expect([stage - 1, stage].map((at) => isMet(criterion, { stage: at, flags: {} }))).toEqual([false, true]);
+  });
+});
