@@ -11,6 +11,7 @@ import { PAGES as of_parallel_search } from "../../features/parallel-search/ui/i
 import { PAGES as of_platform } from "../../features/platform/ui/index.ts";
 import { PAGES as of_raft } from "../../features/raft/ui/index.ts";
 import { PAGES as of_rate_limiting } from "../../features/rate-limiting/ui/index.ts";
+import { PAGES as of_roadmap } from "../../features/roadmap/ui/index.ts";
 import { PAGES as of_studies } from "../../features/studies/ui/index.ts";
 
 export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
@@ -25,5 +26,6 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "platform": of_platform,
   "raft": of_raft,
   "rate-limiting": of_rate_limiting,
+  "roadmap": of_roadmap,
   "studies": of_studies,
 };

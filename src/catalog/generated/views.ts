@@ -11,6 +11,7 @@ import { VIEWS as of_parallel_search } from "../../features/parallel-search/view
 import { VIEWS as of_platform } from "../../features/platform/view/index.ts";
 import { VIEWS as of_raft } from "../../features/raft/view/index.ts";
 import { VIEWS as of_rate_limiting } from "../../features/rate-limiting/view/index.ts";
+import { VIEWS as of_roadmap } from "../../features/roadmap/view/index.ts";
 import { VIEWS as of_studies } from "../../features/studies/view/index.ts";
 
 export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
@@ -25,5 +26,6 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "platform": of_platform,
   "raft": of_raft,
   "rate-limiting": of_rate_limiting,
+  "roadmap": of_roadmap,
   "studies": of_studies,
 };

@@ -16,8 +16,8 @@ import { nodeIndexOf } from "../../engine/world/faults/targets.ts";
 import { DATA_ACTIONS } from "./calls/actions.ts";
 import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest } from "./model/requests.ts";
 import { REGISTRY_ACTIONS } from "./registry/actions.ts";
-import { RUN_TESTS } from "./test-suites/action.ts";
 import { STAGE_ACTIONS } from "./stages/actions.ts";
+import { RUN_TESTS } from "./test-suites/action.ts";
 
 declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {

@@ -21,14 +21,7 @@ function contrast(id: string, stage: number, ...captions: Contrast["captions"]):
   return { criterion: ensure(criterion, `the tour names the unknown criterion ${id}`), stage, captions };
 }
 
-export const CONTRASTS: readonly Contrast[] = [
-  contrast(
-    "architectural_consistency",
-    3,
-    "x",
-    "y",
-  ),
-];
+export const CONTRASTS: readonly Contrast[] = [contrast("architectural_consistency", 3, "x", "y")];
 
 function stopsOf({ criterion: { experiment, shownAt }, stage, captions }: Contrast): TourStop[] {
   return captions.map((text, at) => {
@@ -48,7 +41,8 @@ at 14 s: apply stage 3`,
 
 export const TOUR: readonly TourStop[] = [
   {
-    caption: "From debt to production. At stage 0 the agents learn and all looks well, until something fails. Arrow keys turn, Space plays.",
+    caption:
+      "From debt to production. At stage 0 the agents learn and all looks well, until something fails. Arrow keys turn, Space plays.",
     stage: 0,
     setup: MIGRATION,
     seconds: 3.5,
@@ -56,14 +50,16 @@ export const TOUR: readonly TourStop[] = [
   },
   ...CONTRASTS.flatMap(stopsOf),
   {
-    caption: "The first run again: stages 1 to 4 were applied one by one, without a restart, while the agents trained.",
+    caption:
+      "The first run again: stages 1 to 4 were applied one by one, without a restart, while the agents trained.",
     stage: 0,
     setup: MIGRATION,
     seconds: 13,
     page: "overview",
   },
   {
-    caption: "A stage can be rolled back too: this run is at stage 3 again. Press Measure to check every criterion yourself.",
+    caption:
+      "A stage can be rolled back too: this run is at stage 3 again. Press Measure to check every criterion yourself.",
     stage: 0,
     setup: MIGRATION,
     seconds: 15,

@@ -71,10 +71,10 @@ import { createTeamMachines } from "../model/team-machine.ts";
 import { BENCH_EVENTS } from "../registry/events.ts";
 import { REGISTRY_BENCH } from "../registry/fixture.ts";
 import { BENCH_MODULES } from "../registry/modules.ts";
-import { TEST_RUNNER } from "../test-suites/result.ts";
-import { TEST_MODULES } from "../test-suites/runner.ts";
 import { flagsAtBoot } from "../stages/parameters.ts";
 import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
+import { TEST_RUNNER } from "../test-suites/result.ts";
+import { TEST_MODULES } from "../test-suites/runner.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
 
 export const VALIDATION_SET = "digits_held_out";

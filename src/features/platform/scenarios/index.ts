@@ -6,6 +6,7 @@ import { TEST_MESSAGES } from "../test-suites/result.ts";
 import { en } from "../text/en.ts";
 import { platform } from "./platform.ts";
 
-export const SCENARIOS: readonly Scenario[] = withMessages({ en: { ...FOUNDATION_MESSAGES, ...TEST_MESSAGES, ...en } }, [
-  platform,
-]);
+export const SCENARIOS: readonly Scenario[] = withMessages(
+  { en: { ...FOUNDATION_MESSAGES, ...TEST_MESSAGES, ...en } },
+  [platform],
+);

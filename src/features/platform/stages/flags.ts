@@ -4,8 +4,8 @@ import { CALL_FLAGS } from "./call-flags.ts";
 import type { Flag } from "./flag.ts";
 import { OPERATIONS_FLAGS } from "./operations-flags.ts";
 import { REGISTRY_FLAGS } from "./registry-flags.ts";
-import { TESTING_FLAGS } from "./testing-flags.ts";
 import { SUPERVISION_FLAGS } from "./supervision-flags.ts";
+import { TESTING_FLAGS } from "./testing-flags.ts";
 
 /** In order of phase. */
 export const FLAGS: readonly Flag[] = [

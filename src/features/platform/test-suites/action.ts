@@ -1,7 +1,12 @@
 /** Running a test suite on a node of the running platform. */
 
 import { type Node, sendFromOutside } from "../../../engine/kernel/index.ts";
-import { type ActionSpec, type Affected, choiceField, defineAction } from "../../../engine/world/faults/action-spec.ts";
+import {
+  type ActionSpec,
+  type Affected,
+  choiceField,
+  defineAction,
+} from "../../../engine/world/faults/action-spec.ts";
 import { nodeIndexOf } from "../../../engine/world/faults/targets.ts";
 import { SUITES, TEST_RUNNER } from "./result.ts";
 import { hasRoomForTests } from "./runner.ts";
@@ -27,7 +32,9 @@ export const RUN_TESTS: ActionSpec = defineAction({
   fields: [choiceField("suite", "Suite", SUITES)],
   phrases: [{ words: "run the {suite} tests on {target}" }],
   whySkipped: (world, { target }) =>
-    runnerNode(world, target) === undefined ? `the test runner of ${target} is down, or its queue is full` : undefined,
+    runnerNode(world, target) === undefined
+      ? `the test runner of ${target} is down, or its queue is full`
+      : undefined,
   apply(world, { target, suite }, inputSeq) {
     const node = runnerNode(world, target);
     if (node !== undefined) sendFromOutside(node, TEST_RUNNER, ["run", suite], inputSeq);

@@ -1,10 +1,24 @@
 /** Benchmarks of every service of the node, and of the cost of starting a task under a supervisor. */
 
-import { type Blocking, type Context, isTagged, type Module, type Pid, receive, receiveWithin, TIMEOUT } from "../../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  type Pid,
+  receive,
+  receiveWithin,
+  TIMEOUT,
+} from "../../../engine/kernel/index.ts";
 import { stopServer, taskAwait, taskSupervisor } from "../../../engine/otp/index.ts";
 import { CONSENSUS, readCurrent } from "../../../platform/foundation/consensus/index.ts";
 import { isFlagOn } from "../../../platform/foundation/feature-flags/index.ts";
-import { listEntries, PROCESS_REGISTRY, register, unregister } from "../../../platform/foundation/process-registry/index.ts";
+import {
+  listEntries,
+  PROCESS_REGISTRY,
+  register,
+  unregister,
+} from "../../../platform/foundation/process-registry/index.ts";
 import { tellService } from "../../../platform/foundation/service/index.ts";
 import { pidOf } from "./fixtures.ts";
 import { concurrently, report } from "./result.ts";
@@ -33,7 +47,12 @@ function* operate(ctx: Context, service: string): Blocking<boolean> {
 }
 
 /** In ms; null as soon as an operation fails. */
-function* timings(ctx: Context, operation: () => Blocking<boolean>, warmUp: number, count: number): Blocking<number[] | null> {
+function* timings(
+  ctx: Context,
+  operation: () => Blocking<boolean>,
+  warmUp: number,
+  count: number,
+): Blocking<number[] | null> {
   const taken: number[] = [];
   for (let i = 0; i < warmUp + count; i++) {
     const sinceUs = ctx.now();
@@ -55,7 +74,10 @@ function* benchmark(ctx: Context, baselines: Readonly<Record<string, Figures>>):
   const services = yield* listEntries(ctx, "services");
   if (!services.ok) report(ctx, { test: "Service discovery", verdict: "failed", figures: {} });
   for (const { key: test } of services.ok ? services.value : []) {
-    const work = Array.from({ length: clients }, () => [BENCHMARKS, "client", [test, warmUp, count]] as const);
+    const work = Array.from(
+      { length: clients },
+      () => [BENCHMARKS, "client", [test, warmUp, count]] as const,
+    );
     const taken = yield* concurrently<number[] | null>(ctx, work);
     if (taken.includes(null)) report(ctx, { test, verdict: "failed", figures: {} });
     else {
@@ -80,7 +102,11 @@ function* overhead(ctx: Context): Blocking<undefined> {
     [SUPERVISED_TASKS, supervised],
   ] as const) {
     const taken = yield* timings(ctx, operation, 0, SAMPLES);
-    report(ctx, { test, verdict: taken === null ? "failed" : "passed", figures: taken === null ? {} : summarize(taken) });
+    report(ctx, {
+      test,
+      verdict: taken === null ? "failed" : "passed",
+      figures: taken === null ? {} : summarize(taken),
+    });
   }
   yield* stopServer(ctx, supervisor);
 }

@@ -1,6 +1,13 @@
 /** Concurrent tests that each start a server and find it by name. They can leak the server, or see another test's. */
 
-import { type Blocking, type Context, exit, isTagged, type Module, type Pid } from "../../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  exit,
+  isTagged,
+  type Module,
+  type Pid,
+} from "../../../engine/kernel/index.ts";
 import {
   defineServer,
   dynamicSupervisor,
@@ -41,7 +48,11 @@ export function pidOf(result: StartResult): Pid {
 
 /** Under the supervisor, as ExUnit's `start_supervised!` does. */
 export function* startFixture(ctx: Context, supervisor: Pid): Blocking<Pid> {
-  const child = { id: FIXTURE, start: ["gen_server", "start_link", [FIXTURE, null, {}]], restart: "temporary" } as const;
+  const child = {
+    id: FIXTURE,
+    start: ["gen_server", "start_link", [FIXTURE, null, {}]],
+    restart: "temporary",
+  } as const;
   return pidOf(yield* dynamicSupervisor.startChild(ctx, supervisor, child));
 }
 
@@ -61,7 +72,10 @@ function* findsOwnServer(ctx: Context): Blocking<"own" | "foreign" | "none"> {
 }
 
 function* fixture(ctx: Context): Blocking<undefined> {
-  const tests = Array.from({ length: CONCURRENT_TESTS }, () => [FIXTURE_TESTS, "findsOwnServer", []] as const);
+  const tests = Array.from(
+    { length: CONCURRENT_TESTS },
+    () => [FIXTURE_TESTS, "findsOwnServer", []] as const,
+  );
   const found: string[] = [];
   for (let round = 0; round < ROUNDS; round++) found.push(...(yield* concurrently<string>(ctx, tests)));
   const failures = found.filter((one) => one !== "own").length;

@@ -3,7 +3,11 @@
 import type { Blocking, Context, Module } from "../../../engine/kernel/index.ts";
 import { dynamicSupervisor, stopServer } from "../../../engine/otp/index.ts";
 import { isFlagOn } from "../../../platform/foundation/feature-flags/index.ts";
-import { countEntries, listNamespaces, register } from "../../../platform/foundation/process-registry/index.ts";
+import {
+  countEntries,
+  listNamespaces,
+  register,
+} from "../../../platform/foundation/process-registry/index.ts";
 import { pidOf, startFixture } from "./fixtures.ts";
 import { report, sleep } from "./result.ts";
 import { slopeOf } from "./statistics.ts";

@@ -1,6 +1,12 @@
 /** The platform's test suites, and how a suite reports to the runner of its node. */
 
-import { type Blocking, type Context, type Mfa, receiveWithin, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  type Mfa,
+  receiveWithin,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import { taskAsync, taskAwait } from "../../../engine/otp/index.ts";
 import type { MessagesFor } from "../../../engine/world/messages.ts";
 import type { Catalogue } from "../../../platform/foundation/telemetry/index.ts";

@@ -19,7 +19,7 @@ type Style = (typeof STYLES)[number];
 
 const REPETITIONS = 40;
 /** A follower's read takes four hops of 13 ms on average, so this is usually enough. */
-const SLEEP_US = 60_000;
+const SLEEP_US = 55_000;
 const POLL_US = 20_000;
 const TIMEOUT_US = 1_000_000;
 

@@ -168,7 +168,8 @@ export const TESTING_CRITERIA: readonly Criterion[] = [
     target: { comparison: "<", value: 5 },
     flags: [],
     experiment: supervisionOverhead,
-    sample: ({ virtualMs, wallMs }) => (virtualMs === null || wallMs === null ? null : Math.max(virtualMs, wallMs)),
+    sample: ({ virtualMs, wallMs }) =>
+      virtualMs === null || wallMs === null ? null : Math.max(virtualMs, wallMs),
     combine: "max",
     details: [
       { reading: "virtualMs", title: "Virtual time", unit: "ms", combine: "max" },
@@ -179,7 +180,8 @@ export const TESTING_CRITERIA: readonly Criterion[] = [
   defineCriterion({
     id: "deterministic_execution",
     title: "Deterministic execution",
-    method: "Each seed runs twice under the same faults, in different slices. The state hashes are compared every second.",
+    method:
+      "Each seed runs twice under the same faults, in different slices. The state hashes are compared every second.",
     phase: "global",
     kind: "simulated",
     unit: "differing hashes",

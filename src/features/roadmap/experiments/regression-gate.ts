@@ -7,7 +7,14 @@ import { QUIET_CLUSTER, ratio, resultsOf } from "./test-results.ts";
 
 const METRICS = ["meanMs", "meanMarginMs", "medianMs", "p95Ms", "p99Ms", "p99HighMs"] as const;
 
-type Name = (typeof METRICS)[number] | "p99LowMs" | "wrongVerdicts" | "falseAlarms" | "caught" | "services" | "cellsFilled";
+type Name =
+  | (typeof METRICS)[number]
+  | "p99LowMs"
+  | "wrongVerdicts"
+  | "falseAlarms"
+  | "caught"
+  | "services"
+  | "cellsFilled";
 
 export const regressionGate: Experiment<Name> = {
   id: "regression_gate",

@@ -11,7 +11,7 @@ export const replay: Experiment<"differingHashes" | "events" | "tests" | "failur
     parameters: QUIET_CLUSTER,
     plan: `at 2 s: run the fixture tests on n1
 at 2 s: run the fixture tests on n2
-at 3 s: kill agent_01`,
+at 3 s: kill n1:agent_01`,
   },
   measure(lab) {
     const [whole, sliced] = [lab.open(), lab.open()];

@@ -20,7 +20,8 @@ function subscriptionsOn(node: Node): number {
 
 /** The least of each count over a second, which leaves out the platform's short-lived tasks and time-outs. */
 function censusUntil({ run, runTo }: ObservedRun, seconds: number): Census {
-  const sum = (count: (node: Node) => number): number => run.world.nodes.reduce((total, node) => total + count(node), 0);
+  const sum = (count: (node: Node) => number): number =>
+    run.world.nodes.reduce((total, node) => total + count(node), 0);
   const looks = Array.from({ length: LOOKS }, (_, look): Census => {
     runTo(seconds - WINDOW_S + (WINDOW_S * look) / LOOKS);
     return {
@@ -33,7 +34,14 @@ function censusUntil({ run, runTo }: ObservedRun, seconds: number): Census {
   return { processes: least("processes"), timers: least("timers"), subscriptions: least("subscriptions") };
 }
 
-type Name = keyof Census | "tests" | "processesBefore" | "wrongVerdicts" | "cleanSlope" | "leakySlope" | "baselineSlope";
+type Name =
+  | keyof Census
+  | "tests"
+  | "processesBefore"
+  | "wrongVerdicts"
+  | "cleanSlope"
+  | "leakySlope"
+  | "baselineSlope";
 
 export const testCleanup: Experiment<Name> = {
   id: "test_cleanup",

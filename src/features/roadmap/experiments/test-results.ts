@@ -5,7 +5,12 @@ import { readTests, type Suite, type TestResult } from "../../platform/index.ts"
 import type { ObservedRun } from "../criteria/criterion.ts";
 
 /** The agents train slowly, because these experiments are about the services under them. */
-export const QUIET_CLUSTER: Parameters = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs: 4_000 };
+export const QUIET_CLUSTER: Parameters = {
+  nodes: 3,
+  agentsPerNode: 1,
+  trialEveryTasks: 0,
+  taskEveryMs: 4_000,
+};
 
 export function resultsOf({ run }: ObservedRun, suite: Suite): readonly TestResult[] {
   return run.world.nodes.flatMap((node) => readTests(node).results).filter((one) => one.suite === suite);

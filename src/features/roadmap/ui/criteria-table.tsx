@@ -36,7 +36,12 @@ function Rows({ row, onCompare }: { readonly row: CriterionRow } & Pick<TablePro
     <tbody>
       <tr>
         <th scope="row">
-          <button type="button" className="roadmap-unfold" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          <button
+            type="button"
+            className="roadmap-unfold"
+            aria-expanded={isOpen}
+            onClick={() => setOpen(!isOpen)}
+          >
             {row.title}
           </button>
         </th>

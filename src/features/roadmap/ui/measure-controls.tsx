@@ -41,7 +41,9 @@ export function MeasureControls({ report: { rows, jobs, missing } }: { readonly 
       <progress aria-label="Experiments done" value={done} max={jobs} />
       <span className="number">{`${done} of ${jobs} experiments`}</span>
       <strong role="status">
-        {done === jobs ? `Criteria met: ${met("before")} before, ${met("after")} after, of ${rows.length}` : ""}
+        {done === jobs
+          ? `Criteria met: ${met("before")} before, ${met("after")} after, of ${rows.length}`
+          : ""}
       </strong>
       {problem === null ? null : <p role="alert">{problem}</p>}
     </div>

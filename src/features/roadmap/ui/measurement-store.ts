@@ -43,7 +43,8 @@ export async function measure(jobs: Report["missing"]): Promise<void> {
       if (reply.ok) {
         const { results } = measurementStore.getState().measurement;
         changeMeasurement({ results: { ...results, [key]: (reply.value as JobOutcome).result as Readings } });
-      } else measurementStore.setState({ problem: `The experiment ${job.experiment} failed: ${reply.error}` });
+      } else
+        measurementStore.setState({ problem: `The experiment ${job.experiment} failed: ${reply.error}` });
     }),
   );
   if (isCurrent()) cancelMeasurement();

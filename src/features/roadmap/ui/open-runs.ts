@@ -12,7 +12,17 @@ import type { RoadmapAssigns, ShownRun } from "../view/assigns.ts";
 /** Seed 1 is the first sample of every criterion. */
 function addressOf({ parameters, inputs, atUs, page }: ShownRun): Address {
   const lens = page as LensId;
-  return { scenario: "platform", seed: 1, lens, selection: null, atUs, untilUs: null, speed: null, inputs, parameters };
+  return {
+    scenario: "platform",
+    seed: 1,
+    lens,
+    selection: null,
+    atUs,
+    untilUs: null,
+    speed: null,
+    inputs,
+    parameters,
+  };
 }
 
 export async function openPairedRuns(
@@ -27,10 +37,17 @@ export async function openPairedRuns(
   await comparison.start({ kind: "parameter", name: "stage", value: stageOfB });
 }
 
-export function beginTour(session: Session, comparison: ComparisonActions, tour: RoadmapAssigns["tour"]): Promise<void> {
+export function beginTour(
+  session: Session,
+  comparison: ComparisonActions,
+  tour: RoadmapAssigns["tour"],
+): Promise<void> {
   comparison.stop();
   compareStore.setState({ isOpen: false });
   const version = runStore.getState().engineVersion ?? undefined;
-  const slides = tour.map((stop) => ({ caption: stop.caption, hash: writeAddress(addressOf(stop), version) }));
+  const slides = tour.map((stop) => ({
+    caption: stop.caption,
+    hash: writeAddress(addressOf(stop), version),
+  }));
   return beginTalk(session, slides);
 }

@@ -31,7 +31,11 @@ export function Lens({ assigns, act }: LensProps<"roadmap">): ReactNode {
       <Card
         title="Running system"
         hint="A stage applies without a restart"
-        action={<Button onPress={() => void beginTour(session, comparison, tour)}>Tour: From debt to production</Button>}
+        action={
+          <Button onPress={() => void beginTour(session, comparison, tour)}>
+            Tour: From debt to production
+          </Button>
+        }
       >
         {running === null ? (
           <p className="roadmap-note">No node of the platform is running.</p>

@@ -18,7 +18,8 @@ const PURPOSES: Readonly<Record<Suite, string>> = {
   waiting: "The same test by sleep, by poll and by event. A Raft follower shows the difference best.",
   fixture: "Concurrent tests that each start a server and look it up by name.",
   leak: "Cycles of start and stop. The test with the planted leak should fail.",
-  benchmark: "Times every service. A later run fails if its p99 is more than 5% above the first, beyond noise.",
+  benchmark:
+    "Times every service. A later run fails if its p99 is more than 5% above the first, beyond noise.",
   overhead: "Times bare spawns and supervised tasks.",
 };
 
@@ -49,10 +50,18 @@ const COLUMNS: readonly Column<Row>[] = [
   {
     title: "Verdict",
     value: ({ verdict }) => verdict,
-    render: ({ verdict }) => <span data-bad={verdict !== "passed"} className="roadmap-verdict">{verdict}</span>,
+    render: ({ verdict }) => (
+      <span data-bad={verdict !== "passed"} className="roadmap-verdict">
+        {verdict}
+      </span>
+    ),
     widthPx: 100,
   },
-  { title: "Figures", value: figuresOf, render: (row) => <span title={figuresOf(row)}>{figuresOf(row)}</span> },
+  {
+    title: "Figures",
+    value: figuresOf,
+    render: (row) => <span title={figuresOf(row)}>{figuresOf(row)}</span>,
+  },
   { title: "Run", value: ({ node, run, suite }) => `${node} #${run} ${suite}`, widthPx: 140 },
 ];
 
@@ -61,9 +70,14 @@ export function Lens({ assigns: { suites, nodes, queue, results }, act }: LensPr
   const [chosen, setChosen] = useState("");
   const target = nodes.includes(chosen) ? chosen : nodes[0];
   if (target === undefined)
-    return <EmptyState title="No test runner is running" reason="Each running node of the platform has one." />;
+    return (
+      <EmptyState title="No test runner is running" reason="Each running node of the platform has one." />
+    );
   return (
-    <Page label="Tests" lead="These suites run inside the simulation. The roadmap's flags decide how they are written.">
+    <Page
+      label="Tests"
+      lead="These suites run inside the simulation. The roadmap's flags decide how they are written."
+    >
       <Card title="Run a suite">
         <div className="roadmap-controls">
           <Choice label="Suite" value={suite} options={suites} onChoose={setSuite} />

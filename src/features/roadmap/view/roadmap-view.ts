@@ -37,7 +37,9 @@ function shownRun({ setup, seconds, page }: Required<ShownAt>, stage: number): S
 function cellOf(criterion: Criterion, stage: number, seeds: number, results: Results): Cell | null {
   const verdict = evaluate(criterion, { stage, flags: {} }, seeds, results);
   if (verdict === undefined) return null;
-  const details = (criterion.details ?? []).map(({ unit }, at) => formatValue(verdict.details[at] ?? null, unit));
+  const details = (criterion.details ?? []).map(({ unit }, at) =>
+    formatValue(verdict.details[at] ?? null, unit),
+  );
   return { value: formatValue(verdict.value, criterion.unit), met: verdict.met, details };
 }
 

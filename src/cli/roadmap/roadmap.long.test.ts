@@ -1,0 +1,38 @@
+import { spawnSync } from "node:child_process";
+import { describe, expect, it } from "vitest";
+
+function roadmap(options: string) {
+  return spawnSync(process.execPath, ["tools/cli.mjs", "roadmap", ...options.split(" ")], { encoding: "utf8" });
+}
+
+describe("roadmap", { timeout: 180_000 }, () => {
+  it("prints the same JSON on one thread and on two, and a missed criterion is no error", () => {
+    const [one, two] = [1, 2].map((threads) =>
+      roadmap(`--stage 2 --seeds 2 --only test_cleanup,leak_detection --threads ${threads} --json`),
+    );
+    expect(one?.status).toBe(0);
+    expect(two?.stdout).toBe(one?.stdout);
+    const row = { title: expect.any(String), kind: "simulated", samples: 2 };
+    expect(JSON.parse(one?.stdout ?? "")).toEqual({
+      stage: 2,
+      criteria: [
+        { ...row, id: "leak_detection", value: 0, target: "= 0 wrong verdicts", met: true },
+        { ...row, id: "test_cleanup", value: expect.any(Number), target: "= 0 leftovers", met: false },
+      ],
+    });
+  });
+
+  it("prints a table, and switches a flag against the stage", () => {
+    const { stdout } = roadmap("--seeds 1 --only leak_detection --off leak_slopes");
+    expect(stdout).toMatch(/leak_detection +simulated +1 +1 wrong verdicts += 0 wrong verdicts +NO/);
+    expect(stdout).toContain("Stage 4: 0 of 1 criteria met.");
+  });
+
+  it.each([
+    ["--stage 5", "--stage must be a whole number from 0 to 4"],
+    ["--only leak_detecton", "did you mean leak_detection?"],
+    ["--on leak_slopes --off leak_slopes", "both on and off"],
+  ])("refuses %s", (options, words) => {
+    expect(roadmap(options)).toMatchObject({ status: 2, stdout: "", stderr: expect.stringContaining(words) });
+  });
+});
