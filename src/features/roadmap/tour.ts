@@ -21,7 +21,50 @@ function contrast(id: string, stage: number, ...captions: Contrast["captions"]):
   return { criterion: ensure(criterion, `the tour names the unknown criterion ${id}`), stage, captions };
 }
 
-export const CONTRASTS: readonly Contrast[] = [contrast("architectural_consistency", 3, "x", "y")];
+export const CONTRASTS: readonly Contrast[] = [
+  contrast(
+    "switch_under_load",
+    1,
+    "Debt 1: the registry ignores its backends. An operator asks for another backend under load, and nothing changes.",
+    "The registry delegates. It writes to both backends, compares the reads and cuts over, without a failed lookup.",
+  ),
+  contrast(
+    "monitors_restart",
+    1,
+    "Debt 2: monitors are spawned without a supervisor. Some were killed, and they stay dead.",
+    "The same kills, under supervisors: every monitor is running again.",
+  ),
+  contrast(
+    "event_driven_tests",
+    2,
+    "The integration tests sleep, then look. They fail now and then on a healthy cluster.",
+    "The integration tests wait for the answer. They do not flake, and take less time.",
+  ),
+  contrast(
+    "primitives_supervised",
+    3,
+    "The helper processes of a vote crash once each. Nobody restarts them, and the proposal does not get through.",
+    "The helpers are supervised tasks. They restart, and the same proposal is decided.",
+  ),
+  contrast(
+    "test_isolation",
+    3,
+    "Concurrent tests share a namespace, and find each other's servers.",
+    "Each test has a namespace and a supervisor of its own. All pass, and leave nothing behind.",
+  ),
+  contrast(
+    "distributed_supervision",
+    4,
+    "n3 has crashed. Supervision is local, so its agent is gone until the node returns.",
+    "The same crash. A surviving node has restarted the agent from its replicated checkpoint.",
+  ),
+  contrast(
+    "automated_alerts",
+    4,
+    "A service has hung for seconds, and no alert says so.",
+    "The same hang fires one alert. Press Space: it resolves by itself when the service is back.",
+  ),
+];
 
 function stopsOf({ criterion: { experiment, shownAt }, stage, captions }: Contrast): TourStop[] {
   return captions.map((text, at) => {
