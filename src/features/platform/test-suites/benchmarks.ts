@@ -3,7 +3,6 @@
 import {
   type Blocking,
   type Context,
-  isTagged,
   type Module,
   type Pid,
   receive,
@@ -37,7 +36,7 @@ const TIMEOUT_US = 1_000_000;
 /** One operation without a lasting effect. Where a service has none, that is its health check. False if it failed. */
 function* operate(ctx: Context, service: string): Blocking<boolean> {
   if (service === CONSENSUS)
-    return isTagged(yield* readCurrent(ctx, { by: "read_index", timeoutUs: TIMEOUT_US }), "ok");
+    return (yield* readCurrent(ctx, { by: "read_index", timeoutUs: TIMEOUT_US }))[0] === "ok";
   if (service === PROCESS_REGISTRY) {
     const [namespace, key] = [BENCHMARKS, ctx.self.toString()];
     return (yield* register(ctx, { namespace, key })).ok && (yield* unregister(ctx, namespace, key)).ok;
