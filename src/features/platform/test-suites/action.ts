@@ -9,7 +9,7 @@ import {
 } from "../../../engine/world/faults/action-spec.ts";
 import { nodeIndexOf } from "../../../engine/world/faults/targets.ts";
 import { SUITES, TEST_RUNNER } from "./result.ts";
-import { hasRoomForTests } from "./runner.ts";
+import { hasRoomForTests } from "./read-tests.ts";
 
 declare module "../../../engine/world/faults/action.ts" {
   interface ActionsByKind {

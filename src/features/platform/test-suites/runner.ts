@@ -4,21 +4,19 @@ import {
   type Context,
   isTagged,
   type Module,
-  type Node,
   type Pid,
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { readServerState } from "../readings/team.ts";
 import { benchmarks } from "./benchmarks.ts";
 import { fixtureServer, fixtureTests } from "./fixtures.ts";
 import { leakTests } from "./leaks.ts";
+import { QUEUE_MAX } from "./read-tests.ts";
 import { type Outcome, SUITES, type Suite, TEST_RUNNER, type TestResult } from "./result.ts";
 import type { Figures } from "./statistics.ts";
 import { waitingTests } from "./waiting.ts";
 
 const RESULTS_KEPT = 100;
-const QUEUE_MAX = 12;
 
 /** Each has a function with the name of the suite. */
 const MODULE_OF: Readonly<Record<Suite, Module>> = {
@@ -83,19 +81,3 @@ const runner = defineServer<RunnerState>(TEST_RUNNER, {
 });
 
 export const TEST_MODULES: readonly Module[] = [runner, fixtureServer, ...new Set(Object.values(MODULE_OF))];
-
-export interface TestsReading {
-  /** The suite that is running, then those that wait. */
-  readonly queue: readonly Suite[];
-  /** Oldest first. */
-  readonly results: readonly TestResult[];
-}
-
-export function readTests(node: Node | undefined): TestsReading {
-  const { queue = [], results = [] } = readServerState<RunnerState>(node, TEST_RUNNER) ?? {};
-  return { queue, results };
-}
-
-export function hasRoomForTests(node: Node | undefined): boolean {
-  return node?.up === true && node.names.has(TEST_RUNNER) && readTests(node).queue.length < QUEUE_MAX;
-}
