@@ -1,6 +1,6 @@
 /** The output of `roadmap`, as JSON and as a table. */
 
-import { type Criterion, formatTarget, formatValue, type Verdict } from "../../features/roadmap/index.ts";
+import { type Criterion, formatTarget, formatValue, type Verdict } from "../../catalog/roadmap.ts";
 
 export interface Row {
   readonly criterion: Criterion;

@@ -2,7 +2,9 @@ import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 
 function roadmap(options: string) {
-  return spawnSync(process.execPath, ["tools/cli.mjs", "roadmap", ...options.split(" ")], { encoding: "utf8" });
+  return spawnSync(process.execPath, ["tools/cli.mjs", "roadmap", ...options.split(" ")], {
+    encoding: "utf8",
+  });
 }
 
 describe("roadmap", { timeout: 180_000 }, () => {

@@ -1,9 +1,8 @@
 /** `roadmap`: measures the roadmap's success criteria on the platform at one stage. */
 
 import { availableParallelism } from "node:os";
+import { evaluate, LAST_STAGE, planJobs, readRequest } from "../../catalog/roadmap.ts";
 import { ensure } from "../../engine/base/index.ts";
-import { LAST_STAGE } from "../../features/platform/index.ts";
-import { evaluate, planJobs, readRequest } from "../../features/roadmap/index.ts";
 import { fail, parseOptions, type Subcommand, wholeNumbers } from "../subcommand.ts";
 import { reportJson, reportTable } from "./report.ts";
 import { runJobs } from "./run-jobs.ts";

@@ -1,7 +1,7 @@
 /** Runs the roadmap's jobs on local worker threads. */
 
 import type { JobOutcome } from "../../analysis/experiments/order.ts";
-import { type Job, jobKey, orderOf, type Readings, type Results } from "../../features/roadmap/index.ts";
+import { type Job, jobKey, orderOf, type Readings, type Results } from "../../catalog/roadmap.ts";
 import { createExperimentPool } from "../../host/experiment-pool.ts";
 import { startExperimentThread } from "../experiments/threads.ts";
 import { startProgress } from "../progress.ts";

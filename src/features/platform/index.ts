@@ -1,7 +1,7 @@
 /** What other features may use of the platform: its scenario, stages and flags. */
 
 export { readBacklog, readCalls } from "./calls/read-calls.ts";
-export { readEventTotals, readHealth, readStoredEvents } from "./foundation/index.ts";
+export { readEventTotals, readHealth, readServices, readStoredEvents } from "./foundation/index.ts";
 export type { Ballot, Vote } from "./model/voting-policy.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { readAgents } from "./readings/agents.ts";
@@ -16,3 +16,7 @@ export { FLAGS, flagsAtStage } from "./stages/flags.ts";
 export type { StageReading } from "./stages/read-stage.ts";
 export { readStage } from "./stages/read-stage.ts";
 export { readCensus } from "./stages/read-supervision.ts";
+export { BARE_TASKS, SUPERVISED_TASKS } from "./test-suites/benchmarks.ts";
+export { CLEAN_CYCLES, LEAKY_CYCLES } from "./test-suites/leaks.ts";
+export { readTests } from "./test-suites/read-tests.ts";
+export { SUITES, type Suite, TEST_RUNNER, type TestResult } from "./test-suites/result.ts";

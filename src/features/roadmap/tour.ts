@@ -35,6 +35,12 @@ export const CONTRASTS: readonly Contrast[] = [
     "The same kills, under supervisors: every monitor is running again.",
   ),
   contrast(
+    "cqrs_reads",
+    2,
+    "Debt 3: every read is a blocking call. When a server stalls, all its readers stall with it.",
+    "Reads come from tables. The same stall delays no reader, at the price of slightly stale data.",
+  ),
+  contrast(
     "event_driven_tests",
     2,
     "The integration tests sleep, then look. They fail now and then on a healthy cluster.",

@@ -8,8 +8,8 @@ import {
   defineAction,
 } from "../../../engine/world/faults/action-spec.ts";
 import { nodeIndexOf } from "../../../engine/world/faults/targets.ts";
-import { SUITES, TEST_RUNNER } from "./result.ts";
 import { hasRoomForTests } from "./read-tests.ts";
+import { SUITES, TEST_RUNNER } from "./result.ts";
 
 declare module "../../../engine/world/faults/action.ts" {
   interface ActionsByKind {

@@ -1,12 +1,6 @@
 /** The test runner of a node: idle until a user asks for a suite, then runs one suite at a time and keeps the results. */
 
-import {
-  type Context,
-  isTagged,
-  type Module,
-  type Pid,
-  type Term,
-} from "../../../engine/kernel/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { benchmarks } from "./benchmarks.ts";
 import { fixtureServer, fixtureTests } from "./fixtures.ts";

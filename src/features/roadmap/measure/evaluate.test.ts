@@ -23,7 +23,12 @@ const criterion: Criterion = {
 function verdictOf(changes: Partial<Criterion>, seeds: number, values: readonly (number | null)[]) {
   const changed = { ...criterion, ...changes };
   const jobs = planJobs([changed], LAST, seeds).slice(0, values.length);
-  return evaluate(changed, LAST, seeds, new Map(jobs.map((job, at) => [jobKey(job), { ms: values[at] ?? null }])));
+  return evaluate(
+    changed,
+    LAST,
+    seeds,
+    new Map(jobs.map((job, at) => [jobKey(job), { ms: values[at] ?? null }])),
+  );
 }
 
 describe("a verdict", () => {
