@@ -9,6 +9,7 @@ import { DEFAULT_SCENARIO } from "./src/catalog/summaries.ts";
 import { firstPageOf } from "./src/web/pages/index.ts";
 import { assembled } from "./tools/assembly-plugin.mjs";
 import { chunkFileName, pageChunks, workerChunks } from "./tools/chunks.mjs";
+import { sandboxScript, typeService } from "./tools/code-plugins.mjs";
 import { contentSecurityPolicy, offline, styleInPage, workerAtOnce } from "./tools/page-plugins.mjs";
 
 /** The engine: plain TypeScript, without styles, pictures or JSX. */
@@ -26,6 +27,8 @@ export default defineConfig(({ isSsrBuild }) => ({
   plugins: [
     react(),
     assembled(),
+    sandboxScript({ optimization, checks }),
+    typeService(),
     styleInPage(),
     workerAtOnce(firstPageOf(DEFAULT_SCENARIO.id)),
     contentSecurityPolicy(),
@@ -33,11 +36,12 @@ export default defineConfig(({ isSsrBuild }) => ({
   ],
   worker: {
     format: "es",
-    plugins: () => [assembled()],
+    plugins: () => [assembled(), typeService()],
     rolldownOptions: {
       optimization,
       checks,
       output: {
+        entryFileNames: chunkFileName,
         chunkFileNames: chunkFileName,
         codeSplitting: { groups: workerChunks },
       },
@@ -46,6 +50,8 @@ export default defineConfig(({ isSsrBuild }) => ({
   build: {
     target: "es2022",
     manifest: true,
+    // Sizes are limited by the budget instead.
+    chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     // The package ships the page, so it ships the licences of the libraries in it.
     license: true,
     // Browsers that know module workers know module preload too.

@@ -65,6 +65,7 @@ const architecture: Architecture = {
   entryPoints: [
     "src/web/app/main.tsx",
     "src/host/sim.worker.ts",
+    "src/code/sandbox.worker.ts",
     "src/cli/main.ts",
     "src/index.ts",
     "src/api/otp.ts",

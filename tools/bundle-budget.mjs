@@ -7,6 +7,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { optionalParts } from "./chunks.mjs";
 import { root } from "./project.mjs";
 
 /** JavaScript of the first load, gzipped. 1 kB = 1000 bytes. */
@@ -109,9 +110,10 @@ export function weigh(dist) {
  *
  * @param {readonly Weight[]} weights
  * @param {readonly string[]} [features] ids
+ * @param {readonly { id: string, bytesMax: number }[]} [parts] the optional ones
  * @returns {{ title: string, bytes: number, bytesMax: number }[]}
  */
-export function budgets(weights, features = readdirSync(join(root, "src/features"))) {
+export function budgets(weights, features = readdirSync(join(root, "src/features")), parts = optionalParts) {
   /** @param {(weight: Weight) => boolean} isMeant */
   const sum = (isMeant) =>
     weights.filter(isMeant).reduce((total, weight) => total + weight.gzipBytes, 0) ||
@@ -128,6 +130,11 @@ export function budgets(weights, features = readdirSync(join(root, "src/features
       bytes: sum(({ feature }) => feature === id),
       bytesMax: featureBytesMax,
     })),
+    ...parts.map(({ id, bytesMax }) => ({
+      title: `Optional part ${id}`,
+      bytes: sum(({ file }) => file.startsWith(`assets/optional.${id}.`)),
+      bytesMax,
+    })),
   ];
 }
 
@@ -136,10 +143,11 @@ export function budgets(weights, features = readdirSync(join(root, "src/features
  *
  * @param {readonly Weight[]} weights
  * @param {readonly string[]} [features] ids
+ * @param {readonly { id: string, bytesMax: number }[]} [parts] the optional ones
  * @returns {{ text: string, withinBudget: boolean }}
  */
-export function budgetReport(weights, features) {
-  const limits = budgets(weights, features);
+export function budgetReport(weights, features, parts) {
+  const limits = budgets(weights, features, parts);
   const rows = weights
     .filter(({ first }) => first)
     .map(

@@ -54,7 +54,7 @@ describe("budgetReport", () => {
 
   it("limits the shared libraries together, and fails when there is none", () => {
     const within = (...sizes: number[]) =>
-      budgetReport([weight(1, true), ...sizes.map(vendor)], []).withinBudget;
+      budgetReport([weight(1, true), ...sizes.map(vendor)], [], []).withinBudget;
     expect([within(vendorBytesMax - 1, 1), within(vendorBytesMax, 1), within()]).toEqual([
       true,
       false,
@@ -63,8 +63,8 @@ describe("budgetReport", () => {
   });
 
   it("passes at the limit and fails one byte over it", () => {
-    expect(budgetReport([weight(firstLoadBytesMax, true), vendor(1)], []).withinBudget).toBe(true);
-    expect(budgetReport([weight(firstLoadBytesMax + 1, true), vendor(1)], []).withinBudget).toBe(false);
+    expect(budgetReport([weight(firstLoadBytesMax, true), vendor(1)], [], []).withinBudget).toBe(true);
+    expect(budgetReport([weight(firstLoadBytesMax + 1, true), vendor(1)], [], []).withinBudget).toBe(false);
   });
 
   it("limits each feature by itself, and fails one that matches no file", () => {
@@ -72,6 +72,7 @@ describe("budgetReport", () => {
       budgetReport(
         [weight(1000, true), vendor(1), ...more.map((one) => ({ ...weight(0, false), ...one }))],
         ["a", "b"],
+        [],
       ).withinBudget;
     const of = (feature: string, gzipBytes: number) => ({ feature, gzipBytes });
     expect(within(of("a", featureBytesMax), of("b", featureBytesMax))).toBe(true);
@@ -79,7 +80,18 @@ describe("budgetReport", () => {
     expect(within(of("a", 1))).toBe(false);
   });
 
+  it("limits each optional part, and fails one that matches no file", () => {
+    const editor = (gzipBytes: number) => ({
+      ...weight(gzipBytes, false),
+      file: "assets/optional.editor.a-x.js",
+    });
+    const within = (...sizes: number[]) =>
+      budgetReport([weight(1, true), vendor(1), ...sizes.map(editor)], [], [{ id: "editor", bytesMax: 10 }])
+        .withinBudget;
+    expect([within(9, 1), within(10, 1), within()]).toEqual([true, false, false]);
+  });
+
   it("does not call a page light when its entry was not found", () => {
-    expect(budgetReport([weight(1000, false), vendor(1)], []).withinBudget).toBe(false);
+    expect(budgetReport([weight(1000, false), vendor(1)], [], []).withinBudget).toBe(false);
   });
 });

@@ -34,13 +34,27 @@ export const pageChunks = [
 ];
 
 /**
- * The file name of a chunk. One that holds code of exactly one feature is named after it, which is how the bundle
+ * The large optional parts, each with the modules that mark its chunks and its budget in gzipped bytes. The service worker
+ * caches a part only after its first use (src/host/keep-offline.ts).
+ *
+ * @type {{ id: string, test: RegExp, bytesMax: number }[]}
+ */
+export const optionalParts = [
+  { id: "types", test: /\/@typescript\/|virtual:api-types|\/type-service\./, bytesMax: 1_300_000 },
+  { id: "editor", test: /\/src\/web\/editor\/|\/node_modules\/@codemirror\//, bytesMax: 220_000 },
+  { id: "sandbox", test: /virtual:sandbox-script/, bytesMax: 800_000 },
+];
+
+/**
+ * The file name of a chunk. One of an optional part is named after it. One that holds code of exactly one feature is named after it, which is how the bundle
  * budget weighs features.
  *
  * @param {{ moduleIds: readonly string[] }} chunk
  * @returns {string}
  */
 export function chunkFileName({ moduleIds }) {
+  const part = optionalParts.find(({ test }) => moduleIds.some((id) => test.test(id)));
+  if (part !== undefined) return `assets/optional.${part.id}.[name]-[hash].js`;
   const features = new Set(moduleIds.flatMap((id) => /\/src\/features\/([^/]+)\//.exec(id)?.[1] ?? []));
   return features.size === 1
     ? `assets/feature.${[...features][0]}.[name]-[hash].js`

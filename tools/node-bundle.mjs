@@ -37,7 +37,8 @@ export async function bundleForNode(folder, { entries = {}, sourcemap }) {
       emptyOutDir: true,
       copyPublicDir: false,
       manifest: false,
-      license: false,
+      // The bundle holds the libraries that load users' code.
+      license: { fileName: "LICENSES.md" },
       minify: false,
       sourcemap,
       target: "node20",

@@ -13,6 +13,8 @@ const policy = [
   "default-src 'none'",
   "script-src 'self' SCRIPTS",
   "worker-src 'self'",
+  // The sandbox for users' code.
+  "frame-src 'self'",
   // Pictures that are exported carry their style with them.
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data: blob:",
@@ -179,9 +181,12 @@ export function serviceWorkerFor(folder) {
   const hash = createHash("sha256");
   for (const file of [...files, "index.html"]) hash.update(file).update(readFileSync(join(folder, file)));
   const version = hash.digest("hex").slice(0, 16);
+  const optional = files.filter((file) => file.startsWith("assets/optional."));
+  const precached = files.filter((file) => !optional.includes(file));
   return readFileSync(serviceWorker, "utf8")
     .replace('const version = "development";', `const version = "${version}";`)
-    .replace('const files = ["./"];', `const files = ${JSON.stringify(["./", ...files], null, 1)};`);
+    .replace('const optionalFiles = [""];', `const optionalFiles = ${JSON.stringify(optional, null, 1)};`)
+    .replace('const files = ["./"];', `const files = ${JSON.stringify(["./", ...precached], null, 1)};`);
 }
 
 /** @returns {import("vite").Plugin} */

@@ -148,6 +148,12 @@ describe("service worker of a folder", () => {
     expect(serviceWorkerFor(folder)).toContain('const files = [\n "./",\n "assets/a.js",\n "icon.svg"\n]');
   });
 
+  test("does not precache optional parts", () => {
+    write("assets/optional.editor.b.js", "b");
+    expect(serviceWorkerFor(folder)).toContain('const files = [\n "./",\n "assets/a.js",\n "icon.svg"\n]');
+    expect(serviceWorkerFor(folder)).toContain('const optionalFiles = [\n "assets/optional.editor.b.js"\n]');
+  });
+
   test("is another version when any file changes, and the same when none does", () => {
     const before = versionOf(serviceWorkerFor(folder));
     expect(before).toBeDefined();

@@ -6,10 +6,12 @@
 //   version whose cache is broken: its page cannot start, so it could never send the message.
 // - Only the page and the files of a build are answered; everything else in the folder goes to the network.
 //
-// The build replaces the two constants (tools/page-plugins.mjs).
+// The build replaces the three constants (tools/page-plugins.mjs).
 const version = "development";
 /** Paths relative to this file. */
 const files = ["./"];
+/** Not precached: a part is added when the page says that it has used it. */
+const optionalFiles = [""];
 
 /**
  * The parts of a service worker's global scope that are used here.
@@ -34,6 +36,8 @@ scope.addEventListener("activate", (event) => event.waitUntil(activate()));
 
 scope.addEventListener("message", (event) => {
   if (event.data === "activate") void scope.skipWaiting();
+  const parts = /** @type {{ keep?: unknown } | null} */ (event.data)?.keep;
+  if (Array.isArray(parts)) event.waitUntil(keep(parts));
 });
 
 scope.addEventListener("fetch", (event) => {
@@ -58,6 +62,18 @@ async function install() {
   await cache.put("./", page);
   const [oldest] = await otherVersions();
   if (oldest?.isBroken) await scope.skipWaiting();
+}
+
+/** @param {readonly string[]} parts */
+async function keep(parts) {
+  const cache = await caches.open(name);
+  const wanted = optionalFiles.filter((file) =>
+    parts.some((part) => file.startsWith(`${hashedFolder}optional.${part}.`)),
+  );
+  // A file that fails is asked for again at the next use.
+  await Promise.allSettled(
+    wanted.map(async (file) => (await cache.match(file, { ignoreVary: true })) ?? cache.add(file)),
+  );
 }
 
 async function activate() {

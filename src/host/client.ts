@@ -9,15 +9,12 @@
  */
 
 import type { InputRecord } from "../engine/world/input.ts";
-import type { Journal } from "../engine/world/journal.ts";
 import type { RunAssigns, TimelineAssigns, ViewName } from "./assigns/views.ts";
+import type { Client, ClientOptions, ClientStatus } from "./client-types.ts";
 import { applyPatch } from "./diff.ts";
 import { knownBranches } from "./known-branches.ts";
 import {
   type Action,
-  type ExportFile,
-  type FrameMessage,
-  type HaltMessage,
   type Hello,
   type MountRequest,
   type OpenRequest,
@@ -25,52 +22,20 @@ import {
   PROTOCOL_VERSION,
   type Reply,
   type RunSettings,
-  type Transport,
 } from "./protocol.ts";
+import { codeIn } from "./user-code.ts";
 import { type Call, createLink, type Patience, type WorkerLike, type WorkerLink } from "./worker-link.ts";
 
-/** How the worker is doing. `cause` is a sentence; `lastEvents` is what the page still knows, newest last. */
-export type ClientStatus =
-  | { readonly kind: "live" }
-  | { readonly kind: "unresponsive"; readonly cause: string; readonly lastEvents: readonly string[] }
-  | { readonly kind: "lost"; readonly cause: string; readonly lastEvents: readonly string[] };
-
-export interface ClientOptions {
-  readonly startWorker: () => WorkerLike;
-  /** Calls back when the page has painted what it holds now. */
-  readonly afterPaint: (callback: () => void) => void;
-  readonly onFrame: (frame: FrameMessage) => void;
-  readonly onHalt: (halt: HaltMessage) => void;
-  readonly onStatus: (status: ClientStatus) => void;
-  /** Deadline of every request in milliseconds. */
-  readonly deadlineMs?: number;
-}
-
-export interface Client {
-  /** Starts a worker (replacing one that runs) and agrees on the protocol. */
-  start(): Promise<Reply<Hello>>;
-  /** Opens a run and shows these views of it. May be asked before the worker has answered `start`. */
-  open(request: OpenRequest, views?: readonly MountRequest[]): Promise<Reply>;
-  transport(command: Transport): Promise<Reply>;
-  act(action: Action, forUs?: number): Promise<Reply<InputRecord>>;
-  /** Makes these the inputs that are to come, instead of those there are. */
-  plan(coming: readonly InputRecord[]): Promise<Reply>;
-  mount(request: MountRequest): Promise<Reply>;
-  unmount(view: ViewName): Promise<Reply>;
-  journal(): Promise<Reply<Journal>>;
-  exportRun(format: string): Promise<Reply<ExportFile>>;
-  /** Inputs of the open branch, oldest first, those still to come included. */
-  inputs(): readonly InputRecord[];
-  /** What the open run was given beside scenario, seed and inputs: parameters and seeded bugs, where there are any. */
-  settings(): RunSettings;
-  /** Replaces the worker and replays the run, paused, up to `untilUs` (the last known time when left out). */
-  reopen(untilUs?: number): Promise<Reply>;
-  close(): void;
-}
+export type { Client, ClientOptions, ClientStatus };
 
 /** What the client remembers of the run; survives the worker. */
 interface Memory {
   link: WorkerLink | null;
+  /** The handshake of the newest worker. */
+  hello: Promise<Reply<Hello>> | undefined;
+  isSandboxed: boolean;
+  /** Counts the runs asked for: one that waited for its sandbox gives way to a later one. */
+  opens: number;
   opened: OpenRequest | null;
   inputs: readonly InputRecord[];
   run: RunAssigns | undefined;
@@ -85,6 +50,9 @@ const FETCH_DEADLINE_MS = 90_000;
 export function createClient(options: ClientOptions): Client {
   const memory: Memory = {
     link: null,
+    hello: undefined,
+    isSandboxed: false,
+    opens: 0,
     opened: null,
     inputs: [],
     run: undefined,
@@ -94,7 +62,7 @@ export function createClient(options: ClientOptions): Client {
   const ask = <T>(call: Call<T>): Promise<Reply<T>> => askLink(memory, call);
   const client: Client = {
     start: () => start(memory, options),
-    open: (request, views = []) => open(memory, request, views),
+    open: (request, views = []) => open(memory, options, request, views),
     act: (action, forUs) => act(memory, action, forUs),
     plan: (coming) => ask((api) => api.plan(coming)),
     transport: (command) => ask((api) => api.transport(command)),
@@ -119,7 +87,13 @@ export function createClient(options: ClientOptions): Client {
   return client;
 }
 
-async function start(memory: Memory, options: ClientOptions): Promise<Reply<Hello>> {
+function start(memory: Memory, options: ClientOptions, sandbox?: WorkerLike): Promise<Reply<Hello>> {
+  memory.isSandboxed = sandbox !== undefined;
+  memory.hello = connect(memory, options, sandbox ?? options.startWorker());
+  return memory.hello;
+}
+
+async function connect(memory: Memory, options: ClientOptions, worker: WorkerLike): Promise<Reply<Hello>> {
   memory.link?.end("The worker was replaced.");
   memory.run = undefined;
   memory.timeline = undefined;
@@ -130,7 +104,7 @@ async function start(memory: Memory, options: ClientOptions): Promise<Reply<Hell
     options.onStatus({ kind: "lost", cause, lastEvents: lastEvents(memory) });
   };
   const link = createLink({
-    worker: options.startWorker(),
+    worker,
     deadlineMs: options.deadlineMs ?? DEADLINE_MS,
     onMessage: (message) => receive(memory, options, link, message),
     isPlaying: () => memory.run?.playing === true,
@@ -181,12 +155,45 @@ function askLink<T>(memory: Memory, call: Call<T>, patience?: Patience<T>): Prom
   return Promise.resolve({ ok: false, error: "The worker is not running; reopen the run." });
 }
 
-async function open(memory: Memory, request: OpenRequest, views: readonly MountRequest[]): Promise<Reply> {
+/** Each run with a user's code gets a new sandbox, and no other run opens in one. */
+async function open(
+  memory: Memory,
+  options: ClientOptions,
+  request: OpenRequest,
+  views: readonly MountRequest[],
+): Promise<Reply> {
+  const turn = ++memory.opens;
+  const hasCode = codeIn(request.parameters) !== undefined;
+  if (!hasCode && !memory.isSandboxed) return openHere(memory, options, request, views);
+  const sandbox = hasCode ? await options.startSandbox?.(request.parameters ?? {}) : undefined;
+  if (sandbox?.ok === false) return sandbox;
+  await memory.hello;
+  if (turn !== memory.opens) {
+    sandbox?.value.terminate();
+    return { ok: false, error: "Another run was opened meanwhile." };
+  }
+  const previous = memory.run && memory.opened && requestOf(memory, memory.opened);
+  const hello = await start(memory, options, sandbox?.value);
+  const reply = hello.ok
+    ? await openHere(memory, options, request, [...memory.mounted.values(), ...views])
+    : hello;
+  // A refused run must not cost the user the one that was open.
+  if (!reply.ok && previous && turn === memory.opens) await open(memory, options, previous, []);
+  return reply;
+}
+
+async function openHere(
+  memory: Memory,
+  options: ClientOptions,
+  request: OpenRequest,
+  views: readonly MountRequest[],
+): Promise<Reply> {
   const reply = await askLink(memory, (api) => api.open(request, views), { deadlineMs: FETCH_DEADLINE_MS });
   if (!reply.ok) return reply;
   for (const view of views) memory.mounted.set(view.view, view);
   memory.opened = request;
   memory.inputs = request.inputs;
+  options.onOpen?.(request);
   return reply;
 }
 
@@ -209,9 +216,10 @@ async function reopen(memory: Memory, options: ClientOptions, untilUs?: number):
   if (opened === null) return { ok: false, error: "No run was open yet; reload the page." };
   const isHalfMade = opened.branches !== undefined && isOnTheWay(memory) && untilUs === undefined;
   const request = isHalfMade ? opened : requestOf(memory, opened, untilUs);
+  if (codeIn(request.parameters) !== undefined) return open(memory, options, request, []);
   const hello = await start(memory, options);
   if (!hello.ok) return hello;
-  return open(memory, request, [...memory.mounted.values()]);
+  return open(memory, options, request, [...memory.mounted.values()]);
 }
 
 /** The run as it is known, to be opened again. */

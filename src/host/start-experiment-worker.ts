@@ -1,26 +1,31 @@
 /** Starts a pool worker. In its own file, so that the page loads it only on demand. */
 
-import { serveAttachments } from "./attachments/serve.ts";
 import type { ExperimentAnswer } from "./experiment-host.ts";
 import type { ExperimentWorker } from "./experiment-pool.ts";
+import { type Listeners, listenTo, startRoleWorker } from "./start-role-worker.ts";
+import { sandboxKeyOf } from "./user-code.ts";
+import type { WorkerLike } from "./worker-link.ts";
 
+/** The thread starts with the first request, and is replaced when a request has other code. */
 export function startExperimentWorker(): ExperimentWorker {
-  const worker = new Worker(new URL("./sim.worker.ts", import.meta.url), {
-    type: "module",
-    name: "experiment",
-  });
-  serveAttachments(worker);
+  const listeners: Listeners<ExperimentAnswer> = {};
+  let current: { readonly key: string; readonly worker: WorkerLike } | undefined;
   return {
-    post: (call) => worker.postMessage(call),
+    post(call) {
+      const parameters = call.order.kind === "lesson" ? {} : call.order.parameters;
+      const key = sandboxKeyOf(parameters);
+      if (current?.key !== key) {
+        current?.worker.terminate();
+        current = { key, worker: listenTo(startRoleWorker("experiment", parameters), listeners) };
+      }
+      current.worker.postMessage(call);
+    },
     listen: (hear) => {
-      worker.onmessage = ({ data }: MessageEvent<ExperimentAnswer>) => hear(data);
+      listeners.onMessage = hear;
     },
     onDeath: (hear) => {
-      worker.onerror = (event) => {
-        event.preventDefault();
-        hear(event.message === undefined || event.message === "" ? "it failed to start" : event.message);
-      };
+      listeners.onDeath = hear;
     },
-    end: () => worker.terminate(),
+    end: () => current?.worker.terminate(),
   };
 }

@@ -1,6 +1,6 @@
 /** A user's TypeScript file in a run: the file parameter `code`. A run that has it takes its scenario from that file. */
 
-import { isReference } from "../engine/world/attachments.ts";
+import { isReference, referencesIn } from "../engine/world/attachments.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
 
 export const CODE_PARAMETER = "code";
@@ -14,4 +14,9 @@ export interface UserCode {
 export function codeIn(parameters: Parameters | undefined): string | undefined {
   const value = parameters?.[CODE_PARAMETER];
   return isReference(value) ? value : undefined;
+}
+
+/** Runs with the same key can share a worker. It is empty for those that need no sandbox. */
+export function sandboxKeyOf(parameters: Parameters | undefined): string {
+  return codeIn(parameters) === undefined ? "" : referencesIn(parameters).toSorted().join();
 }

@@ -8,6 +8,7 @@ import { createRoot } from "react-dom/client";
 import { ensure } from "../../engine/base/index.ts";
 import { type Client, createClient } from "../../host/client.ts";
 import { startSimWorker } from "../../host/start-worker.ts";
+import { codeIn } from "../../host/user-code.ts";
 import { prefetchLens } from "../pages/use-lens.tsx";
 import { Shell } from "../shell/shell.tsx";
 import { createDrawClock } from "../state/draw-clock.ts";
@@ -87,6 +88,12 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
   const clock = createDrawClock(() => performance.now());
   const client = createClient({
     startWorker: startSimWorker,
+    startSandbox: (parameters) =>
+      import("../../host/sandbox/prepare.ts").then(
+        ({ takeSandbox }) => takeSandbox(parameters),
+        () => ({ ok: false, error: "The sandbox could not be loaded; reload the page." }),
+      ),
+    onOpen: ({ parameters }) => runStore.setState({ code: codeIn(parameters) }),
     afterPaint: (callback) => afterPaintAndPause(() => whenDrawn(callback)),
     onFrame(frame) {
       applyFrame(runStore, frame);

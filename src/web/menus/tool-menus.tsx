@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { Menu, type MenuGroup } from "../aria/menu.tsx";
 import type { OverlayProps } from "../aria/popover.tsx";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
+import { toggleEditor } from "../shell/editor-slot.tsx";
 import { compareStore, toggleCompare } from "../state/compare-store.ts";
 import { uiStore } from "../state/hooks.ts";
 import { toggleBreak, toggleLessons, toggleTeach } from "../state/ui-store.ts";
@@ -17,6 +18,7 @@ const RUN: MenuGroup = {
       shortcut: "D",
       run: () => toggleBreak(uiStore),
     },
+    { title: "Edit code", description: "Write and run your own scenario in TypeScript", run: toggleEditor },
     {
       title: "Search",
       description: "Every command, scenario and term by name",

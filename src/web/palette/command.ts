@@ -205,6 +205,7 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
     isWhole
       ? { id: "present", group: "Page", text: "Present: large, for a class", run: () => show("present") }
       : { id: "whole", group: "Page", text: "Show the whole page", run: () => show("page") },
+    { id: "editor", group: "Page", text: "Edit code", run: () => uiStore.setState({ editorOpen: true }) },
     {
       id: "embed",
       group: "Page",

@@ -12,6 +12,7 @@ import { partsOff } from "../state/display.ts";
 import { useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { TeachSlot } from "../teach/teach-slot.tsx";
+import { EditorSlot } from "./editor-slot.tsx";
 import { Headline } from "./headline.tsx";
 import { HelpSheet } from "./help-sheet.tsx";
 import { Inspector } from "./inspector.tsx";
@@ -58,6 +59,7 @@ function Frame() {
       <BreakSlot />
       <LessonSlot />
       <TeachSlot />
+      <EditorSlot />
       <MeasureSlot />
       <NarrationLine />
       <TransportBar />

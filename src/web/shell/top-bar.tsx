@@ -4,6 +4,7 @@ import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { toggleBreak } from "../state/ui-store.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { NARROW, useMedia } from "../widgets/use-media.ts";
+import { toggleEditor } from "./editor-slot.tsx";
 import { JournalInput } from "./journal-input.tsx";
 import { PopoverButton } from "./popover-button.tsx";
 import "./top-bar.css";
@@ -44,6 +45,7 @@ export function TopBar(): ReactNode {
 
 function Tools(): ReactNode {
   const isFaultPanelOpen = useUi((state) => state.breakOpen);
+  const isEditorOpen = useUi((state) => state.editorOpen);
   return (
     <>
       <button
@@ -65,6 +67,15 @@ function Tools(): ReactNode {
         onClick={() => toggleBreak(uiStore)}
       >
         Inject fault
+      </button>
+      <button
+        type="button"
+        className="button"
+        title="Write and run your own scenario in TypeScript"
+        aria-expanded={isEditorOpen}
+        onClick={toggleEditor}
+      >
+        Edit code
       </button>
       {MENUS.map(([overlay, title]) => (
         <PopoverButton key={overlay} label={title} overlay={overlay} isMenu={true}>

@@ -3,7 +3,7 @@
  * a recovery button.
  */
 
-import { runStore, useRun } from "../state/hooks.ts";
+import { runStore, uiStore, useRun, useRunState } from "../state/hooks.ts";
 import type { Connection } from "../state/run-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
@@ -24,20 +24,30 @@ const ADVICE = {
   lost: "Reopening replays the same scenario, seed and interventions in a new worker, up to this time.",
 } as const;
 
+const CODE_ADVICE = "Your draft is kept. To crash only a process, call exit(reason) instead of throwing.";
+
 export function TroublePanel({ trouble }: { readonly trouble: Trouble }) {
   const session = useSession();
   const hasRun = useRun(() => true) ?? false;
-  const title = hasRun ? TITLES[trouble.kind] : "The cluster could not start";
+  const hasCode = useRunState((state) => state.code !== undefined);
+  const general = hasRun ? TITLES[trouble.kind] : "The cluster could not start";
+  const title =
+    hasCode && trouble.kind !== "unresponsive" ? "The run stopped: an error in your code" : general;
   const { cause, lastEvents } = explain(trouble);
   return (
     <section className="trouble trouble-cover" role="alert" aria-label={title}>
       <h2>{title}</h2>
       <p className="data">{cause}</p>
-      {hasRun ? <Whereabouts trouble={trouble} /> : null}
+      {hasRun ? (
+        <Whereabouts trouble={trouble} advice={hasCode ? CODE_ADVICE : ADVICE[trouble.kind]} />
+      ) : null}
       <div className="trouble-buttons">
         <Button variant="primary" onPress={() => void session.reopen(momentBefore(trouble))}>
           {hasRun ? REOPEN[trouble.kind] : "Try again"}
         </Button>
+        {hasCode ? (
+          <Button onPress={() => uiStore.setState({ editorOpen: true })}>Show the code</Button>
+        ) : null}
         <Button onPress={() => void navigator.clipboard.writeText(report(trouble, session.linkHash()))}>
           Copy report
         </Button>
@@ -53,14 +63,14 @@ const REOPEN = {
   lost: "Reopen the run where it was",
 } as const;
 
-function Whereabouts({ trouble }: { readonly trouble: Trouble }) {
+function Whereabouts({ trouble, advice }: { readonly trouble: Trouble; readonly advice: string }) {
   const seed = useRun((run) => run.seed);
   const nowUs = useRun((run) => run.nowUs);
   const { halt } = explain(trouble);
   return (
     <p className="trouble-quiet">
       Seed <span className="data">{halt?.seed ?? seed}</span>, at{" "}
-      <span className="data">{formatTime(halt?.atUs ?? nowUs)}</span>. {ADVICE[trouble.kind]}
+      <span className="data">{formatTime(halt?.atUs ?? nowUs)}</span>. {advice}
     </p>
   );
 }

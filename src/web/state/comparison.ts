@@ -52,9 +52,9 @@ export function createComparison(options: ComparisonOptions): Comparison {
   runStore.subscribe((state, before) => onRun(options, memory, { state, before }));
   return {
     async learn() {
-      const scenario = readRun()?.scenario;
+      const { scenario, parameters } = readRun() ?? {};
       if (scenario === undefined) return;
-      const reply = await ask(options, memory, (client) => client.variations(scenario));
+      const reply = await ask(options, memory, (client) => client.variations(scenario, parameters));
       if (reply.ok) store.setState({ choices: reply.value });
       else fail(options, memory, reply.error);
     },

@@ -1,10 +1,14 @@
 /** Opens the run that an address describes, with the views that are on the screen. */
 
-import { SUMMARIES } from "../../catalog/summaries.ts";
+import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
 import { referencesIn } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import type { MountRequest, OpenRequest, Reply } from "../../host/protocol.ts";
+import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
+import { codeIn } from "../../host/user-code.ts";
+import { firstPageOf } from "../pages/index.ts";
 import type { SessionOptions } from "./session.ts";
+import type { UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
 
 export async function openAddress(
@@ -14,15 +18,28 @@ export async function openAddress(
   playing = address.atUs === null,
 ): Promise<boolean> {
   const { client, runStore, uiStore } = options;
+  uiStore.getState().codeOffer?.decide(false);
+  const code = codeIn(address.parameters);
+  /** The page needs some run to show while this one cannot open. */
+  const showAnother = async (): Promise<false> => {
+    const { parameters: _withFiles, ...plain } = address;
+    const builtIn = code !== undefined && {
+      scenario: DEFAULT_SCENARIO.id,
+      lens: firstPageOf(DEFAULT_SCENARIO.id),
+      selection: null,
+    };
+    if (runStore.getState().assigns.run === undefined)
+      await openAddress(options, { ...plain, ...builtIn, inputs: [], atUs: 0 }, report);
+    return false;
+  };
   if (referencesIn(address.parameters).some((reference) => storedBytes(reference) === undefined)) {
     const { obtainFiles } = await import("./missing-files.ts");
-    if (!obtainFiles(address, uiStore, () => void openAddress(options, address, report, playing))) {
-      // The page needs some run to show while it waits for the file.
-      const { parameters: _withFiles, ...plain } = address;
-      if (runStore.getState().assigns.run === undefined)
-        await openAddress(options, { ...plain, inputs: [], atUs: 0 }, report);
-      return false;
-    }
+    if (!obtainFiles(address, uiStore, () => void openAddress(options, address, report, playing)))
+      return showAnother();
+  }
+  if (code !== undefined && !isApproved(code)) {
+    await showAnother();
+    if (!(await askToRun(uiStore, code))) return false;
   }
   const speed = address.speed ?? SUMMARIES.find((entry) => entry.id === address.scenario)?.defaultSpeed;
   const request: OpenRequest = {
@@ -44,7 +61,19 @@ export async function openAddress(
     { view: "timeline", params: {} },
     { view: "inspector", params: { target: selection, level } },
   ];
-  if (!report(await client.open(request, views))) return false;
+  if (!report(await client.open(request, views))) return code !== undefined && showAnother();
   uiStore.setState({ lens, selection });
   return true;
+}
+
+/** Shows the code in the editor, and waits for the user's decision. */
+function askToRun(uiStore: UiStore, reference: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const decide = (isWanted: boolean): void => {
+      if (isWanted) approveCode(reference);
+      uiStore.setState({ codeOffer: null });
+      resolve(isWanted);
+    };
+    uiStore.setState({ editorOpen: true, codeOffer: { reference, decide } });
+  });
 }

@@ -32,6 +32,8 @@ export interface RunState {
   /** Version of the engine that runs; null until the worker has said it. */
   readonly engineVersion: string | null;
   readonly assigns: Partial<AssignsByView>;
+  /** The reference of the open run's code. Unlike the assigns, it is known even if the run fails before its first frame. */
+  readonly code?: string | undefined;
   /** The first live event has been painted, so optional code may be fetched. */
   readonly hasBeenLive: boolean;
 }

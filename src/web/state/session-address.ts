@@ -45,7 +45,8 @@ export function followAddress(options: SessionOptions): () => void {
   let written: Address | undefined;
   const write = (): void => {
     const { assigns, engineVersion } = options.runStore.getState();
-    if (assigns.run === undefined) return;
+    // While a link's code waits for approval, the address stays that link.
+    if (assigns.run === undefined || options.uiStore.getState().codeOffer !== null) return;
     if (assigns.run.seekPercent !== null) {
       schedule();
       return;
@@ -66,7 +67,7 @@ export function followAddress(options: SessionOptions): () => void {
   const stopUi = options.uiStore.subscribe((state, before) => {
     const { lens, selection, lesson, carried } = before;
     const isSame = state.lens === lens && state.selection === selection && state.lesson === lesson;
-    if (!isSame || state.carried !== carried) schedule();
+    if (!isSame || state.carried !== carried || state.codeOffer !== before.codeOffer) schedule();
   });
   const stopRun = options.runStore.subscribe((state, before) => {
     if (addressChanged(state, before) || branchChanged(state, before)) schedule();

@@ -12,6 +12,7 @@
 import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
 import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
+import { codeIn } from "../../host/user-code.ts";
 import { firstPageOf, type LensId, pagesOf } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
@@ -197,7 +198,9 @@ async function importJournal(
 
 /** Another scenario or seed from its start. Parameters and defects stay with their scenario, and so does the selection. */
 function addressOfFreshRun({ parameters, defects, ...now }: Address, run: RunChange): Address {
-  const isSame = run.scenario === undefined || run.scenario === now.scenario;
+  // A scenario that is named is the built-in one, also where a user's code has built on it.
+  const isSame =
+    run.scenario === undefined || (run.scenario === now.scenario && codeIn(parameters) === undefined);
   const kept = isSame ? { ...(parameters && { parameters }), ...(defects && { defects }) } : {};
   const selection = isSame ? now.selection : null;
   return { ...now, ...kept, ...run, selection, atUs: null, untilUs: null, speed: null, inputs: [] };

@@ -39,6 +39,12 @@ export interface Explained {
   readonly language: Language;
 }
 
+/** Code from a link or journal, which the editor shows until the user decides whether to run it. */
+export interface CodeOffer {
+  readonly reference: string;
+  readonly decide: (isApproved: boolean) => void;
+}
+
 export interface UiState {
   readonly lens: LensId;
   readonly selection: string | null;
@@ -64,6 +70,8 @@ export interface UiState {
   readonly lesson: LessonPlace | null;
   /** The bench of a teacher: questions, answers, talks. */
   readonly teachOpen: boolean;
+  readonly editorOpen: boolean;
+  readonly codeOffer: CodeOffer | null;
   /** Questions and talks that came with the link. */
   readonly carried: Carried;
   readonly dismissedOutcome: string | null;
@@ -95,6 +103,8 @@ export const INITIAL_UI: UiState = {
   display: WHOLE_PAGE,
   lesson: null,
   teachOpen: false,
+  editorOpen: false,
+  codeOffer: null,
   carried: NOTHING_CARRIED,
   dismissedOutcome: null,
   notices: [],

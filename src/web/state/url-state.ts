@@ -121,7 +121,9 @@ export function parseAddress(
 ): ParsedAddress {
   const { path, fields, lastKey, problems: ofLink } = readLinkFields(hash, KEYS);
   const problems = [...ofLink];
-  const scenario = parseScenario(path, scenarios, fallback.scenario, problems);
+  // A user's code defines its own scenario.
+  const own = /(?:^|;)code:/.test(fields.get("set") ?? "") ? [path.slice("/run/".length)] : [];
+  const scenario = parseScenario(path, [...scenarios, ...own], fallback.scenario, problems);
   const read = <T>(key: string, parse: (text: string) => number | string, otherwise: T): number | T => {
     const text = fields.get(key);
     if (text === undefined) return otherwise;

@@ -1,0 +1,61 @@
+/** The interface of the page's client of the simulation worker (client.ts). */
+
+import type { ViewName } from "./assigns/views.ts";
+import type {
+  Action,
+  ExportFile,
+  FrameMessage,
+  HaltMessage,
+  Hello,
+  InputRecord,
+  Journal,
+  MountRequest,
+  OpenRequest,
+  Parameters,
+  Reply,
+  RunSettings,
+  Transport,
+} from "./protocol.ts";
+import type { WorkerLike } from "./worker-link.ts";
+
+/** How the worker is doing. `cause` is a sentence; `lastEvents` is what the page still knows, newest last. */
+export type ClientStatus =
+  | { readonly kind: "live" }
+  | { readonly kind: "unresponsive"; readonly cause: string; readonly lastEvents: readonly string[] }
+  | { readonly kind: "lost"; readonly cause: string; readonly lastEvents: readonly string[] };
+
+export interface ClientOptions {
+  readonly startWorker: () => WorkerLike;
+  /** The worker for a run with a user's code, once that has loaded. Without it, such runs are refused. */
+  readonly startSandbox?: (parameters: Parameters) => Promise<Reply<WorkerLike>>;
+  readonly onOpen?: (request: OpenRequest) => void;
+  /** Calls back when the page has painted what it holds now. */
+  readonly afterPaint: (callback: () => void) => void;
+  readonly onFrame: (frame: FrameMessage) => void;
+  readonly onHalt: (halt: HaltMessage) => void;
+  readonly onStatus: (status: ClientStatus) => void;
+  /** Deadline of every request in milliseconds. */
+  readonly deadlineMs?: number;
+}
+
+export interface Client {
+  /** Starts a worker (replacing one that runs) and agrees on the protocol. */
+  start(): Promise<Reply<Hello>>;
+  /** Opens a run and shows these views of it. May be asked before the worker has answered `start`. */
+  open(request: OpenRequest, views?: readonly MountRequest[]): Promise<Reply>;
+  transport(command: Transport): Promise<Reply>;
+  act(action: Action, forUs?: number): Promise<Reply<InputRecord>>;
+  /** Makes these the inputs that are to come, instead of those there are. */
+  plan(coming: readonly InputRecord[]): Promise<Reply>;
+  mount(request: MountRequest): Promise<Reply>;
+  unmount(view: ViewName): Promise<Reply>;
+  journal(): Promise<Reply<Journal>>;
+  exportRun(format: string): Promise<Reply<ExportFile>>;
+  /** Inputs of the open branch, oldest first, those still to come included. */
+  inputs(): readonly InputRecord[];
+  /** What the open run was given beside scenario, seed and inputs: parameters and seeded bugs, where there are any. */
+  settings(): RunSettings;
+  /** Replaces the worker and replays the run, paused, up to `untilUs` (the last known time when left out). */
+  reopen(untilUs?: number): Promise<Reply>;
+  close(): void;
+}

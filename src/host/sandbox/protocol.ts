@@ -1,0 +1,21 @@
+/** What the page and a sandbox say to each other, besides the protocol of the worker's role. */
+
+import type { Resources } from "../../engine/world/scenario.ts";
+
+export type SandboxRole = "simulation" | "compare" | "experiment" | "shard";
+
+/** The first message. It comes with two ports: for the role's protocol, and for `SandboxStatus`. */
+export interface SandboxStart {
+  /** The sandbox's own program. */
+  readonly script: string;
+  readonly role: SandboxRole;
+  /** The reference of the user's file, which is among the resources. */
+  readonly code: string;
+  readonly resources: Resources;
+}
+
+export type SandboxStatus =
+  | { readonly kind: "loaded"; readonly scenario: string }
+  | { readonly kind: "failed"; readonly message: string }
+  /** The answer to any message on the status port. */
+  | { readonly kind: "alive" };

@@ -1,0 +1,139 @@
+/** A worker for a run with a user's code: the same interface as a `Worker`, but without network and storage. See README.md. */
+
+import { ensure } from "../../engine/base/index.ts";
+import { fileNameOf } from "../../engine/world/attachments.ts";
+import type { Parameters } from "../../engine/world/scenario.ts";
+import { keepParts } from "../keep-offline.ts";
+import type { Reply } from "../protocol.ts";
+import { loadEveryResource } from "../resources.ts";
+import { codeIn } from "../user-code.ts";
+import { isApproved } from "./approval.ts";
+import type { SandboxRole, SandboxStart } from "./protocol.ts";
+import { createFrameCheck, isAnswer, isStatus } from "./validate.ts";
+
+const HEARTBEAT_MS = 1_000;
+/** Heartbeats without any message. Pool workers and shards compute a whole request without a break. */
+const SILENCE_MAX: Readonly<Record<SandboxRole, number>> = {
+  simulation: 15,
+  compare: 25,
+  experiment: 90,
+  shard: 90,
+};
+
+export class Sandbox extends EventTarget {
+  /** The id of the file's scenario once it has loaded, or why it has not. */
+  readonly loaded: Promise<Reply<string>>;
+  readonly #role: SandboxRole;
+  readonly #code: string;
+  readonly #channel = new MessageChannel();
+  readonly #status = new MessageChannel();
+  readonly #frame = document.createElement("iframe");
+  /** The method of each Comlink call that is still to be answered, by its id. */
+  readonly #calls = new Map<unknown, string>();
+  #settle: (loaded: Reply<string>) => void = () => undefined;
+  #heartbeat: ReturnType<typeof setInterval> | undefined;
+  #silence = 0;
+  #isEnded = false;
+
+  constructor(role: SandboxRole, parameters: Parameters) {
+    super();
+    this.#role = role;
+    this.#code = ensure(codeIn(parameters), "a sandbox is for a run with code");
+    this.loaded = new Promise((resolve) => {
+      this.#settle = resolve;
+    });
+    this.#listen(this.#channel.port1, (data) => {
+      const id = (data as { readonly id?: unknown } | null)?.id;
+      if (!isAnswer(role, this.#calls.get(id), data)) return false;
+      this.#calls.delete(id);
+      return this.dispatchEvent(new MessageEvent("message", { data }));
+    });
+    this.#listen(this.#status.port1, (data) => {
+      if (!isStatus(data)) return false;
+      if (data.kind === "loaded") this.#settle({ ok: true, value: data.scenario });
+      if (data.kind === "failed") this.#fail(data.message);
+      return true;
+    });
+    this.#start(parameters).catch((error: unknown) =>
+      this.#fail(`The sandbox could not be loaded; it needs the network on first use. ${String(error)}`),
+    );
+  }
+
+  postMessage(message: unknown, transfer: Transferable[] = []): void {
+    const { id, path } = message as { readonly id?: unknown; readonly path?: readonly string[] };
+    const method = path?.[0];
+    if (method !== undefined) this.#calls.set(id, method);
+    if (method !== "connect") {
+      this.#channel.port1.postMessage(message, transfer);
+      return;
+    }
+    const value = this.#relayFrames(transfer[0] as MessagePort);
+    this.#channel.port1.postMessage({ ...(message as object), argumentList: [{ type: "RAW", value }] }, [
+      value,
+    ]);
+  }
+
+  terminate(): void {
+    this.#isEnded = true;
+    clearInterval(this.#heartbeat);
+    this.#channel.port1.close();
+    this.#status.port1.close();
+    this.#frame.remove();
+    this.#settle({ ok: false, error: "Another run was opened meanwhile." });
+  }
+
+  async #start(parameters: Parameters): Promise<void> {
+    const [{ script }, resources] = await Promise.all([
+      import("virtual:sandbox-script"),
+      loadEveryResource(parameters),
+    ]);
+    if (!isApproved(this.#code))
+      return this.#fail("This code has not been approved. Open it in the editor and run it there.");
+    if (this.#isEnded) return;
+    keepParts("sandbox");
+    const start: SandboxStart = { script, role: this.#role, code: this.#code, resources };
+    const ports = [this.#channel.port2, this.#status.port2];
+    const frame = Object.assign(this.#frame, { src: "./sandbox.html", hidden: true, title: "Sandbox" });
+    frame.addEventListener("load", () => frame.contentWindow?.postMessage(start, "/", ports), { once: true });
+    document.body.append(frame);
+    this.#heartbeat = setInterval(() => this.#beat(), HEARTBEAT_MS);
+  }
+
+  /** Counts heartbeats instead of time, so that a sleeping machine does not end the run. */
+  #beat(): void {
+    this.#status.port1.postMessage("ping");
+    if (++this.#silence <= SILENCE_MAX[this.#role]) return;
+    const seconds = (SILENCE_MAX[this.#role] * HEARTBEAT_MS) / 1_000;
+    this.#fail(
+      `${fileNameOf(this.#code)}: stopped after ${seconds} s without returning. Look for an endless loop or recursion.`,
+    );
+  }
+
+  /** The page's frame port never enters the sandbox. Returns the one that does. */
+  #relayFrames(page: MessagePort): MessagePort {
+    const { port1, port2 } = new MessageChannel();
+    const isFrame = createFrameCheck();
+    page.onmessage = ({ data }) => port1.postMessage(data);
+    this.#listen(port1, (data) => {
+      if (!isFrame(data)) return false;
+      page.postMessage(data);
+      return true;
+    });
+    return port2;
+  }
+
+  /** `accept` answers false for an invalid message. */
+  #listen(port: MessagePort, accept: (data: unknown) => boolean): void {
+    port.onmessage = ({ data }: MessageEvent<unknown>) => {
+      this.#silence = 0;
+      if (!this.#isEnded && !accept(data)) this.#fail("The sandbox sent an invalid message and was stopped.");
+    };
+  }
+
+  #fail(message: string): void {
+    if (this.#isEnded) return;
+    this.#settle({ ok: false, error: message });
+    this.terminate();
+    this.dispatchEvent(new ErrorEvent("error", { message }));
+  }
+}

@@ -1,0 +1,211 @@
+/**
+ * What a sandbox may send. Everything must be plain data of bounded size. What the page computes with, or passes on to
+ * links, files and other workers, also has a schema; the rest is only drawn, as text and inside an error boundary.
+ */
+
+import * as v from "valibot";
+import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
+import { applyPatch, type Patch } from "../diff.ts";
+import type { PortMessage } from "../protocol.ts";
+import type { SandboxRole, SandboxStatus } from "./protocol.ts";
+
+const DEPTH_MAX = 100;
+const VALUES_MAX = 5_000_000;
+
+const text = v.string();
+const number = v.number();
+const time = v.pipe(number, v.safeInteger(), v.minValue(0));
+const scenarioId = v.pipe(text, v.regex(/^[\w-]{1,60}$/));
+const scalar = v.union([text, number, v.boolean()]);
+const parameters = v.record(text, scalar);
+const inputs = v.array(v.object({ atUs: time, action: v.object({ kind: text, target: text }) }));
+const parameterSpecs = v.array(v.object({ name: text, title: text, initial: scalar }));
+const violation = v.nullable(v.object({ atUs: number, text }));
+
+const STATUS = v.variant("kind", [
+  v.object({ kind: v.literal("loaded"), scenario: scenarioId }),
+  v.object({ kind: v.literal("failed"), message: text }),
+  v.object({ kind: v.literal("alive") }),
+]);
+
+/** A download can have only the name and type of one of our formats. */
+const exportFile = v.pipe(
+  v.object({ fileName: v.pipe(text, v.regex(/^mabeam-[\w.-]+$/)), mime: text, text }),
+  v.check((file) =>
+    EXPORT_FORMATS.some(({ ending, mime }) => file.fileName.endsWith(ending) && file.mime === mime),
+  ),
+);
+
+const divergence = v.nullable(v.object({ atUs: number, node: text, common: number }));
+const progress = { atUs: number, content: divergence, course: divergence };
+const curves = v.object({ telemetry: v.object({}), variables: v.object({}) });
+
+/** By method. All others answer with null. */
+const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
+  hello: v.object({ protocolVersion: number, engineVersion: text }),
+  ping: number,
+  act: inputs.item,
+  journal: v.object({ scenario: scenarioId, seed: time, parameters, inputs, untilUs: time, hash: text }),
+  exportRun: exportFile,
+  variations: v.object({ parameters: parameterSpecs, defects: v.array(v.object({ id: text })) }),
+  advance: v.object(progress),
+  facts: v.object({ ...progress, rows: v.array(v.object({})), a: curves, b: curves }),
+  look: v.object({ atUs: number, assigns: v.nullable(v.object({})) }),
+};
+
+/** Comlink's envelope. Its other handler, "proxy", would hand the page a port. */
+function comlinkAnswer(result: v.GenericSchema): v.GenericSchema {
+  const reply = v.variant("ok", [
+    v.object({ ok: v.literal(true), value: result }),
+    v.object({ ok: v.literal(false), error: text }),
+  ]);
+  return v.variant("type", [
+    v.object({ type: v.literal("RAW"), value: reply }),
+    v.object({
+      type: v.literal("HANDLER"),
+      name: v.literal("throw"),
+      value: v.object({ isError: v.boolean() }),
+    }),
+  ]);
+}
+
+const outcome = { seed: time, events: time, violation };
+const EXPERIMENT_ANSWER = v.variant("kind", [
+  v.object({ kind: v.literal("progress"), id: number, share: number, events: number }),
+  v.object({ kind: v.literal("failed"), id: number, error: text }),
+  v.object({
+    kind: v.literal("done"),
+    id: number,
+    outcome: v.variant("kind", [
+      v.object({
+        ...outcome,
+        kind: v.literal("trial"),
+        reachedUs: time,
+        hash: text,
+        figures: v.record(text, v.nullish(number)),
+      }),
+      v.object({
+        ...outcome,
+        kind: v.literal("seed"),
+        parameters,
+        faults: inputs,
+        inputs,
+        before: v.nullable(v.object({ atUs: number, hash: text })),
+      }),
+    ]),
+  }),
+]);
+
+const SHARD_ANSWER = v.variant("kind", [
+  v.object({ kind: v.literal("opened") }),
+  v.object({
+    kind: v.literal("reached"),
+    figures: v.object({ events: number, rounds: number, busyMs: number }),
+  }),
+  v.object({ kind: v.literal("lanes"), lanes: v.instance(Int32Array) }),
+  v.object({ kind: v.literal("failed"), message: text }),
+]);
+
+const patch: v.GenericSchema = v.variant("kind", [
+  v.object({ kind: v.literal("set") }),
+  v.object({
+    kind: v.literal("merge"),
+    changed: v.record(
+      text,
+      v.lazy(() => patch),
+    ),
+    gone: v.array(text),
+  }),
+]);
+
+const PORT_MESSAGE = v.variant("kind", [
+  v.object({
+    kind: v.literal("frame"),
+    frameId: number,
+    patches: v.array(v.object({ view: v.pipe(text, v.regex(/^[a-z-]+$/)), patch })),
+  }),
+  v.object({ kind: v.literal("halt"), message: text, seed: number, atUs: number, lastEvents: v.array(text) }),
+]);
+
+/** The views that the shell and the address bar read. */
+const SHELL_VIEWS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.GenericSchema>([
+  [
+    "run",
+    v.object({
+      scenario: scenarioId,
+      scenarioTitle: text,
+      headline: text,
+      parameterSpecs,
+      parameters,
+      seed: time,
+      defects: v.array(text),
+      nowUs: time,
+      playing: v.boolean(),
+      speed: number,
+      untilUs: v.nullable(number),
+      seekPercent: v.nullable(number),
+      events: number,
+      hash: text,
+      narration: v.array(v.object({ id: text, atUs: number, text })),
+      invariants: v.record(text, v.object({ title: text, checked: number, violation })),
+      inputs: v.array(v.object({ id: text, atUs: number, text })),
+      invitation: v.nullable(v.object({ target: text, label: text })),
+      outcome: v.nullable(v.object({ id: text, text })),
+    }),
+  ],
+  [
+    "timeline",
+    v.object({
+      nowUs: number,
+      frontierUs: number,
+      branch: text,
+      branchOrder: v.array(text),
+      branches: v.record(text, v.object({})),
+      recipes: v.record(text, v.object({})),
+      inputs,
+      marks: v.array(v.object({ atUs: number })),
+    }),
+  ],
+]);
+
+export function isStatus(data: unknown): data is SandboxStatus {
+  return v.is(STATUS, data);
+}
+
+/** `method` is that of the Comlink call which this message claims to answer, if there was one. */
+export function isAnswer(role: SandboxRole, method: string | undefined, data: unknown): boolean {
+  if (!isPlainData(data)) return false;
+  if (role === "experiment") return v.is(EXPERIMENT_ANSWER, data);
+  if (role === "shard") return v.is(SHARD_ANSWER, data);
+  return method !== undefined && v.is(comlinkAnswer(RESULTS[method] ?? v.null()), data);
+}
+
+/** Frames are patches, so the check follows the shell's views and looks at each result. */
+export function createFrameCheck(): (data: unknown) => boolean {
+  const assigns = new Map<string, unknown>();
+  const isValid = ({ view, patch: change }: { readonly view: string; readonly patch: Patch }): boolean => {
+    const schema = SHELL_VIEWS.get(view);
+    if (schema === undefined) return true;
+    assigns.set(view, applyPatch(assigns.get(view), change));
+    return v.is(schema, assigns.get(view));
+  };
+  return (data) => {
+    if (!isPlainData(data) || !v.is(PORT_MESSAGE, data)) return false;
+    const message = data as PortMessage;
+    return message.kind === "halt" || message.patches.every(isValid);
+  };
+}
+
+/** Refuses ports, blobs and other host objects, cycles, and keys that would change a prototype when copied. */
+function isPlainData(data: unknown): boolean {
+  let values = 0;
+  const visit = (value: unknown, depth: number): boolean => {
+    if (++values > VALUES_MAX || depth > DEPTH_MAX) return false;
+    if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return true;
+    if (Array.isArray(value))
+      return value.length <= VALUES_MAX && value.every((item) => visit(item, depth + 1));
+    if (Object.getPrototypeOf(value) !== Object.prototype || Object.hasOwn(value, "__proto__")) return false;
+    return Object.values(value).every((item) => visit(item, depth + 1));
+  };
+  return visit(data, 0);
+}

@@ -1,0 +1,85 @@
+/** The editor's files: the templates, and the user's drafts, which are saved in this browser on every change. */
+
+import { createStore } from "zustand/vanilla";
+import { readKept, writeKept } from "../state/kept-text.ts";
+
+const SOURCES = import.meta.glob<string>("../../../examples/*.ts", {
+  query: "?raw",
+  import: "default",
+  eager: true,
+});
+
+export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
+  "gen-server.ts": "GenServer",
+  "supervision-tree.ts": "Supervision tree",
+  "voting-policy.ts": "Agent with a voting policy",
+  "objective.ts": "Objective with a search space",
+  "invariant.ts": "Invariant",
+  "protocol-bug.ts": "Protocol with a bug",
+};
+
+const FIRST_FILE = "gen-server.ts";
+/** One key for each file, so that two tabs overwrite each other only in the same file. */
+const DRAFT_KEY = "mabeam.code.draft.";
+const OPEN_KEY = "mabeam.code.open";
+
+interface Drafts {
+  readonly open: string;
+  /** Texts by file name. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+export function templateOf(fileName: string): string | undefined {
+  return SOURCES[`../../../examples/${fileName}`];
+}
+
+function savedNames(): readonly string[] {
+  try {
+    return Object.keys(localStorage).flatMap((key) =>
+      key.startsWith(DRAFT_KEY) ? key.slice(DRAFT_KEY.length) : [],
+    );
+  } catch {
+    return [];
+  }
+}
+
+function readDrafts(): Drafts {
+  const names = [...Object.keys(TEMPLATE_TITLES), ...savedNames().toSorted()];
+  const files = Object.fromEntries(
+    names.map((name) => [name, readKept(DRAFT_KEY + name) ?? templateOf(name) ?? ""]),
+  );
+  return { files, open: names.find((name) => name === readKept(OPEN_KEY)) ?? FIRST_FILE };
+}
+
+export const draftStore = createStore<Drafts>(readDrafts);
+
+export function openDraft(fileName: string): void {
+  writeKept(OPEN_KEY, fileName);
+  draftStore.setState({ open: fileName });
+}
+
+export function saveDraft(fileName: string, text: string): void {
+  writeKept(DRAFT_KEY + fileName, text);
+  draftStore.setState(({ files }) => ({ files: { ...files, [fileName]: text } }));
+}
+
+/** Opens a text from a file or a link. It gets a new name where it would replace another draft. */
+export function importDraft(fileName: string, text: string): void {
+  const { files } = draftStore.getState();
+  const stem = fileName.replace(/\.\w+$/, "").replace(/[^\w.-]+/g, "_");
+  let name = `${stem}.ts`;
+  for (let n = 2; Object.hasOwn(files, name) && files[name] !== text; n++) name = `${stem}-${n}.ts`;
+  saveDraft(name, text);
+  openDraft(name);
+}
+
+/** Only for files that are no template. */
+export function deleteDraft(fileName: string): void {
+  try {
+    localStorage.removeItem(DRAFT_KEY + fileName);
+  } catch {
+    // Without storage it was never saved.
+  }
+  openDraft(FIRST_FILE);
+  draftStore.setState(({ files: { [fileName]: _deleted, ...files } }) => ({ files }));
+}

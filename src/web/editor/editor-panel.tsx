@@ -1,0 +1,83 @@
+/** The code editor beside the dashboard. While code from a link or journal waits for approval, it shows that instead. */
+
+import { javascript } from "@codemirror/lang-javascript";
+import { type ReactNode, useEffect } from "react";
+import { decodeBytes } from "../../engine/base/index.ts";
+import { fileNameOf } from "../../engine/world/attachments.ts";
+import { storedBytes } from "../../host/attachments/store.ts";
+import { keepParts } from "../../host/keep-offline.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import type { CodeOffer } from "../state/ui-store.ts";
+import { Button, IconButton } from "../widgets/button.tsx";
+import { Icon } from "../widgets/icon.tsx";
+import { usePanelFocus } from "../widgets/panel-focus.ts";
+import { CodeView } from "./code-view.tsx";
+import { DraftEditor } from "./draft-editor.tsx";
+import { importDraft } from "./drafts.ts";
+import "./editor.css";
+
+const HIGHLIGHTING = javascript({ typescript: true });
+
+function close(): void {
+  uiStore.getState().codeOffer?.decide(false);
+  uiStore.setState({ editorOpen: false });
+}
+
+export function EditorPanel(): ReactNode {
+  const offer = useUi((state) => state.codeOffer);
+  const panel = usePanelFocus(close);
+  useEffect(() => {
+    keepParts("editor", "types", "sandbox");
+    // Fetched now, so that the first Run is quick. A failure is reported then.
+    import("virtual:sandbox-script").catch(() => undefined);
+  }, []);
+  /** On a small screen the editor covers the run. */
+  const makeRoom = (): void => {
+    if (panel.current !== null && getComputedStyle(panel.current).position === "fixed") close();
+  };
+  return (
+    <aside className="editor" ref={panel} tabIndex={-1} aria-label="Code editor">
+      <header className="editor-bar">
+        <h2>{offer === null ? "Edit code" : "Run this code?"}</h2>
+        <IconButton label="Close the editor" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
+      </header>
+      {offer === null ? (
+        <DraftEditor onStarted={makeRoom} />
+      ) : (
+        <Review key={offer.reference} offer={offer} onStarted={makeRoom} />
+      )}
+    </aside>
+  );
+}
+
+function Review({
+  offer,
+  onStarted,
+}: {
+  readonly offer: CodeOffer;
+  readonly onStarted: () => void;
+}): ReactNode {
+  const fileName = fileNameOf(offer.reference);
+  const text = decodeBytes(storedBytes(offer.reference) ?? new Uint8Array());
+  const decide = (isApproved: boolean): void => {
+    importDraft(fileName, text);
+    offer.decide(isApproved);
+    if (isApproved) onStarted();
+  };
+  return (
+    <>
+      <p className="editor-note">
+        This run contains code, <span className="data">{fileName}</span>, which has not run yet. It would run
+        in a sandbox without access to the network or to your browser’s storage. Its results are only as
+        trustworthy as its author.
+      </p>
+      <CodeView text={text} label={`Code of ${fileName}`} language={HIGHLIGHTING} />
+      <footer className="editor-bar">
+        <Button variant="primary" onPress={() => decide(true)}>
+          Run this code
+        </Button>
+        <Button onPress={() => decide(false)}>Edit without running</Button>
+      </footer>
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+/** Runs a draft in place of the open run, and finds the line that an error names. */
+
+import { attach } from "../../host/attachments/attach.ts";
+import { approveCode } from "../../host/sandbox/approval.ts";
+import { prepareSandbox } from "../../host/sandbox/prepare.ts";
+import { CODE_PARAMETER, type UserCode } from "../../host/user-code.ts";
+import { firstPageOf, pagesOf } from "../pages/index.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
+import { defaultAddress } from "../state/session-address.ts";
+import { isLocked } from "../state/ui-store.ts";
+
+export type RunResult = { readonly reference: string; readonly error?: string };
+
+/** The seed stays, and so does the page while the scenario is the same. */
+export async function runDraft(session: Session, { fileName, text }: UserCode): Promise<RunResult> {
+  const reference = attach(fileName, text);
+  if (isLocked(uiStore, "scenario"))
+    return { reference, error: "This link does not allow another scenario." };
+  approveCode(reference);
+  const parameters = { [CODE_PARAMETER]: reference };
+  const loaded = await prepareSandbox(parameters);
+  if (!loaded.ok) return { reference, error: loaded.error };
+  const scenario = loaded.value;
+  const fresh = defaultAddress([scenario]);
+  const { run } = runStore.getState().assigns;
+  const shown = uiStore.getState().lens;
+  const lens =
+    run?.scenario === scenario && pagesOf(scenario).includes(shown) ? shown : firstPageOf(scenario);
+  const isOpen = await session.openLink({ ...fresh, seed: run?.seed ?? fresh.seed, lens, parameters }, true);
+  return isOpen ? { reference } : { reference, error: "The run could not be opened." };
+}
+
+/** From a message such as "Error: counter.ts:12: …". */
+export function lineOf(message: string | undefined): number | undefined {
+  const line = /[\w.-]+\.\w+:(\d+): /.exec(message ?? "")?.[1];
+  return line === undefined ? undefined : Number(line);
+}

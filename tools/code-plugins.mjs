@@ -1,0 +1,96 @@
+// The generated modules that users' code needs in the page: the sandbox's program, and the type service's declarations.
+import { readFileSync } from "node:fs";
+import { createRequire, isBuiltin } from "node:module";
+import { dirname, join } from "node:path";
+import { assembled } from "./assembly-plugin.mjs";
+import { apiDeclarations } from "./declarations.mjs";
+import { root } from "./project.mjs";
+
+/**
+ * @param {string} id
+ * @param {(watch: (file: string) => void) => Promise<string>} generate
+ * @returns {import("vite").Plugin}
+ */
+function virtualModule(id, generate) {
+  return {
+    name: id,
+    resolveId: { filter: { id: new RegExp(`^${id}$`) }, handler: () => `\0${id}` },
+    load: {
+      filter: { id: new RegExp(`^\0${id}$`) },
+      handler() {
+        return generate((file) => this.addWatchFile(file));
+      },
+    },
+  };
+}
+
+/**
+ * The engine and the loader as one string: a sandbox can fetch nothing, so the page posts it its program.
+ *
+ * @param {import("vite").Rolldown.InputOptions} rolldownOptions those of the page
+ */
+export function sandboxScript(rolldownOptions) {
+  return virtualModule("virtual:sandbox-script", async (watch) => {
+    const { build } = await import("vite");
+    const entry = join(root, "src/code/sandbox.worker.ts");
+    const built = await build({
+      root,
+      configFile: false,
+      logLevel: "warn",
+      plugins: [assembled()],
+      build: {
+        write: false,
+        target: "es2022",
+        lib: { entry, formats: ["iife"], name: "sandbox" },
+        rolldownOptions,
+      },
+    });
+    const [chunk] = [built].flat().flatMap((result) => ("output" in result ? result.output : []));
+    if (chunk?.type !== "chunk") throw new Error("the sandbox's build has no script");
+    for (const id of chunk.moduleIds) if (id.endsWith(".ts")) watch(id);
+    return `export const script = ${JSON.stringify(chunk.code)};`;
+  });
+}
+
+/**
+ * What the type service reads: the API below /api/ and ECMAScript below /lib/.
+ *
+ * @returns {Promise<Record<string, string>>}
+ */
+export async function typeServiceFiles() {
+  const compiler = createRequire(createRequire(import.meta.url).resolve("@typescript/typescript6"));
+  const libraries = dirname(compiler.resolve("@typescript/old"));
+  const files = Object.fromEntries(
+    [...(await apiDeclarations())].map(([path, text]) => [`/api/${path}`, text]),
+  );
+  const needed = new Set(["es2023"]);
+  for (const name of needed) {
+    const text = readFileSync(join(libraries, `lib.${name}.d.ts`), "utf8");
+    files[`/lib/lib.${name}.d.ts`] = text;
+    for (const [, other = ""] of text.matchAll(/<reference lib="([^"]+)"/g)) needed.add(other);
+  }
+  return files;
+}
+
+/** @returns {import("vite").Plugin[]} */
+export function typeService() {
+  const empty = "virtual:no-node";
+  return [
+    virtualModule(
+      "virtual:api-types",
+      async () => `export const files = ${JSON.stringify(await typeServiceFiles())};`,
+    ),
+    virtualModule(empty, async () => "export {};"),
+    {
+      // TypeScript requires Node's modules only when it runs in Node. Left alone, each would cost a warning.
+      name: "typescript-without-node",
+      enforce: "pre",
+      apply: "build",
+      resolveId: {
+        filter: { id: /^(node:)?[a-z_]+$|^source-map-support$/ },
+        handler: (id, importer) =>
+          importer?.includes("@typescript/old") && (isBuiltin(id) || id.includes("-")) ? `\0${empty}` : null,
+      },
+    },
+  ];
+}

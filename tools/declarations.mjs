@@ -1,0 +1,32 @@
+// The type declarations of the public API, for the package and for the editor's type service.
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, posix } from "node:path";
+import { installed, run } from "./project.mjs";
+
+/** The entry points of `exports` in package.json, as paths below src/ without the extension. */
+export const entryPoints = { index: "index", otp: "api/otp", platform: "api/platform" };
+
+/**
+ * The compiler declares every file that the code imports. Only those that the public types refer to are kept.
+ *
+ * @returns {Promise<Map<string, string>>} texts by their paths below src/
+ */
+export async function apiDeclarations() {
+  const all = mkdtempSync(join(tmpdir(), "mabeam-types-"));
+  try {
+    const tsc = installed("tsc", ["-p", "tools/tsconfig.package.json", "--outDir", all]);
+    if ((await run(tsc, { output: "stderr" })) !== 0) throw new Error("The declarations could not be built.");
+    const needed = new Set(Object.values(entryPoints).map((path) => `${path}.d.ts`));
+    const texts = new Map();
+    for (const file of needed) {
+      const text = readFileSync(join(all, file), "utf8");
+      texts.set(file, text);
+      for (const [, path] of text.matchAll(/(?:from |import[ (])"(\.[^"]*)\.[jt]s"/g))
+        needed.add(posix.join(posix.dirname(file), `${path}.d.ts`));
+    }
+    return texts;
+  } finally {
+    rmSync(all, { recursive: true, force: true });
+  }
+}
