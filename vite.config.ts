@@ -9,7 +9,7 @@ import { DEFAULT_SCENARIO } from "./src/catalog/summaries.ts";
 import { firstPageOf } from "./src/web/pages/index.ts";
 import { assembled } from "./tools/assembly-plugin.mjs";
 import { chunkFileName, pageChunks, workerChunks } from "./tools/chunks.mjs";
-import { sandboxScript, typeService } from "./tools/code-plugins.mjs";
+import { sandboxScript, typeService, typescriptLicence } from "./tools/code-plugins.mjs";
 import { contentSecurityPolicy, offline, styleInPage, workerAtOnce } from "./tools/page-plugins.mjs";
 
 /** The engine: plain TypeScript, without styles, pictures or JSX. */
@@ -29,6 +29,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     assembled(),
     sandboxScript({ optimization, checks }),
     typeService(),
+    typescriptLicence(),
     styleInPage(),
     workerAtOnce(firstPageOf(DEFAULT_SCENARIO.id)),
     contentSecurityPolicy(),

@@ -52,14 +52,35 @@ export function sandboxScript(rolldownOptions) {
   });
 }
 
+/** The lib/ folder of the TypeScript that the editor uses. */
+function compilerFolder() {
+  const alias = createRequire(import.meta.url).resolve("@typescript/typescript6");
+  return dirname(createRequire(alias).resolve("@typescript/old"));
+}
+
+/**
+ * Vite's list of licences leaves out what only a worker imports.
+ *
+ * @returns {import("vite").Plugin}
+ */
+export function typescriptLicence() {
+  return {
+    name: "typescript-licence",
+    apply: (_config, { command, isSsrBuild }) => command === "build" && isSsrBuild !== true,
+    generateBundle() {
+      const source = readFileSync(join(compilerFolder(), "../LICENSE.txt"));
+      this.emitFile({ type: "asset", fileName: ".vite/license-typescript.txt", source });
+    },
+  };
+}
+
 /**
  * What the type service reads: the API below /api/ and ECMAScript below /lib/.
  *
  * @returns {Promise<Record<string, string>>}
  */
 export async function typeServiceFiles() {
-  const compiler = createRequire(createRequire(import.meta.url).resolve("@typescript/typescript6"));
-  const libraries = dirname(compiler.resolve("@typescript/old"));
+  const libraries = compilerFolder();
   const files = Object.fromEntries(
     [...(await apiDeclarations())].map(([path, text]) => [`/api/${path}`, text]),
   );

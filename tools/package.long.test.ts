@@ -122,6 +122,15 @@ describe.each([
     expect(await sh(app, "node", join(home, "examples/counter.mjs"))).toBe(
       "null\nthe count fell from 20 to 0\n",
     );
+    const onThreads = await mabeam(
+      "campaign",
+      join(home, "examples/gen-server.ts"),
+      "--seeds",
+      "2",
+      "--threads",
+      "2",
+    );
+    expect(onThreads).toContain("0 failed");
   });
 
   it("has declarations with every example, and the examples compile strictly", async () => {
@@ -136,7 +145,7 @@ describe.each([
     const namesIn = (file: string) => [
       ...examplesIn(readFileSync(join(root, "src/api", file), "utf8")).keys(),
     ];
-    const [otp, platform] = [namesIn("otp.ts"), namesIn("platform.ts")];
+    const [otp, platform] = [namesIn("otp.ts"), ["platform.ts", "define-platform.ts"].flatMap(namesIn)];
     const main = [...examples.keys()].filter((known) => !otp.includes(known) && !platform.includes(known));
     const header = `import { ${main.map((known) => (/^[A-Z]/.test(known) ? `type ${known}` : known))} } from "mabeam-live";
       import { ${otp} } from "mabeam-live/otp";

@@ -1,0 +1,58 @@
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { createFrameCheck, isAnswer, isStatus } from "./validate.ts";
+
+const raw = (value: unknown) => ({ id: "1", type: "RAW", value: { ok: true, value } });
+const frameOf = (view: string, patch: unknown) => ({ kind: "frame", frameId: 1, patches: [{ view, patch }] });
+const set = (value: unknown) => ({ kind: "set", value });
+
+it("an answer needs a call, and the result of that call's method", () => {
+  expect(isAnswer("simulation", "ping", raw(5))).toBe(true);
+  expect(isAnswer("simulation", undefined, raw(5))).toBe(false);
+  expect(isAnswer("simulation", "ping", raw("5"))).toBe(false);
+  expect(isAnswer("compare", "open", { id: "1", type: "HANDLER", name: "proxy", value: {} })).toBe(false);
+  expect(isAnswer("experiment", undefined, { kind: "done", id: 1, outcome: { kind: "seed" } })).toBe(false);
+  expect(isAnswer("shard", undefined, { wantsAttachment: "data.csv@0" })).toBe(false);
+  expect(isStatus({ kind: "loaded", scenario: "a?b" })).toBe(false);
+});
+
+it("a download has the name and type of one of our formats", () => {
+  const accepts = (fileName: string, mime: string) =>
+    isAnswer("simulation", "exportRun", raw({ fileName, mime, text: "" }));
+  expect(accepts("mabeam-mine-seed-1.json", "application/json")).toBe(true);
+  expect(accepts("mabeam-mine.exe", "application/json")).toBe(false);
+  expect(accepts("mabeam-mine.json", "text/html")).toBe(false);
+});
+
+it("a frame is plain data, and leaves the shell's views valid", () => {
+  const isFrame = createFrameCheck();
+  const cycle: unknown[] = [];
+  cycle.push(cycle);
+  expect(isFrame(frameOf("stage", set({ flights: new Float64Array(7), order: ["n1"] })))).toBe(true);
+  for (const value of [cycle, new Blob([]), JSON.parse('{"__proto__":{}}')])
+    expect(isFrame(frameOf("stage", set(value)))).toBe(false);
+  expect(isFrame(frameOf("__proto__", set({})))).toBe(false);
+  const timeline = {
+    nowUs: 0,
+    frontierUs: 0,
+    branch: "a",
+    branchOrder: [],
+    branches: {},
+    recipes: {},
+    inputs: [],
+    marks: [],
+  };
+  expect(isFrame(frameOf("timeline", set(timeline)))).toBe(true);
+  expect(isFrame(frameOf("timeline", { kind: "merge", changed: {}, gone: ["inputs"] }))).toBe(false);
+});
+
+it("the frame's policy allows its own script and nothing from the network", () => {
+  const html = readFileSync("public/sandbox.html", "utf8");
+  const hash = createHash("sha256")
+    .update(/<script>(.*)<\/script>/s.exec(html)?.[1] ?? "")
+    .digest("base64");
+  expect(html).toContain(
+    `content="default-src 'none'; script-src 'sha256-${hash}' 'unsafe-eval'; worker-src data:"`,
+  );
+});

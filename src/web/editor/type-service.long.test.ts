@@ -1,0 +1,17 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { typeServiceFiles } from "../../../tools/code-plugins.mjs";
+import { TEMPLATE_TITLES } from "./drafts.ts";
+import { createTypeService } from "./type-service.ts";
+
+it("the editor offers every template, finds no type error in any, and knows the API", async () => {
+  const service = createTypeService(await typeServiceFiles());
+  const names = readdirSync("examples").filter((name) => name.endsWith(".ts"));
+  expect(Object.keys(TEMPLATE_TITLES).sort()).toEqual(names.sort());
+  for (const name of names)
+    expect(service.problems(readFileSync(`examples/${name}`, "utf8")), name).toEqual([]);
+  const text = 'import type { Context } from "mabeam-live";\n(ctx: Context) => [ctx.spend("x"), fetch];';
+  expect(service.problems(text).map(({ from, to }) => text.slice(from, to))).toEqual(['"x"', "fetch"]);
+  expect(service.completions(text, text.indexOf("spend")).map(({ label }) => label)).toContain("sendAfter");
+  expect(service.describe(text, text.indexOf("spend"))?.message).toContain("spend(us: number)");
+});
