@@ -5,6 +5,7 @@ export type { CurrentValue, ProposeResult } from "./client.ts";
 export { current, localView, propose, proposeAsync, rollBack } from "./client.ts";
 export type { CoordinatorState, VariablesArgs } from "./coordinator-state.ts";
 export { TICK_US, VARIABLES } from "./coordinator-state.ts";
+export { COORDINATION_HEALTH_EVENTS } from "./events.ts";
 export type {
   AgentApplied,
   AgentAway,
@@ -15,7 +16,6 @@ export type {
 } from "./local-agent.ts";
 export type { MonitorState, ProposalHealth } from "./participant-monitor.ts";
 export {
-  COORDINATION_HEALTH_EVENTS,
   COORDINATION_MONITOR,
   coordinationMonitorModule,
 } from "./participant-monitor.ts";

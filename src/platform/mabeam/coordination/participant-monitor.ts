@@ -9,27 +9,13 @@ import { type Context, isTagged, type Module, type Ref, type Term } from "../../
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { CONSENSUS, subscribe } from "../../foundation/consensus/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
-import { type Catalogue, recorder } from "../../foundation/telemetry/index.ts";
+import { recorder } from "../../foundation/telemetry/index.ts";
 import { agentOf, findProposal, isTerminal, type Proposal, type VariablesState } from "../variables/index.ts";
 import { localView } from "./client.ts";
 import { TICK_US } from "./coordinator-state.ts";
+import { COORDINATION_HEALTH_EVENTS } from "./events.ts";
 
 export const COORDINATION_MONITOR = "coordination_monitor";
-
-export const COORDINATION_HEALTH_EVENTS = {
-  "coordination.participant_suspected": {
-    description: "A participant of a proposal has owed its vote or acknowledgement for too long.",
-    importance: 3,
-    measurements: ["number", "silentUs"],
-    metadata: ["proposal", "agent", "owes"],
-  },
-  "coordination.participant_answered": {
-    description: "A suspected participant has answered after all.",
-    importance: 2,
-    measurements: ["number"],
-    metadata: ["proposal", "agent", "owes"],
-  },
-} as const satisfies Catalogue;
 
 /** Longer than a vote that queues behind a task, a validation and a trial. */
 const SUSPECT_AFTER_US = 1_500_000;
