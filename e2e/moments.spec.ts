@@ -10,6 +10,7 @@ test("two leaders: found in the menu, opened at its instant, and still there aft
   await openPage(page, "#/run/learning-cluster");
   await waitForRun(page, (run) => run.nowUs > 0);
   await page.getByRole("button", { name: /^Scenario:/ }).press("Enter");
+  await page.getByRole("button", { name: "Moments worth seeing" }).press("Enter");
   const link = page.getByRole("link", { name: /^A stale leader after a GC pause/ });
   await expect(link).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);

@@ -11,7 +11,7 @@ test("from the palette to the verdict, with looks that are counted", async ({ pa
   await openPage(page, "#/run/wake-me?seed=1");
   await page.evaluate(() => localStorage.setItem("mabeam.incident", "6"));
   await page.keyboard.press("Control+k");
-  await page.getByRole("combobox", { name: "Command" }).fill("incident: somebody");
+  await page.getByRole("combobox", { name: "Command" }).fill("incident drill");
   await page.keyboard.press("Enter");
   await expect(board(page)).toContainText("Incident 7");
   await expect(board(page).getByRole("alert")).toContainText("You have been paged", { timeout: 60_000 });

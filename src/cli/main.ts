@@ -3,6 +3,7 @@
  * with --json, and exits non-zero on failure. The formats are public interfaces.
  */
 
+import { listCommand } from "./list.ts";
 import { nearestName } from "../engine/base/index.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import { benchCommand } from "./bench/bench.ts";
@@ -25,6 +26,7 @@ import { travelCommand } from "./travel.ts";
 import { workersCommand } from "./workers/workers.ts";
 
 export const SUBCOMMANDS: readonly Subcommand[] = [
+  listCommand,
   runCommand,
   serveCommand,
   campaignCommand,

@@ -24,7 +24,7 @@ export const manifest = {
       id: "overview",
       title: "Overview",
       hint: "Agent coordination, variable optimisation and telemetry on one screen",
-      keywords: ["dashboard", "home", "summary"],
+      keywords: ["batch_size", "dashboard", "propose", "momentum", "home"],
       icon: "M3 3h6v8H3zM12 3h5v4h-5zM12 10h5v7h-5zM3 14h6v3H3z",
       group: "Overview",
       position: 10,

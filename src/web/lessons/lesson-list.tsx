@@ -75,33 +75,21 @@ function Cards({ lessons, language }: CardsProps) {
   );
 }
 
-/** Each topic path as a row of its lessons. */
+/** Each topic path unfolds to its lessons, in the order to take them. */
 function PathMap({ lessons, language }: CardsProps) {
   const taken = useStore(progressStore, (state) => state.taken);
   return (
     <section className="lesson-part">
       <h3>{MESSAGES[language].paths}</h3>
-      <dl className="lesson-paths">
-        {pathsOf(lessons).map((path) => (
-          <div key={path.title.en}>
-            <dt>{path.title[language]}</dt>
-            <dd>
-              {path.lessons.map(({ id, number, title }) => (
-                <button
-                  key={id}
-                  type="button"
-                  data-taken={id in taken}
-                  title={title[language]}
-                  aria-label={`${MESSAGES[language].lesson} ${number}: ${title[language]}`}
-                  onClick={() => open({ id, step: null, guesses: {} })}
-                >
-                  {number}
-                </button>
-              ))}
-            </dd>
-          </div>
-        ))}
-      </dl>
+      {pathsOf(lessons).map((path) => (
+        <details key={path.title.en} className="lesson-path">
+          <summary>
+            {path.title[language]}
+            <span className="lesson-hint">{` ✓ ${path.lessons.filter(({ id }) => id in taken).length}/${path.lessons.length}`}</span>
+          </summary>
+          <Cards lessons={path.lessons} language={language} />
+        </details>
+      ))}
     </section>
   );
 }

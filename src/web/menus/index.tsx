@@ -6,13 +6,13 @@ import { DetailsPopover } from "./details-popover.tsx";
 import { InvariantList } from "./invariant-list.tsx";
 import { MomentList } from "./moment-list.tsx";
 import { ParametersPopover } from "./parameters-popover.tsx";
-import { ScenarioMenu } from "./scenario-menu.tsx";
+import { ScenarioGallery } from "./scenario-gallery.tsx";
 import { AllToolsMenu, AnalyseMenu, LearnMenu, ShareMenu } from "./tool-menus.tsx";
 
 const OVERLAYS = {
   scenarios: (overlay) => (
     <Popover {...overlay} placement="bottom start">
-      <ScenarioMenu close={() => overlay.onOpenChange(false)} />
+      <ScenarioGallery close={() => overlay.onOpenChange(false)} />
     </Popover>
   ),
   parameters: ParametersPopover,

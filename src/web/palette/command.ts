@@ -6,11 +6,14 @@
  * done elsewhere, and nothing is missing.
  */
 
+import type { Searchable } from "../../analysis/search/match.ts";
+import { searchableScenario } from "../../catalog/gallery.ts";
+import { SUMMARIES } from "../../catalog/summaries.ts";
 import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
 import type { GlossaryTerm } from "../../analysis/glossary/term.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { copyEmbedCode, copyLink } from "../menus/copy-link.ts";
-import { LENSES, pagesOf } from "../pages/index.ts";
+import { LENS_IDS, LENSES, pagesOf } from "../pages/index.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
@@ -27,22 +30,19 @@ export interface CommandContext {
   readonly uiStore: UiStore;
 }
 
-export interface Command {
+export interface Command extends Searchable {
   readonly id: string;
-  /** Where it belongs, shown before the text: `Time`, `Lens`, `Open` … */
-  readonly group: string;
-  readonly text: string;
   /** The key that does the same. */
   readonly face?: string;
   readonly run: (context: CommandContext) => unknown;
 }
 
 const LEVELS: readonly (readonly [Level, string])[] = [
-  ["novice", "Plain words for newcomers"],
-  ["operator", "Words of the people who run such systems"],
+  ["novice", "Plain language"],
+  ["operator", "Technical terms"],
   ["raw", "Raw events"],
-  ["novice_de", "Events in German, in plain words"],
-  ["operator_de", "Events in German, in the words of operators"],
+  ["novice_de", "German, plain language"],
+  ["operator_de", "German, technical terms"],
 ];
 
 const LANGUAGES = [
@@ -69,10 +69,13 @@ export function commandsOf(context: CommandContext): readonly Command[] {
 /** What a word means: both languages, each by its own name. */
 export function wordCommands(terms: readonly GlossaryTerm[]): readonly Command[] {
   return LANGUAGES.flatMap(([language, group]) =>
-    terms.map(({ id, [language]: { name } }) => ({
+    terms.map(({ id, [language]: { name, forms, meaning } }) => ({
       id: `word ${language} ${id}`,
       group,
       text: name,
+      keywords: forms.split(","),
+      description: meaning,
+      bias: language === "en" ? -20 : -40,
       run: ({ uiStore }: CommandContext) => uiStore.setState({ explained: { term: id, language } }),
     })),
   );
@@ -90,30 +93,41 @@ export function typedCommands(text: string): readonly Command[] {
   const seed = parseSeed(wanted.replace(/^seed\s*/, ""));
   if (typeof seed === "number") {
     const run = ({ session }: CommandContext) => session.openRun({ seed });
-    commands.push({ id: "typed-seed", group: "Open", text: `Seed ${seed}, from the start`, run });
+    commands.push({ id: "typed-seed", group: "Scenario", text: `Seed ${seed}, from the start`, run });
   }
   return commands;
 }
 
 /** K, P, X and C are there by the names of what they do to the selected thing; Escape closes the palette itself. */
 function isCommand({ key, group }: Shortcut): boolean {
+  if (LENS_IDS.some((id) => LENSES[id].key === key)) return false;
   return key !== "Escape" && key !== "/" && (group !== "Selection" || key === "u");
 }
 
-/** The open scenario's pages that have no key; the others are among the shortcuts. */
+/** Every page. One that does not apply to the open scenario opens the first scenario that has it. */
 function pageCommands({ runStore }: CommandContext): readonly Command[] {
-  return pagesOf(runStore.getState().assigns.run?.scenario ?? "")
-    .filter((id) => LENSES[id].key === undefined)
-    .map((id) => ({
+  const here = pagesOf(runStore.getState().assigns.run?.scenario ?? "");
+  return LENS_IDS.map((id): Command => {
+    const { title, hint, keywords, key } = LENSES[id];
+    const home = here.includes(id) ? undefined : SUMMARIES.find((entry) => pagesOf(entry.id).includes(id));
+    return {
       id: `page ${id}`,
-      group: "Lens",
-      text: LENSES[id].title,
-      run: ({ uiStore }) => setLens(uiStore, id),
-    }));
+      group: "Page",
+      text: title,
+      keywords,
+      description: home === undefined ? hint : `In “${home.title}”: ${hint}`,
+      bias: home === undefined ? 3 : 1,
+      ...(key === undefined ? {} : { face: key }),
+      async run({ session, uiStore }) {
+        if (home !== undefined) await session.openRun({ scenario: home.id });
+        setLens(uiStore, id);
+      },
+    };
+  });
 }
 
-function shortcutCommand({ face, group, text, run }: Shortcut): Command {
-  return { id: `key ${face}`, group, text, face, run };
+function shortcutCommand({ face, group, text, keywords, run }: Shortcut): Command {
+  return { id: `key ${face}`, group, text, keywords, bias: 3, face, run };
 }
 
 function selectionCommands({ runStore, uiStore }: CommandContext): readonly Command[] {
@@ -133,7 +147,7 @@ function speedCommands(): readonly Command[] {
   return SPEEDS.map((speed) => ({
     id: `speed ${speed}`,
     group: "Time",
-    text: Number.isFinite(speed) ? `Speed ${speed} ×` : "As fast as it goes",
+    text: Number.isFinite(speed) ? `Speed ${speed} ×` : "Maximum speed",
     run: ({ session }) => session.transport({ kind: "speed", speed }),
   }));
 }
@@ -152,26 +166,27 @@ function branchCommands({ runStore }: CommandContext): readonly Command[] {
 }
 
 function openCommands({ runStore }: CommandContext): readonly Command[] {
-  const { scenarios, engineVersion } = runStore.getState();
+  const { engineVersion } = runStore.getState();
   return [
-    ...scenarios.map(
-      ({ id, title }): Command => ({
-        id: `open ${id}`,
-        group: "Open",
-        text: title,
-        run: ({ session }) => session.openRun({ scenario: id }),
+    ...SUMMARIES.map(
+      (entry): Command => ({
+        ...searchableScenario(entry),
+        id: `open ${entry.id}`,
+        group: "Scenario",
+        bias: 2,
+        run: ({ session }) => session.openRun({ scenario: entry.id }),
       }),
     ),
     {
       id: "incident",
-      group: "Open",
-      text: "Incident: somebody calls you, and a few looks must do",
+      group: "Exercise",
+      text: "Incident drill: find the root cause of an alert",
       run: () => location.assign(incidentHash(engineVersion)),
     },
   ];
 }
 
-/** Nodes of the stage and variables, where their lens is open. */
+/** Nodes and variables, where their page is open. */
 function thingCommands({ runStore }: CommandContext): readonly Command[] {
   const { stage, variables } = runStore.getState().assigns;
   return [...(stage?.order ?? []), ...(variables?.order ?? [])].map((target) => ({
@@ -203,13 +218,13 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
     uiStore.setState({ display: frame === "page" ? WHOLE_PAGE : { ...WHOLE_PAGE, frame } });
   return [
     isWhole
-      ? { id: "present", group: "Page", text: "Present: large, for a class", run: () => show("present") }
-      : { id: "whole", group: "Page", text: "Show the whole page", run: () => show("page") },
-    { id: "editor", group: "Page", text: "Edit code", run: () => uiStore.setState({ editorOpen: true }) },
+      ? { id: "present", group: "Page", text: "Presentation mode", run: () => show("present") }
+      : { id: "whole", group: "Page", text: "Leave presentation mode", run: () => show("page") },
+    { id: "editor", group: "Page", text: "Edit code", keywords: ["editor", "TypeScript", "own code", "template"], run: () => uiStore.setState({ editorOpen: true }) },
     {
       id: "embed",
       group: "Page",
-      text: "Copy the code to embed this run in a page",
+      text: "Copy embed code",
       run: ({ session }) => copyEmbedCode(session, uiStore),
     },
     {
@@ -222,5 +237,10 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
 }
 
 function levelCommand([level, text]: (typeof LEVELS)[number]): Command {
-  return { id: `level ${level}`, group: "Words", text, run: ({ uiStore }) => uiStore.setState({ level }) };
+  return {
+    id: `level ${level}`,
+    group: "Narration",
+    text,
+    run: ({ uiStore }) => uiStore.setState({ level }),
+  };
 }

@@ -21,22 +21,32 @@ export function useFetchedCommands(): readonly Command[] {
   );
 }
 
-/** Opens Break at the fault, where it is told what to strike. */
-function faultCommand({ id, title }: FaultFacade["faults"][number]): Command {
+/** Opens the fault panel at this fault, where its target is chosen. */
+function faultCommand({ id, title, what }: FaultFacade["faults"][number]): Command {
   return {
     id: `fault ${id}`,
     group: "Fault",
     text: title,
+    description: what,
     run: ({ uiStore }) =>
       uiStore.setState({ breakOpen: true, lesson: null, teachOpen: false, wantedFault: id }),
   };
 }
 
-function lessonCommand({ id, title }: LessonFacade["lessons"][number]): Command {
+function lessonCommand({
+  id,
+  title,
+  subtitle,
+  keywords = [],
+  question,
+}: LessonFacade["lessons"][number]): Command {
   return {
     id: `lesson ${id}`,
     group: "Lesson",
     text: title.en,
+    keywords: [...keywords, subtitle?.en ?? "", title.de],
+    description: question.en,
+    bias: -5,
     run: ({ uiStore }) =>
       uiStore.setState({ lesson: { id, step: null, guesses: {} }, breakOpen: false, teachOpen: false }),
   };

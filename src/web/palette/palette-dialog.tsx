@@ -11,7 +11,7 @@ import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { type Command, commandsOf, typedCommands } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
-import { matching } from "./match.ts";
+import { matching } from "../../analysis/search/match.ts";
 import "./palette.css";
 
 const close = () => uiStore.setState({ paletteOpen: false });
@@ -49,7 +49,7 @@ export function PaletteDialog() {
         aria-expanded="true"
         aria-controls={listId}
         aria-activedescendant={found.length === 0 ? undefined : `${listId}-${chosen}`}
-        placeholder="A command, a time or a seed"
+        placeholder="Search scenarios, pages, lessons, actions and terms"
         autoComplete="off"
         spellCheck={false}
         value={text}
@@ -72,8 +72,8 @@ export function PaletteDialog() {
       </div>
       <p className="palette-count" role="status">
         {found.length === 0
-          ? `Nothing here is called “${text}”.`
-          : `${found.length} ${found.length === 1 ? "command" : "commands"}`}
+          ? `No results for “${text}”.`
+          : `${found.length} ${found.length === 1 ? "result" : "results"}`}
       </p>
     </dialog>
   );
@@ -100,10 +100,14 @@ function CommandLine({ id, command, isChosen, onChoose }: CommandLineProps) {
       className="palette-line"
       role="option"
       aria-selected={isChosen}
+      title={command.description}
       onClick={onChoose}
     >
       <span className="palette-group">{command.group}</span>
-      <span className="palette-text">{command.text}</span>
+      <span className="palette-text">
+        {command.text}
+        {command.description === undefined ? null : <small aria-hidden="true">{command.description}</small>}
+      </span>
       {command.face === undefined ? null : <kbd>{command.face}</kbd>}
     </div>
   );

@@ -11,7 +11,7 @@ import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { INITIAL_UI } from "../state/ui-store.ts";
 import { commandsOf, typedCommands } from "./command.ts";
-import { matching } from "./match.ts";
+import { matching } from "../../analysis/search/match.ts";
 import { PaletteDialog } from "./palette-dialog.tsx";
 
 const { subject: session, calls } = recordingSession();
@@ -129,7 +129,7 @@ describe("by keys alone", () => {
   test("what is not there is said, and Enter does nothing", () => {
     const field = open();
     fireEvent.change(field, { target: { value: "zebra" } });
-    expect(screen.getByRole("status").textContent).toBe("Nothing here is called “zebra”.");
+    expect(screen.getByRole("status").textContent).toBe("No results for “zebra”.");
     fireEvent.keyDown(field, { key: "Enter" });
     expect(calls).toEqual([]);
     expect(uiStore.getState().paletteOpen).toBe(true);

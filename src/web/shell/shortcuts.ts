@@ -33,6 +33,8 @@ export interface Shortcut {
   readonly face: string;
   readonly group: "Time" | "Pages" | "Selection" | "General";
   readonly text: string;
+  /** For the search. */
+  readonly keywords?: readonly string[];
   /** A promise is settled when the worker has answered: until then a held key does not ask again. */
   readonly run: (context: ShortcutContext) => void | Promise<void>;
 }
@@ -110,6 +112,7 @@ const PAGE: readonly Shortcut[] = [
     face: "D",
     group: "General",
     text: "Inject fault: now or as a plan",
+    keywords: ["fault injection", "chaos", "crash", "partition", "nemesis"],
     run: ({ uiStore }) => toggleBreak(uiStore),
   },
   {

@@ -1,0 +1,28 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { SUMMARIES } from "../catalog/summaries.ts";
+import { asMarkdown, listCommand } from "./list.ts";
+
+afterEach(() => vi.restoreAllMocks());
+
+async function list(...args: string[]) {
+  let stdout = "";
+  vi.spyOn(process.stdout, "write").mockImplementation((text) => {
+    stdout += String(text);
+    return true;
+  });
+  return { code: await listCommand.run(args), stdout };
+}
+
+test("the scenario catalog of the manual is up to date", async () => {
+  await expect(asMarkdown(SUMMARIES)).toMatchFileSnapshot("../../docs/scenarios.md");
+});
+
+test("list prints every scenario, and searches by several words", async () => {
+  const { stdout } = await list();
+  for (const { title, summary } of SUMMARIES)
+    expect(stdout).toMatch(new RegExp(`${escaped(title)}\\n +${escaped(summary)}`));
+  expect(JSON.parse((await list("circuit", "breaker", "--json")).stdout)[0].id).toBe("fail-fast");
+  expect(await list("zebra", "--json")).toEqual({ code: 1, stdout: "[]\n" });
+});
+
+const escaped = (text: string) => text.replace(/[^\w ]/g, "\\$&");
