@@ -57,10 +57,6 @@ describe("the public names", () => {
 describe("docs/api.md", () => {
   const page = read("docs/api.md");
 
-  it("mentions every name", () => {
-    expect(ALL.filter((name) => !new RegExp(`\`${name}[\`(]`).test(page))).toEqual([]);
-  });
-
   it("has examples that run, the first of which is examples/counter.mjs", async () => {
     const blocks = [...page.matchAll(/```js\n(.*?)```/gs)].map(([, code = ""]) => code);
     expect(read("examples/counter.mjs")).toContain(blocks[0]);

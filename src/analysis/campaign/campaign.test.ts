@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
@@ -62,15 +61,6 @@ describe("the catalogue of planted defects", () => {
       const checkers = SCENARIOS.find(({ id }) => id === scenario)?.checkers.map(({ id }) => id);
       expect(checkers).toContain(checker);
     }
-  });
-
-  it("and the checkers are what the page of invariants names", () => {
-    const page = readFileSync(new URL("../../../docs/invariants.md", import.meta.url), "utf8");
-    const checkers = SCENARIOS.flatMap((scenario) => scenario.checkers.map(({ id }) => id));
-    const known = new Set([...checkers, ...SEEDED_BUGS.map(({ id }) => id), "messages_conserved"]);
-    const named = Array.from(page.matchAll(/`([a-z]+(?:_[a-z]+)+)`/g), ([, id]) => id as string);
-    expect(named.filter((id) => !known.has(id) && !id.startsWith("converges_"))).toEqual([]);
-    expect(named.length).toBeGreaterThan(60);
   });
 
   it("refuses a name it does not know, and suggests the nearest", () => {

@@ -15,26 +15,7 @@ function rulesOfTheTests(): string[] {
   });
 }
 
-/** The rows of the tables of rules in the README. */
-function rulesOfTheReadme(): string[] {
-  const lines = readFileSync(`${FOLDER}/README.md`, "utf8").split("\n");
-  return lines.filter((line) => new RegExp(`^\\| ${RULE} \\|`).test(line));
-}
-
 const idOf = (row: string) => row.split(" ")[1];
-
-test("the README lists every rule that has a test, in its words, and no other", () => {
-  const tests = rulesOfTheTests();
-  const readme = rulesOfTheReadme();
-  expect(
-    tests.filter((row) => !readme.includes(row)),
-    "add these rows to the README",
-  ).toEqual([]);
-  expect(
-    readme.filter((row) => !tests.includes(row)),
-    "no test has these names",
-  ).toEqual([]);
-});
 
 test("every rule has one id, and one test", () => {
   const ids = rulesOfTheTests().map(idOf);

@@ -1,0 +1,78 @@
+// Runs the `mabeam` commands in the code blocks of the README and the manual, and the JSON examples of file formats.
+// Runs are shortened, and benchmarks only have their options checked. `package.long.test.ts` covers installing and
+// serving, and the tests in src/api the JavaScript examples.
+
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+
+const PAGES = [
+  "README.md",
+  ...readdirSync("docs")
+    .filter((name) => name.endsWith(".md"))
+    .map((name) => `docs/${name}`),
+];
+const COMMAND = /^(?:npm run -s cli --|npx mabeam|mabeam) ([^#>|]*)(.*)$/;
+const OPTIONS_ONLY = ["bench", "speed", "travel", "workers", "engines", "experiments", "serve", "roadmap"];
+const SHORTER: Record<string, Record<string, string>> = {
+  run: { "--until": "2s" },
+  export: { "--until": "2s" },
+  campaign: { "--seeds": "1" },
+  study: { "--seeds": "1" },
+  optimise: { "--seeds": "1", "--trials": "12" },
+};
+
+const folder = mkdtempSync(join(tmpdir(), "mabeam-manual-"));
+
+const blocksOf = (page: string, language: string) =>
+  [...readFileSync(page, "utf8").matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, "gs"))].map(
+    ([, code = ""]) => code,
+  );
+
+const mabeam = (...args: string[]) =>
+  spawnSync(process.execPath, [resolve("tools/cli.mjs"), ...args], { cwd: folder, encoding: "utf8" });
+
+const commands = PAGES.flatMap((page) =>
+  blocksOf(page, "sh")
+    .flatMap((block) => block.split("\n"))
+    .flatMap((line) => COMMAND.exec(line.trim())?.[1]?.trim() ?? [])
+    .map((command) => [page, command]),
+);
+
+beforeAll(() => {
+  cpSync("examples", join(folder, "examples"), { recursive: true });
+  writeFileSync(join(folder, "plan.txt"), "at 1 s: crash n2 for 500 ms\n");
+  for (const name of ["journal.json", "failure.json", "large.journal.json"])
+    writeFileSync(join(folder, name), blocksOf("docs/formats.md", "json")[0] ?? "");
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test("the manual has commands", () => expect(commands.length).toBeGreaterThan(15));
+
+test.each(commands)("%s: %s", (_page, command) => {
+  const [name = "", ...args] = command.match(/"[^"]*"|\S+/g)?.map((word) => word.replaceAll('"', "")) ?? [];
+  const isWholeCatalog = name === "campaign" && (args.length === 0 || args.includes("all"));
+  if (OPTIONS_ONLY.includes(name) || isWholeCatalog) {
+    const { status, stdout } = mabeam(name, "--help");
+    expect([status, args.filter((arg) => arg.startsWith("--") && !stdout.includes(arg))]).toEqual([0, []]);
+    return;
+  }
+  for (const [option, value] of Object.entries(SHORTER[name] ?? {})) {
+    if (args.includes(option)) args[args.indexOf(option) + 1] = value;
+    else args.push(option, value);
+  }
+  const { status, stderr } = mabeam(name, ...args);
+  // A campaign and a run with a seeded bug report with 1 what they found or did not find.
+  const mayFindFailures = name === "campaign" || args.includes("--defect");
+  expect(stderr).not.toMatch(/MABEAM_DEBUG/);
+  expect(mayFindFailures ? [0, 1] : [0], stderr).toContain(status);
+});
+
+test("the example of the tree format runs", () => {
+  writeFileSync(join(folder, "tree.json"), blocksOf("docs/your-tree.md", "json")[0] ?? "");
+  expect(
+    JSON.parse(mabeam("run", "--tree", "tree.json", "--summary", "--json").stdout).summary.isRunning,
+  ).toBe(true);
+});
