@@ -3,7 +3,6 @@
  * with --json, and exits non-zero on failure. The formats are public interfaces.
  */
 
-import { listCommand } from "./list.ts";
 import { nearestName } from "../engine/base/index.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import { benchCommand } from "./bench/bench.ts";
@@ -14,6 +13,7 @@ import { enginesCommand } from "./engines/engines.ts";
 import { experimentsCommand } from "./experiments/experiments.ts";
 import { exportCommand } from "./export.ts";
 import { historyCommand } from "./history.ts";
+import { listCommand } from "./list.ts";
 import { optimiseCommand } from "./optimise.ts";
 import { raftCommand } from "./raft.ts";
 import { roadmapCommand } from "./roadmap/roadmap.ts";

@@ -6,11 +6,11 @@
  * done elsewhere, and nothing is missing.
  */
 
+import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
+import type { GlossaryTerm } from "../../analysis/glossary/term.ts";
 import type { Searchable } from "../../analysis/search/match.ts";
 import { searchableScenario } from "../../catalog/gallery.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
-import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
-import type { GlossaryTerm } from "../../analysis/glossary/term.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { copyEmbedCode, copyLink } from "../menus/copy-link.ts";
 import { LENS_IDS, LENSES, pagesOf } from "../pages/index.ts";
@@ -220,7 +220,13 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
     isWhole
       ? { id: "present", group: "Page", text: "Presentation mode", run: () => show("present") }
       : { id: "whole", group: "Page", text: "Leave presentation mode", run: () => show("page") },
-    { id: "editor", group: "Page", text: "Edit code", keywords: ["editor", "TypeScript", "own code", "template"], run: () => uiStore.setState({ editorOpen: true }) },
+    {
+      id: "editor",
+      group: "Page",
+      text: "Edit code",
+      keywords: ["editor", "TypeScript", "own code", "template"],
+      run: () => uiStore.setState({ editorOpen: true }),
+    },
     {
       id: "embed",
       group: "Page",

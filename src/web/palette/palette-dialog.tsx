@@ -7,11 +7,11 @@
  * - It closes before the command runs, so the command finds the page as it was left.
  */
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
+import { matching } from "../../analysis/search/match.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { type Command, commandsOf, typedCommands } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
-import { matching } from "../../analysis/search/match.ts";
 import "./palette.css";
 
 const close = () => uiStore.setState({ paletteOpen: false });

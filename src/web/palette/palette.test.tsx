@@ -3,6 +3,7 @@
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
+import { matching } from "../../analysis/search/match.ts";
 import { assignsFixture } from "../../dev/testkit/assigns/all.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import { SessionProvider } from "../shell/session-context.tsx";
@@ -11,7 +12,6 @@ import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { INITIAL_UI } from "../state/ui-store.ts";
 import { commandsOf, typedCommands } from "./command.ts";
-import { matching } from "../../analysis/search/match.ts";
 import { PaletteDialog } from "./palette-dialog.tsx";
 
 const { subject: session, calls } = recordingSession();
