@@ -30,7 +30,7 @@ export const manifest = {
     },
     {
       id: "variable-rollback",
-      title: "Automatic rollback of a bad hyperparameter",
+      title: "Automatic hyperparameter rollback",
       group: "Multi-agent ML",
       summary:
         "At 2 s a much larger learning rate is proposed. It wins the vote, then degrades training, and the rollback guard reverts it.",

@@ -68,7 +68,7 @@ export const manifest = {
     },
     {
       id: "figure-8",
-      title: "Figure 8: replicated but not committed",
+      title: "Raft figure 8: the commit rule",
       group: "Raft consensus",
       summary:
         "Figure 8 of the Raft paper: an entry reaches three of five servers without being committed, and a later leader overwrites it.",

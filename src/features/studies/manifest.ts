@@ -8,7 +8,7 @@ export const manifest = {
   scenarios: [
     {
       id: "tune-digits",
-      title: "Hyperparameter optimisation (TPE, pruning)",
+      title: "Hyperparameter optimisation (TPE)",
       group: "Multi-agent ML",
       summary:
         "Six agents run the trials of a study on a digit classifier. A sampler suggests hyperparameters and a pruner stops poor trials early.",
