@@ -22,7 +22,7 @@ test("the lesson measures what was guessed", async ({ page }) => {
   const lesson = page.getByRole("complementary", { name: "Lessons" });
   await lesson.getByRole("spinbutton", { name: /What is its utilisation/ }).fill("60");
   await lesson.getByRole("spinbutton", { name: /What is the p99 staleness/ }).fill("2");
-  await lesson.getByRole("radio", { name: "The new price" }).check();
+  await lesson.getByRole("radio", { name: "The new price", exact: true }).check();
   await lesson.getByRole("button", { name: "Run it" }).click();
   await lesson.getByRole("button", { name: "Show the result now" }).click();
   await expect(lesson.getByRole("region", { name: /What is its utilisation/ })).toContainText("Not quite");

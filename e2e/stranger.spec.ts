@@ -30,7 +30,7 @@ async function breakAndUndo(page: Page): Promise<void> {
   const outcome = page.getByRole("status").filter({ hasText: /became the leader of term/ });
   await expect(outcome).toContainText(/\([\d.]+\sm?s after the last heartbeat; expected [\d.]+\sm?s\)/);
   await page.getByRole("region", { name: "What next?" }).getByRole("button", { name: "Undo" }).click();
-  await expect(page.getByText(/Kill the leader or cut the network\.$/)).toBeVisible();
+  await expect(page.getByText(/Kill the leader or partition the network\.$/)).toBeVisible();
 }
 
 async function predictWrongly(page: Page): Promise<void> {
