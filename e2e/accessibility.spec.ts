@@ -64,7 +64,7 @@ const PAGES = {
     /Who may write now/,
   ],
   "an embedded run": ["#/run/learning-cluster?t=2&embed=1", /Distributed training with Raft voting/],
-  "a run on the wall": ["#/run/learning-cluster?t=2&present=1", /Kill the leader or cut the network/],
+  "a run on the wall": ["#/run/learning-cluster?t=2&present=1", /Kill the leader or partition the network/],
 } as const;
 
 for (const [name, [address, sign]] of Object.entries(PAGES))
