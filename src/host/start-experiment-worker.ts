@@ -12,7 +12,7 @@ export function startExperimentWorker(): ExperimentWorker {
   let current: { readonly key: string; readonly worker: WorkerLike } | undefined;
   return {
     post(call) {
-      const parameters = call.order.kind === "lesson" ? {} : call.order.parameters;
+      const parameters = "parameters" in call.order ? call.order.parameters : {};
       const key = sandboxKeyOf(parameters);
       if (current?.key !== key) {
         current?.worker.terminate();

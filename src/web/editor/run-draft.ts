@@ -1,11 +1,13 @@
 /** Runs a draft in place of the open run, and finds the line that an error names. */
 
+import { featureOf } from "../../catalog/summaries.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
 import { CODE_PARAMETER, type UserCode } from "../../host/user-code.ts";
 import { firstPageOf, pagesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
+import { specOfHash } from "../state/run-spec.ts";
 import type { Session } from "../state/session.ts";
 import { defaultAddress } from "../state/session-address.ts";
 import { isLocked } from "../state/ui-store.ts";
@@ -18,8 +20,7 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   if (isLocked(uiStore, "scenario"))
     return { reference, error: "This link does not allow another scenario." };
   approveCode(reference);
-  const parameters = { [CODE_PARAMETER]: reference };
-  const loaded = await prepareSandbox(parameters);
+  const loaded = await prepareSandbox({ [CODE_PARAMETER]: reference });
   if (!loaded.ok) return { reference, error: loaded.error };
   const scenario = loaded.value;
   const fresh = defaultAddress([scenario]);
@@ -27,6 +28,10 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   const shown = uiStore.getState().lens;
   const lens =
     run?.scenario === scenario && pagesOf(scenario).includes(shown) ? shown : firstPageOf(scenario);
+  // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
+  const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
+  const kept = isBuiltOn ? specOfHash(session.linkHash(), runStore)?.parameters : {};
+  const parameters = { ...kept, [CODE_PARAMETER]: reference };
   const isOpen = await session.openLink({ ...fresh, seed: run?.seed ?? fresh.seed, lens, parameters }, true);
   return isOpen ? { reference } : { reference, error: "The run could not be opened." };
 }
