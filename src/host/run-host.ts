@@ -36,6 +36,7 @@ import type {
   WorkerApi,
 } from "./protocol.ts";
 import { createTicker, type HostOptions, type Ticker } from "./ticker.ts";
+import { codeIn } from "./user-code.ts";
 import { loadView } from "./views/index.ts";
 
 const DONE: Reply = { ok: true, value: null };
@@ -78,6 +79,8 @@ export class RunHost implements WorkerApi {
     this.#driver = this.#drive(run.value, request);
     this.#frames.reset();
     for (const view of views) void this.mount(view);
+    // A user's code may throw in the first slice, which would leave the previous run on the screen.
+    if (codeIn(request.parameters) !== undefined) this.#guarded(() => this.#post());
     this.#ticker.wake();
     return DONE;
   }
