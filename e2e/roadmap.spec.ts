@@ -15,7 +15,9 @@ async function openRoadmap(page: Page): Promise<void> {
 
 const row = (page: Page, title: string) => page.getByRole("row").filter({ hasText: title });
 
-test("a stage is rolled back and a flag switched while the system runs, and its tests follow", async ({ page }) => {
+test("a stage is rolled back and a flag switched while the system runs, and its tests follow", async ({
+  page,
+}) => {
   await openRoadmap(page);
   await page.getByRole("button", { name: /^Stage 1/ }).click();
   await expect(page.locator("[aria-current=step]")).toContainText("Stage 1", PATIENT);
@@ -30,10 +32,15 @@ test("a stage is rolled back and a flag switched while the system runs, and its 
   await expect(row(page, "Raft read, by event")).toBeVisible(PATIENT);
 });
 
-test("criteria are measured in workers, a cancel keeps them, and a row opens its paired runs", async ({ page }) => {
+test("criteria are measured in workers, a cancel keeps them, and a row opens its paired runs", async ({
+  page,
+}) => {
   await openRoadmap(page);
   await page.getByLabel("Seeds", { exact: true }).selectOption("1");
-  await page.getByRole("region", { name: "Success criteria" }).getByRole("button", { name: "Measure" }).click();
+  await page
+    .getByRole("region", { name: "Success criteria" })
+    .getByRole("button", { name: "Measure" })
+    .click();
   const delegation = row(page, "Backend delegation");
   await expect(delegation).toContainText(/missed.*met 100%/, PATIENT);
   await page.getByRole("button", { name: "Cancel" }).click();
