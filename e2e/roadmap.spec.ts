@@ -58,7 +58,8 @@ test("the tour is a talk", async ({ page }) => {
   await expect(talk).toContainText("From debt to production", PATIENT);
   await waitForRun(page, (run) => run.nowUs === 3_500_000);
   await page.keyboard.press("ArrowRight");
-  await expect(talk).toContainText("Stage 0.");
+  await expect(talk).toContainText("Debt 1");
+  await expect(page).toHaveURL(/slide=2/, PATIENT);
   await page.reload();
   await expect(talk).toContainText("2 / ", PATIENT);
 });

@@ -4,7 +4,7 @@ import { regressionGate } from "../experiments/regression-gate.ts";
 import { replay } from "../experiments/replay.ts";
 import { supervisionOverhead } from "../experiments/supervision-overhead.ts";
 import { testCleanup } from "../experiments/test-cleanup.ts";
-import { waitingStyles } from "../experiments/waiting-styles.ts";
+import { INTEGRATION_TESTS, waitingStyles } from "../experiments/waiting-styles.ts";
 import { type Criterion, defineCriterion, type Target } from "./criterion.ts";
 
 const ZERO: Target = { comparison: "=", value: 0 };
@@ -63,7 +63,7 @@ export const TESTING_CRITERIA: readonly Criterion[] = [
       { reading: "pollMs", title: "Time by poll", unit: "ms" },
       { reading: "eventMs", title: "Time by event", unit: "ms" },
     ],
-    shownAt: { seconds: 9, page: "tests" },
+    shownAt: { seconds: 5, page: "tests", setup: INTEGRATION_TESTS },
   }),
   defineCriterion({
     id: "leak_detection",

@@ -1,16 +1,21 @@
 /** Flake rates and durations of one test in three styles. Two nodes run it, so that one at least is a Raft follower. */
 
-import type { Experiment } from "../criteria/criterion.ts";
+import type { Experiment, RunSetup } from "../criteria/criterion.ts";
 import { QUIET_CLUSTER, ratio, resultsOf, totalOf } from "./test-results.ts";
 
 type Style = "suite" | "sleep" | "poll" | "event";
+
+export const INTEGRATION_TESTS: RunSetup = {
+  parameters: QUIET_CLUSTER,
+  plan: `at 2 s: run the integration tests on n1
+at 2 s: run the integration tests on n2`,
+};
 
 export const waitingStyles: Experiment<`${Style}${"Flakes" | "Ms"}`> = {
   id: "waiting_styles",
   setup: {
     parameters: QUIET_CLUSTER,
-    plan: `at 2 s: run the integration tests on n1
-at 2 s: run the integration tests on n2
+    plan: `${INTEGRATION_TESTS.plan}
 at 2 s: run the waiting tests on n1
 at 2 s: run the waiting tests on n2`,
   },

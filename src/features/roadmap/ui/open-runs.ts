@@ -33,8 +33,10 @@ export async function openPairedRuns(
 ): Promise<void> {
   comparison.stop();
   if (!(await session.openLink(addressOf(shown), false))) return;
+  // Started first, because the panel's form begins with the variation that is being compared.
+  const started = comparison.start({ kind: "parameter", name: "stage", value: stageOfB });
   compareStore.setState({ isOpen: true, isSideBySide: true });
-  await comparison.start({ kind: "parameter", name: "stage", value: stageOfB });
+  await started;
 }
 
 export function beginTour(

@@ -41,7 +41,6 @@ export function FlagSwitches({ running, flags, act }: ControlProps): ReactNode {
   return (
     <details className="roadmap-flags">
       <summary>{`Feature flags: ${on} of ${flags.length} on`}</summary>
-      <div>
         {[...new Set(flags.map(({ phase }) => phase))].map((phase) => (
           <fieldset key={phase}>
             <legend>{`Phase ${phase}`}</legend>
@@ -63,7 +62,6 @@ export function FlagSwitches({ running, flags, act }: ControlProps): ReactNode {
               ))}
           </fieldset>
         ))}
-      </div>
     </details>
   );
 }

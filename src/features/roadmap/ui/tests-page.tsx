@@ -46,7 +46,7 @@ function figuresOf({ figures }: Row): string {
 }
 
 const COLUMNS: readonly Column<Row>[] = [
-  { title: "Test", value: ({ test }) => test, widthPx: 230 },
+  { title: "Test", value: ({ test }) => test, widthPx: 260 },
   {
     title: "Verdict",
     value: ({ verdict }) => verdict,
@@ -57,12 +57,8 @@ const COLUMNS: readonly Column<Row>[] = [
     ),
     widthPx: 100,
   },
-  {
-    title: "Figures",
-    value: figuresOf,
-    render: (row) => <span title={figuresOf(row)}>{figuresOf(row)}</span>,
-  },
-  { title: "Run", value: ({ node, run, suite }) => `${node} #${run} ${suite}`, widthPx: 140 },
+  { title: "Run", value: ({ node, run, suite }) => `${node} #${run} ${suite}`, widthPx: 150 },
+  { title: "Figures", value: figuresOf, widthPx: 720 },
 ];
 
 export function Lens({ assigns: { suites, nodes, queue, results }, act }: LensProps<"tests">): ReactNode {
