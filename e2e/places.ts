@@ -50,7 +50,7 @@ export const platformPage = (name: string): Place => ({
 });
 
 export const PLATFORM_PLACES: readonly Place[] = [
-  ...["Agents", "Registry", "Services", "Alerts", "Events", "Overview"].map(platformPage),
+  ...["Agents", "Registry", "Services", "Alerts", "Roadmap", "Tests", "Events", "Overview"].map(platformPage),
   {
     name: "Propose a value",
     open: (page) => page.getByRole("button", { name: "Propose a value" }).click(),

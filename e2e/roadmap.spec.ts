@@ -49,6 +49,7 @@ test("criteria are measured in workers, a cancel keeps them, and a row opens its
   await row(page, "Test isolation").getByRole("button", { name: "Compare" }).click();
   await expect(page.getByRole("region", { name: /^Run A/ })).toContainText("failed", PATIENT);
   await expect(page.getByRole("region", { name: "Run B" })).toContainText("passed", PATIENT);
+  await expect(page.getByLabel("Change in B")).toHaveValue("parameter stage");
 });
 
 test("the tour is a talk", async ({ page }) => {

@@ -5,7 +5,11 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { createRoadmapView } from "./view/roadmap-view.ts";
 
-const { report, tour } = createRoadmapView().render(new Run(optionsFor("platform", 1)), undefined as never, {});
+const { report, tour } = createRoadmapView().render(
+  new Run(optionsFor("platform", 1)),
+  undefined as never,
+  {},
+);
 const shown = [...report.rows.map(({ id, shown: run }) => ({ ...run, caption: id })), ...tour];
 
 /** Of the moments of one run, only the latest. */
@@ -13,9 +17,13 @@ const runs = new Map(
   shown.toSorted((a, b) => a.atUs - b.atUs).map((run) => [JSON.stringify([run.parameters, run.inputs]), run]),
 );
 
-test.each([...runs.values()])("$caption reaches its moment", { timeout: 180_000 }, ({ parameters, inputs, atUs }) => {
-  const run = new Run({ ...optionsFor("platform", 1, parameters), inputs, isLean: true });
-  run.advance(atUs, Number.POSITIVE_INFINITY);
-  expect(run.checks.firstViolation).toBeUndefined();
-  expect(run.world.nowUs).toBe(atUs);
-});
+test.each([...runs.values()])(
+  "$caption reaches its moment",
+  { timeout: 180_000 },
+  ({ parameters, inputs, atUs }) => {
+    const run = new Run({ ...optionsFor("platform", 1, parameters), inputs, isLean: true });
+    run.advance(atUs, Number.POSITIVE_INFINITY);
+    expect(run.checks.firstViolation).toBeUndefined();
+    expect(run.world.nowUs).toBe(atUs);
+  },
+);

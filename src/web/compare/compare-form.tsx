@@ -14,7 +14,8 @@ import {
 
 export function CompareForm({ comparison }: { readonly comparison: ComparisonActions }) {
   const choices = useCompare((state) => state.choices);
-  const isComparing = useCompare((state) => state.variation !== null);
+  const compared = useCompare((state) => state.variation);
+  const parameter = compared?.kind === "parameter" ? compared : undefined;
   const scenario = useRun((run) => run.scenario);
   // Read anew when the run or its interventions change.
   useRun((run) => run.inputs.length);
@@ -22,8 +23,8 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
   const a = comparison.readRun();
   const branches = useOtherBranches();
   const groups = choiceGroups(a, choices, branches);
-  const [chosen, setChosen] = useState<string | null>(null);
-  const [typed, setTyped] = useState<string | null>(null);
+  const [chosen, setChosen] = useState(parameter === undefined ? null : `parameter ${parameter.name}`);
+  const [typed, setTyped] = useState(parameter === undefined ? null : String(parameter.value));
   const [problem, setProblem] = useState<string | null>(null);
   const ids = groups.flatMap(({ entries }) => entries.map((entry) => entry.id));
   const choice = chosen !== null && ids.includes(chosen) ? chosen : (ids[0] ?? "seed");
@@ -69,7 +70,7 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
         />
       )}
       <button type="submit" className="button button-primary">
-        {isComparing ? "Compare again" : "Compare"}
+        {compared === null ? "Compare" : "Compare again"}
       </button>
       {problem === null ? null : (
         <p className="compare-problem" id={problemId} role="alert">

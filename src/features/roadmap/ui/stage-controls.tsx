@@ -41,27 +41,27 @@ export function FlagSwitches({ running, flags, act }: ControlProps): ReactNode {
   return (
     <details className="roadmap-flags">
       <summary>{`Feature flags: ${on} of ${flags.length} on`}</summary>
-        {[...new Set(flags.map(({ phase }) => phase))].map((phase) => (
-          <fieldset key={phase}>
-            <legend>{`Phase ${phase}`}</legend>
-            {flags
-              .filter((flag) => flag.phase === phase)
-              .map(({ id, title, what }) => (
-                <label key={id}>
-                  <input
-                    type="checkbox"
-                    checked={running.flags[id] === true}
-                    onChange={({ currentTarget: { checked } }) =>
-                      act({ kind: "switch_flag", target: "network", flag: id, to: checked ? "on" : "off" })
-                    }
-                  />
-                  <span>
-                    {title} <span className="roadmap-note">{what}</span>
-                  </span>
-                </label>
-              ))}
-          </fieldset>
-        ))}
+      {[...new Set(flags.map(({ phase }) => phase))].map((phase) => (
+        <fieldset key={phase}>
+          <legend>{`Phase ${phase}`}</legend>
+          {flags
+            .filter((flag) => flag.phase === phase)
+            .map(({ id, title, what }) => (
+              <label key={id}>
+                <input
+                  type="checkbox"
+                  checked={running.flags[id] === true}
+                  onChange={({ currentTarget: { checked } }) =>
+                    act({ kind: "switch_flag", target: "network", flag: id, to: checked ? "on" : "off" })
+                  }
+                />
+                <span>
+                  {title} <span className="roadmap-note">{what}</span>
+                </span>
+              </label>
+            ))}
+        </fieldset>
+      ))}
     </details>
   );
 }
