@@ -1,10 +1,32 @@
 /** Public API: the built-in multi-agent platform with the user's voting policy. */
 
 import { ensure } from "../engine/base/index.ts";
-import { type Ballot, SCENARIOS, type Vote, votingPolicyModule } from "../features/platform/index.ts";
+import { SCENARIOS, votingPolicyModule } from "../features/platform/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";
 import type { Scenario } from "./define-scenario.ts";
+import type { Term } from "./processes.ts";
+
+// Declared here, so that the package's declarations do not take in those of the whole platform.
+type Decision = "accept" | "reject" | "abstain";
+
+/** What an agent knows when it votes. */
+interface Ballot {
+  /** The voter, such as "agent_03". */
+  readonly agent: string;
+  readonly proposer: string;
+  readonly changes: readonly { readonly variable: string; readonly from: Term; readonly to: Term }[];
+  /**
+   * The validation loss after a short training with the current and with the proposed values. `margin` is half the width
+   * of the 95% confidence interval of their difference. Null if training diverged or cannot measure the change.
+   */
+  readonly loss: { readonly current: number; readonly proposed: number; readonly margin: number } | null;
+  /** The vote of the built-in policy. */
+  readonly defaultDecision: Decision;
+}
+
+/** The dashboard shows the reason beside the vote. */
+type Vote = Decision | { readonly decision: Decision; readonly reason: string };
 
 interface PlatformDefinition {
   readonly title?: string;

@@ -2,7 +2,6 @@
 
 export { readBacklog, readCalls } from "./calls/read-calls.ts";
 export { readEventTotals, readHealth, readServices, readStoredEvents } from "./foundation/index.ts";
-export type { Ballot, Vote } from "./model/voting-policy.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { readAgents } from "./readings/agents.ts";
 export { readProposals, readVariableValues } from "./readings/proposals.ts";

@@ -7,23 +7,16 @@ import type { Evaluation } from "./agent-state.ts";
 const VOTING_POLICY = "voting_policy";
 const DECISIONS: readonly unknown[] = ["accept", "reject", "abstain"];
 
-/** What an agent knows when it votes. */
-export interface Ballot {
-  /** The voter, such as "agent_03". */
+/** `definePlatform` documents these for users. */
+interface Ballot {
   readonly agent: string;
   readonly proposer: string;
   readonly changes: readonly { readonly variable: string; readonly from: Term; readonly to: Term }[];
-  /**
-   * The validation loss after a short training with the current and with the proposed values. `margin` is half the width
-   * of the 95% confidence interval of their difference. Null if training diverged or cannot measure the change.
-   */
   readonly loss: { readonly current: number; readonly proposed: number; readonly margin: number } | null;
-  /** The vote of the built-in policy. */
   readonly defaultDecision: Decision;
 }
 
-/** The dashboard shows the reason beside the vote. */
-export type Vote = Decision | { readonly decision: Decision; readonly reason: string };
+type Vote = Decision | { readonly decision: Decision; readonly reason: string };
 
 export type VotingPolicy = (ballot: Ballot) => Vote;
 
