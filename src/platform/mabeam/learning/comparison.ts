@@ -108,7 +108,7 @@ function tryOut(
   rows: Uint32Array,
   sampled: Uint32Array,
 ): Outcome & { readonly losses: Float64Array } {
-  const work = borrowWorkspace(model, settings.batchSize);
+  const work = borrowWorkspace(model, dataset, settings.batchSize);
   const outcome = trainInPlace(work, dataset, wholeBatches(rows, settings), settings);
   return { ...outcome, losses: outcome.diverged ? NONE : lossesOfRows(work, heldOut, sampled) };
 }

@@ -6,7 +6,10 @@ import type { Model, PackedModel } from "./model.ts";
 import { checkFit } from "./training.ts";
 import { borrowWorkspace, type Workspace } from "./workspace.ts";
 
-/** Result over `rows` rows: how many classes were right, that share, and the mean cross-entropy in nats. */
+/**
+ * Result over `rows` rows: how many classes were right, that share, and the mean cross-entropy in nats. For regression
+ * `correct` is 0, the loss is Huber's, and `accuracy` is R², or 0 for a model that is worse than predicting the mean.
+ */
 export interface Evaluation {
   readonly rows: number;
   readonly correct: number;
@@ -14,26 +17,45 @@ export interface Evaluation {
   readonly loss: number;
 }
 
-/** Runs every row of the dataset through the model. The predicted classes are written to `predictions`, if given. */
-export function evaluate(model: Model | PackedModel, dataset: Dataset, predictions?: Uint8Array): Evaluation {
+/** One entry for each row: a class, or a standardised value. */
+export function emptyPredictions({ rows, targets }: Dataset): Uint8Array | Float32Array {
+  return targets === undefined ? new Uint8Array(rows) : new Float32Array(rows);
+}
+
+/** Runs every row of the dataset through the model. The predictions are written to `predictions`, if given. */
+export function evaluate(model: Model | PackedModel, dataset: Dataset, predictions?: Uint8Array | Float32Array): Evaluation {
   checkFit(model, dataset);
   assert(dataset.rows >= 1, "an evaluation needs at least one row");
-  const work = borrowWorkspace(model);
+  const work = borrowWorkspace(model, dataset);
+  const { rows, targets } = dataset;
   let correct = 0;
+  let squaredError = 0;
   let lossSum = 0;
   for (let row = 0; row < dataset.rows; row++) {
     lossSum += work.lossOf(dataset, row);
-    if (work.predicted === dataset.labels[row]) correct++;
+    if (targets !== undefined) squaredError += square(work.predicted - (targets[row] as number));
+    else if (work.predicted === dataset.labels[row]) correct++;
     if (predictions !== undefined) predictions[row] = work.predicted;
   }
-  return { rows: dataset.rows, correct, accuracy: correct / dataset.rows, loss: lossSum / dataset.rows };
+  const accuracy = targets === undefined ? correct / rows : rSquared(squaredError, targets);
+  return { rows, correct, accuracy, loss: lossSum / rows };
+}
+
+function rSquared(squaredError: number, targets: Float32Array): number {
+  const mean = targets.reduce((sum, value) => sum + value, 0) / targets.length;
+  const total = targets.reduce((sum, value) => sum + square(value - mean), 0);
+  return squaredError < total ? 1 - squaredError / total : 0;
+}
+
+function square(value: number): number {
+  return value * value;
 }
 
 /** The cross-entropy of each row, in nats: what a paired comparison of two models needs. */
 export function lossesOf(model: Model | PackedModel, dataset: Dataset): Float64Array {
   checkFit(model, dataset);
   return lossesOfRows(
-    borrowWorkspace(model),
+    borrowWorkspace(model, dataset),
     dataset,
     Uint32Array.from({ length: dataset.rows }, (_, row) => row),
   );

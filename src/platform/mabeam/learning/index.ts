@@ -11,7 +11,7 @@ export type { DigitsError } from "./digits-format.ts";
 export { decodeDigits, splitDigits } from "./digits-format.ts";
 export { digitsOf } from "./digits-module.ts";
 export type { Evaluation } from "./evaluation.ts";
-export { evaluate, lossesOf } from "./evaluation.ts";
+export { emptyPredictions, evaluate, lossesOf } from "./evaluation.ts";
 export type { Push, SharedModel } from "./gradient.ts";
 export { pushOf, withPushes } from "./gradient.ts";
 export type { Model, ModelShape, PackedModel } from "./model.ts";
@@ -26,6 +26,8 @@ export {
   weightCount,
 } from "./model.ts";
 export { sparseRowsOf } from "./sparse-rows.ts";
+export type { Metric, TableSettings, TableTask, TaskDescription } from "./table-reader.ts";
+export { describeTask, metricOf, provideTableReader, tableTaskOf } from "./table-reader.ts";
 export type { StepOptions, Training, TrainOptions } from "./training.ts";
 export { trainOnRows, trainSteps } from "./training.ts";
 export type { Workspace } from "./workspace.ts";

@@ -42,7 +42,10 @@ function addScaled(
     sums[to + i] = (sums[to + i] as number) + factor * (terms[from + i] as number);
 }
 
-/** Turns outputs into probabilities in place and returns the cross-entropy of the right class (in nats). */
+/**
+ * Returns the cross-entropy of the right class (in nats), and replaces the outputs by its derivative: the probability,
+ * minus 1 for the right class.
+ */
 export function softmaxLoss(output: Float64Array, label: number): number {
   let max = output[0] as number;
   for (let k = 1; k < output.length; k++) max = Math.max(max, output[k] as number);
@@ -54,7 +57,19 @@ export function softmaxLoss(output: Float64Array, label: number): number {
     sum += e;
   }
   for (let k = 0; k < output.length; k++) output[k] = (output[k] as number) / sum;
+  output[label] = (output[label] as number) - 1;
   return ln(sum) - ofLabel;
+}
+
+/** In standard deviations of the target. Beyond it the loss is linear, so an outlier cannot make training diverge. */
+const HUBER_DELTA = 2;
+
+/** Returns the Huber loss of the single output, and replaces the output by its derivative. */
+export function huberLoss(output: Float64Array, target: number): number {
+  const error = (output[0] as number) - target;
+  const slope = Math.max(-HUBER_DELTA, Math.min(HUBER_DELTA, error));
+  output[0] = slope;
+  return slope * (error - slope / 2);
 }
 
 /** Position of the largest output; the first one on a tie. */
@@ -64,15 +79,11 @@ export function predictedClass(output: Float64Array): number {
   return best;
 }
 
-/**
- * Goes back from the loss of one row, after `forward` and `softmaxLoss` of the same row, and adds its part to the gradients. The
- * derivative of softmax with cross-entropy is probability − (1 for the right class).
- */
-export function backward(work: Scratch, rows: SparseRows, row: number, label: number): void {
+/** Adds one row's part to the gradients, after `forward` and a loss function of the same row. */
+export function backward(work: Scratch, rows: SparseRows, row: number): void {
   const { weights, hidden, delta, output, gradient, layout } = work;
   const outputs = output.length;
   const units = hidden.length;
-  output[label] = (output[label] as number) - 1;
   addScaled(gradient, layout.outputBias, 1, output, 0, outputs);
   for (let j = 0; j < units; j++) {
     const from = layout.output + j * outputs;

@@ -13,18 +13,18 @@ export class PlainWorkspace implements Workspace {
   readonly weights: Float64Array;
   readonly velocity: Float64Array;
   predicted = 0;
-  readonly #scratch: Scratch;
+  protected readonly scratch: Scratch;
 
   constructor(shape: ModelShape, capacity: number) {
     this.shape = shape;
     this.capacity = capacity;
-    this.#scratch = createScratch(shape);
-    this.weights = this.#scratch.weights;
-    this.velocity = this.#scratch.velocity;
+    this.scratch = createScratch(shape);
+    this.weights = this.scratch.weights;
+    this.velocity = this.scratch.velocity;
   }
 
   sumGradient(dataset: Dataset, batch: Uint32Array): number {
-    const scratch = this.#scratch;
+    const scratch = this.scratch;
     const rows = sparseRowsOf(dataset);
     let lossSum = 0;
     scratch.gradient.fill(0);
@@ -32,13 +32,13 @@ export class PlainWorkspace implements Workspace {
       const label = dataset.labels[row] as number;
       forward(scratch, rows, row);
       lossSum += softmaxLoss(scratch.output, label);
-      backward(scratch, rows, row, label);
+      backward(scratch, rows, row);
     }
     return lossSum / batch.length;
   }
 
   applyGradient(momentum: number, rate: number, decay: number): boolean {
-    const { weights, velocity, gradient } = this.#scratch;
+    const { weights, velocity, gradient } = this.scratch;
     let isBounded = true;
     for (let i = 0; i < weights.length; i++) {
       const w = weights[i] as number;
@@ -52,8 +52,8 @@ export class PlainWorkspace implements Workspace {
   }
 
   lossOf(dataset: Dataset, row: number): number {
-    const { output } = this.#scratch;
-    forward(this.#scratch, sparseRowsOf(dataset), row);
+    const { output } = this.scratch;
+    forward(this.scratch, sparseRowsOf(dataset), row);
     this.predicted = predictedClass(output);
     return softmaxLoss(output, dataset.labels[row] as number);
   }

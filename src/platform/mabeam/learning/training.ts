@@ -65,7 +65,7 @@ export function trainOnRows<M extends Model | PackedModel>(
   rows: Uint32Array,
   options: StepOptions,
 ): Outcome & { readonly model: M } {
-  const work = borrowWorkspace(model, options.batchSize);
+  const work = borrowWorkspace(model, dataset, options.batchSize);
   const outcome = trainInPlace(work, dataset, rows, options);
   return { ...outcome, model: outcome.diverged ? model : modelLike(model, work) };
 }

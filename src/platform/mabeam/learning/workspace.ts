@@ -13,6 +13,7 @@ import type { Dataset } from "./dataset.ts";
 import type { Model, ModelShape, PackedModel } from "./model.ts";
 import { isSameShape } from "./model.ts";
 import { PlainWorkspace } from "./plain-workspace.ts";
+import { TableWorkspace } from "./table-workspace.ts";
 
 export interface Workspace {
   readonly shape: ModelShape;
@@ -27,7 +28,7 @@ export interface Workspace {
   applyGradient(momentum: number, rate: number, decay: number): boolean;
   /** The cross-entropy of one row under the model, in nats. */
   lossOf(dataset: Dataset, row: number): number;
-  /** The class that the row last measured was taken for; the first one on a tie. */
+  /** The class that the row last measured was taken for (the first one on a tie), or its predicted value. */
   readonly predicted: number;
 }
 
@@ -44,11 +45,13 @@ export function computeIn(kind: CreateWorkspace = createPlain): void {
   kept = undefined;
 }
 
-/** The workspace with this model in it, for batches of up to `batchSize` rows. */
-export function borrowWorkspace(model: Model | PackedModel, batchSize = 0): Workspace {
+/** The workspace with this model in it, for batches of up to `batchSize` rows of this dataset. */
+export function borrowWorkspace(model: Model | PackedModel, dataset: Dataset, batchSize = 0): Workspace {
   const { shape } = model;
+  const isTable = dataset.target !== undefined;
   const isFit = kept !== undefined && isSameShape(kept.shape, shape) && kept.capacity >= batchSize;
-  const work = isFit && kept !== undefined ? kept : create(shape, batchSize);
+  const reused = isFit && kept instanceof TableWorkspace === isTable ? kept : undefined;
+  const work = reused ?? (isTable ? new TableWorkspace(shape) : create(shape, batchSize));
   kept = work;
   loadModel(work, model);
   return work;

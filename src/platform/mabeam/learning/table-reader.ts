@@ -1,0 +1,69 @@
+/** The contract of the `tables` module. A host provides its reader, so that runs without a table do not load a CSV parser. */
+
+import { mistake, type Result } from "../../../engine/base/index.ts";
+import type { Dataset } from "./dataset.ts";
+
+export interface TableSettings {
+  /** A column's name, in any letter case. */
+  readonly target: string;
+  /** Corrections, such as `year:category,island:ignore`. */
+  readonly types: string;
+  /** `auto`, `point` or `comma`. */
+  readonly decimal: string;
+  readonly splitSeed: number;
+}
+
+export interface TableTask {
+  readonly train: Dataset;
+  readonly heldOut: Dataset;
+  /** Those that the inputs are made of. */
+  readonly columns: readonly string[];
+  /** What was skipped, left out or assumed, as sentences. */
+  readonly notes: readonly string[];
+}
+
+export interface TaskDescription {
+  readonly task: "classification" | "regression";
+  readonly target: string;
+  /** What `accuracy` holds. */
+  readonly metric: Metric;
+  readonly classes: readonly string[];
+  readonly columns: readonly string[];
+  readonly inputs: number;
+  readonly trainingRows: number;
+  readonly validationRows: number;
+  readonly notes: readonly string[];
+}
+
+export type Metric = "accuracy" | "r2";
+
+export function metricOf({ targets }: Dataset): Metric {
+  return targets === undefined ? "accuracy" : "r2";
+}
+
+export function describeTask({ train, heldOut, columns, notes }: TableTask): TaskDescription {
+  const target = train.target ?? mistake("a table has a target");
+  return {
+    task: target.kind,
+    target: target.name,
+    metric: metricOf(train),
+    classes: target.kind === "classification" ? target.classes : [],
+    columns,
+    inputs: train.featureCount,
+    trainingRows: train.rows,
+    validationRows: heldOut.rows,
+    notes,
+  };
+}
+
+type TableReader = (bytes: Uint8Array, settings: TableSettings) => Result<TableTask>;
+
+let provided: TableReader | undefined;
+
+export function provideTableReader(reader: TableReader): void {
+  provided = reader;
+}
+
+export function tableTaskOf(bytes: Uint8Array, settings: TableSettings): Result<TableTask> {
+  return (provided ?? mistake("the host provides the table reader before it opens a run on data"))(bytes, settings);
+}

@@ -1,0 +1,93 @@
+/** Reads one cell as a number, a missing value or text, however a person or spreadsheet wrote it. */
+
+export const CELL = {
+  missing: 0,
+  /** The word "none": a missing value, except that it can be a class of the target. */
+  none: 1,
+  text: 2,
+  /** A number that says nothing about the file's decimal separator. */
+  plain: 3,
+  decimalPoint: 4,
+  decimalComma: 5,
+  /** `1.234` and `1,234`. The value is 1234 until the column's decimal separator is known. */
+  ambiguousPoint: 6,
+  ambiguousComma: 7,
+} as const;
+
+export type CellKind = (typeof CELL)[keyof typeof CELL];
+
+export interface Cell {
+  readonly kind: CellKind;
+  readonly value: number;
+}
+
+const MISSING: Cell = { kind: CELL.missing, value: 0 };
+const NONE: Cell = { kind: CELL.none, value: 0 };
+const TEXT: Cell = { kind: CELL.text, value: 0 };
+
+const MISSING_WORD =
+  /^(|n\.?\/?a\.?|<na>|nan|nat|null|nil|missing|\\n|[?.]|[-–—]+|[+-]?inf(inity)?|#(n\/a|nv|div\/0!|value!|ref!|num!|null!))$/i;
+const SIMPLE_NUMBER = /^-?\d{1,15}(\.(\d{1,2}|\d{4,20}))?$/;
+const SIGNED = /^([+-]?)[$€£¥]?\s?([+-]?)([\d.,][\d.,\s'’]*?)(e[+-]?\d+)?\s?[$€£¥%]?$/i;
+const AMBIGUOUS = /^[1-9]\d{0,2}[.,]\d{3}$/;
+const WITH_POINT = /^(\d*|[1-9]\d{0,2}([,\s'’]\d{2,3})*[,\s'’]\d{3})(\.\d*)?$/;
+const WITH_COMMA = /^(\d*|[1-9]\d{0,2}([.\s'’]\d{3})+)(,\d*)?$/;
+const NUMBER_LENGTH_MAX = 64;
+/** Squares of larger numbers would overflow in the variance. */
+const MAGNITUDE_MAX = 1e100;
+
+/** Without padding, and without the quotes that follow a space or keep a spreadsheet from converting a value. */
+export function cleanCell(raw: string): string {
+  const text = raw.trim();
+  if (text.endsWith('"')) return text.replace(/^=?"(.*)"$/, "$1").trim();
+  return text.startsWith("'") && !text.endsWith("'") ? text.slice(1) : text;
+}
+
+export function readCell(text: string): Cell {
+  if (SIMPLE_NUMBER.test(text))
+    return { kind: text.includes(".") ? CELL.decimalPoint : CELL.plain, value: Number(text) + 0 };
+  if (text.length > NUMBER_LENGTH_MAX) return TEXT;
+  if (MISSING_WORD.test(text)) return MISSING;
+  if (/^none$/i.test(text)) return NONE;
+  return /\d/.test(text) ? readNumber(text) : TEXT;
+}
+
+function readNumber(text: string): Cell {
+  const signed = text.replace(/[−–]/, "-").replace(/^\((.*)\)$|^([\d.,]+)-$/, "-$1$2");
+  const [, before = "", after = "", digits = "", exponent = ""] = SIGNED.exec(signed) ?? [];
+  if (!/\d/.test(digits) || (before !== "" && after !== "")) return TEXT;
+  const cell = (kind: CellKind, plain: string): Cell => {
+    const value = Number(before + after + plain + exponent) + 0;
+    return Math.abs(value) <= MAGNITUDE_MAX ? { kind, value } : TEXT;
+  };
+  if (exponent === "" && AMBIGUOUS.test(digits))
+    return cell(digits.includes(".") ? CELL.ambiguousPoint : CELL.ambiguousComma, digits.replace(/\D/, ""));
+  if (WITH_COMMA.test(digits) && !/^\d+\.\d+$/.test(digits))
+    return cell(
+      /[.,]/.test(digits) ? CELL.decimalComma : CELL.plain,
+      digits.replace(/[^\d,]/g, "").replace(",", "."),
+    );
+  return WITH_POINT.test(digits) ? cell(CELL.decimalPoint, digits.replace(/[^\d.]/g, "")) : TEXT;
+}
+
+export function isNumber(kind: number): boolean {
+  return kind >= CELL.plain;
+}
+
+/** Categories are equal whatever their letter case, spacing and Unicode form. */
+export function categoryKey(text: string): string {
+  return text.normalize("NFKC").toLowerCase().replace(/\s+/g, " ");
+}
+
+/** Column names are also equal whatever their punctuation: `Body Mass (g)` is `body_mass_g`. */
+export function nameKey(name: string): string {
+  return categoryKey(name).replace(/[^\p{L}\p{N}]/gu, "");
+}
+
+const QUOTED_LENGTH_MAX = 40;
+
+/** A user's text for a message: short, on one line, and without control characters. */
+export function quoted(text: string): string {
+  const shown = text.slice(0, QUOTED_LENGTH_MAX).replace(/\p{Cc}/gu, " ");
+  return `"${shown}${text.length > QUOTED_LENGTH_MAX ? "…" : ""}"`;
+}

@@ -1,0 +1,145 @@
+/** Detects each column's type, and applies the user's corrections and choice of target. */
+
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import type { TableSettings } from "../learning/index.ts";
+import { CELL, nameKey, quoted } from "./cells.ts";
+import type { Column } from "./column.ts";
+import type { Table } from "./read-table.ts";
+import { type Decimal, decimalOf, numberReader } from "./values.ts";
+
+export type ColumnType = "number" | "category" | "ignore";
+
+const TYPE_WORDS: ReadonlyMap<string, ColumnType> = new Map([
+  ["number", "number"],
+  ["numeric", "number"],
+  ["category", "category"],
+  ["categorical", "category"],
+  ["ignore", "ignore"],
+]);
+
+/** With this share of numbers, the other cells are more likely mistakes than categories. */
+const NUMERIC_SHARE = 0.8;
+/** A target of whole numbers with at most this many values is taken for classes. */
+const NUMERIC_CLASSES_MAX = 10;
+const FREE_TEXT_WORDS_MIN = 8;
+const NAMES_LISTED = 30;
+const DATE = /^(\d{1,4}[-./]\d{1,2}[-./]\d{1,4}|\d{1,2}[- ][a-z]{3,9}[- ]\d{2,4}|[a-z]{3,9} \d{1,2}, \d{4})(\b|T)/i;
+
+export interface TypedColumn {
+  readonly column: Column;
+  readonly isTarget: boolean;
+  readonly detected: ColumnType;
+  readonly type: ColumnType;
+  /** Why it is ignored, unless the user said so. */
+  readonly reason: string | undefined;
+  readonly decimal: Decimal;
+  /** Why it cannot be read as its type. */
+  readonly problem: string | undefined;
+}
+
+/** An empty target is allowed, so that a preview can show the types before one is chosen. */
+export function typeColumns(table: Table, settings: TableSettings): Result<readonly TypedColumn[]> {
+  const target = settings.target === "" ? ok(undefined) : findColumn(table, settings.target);
+  if (!target.ok) return target;
+  const corrections = readCorrections(table, settings.types);
+  if (!corrections.ok) return corrections;
+  return ok(
+    table.columns.map((column): TypedColumn => {
+      const isTarget = column === target.value;
+      const separator = decimalOf(table, column, settings.decimal);
+      const decimal = separator.ok ? separator.value : "point";
+      const { type: detected, reason } = detect(column, decimal, isTarget);
+      const corrected = corrections.value.get(column);
+      const type = corrected ?? detected;
+      const unreadable = corrected === undefined ? strayText(column) : withoutNumbers(column);
+      const problem = type === "number" ? (separator.ok ? unreadable : separator.error) : undefined;
+      return { column, isTarget, detected, type, reason: corrected ? undefined : reason, decimal, problem };
+    }),
+  );
+}
+
+export function listNames({ columns }: Table): string {
+  const names = columns.slice(0, NAMES_LISTED).map(({ name }) => quoted(name));
+  return names.join(", ") + (columns.length > NAMES_LISTED ? ` and ${columns.length - NAMES_LISTED} more` : "");
+}
+
+function findColumn(table: Table, name: string): Result<Column> {
+  const key = nameKey(name);
+  const column = table.columns.find((one) => nameKey(one.name) === key);
+  return column ? ok(column) : err(`there is no column ${quoted(name)}; the columns are ${listNames(table)}`);
+}
+
+function readCorrections(table: Table, text: string): Result<ReadonlyMap<Column, ColumnType>> {
+  const corrections = new Map<Column, ColumnType>();
+  for (const entry of text.split(/[,;]/).filter((one) => one.trim() !== "")) {
+    const [, name = "", word = ""] = /^(.*)[:=](.*)$/.exec(entry) ?? [];
+    const type = TYPE_WORDS.get(word.trim().toLowerCase());
+    if (type === undefined)
+      return err(`write each type as COLUMN:number, COLUMN:category or COLUMN:ignore; got ${quoted(entry)}`);
+    const column = findColumn(table, name);
+    if (!column.ok) return column;
+    corrections.set(column.value, type);
+  }
+  return ok(corrections);
+}
+
+export function missingCount(column: Column): number {
+  return column.count(CELL.missing) + column.count(CELL.none);
+}
+
+function numberCount(column: Column): number {
+  return column.length - missingCount(column) - column.count(CELL.text);
+}
+
+function detect(column: Column, decimal: Decimal, isTarget: boolean): { type: ColumnType; reason?: string } {
+  const present = column.length - missingCount(column);
+  const numbers = numberCount(column);
+  const numberAt = numberReader(column, decimal);
+  const isNumeric = numbers > 0 && numbers >= NUMERIC_SHARE * present;
+  const distinct = distinctNumbers(column, numberAt, isNumeric ? NUMERIC_CLASSES_MAX + 1 : present);
+  if (isTarget) {
+    const isFew = distinct.size <= Math.max(2, Math.min(NUMERIC_CLASSES_MAX, present / 3));
+    return { type: isNumeric && !(isFew && [...distinct].every(Number.isInteger)) ? "number" : "category" };
+  }
+  const values = distinct.size + column.words.length;
+  if (present === 0) return { type: "ignore", reason: "empty" };
+  if (values === 1 && present === column.length) return { type: "ignore", reason: "constant" };
+  if (isNumeric) return isIdentifier(column, numberAt) ? { type: "ignore", reason: "identifier" } : { type: "number" };
+  if (DATE.test(column.words[0] ?? "")) return { type: "ignore", reason: "dates" };
+  const isFreeText = column.hasTooManyWords || (values >= FREE_TEXT_WORDS_MIN && 2 * values > present);
+  return isFreeText ? { type: "ignore", reason: "identifier or free text" } : { type: "category" };
+}
+
+function distinctNumbers(column: Column, numberAt: (row: number) => number, sizeMax: number): Set<number> {
+  const distinct = new Set<number>();
+  for (let row = 0; row < column.length && distinct.size < sizeMax; row++) {
+    const value = numberAt(row);
+    if (!Number.isNaN(value)) distinct.add(value);
+  }
+  return distinct;
+}
+
+/** Row numbers, or distinct whole numbers under a name such as `id`. In a sorted file they would give the class away. */
+function isIdentifier(column: Column, numberAt: (row: number) => number): boolean {
+  let [countsUp, increases] = [numberAt(0) === 0 || numberAt(0) === 1, true];
+  for (let row = 0; row < column.length; row++) {
+    if (!Number.isInteger(numberAt(row))) return false;
+    const step = row === 0 ? 1 : numberAt(row) - numberAt(row - 1);
+    countsUp &&= step === 1;
+    increases &&= step > 0;
+  }
+  if (countsUp || (increases && /id$|^column_1$/i.test(column.name))) return true;
+  const isNamed = /(^|[^a-z])(id|index|key|no|nr)\.?$|^unnamed/i.test(column.name);
+  return isNamed && distinctNumbers(column, numberAt, column.length).size === column.length;
+}
+
+function strayText({ examples, name }: Column): string | undefined {
+  const stray = examples[CELL.text];
+  if (stray === undefined) return undefined;
+  return `line ${stray.line}, column ${quoted(name)}: ${quoted(stray.text)} is not a number; correct it, or set the column's type (--types ${nameKey(name)}:number reads such cells as missing; or :category, :ignore)`;
+}
+
+function withoutNumbers(column: Column): string | undefined {
+  if (numberCount(column) > 0) return undefined;
+  return `column ${quoted(column.name)} has no numbers; set its type to category or ignore`;
+}

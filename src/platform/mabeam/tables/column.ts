@@ -1,0 +1,69 @@
+/** One column as it was read, in nine bytes a cell. Its type is decided later, so a correction needs no second parse. */
+
+import { CELL, type Cell, categoryKey } from "./cells.ts";
+
+/** Further distinct texts share the code −1. */
+const WORDS_MAX = 10_000;
+
+export interface Example {
+  readonly line: number;
+  readonly text: string;
+}
+
+export class Column {
+  readonly name: string;
+  length = 0;
+  /** A `CellKind` for each row. */
+  kinds: Uint8Array;
+  /** The number, or for text its index in `words`. */
+  values: Float64Array;
+  /** The first spelling of each distinct text. */
+  readonly words: string[] = [];
+  /** Both by `CellKind`. */
+  readonly counts: number[] = Object.values(CELL).map(() => 0);
+  readonly examples: (Example | undefined)[] = [];
+  readonly #codeBySpelling = new Map<string, number>();
+  readonly #codeByKey = new Map<string, number>();
+
+  constructor(name: string, capacity: number) {
+    this.name = name;
+    this.kinds = new Uint8Array(capacity);
+    this.values = new Float64Array(capacity);
+  }
+
+  get hasTooManyWords(): boolean {
+    return this.words.length === WORDS_MAX;
+  }
+
+  count(kind: number): number {
+    return this.counts[kind] ?? 0;
+  }
+
+  push({ kind, value }: Cell, text: string, line: number): void {
+    if (this.length === this.kinds.length) this.#grow();
+    this.kinds[this.length] = kind;
+    this.values[this.length] = kind === CELL.text ? this.#codeOf(text) : value;
+    this.length++;
+    this.counts[kind] = this.count(kind) + 1;
+    this.examples[kind] ??= { line, text };
+  }
+
+  #codeOf(text: string): number {
+    const known = this.#codeBySpelling.get(text);
+    if (known !== undefined) return known;
+    const key = categoryKey(text);
+    if (this.hasTooManyWords) return this.#codeByKey.get(key) ?? -1;
+    const code = this.#codeByKey.get(key) ?? this.words.push(text) - 1;
+    this.#codeByKey.set(key, code);
+    this.#codeBySpelling.set(text, code);
+    return code;
+  }
+
+  #grow(): void {
+    const { kinds, values } = this;
+    this.kinds = new Uint8Array(2 * this.length + 1);
+    this.values = new Float64Array(this.kinds.length);
+    this.kinds.set(kinds);
+    this.values.set(values);
+  }
+}
