@@ -13,7 +13,7 @@ function layer(folder: string, imports: readonly string[], npm?: readonly string
 
 const toOtp = ["base", "numeric", "kernel", "otp"];
 const engine = [...toOtp, "world"];
-const platform = [...engine, "foundation", "mabeam"];
+const platform = [...engine, "foundation", "mabeam", "tables"];
 const analysis = [...platform, "analysis"];
 const screen = ["qr", "react", "react-aria-components", "react-dom", "recharts", "zustand"];
 
@@ -35,6 +35,7 @@ const architecture: Architecture = {
     otp: layer("engine/otp/", ["base", "kernel"]),
     world: layer("engine/world/", toOtp),
     foundation: layer("platform/foundation/", engine),
+    tables: { ...layer("platform/mabeam/tables/", [...engine, "mabeam"]), npm: ["papaparse"] },
     mabeam: layer("platform/mabeam/", [...engine, "foundation"]),
     analysis: layer("analysis/", platform),
     "feature ui": layer(

@@ -52,7 +52,7 @@ export async function bundleForNode(folder, { entries = {}, sourcemap }) {
       },
     },
   });
-  for (const data of files.filter((file) => file.endsWith(".bin")))
+  for (const data of files.filter((file) => /[\\/]data[\\/].*\.csv$|\.bin$/.test(relative(src, file))))
     for (const file of [data, join(dirname(data), "LICENSE.md")].filter(existsSync))
       cpSync(file, join(folder, "files", relative(src, file)));
 }

@@ -5,17 +5,22 @@
 
 import { readFileSync } from "node:fs";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
+import { installTableReader } from "../catalog/table-reader.ts";
 import { contentHashOf, isReference, resourceNamesOf } from "../engine/world/attachments.ts";
 import type { Parameters, Resources, Scenario } from "../engine/world/scenario.ts";
 import { attachmentOf } from "../host/attachments/reference.ts";
 
 /** Paths below src/. */
-const FILES: Readonly<Record<string, string>> = { digits: "platform/mabeam/learning/data/digits.bin" };
+const FILES: Readonly<Record<string, string>> = {
+  digits: "platform/mabeam/learning/data/digits.bin",
+  "penguins.csv": "platform/mabeam/learning/data/penguins.csv",
+};
 
 /** A bundle has copies of the files beside it (tools/node-bundle.mjs). */
 const FOLDER = import.meta.url.endsWith(".ts") ? "../" : "./files/";
 
 export function readResources(scenario: Scenario, parameters: Parameters = {}): Resources {
+  installTableReader();
   return Object.fromEntries(resourceNamesOf(scenario, parameters).map((name) => [name, readResource(name)]));
 }
 

@@ -1,7 +1,7 @@
 /** Loads a scenario's code on demand: only the feature that it belongs to is fetched. */
 
 import { err, ok, type Result } from "../engine/base/index.ts";
-import type { Scenario } from "../engine/world/scenario.ts";
+import type { Parameters, Scenario } from "../engine/world/scenario.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";
 import { featureOf, scenarioIdsOf } from "./summaries.ts";
@@ -17,7 +17,9 @@ export function providedScenario(id: string): Scenario | undefined {
   return provided?.id === id ? provided : undefined;
 }
 
-export async function loadScenario(id: string): Promise<Result<Scenario>> {
+/** Give the parameters of a run that is about to open: the CSV reader is fetched only if they name data. */
+export async function loadScenario(id: string, parameters: Parameters = {}): Promise<Result<Scenario>> {
+  if (parameters["data"]) (await import("./table-reader.ts")).installTableReader();
   const own = providedScenario(id);
   if (own !== undefined) return ok(own);
   const scenarios = await SCENARIO_LOADERS[featureOf(id) ?? ""]?.();

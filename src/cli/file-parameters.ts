@@ -7,8 +7,14 @@ import type { Parameters, Scenario } from "../engine/world/scenario.ts";
 import { treeJsonOf } from "../host/elixir/tree-source.ts";
 import { readBytes } from "./files.ts";
 
-/** Options that set the file parameter of their name, each with the scenario that it implies. */
-export const FILE_OPTIONS: Readonly<Record<string, string>> = { tree: "own-tree" };
+/** Options that set the parameter of their name, which is a file or describes one, each with the scenario that it implies. */
+export const FILE_OPTIONS: Readonly<Record<string, string>> = {
+  tree: "own-tree",
+  data: "platform",
+  target: "platform",
+  types: "platform",
+  decimal: "platform",
+};
 
 export function impliedScenario(values: ReadonlyMap<string, string>): string | undefined {
   return Object.entries(FILE_OPTIONS).find(([name]) => values.has(name))?.[1];

@@ -56,6 +56,10 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --until TIME      virtual time to reach, e.g. 60s, 1500ms, 2min (default 60s, or the journal's)
   --input FILE      replay a journal exported from the page; SCENARIO may be left out
   --tree FILE       your supervision tree as Elixir code or JSON (docs/your-tree.md); SCENARIO may be left out
+  --data FILE       a CSV file for the agents of platform to learn from (docs/your-data.md); penguins.csv is built in
+  --target COLUMN   the column to predict, in any letter case
+  --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
+  --decimal WORD    point or comma, for a file that leaves open what 1,234 means
   --faults FILE     a fault plan, e.g. "at 5 s: cut n1 from n2 for 3 s", one fault per line
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
   --defect NAME     enable a seeded bug (see docs/defects.md); may be repeated

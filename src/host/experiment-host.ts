@@ -81,7 +81,7 @@ async function compute(
   { load, resourcesOf }: Data,
 ): Promise<Computed> {
   if (order.kind === "lesson") return (await import("./lesson-trial.ts")).measureOrder(order, load);
-  const scenario = await loadScenario(order.scenario);
+  const scenario = await loadScenario(order.scenario, order.kind === "job" ? {} : order.parameters);
   if (!scenario.ok) return scenario;
   if (order.kind === "job") return runFeatureJob(order, await resourcesOf(scenario.value.resources), options);
   const unknown = defectProblem(order.defects);

@@ -10,6 +10,7 @@ import { storedBytes } from "./attachments/store.ts";
 
 const ADDRESSES: Readonly<Record<string, URL>> = {
   digits: new URL("../platform/mabeam/learning/data/digits.bin", import.meta.url),
+  "penguins.csv": new URL("../platform/mabeam/learning/data/penguins.csv", import.meta.url),
 };
 
 const loaded = new Map<string, Promise<Uint8Array>>();

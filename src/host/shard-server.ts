@@ -110,7 +110,7 @@ export function serveShard(host: ShardHost): void {
     if (command.kind === "advance") return advance(command.untilUs);
     if (command.kind !== "open") return work(() => mixHash(command));
     const fail = (error: unknown): void => answer({ kind: "failed", message: String(error) });
-    loadScenario(command.order.scenario).then((found) => {
+    loadScenario(command.order.scenario, command.order.parameters).then((found) => {
       if (found.ok) work(() => open(found.value, command.order, command.ports));
       else fail(found.error);
     }, fail);

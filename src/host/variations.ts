@@ -2,6 +2,7 @@
 
 import { loadScenario } from "../catalog/load-scenario.ts";
 import { findSeededBug, SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
+import { belongsToFile } from "../engine/world/scenario.ts";
 import type { Variations } from "./compare-protocol.ts";
 import type { Reply } from "./protocol.ts";
 
@@ -24,6 +25,6 @@ export async function variationsOf(id: string): Promise<Reply<Variations>> {
   const named = defects.map(({ id, description }) => ({ id, description }));
   return {
     ok: true,
-    value: { parameters: parameters.filter(({ file }) => file === undefined), defects: named },
+    value: { parameters: parameters.filter((spec) => !belongsToFile(spec)), defects: named },
   };
 }

@@ -21,6 +21,7 @@ const USAGE = `usage: npm run -s cli -- campaign [SCENARIO] [options]
   --healthy TIME  length of the healthy phase (default 4s)
   --threads N     seeds run in parallel (default: one per CPU core)
   --tree FILE     your supervision tree, as for run
+  --data FILE     your CSV file, with --target COLUMN, --types LIST and --decimal WORD, as for run
   --plant NAME    enable a seeded bug (docs/defects.md): its checker must find it
   --plant all     each seeded bug in turn, plus a canary; prints which were found and how quickly
   --page FILE     with --plant all: write the bug catalogue, docs/planted-defects.md

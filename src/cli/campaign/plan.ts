@@ -107,12 +107,17 @@ export function planOf({ positional, values, flags }: ParsedOptions): Result<Pla
     count: seeds,
     endMs: performance.now() + minutes * 60_000,
     phases: { faultsUs: faults.value, healthyUs: healthy.value },
-    phaseOptions: given.map((option) => ` --${option} ${values.get(option)}`).join(""),
+    phaseOptions: given.map((option) => ` --${option} ${shellWord(values.get(option) ?? "")}`).join(""),
     threads,
     save: save.value,
     page: page.value,
     isJson: flags.has("json"),
   });
+}
+
+/** A file or column name may hold spaces or characters that a shell would act on. */
+function shellWord(text: string): string {
+  return /^[\w.,:=/@+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 function parametersOf(values: ParsedOptions["values"], scenarios: readonly string[]): Result<Parameters> {

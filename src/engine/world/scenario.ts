@@ -31,6 +31,12 @@ export interface ParameterSpec {
   readonly group?: string;
   /** Makes it a file parameter (see attachments.ts); `accept` lists the file name extensions. */
   readonly file?: { readonly accept: string };
+  /** Text that says how to read a file, such as a column's name. It is chosen with the file, so general forms leave it out. */
+  readonly describesFile?: boolean;
+}
+
+export function belongsToFile({ file, describesFile }: ParameterSpec): boolean {
+  return file !== undefined || describesFile === true;
 }
 
 /** A chart of what this scenario is about, drawn before those that every run has. */
@@ -159,7 +165,9 @@ export function resolveParameters(
   }
   const value: Record<string, ParameterValue> = {};
   for (const spec of scenario.parameters) {
-    const chosen = given[spec.name] ?? spec.initial;
+    const written = given[spec.name] ?? spec.initial;
+    // Links and --set read a column named 2024 as a number.
+    const chosen = spec.describesFile === true ? String(written) : written;
     const problem = problemWith(spec, chosen);
     if (problem !== undefined) return { ok: false, error: problem };
     value[spec.name] = chosen;

@@ -1,4 +1,5 @@
 /** The parameters and the seed of the open scenario as a form. Applying them restarts the run and puts them into the link. */
+import { belongsToFile } from "../../engine/world/scenario.ts";
 import { type ReactNode, useState } from "react";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
@@ -27,7 +28,7 @@ export function ParametersPopover(overlay: OverlayProps): ReactNode {
 function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   const session = useSession();
   const allSpecs = useRun((run) => run.parameterSpecs) ?? [];
-  const specs = allSpecs.filter(({ file }) => file === undefined);
+  const specs = allSpecs.filter((spec) => !belongsToFile(spec));
   const values = useRun((run) => run.parameters) ?? {};
   const seed = useRun((run) => run.seed) ?? 0;
   const isSeedHidden = useIsSeedHidden();
@@ -35,10 +36,7 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   const restart = (parameters: Parameters, newSeed?: unknown): void => {
     close();
     // Files are chosen on the scenario's own page, and stay.
-    const files = withoutDefaults(
-      allSpecs.filter(({ file }) => file !== undefined),
-      values,
-    );
+    const files = withoutDefaults(allSpecs.filter(belongsToFile), values);
     void session.openRun({
       parameters: { ...files, ...parameters },
       ...(typeof newSeed === "number" && { seed: newSeed }),

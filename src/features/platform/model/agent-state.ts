@@ -88,8 +88,8 @@ export type AgentState = LearnerState & {
   /** The running job first. */
   readonly jobs: readonly { readonly leftUs: number; readonly result: JobResult }[];
   readonly validatedUs: number;
-  /** The class predicted for each validation row at the last validation. */
-  readonly predictions: Uint8Array | null;
+  /** The class or standardised value predicted for each validation row at the last validation. */
+  readonly predictions: Uint8Array | Float32Array | null;
   /** Newest last. */
   readonly evaluations: readonly Evaluation[];
   /** As last read. */

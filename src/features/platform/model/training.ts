@@ -11,6 +11,7 @@ import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { endTask, getDataset, optionsOf, takeModel } from "../../../platform/mabeam/agents/index.ts";
 import {
   averageWeights,
+  emptyPredictions,
   evaluate,
   flopsOfForward,
   type StepOptions,
@@ -89,7 +90,7 @@ export function validate(ctx: Context, state: AgentState): AgentState {
   const { spec, learnt } = state;
   const { tasks } = learnt;
   const heldOut = getDataset(ctx, spec.config.heldOut);
-  const predictions = new Uint8Array(heldOut.rows);
+  const predictions = emptyPredictions(heldOut);
   const { accuracy, loss, rows } = evaluate(learnt.model, heldOut, predictions);
   const controlAccuracy = evaluate(learnt.control.model, heldOut).accuracy;
   record(ctx, "agent.evaluated", { agent: spec.id, accuracy, loss, tasks, rows });
@@ -99,6 +100,6 @@ export function validate(ctx: Context, state: AgentState): AgentState {
     predictions,
     validatedUs: ctx.now(),
   };
-  const report = { accuracy, loss, controlAccuracy, tasks };
+  const report = { accuracy, loss, controlAccuracy, tasks, ...(heldOut.targets && { metric: "r2" }) };
   return queueJob(ctx, next, 2 * flopsOfForward(learnt.model.shape, rows), { kind: "validation", report });
 }

@@ -30,8 +30,10 @@ const SENTENCES: Readonly<Record<string, (source: string, data: Data) => string>
   "agent.stopped": (agent, { node }) => `${agent} stopped on ${node} and saved its state`,
   "agent.suspended": (agent) => `${agent} is suspended`,
   "agent.resumed": (agent) => `${agent} resumed`,
-  "agent.evaluated": (agent, { accuracy, controlAccuracy }) =>
-    `${agent} has ${fixed(100 * Number(accuracy), 1)}% validation accuracy (baseline ${fixed(100 * Number(controlAccuracy), 1)}%)`,
+  "agent.evaluated": (agent, { accuracy, controlAccuracy, metric }) =>
+    metric === "r2"
+      ? `${agent} has a validation R² of ${fixed(Number(accuracy), 3)} (baseline ${fixed(Number(controlAccuracy), 3)})`
+      : `${agent} has ${fixed(100 * Number(accuracy), 1)}% validation accuracy (baseline ${fixed(100 * Number(controlAccuracy), 1)}%)`,
   "agent.trial_finished": (agent, { variable, value, verdict }) =>
     `${agent} tried ${variable} = ${value}: ${String(verdict).replace("_", " ")}`,
   "agent.voted": (agent, data) => {

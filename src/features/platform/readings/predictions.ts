@@ -1,11 +1,13 @@
-/** What an agent predicted at its last validation: samples with their pixels, and the confusion matrix. */
+/** What an agent predicted at its last validation, beside the true values. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
+import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
 import { readAgentStates } from "./team.ts";
 
+/** For regression, `label` and `predicted` are values in the target's units. */
 export interface Prediction {
-  /** 8 × 8 pixels, row by row, from 0 (paper) to 1 (ink). */
+  /** 8 × 8 pixels, row by row, from 0 (paper) to 1 (ink); none for a table. */
   readonly pixels: readonly number[];
   readonly label: number;
   readonly predicted: number;
@@ -13,6 +15,10 @@ export interface Prediction {
 
 export interface PredictionsReading {
   readonly agent: string;
+  /** The column of the user's table; null for the digits. */
+  readonly target: string | null;
+  /** Their names by label; none for regression. */
+  readonly classes: readonly string[];
   /** The first rows of the validation set. */
   readonly samples: readonly Prediction[];
   /** `confusion[label][predicted]`, over the whole validation set. */
@@ -28,15 +34,28 @@ export function readPredictions(
   const state = readAgentStates(nodes).get(agent);
   const [node] = nodes;
   if (state?.predictions == null || node === undefined) return undefined;
-  const { features, featureCount, labels, classCount } = getDataset(node, state.spec.config.heldOut);
-  const rows = Array.from(state.predictions, (predicted, row) => ({ label: labels[row] ?? 0, predicted }));
-  const confusion = Array.from({ length: classCount }, () => new Array<number>(classCount).fill(0));
+  const dataset = getDataset(node, state.spec.config.heldOut);
+  const { features, featureCount, labels, targets, target } = dataset;
+  const inUnits = (value: number): number =>
+    target?.kind === "regression" ? target.mean + value * target.deviation : value;
+  const rows = Array.from(state.predictions, (predicted, row) => ({
+    label: inUnits((targets ?? labels)[row] ?? 0),
+    predicted: inUnits(predicted),
+  }));
+  const classes = classesOf(dataset);
+  const confusion = classes.map(() => classes.map(() => 0));
   for (const { label, predicted } of rows) {
-    const counts = confusion[label] ?? [];
-    counts[predicted] = (counts[predicted] ?? 0) + 1;
+    const counts = confusion[label];
+    if (counts !== undefined) counts[predicted] = (counts[predicted] ?? 0) + 1;
   }
   const samples = rows.slice(0, sampleCount).map((row, i) => {
-    return { ...row, pixels: Array.from(features.subarray(i * featureCount, (i + 1) * featureCount)) };
+    const pixels = target === undefined ? features.subarray(i * featureCount, (i + 1) * featureCount) : [];
+    return { ...row, pixels: Array.from(pixels) };
   });
-  return { agent, samples, confusion };
+  return { agent, target: target?.name ?? null, classes, samples, confusion };
+}
+
+function classesOf({ target, classCount }: Dataset): readonly string[] {
+  if (target === undefined) return Array.from({ length: classCount }, (_, digit) => String(digit));
+  return target.kind === "classification" ? target.classes : [];
 }

@@ -2,9 +2,10 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { getDataset, initialModelOf } from "../../../platform/mabeam/agents/index.ts";
-import { DIGITS_SHAPE, evaluate } from "../../../platform/mabeam/learning/index.ts";
+import { evaluate, type Metric, metricOf } from "../../../platform/mabeam/learning/index.ts";
 import { readHealth } from "../foundation/index.ts";
 import { MODEL_NAME, VALIDATION_SET } from "../scenarios/cluster.ts";
+import { shapeFor } from "../scenarios/task.ts";
 import { readDecisionTimesUs } from "./proposals.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 
@@ -51,6 +52,11 @@ export function takePlatformSample(nodes: readonly Node[]): PlatformSample {
   };
 }
 
+/** What the accuracies of this run are. */
+export function readMetric([node]: readonly Node[]): Metric {
+  return node === undefined ? "accuracy" : metricOf(getDataset(node, VALIDATION_SET));
+}
+
 function rangeOf(values: readonly number[]): AccuracyRange | null {
   if (values.length === 0) return null;
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
@@ -61,6 +67,7 @@ function rangeOf(values: readonly number[]): AccuracyRange | null {
 function untrainedAccuracy(nodes: readonly Node[]): AccuracyRange | null {
   const [node] = nodes;
   if (node === undefined || nodes.some(({ nowUs }) => nowUs > 0)) return null;
-  const model = initialModelOf({ shape: DIGITS_SHAPE, modelName: MODEL_NAME });
-  return rangeOf([evaluate(model, getDataset(node, VALIDATION_SET)).accuracy]);
+  const heldOut = getDataset(node, VALIDATION_SET);
+  const model = initialModelOf({ shape: shapeFor(heldOut), modelName: MODEL_NAME });
+  return rangeOf([evaluate(model, heldOut).accuracy]);
 }

@@ -15,7 +15,7 @@ export interface PlatformSummary {
   readonly orphans: number;
   readonly eventsEmitted: number;
   readonly eventsStored: number;
-  /** Mean validation accuracy of the running agents, and of their control models; null when none is running. */
+  /** Mean validation accuracy (R² for regression) of the running agents, and of their control models; null when none is running. */
   readonly accuracy: number | null;
   readonly baselineAccuracy: number | null;
   readonly variables: Readonly<Record<string, { readonly value: VariableValue; readonly version: number }>>;

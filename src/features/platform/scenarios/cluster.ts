@@ -41,7 +41,7 @@ import {
   TICK_US,
   VARIABLES,
 } from "../../../platform/mabeam/coordination/index.ts";
-import { DIGITS_SHAPE, digitsOf } from "../../../platform/mabeam/learning/index.ts";
+import { DIGITS_SHAPE, flopsOfForward } from "../../../platform/mabeam/learning/index.ts";
 import { VARIABLE_EVENTS } from "../../../platform/mabeam/variables/index.ts";
 import { withHotCalls } from "../calls/hot-call.ts";
 import {
@@ -76,14 +76,18 @@ import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
+import { type LearningTask, learningTaskOf, shapeFor, withoutData } from "./task.ts";
 
-export const VALIDATION_SET = "digits_held_out";
+/** The name under which readers find the validation rows, whatever the task. */
+export const VALIDATION_SET = "validation";
+/** Seeds the initial weights. */
 export const MODEL_NAME = "digits";
 
 /** Further nodes get the log as Raft learners, so that a commit costs no more round trips in a large cluster. */
 const VOTERS_MAX = 5;
 /** In a larger team agents share shards: a vote on a handful of rows would measure only noise. */
 const SHARDS_MAX = 10;
+const SHARD_ROWS_MIN = 24;
 /** Beyond this, a log entry for each vote would be most of what the cluster does. */
 const UNBATCHED_AGENTS_MAX = 20;
 const EXAMPLES_PER_TASK = 96;
@@ -164,10 +168,17 @@ function server(name: string): ChildSpec {
   return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
 }
 
-function agentChild(parameters: PlatformParameters, { agent, index, home }: Member): ClusterChild {
+function agentChild(
+  parameters: PlatformParameters,
+  task: LearningTask,
+  { agent, index, home }: Member,
+): ClusterChild {
   const { nodes, agentsPerNode, learningRate, momentum, batchSize } = parameters;
   const teamSize = nodes * agentsPerNode;
   const settings = initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks);
+  const shape = shapeFor(task.train);
+  // A larger network gets a faster node, so that tasks and votes take no longer than with the digits.
+  const speedUp = Math.max(1, flopsOfForward(shape, 1) / flopsOfForward(DIGITS_SHAPE, 1));
   const spec: Omit<PlatformAgentSpec, "epoch"> = {
     id: agent,
     module: LEARNER,
@@ -180,9 +191,9 @@ function agentChild(parameters: PlatformParameters, { agent, index, home }: Memb
     initial: { learningRate, momentum, batchSize },
     settings,
     config: {
-      dataset: `digits/${index % shardCount(parameters)}`,
-      heldOut: VALIDATION_SET,
-      shape: DIGITS_SHAPE,
+      dataset: `${task.name}/${index % shardCount(parameters, task)}`,
+      heldOut: `${task.name}_held_out`,
+      shape,
       modelName: MODEL_NAME,
       momentum,
       batchSize,
@@ -191,7 +202,7 @@ function agentChild(parameters: PlatformParameters, { agent, index, home }: Memb
       evaluateEveryTasks: Number.MAX_SAFE_INTEGER,
       taskEveryUs: settings.taskEveryMs * 1_000,
       trialEveryTasks: trialPauseTasks(settings, teamSize),
-      flopsPerSecond: NODE_FLOPS_PER_SECOND * Math.max(2, agentsPerNode),
+      flopsPerSecond: Math.round(NODE_FLOPS_PER_SECOND * Math.max(2, agentsPerNode) * speedUp),
     },
   };
   // The distributed supervisor replaces the placeholder with the epoch of each copy.
@@ -199,17 +210,21 @@ function agentChild(parameters: PlatformParameters, { agent, index, home }: Memb
   return { id: agent, start, shutdown, home, intensity: 6, period: 10 };
 }
 
-function shardCount({ nodes, agentsPerNode }: PlatformParameters): number {
-  return Math.min(SHARDS_MAX, nodes * agentsPerNode);
+function shardCount({ nodes, agentsPerNode }: PlatformParameters, { train }: LearningTask): number {
+  return Math.min(SHARDS_MAX, nodes * agentsPerNode, Math.ceil(train.rows / SHARD_ROWS_MIN));
 }
 
 export function clusterCode(given: Parameters, resources: Resources): readonly Module[] {
   const parameters = typed(given);
-  const { train, heldOut } = digitsOf(resources);
+  const task = learningTaskOf(given, resources);
   const { nodes, agentsPerNode } = parameters;
   const extended = [
     withPlaceholders(agentModule),
-    ...createTeamMachines({ nodes, agentsPerNode, childFor: (member) => agentChild(parameters, member) }),
+    ...createTeamMachines({
+      nodes,
+      agentsPerNode,
+      childFor: (member) => agentChild(parameters, task, member),
+    }),
   ];
   const modules = [
     ...PLATFORM_MODULES,
@@ -231,8 +246,9 @@ export function clusterCode(given: Parameters, resources: Resources): readonly M
     replicasModule,
     agentManagerModule,
     ...TEST_MODULES,
-    ...createShardModules("digits", train, shardCount(parameters)),
-    createDatasetModule(VALIDATION_SET, heldOut),
+    ...createShardModules(task.name, task.train, shardCount(parameters, task)),
+    createDatasetModule(`${task.name}_held_out`, task.heldOut),
+    createDatasetModule(VALIDATION_SET, task.heldOut),
   ];
   return withServiceBehaviour(
     withHotCalls([...new Set(modules)], OPERATIONS),
@@ -241,5 +257,5 @@ export function clusterCode(given: Parameters, resources: Resources): readonly M
 }
 
 export function clusterBoot(_node: number, parameters: Parameters): Mfa {
-  return ["root", "start", [platformRoot.name, parameters as Term]];
+  return ["root", "start", [platformRoot.name, withoutData(parameters) as Term]];
 }

@@ -9,6 +9,7 @@ import {
 } from "../model/hyperparameters.ts";
 import { TASK_INTERVAL_MS, TRIAL_EVERY_TASKS } from "../model/settings.ts";
 import { STAGE_PARAMETERS } from "../stages/parameters.ts";
+import { DATA_PARAMETERS } from "./task.ts";
 
 export const DEFAULT_NODES = 5;
 
@@ -34,6 +35,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
     max: 60_000,
   },
   ...STAGE_PARAMETERS,
+  ...DATA_PARAMETERS,
 ];
 
 export interface PlatformParameters extends Hyperparameters {

@@ -21,6 +21,7 @@ import { summarizePlatform } from "../readings/summary.ts";
 import { whyExpected } from "../stages/read-stage.ts";
 import { clusterBoot, clusterCode } from "./cluster.ts";
 import { DEFAULT_NODES, PARAMETERS } from "./parameters.ts";
+import { checkData, describeData } from "./task.ts";
 
 export const platform: Scenario = {
   ...summaryIn(manifest, "platform"),
@@ -32,10 +33,14 @@ export const platform: Scenario = {
   parameters: PARAMETERS,
   campaignParameters: { taskEveryMs: 1_000, agentsPerNode: 1, trialEveryTasks: 2, deadlineMs: 1_000 },
   resources: ["digits"],
+  checkFiles: checkData,
   code: clusterCode,
   boot: clusterBoot,
   sample: takePlatformSample,
-  summarize: summarizePlatform,
+  summarize(nodes, { parameters, resources }) {
+    const data = describeData(parameters, resources);
+    return { ...summarizePlatform(nodes), ...(data && { data }) };
+  },
   invitation: "kill_leader",
   actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS, ...ALERT_ACTIONS, ...ACTIONS],
   variables: [

@@ -23,7 +23,11 @@ export function emptyPredictions({ rows, targets }: Dataset): Uint8Array | Float
 }
 
 /** Runs every row of the dataset through the model. The predictions are written to `predictions`, if given. */
-export function evaluate(model: Model | PackedModel, dataset: Dataset, predictions?: Uint8Array | Float32Array): Evaluation {
+export function evaluate(
+  model: Model | PackedModel,
+  dataset: Dataset,
+  predictions?: Uint8Array | Float32Array,
+): Evaluation {
   checkFit(model, dataset);
   assert(dataset.rows >= 1, "an evaluation needs at least one row");
   const work = borrowWorkspace(model, dataset);

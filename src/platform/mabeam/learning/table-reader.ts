@@ -65,5 +65,8 @@ export function provideTableReader(reader: TableReader): void {
 }
 
 export function tableTaskOf(bytes: Uint8Array, settings: TableSettings): Result<TableTask> {
-  return (provided ?? mistake("the host provides the table reader before it opens a run on data"))(bytes, settings);
+  return (provided ?? mistake("the host provides the table reader before it opens a run on data"))(
+    bytes,
+    settings,
+  );
 }

@@ -23,7 +23,8 @@ const NUMERIC_SHARE = 0.8;
 const NUMERIC_CLASSES_MAX = 10;
 const FREE_TEXT_WORDS_MIN = 8;
 const NAMES_LISTED = 30;
-const DATE = /^(\d{1,4}[-./]\d{1,2}[-./]\d{1,4}|\d{1,2}[- ][a-z]{3,9}[- ]\d{2,4}|[a-z]{3,9} \d{1,2}, \d{4})(\b|T)/i;
+const DATE =
+  /^(\d{1,4}[-./]\d{1,2}[-./]\d{1,4}|\d{1,2}[- ][a-z]{3,9}[- ]\d{2,4}|[a-z]{3,9} \d{1,2}, \d{4})(\b|T)/i;
 
 export interface TypedColumn {
   readonly column: Column;
@@ -60,7 +61,9 @@ export function typeColumns(table: Table, settings: TableSettings): Result<reado
 
 export function listNames({ columns }: Table): string {
   const names = columns.slice(0, NAMES_LISTED).map(({ name }) => quoted(name));
-  return names.join(", ") + (columns.length > NAMES_LISTED ? ` and ${columns.length - NAMES_LISTED} more` : "");
+  return (
+    names.join(", ") + (columns.length > NAMES_LISTED ? ` and ${columns.length - NAMES_LISTED} more` : "")
+  );
 }
 
 function findColumn(table: Table, name: string): Result<Column> {
@@ -104,7 +107,8 @@ function detect(column: Column, decimal: Decimal, isTarget: boolean): { type: Co
   const values = distinct.size + column.words.length;
   if (present === 0) return { type: "ignore", reason: "empty" };
   if (values === 1 && present === column.length) return { type: "ignore", reason: "constant" };
-  if (isNumeric) return isIdentifier(column, numberAt) ? { type: "ignore", reason: "identifier" } : { type: "number" };
+  if (isNumeric)
+    return isIdentifier(column, numberAt) ? { type: "ignore", reason: "identifier" } : { type: "number" };
   if (DATE.test(column.words[0] ?? "")) return { type: "ignore", reason: "dates" };
   const isFreeText = column.hasTooManyWords || (values >= FREE_TEXT_WORDS_MIN && 2 * values > present);
   return isFreeText ? { type: "ignore", reason: "identifier or free text" } : { type: "category" };

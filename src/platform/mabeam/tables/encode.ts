@@ -33,7 +33,9 @@ export function fitEncoding(columns: readonly TypedColumn[], train: Uint32Array)
   // By name, so that the order of the file's columns does not change the run.
   const encoders = columns
     .toSorted((a, b) => (nameKey(a.column.name) < nameKey(b.column.name) ? -1 : 1))
-    .map((one) => (one.type === "number" ? fitNumber(one, train, scale) : fitOneHot(one, train, scale, widthMax)));
+    .map((one) =>
+      one.type === "number" ? fitNumber(one, train, scale) : fitOneHot(one, train, scale, widthMax),
+    );
   const width = encoders.reduce((sum, encoder) => sum + encoder.width, 0);
   const encode = (rows: Uint32Array): Float32Array => {
     const features = new Float32Array(rows.length * width);
@@ -76,7 +78,12 @@ function fitNumber({ column, decimal }: TypedColumn, train: Uint32Array, scale: 
 }
 
 /** A missing value is a category. Rare categories share the last input; unseen ones do too, or set none. */
-function fitOneHot({ column, decimal }: TypedColumn, train: Uint32Array, scale: number, widthMax: number): Encoder {
+function fitOneHot(
+  { column, decimal }: TypedColumn,
+  train: Uint32Array,
+  scale: number,
+  widthMax: number,
+): Encoder {
   const categoryAt = categoryReader(column, decimal);
   const counts = new Map<Category, number>();
   for (const row of train) {

@@ -21,8 +21,8 @@ export interface Layout {
 /** Undefined when no line has two cells. */
 export function findLayout(text: string): Layout | undefined {
   const sample = text.slice(0, SAMPLE_LENGTH_MAX).split("\n", SAMPLE_LINES).join("\n");
-  const { delimiter, records, width } = DELIMITERS.map((one) => splitSample(sample, one)).reduce((best, next) =>
-    next.agreeing > best.agreeing ? next : best,
+  const { delimiter, records, width } = DELIMITERS.map((one) => splitSample(sample, one)).reduce(
+    (best, next) => (next.agreeing > best.agreeing ? next : best),
   );
   const counts = records.map(filledCount).filter((count) => count >= 2);
   const usual = counts.toSorted((a, b) => a - b)[counts.length >> 1] ?? 2;
@@ -59,7 +59,9 @@ function isNumeric(cell: string): boolean {
 /** Mostly numbers, unless they count up as years or column positions do. */
 function isData(cells: readonly string[]): boolean {
   const numbers = cells.map(readCell).filter(({ kind }) => isNumber(kind));
-  const countsUp = numbers.every(({ kind, value }, i) => kind === CELL.plain && value - i === numbers[0]?.value);
+  const countsUp = numbers.every(
+    ({ kind, value }, i) => kind === CELL.plain && value - i === numbers[0]?.value,
+  );
   return 2 * numbers.length >= filledCount(cells) && !(countsUp && numbers.length > 1);
 }
 

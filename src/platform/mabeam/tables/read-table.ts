@@ -119,12 +119,20 @@ class TableBuilder {
     const kept = <T>(all: readonly T[]): readonly T[] => all.filter((_, i) => isKept[i]);
     const notes = [
       ...(skipped > 0 ? [`Skipped ${skipped === 1 ? "1 line" : `${skipped} lines`} above the table.`] : []),
-      ...(header === null ? ["The first row is data, so the columns are named column_1, column_2 and so on."] : []),
+      ...(header === null
+        ? ["The first row is data, so the columns are named column_1, column_2 and so on."]
+        : []),
       ...[...this.#remarks].map(
         ([what, { first, count }]) => `${what}: line ${first}${count > 1 ? ` and ${count - 1} more` : ""}.`,
       ),
     ];
-    return ok({ rows: this.#rows, columns: kept(this.#columns), delimiter, preview: this.#preview.map(kept), notes });
+    return ok({
+      rows: this.#rows,
+      columns: kept(this.#columns),
+      delimiter,
+      preview: this.#preview.map(kept),
+      notes,
+    });
   }
 
   /** Files that were joined repeat it. */
@@ -134,7 +142,8 @@ class TableBuilder {
 
   #push(texts: readonly string[], cells: readonly Cell[], line: number): void {
     const columns = this.#columns;
-    if (this.#layout.header?.[texts.length]) this.#remark("Too few cells, so the last are taken as missing", line);
+    if (this.#layout.header?.[texts.length])
+      this.#remark("Too few cells, so the last are taken as missing", line);
     for (let i = 0; i < columns.length; i++) columns[i]?.push(cells[i] ?? readCell(""), texts[i] ?? "", line);
     if (this.#rows++ < PREVIEW_ROWS)
       this.#preview.push(columns.map((_, i) => (texts[i] ?? "").slice(0, PREVIEW_LENGTH_MAX)));

@@ -30,7 +30,9 @@ export function splitRows(strata: readonly (readonly number[])[], seed: number):
 
 /** Spreads each list evenly over the result, so that any range of it, such as a shard, has the same mix of classes. */
 function interleave(lists: readonly Uint32Array[]): Uint32Array {
-  const placed = lists.flatMap((rows) => Array.from(rows, (row, i) => ({ row, at: (i + 0.5) / rows.length })));
+  const placed = lists.flatMap((rows) =>
+    Array.from(rows, (row, i) => ({ row, at: (i + 0.5) / rows.length })),
+  );
   return Uint32Array.from(
     placed.sort((a, b) => a.at - b.at),
     ({ row }) => row,

@@ -42,7 +42,9 @@ export function taskOf(table: Table, settings: TableSettings): Result<TableTask>
   const features = typed.value.filter(({ isTarget, type }) => !isTarget && type !== "ignore");
   const leftOut = typed.value.flatMap(({ column, reason }) => (reason ? `${column.name} (${reason})` : []));
   if (features.length === 0)
-    return err(`no column is left to learn from; set a type (--types) for one of: ${leftOut.join(", ") || listNames(table)}`);
+    return err(
+      `no column is left to learn from; set a type (--types) for one of: ${leftOut.join(", ") || listNames(table)}`,
+    );
   const notes = [...table.notes, ...(leftOut.length > 0 ? [`Left out: ${leftOut.join(", ")}.`] : [])];
   const strata = strataOf(target);
   return strata.ok ? assemble(target, features, strata.value, { notes, seed: settings.splitSeed }) : strata;
@@ -67,11 +69,15 @@ function strataOf({ column, type, decimal }: TypedColumn): Result<Strata> {
     if (firstValues.size < 2) firstValues.add(value);
     count++;
     if (strata.size > CLASSES_MAX)
-      return err(`the target ${name} has more than ${CLASSES_MAX} classes; choose another, or set its type to number`);
+      return err(
+        `the target ${name} has more than ${CLASSES_MAX} classes; choose another, or set its type to number`,
+      );
   }
-  if (count < ROWS_MIN) return err(`training needs at least ${ROWS_MIN} rows with a value in ${name}; found ${count}`);
+  if (count < ROWS_MIN)
+    return err(`training needs at least ${ROWS_MIN} rows with a value in ${name}; found ${count}`);
   if (firstValues.size < 2) return err(`the target ${name} has the same value in every row; choose another`);
-  if (2 * strata.size > count) return err(`the target ${name} has ${strata.size} classes in ${count} rows; choose another`);
+  if (2 * strata.size > count)
+    return err(`the target ${name} has ${strata.size} classes in ${count} rows; choose another`);
   return ok([...strata].sort(([a], [b]) => compareCategories(a, b)));
 }
 
@@ -83,7 +89,8 @@ function assemble(
 ): Result<TableTask> {
   const lists = strata.map(([, rows]) => rows);
   const { train: all, validation } = splitRows(lists, given.seed);
-  if (validation.length < 2) return err(`too few rows of each class of ${quoted(column.name)} to validate on`);
+  if (validation.length < 2)
+    return err(`too few rows of each class of ${quoted(column.name)} to validate on`);
   const encoding = fitEncoding(features, all);
   const train = all.subarray(0, Math.min(TRAIN_ROWS_MAX, Math.floor(TRAIN_VALUES_MAX / encoding.width)));
   const numberAt = numberReader(column, decimal);
@@ -101,7 +108,9 @@ function assemble(
           targets: Float32Array.from(rows, (row) => standardScore(numberAt(row), mean, deviation)),
           target: { kind: "regression", name: column.name, mean, deviation },
         }
-      : { target: { kind: "classification", name: column.name, classes: strata.map(([one]) => String(one)) } }),
+      : {
+          target: { kind: "classification", name: column.name, classes: strata.map(([one]) => String(one)) },
+        }),
   });
   const used = all.length + validation.length;
   const largest = Math.max(...lists.map(({ length }) => length)) / used;
