@@ -3,14 +3,14 @@
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ExportFile } from "../analysis/exports/export-format.ts";
-import { EXPORTS, exportRun, findExport } from "../analysis/exports/exports.ts";
+import { ALL_EXPORTS, exportRun, findExport } from "../analysis/exports/exports.ts";
 import { err, type Result } from "../engine/base/index.ts";
 import { FILE_OPTIONS } from "./file-parameters.ts";
 import { userPath } from "./files.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, runPlan } from "./run-plan.ts";
 import { fail, messageOf, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
 
-const FORMATS = EXPORTS.map(({ id, opensIn }) => `  ${id.padEnd(24)}${opensIn}`).join("\n");
+const FORMATS = ALL_EXPORTS.map(({ id, opensIn }) => `  ${id.padEnd(24)}${opensIn}`).join("\n");
 
 const USAGE = `usage: npm run -s cli -- export SCENARIO --format FORMAT [options]
 
@@ -47,7 +47,7 @@ export const exportCommand: Subcommand = {
 function writeExport(options: ParsedOptions): Result<ExportFile> {
   const id = options.values.get("format");
   if (id === undefined)
-    return err(`--format is missing; known: ${EXPORTS.map((known) => known.id).join(", ")}`);
+    return err(`--format is missing; known: ${ALL_EXPORTS.map((known) => known.id).join(", ")}`);
   const format = findExport(id);
   if (!format.ok) return format;
   const plan = planOf(options);

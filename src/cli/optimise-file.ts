@@ -3,9 +3,8 @@
 import type { ObjectiveScenario } from "../api/define-objective.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { quantiles } from "../engine/numeric/index.ts";
-import { type Objective, type Point, type Sampler, search } from "../platform/mabeam/objectives/index.ts";
+import type { Found, Objective, Point, Sampler } from "../platform/mabeam/objectives/index.ts";
 import { scenarioOfFile } from "./code-file.ts";
-import { startProgress } from "./progress.ts";
 
 /** The problem as a minimisation with the optimum 0, so that the regret of a search is its best value. */
 export interface OwnObjective extends Objective {
@@ -13,9 +12,15 @@ export interface OwnObjective extends Objective {
   readonly sign: 1 | -1;
 }
 
+export interface SamplerResult {
+  readonly sampler: Sampler;
+  /** By seed. */
+  readonly searches: readonly Found[];
+}
+
 interface Plan {
   readonly objective: OwnObjective;
-  readonly samplers: readonly Sampler[];
+  readonly results: readonly SamplerResult[];
   readonly trials: number;
   readonly seeds: number;
 }
@@ -41,7 +46,9 @@ export function ownObjective(path: string): Result<OwnObjective> {
 export function reportOwn(plan: Plan, asJson: boolean): number {
   const { objective, trials, seeds } = plan;
   const { id, direction, optimum = null } = objective.problem;
-  const outcomes = plan.samplers.map((sampler) => [sampler.id, outcomeOf(plan, sampler)] as const);
+  const outcomes = plan.results.map(
+    ({ sampler, searches }) => [sampler.id, outcomeOf(plan, searches)] as const,
+  );
   if (asJson) {
     const samplers = Object.fromEntries(outcomes);
     const report = { version: 1, objective: id, direction, optimum, trials, seeds, samplers };
@@ -63,12 +70,9 @@ export function reportOwn(plan: Plan, asJson: boolean): number {
   return 0;
 }
 
-function outcomeOf({ objective, trials, seeds }: Plan, sampler: Sampler): Outcome {
+function outcomeOf({ objective, trials }: Plan, found: readonly Found[]): Outcome {
   const { sign, problem } = objective;
-  const progress = startProgress(seeds, `searches with ${sampler.id}`);
-  const searches = Array.from({ length: seeds }, (_, seed) => {
-    progress.update(seed);
-    const { regret: least, best: point } = search(objective, sampler, trials, seed);
+  const searches = found.map(({ regret: least, best: point }, seed) => {
     return {
       values: least.map((value) => sign * value),
       value: sign * (least.at(-1) as number),
@@ -76,7 +80,6 @@ function outcomeOf({ objective, trials, seeds }: Plan, sampler: Sampler): Outcom
       seed,
     };
   });
-  progress.clear();
   const curve = (measure: (value: number) => number): readonly (readonly number[])[] =>
     Array.from({ length: trials }, (_, trial) => [
       ...quantiles(

@@ -1,10 +1,11 @@
-/** `optimise --gates`: are `tpe`, `gp` and `cmaes` as good, and as quick, as Optuna's? What the gates say stands in `gates.ts` of the objectives. */
+/** `optimise --gates`: are `tpe`, `gp`, `cmaes` and `auto` as good, and as quick, as Optuna's? What the gates say stands in `gates.ts` of the objectives. */
 
 import {
   beatsChance,
   GATE_SEEDS,
   isAsGood,
   isCentred,
+  matchesTheBest,
   measuredTrials,
   OBJECTIVES,
   type Objective,
@@ -65,7 +66,7 @@ function reportOn(sampler: Sampler, optuna: OptunaFigures) {
     sampler: sampler.id,
     trials,
     a: rows.every((row) => row.beatsChance),
-    b: isAsGood(worst),
+    b: sampler.id === "auto" ? matchesTheBest(rows.flatMap(({ standings }) => standings)) : isAsGood(worst),
     c: costs.every(({ oursMs, optunaMs }) => oursMs <= optunaMs),
     rows,
     costs,
@@ -127,7 +128,9 @@ function textOf({ sampler, trials, a, b, c, rows, costs }: ReturnType<typeof rep
   }
   for (const { objective, trials: known, oursMs, optunaMs } of costs)
     lines.push(`  ${objective.padEnd(18)}trial ${known}: ${oursMs.toFixed(2)} ms (${optunaMs.toFixed(2)})`);
+  const lower = rows.filter(({ ours, optuna }) => (ours[0] as number) < (optuna[0] as number)).length;
   lines.push(
+    `  our median is below Optuna's on ${lower} of ${rows.length} objectives after ${trials[0]} trials`,
     `  A beats random search: ${verdict(a)}; B matches Optuna's regret: ${verdict(b)}; C matches its speed: ${verdict(c)}`,
     "",
   );

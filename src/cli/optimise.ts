@@ -2,6 +2,7 @@
 
 import { err, ok, type Result } from "../engine/base/index.ts";
 import {
+  type Found,
   OBJECTIVES,
   type Objective,
   SAMPLERS,
@@ -9,6 +10,8 @@ import {
   search,
 } from "../platform/mabeam/objectives/index.ts";
 import { isCodeFile } from "./code-file.ts";
+import { outputPath } from "./files.ts";
+import { writeTrials } from "./optimise-csv.ts";
 import { type OwnObjective, ownObjective, reportOwn } from "./optimise-file.ts";
 import { holdToGates } from "./optimise-gates.ts";
 import { startProgress } from "./progress.ts";
@@ -18,16 +21,18 @@ const USAGE = `usage: npm run -s cli -- optimise [options]
 
   --objective F  ${OBJECTIVES.map(({ id }) => id).join(", ")} (default hartmann6),
                  or your own FILE.ts (docs/code.md), which runs with your rights. It also reports values and the best point
-  --sampler S    ${SAMPLERS.map(({ id }) => id).join(", ")} (default: all of them)
+  --sampler S    ${SAMPLERS.map(({ id }) => id).join(", ")} (default: all of them).
+                 auto mixes samplers from the space and the number of trials
   --trials T     evaluations in each search (default 100)
   --seeds N      searches, with seeds 0 to N−1 (default 20)
-  --gates        compare tpe, gp and cmaes with random search and with Optuna's regret and speed on all objectives.
-                 Takes three minutes, and ten more for gp; of the other options only --sampler and --json apply
+  --gates        compare tpe, gp, cmaes and auto with random search and with Optuna's regret and speed on all objectives.
+                 Takes three minutes, and ten more each for gp and auto; of the other options only --sampler and --json apply
+  --csv FILE     also write every trial, with the columns of Optuna's trials_dataframe
   --json         one JSON object: for each sampler the regret after each trial as [q25, median, q75]
 
 Regret is the best value found minus the optimum. Exit code 0, 1 when a gate is missed, or 2 for a usage error.`;
 
-const OPTIONS = { values: ["objective", "sampler", "trials", "seeds"], flags: ["gates", "json"] };
+const OPTIONS = { values: ["objective", "sampler", "trials", "seeds", "csv"], flags: ["gates", "json"] };
 const WORK_MAX = 10_000_000;
 
 export const optimiseCommand: Subcommand = {
@@ -41,12 +46,19 @@ export const optimiseCommand: Subcommand = {
     if (!plan.ok) return fail(plan.error);
     const asJson = parsed.value.flags.has("json");
     if (parsed.value.flags.has("gates")) {
-      noteUnused(parsed.value, ["objective", "trials", "seeds"], "with --gates");
+      noteUnused(parsed.value, ["objective", "trials", "seeds", "csv"], "with --gates");
       return holdToGates(plan.value.samplers, asJson) ? 0 : 1;
     }
+    const csv = outputPath("csv", parsed.value.values.get("csv"));
+    if (!csv.ok) return fail(csv.error);
     const { objective, trials, seeds } = plan.value;
-    if ("problem" in objective) return reportOwn({ ...plan.value, objective }, asJson);
-    const curves = plan.value.samplers.map((sampler) => [sampler, curveOf(plan.value, sampler)] as const);
+    const results = plan.value.samplers.map((sampler) => ({
+      sampler,
+      searches: searchesOf(plan.value, sampler, csv.value !== undefined),
+    }));
+    if (csv.value !== undefined) writeTrials(csv.value, objective, results);
+    if ("problem" in objective) return reportOwn({ objective, trials, seeds, results }, asJson);
+    const curves = results.map(({ sampler, searches }) => [sampler, curveOf(trials, searches)] as const);
     if (asJson) {
       const samplers = Object.fromEntries(curves.map(([{ id }, regret]) => [id, { regret }]));
       const report = {
@@ -99,16 +111,26 @@ function pick<T extends { readonly id: string }>(known: readonly T[], what: stri
   return err(`there is no ${what} "${id}"; known: ${known.map((one) => one.id).join(", ")}`);
 }
 
-/** Quartiles over the seeds after each trial. */
-function curveOf({ objective, trials, seeds }: Plan, sampler: Sampler): readonly (readonly number[])[] {
+/** One for each seed. The trials themselves take most of the memory, so they are kept only when wanted. */
+function searchesOf(
+  { objective, trials, seeds }: Plan,
+  sampler: Sampler,
+  keepsTrials: boolean,
+): readonly Found[] {
   const progress = startProgress(seeds, `searches with ${sampler.id}`);
   const searches = Array.from({ length: seeds }, (_, seed) => {
     progress.update(seed);
-    return search(objective, sampler, trials, seed).regret;
+    const found = search(objective, sampler, trials, seed);
+    return keepsTrials ? found : { ...found, trials: [] };
   });
   progress.clear();
+  return searches;
+}
+
+/** Quartiles over the seeds after each trial. */
+function curveOf(trials: number, searches: readonly Found[]): readonly (readonly number[])[] {
   return Array.from({ length: trials }, (_, trial) => {
-    const sorted = searches.map((regret) => regret[trial] as number).sort((a, b) => a - b);
+    const sorted = searches.map(({ regret }) => regret[trial] as number).sort((a, b) => a - b);
     return [0.25, 0.5, 0.75].map((share) => between(sorted, share * (sorted.length - 1)));
   });
 }

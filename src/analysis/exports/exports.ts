@@ -4,7 +4,7 @@ import { err, ok, type Result } from "../../engine/base/index.ts";
 import { journalOf } from "../../engine/world/journal.ts";
 import type { Run } from "../run/run.ts";
 import { type ExportFile, type ExportFormat, jsonFile } from "./export-format.ts";
-import { EXPORT_FORMATS, type FormatId } from "./formats.ts";
+import { EXPORT_FORMATS, type FormatId, TRIALS_FORMAT } from "./formats.ts";
 import { writeHtmlReplay } from "./html-replay.ts";
 import { writeOtlpMetrics } from "./otlp-metrics.ts";
 import { writeOtlpTraces } from "./otlp-traces.ts";
@@ -13,6 +13,7 @@ import { writePrometheus } from "./prometheus.ts";
 import { inBaseUnit, inRecordedUnit } from "./prometheus-names.ts";
 import { writeShiviz } from "./shiviz.ts";
 import { writeMetricsCsv, writeSamplesCsv, writeTelemetryJson } from "./telemetry.ts";
+import { trialsCsv } from "./trials.ts";
 
 const WRITERS: Readonly<Record<FormatId, (run: Run) => string>> = {
   journal: ({ world }) => jsonFile(journalOf(world)),
@@ -33,11 +34,16 @@ export const EXPORTS: readonly ExportFormat[] = EXPORT_FORMATS.map((facts) => ({
   write: WRITERS[facts.id],
 }));
 
+export const ALL_EXPORTS: readonly ExportFormat[] = [
+  ...EXPORTS,
+  { ...TRIALS_FORMAT, write: ({ world }) => trialsCsv(world.scenario.trials?.(world.nodes) ?? []) },
+];
+
 /** A format by its id, or a sentence that lists those there are. */
 export function findExport(id: string): Result<ExportFormat> {
-  const format = EXPORTS.find((candidate) => candidate.id === id);
+  const format = ALL_EXPORTS.find((candidate) => candidate.id === id);
   if (format !== undefined) return ok(format);
-  return err(`there is no format "${id}"; known: ${EXPORTS.map((known) => known.id).join(", ")}`);
+  return err(`there is no format "${id}"; known: ${ALL_EXPORTS.map((known) => known.id).join(", ")}`);
 }
 
 /** Writes the run as it stands; a sentence when the format is not known. */
@@ -46,5 +52,7 @@ export function exportRun(run: Run, id: string): Result<ExportFile> {
   if (!format.ok) return format;
   const { ending, mime, write } = format.value;
   const { scenario, seed } = run.world;
+  if (id === TRIALS_FORMAT.id && scenario.trials === undefined)
+    return err(`${scenario.id} has no study, so it has no trials`);
   return ok({ fileName: `mabeam-${scenario.id}-seed-${seed}${ending}`, mime, text: write(run) });
 }

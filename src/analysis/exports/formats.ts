@@ -96,4 +96,13 @@ export const EXPORT_FORMATS = [
   },
 ] as const satisfies readonly FormatFacts[];
 
+/** Only for scenarios with a study, so it is offered on their pages and not in the menus. */
+export const TRIALS_FORMAT: FormatFacts = {
+  id: "trials-csv",
+  title: "Trials, CSV",
+  opensIn: "A study's trials, with the columns of Optuna's trials_dataframe: pandas",
+  ending: "-trials.csv",
+  mime: "text/csv",
+};
+
 export type FormatId = (typeof EXPORT_FORMATS)[number]["id"];

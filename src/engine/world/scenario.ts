@@ -73,6 +73,18 @@ export interface ScenarioVariable {
   readonly check?: (action: VariableAction) => string | undefined;
 }
 
+/** One trial of a hyperparameter study, for export. */
+export interface TrialRecord {
+  /** From 0. */
+  readonly number: number;
+  readonly state: string;
+  readonly value: number | null;
+  readonly beganUs: number | null;
+  readonly endedUs: number | null;
+  readonly params: Parameters;
+  readonly userAttrs?: Parameters;
+}
+
 /** Immutable data files by name, read by whoever hosts the world. */
 export type Resources = Readonly<Record<string, Uint8Array>>;
 
@@ -110,6 +122,8 @@ export interface Scenario extends ScenarioSummary {
     nodes: readonly Node[],
     given: { readonly parameters: Parameters; readonly resources: Resources },
   ) => unknown;
+  /** The trials of its study, where it has one. Must not touch the nodes. */
+  readonly trials?: (nodes: readonly Node[]) => readonly TrialRecord[];
   /** What is wrong with the user's files, as a sentence. Hosts ask before they call `code`. */
   readonly checkFiles?: (parameters: Parameters, resources: Resources) => string | undefined;
   /** How long its processes take to start, where the user sets that; campaigns allow restarts so much longer. */

@@ -12,7 +12,7 @@ export const manifest = {
       group: "Multi-agent ML",
       summary:
         "Workers on three nodes evaluate an objective function at the points that a study suggests. Compare samplers, kill a worker, or write your own objective with Edit code.",
-      keywords: ["objective", "search space", "sampler", "Optuna", "Branin"],
+      keywords: ["search space", "objective", "trials_dataframe", "sampler", "Optuna", "Branin"],
       position: 185,
       defaultSpeed: 1,
       opensWith: "trials",

@@ -4,7 +4,7 @@
  */
 
 import * as v from "valibot";
-import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
+import { EXPORT_FORMATS, TRIALS_FORMAT } from "../../analysis/exports/formats.ts";
 import { applyPatch, type Patch } from "../diff.ts";
 import type { PortMessage } from "../protocol.ts";
 import type { SandboxRole, SandboxStatus } from "./protocol.ts";
@@ -32,7 +32,9 @@ const STATUS = v.variant("kind", [
 const exportFile = v.pipe(
   v.object({ fileName: v.pipe(text, v.regex(/^mabeam-[\w.-]+$/)), mime: text, text }),
   v.check((file) =>
-    EXPORT_FORMATS.some(({ ending, mime }) => file.fileName.endsWith(ending) && file.mime === mime),
+    [...EXPORT_FORMATS, TRIALS_FORMAT].some(
+      ({ ending, mime }) => file.fileName.endsWith(ending) && file.mime === mime,
+    ),
   ),
 );
 

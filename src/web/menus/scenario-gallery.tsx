@@ -96,7 +96,7 @@ function resultsText(count: number, filter: string): string {
 
 interface ScenariosProps {
   readonly scenarios: readonly ScenarioEntry[];
-  readonly current: string | undefined;
+  readonly current: string | null;
   readonly isNumbered: boolean;
   readonly open: (id: string) => void;
 }

@@ -10,6 +10,7 @@ import { SAMPLERS } from "../../../platform/mabeam/objectives/index.ts";
 import {
   bestTrial,
   readStudy,
+  readTrialRecords,
   STUDY,
   STUDY_CHECKERS,
   type StudyTrial,
@@ -84,6 +85,7 @@ export function studyOf(problem: Problem): Scenario {
       complete: readStudy(nodes)?.trials.filter(({ state }) => state === "complete").length ?? null,
       best: readBest(problem, nodes),
     }),
+    trials: (nodes) => readTrialRecords(nodes, () => problem.space, signOf(problem)),
     checkers: [...STUDY_CHECKERS, ...SUPERVISION_CHECKERS],
     code: () => [
       ...PLATFORM_MODULES,

@@ -9,7 +9,11 @@ import type { LensProps } from "../../../web/lens.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { saveFile } from "../../../web/shell/save-file.ts";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
 import type { StudyAssigns, TrialRow } from "../view/trials-view.ts";
+import { SpaceForm } from "./space-form.tsx";
 
 const CHART_HEIGHT_PX = 220;
 
@@ -17,10 +21,24 @@ function textOf(value: number | string | boolean | null | undefined): string {
   return typeof value === "number" ? String(Number(value.toPrecision(4))) : String(value ?? "–");
 }
 
-export function Lens({ assigns, select }: LensProps<"trials">): ReactNode {
+export function Lens({ assigns, select, params, setParams }: LensProps<"trials">): ReactNode {
   const { study } = useThrottled(assigns);
+  const isEditing = params["isEditing"] === true;
+  const setEditing = (value: boolean): void => setParams({ ...params, isEditing: value });
+  const toggle = (
+    <Button pressed={isEditing} onPress={() => setEditing(!isEditing)}>
+      Define a search space
+    </Button>
+  );
   return (
     <Page label="Trials">
+      <Card
+        title="Your own search space"
+        hint="Float, integer, log, step, categorical and conditional parameters"
+        action={toggle}
+      >
+        {isEditing ? <SpaceForm onStarted={() => setEditing(false)} /> : null}
+      </Card>
       {study === null ? <p>No study is running.</p> : <Study study={study} select={select} />}
     </Page>
   );
@@ -58,7 +76,7 @@ function Study({
       >
         <XyChart data={history} height={CHART_HEIGHT_PX} />
       </ChartFigure>
-      <Card title="All trials">
+      <Card title="All trials" action={<DownloadButton />}>
         <Table
           label="Trials"
           columns={columns}
@@ -70,6 +88,15 @@ function Study({
       </Card>
     </>
   );
+}
+
+function DownloadButton(): ReactNode {
+  const session = useSession();
+  const download = async (): Promise<void> => {
+    const file = await session.exportRun("trials-csv");
+    if (file !== null) saveFile(file.fileName, new Blob([file.text], { type: file.mime }));
+  };
+  return <Button onPress={() => void download()}>Download CSV</Button>;
 }
 
 function columnsOf(parameters: readonly string[]): readonly Column<TrialRow>[] {

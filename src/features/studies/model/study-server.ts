@@ -137,15 +137,18 @@ function ask(ctx: Context, state: StudyState, agent: string, caller: Pid): CallR
   return reply(assignment(free, trial, subjectOf(ctx)), kept(ctx, free, trial, watches));
 }
 
-function suggest(ctx: Context, { sampler: id, parameters, trials }: StudyState): Place {
+function suggest(ctx: Context, { sampler: id, parameters, trials, trialsMax }: StudyState): Place {
   ctx.spend(SUGGESTION_US);
   const sampler = ensure(
     SAMPLERS.find((one) => one.id === id),
     "a study is planned with a sampler that there is",
   );
-  return sampler.suggest(subjectOf(ctx).spaceOf(parameters), trials, {
-    nextUint32: () => ctx.draw("sampler"),
-  });
+  return sampler.suggest(
+    subjectOf(ctx).spaceOf(parameters),
+    trials,
+    { nextUint32: () => ctx.draw("sampler") },
+    trialsMax,
+  );
 }
 
 function assignment(

@@ -20,6 +20,7 @@ import { digitsOf } from "../../../platform/mabeam/learning/index.ts";
 import { SAMPLERS } from "../../../platform/mabeam/objectives/index.ts";
 import { STUDY_CHECKERS } from "../checkers/index.ts";
 import { manifest } from "../manifest.ts";
+import { spaceOf } from "../model/digits-space.ts";
 import {
   bestTrial,
   PRUNERS,
@@ -32,6 +33,7 @@ import {
   type TunerPlan,
 } from "../model/index.ts";
 import { readStudy } from "../readings/study.ts";
+import { readTrialRecords } from "../readings/trial-records.ts";
 
 const STUDY_NODE = 0;
 const NODES = 4;
@@ -112,6 +114,7 @@ export const tuneDigits: Scenario = {
   ],
   resources: ["digits"],
   charts: STUDY_CHARTS,
+  trials: (nodes) => readTrialRecords(nodes, spaceOf),
   checkers: [...STUDY_CHECKERS, ...SUPERVISION_CHECKERS],
   code,
   boot: (node, parameters) =>

@@ -5,6 +5,7 @@ import { formatNumber } from "../../../web/widgets/format.ts";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";
 
 const SAMPLERS: Readonly<Record<string, string>> = {
+  auto: "automatic (Gaussian process with a trust region)",
   random: "random search",
   hill_climb: "hill climbing",
   halving: "coordinated halving",

@@ -22,13 +22,18 @@ export function checkSpace(space: Space): void {
 type Earlier = ReadonlyMap<string, Parameter>;
 
 function nameProblem({ name }: Parameter, earlier: Earlier): string | undefined {
-  if (name === "") return "has no name";
+  if (typeof name !== "string" || name === "") return "has no name";
   return earlier.has(name) ? "is defined twice" : undefined;
 }
 
 function rangeProblem(parameter: Parameter): string | undefined {
-  if (parameter.type === "choice") return parameter.choices.length === 0 ? "has no choices" : undefined;
-  const { type, low, high, log } = parameter;
+  if (parameter.type === "choice")
+    return Array.isArray(parameter.choices) && parameter.choices.length > 0 ? undefined : "has no choices";
+  const { type, low, high, log, step } = parameter;
+  if (type !== "float" && type !== "int") return `needs the type "float", "int" or "choice", got "${type}"`;
+  if (step !== undefined && !(step > 0 && Number.isFinite(step))) return `needs step > 0, got ${step}`;
+  if (step !== undefined && log) return "cannot have both a step and a log scale";
+  if (type === "int" && !Number.isInteger(step ?? 1)) return `needs an integer step, got ${step}`;
   const got = `got ${low} to ${high}`;
   if (!Number.isFinite(high - low)) return `needs a finite range, ${got}`;
   if (low > high) return `needs low <= high, ${got}`;
@@ -52,5 +57,7 @@ function conditionProblem({ when = {} }: Parameter, earlier: Earlier): string | 
 function canTake(parameter: Parameter, value: Value): boolean {
   if (parameter.type === "choice") return parameter.choices.includes(value);
   if (typeof value !== "number" || value < parameter.low || value > parameter.high) return false;
+  const steps = parameter.step === undefined ? 0 : (value - parameter.low) / parameter.step;
+  if (Math.abs(steps - Math.round(steps)) > 1e-9) return false;
   return parameter.type === "float" || Number.isInteger(value);
 }

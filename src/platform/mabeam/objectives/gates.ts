@@ -52,6 +52,13 @@ export function standingOf(
   return ours <= MISS_FACTOR_MAX * middle ? "near" : "missed";
 }
 
+const AUTO_REACHED_MIN = 10;
+
+/** Gate B for `auto`, which is held to Optuna's best sampler on each of all thirteen objectives. */
+export function matchesTheBest(standings: readonly Standing[]): boolean {
+  return standings.filter((one) => one === "reached").length >= AUTO_REACHED_MIN;
+}
+
 /** Over the objectives that count, the worse of the two standings of each. */
 export function isAsGood(standings: readonly Standing[]): boolean {
   return !standings.includes("missed") && standings.filter((one) => one === "near").length <= MISSES_MAX;

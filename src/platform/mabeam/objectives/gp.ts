@@ -7,7 +7,7 @@
  * excluded.
  */
 
-import { nextOpenUnit, sample, type UniformSource } from "../../../engine/numeric/index.ts";
+import { ln, nextOpenUnit, sample, type UniformSource } from "../../../engine/numeric/index.ts";
 import { climb, type Slope } from "./climb.ts";
 import { lnExpectedImprovement } from "./expected-improvement.ts";
 import { expectAt, type Process, processOf } from "./gaussian-process.ts";
@@ -15,7 +15,7 @@ import { type Group, suggestByGroups } from "./groups.ts";
 import { likeliestSettings } from "./process-settings.ts";
 import type { Sampler } from "./sampler.ts";
 import { anywhere } from "./simple-samplers.ts";
-import { cellOf, type Parameter, settledAt } from "./space.ts";
+import { cellOf, countOf, isContinuous, type Parameter, settledAt } from "./space.ts";
 import {
   byMerit,
   isTold,
@@ -25,7 +25,7 @@ import {
   type Trial,
   unresolvedFailures,
 } from "./trial.ts";
-import { tamed } from "./warp.ts";
+import { standardised, tamed } from "./warp.ts";
 
 /** So many trials by chance before there is anything to learn from. */
 const STARTUP_TRIALS = 10;
@@ -57,11 +57,25 @@ export const gp: Sampler = {
   },
 };
 
-function suggestTogether(group: Group, taken: readonly Trial[], source: UniformSource): Place {
+export interface GpOptions {
+  /** The prior of the length scales: their median, and the standard deviation of their logarithm. */
+  readonly lengthScale: number;
+  readonly lengthSpread: number;
+  /** Near an optimum the values are standardised instead of warped, which keeps the shape of the bowl. */
+  readonly isLocal?: boolean;
+}
+
+/** The place of highest expected improvement for a group's parameters; empty when there is nothing to go by. */
+export function suggestTogether(
+  group: Group,
+  taken: readonly Trial[],
+  source: UniformSource,
+  options?: GpOptions,
+): Place {
   const { parameters, trials } = group;
   const told = trials.filter(isTold).sort(byMerit).slice(0, KNOWN_MAX);
   if (told.length < 2) return [];
-  const process = learn(group, told);
+  const process = learn(group, told, options);
   const isTaken = nearAnyOf(taken, parameters);
   const gain: Gain = (place) => {
     const improvement = lnExpectedImprovement(process.least, expectAt(process, place));
@@ -95,9 +109,9 @@ function nearAnyOf(
   return (place) => {
     const features = parameters.map((parameter, d) => settled(parameter, place[d] as number));
     return rows.some((row) =>
-      parameters.every(({ type }, d) => {
+      parameters.every((parameter, d) => {
         const distance = Math.abs((row[d] as number) - (features[d] as number));
-        return type === "float" ? distance < SEPARATION : distance === 0;
+        return isContinuous(parameter) ? distance < SEPARATION : distance === 0;
       }),
     );
   };
@@ -130,17 +144,16 @@ function climbed(start: ArrayLike<number>, parameters: readonly Parameter[], gai
 
 /** Empty for what has many values: there the slope is enough. */
 function fewFeaturesOf(parameter: Parameter): readonly number[] {
-  const count =
-    parameter.type === "choice"
-      ? parameter.choices.length
-      : parameter.type === "int"
-        ? parameter.high - parameter.low + 1
-        : Number.POSITIVE_INFINITY;
+  const count = countOf(parameter);
   if (count > FEW) return [];
   return Array.from({ length: count }, (_, i) => featureOf(parameter, (i + 0.5) / count));
 }
 
-function learn({ axes, parameters, trials }: Group, told: readonly ToldTrial[]): Process {
+function learn(
+  { axes, parameters, trials }: Group,
+  told: readonly ToldTrial[],
+  options?: GpOptions,
+): Process {
   const running = trials.filter(({ state }) => state === "running").slice(-KNOWN_MAX);
   const failed = unresolvedFailures(trials).slice(-KNOWN_MAX);
   const rowsOf = (some: readonly Trial[]): Float64Array =>
@@ -150,11 +163,16 @@ function learn({ axes, parameters, trials }: Group, told: readonly ToldTrial[]):
       ),
     );
   const isChoice = parameters.map(({ type }) => type === "choice");
-  const warped = tamed(told.map(({ value }) => value));
+  const warped = (options?.isLocal === true ? standardised : tamed)(told.map(({ value }) => value));
   const worst = Math.max(...warped);
   const values = Float64Array.of(...warped, ...failed.map(() => worst));
   const rows = rowsOf([...told, ...failed]);
-  const settings = likeliestSettings(isChoice, rows, values);
+  const settings = likeliestSettings(
+    isChoice,
+    rows,
+    values,
+    options && { usual: ln(options.lengthScale), strays: options.lengthSpread },
+  );
   const process = processOf(isChoice, settings, rows, values);
   if (running.length === 0) return process;
   const added = rowsOf(running);

@@ -3,7 +3,15 @@
 export { checkSpace } from "./check-space.ts";
 export { OBJECTIVES } from "./functions.ts";
 export type { Standing } from "./gates.ts";
-export { beatsChance, GATE_SEEDS, isAsGood, isCentred, measuredTrials, standingOf } from "./gates.ts";
+export {
+  beatsChance,
+  GATE_SEEDS,
+  isAsGood,
+  isCentred,
+  matchesTheBest,
+  measuredTrials,
+  standingOf,
+} from "./gates.ts";
 export { importancesOf } from "./importances.ts";
 export type { Objective } from "./objective.ts";
 export type { OptunaFigures } from "./optuna-figures.ts";

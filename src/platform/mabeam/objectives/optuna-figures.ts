@@ -17,6 +17,25 @@ export interface OptunaFigures {
 }
 
 export const OPTUNA: Readonly<Record<string, OptunaFigures>> = {
+  // For each objective, the sampler of Optuna with the lowest median.
+  auto: {
+    regret: {
+      sphere5: { 100: [0.0008068, 0.001161] },
+      rosenbrock5: { 100: [89.93, 187.0] },
+      rastrigin5: { 100: [23.5, 26.75] },
+      ackley10: { 100: [12.85, 15.55] },
+      branin2: { 100: [2.15e-5, 7.11e-5] },
+      hartmann6: { 100: [0.000136, 0.0007521] },
+      levy8: { 100: [1.92, 2.352] },
+      mixed7: { 100: [2.468e-5, 9.493e-5] },
+      cond9: { 100: [0.03757, 0.12] },
+      hartmann6_noisy: { 100: [0.3411, 0.539] },
+      mixed7_noisy: { 100: [0.02236, 0.03671] },
+      sphere5_centred: { 100: [0.1287, 0.2471] },
+      ackley10_centred: { 100: [10.75, 11.24] },
+    },
+    costMs: {},
+  },
   tpe: {
     regret: {
       sphere5: { 100: [0.2348, 0.3136], 300: [0.03196, 0.04137] },

@@ -14,6 +14,8 @@ export type NumberParameter = Common & {
   readonly low: number;
   readonly high: number;
   readonly log?: boolean;
+  /** Only `low`, `low + step`, … up to `high`. Not with `log`. */
+  readonly step?: number;
 };
 
 export type Parameter =

@@ -17,7 +17,8 @@ import { climb, type Slope } from "./climb.ts";
 import { type Axes, fallOf, likeness, squaresBetween } from "./matern.ts";
 
 /** Logarithms of a length and of the share of noise: what is usual, and how far it strays. */
-const LENGTH = { usual: -1, strays: 0.5 };
+export type Prior = { readonly usual: number; readonly strays: number };
+const LENGTH: Prior = { usual: -1, strays: 0.5 };
 const NOISE = { usual: -10, strays: 3 };
 /** Their limits. With less noise than e⁻¹⁴ the equations could not be solved in double precision. */
 const RANGE = [-14, 4] as const;
@@ -34,10 +35,15 @@ export interface Settings {
 }
 
 /** The settings that explain these values best; their middle should be near 0. Places lie row by row. */
-export function likeliestSettings(axes: Axes, rows: Float64Array, values: Float64Array): Settings {
+export function likeliestSettings(
+  axes: Axes,
+  rows: Float64Array,
+  values: Float64Array,
+  length: Prior = LENGTH,
+): Settings {
   const squares = squaresBetween(axes, rows, values.length);
-  const usual = [...axes.map(() => LENGTH.usual), NOISE.usual];
-  return settingsOf(climb(usual, (logs) => likelihoodAt(logs, squares, values), CLIMB));
+  const usual = [...axes.map(() => length.usual), NOISE.usual];
+  return settingsOf(climb(usual, (logs) => likelihoodAt(logs, squares, values, length), CLIMB));
 }
 
 function settingsOf(logs: Float64Array): Settings {
@@ -65,7 +71,12 @@ export function factorOf({ scales, noise }: Settings, squares: Float64Array, cou
 }
 
 /** Logarithm of the likelihood, but for a constant, and its slope by each logarithm. */
-export function likelihoodAt(logs: Float64Array, squares: Float64Array, values: Float64Array): Slope {
+export function likelihoodAt(
+  logs: Float64Array,
+  squares: Float64Array,
+  values: Float64Array,
+  length: Prior = LENGTH,
+): Slope {
   const count = values.length;
   const settings = settingsOf(logs);
   const { scales, noise } = settings;
@@ -95,7 +106,7 @@ export function likelihoodAt(logs: Float64Array, squares: Float64Array, values: 
     }
   }
   for (let i = 0; i < logs.length; i++) {
-    const { usual, strays } = i < scales.length ? LENGTH : NOISE;
+    const { usual, strays } = i < scales.length ? length : NOISE;
     const off = ((logs[i] as number) - usual) / strays;
     height -= 0.5 * off * off;
     slope[i] = (slope[i] as number) - off / strays;

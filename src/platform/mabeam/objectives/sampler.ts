@@ -13,5 +13,6 @@ import type { Place, Trial } from "./trial.ts";
 export interface Sampler {
   readonly id: string;
   readonly title: string;
-  readonly suggest: (space: Space, trials: readonly Trial[], source: UniformSource) => Place;
+  /** `budget`: how many trials the study will have in all. */
+  readonly suggest: (space: Space, trials: readonly Trial[], source: UniformSource, budget?: number) => Place;
 }

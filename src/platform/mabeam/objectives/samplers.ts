@@ -1,5 +1,6 @@
 /** Every sampler there is, the simplest first. */
 
+import { auto } from "./auto.ts";
 import { cmaes } from "./cma-es.ts";
 import { gp } from "./gp.ts";
 import type { Sampler } from "./sampler.ts";
@@ -7,4 +8,6 @@ import { halving, hillClimb, random } from "./simple-samplers.ts";
 import { tpe } from "./tpe.ts";
 import { withoutRepeats } from "./without-repeats.ts";
 
-export const SAMPLERS: readonly Sampler[] = [random, hillClimb, halving, tpe, gp, cmaes].map(withoutRepeats);
+export const SAMPLERS: readonly Sampler[] = [random, hillClimb, halving, tpe, gp, cmaes, auto].map(
+  withoutRepeats,
+);

@@ -12,6 +12,7 @@ export interface Found {
   /** True value of the place that looked best so far minus the optimum, after each trial. */
   readonly regret: readonly number[];
   readonly best: Point;
+  readonly trials: readonly Trial[];
 }
 
 /** The same sampler, objective, seed and number of trials always find the same. Each trial has a stream of its own. */
@@ -22,7 +23,7 @@ export function search(objective: Objective, sampler: Sampler, trials: number, s
   let least = Number.POSITIVE_INFINITY;
   let best: Point = {};
   for (let trial = 0; trial < trials; trial++) {
-    const place = sampler.suggest(space, log, createPrng("search", id, sampler.id, seed, trial));
+    const place = sampler.suggest(space, log, createPrng("search", id, sampler.id, seed, trial), trials);
     const point = pointAt(space, place);
     const result = value(point) + (noise === 0 ? 0 : noise * noiseOf(seed, trial));
     log.push({ place, state: "complete", value: result });
@@ -32,7 +33,7 @@ export function search(objective: Objective, sampler: Sampler, trials: number, s
     }
     regret.push(value(best) - optimum);
   }
-  return { regret, best };
+  return { regret, best, trials: log };
 }
 
 /** A question to a sampler that knows so many trials by chance; what it costs can be measured by asking. */

@@ -37,12 +37,26 @@ export function cellOf(coordinate: number, count: number): number {
   return Math.min(count - 1, Math.floor(coordinate * count));
 }
 
+export function isContinuous(parameter: Parameter): boolean {
+  return parameter.type === "float" && parameter.step === undefined;
+}
+
+/** How many values it can take. */
+export function countOf(parameter: Parameter): number {
+  if (parameter.type === "choice") return parameter.choices.length;
+  if (isContinuous(parameter)) return Number.POSITIVE_INFINITY;
+  // The tolerance keeps the last value where the division falls just short, as 0.3 / 0.1 does.
+  return Math.floor((parameter.high - parameter.low) / (parameter.step ?? 1) + 1e-9) + 1;
+}
+
 function valueAt(parameter: Parameter, coordinate: number): Value {
   const share = Math.min(Math.max(coordinate, 0), 1);
   if (parameter.type === "choice") {
     const { choices } = parameter;
     return choices[cellOf(share, choices.length)] as Value;
   }
+  if (parameter.step !== undefined)
+    return Number((parameter.low + parameter.step * cellOf(share, countOf(parameter))).toPrecision(15));
   const [low, high] = endsOf(parameter);
   const value = parameter.log ? exp(ln(low) + share * (ln(high) - ln(low))) : low + share * (high - low);
   const exact = parameter.type === "int" ? Math.round(value) : value;
@@ -59,7 +73,11 @@ function endsOf({ type, low, high }: NumberParameter): readonly [low: number, hi
  * trials of one number look as if they differed.
  */
 export function settledAt(parameter: Parameter, coordinate: number): number {
-  if (parameter.type !== "int") return coordinate;
+  if (parameter.type === "choice" || isContinuous(parameter)) return coordinate;
+  if (parameter.step !== undefined) {
+    const count = countOf(parameter);
+    return (cellOf(Math.max(coordinate, 0), count) + 0.5) / count;
+  }
   const value = valueAt(parameter, coordinate) as number;
   const [low, high] = endsOf(parameter);
   return parameter.log ? (ln(value) - ln(low)) / (ln(high) - ln(low)) : (value - low) / (high - low);

@@ -5,6 +5,8 @@
 
 import { euclideanNorm, normalQuantile } from "../../../engine/numeric/index.ts";
 
+const OUTLIER_RATIO = 1_000;
+
 /** Of values sorted from the best to the worst: the same order, with the middle at 0. */
 export function tamed(sorted: readonly number[]): Float64Array {
   const count = sorted.length;
@@ -16,4 +18,14 @@ export function tamed(sorted: readonly number[]): Float64Array {
   return Float64Array.from({ length: count }, (_, i) =>
     isUsable && i < half ? (off[i] as number) / spread : normalQuantile((i + 0.5) / count),
   );
+}
+
+/** Mean 0 and variance 1; warped instead where the values are all alike, too large, or have outliers that would flatten the rest. */
+export function standardised(sorted: readonly number[]): Float64Array {
+  const mean = sorted.reduce((sum, value) => sum + value, 0) / sorted.length;
+  const off = Float64Array.from(sorted, (value) => value - mean);
+  const spread = euclideanNorm(off) / Math.sqrt(off.length);
+  const betterHalf = (sorted[sorted.length >> 1] as number) - (sorted[0] as number);
+  const isUsable = spread > 0 && Number.isFinite(spread) && spread < OUTLIER_RATIO * betterHalf;
+  return isUsable ? off.map((value) => value / spread) : tamed(sorted);
 }

@@ -20,14 +20,15 @@ const DRAWS_PER_TAKEN_POINT = 40;
 export function withoutRepeats(sampler: Sampler): Sampler {
   return {
     ...sampler,
-    suggest(space, trials, source) {
+    suggest(space, trials, source, budget) {
       checkSpace(space);
-      const first = sampler.suggest(space, trials, source);
+      const first = sampler.suggest(space, trials, source, budget);
       const keyOf = (place: Place): string => JSON.stringify(pointAt(space, place));
       const taken = new Set(runningOrFailed(trials).map(({ place }) => keyOf(place)));
       if (taken.size === 0 || !taken.has(keyOf(first))) return first;
       for (let i = 0; i < RESAMPLES + DRAWS_PER_TAKEN_POINT * taken.size; i++) {
-        const place = i < RESAMPLES ? sampler.suggest(space, trials, source) : anywhere(space.length, source);
+        const place =
+          i < RESAMPLES ? sampler.suggest(space, trials, source, budget) : anywhere(space.length, source);
         if (!taken.has(keyOf(place))) return place;
       }
       return first;

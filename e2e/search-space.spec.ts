@@ -1,0 +1,28 @@
+// A search space from the form runs in the sandbox, and its trials download as CSV.
+
+import { readFileSync } from "node:fs";
+import { expect, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { openPage } from "./page.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+test.setTimeout(120_000);
+
+test("a space is refused with its cause, then run, and exported", async ({ page }, info) => {
+  await openPage(page, "#/run/objective");
+  await page.getByRole("button", { name: "Define a search space" }).click();
+  const low = page.getByRole("group", { name: "Parameter 1" }).getByLabel("Low");
+  await low.fill("0");
+  await page.getByRole("button", { name: "Run study" }).click();
+  await expect(page.getByRole("alert").filter({ hasText: '"lr" needs low > 0' })).toBeVisible();
+  expect(await axeFindings(page)).toEqual([]);
+  await low.fill("0.001");
+  await low.press("Enter");
+  await expect(page.getByText(/Best is trial \d+: lr = /)).toBeVisible({ timeout: 60_000 });
+
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Download CSV" }).click();
+  const path = info.outputPath("trials.csv");
+  await (await download).saveAs(path);
+  expect(readFileSync(path, "utf8")).toMatch(/^number,value,.*params_batch,params_lr,.*state\r\n0,/);
+});
