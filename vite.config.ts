@@ -72,6 +72,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     include: ["src/**/*.test.{ts,tsx}", "tools/**/*.test.{ts,mjs}"],
     // Machines differ; a test may be slow but never wrong by the clock.
     testTimeout: 120_000,
+    hookTimeout: 120_000,
     setupFiles: ["./src/dev/testkit/setup.ts"],
     pool: "threads",
     // Reading the code again for every file took more time than most tests do. Nothing here keeps state between files.

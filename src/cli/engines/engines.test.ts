@@ -6,14 +6,12 @@ import { compare, type EngineOutcome, renderComparison } from "./comparison.ts";
 import { planOf } from "./engines.ts";
 import { perform, type RunAnswer } from "./perform.ts";
 import { ENGINE_NAMES } from "./places.ts";
-import { type EngineRun, RUNS, runList, scenarioNamed, WAYS } from "./run-list.ts";
+import { type EngineRun, RUNS, runList, scenarioNamed, WAYS, type Way } from "./run-list.ts";
 
 const runs = runList();
-const runAt = (number: number): EngineRun => {
-  const run = runs.find((one) => one.number === number);
-  if (run === undefined) throw new Error(`there is no run ${number}`);
-  return run;
-};
+const runOf = (scenario: string, way: Way): EngineRun =>
+  runs.find((run) => run.scenario === scenario && run.way === way) ??
+  expect.fail(`there is no ${way} run of ${scenario}`);
 const answer = (changes: Partial<RunAnswer> = {}): RunAnswer => ({
   hashes: ["aa", "bb"],
   events: 7,
@@ -49,8 +47,16 @@ describe("the list of runs", () => {
 });
 
 describe("a run", () => {
+  const scenarioByWay: Record<Way, string> = {
+    travel: "seven-trainers",
+    nemesis: "partition-3-2",
+    plain: "letters",
+    hands: "platform",
+    spread: "two-halves",
+  };
+
   test.each(WAYS)("in the way %s gives the same answer twice, and nothing is wrong with it", (way) => {
-    const run = runs.find((one) => one.way === way && one.scenario !== "learning-cluster") as EngineRun;
+    const run = runOf(scenarioByWay[way], way);
     const resources = readResources(scenarioNamed(run.scenario));
     const first = perform(run, resources);
     expect(first.problems).toEqual([]);
@@ -59,7 +65,7 @@ describe("a run", () => {
   });
 
   test("taken back in time looks at several moments, and comes back to the same ones", () => {
-    const { hashes } = perform(runAt(6), {});
+    const { hashes } = perform(runOf("two-halves", "travel"), {});
     expect(hashes.length).toBeGreaterThan(7);
     expect(new Set(hashes).size).toBeGreaterThan(3);
     expect(hashes[2]).toBe(hashes[0]);
@@ -67,7 +73,7 @@ describe("a run", () => {
   });
 
   test("depends on its seed", () => {
-    const run = runAt(3);
+    const run = runOf("two-halves", "plain");
     expect(perform({ ...run, seed: run.seed + 1 }, {}).hashes).not.toEqual(perform(run, {}).hashes);
   });
 });

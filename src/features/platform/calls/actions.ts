@@ -30,7 +30,7 @@ export const DATA_ACTIONS: readonly ActionSpec[] = [
     title: "Slow down the data service",
     what: "The outside service that the agents load their examples from takes this long to answer.",
     fields: [numberField("ms", "Latency", [0, 2_000, 60_000], { unit: "ms", whole: true })],
-    phrases: [{ words: "delay data loads by {ms}" }],
+    phrases: [{ words: "delay data loads by {ms} ms" }],
     end: ({ target }) => ({ kind: "delay_data_service", target, ms: USUAL_LATENCY_MS }),
     apply: ({ nodes, nowUs }, { ms }, inputSeq) =>
       deployFlags(nodes, { [DATA_LATENCY_MS]: ms }, nowUs, inputSeq),
@@ -42,7 +42,7 @@ export const DATA_ACTIONS: readonly ActionSpec[] = [
     title: "Make the data service fail",
     what: "The outside service that the agents load their examples from answers this share of loads with an error.",
     fields: [numberField("percent", "Error rate", [0, 100, 100], { unit: "%", whole: true })],
-    phrases: [{ words: "fail {percent} of data loads" }],
+    phrases: [{ words: "fail {percent} % of data loads" }],
     end: ({ target }) => ({ kind: "fail_data_service", target, percent: 0 }),
     apply: ({ nodes, nowUs }, { percent }, inputSeq) =>
       deployFlags(nodes, { [DATA_ERROR_PERCENT]: percent }, nowUs, inputSeq),
