@@ -54,9 +54,10 @@ function bootedCopy(original: World): Booted {
   const undisturbed = { ...rest, script: [], code: () => [...code.values()] };
   const world = new World({ scenario: undisturbed, seed, parameters, defects, resources: {}, isLean: true });
   const isBooted = world.runUntil(BOOT_US, BOOT_EVENTS_MAX) < BOOT_EVENTS_MAX;
+  const { laterProcesses: later = [] } = scenario;
   const names = [
     ...world.nodes.flatMap((node) => [...node.names.keys()]),
-    ...(scenario.laterProcesses ?? []),
+    ...(typeof later === "function" ? later(parameters, original.resources) : later),
   ];
   const booted = { world, names: isBooted ? new Set(names) : undefined };
   BOOTED.set(original, booted);

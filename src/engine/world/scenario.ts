@@ -111,8 +111,10 @@ export interface Scenario extends ScenarioSummary {
   /** The actions it supports beyond those on processes, nodes, links and disks. */
   readonly actions?: readonly ActionSpec[];
   readonly variables?: readonly ScenarioVariable[];
-  /** Registered names that no process has right after boot, but one may have later. */
-  readonly laterProcesses?: readonly string[];
+  /** Registered names that no process has right after boot, but one may have later; a function where the user's files name them. */
+  readonly laterProcesses?:
+    | readonly string[]
+    | ((parameters: Parameters, resources: Resources) => readonly string[]);
   /** Memory for time travel, if the default of 64 MB holds too few checkpoints of this scenario. */
   readonly checkpointBudgetBytes?: number;
   /** What the feature's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */

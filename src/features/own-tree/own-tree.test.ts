@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
+import { whyImpossible } from "../../engine/world/impossible-action.ts";
 import { measureImpacts } from "./model/crash-impact.ts";
 import { addChild, moveProcess, removeProcess, updateProcess } from "./model/edit-tree.ts";
 import { readTree, readTreeText } from "./model/read-tree.ts";
@@ -38,6 +39,14 @@ test("dependents crash too and use up the restarts; a slow start lets the period
 
 test("a dependency on a later sibling keeps the application from starting", () => {
   expect(impactsOf({ children: [{ id: "a", dependsOn: ["b"] }, { id: "b" }] }).a.outcome).toBe("not_started");
+});
+
+test("a plan may name a process of the user's tree however late it starts, and no other", () => {
+  const text = JSON.stringify({ children: [{ id: "slow", startMs: 3_000 }, { id: "last" }] });
+  const resources = { file: new TextEncoder().encode(text) };
+  const { world } = new Run({ scenario: ownTree, seed: 1, parameters: { tree: "file" }, resources });
+  expect(whyImpossible(world, { kind: "hang_process", target: "n1:last" })).toBeUndefined();
+  expect(whyImpossible(world, { kind: "hang_process", target: "n1:lost" })).toContain('nearest is "n1:last"');
 });
 
 test("a worker crashes at its rate", () => {

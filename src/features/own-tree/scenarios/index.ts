@@ -42,6 +42,8 @@ export const ownTree: Scenario = {
       (sum, { spec }) => sum + (spec.type === "worker" ? spec.startMs * 1_000 : 0),
       0,
     ),
+  laterProcesses: (parameters, resources) =>
+    processesOf(treeOf(parameters, resources)).map(({ spec }) => spec.id),
   code: (parameters, resources) => treeModules(treeOf(parameters, resources), true),
   boot: () => TREE_BOOT,
   summarize([node], { parameters, resources }) {
