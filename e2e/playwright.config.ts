@@ -9,6 +9,18 @@ const servedByHand = "http://localhost:4179/";
 const baseUrl = process.env["E2E_BASE_URL"] ?? servedByHand;
 const executablePath = process.env["CHROMIUM_PATH"] ?? (await findBrowser());
 
+const DISABLED_FEATURES = [
+  // Chromium renders its address bar's popups for every new window, even headless: over a second of CPU per test.
+  ...["WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "WebUIOmniboxFullPopup", "PreloadTopChromeWebUI"],
+  ...["InitialWebUI", "WebUIReloadButton"],
+  // Only the last --disable-features counts, so Playwright's own list is repeated.
+  ...["AimEnabled", "AvoidCorsURLLoaderRestartOnRedirect", "AvoidUnnecessaryBeforeUnloadCheckSync"],
+  ...["DestroyProfileOnBrowserClose", "HttpsFirstBalancedModeAutoEnable", "HttpsUpgrades", "LensOverlay"],
+  ...["MediaRouter", "NetworkTimeServiceQuerying", "OptimizationHints", "PaintHolding", "PreconnectToSearch"],
+  ...["TcpPortRandomizationWin", "ThirdPartyStoragePartitioning"],
+  ...["msEdgeUpdateLaunchServicesPreferredVersion", "msForceBrowserSignIn"],
+];
+
 export default defineConfig({
   testDir: ".",
   testMatch: "**/*.spec.ts",
@@ -29,7 +41,10 @@ export default defineConfig({
     trace: "off",
     // What is kept for a visit without network has its own tests (offline.spec.ts).
     serviceWorkers: "block",
-    launchOptions: { executablePath, args: launchArguments() },
+    launchOptions: {
+      executablePath,
+      args: [...launchArguments(), `--disable-features=${DISABLED_FEATURES.join(",")}`],
+    },
   },
   projects: [{ name: "chromium" }],
   ...(baseUrl === servedByHand
