@@ -1,12 +1,80 @@
-/** Seeded bugs of the platform. */
+/** Seeded bugs of the platform. Plain data: Compare and Measure load this list in every scenario. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { CALL_SEEDED_BUGS } from "./calls/invariants.ts";
-import { FOUNDATION_SEEDED_BUGS } from "./foundation/index.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
-  ...FOUNDATION_SEEDED_BUGS,
-  ...CALL_SEEDED_BUGS,
+  {
+    id: "foundation_ignores_dependencies",
+    component: "foundation",
+    description: "Services start in alphabetical order.",
+    invariant: "Start order",
+    checker: "services_start_in_order",
+    scenario: "platform",
+  },
+  {
+    id: "service_registry_keeps_dead",
+    component: "service registry",
+    description: "A service that has ended stays listed as ready.",
+    invariant: "Service registry accuracy",
+    checker: "services_ready_are_alive",
+    scenario: "platform",
+  },
+  {
+    id: "health_ignores_timeout",
+    component: "health monitor",
+    description: "A health check never times out.",
+    invariant: "Health check accuracy",
+    checker: "health_notices_silence",
+    scenario: "platform",
+  },
+  {
+    id: "event_store_forgets_sequence",
+    component: "event store",
+    description: "A restarted store numbers its events from 1 again.",
+    invariant: "Event store integrity",
+    checker: "event_store_is_contiguous",
+    scenario: "platform",
+  },
+  {
+    id: "registry_stale_cache",
+    component: "process registry",
+    description: "A write does not invalidate the lookup cache.",
+    invariant: "One source of truth",
+    checker: "registry_one_source_of_truth",
+    scenario: "platform",
+  },
+  {
+    id: "registry_cuts_over_early",
+    component: "process registry",
+    description: "A backend switch cuts over before it has copied the entries.",
+    invariant: "No lost entry",
+    checker: "registry_loses_no_entry",
+    scenario: "platform",
+  },
+  {
+    id: "registry_abandons_healthy_backend",
+    component: "process registry",
+    description: "Every health check of the backend fails.",
+    invariant: "No needless failover",
+    checker: "registry_fails_over_when_sick",
+    scenario: "platform",
+  },
+  {
+    id: "comms_drops_failures",
+    component: "comms",
+    description: "Comms tells nobody about a request that has failed.",
+    invariant: "Every request is answered",
+    checker: "comms_answers_all",
+    scenario: "platform",
+  },
+  {
+    id: "comms_keeps_dead_subscribers",
+    component: "comms",
+    description: "An agent that has ended stays subscribed.",
+    invariant: "No dead subscribers",
+    checker: "comms_subscribers_alive",
+    scenario: "platform",
+  },
   {
     id: "placement_keeps_fenced_copies",
     component: "distributed supervision",

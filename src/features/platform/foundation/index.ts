@@ -1,7 +1,7 @@
 /** The Foundation of the `platform` scenario: its processes, invariants and readers. */
 
 export { ALERT_RULES } from "./alert-rules.ts";
-export { FOUNDATION_CHECKERS, FOUNDATION_SEEDED_BUGS } from "./invariants.ts";
+export { FOUNDATION_CHECKERS } from "./invariants.ts";
 export { FOUNDATION_MESSAGES } from "./messages.ts";
 export { PLATFORM_FOUNDATION_MODULES, withServiceBehaviour } from "./modules.ts";
 export type { AlertRecord } from "./read-alerts.ts";

@@ -21,7 +21,6 @@ export {
   createEventTable,
   EVENT_RETENTION,
   eventStoreService,
-  FORGETS_SEQUENCE,
   STORED_EVENT_METRICS,
   storeIsContiguous,
 } from "./store-service.ts";

@@ -19,8 +19,6 @@ export {
   COMMS,
   COMMS_HELPER,
   CONCURRENT_REQUESTS,
-  DROPS_FAILURES,
-  KEEPS_DEAD_SUBSCRIBERS,
   SUPERVISED_ASYNC_REQUESTS,
 } from "./protocol.ts";
 export { COMMS_MODULES, commsChild, REQUEST_DURATION } from "./supervisor.ts";
