@@ -50,7 +50,17 @@ export const platformPage = (name: string): Place => ({
 });
 
 export const PLATFORM_PLACES: readonly Place[] = [
-  ...["Agents", "Registry", "Services", "Alerts", "Roadmap", "Tests", "Events", "Overview"].map(platformPage),
+  ...[
+    "Agents",
+    "Registry",
+    "Services",
+    "Bottlenecks",
+    "Alerts",
+    "Roadmap",
+    "Tests",
+    "Events",
+    "Overview",
+  ].map(platformPage),
   {
     name: "Propose a value",
     open: (page) => page.getByRole("button", { name: "Propose a value" }).click(),

@@ -32,6 +32,13 @@ test("the overview needs no scrolling, and its agents stay in view on smaller sc
   }
 });
 
+test("the navigation shows every page at 1280 x 720", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, "#/run/platform?t=0.1");
+  await expect(page.getByRole("region", { name: "Agent coordination" })).toBeVisible();
+  await expect(page.getByRole("navigation").getByRole("button").last()).toBeInViewport({ ratio: 1 });
+});
+
 test("batch_size = 128 is proposed in two clicks, every agent votes, and the store tells the story", async ({
   page,
 }) => {

@@ -85,7 +85,7 @@ function PathMap({ lessons, language }: CardsProps) {
         <details key={path.title.en} className="lesson-path">
           <summary>
             {path.title[language]}
-            <span className="lesson-hint">{` ✓ ${path.lessons.filter(({ id }) => id in taken).length}/${path.lessons.length}`}</span>
+            <span className="lesson-hint">{` · ${path.lessons.filter(({ id }) => id in taken).length}/${path.lessons.length} ${MESSAGES[language].taken}`}</span>
           </summary>
           <Cards lessons={path.lessons} language={language} />
         </details>

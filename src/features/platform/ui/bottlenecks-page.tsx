@@ -10,36 +10,36 @@ import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
 import type { CallsReading, HotCallReading } from "../calls/read-calls.ts";
 import { counted, NoPlatform, Status } from "./page-elements.tsx";
 
-function durationColumn<Row>(title: string, ms: (row: Row) => number | null): Column<Row> {
+function durationColumn<Row>(title: string, widthPx: number, ms: (row: Row) => number | null): Column<Row> {
   const render = (row: Row): string => {
     const value = ms(row);
     return formatDuration(value === null ? null : Math.round(1_000 * value));
   };
-  return { title, value: ms, render, numeric: true, widthPx: 112 };
+  return { title, value: ms, render, numeric: true, widthPx };
 }
 
 const HOT_CALL_COLUMNS: readonly Column<HotCallReading>[] = [
-  { title: "Hot call", value: ({ number, operation }) => `${number} ${operation}`, widthPx: 200 },
+  { title: "Hot call", value: ({ number, operation }) => `${number} ${operation}`, widthPx: 208 },
   {
     title: "Runs as",
     value: ({ isCured, cure }) => (isCured ? cure : "blocking call"),
     render: ({ isCured, cure }) => (isCured ? cure : <Status tone="warning">blocking call</Status>),
-    widthPx: 130,
+    widthPx: 116,
   },
-  { title: "Server", value: ({ server }) => server },
-  { title: "Blocking calls", value: ({ blocking }) => blocking.count, numeric: true, widthPx: 120 },
-  durationColumn("p99 blocking", ({ blocking }) => blocking.p99Ms),
-  { title: "Cured uses", value: ({ cured }) => cured.count, numeric: true, widthPx: 104 },
-  durationColumn("p99 cured", ({ cured }) => cured.p99Ms),
-  { title: "Mailbox", value: ({ mailbox }) => mailbox, numeric: true, widthPx: 88 },
-  durationColumn("Staleness", ({ stalenessMs }) => stalenessMs),
+  { title: "Server", value: ({ server }) => server, widthPx: 136 },
+  { title: "Blocking", value: ({ blocking }) => blocking.count, numeric: true, widthPx: 88 },
+  durationColumn("Blocking p99", 116, ({ blocking }) => blocking.p99Ms),
+  { title: "Fixed", value: ({ cured }) => cured.count, numeric: true, widthPx: 72 },
+  durationColumn("Fixed p99", 96, ({ cured }) => cured.p99Ms),
+  { title: "Mailbox", value: ({ mailbox }) => mailbox, numeric: true, widthPx: 80 },
+  durationColumn("Staleness", 96, ({ stalenessMs }) => stalenessMs),
 ];
 
 const REQUEST_COLUMNS: readonly Column<CallsReading["requests"][number]>[] = [
   { title: "Request", value: ({ tag }) => tag, widthPx: 90 },
   { title: "Outcome", value: ({ outcome }) => outcome },
   { title: "Count", value: ({ count }) => count, numeric: true, widthPx: 76 },
-  durationColumn("p99", ({ p99Ms }) => p99Ms),
+  durationColumn("p99", 88, ({ p99Ms }) => p99Ms),
 ];
 
 const DATA_FIELDS: readonly Field[] = [
@@ -59,7 +59,7 @@ function statsOf({ hotCalls, comms, data }: CallsReading): readonly Stat[] {
       )} made`,
     },
     {
-      label: "Requests under way",
+      label: "Requests in flight",
       value: `${comms.underWay}`,
       detail: `${comms.deduplicated} de-duplicated`,
     },
@@ -86,10 +86,13 @@ export function Lens({ assigns, act, params, setParams }: LensProps<"bottlenecks
   return (
     <Page
       label="Bottlenecks"
-      lead="Staleness is the age of the oldest message in the server's mailbox. Suspend a server on the Services page to see who waits for it."
+      lead="Frequent calls to a single GenServer, counted while they block the caller and once they are fixed. Suspend a server on the Services page to see who waits for it."
     >
       <StatCards label="Summary" stats={statsOf(assigns.data)} />
-      <Card title="Hot calls" hint="Select one to switch it">
+      <Card
+        title="Hot calls"
+        hint="select one to switch it; staleness is the age of the server's oldest message"
+      >
         <Table
           label="Hot calls"
           columns={HOT_CALL_COLUMNS}
@@ -114,7 +117,7 @@ export function Lens({ assigns, act, params, setParams }: LensProps<"bottlenecks
             }
           />
         </Card>
-        <Card title="Data service" hint="Behind a rate limiter, a circuit breaker and a pool">
+        <Card title="Data service" hint="behind a rate limiter, a circuit breaker and a pool">
           <Form
             label="Data service"
             fields={DATA_FIELDS}

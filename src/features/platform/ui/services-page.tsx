@@ -73,7 +73,7 @@ export function Lens(props: LensProps<"services">): ReactNode {
             rowId={({ name }) => name}
             selected={chosen}
             onSelect={({ name }) => setParams({ ...params, service: name })}
-            visibleRowsMax={16}
+            visibleRowsMax={services.length}
             empty="No health monitor is running."
           />
         </Card>
