@@ -41,11 +41,16 @@ const commands = PAGES.flatMap((page) =>
     .map((command) => [page, command]),
 );
 
+/** Of the user's file where there is one, else the manual's own example. */
+function writeJournal(name: string, code: string | undefined) {
+  if (code === undefined) writeFileSync(join(folder, name), blocksOf("docs/formats.md", "json")[0] ?? "");
+  else mabeam("export", code, "--until", "100ms", "--format", "journal", "--out", name);
+}
+
 beforeAll(() => {
   cpSync("examples", join(folder, "examples"), { recursive: true });
   writeFileSync(join(folder, "plan.txt"), "at 1 s: crash n2 for 500 ms\n");
-  for (const name of ["journal.json", "failure.json", "large.journal.json"])
-    writeFileSync(join(folder, name), blocksOf("docs/formats.md", "json")[0] ?? "");
+  cpSync("examples", folder, { recursive: true });
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -63,6 +68,11 @@ test.each(commands)("%s: %s", (_page, command) => {
     if (args.includes(option)) args[args.indexOf(option) + 1] = value;
     else args.push(option, value);
   }
+  if (args.includes("--input"))
+    writeJournal(
+      args[args.indexOf("--input") + 1],
+      args.find((arg) => arg.endsWith(".ts")),
+    );
   const { status, stderr } = mabeam(name, ...args);
   // A campaign and a run with a seeded bug report with 1 what they found or did not find.
   const mayFindFailures = name === "campaign" || args.includes("--defect");
