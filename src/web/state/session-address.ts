@@ -5,6 +5,7 @@
  * - It is written when lens, selection, pause, step, branch or intervention change, never per frame.
  * - It never says a moment that the run only passes on its way to another.
  * - Another lens, scenario, seed or parameter is a navigation and makes an entry in the browser's history; nothing else does.
+ * - Going where the bar leads (Back, Forward, a pasted link) makes no entry, and the bar is not written on the way.
  */
 
 import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
@@ -39,11 +40,20 @@ export function defaultAddress(scenarios: readonly string[]): Address {
   };
 }
 
-/** Writes the address bar a moment after something that belongs into it has changed. Returns how to stop. */
-export function followAddress(options: SessionOptions): () => void {
+export interface AddressFollower {
+  /** Runs `go`, which takes the page to where the address bar already is. */
+  readonly catchUp: (go: () => Promise<void>) => Promise<void>;
+  readonly isCatchingUp: () => boolean;
+  readonly stop: () => void;
+}
+
+/** Writes the address bar a moment after something that belongs into it has changed. */
+export function followAddress(options: SessionOptions): AddressFollower {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let written: Address | undefined;
+  let catchingUp = 0;
   const write = (): void => {
+    if (catchingUp > 0) return;
     const { assigns, engineVersion } = options.runStore.getState();
     // While a link's code waits for approval, the address stays that link.
     if (assigns.run === undefined || options.uiStore.getState().codeOffer !== null) return;
@@ -72,10 +82,23 @@ export function followAddress(options: SessionOptions): () => void {
   const stopRun = options.runStore.subscribe((state, before) => {
     if (addressChanged(state, before) || branchChanged(state, before)) schedule();
   });
-  return () => {
-    clearTimeout(timer);
-    stopUi();
-    stopRun();
+  return {
+    async catchUp(go) {
+      catchingUp++;
+      try {
+        await go();
+      } finally {
+        catchingUp--;
+        written = currentAddress(options);
+        schedule();
+      }
+    },
+    isCatchingUp: () => catchingUp > 0,
+    stop() {
+      clearTimeout(timer);
+      stopUi();
+      stopRun();
+    },
   };
 }
 

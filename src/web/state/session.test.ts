@@ -402,6 +402,33 @@ describe("the browser's history", () => {
     expect(named(calls, "transport")).toEqual([]);
   });
 
+  test("going back makes no entry, which would drop the way forward", async () => {
+    const { session, runStore, uiStore, show, bar } = setUp();
+    runStore.setState({ scenarios: FIXTURE_SCENARIOS });
+    show({ playing: false });
+    tick();
+    const first = bar.hash;
+    setLens(uiStore, "events");
+    tick();
+    bar.hash = first;
+    await session.navigate();
+    tick();
+    expect(bar).toEqual({ hash: first, entries: 2 });
+  });
+
+  test("the run that is being left neither overwrites the bar nor counts as open", async () => {
+    const { session, runStore, show, calls, bar } = setUp();
+    runStore.setState({ scenarios: FIXTURE_SCENARIOS });
+    show({ playing: false });
+    bar.hash = "#/run/learning-cluster?seed=9";
+    const back = session.navigate();
+    tick();
+    expect(bar.hash).toBe("#/run/learning-cluster?seed=9");
+    bar.hash = "#/run/learning-cluster?seed=42";
+    await Promise.all([back, session.navigate()]);
+    expect(named(calls, "open")).toMatchObject([{ seed: 9 }, { seed: 42 }]);
+  });
+
   test("going back to another run opens it", async () => {
     const { session, show, calls, bar } = setUp();
     show({ playing: false });

@@ -88,7 +88,7 @@ export function createSession(options: SessionOptions): Session {
   };
   const open = (address: Address): Promise<boolean> => openAddress(options, address, report);
   const stopViews = followViews(options);
-  const stopAddress = followAddress(options);
+  const follower = followAddress(options);
 
   const openRunOfBar = async (): Promise<void> => {
     const { address, problems } = readBar(options);
@@ -100,12 +100,15 @@ export function createSession(options: SessionOptions): Session {
     begin: () => begin(options, { open, openRunOfBar, tellProblems }),
     async openAddressBar() {
       uiStore.setState(standing(readBar(options).address));
-      await openRunOfBar();
+      await follower.catchUp(openRunOfBar);
     },
     async navigate() {
       const { address } = readBar(options);
-      if (!isSameRun(address, currentAddress(options))) return session.openAddressBar();
-      uiStore.setState({ lens: address.lens, selection: address.selection });
+      // The run on the screen says nothing while another is being opened.
+      if (follower.isCatchingUp() || !isSameRun(address, currentAddress(options)))
+        return session.openAddressBar();
+      const { lens, selection } = address;
+      await follower.catchUp(async () => uiStore.setState({ lens, selection }));
     },
     openLink: (address, isPlaying) => openAddress(options, address, report, isPlaying),
     async openRun(run) {
@@ -138,7 +141,7 @@ export function createSession(options: SessionOptions): Session {
     drawTimeUs: options.drawTimeUs,
     end() {
       stopViews();
-      stopAddress();
+      follower.stop();
       client.close();
     },
   };
