@@ -39,6 +39,15 @@ export const manifest = {
       position: 10,
     },
     {
+      id: "data",
+      title: "Data",
+      hint: "Train the agents on your own CSV file",
+      keywords: ["CSV", "upload", "import", "dataset", "own data", "penguins", "regression"],
+      icon: "M3 4h14v12H3zM3 8h14M3 12h14M8 4v12",
+      group: "Agents",
+      position: 15,
+    },
+    {
       id: "registry",
       title: "Registry",
       hint: "Registered names of services and agents, with pids and metadata",

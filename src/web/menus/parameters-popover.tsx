@@ -1,7 +1,8 @@
 /** The parameters and the seed of the open scenario as a form. Applying them restarts the run and puts them into the link. */
-import { belongsToFile } from "../../engine/world/scenario.ts";
+
 import { type ReactNode, useState } from "react";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import { belongsToFile } from "../../engine/world/scenario.ts";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { Form } from "../parts/form.tsx";
 import type { Field } from "../parts/form-fields.ts";

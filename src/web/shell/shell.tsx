@@ -24,6 +24,7 @@ import { PaletteSheet } from "./palette-sheet.tsx";
 import { SessionProvider } from "./session-context.tsx";
 import { TopBar } from "./top-bar.tsx";
 import { TransportBar } from "./transport-bar.tsx";
+import { useFileDrop } from "./use-file-drop.ts";
 import { useShortcuts } from "./use-shortcuts.ts";
 import "./shell.css";
 import "./frame.css";
@@ -40,6 +41,7 @@ export function Shell({ session }: { readonly session: Session }) {
 
 function Frame() {
   useShortcuts();
+  useFileDrop();
   const display = useUi((state) => state.display);
   // On the root element, so that the size of the text is that of pictures too.
   useEffect(() => {

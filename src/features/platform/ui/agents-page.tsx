@@ -7,12 +7,12 @@ import { Card, Grid, Page, Section } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { AgentReading } from "../readings/agents.ts";
-import type { AgentDetail, AgentVote } from "../view/assigns.ts";
+import type { AgentDetail, AgentsData, AgentVote } from "../view/assigns.ts";
 import {
   capitalised,
   decimal,
   lossChangeText,
-  percent,
+  METRICS,
   STATE_WORDS,
   VOTE_WORDS,
   voteKind,
@@ -20,6 +20,7 @@ import {
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
 import { counted, NoPlatform, Status } from "./page-elements.tsx";
 import { PredictionsCard } from "./predictions-card.tsx";
+import { RegressionPlot } from "./regression-plot.tsx";
 
 function figure(
   title: string,
@@ -29,7 +30,7 @@ function figure(
   return { title, value, render: (agent) => format(value(agent)), numeric: true };
 }
 
-const AGENT_COLUMNS: readonly Column<AgentReading>[] = [
+const agentColumns = (metric: AgentsData["metric"]): readonly Column<AgentReading>[] => [
   { title: "Agent", value: ({ agent }) => agent },
   {
     title: "Status",
@@ -37,13 +38,15 @@ const AGENT_COLUMNS: readonly Column<AgentReading>[] = [
     render: ({ status }) => <Status tone={status === "failed" ? "bad" : undefined}>{status}</Status>,
   },
   { title: "Node", value: ({ node }) => `n${node + 1}`, widthPx: 72 },
-  figure("Accuracy", ({ accuracy }) => accuracy, percent),
-  figure("Control", ({ controlAccuracy }) => controlAccuracy, percent),
+  figure(capitalised(METRICS[metric].name), ({ accuracy }) => accuracy, METRICS[metric].text),
+  figure("Control", ({ controlAccuracy }) => controlAccuracy, METRICS[metric].text),
   { ...figure("Validation loss", ({ validationLoss }) => validationLoss, decimal), widthPx: 130 },
   { ...figure("Tasks", ({ tasks }) => tasks), widthPx: 80 },
   { ...figure("Restarts", ({ restarts }) => restarts), widthPx: 96 },
   { title: "Last vote", value: ({ vote }) => vote && VOTE_WORDS[voteKind(vote)] },
 ];
+
+const AGENT_COLUMNS = { accuracy: agentColumns("accuracy"), r2: agentColumns("r2") };
 
 const VOTE_COLUMNS: readonly Column<AgentVote>[] = [
   { title: "Proposal", value: ({ change }) => change, widthPx: 190 },
@@ -61,7 +64,8 @@ const VOTE_COLUMNS: readonly Column<AgentVote>[] = [
 
 export function Lens({ assigns, act, selection, select, params, setParams }: LensProps<"agents">): ReactNode {
   if (assigns.data === null) return <NoPlatform />;
-  const { agents, nodesUp, detail } = assigns.data;
+  const { agents, nodesUp, detail, metric } = assigns.data;
+  const { name, unit, scale } = METRICS[metric];
   const running = agents.filter(({ status }) => status === "running").length;
   return (
     <Page label="Agents">
@@ -72,7 +76,7 @@ export function Lens({ assigns, act, selection, select, params, setParams }: Len
       >
         <Table
           label="Agents"
-          columns={AGENT_COLUMNS}
+          columns={AGENT_COLUMNS[metric]}
           rows={agents}
           rowId={({ agent }) => agent}
           selected={detail?.agent.agent ?? null}
@@ -84,10 +88,7 @@ export function Lens({ assigns, act, selection, select, params, setParams }: Len
       {detail === null ? null : (
         <Section title={detail.agent.agent}>
           <Lifecycle {...{ detail, nodesUp, act, select }} />
-          <Grid columnMinPx={340}>
-            <PredictionsCard predictions={detail.predictions} />
-            <ConfusionMatrix confusion={detail.predictions?.confusion ?? []} />
-          </Grid>
+          <Results predictions={detail.predictions} />
           <Card
             title="Recent votes"
             hint="the agent trains with both values and compares its validation loss"
@@ -105,15 +106,28 @@ export function Lens({ assigns, act, selection, select, params, setParams }: Len
         </Section>
       )}
       <BarChart
-        title="Validation accuracy by agent"
+        title={`Validation ${name} by agent`}
         category="agent"
-        unit="%"
+        unit={unit}
         bars={agents.map(({ agent, accuracy }) => ({
           label: agent,
-          value: accuracy === null ? null : 100 * accuracy,
+          value: accuracy === null ? null : scale * accuracy,
         }))}
       />
     </Page>
+  );
+}
+
+function Results({ predictions }: Pick<AgentDetail, "predictions">): ReactNode {
+  return (
+    <Grid columnMinPx={340}>
+      <PredictionsCard predictions={predictions} />
+      {predictions === null ? null : predictions.classes.length === 0 ? (
+        <RegressionPlot predictions={predictions} />
+      ) : (
+        <ConfusionMatrix predictions={predictions} />
+      )}
+    </Grid>
   );
 }
 

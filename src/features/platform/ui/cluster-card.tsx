@@ -14,11 +14,14 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { useMedia } from "../../../web/widgets/use-media.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import type { OverviewData } from "../view/assigns.ts";
+import { METRICS } from "../view/messages.ts";
 import { layoutCluster } from "./cluster-layout.ts";
 import { NodeCard } from "./node-card.tsx";
 import "./cluster.css";
 
-type ClusterProps = LensProps<"overview"> & Pick<OverviewData, "nodes" | "leaderPid">;
+type ClusterProps = LensProps<"overview"> &
+  Pick<OverviewData, "nodes" | "leaderPid"> &
+  Pick<OverviewData["figures"], "metric">;
 
 export function ClusterCard(props: ClusterProps): ReactNode {
   const { assigns, act, leaderPid } = props;
@@ -44,14 +47,14 @@ export function ClusterCard(props: ClusterProps): ReactNode {
       <div className="team-room" ref={room}>
         {size === null ? null : <Picture {...props} size={size} />}
       </div>
-      {LEGEND}
+      {legendOf(props.metric)}
     </Card>
   );
 }
 
-const LEGEND = (
+const legendOf = (metric: ClusterProps["metric"]): ReactNode => (
   <ul className="team-legend platform-quiet" aria-label="Legend">
-    <li data-mark="agent">agent, accuracy</li>
+    <li data-mark="agent">agent, {METRICS[metric].name}</li>
     <li data-mark="accept">for</li>
     <li data-mark="reject">against</li>
     <li data-mark="vote">vote in flight</li>

@@ -1,33 +1,43 @@
-/** How often each digit of the validation set was predicted as each other one. */
+/** How often each class of the validation set was predicted as each other one. */
 import { type CSSProperties, memo, type ReactNode } from "react";
 import { Card } from "../../../web/parts/page.tsx";
 import type { Predictions } from "../view/assigns.ts";
 import "./predictions.css";
 
-export const ConfusionMatrix = memo(function ConfusionMatrix({
-  confusion,
-}: Pick<Predictions, "confusion">): ReactNode {
-  const digits = [...confusion.keys()];
+export const ConfusionMatrix = memo(function ConfusionMatrix(props: {
+  readonly predictions: Predictions;
+}): ReactNode {
+  const { confusion, target } = props.predictions;
+  const classes = [...props.predictions.classes.entries()];
   const most = Math.max(1, ...confusion.flat());
+  const noun = target ?? "digit";
   return (
-    <Card title="Confusion matrix" hint="rows: true digit; columns: predicted digit">
-      {digits.length === 0 ? null : (
-        <table className="confusion number" aria-label="Confusion matrix">
+    <Card title="Confusion matrix" hint={`rows: true ${noun}; columns: predicted ${noun}`}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard. */}
+      <div className="confusion-scroll" tabIndex={0}>
+        <table
+          className="confusion number"
+          aria-label="Confusion matrix"
+          data-named={target !== null}
+          style={{ "--classes": classes.length } as CSSProperties}
+        >
           <thead>
             <tr>
               <td />
-              {digits.map((digit) => (
-                <th key={digit} scope="col">
-                  {digit}
+              {classes.map(([predicted, name]) => (
+                <th key={predicted} scope="col" title={name}>
+                  {name}
                 </th>
               ))}
             </tr>
           </thead>
           <tbody>
-            {digits.map((label) => (
+            {classes.map(([label, name]) => (
               <tr key={label}>
-                <th scope="row">{label}</th>
-                {digits.map((predicted) => {
+                <th scope="row" title={name}>
+                  {name}
+                </th>
+                {classes.map(([predicted]) => {
                   const count = confusion[label]?.[predicted] ?? 0;
                   const style = { "--share": Math.sqrt(count / most) } as CSSProperties;
                   return (
@@ -40,7 +50,7 @@ export const ConfusionMatrix = memo(function ConfusionMatrix({
             ))}
           </tbody>
         </table>
-      )}
+      </div>
     </Card>
   );
 });

@@ -6,6 +6,7 @@ export const PAGES: FeaturePages = {
   pages: {
     overview: () => import("./overview-page.tsx"),
     agents: () => import("./agents-page.tsx"),
+    data: () => import("./data-page.tsx"),
     registry: () => import("./registry-page.tsx"),
     services: () => import("./services-page.tsx"),
     bottlenecks: () => import("./bottlenecks-page.tsx"),

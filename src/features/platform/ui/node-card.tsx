@@ -3,7 +3,7 @@ import { type CSSProperties, memo, type ReactNode } from "react";
 import type { StageNode } from "../../../host/assigns/views.ts";
 import type { Point } from "../../../web/pages/stage/plane.ts";
 import type { AgentFigure, ClusterNode } from "../view/assigns.ts";
-import { VOTE_WORDS } from "../view/messages.ts";
+import { METRICS, VOTE_WORDS } from "../view/messages.ts";
 import type { ClusterLayout } from "./cluster-layout.ts";
 
 /** Smaller agents are too small to press; the Agents page lists them. */
@@ -79,8 +79,13 @@ interface AgentProps extends AgentFigure {
 }
 
 const Agent = memo(function Agent({ sizePx, isSelected, onPress, ...figure }: AgentProps): ReactNode {
-  const { agent, status, accuracy, vote } = figure;
-  const label = [agent, status, accuracy !== null && `accuracy ${accuracy}%`, vote && VOTE_WORDS[vote]]
+  const { agent, status, accuracy, metric, vote } = figure;
+  const label = [
+    agent,
+    status,
+    accuracy !== null && `${METRICS[metric].name} ${scoreText(accuracy, metric, true)}`,
+    vote && VOTE_WORDS[vote],
+  ]
     .filter(Boolean)
     .join(", ");
   const shared = { className: "team-agent", title: label, "data-status": status, "data-vote": vote };
@@ -112,7 +117,12 @@ const Agent = memo(function Agent({ sizePx, isSelected, onPress, ...figure }: Ag
   );
 });
 
-function agentText({ status, accuracy }: AgentFigure, hasUnit: boolean): string {
+function agentText({ status, accuracy, metric }: AgentFigure, hasUnit: boolean): string {
   if (status === "failed") return "!";
-  return accuracy === null ? "–" : `${accuracy}${hasUnit ? "%" : ""}`;
+  return accuracy === null ? "–" : scoreText(accuracy, metric, hasUnit);
+}
+
+function scoreText(percent: number, metric: AgentFigure["metric"], isFull: boolean): string {
+  if (metric === "accuracy") return `${percent}${isFull ? "%" : ""}`;
+  return (percent / 100).toFixed(2).replace(/^0|\.00$/, (part) => (isFull ? part : "")) || "0";
 }

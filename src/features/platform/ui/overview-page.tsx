@@ -7,7 +7,7 @@ import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
 import type { Figures, History, StoredEventRow } from "../view/assigns.ts";
-import { percent } from "../view/messages.ts";
+import { METRICS } from "../view/messages.ts";
 import { ClusterCard } from "./cluster-card.tsx";
 import { counted, healthStat, NoPlatform, openPage, seconds } from "./page-elements.tsx";
 import { PredictionsCard } from "./predictions-card.tsx";
@@ -22,7 +22,7 @@ export function Lens(props: LensProps<"overview">): ReactNode {
     <Page label="Overview">
       <div className="overview">
         <Summary figures={figures} trends={history.trends} />
-        <ClusterCard {...props} {...{ nodes, leaderPid }} />
+        <ClusterCard {...props} {...{ nodes, leaderPid }} metric={figures.metric} />
         <AccuracyChart history={history} />
         <VariablesCard {...{ variables, proposal, act, select }} />
         <RecentEvents events={events} />
@@ -41,6 +41,7 @@ const Summary = memo(function Summary(props: {
 
 function statsOf(figures: Figures, trends: History["trends"]): readonly Stat[] {
   const { health, alertsFiring, failed } = figures;
+  const score = METRICS[figures.metric];
   const eventsPerSecond = trends.eventsPerSecond.at(-1) ?? null;
   return [
     {
@@ -50,9 +51,9 @@ function statsOf(figures: Figures, trends: History["trends"]): readonly Stat[] {
       ...(health === 1 && alertsFiring > 0 && { tone: "warning" }),
     },
     {
-      label: "Validation accuracy",
-      value: percent(figures.accuracy),
-      detail: `control ${percent(figures.baseline)}`,
+      label: `Validation ${score.name}`,
+      value: score.text(figures.accuracy),
+      detail: `control ${score.text(figures.baseline)}`,
       hint: "Mean of the running agents. The control keeps the initial hyperparameters and is otherwise equal.",
       trend: trends.accuracy,
     },
@@ -87,14 +88,15 @@ const AccuracyChart = memo(function AccuracyChart({ history }: { readonly histor
   const room = useRef<HTMLDivElement>(null);
   const size = useRoomSize(room, true);
   const { timeS, lines, baselines, band, markers } = history;
+  const { name, unit } = METRICS[history.metric];
   return (
     <div className="overview-chart" ref={room}>
       {size === null ? null : (
         <TimeSeries
           {...{ timeS, lines, baselines, band, markers }}
-          title="Validation accuracy"
+          title={`Validation ${name}`}
           hint="accepted changes marked"
-          unit="%"
+          unit={unit}
           height={size.height - CHART_FRAME_PX}
         />
       )}

@@ -1,29 +1,66 @@
-/** Validation images with the digit that an agent's model sees in each. */
+/** Validation samples with what an agent's model predicts for each. */
 import { memo, type ReactNode } from "react";
 import { Card } from "../../../web/parts/page.tsx";
 import type { Predictions } from "../view/assigns.ts";
+import { rounded } from "../view/messages.ts";
+import { openPage } from "./page-elements.tsx";
 import "./predictions.css";
 
 const SIDE = 8;
+const ROWS_SHOWN = 30;
 
 export const PredictionsCard = memo(function PredictionsCard(props: {
   readonly predictions: Predictions | null;
 }): ReactNode {
-  const { agent, samples = [] } = props.predictions ?? {};
+  const { predictions } = props;
+  const { agent, target = null, samples = [] } = predictions ?? {};
+  const hint =
+    target === null ? `${agent} on validation samples` : `${target} by ${agent}, above the actual value`;
+  const link = (
+    <button type="button" className="platform-link" onClick={() => openPage("data")}>
+      {target === null ? "Use your own data" : "Change the data"}
+    </button>
+  );
   return (
-    <Card title="Predictions" hint={agent ? `${agent} on validation samples` : "the agent is not running"}>
-      <ol className="digits">
-        {samples.map(({ pixels, label, predicted }) => (
-          <li key={pixels} data-wrong={label !== predicted}>
-            <Digit pixels={pixels} label={label} />
-            <span className="visually-hidden">predicted </span>
-            {`${predicted} ${label === predicted ? "✓" : "✕"}`}
-          </li>
-        ))}
-      </ol>
+    <Card title="Predictions" hint={agent ? hint : "the agent is not running"} action={link}>
+      {predictions !== null && target !== null ? (
+        <TableRows {...predictions} />
+      ) : (
+        <ol className="digits">
+          {samples.map(({ pixels, label, predicted }) => (
+            <li key={pixels} data-wrong={label !== predicted}>
+              <Digit pixels={pixels} label={label} />
+              <span className="visually-hidden">predicted </span>
+              {`${predicted} ${label === predicted ? "✓" : "✕"}`}
+            </li>
+          ))}
+        </ol>
+      )}
     </Card>
   );
 });
+
+function TableRows({ samples, classes }: Predictions): ReactNode {
+  const isRegression = classes.length === 0;
+  const text = (value: number): string => (isRegression ? rounded(value) : (classes[value] ?? ""));
+  return (
+    <ol className="table-predictions">
+      {[...samples.slice(0, ROWS_SHOWN).entries()].map(([row, { label, predicted }]) => (
+        <li key={row} title={`predicted ${text(predicted)}, actual ${text(label)}`}>
+          <div data-wrong={!isRegression && label !== predicted}>
+            <span className="visually-hidden">predicted </span>
+            {isRegression ? null : label === predicted ? "✓ " : "✕ "}
+            <b>{text(predicted)}</b>
+          </div>
+          <div className="platform-quiet">
+            <span className="visually-hidden">actual </span>
+            {text(label)}
+          </div>
+        </li>
+      ))}
+    </ol>
+  );
+}
 
 const Digit = memo(function Digit(props: { readonly pixels: string; readonly label: number }): ReactNode {
   const paths = new Map<string, string>();

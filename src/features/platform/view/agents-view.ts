@@ -5,6 +5,7 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import { readAgents } from "../readings/agents.ts";
 import { readVote } from "../readings/proposals.ts";
+import { readMetric } from "../readings/sample.ts";
 import { readAgentStates, readTeam } from "../readings/team.ts";
 import type { AgentsData, AgentVote } from "./assigns.ts";
 import { verbsFor } from "./lifecycle.ts";
@@ -12,6 +13,7 @@ import { createPacedReading } from "./paced-reading.ts";
 import { predictionsOf } from "./rows.ts";
 
 const PREDICTIONS_SHOWN = 30;
+const POINTS_PLOTTED = 150;
 const VOTES_SHOWN = 8;
 
 /** Parameter `agent`: the one shown in detail; by default the first. */
@@ -23,7 +25,9 @@ export function createAgentsView(): LiveView<"agents"> {
 function readAgentsPage({ world: { nodes } }: Run, params: ViewParams): AgentsData {
   const agents = readAgents(nodes);
   const chosen = agents.find(({ agent }) => agent === textParam(params, "agent")) ?? agents[0];
+  const metric = readMetric(nodes);
   return {
+    metric,
     agents,
     nodesUp: nodes.filter(({ up }) => up).map(({ name }) => name),
     detail:
@@ -33,7 +37,12 @@ function readAgentsPage({ world: { nodes } }: Run, params: ViewParams): AgentsDa
             agent: chosen,
             verbs: verbsFor(chosen.status),
             votes: recentVotes(nodes, chosen.agent),
-            predictions: predictionsOf(nodes, agents, chosen.agent, PREDICTIONS_SHOWN),
+            predictions: predictionsOf(
+              nodes,
+              agents,
+              chosen.agent,
+              metric === "r2" ? POINTS_PLOTTED : PREDICTIONS_SHOWN,
+            ),
           },
   };
 }

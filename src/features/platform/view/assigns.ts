@@ -3,6 +3,7 @@
 import type { StageAssigns } from "../../../host/assigns/views.ts";
 import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
+import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type {
   AlertRecord,
   ConfigReading,
@@ -11,6 +12,7 @@ import type {
   ServiceRow,
 } from "../foundation/index.ts";
 import type { AgentReading } from "../readings/agents.ts";
+import type { PredictionsReading } from "../readings/predictions.ts";
 import type { ProposalReading, VariableReading, VoteReading } from "../readings/proposals.ts";
 import type { Census } from "../stages/read-supervision.ts";
 import type { Verb } from "./lifecycle.ts";
@@ -43,6 +45,7 @@ export interface OverviewData {
 }
 
 export interface Figures {
+  readonly metric: Metric;
   /** Null until the first health report. */
   readonly health: number | null;
   readonly alertsFiring: number;
@@ -60,6 +63,8 @@ export interface Figures {
 
 /** From the run's samples, one per virtual second. */
 export interface History {
+  /** R² is charted from 0 to 1. */
+  readonly metric: Metric;
   readonly timeS: readonly number[];
   readonly lines: Readonly<Record<string, Values>>;
   readonly baselines: Readonly<Record<string, Values>>;
@@ -78,6 +83,7 @@ export interface ClusterNode {
 }
 
 export interface AgentFigure extends Pick<AgentReading, "agent" | "status"> {
+  readonly metric: Metric;
   /** Whole percent. */
   readonly accuracy: number | null;
   /** On the proposal that the page shows, while that is recent. */
@@ -93,8 +99,7 @@ export interface StoredEventRow {
   readonly text: string;
 }
 
-export interface Predictions {
-  readonly agent: string;
+export interface Predictions extends Pick<PredictionsReading, "agent" | "target" | "classes"> {
   /** `pixels` has one hexadecimal digit of ink for each of the 8 × 8 pixels. */
   readonly samples: readonly {
     readonly pixels: string;
@@ -106,6 +111,7 @@ export interface Predictions {
 }
 
 export interface AgentsData {
+  readonly metric: Metric;
   readonly agents: readonly AgentReading[];
   readonly nodesUp: readonly string[];
   readonly detail: AgentDetail | null;

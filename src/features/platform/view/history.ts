@@ -3,9 +3,10 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import { perSecond, shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import type { PlatformSample } from "../readings/sample.ts";
+import { type PlatformSample, readMetric } from "../readings/sample.ts";
 import { readTeam } from "../readings/team.ts";
 import type { History } from "./assigns.ts";
+import { METRICS } from "./messages.ts";
 
 const TREND_SAMPLES = 60;
 const SHORT_NAMES: Readonly<Record<string, string>> = { learning_rate: "lr", batch_size: "batch" };
@@ -23,14 +24,18 @@ export function readHistory(run: Run, variables: readonly string[]): History {
   const samples = shown.map(platformOf);
   const recent = run.samples.slice(-TREND_SAMPLES);
   const stored = perSecond(recent, ({ metrics }) => metrics?.["event_store.by_type"] ?? 0);
+  const metric = readMetric(run.world.nodes);
+  const score = (share: number | undefined): number | null =>
+    share === undefined ? null : Math.round(share * 1_000) / (1_000 / METRICS[metric].scale);
   return {
+    metric,
     timeS: timeOf(shown),
-    lines: { Agents: samples.map(({ accuracy }) => percent(accuracy?.mean)) },
-    baselines: { Control: samples.map(({ baseline }) => percent(baseline?.mean)) },
+    lines: { Agents: samples.map(({ accuracy }) => score(accuracy?.mean)) },
+    baselines: { Control: samples.map(({ baseline }) => score(baseline?.mean)) },
     band: {
       label: "Range",
-      low: samples.map(({ accuracy }) => percent(accuracy?.low)),
-      high: samples.map(({ accuracy }) => percent(accuracy?.high)),
+      low: samples.map(({ accuracy }) => score(accuracy?.low)),
+      high: samples.map(({ accuracy }) => score(accuracy?.high)),
     },
     markers: changeMarkers(run, variables),
     trends: {

@@ -7,10 +7,11 @@ import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../
 import { textParam, type ViewExtension } from "../../../host/live-view.ts";
 import { inspectProcess } from "../../../host/views/inspect-process.ts";
 import { type AgentReading, readAgents } from "../readings/agents.ts";
+import { readMetric } from "../readings/sample.ts";
 import { recentVotes } from "./agents-view.ts";
 import type { AgentVote } from "./assigns.ts";
 import { verbsFor } from "./lifecycle.ts";
-import { capitalised, decimal, percent, voteText } from "./messages.ts";
+import { capitalised, decimal, METRICS, voteText } from "./messages.ts";
 
 const RAW = ".state";
 
@@ -29,7 +30,7 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
       title: agent.agent,
       subtitle: `agent, ${agent.status}`,
       gone: null,
-      facts: factsOf(agent),
+      facts: factsOf(agent, readMetric(nodes)),
       sections: [votesSection(recentVotes(nodes, agent.agent)), appliedSection(agent)],
       actions: [...lifecycleActions(agent), ...faultActions(process)],
       why: process?.why ?? null,
@@ -37,13 +38,14 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
   };
 }
 
-function factsOf(agent: AgentReading): InspectorAssigns["facts"] {
+function factsOf(agent: AgentReading, metric: keyof typeof METRICS): InspectorAssigns["facts"] {
+  const score = METRICS[metric];
   const node = `n${agent.node + 1}`;
   const fact = (name: string, value: string, target: string | null = null) => ({ name, value, target });
   return [
     fact("Node", node, node),
-    fact("Validation accuracy", percent(agent.accuracy)),
-    fact("Control accuracy", percent(agent.controlAccuracy)),
+    fact(`Validation ${score.name}`, score.text(agent.accuracy)),
+    fact(`Control ${score.name}`, score.text(agent.controlAccuracy)),
     fact("Validation loss", decimal(agent.validationLoss)),
     fact("Training loss", decimal(agent.trainingLoss)),
     fact("Tasks", String(agent.tasks)),

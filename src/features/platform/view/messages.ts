@@ -1,4 +1,5 @@
 /** How figures, proposals and votes are worded, on the pages and in the inspector. */
+import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { ProposalReading, VoteReading } from "../readings/proposals.ts";
 
 export function percent(share: number | null, digits = 1): string {
@@ -8,6 +9,17 @@ export function percent(share: number | null, digits = 1): string {
 export function decimal(value: number | null): string {
   return value === null ? "–" : value.toFixed(3);
 }
+
+/** Four significant digits, for values in a user's units. */
+export function rounded(value: number): string {
+  return String(Number(value.toPrecision(4)));
+}
+
+/** How a model's score is named, written and charted. */
+export const METRICS = {
+  accuracy: { name: "accuracy", text: percent, unit: "%", scale: 100 },
+  r2: { name: "R²", text: decimal, unit: "", scale: 1 },
+} as const satisfies Record<Metric, unknown>;
 
 export function capitalised(word: string): string {
   return word.charAt(0).toUpperCase() + word.slice(1);

@@ -20,7 +20,7 @@ import {
   readProposals,
   readVariableValues,
 } from "../readings/proposals.ts";
-import { type PlatformSample, takePlatformSample } from "../readings/sample.ts";
+import { type PlatformSample, readMetric, takePlatformSample } from "../readings/sample.ts";
 import { readTeam } from "../readings/team.ts";
 import type { AgentFigure, ClusterNode, Figures, OverviewData, StoredEventRow } from "./assigns.ts";
 import { readHistory } from "./history.ts";
@@ -60,7 +60,12 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     figures: figuresOf(run, agents, health),
     history: readHistory(run, OPTIMISED),
     leaderPid: readLeader(nodes)?.process.pid.toString() ?? null,
-    nodes: clusterNodes(agents, health, proposal !== null && isRecent(proposal, nowUs) ? proposal : null),
+    nodes: clusterNodes(
+      agents,
+      health,
+      proposal !== null && isRecent(proposal, nowUs) ? proposal : null,
+      readMetric(nodes),
+    ),
     variables: readVariableValues(nodes).filter(({ name }) => OPTIMISED.includes(name)),
     proposal,
     events: notableEvents(nodes),
@@ -79,6 +84,7 @@ function figuresOf(
   const charted = samples.at(-1)?.custom as PlatformSample | undefined;
   const timesUs = readDecisionTimesUs(nodes).toSorted((a, b) => a - b);
   return {
+    metric: readMetric(nodes),
     health: health === 0 && nowUs < 1_000_000 ? null : health,
     alertsFiring: readAlertHistory(nodes).filter(({ resolvedAtUs }) => resolvedAtUs === null).length,
     accuracy: charted?.accuracy?.mean ?? null,
@@ -111,12 +117,13 @@ function clusterNodes(
   agents: readonly AgentReading[],
   health: HealthReading,
   proposal: ProposalReading | null,
+  metric: Figures["metric"],
 ): Record<string, ClusterNode> {
   const votes = new Map(proposal?.votes.map((vote) => [vote.agent, vote]));
   const figureOf = ({ agent, status, accuracy }: AgentReading): AgentFigure => {
     const { stage, decision = null } = votes.get(agent) ?? {};
     const vote = stage === "evaluating" ? stage : decision;
-    return { agent, status, accuracy: accuracy === null ? null : Math.round(100 * accuracy), vote };
+    return { agent, status, metric, accuracy: accuracy === null ? null : Math.round(100 * accuracy), vote };
   };
   const entries = health.nodes.map(({ node, services }, index) => {
     const healthy = services.filter(({ status }) => status === "healthy").length;

@@ -15,7 +15,8 @@ export interface ColumnPreview {
   readonly detected: ColumnType;
   readonly type: ColumnType;
   readonly reason: string | undefined;
-  readonly hasProblem: boolean;
+  /** It is taken for numbers but has text, and the user has not said what to do with that. */
+  readonly hasStrayText: boolean;
   readonly missing: number;
   /** Its first cells. */
   readonly cells: readonly string[];
@@ -32,7 +33,7 @@ export function previewOf(table: Table, settings: TableSettings): Result<TablePr
   if (!typed.ok) return typed;
   const columns = typed.value.map(({ column, isTarget, detected, type, reason, problem }, index) => ({
     ...{ name: column.name, key: nameKey(column.name), isTarget, detected, type, reason },
-    hasProblem: problem !== undefined,
+    hasStrayText: problem !== undefined && detected === "number" && column.words.length > 0,
     missing: missingCount(column),
     cells: table.preview.map((cells) => cells[index] ?? ""),
   }));

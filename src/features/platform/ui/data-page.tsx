@@ -1,0 +1,92 @@
+/** The Data page: choose a CSV file, check how it is read, and train the agents on it. */
+
+import { type ReactNode, useEffect, useRef } from "react";
+import { useStore } from "zustand";
+import { fileNameOf } from "../../../engine/world/attachments.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { TableSettings } from "../../../platform/mabeam/learning/index.ts";
+import type { LensProps } from "../../../web/lens.ts";
+import { Card, Page } from "../../../web/parts/page.tsx";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { droppedFile } from "../../../web/shell/use-file-drop.ts";
+import { runStore, useRun } from "../../../web/state/hooks.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { DEFAULT_SETTINGS, openFile, openResource, useDraft } from "./data-draft.ts";
+import { DataPreview, taskSentence } from "./data-preview.tsx";
+import { openPage } from "./page-elements.tsx";
+import "./data-page.css";
+
+const NO_DATA: Parameters = { data: "", ...DEFAULT_SETTINGS };
+
+export function Lens({ assigns: { task } }: LensProps<"data">): ReactNode {
+  const session = useSession();
+  const data = String(useRun((run) => run.parameters?.["data"]) ?? "");
+  const input = useRef<HTMLInputElement>(null);
+  useInitialDraft(data);
+  const train = async (chosen: Parameters): Promise<void> => {
+    const { parameters, parameterSpecs } = runStore.getState().assigns.run ?? {};
+    const changed = Object.entries({ ...parameters, ...chosen }).filter(
+      ([name, value]) => value !== parameterSpecs?.find((spec) => spec.name === name)?.initial,
+    );
+    await session.openRun({ parameters: Object.fromEntries(changed) });
+    openPage("overview");
+  };
+  return (
+    <Page
+      label="Data"
+      lead="Drop a CSV file anywhere on the page to train the agents on it. It stays in this tab."
+    >
+      <Card title="Training data">
+        <p className="data-text">
+          {task === null
+            ? "This run classifies 1,797 handwritten digits."
+            : `This run learns from ${fileNameOf(data)}. ${taskSentence(task)}`}
+        </p>
+        <div className="platform-controls">
+          <Button onPress={() => input.current?.click()}>Choose a CSV file…</Button>
+          <Button
+            onPress={() => void openResource("penguins.csv", { ...DEFAULT_SETTINGS, target: "species" })}
+          >
+            Load the penguins sample
+          </Button>
+          {task === null ? null : <Button onPress={() => void train(NO_DATA)}>Train on the digits</Button>}
+        </div>
+        <p className="platform-quiet">
+          Up to 200 MB, 1 million rows, 500 columns and 25 million cells. Penguins: Palmer Station Antarctica
+          LTER and K. Gorman, CC0.
+        </p>
+        <input
+          ref={input}
+          type="file"
+          accept=".csv,.tsv,.txt"
+          hidden
+          aria-label="CSV file"
+          onChange={({ currentTarget }) => {
+            const file = currentTarget.files?.[0];
+            if (file !== undefined) void openFile(file);
+            currentTarget.value = "";
+          }}
+        />
+      </Card>
+      <DataPreview onTrain={(chosen) => void train(chosen)} />
+    </Page>
+  );
+}
+
+/** A dropped file; or else, while nothing has been chosen, the file of the open run. */
+function useInitialDraft(data: string): void {
+  const file = useStore(droppedFile, (dropped) => dropped.file);
+  useEffect(() => {
+    if (file !== null) {
+      droppedFile.setState({ file: null });
+      void openFile(file);
+    } else if (data !== "" && useDraft.getState().name === "") {
+      const { target, types, decimal, splitSeed } = {
+        ...DEFAULT_SETTINGS,
+        ...runStore.getState().assigns.run?.parameters,
+      };
+      const settings: TableSettings = { target: String(target), types, decimal, splitSeed };
+      void openResource(data, settings);
+    }
+  }, [file, data]);
+}

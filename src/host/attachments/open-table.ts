@@ -1,0 +1,35 @@
+/** The page's side of previewing a table. Each file gets a worker, which holds its columns until it is closed. */
+
+import { wrap } from "comlink";
+import { ATTACHMENT_BYTES_MAX, err, type Result } from "../../engine/base/index.ts";
+import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
+import type { TablePreview } from "../../platform/mabeam/tables/index.ts";
+import type { Attachment } from "./reference.ts";
+import type { TableWorkerApi } from "./table.worker.ts";
+
+/** No promise rejects. After `close`, those that are pending never settle. */
+export interface OpenTable {
+  readonly attachment: Promise<Result<Attachment>>;
+  preview(settings: TableSettings): Promise<Result<TablePreview>>;
+  close(): void;
+}
+
+export function openTable(name: string, file: Blob): OpenTable {
+  const worker = new Worker(new URL("./table.worker.ts", import.meta.url), { type: "module" });
+  const api = wrap<TableWorkerApi>(worker);
+  const failed = new Promise<Result<never>>((resolve) => {
+    worker.onerror = () => resolve(err("the reader could not be loaded; check the connection and try again"));
+  });
+  const answer = <T>(reply: Promise<Result<T>>): Promise<Result<T>> =>
+    Promise.race([failed, reply.catch((error: Error) => err(`it could not be read (${error.message})`))]);
+  return {
+    attachment:
+      file.size > ATTACHMENT_BYTES_MAX
+        ? Promise.resolve(
+            err(`a file may have at most ${ATTACHMENT_BYTES_MAX / 1e6} MB; use a sample of the rows`),
+          )
+        : answer<Attachment>(api.open(name, file)),
+    preview: (settings) => answer<TablePreview>(api.preview(settings)),
+    close: () => worker.terminate(),
+  };
+}
