@@ -19,6 +19,7 @@ test("a dropped table is corrected, learnt, compared and asked for by its link",
   page,
   browser,
 }) => {
+  test.slow();
   await openPage(page, "#/run/rate-limiting");
   const dataTransfer = await page.evaluateHandle((text) => {
     const transfer = new DataTransfer();

@@ -27,7 +27,6 @@ const TEXT: Cell = { kind: CELL.text, value: 0 };
 
 const MISSING_WORD =
   /^(|n\.?\/?a\.?|<na>|nan|nat|null|nil|missing|\\n|[?.]|[-–—]+|[+-]?inf(inity)?|#(n\/a|nv|div\/0!|value!|ref!|num!|null!))$/i;
-const SIMPLE_NUMBER = /^-?\d{1,15}(\.(\d{1,2}|\d{4,20}))?$/;
 const SIGNED = /^([+-]?)[$€£¥]?\s?([+-]?)([\d.,][\d.,\s'’]*?)(e[+-]?\d+)?\s?[$€£¥%]?$/i;
 const AMBIGUOUS = /^[1-9]\d{0,2}[.,]\d{3}$/;
 const WITH_POINT = /^(\d*|[1-9]\d{0,2}([,\s'’]\d{2,3})*[,\s'’]\d{3})(\.\d*)?$/;
@@ -44,12 +43,47 @@ export function cleanCell(raw: string): string {
 }
 
 export function readCell(text: string): Cell {
-  if (SIMPLE_NUMBER.test(text))
-    return { kind: text.includes(".") ? CELL.decimalPoint : CELL.plain, value: Number(text) + 0 };
+  const simple = readSimpleNumber(text);
+  if (simple !== undefined) return simple;
   if (text.length > NUMBER_LENGTH_MAX) return TEXT;
   if (MISSING_WORD.test(text)) return MISSING;
   if (/^none$/i.test(text)) return NONE;
   return /\d/.test(text) ? readNumber(text) : TEXT;
+}
+
+const [ZERO, MINUS, POINT, COMMA] = [48, 45, 46, 44];
+/** Whole numbers of so many digits are exact, so one division rounds as `Number` does. */
+const EXACT_DIGITS = 15;
+
+/** A sign, digits and at most one separator: nearly every cell of a large file, read without regular expressions. */
+function readSimpleNumber(text: string): Cell | undefined {
+  const from = text.charCodeAt(0) === MINUS ? 1 : 0;
+  let whole = 0;
+  let divisor = 1;
+  let at = -1;
+  for (let i = from; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    if (code >= ZERO && code <= ZERO + 9) {
+      whole = 10 * whole + code - ZERO;
+      if (at >= 0) divisor *= 10;
+    } else if (at < 0 && i > from && (code === POINT || code === COMMA)) at = i;
+    else return undefined;
+  }
+  if (text.length === from) return undefined;
+  const value = from === 1 ? 0 - whole : whole;
+  const kind = kindOfSimple(text, from, at);
+  if (text.length - from <= EXACT_DIGITS)
+    return { kind, value: kind >= CELL.ambiguousPoint ? value : value / divisor };
+  return text.length > NUMBER_LENGTH_MAX ? TEXT : { kind, value: Number(text.replace(",", ".")) + 0 };
+}
+
+/** The digits start at `from`; `at` is the separator's position, or −1. */
+function kindOfSimple(text: string, from: number, at: number): CellKind {
+  if (at < 0) return CELL.plain;
+  const isPoint = text.charCodeAt(at) === POINT;
+  const isAmbiguous = text.length - at === 4 && at - from <= 3 && text.charCodeAt(from) !== ZERO;
+  if (isAmbiguous) return isPoint ? CELL.ambiguousPoint : CELL.ambiguousComma;
+  return isPoint ? CELL.decimalPoint : CELL.decimalComma;
 }
 
 function readNumber(text: string): Cell {
@@ -74,9 +108,13 @@ export function isNumber(kind: number): boolean {
   return kind >= CELL.plain;
 }
 
-/** Categories are equal whatever their letter case, spacing and Unicode form. */
+/** Categories are equal whatever their letter case, spacing, Unicode form and final period. */
 export function categoryKey(text: string): string {
-  return text.normalize("NFKC").toLowerCase().replace(/\s+/g, " ");
+  return text
+    .normalize("NFKC")
+    .toLowerCase()
+    .replace(/\s+/g, " ")
+    .replace(/(\p{L})\.$/u, "$1");
 }
 
 /** Column names are also equal whatever their punctuation: `Body Mass (g)` is `body_mass_g`. */

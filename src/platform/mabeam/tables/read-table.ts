@@ -24,7 +24,7 @@ export interface Table {
 
 export function readTable(given: string): Result<Table> {
   if (/^PK\p{Cc}|\0/u.test(given.slice(0, 1_000)))
-    return err("this is not a text file; save the sheet as CSV and use that");
+    return err("this is not a text file, or it has NUL characters; save the sheet as CSV and use that");
   const text = normaliseText(given);
   if (text.trim() === "") return err("the file is empty");
   const layout = findLayout(text);

@@ -46,6 +46,7 @@ describe("a table saved another way", () => {
       eachLine((line, i) => line.replaceAll("NA", ["", "n/a", "NULL", "?"][i % 4] ?? "")),
     ],
     ["mixed letter case", eachLine((line, i) => (i % 2 === 0 ? line.toUpperCase() : line))],
+    ["a period after a category", PENGUINS.replace("female", "female.")],
     ["an index column", eachLine((line, i) => `${i === 0 ? "" : i - 1},${line}`)],
     ["reversed columns", eachLine((line) => line.split(",").reverse().join(", "))],
     ["a row of totals", `${PENGUINS}Total,,15021.3,5865.7,68713,1437000,,`],
@@ -70,6 +71,8 @@ describe("a table saved another way", () => {
     ["1,5E-3", 0.0015],
     ["1.234e3", 1234],
     [".5", 0.5],
+    ["-0.0", 0],
+    ["-0.12345678901234568", -0.12345678901234568],
   ])("reads %s as %d", (text, value) => {
     expect(readCell(text).value).toBe(value);
   });
