@@ -81,5 +81,5 @@ function Frame() {
 /** A button, not a link to an anchor: the address belongs to the run. */
 function focusLens(): void {
   const compare = document.querySelector<HTMLElement>("main.compare");
-  (compare ?? document.getElementById("lens"))?.focus();
+  (compare ?? document.getElementById("page"))?.focus();
 }
