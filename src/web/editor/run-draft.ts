@@ -33,7 +33,10 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   const kept = isBuiltOn ? specOfHash(session.linkHash(), runStore)?.parameters : {};
   const parameters = { ...kept, [CODE_PARAMETER]: reference };
   const isOpen = await session.openLink({ ...fresh, seed: run?.seed ?? fresh.seed, lens, parameters }, true);
-  return isOpen ? { reference } : { reference, error: "The run could not be opened." };
+  if (isOpen) return { reference };
+  // The session gives its reason as a notice, which the editor may cover.
+  const reason = uiStore.getState().notices.findLast(({ tone }) => tone === "problem")?.text;
+  return { reference, error: reason ?? "The run could not be opened." };
 }
 
 /** From a message such as "Error: counter.ts:12: …". */

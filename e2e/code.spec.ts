@@ -1,0 +1,231 @@
+/** A user's code in the page: the editor, every tool on its run, links and journals, and the sandbox's guards. */
+
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { expect, type Page, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { chooseFromMenu } from "./frame.ts";
+import { openPage, waitForRun } from "./page.ts";
+import { StaticHost } from "./static-host.ts";
+
+const PATIENT = { timeout: 90_000 };
+test.setTimeout(240_000);
+
+const START = "#/run/supervision-basics?t=0.1";
+const example = (name: string): string => readFileSync(`examples/${name}`, "utf8");
+const editor = (page: Page) => page.getByRole("complementary", { name: "Code editor" });
+const sandboxes = (page: Page) => page.locator("iframe[title=Sandbox]");
+const waitFor = (page: Page, scenario: string) =>
+  waitForRun(page, (run) => "scenario" in run && run.scenario === scenario && run.events > 0);
+
+/** Evaluates an expression over `window.mabeam`'s members. */
+function inPage<T>(page: Page, expression: string): Promise<T> {
+  return page.evaluate(`(({ session, client, uiStore, runStore }) => ${expression})(window.mabeam)`);
+}
+
+async function openEditor(page: Page, address = START): Promise<void> {
+  await openPage(page, address);
+  await page.getByRole("button", { name: "Edit code" }).click();
+  await expect(editor(page).getByRole("textbox")).toBeVisible();
+}
+
+async function run(page: Page, source?: string): Promise<void> {
+  if (source !== undefined) {
+    await editor(page).getByRole("textbox").press("ControlOrMeta+a");
+    await page.keyboard.insertText(source);
+  }
+  await editor(page).getByRole("button", { name: "Run", exact: true }).click();
+}
+
+test("the editor completes and checks types, shows errors at their line, and keeps the draft", async ({
+  page,
+}) => {
+  await openEditor(page);
+  await expect(editor(page).getByRole("status")).toContainText("No type errors", { timeout: 45_000 });
+  expect(await axeFindings(page, ".editor")).toEqual([]);
+  await editor(page).getByText('ctx.send(ctx.self, "tick");').click();
+  await page.keyboard.press("End");
+  await page.keyboard.type(" ctx.sendA");
+  await expect(page.getByRole("option", { name: "sendAfter" })).toBeVisible();
+  await expect(editor(page).getByRole("status")).toContainText("1 type error");
+
+  await run(page, "\nconst x = (;");
+  await expect(editor(page).getByRole("alert")).toContainText("gen-server.ts:2: syntax error");
+  await run(page, example("gen-server.ts").replace("started(start)", "start.no.such"));
+  await expect(editor(page).getByRole("alert")).toContainText("gen-server.ts:7: TypeError");
+  await expect(page.getByRole("button", { name: "Scenario: Counter" })).toBeVisible();
+  await run(page, example("gen-server.ts").replace("ctx.emit(", "while (count > 5) {} ctx.emit("));
+  await expect(editor(page).getByRole("alert")).toContainText(/gen-server.ts:\d+: endless loop/);
+  await expect(page.locator(".editor-error-line")).toContainText("while (count > 5)");
+  await page.reload();
+  await page.getByRole("button", { name: "Edit code" }).click();
+  await expect(editor(page).getByRole("textbox")).toContainText("while (count > 5)");
+});
+
+test("a policy and an objective run on their pages, and a built-in scenario leaves the sandbox", async ({
+  page,
+}) => {
+  await openEditor(page);
+  await editor(page).getByRole("combobox").selectOption("objective.ts");
+  await run(page);
+  await expect(page.getByRole("main")).toContainText(/Best is trial \d+: learningRate/);
+  await editor(page).getByRole("combobox").selectOption("voting-policy.ts");
+  await run(page);
+  await waitFor(page, "platform");
+  // Every view passes the validation of what leaves the sandbox.
+  for (const link of await page.getByRole("navigation").getByRole("button").all()) {
+    await link.click();
+    await expect(page.locator(".lens-waiting")).toHaveCount(0);
+  }
+  expect(await inPage(page, "runStore.getState().connection.kind")).toBe("live");
+  await inPage(page, 'session.openRun({ scenario: "platform" })');
+  await expect(sandboxes(page)).toHaveCount(0);
+});
+
+test("seed search, shrinking, Compare, shards and exports work on a user's code", async ({ page }) => {
+  await openEditor(page);
+  await editor(page).getByRole("combobox").selectOption("protocol-bug.ts");
+  await run(page);
+  await waitFor(page, "payments");
+  await editor(page).getByRole("button", { name: "Close the editor" }).click();
+  await inPage(page, 'session.transport({ kind: "seek", us: 1_000_000 })');
+
+  await chooseFromMenu(page, "Analyse", "Compare");
+  const compare = page.getByRole("main", { name: "Compare" });
+  await compare.getByRole("button", { name: "Compare", exact: true }).click();
+  await expect(compare.getByText(/^Both /)).toBeVisible(PATIENT);
+  await compare.press("Escape");
+
+  await chooseFromMenu(page, "Analyse", "Measure");
+  const panel = page.getByRole("complementary", { name: "Measure" });
+  await panel.getByRole("button", { name: "Run 10 seeds" }).click();
+  await expect(panel.getByRole("progressbar", { name: "Seeds" })).toHaveAttribute(
+    "aria-valuetext",
+    /^10 of 10/,
+    PATIENT,
+  );
+  await panel.getByRole("tab", { name: "Workers" }).click();
+  await panel.getByRole("button", { name: /two workers$/ }).click();
+  await expect(panel).toContainText("the same state hash", PATIENT);
+  await panel.getByRole("tab", { name: "Seed search" }).click();
+  await panel.getByRole("button", { name: "Search seeds", exact: true }).click();
+  await expect(panel).toContainText("was charged twice", PATIENT);
+  await panel.getByRole("button", { name: "Shrink inputs" }).click();
+  await panel.getByRole("button", { name: "Open the shrunk run" }).click(PATIENT);
+  await expect(panel.getByRole("status").first()).toContainText("the same state", PATIENT);
+  for (const format of ["html", "perfetto", "samples-csv"])
+    expect(await inPage(page, `session.exportRun("${format}").then((file) => file.fileName)`)).toMatch(
+      /^mabeam-payments-/,
+    );
+});
+
+test("code in a link or journal is shown first, and then gives the same run", async ({ page, context }) => {
+  await openEditor(page);
+  await run(page, `${example("gen-server.ts")}\n// by a stranger`);
+  await waitFor(page, "counter");
+  await inPage(page, 'session.transport({ kind: "seek", us: 2_000_000 })');
+  const isThere = (facts: { readonly hashAtUs: number }): boolean => facts.hashAtUs === 2_000_000;
+  const { hash } = await waitForRun(page, (facts) => isThere(facts) && !facts.playing);
+  const link = await inPage<string>(page, "session.linkHash()");
+  const journal = await inPage<string>(page, 'session.exportRun("journal").then(({ text }) => text)');
+  for (const via of ["link", "journal"]) {
+    const other = await context.newPage();
+    await other.goto(`./${via === "link" ? link : START}`);
+    if (via === "journal") {
+      await waitFor(other, "supervision-basics");
+      await inPage(other, `void session.importJournal(${JSON.stringify(journal)})`);
+    }
+    await expect(editor(other).getByRole("textbox")).toContainText("defineServer");
+    await expect(sandboxes(other)).toHaveCount(0);
+    await other.getByRole("button", { name: "Run this code" }).click();
+    await waitFor(other, "counter");
+    expect((await waitForRun(other, isThere)).hash).toBe(hash);
+    await other.close();
+  }
+});
+
+test("the sandbox reaches neither a server nor storage, and its messages are validated", async ({ page }) => {
+  const requests: string[] = [];
+  const server = createServer((request, response) => {
+    requests.push(request.url ?? "");
+    response.writeHead(200, { "access-control-allow-origin": "*", "content-type": "text/javascript" }).end();
+  }).on("upgrade", (request, socket) => {
+    requests.push(request.url ?? "");
+    socket.destroy();
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  try {
+    const attempts = `Promise.allSettled([
+      () => fetch("http://${host}/fetch"),
+      () => import("http://${host}/import"),
+      () => new Promise((onopen, onerror) => Object.assign(new WebSocket("ws://${host}/socket"), { onopen, onerror })),
+      () => new Promise((onopen, onerror) => Object.assign(new EventSource("http://${host}/events"), { onopen, onerror })),
+      () => { const request = new XMLHttpRequest(); request.open("GET", "http://${host}/xhr", false); request.send(); },
+      () => indexedDB.open("mine"),
+      () => caches.keys(),
+    ].map(async (attempt) => attempt())).then((all) => console.warn("sandbox", origin, all.map((one) => one.status).join()))`;
+    // Refusals are errors on the console, so `openPage` is not used. `Function` gets past the replaced globals.
+    await page.goto(`./${START}`);
+    await page.getByRole("button", { name: "Edit code" }).click();
+    const outcome = page.waitForEvent("console", (message) => message.text().startsWith("sandbox"));
+    await run(page, `Function(${JSON.stringify(attempts)})();\n${example("gen-server.ts")}`);
+    expect((await outcome).text()).toBe(`sandbox null ${Array(7).fill("rejected").join()}`);
+    await fetch(`http://${host}/control`);
+    expect(requests).toEqual(["/control"]);
+  } finally {
+    server.close().closeAllConnections();
+  }
+  await run(page, example("gen-server.ts").replace('title: "Counter"', "title: { not: 'text' }"));
+  await expect(editor(page).getByRole("alert")).toContainText("invalid message", PATIENT);
+});
+
+test("code that never returns is stopped by the heartbeat, and the open run stays", async ({ page }) => {
+  await page.clock.install();
+  await openEditor(page);
+  await run(page, "const slow = (n: number): number => (n < 1 ? 1 : slow(n - 1) + slow(n - 1));\nslow(99);");
+  await expect(async () => {
+    await page.clock.runFor(4_000);
+    await expect(editor(page).getByRole("alert")).toContainText("stopped after 15 s", { timeout: 200 });
+  }).toPass();
+  await expect(sandboxes(page)).toHaveCount(0);
+  await waitFor(page, "supervision-basics");
+});
+
+test.describe("offline", () => {
+  test.use({ serviceWorkers: "allow" });
+
+  test("the editor is not precached, and works without network after its first use", async ({
+    page,
+    context,
+  }) => {
+    const host = new StaticHost();
+    const address = `${await host.start()}${START}`;
+    const cachedParts = (): Promise<string[]> =>
+      page.evaluate(async () => {
+        const cache = await caches.open((await caches.keys())[0] ?? "");
+        return (await cache.keys()).flatMap(({ url }) => /optional\.[^/]+$/.exec(url) ?? []);
+      });
+    try {
+      await openPage(page, address);
+      await page.evaluate(() =>
+        navigator.serviceWorker.register("./sw.js").then(() => navigator.serviceWorker.ready),
+      );
+      expect(await cachedParts()).toEqual([]);
+      await page.getByRole("button", { name: "Edit code" }).click();
+      const built = readFileSync("dist/sw.js", "utf8").match(/optional\.\w+\.[^"/]+\.js/g) ?? [];
+      await expect
+        .poll(async () => (await cachedParts()).sort(), { timeout: 45_000 })
+        .toEqual([...built].sort());
+    } finally {
+      host.stop();
+    }
+    await context.setOffline(true);
+    await page.reload();
+    await page.getByRole("button", { name: "Edit code" }).click();
+    await run(page);
+    await waitFor(page, "counter");
+    await expect(editor(page).getByRole("status")).toContainText("No type errors", { timeout: 45_000 });
+  });
+});
