@@ -6,6 +6,7 @@ import type { AddressInfo } from "node:net";
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
+import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
 
@@ -127,6 +128,7 @@ test("code in a link or journal is shown first, and then gives the same run", as
   await inPage(page, 'session.transport({ kind: "seek", us: 2_000_000 })');
   const isThere = (facts: { readonly hashAtUs: number }): boolean => facts.hashAtUs === 2_000_000;
   const { hash } = await waitForRun(page, (facts) => isThere(facts) && !facts.playing);
+  expect(headless("run", "examples/gen-server.ts", "--until", "2s")["hash"]).toBe(hash);
   const link = await inPage<string>(page, "session.linkHash()");
   const journal = await inPage<string>(page, 'session.exportRun("journal").then(({ text }) => text)');
   for (const via of ["link", "journal"]) {
