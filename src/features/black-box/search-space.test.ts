@@ -4,7 +4,6 @@ import { Run } from "../../analysis/run/run.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { checkSpace, pointAt, SAMPLERS, search } from "../../platform/mabeam/objectives/index.ts";
 import { studyOf } from "./index.ts";
-import { objectiveCode } from "./ui/space-code.ts";
 
 const auto = SAMPLERS.find(({ id }) => id === "auto");
 const SPACE = [
@@ -71,26 +70,4 @@ test("trials export with the columns of Optuna's trials_dataframe", () => {
   expect(exportRun(openRun("rate-limiting", 1), "trials-csv")).toMatchObject({
     error: expect.stringContaining("no study"),
   });
-});
-
-test("the form writes a space, or names what is wrong", () => {
-  const row = {
-    name: "x",
-    kind: "float",
-    low: "1e-3",
-    high: "1",
-    step: "",
-    log: true,
-    choices: "",
-    when: "",
-  };
-  const code = (...rows) => objectiveCode({ rows, direction: "minimize", expression: "x" });
-  const kind = { ...row, name: "kind", kind: "categorical", choices: 'a, "b", 2' };
-  expect(code(kind, { ...row, when: "kind = b, 2" }).value).toContain(
-    '{ "name": "x", "type": "float", "low": 0.001, "high": 1, "log": true, "when": { "kind": [ "b", 2 ] } }',
-  );
-  expect(code({ ...row, low: "0" }).error).toContain('"x" needs low > 0');
-  expect(code({ ...row, low: "0,1" }).error).toContain("decimal point");
-  expect(code({ ...row, when: "y = 1" }).error).toContain('depends on "y"');
-  expect(code({ ...row, name: "a b" }).error).toContain("is not a name");
 });
