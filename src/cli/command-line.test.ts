@@ -61,16 +61,23 @@ describe("options", { timeout: 60_000 }, () => {
     expect(await cli(command)).toEqual(refusal(words));
   });
 
-  it.each(SUBCOMMANDS.map(({ name }) => name))(
-    "%s refuses stray words and documents its options",
-    async (name) => {
-      expect(await cli(`${name} one two`)).toEqual(refusal("unexpected argument"));
-      const unknown = await cli(`${name} -zzz`);
-      expect(unknown).toEqual(refusal("there is no option -zzz"));
-      const help = (await cli(`${name} --help`)).stdout.match(/--[a-z-]+/g) ?? [];
-      expect(help).toEqual(expect.arrayContaining([...(unknown.stderr.match(/--[a-z-]+/g) ?? [])]));
-    },
-  );
+  const names = SUBCOMMANDS.map(({ name }) => name);
+
+  it.each(names.filter((name) => name !== "list"))("%s refuses stray words", async (name) => {
+    expect(await cli(`${name} one two`)).toEqual(refusal("unexpected argument"));
+  });
+
+  it("list searches for all its words, so it ignores none", async () => {
+    expect(await cli("list raft partition")).toMatchObject({ code: 0 });
+    expect(await cli("list raft zzzzzz")).toMatchObject({ code: 1, stdout: "" });
+  });
+
+  it.each(names)("%s refuses unknown options and documents its own", async (name) => {
+    const unknown = await cli(`${name} -zzz`);
+    expect(unknown).toEqual(refusal("there is no option -zzz"));
+    const help = (await cli(`${name} --help`)).stdout.match(/--[a-z-]+/g) ?? [];
+    expect(help).toEqual(expect.arrayContaining([...(unknown.stderr.match(/--[a-z-]+/g) ?? [])]));
+  });
 
   it.each([
     "learning-cluster --set taskEveryMs=100.3337",
