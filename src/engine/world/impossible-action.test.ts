@@ -30,7 +30,7 @@ describe("a plan", () => {
     ["two-halves", "cut the links n1-n2, n3>n8", 'there is no node "n8"'],
     ["two-halves", "kill <n6.3>", 'there is no node "n6"'],
     ["two-halves", "fail init of concensus 1 time", 'no module "concensus"; the nearest is "consensus"'],
-    ["who-gets-the-gpu", "let n1:ledger bid 5 % below the truth", "does not bid"],
+    ["who-gets-the-gpu", "let n1:ledger bid 5 % below the truth", "is not a bidder"],
     ["wake-me", "let n1:alerts call ligt at 5", 'no rule "ligt"; the nearest is "light"'],
     ["letters", "freeze learning_rate", "does not support the action"],
     ["seven-trainers", "propose learning_rate = 0.01", 'the nearest is "batch_size"'],
