@@ -11,7 +11,7 @@ export const manifest = {
       title: "Multi-agent platform",
       group: "Multi-agent ML",
       summary:
-        "Supervised agents on a simulated Elixir/OTP cluster train a digit classifier and vote on its hyperparameters through Raft.",
+        "Supervised agents on a simulated Elixir/OTP cluster train a neural network and vote on its hyperparameters through Raft.",
       keywords: ["MABEAM", "agent", "health", "fault injection", "batch_size", "voting", "telemetry"],
       position: 5,
       defaultSpeed: 1,
