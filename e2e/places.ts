@@ -52,6 +52,7 @@ export const platformPage = (name: string): Place => ({
 export const PLATFORM_PLACES: readonly Place[] = [
   ...[
     "Agents",
+    "Data",
     "Registry",
     "Services",
     "Bottlenecks",

@@ -32,7 +32,7 @@ export const AGENTS_MESSAGES: EventMessages = {
   },
   "agent.evaluated": {
     importance: 1,
-    novice: "{agent} classified {accuracy:percent} of unseen digits correctly.",
+    novice: "{agent} scored {accuracy:percent} on unseen examples.",
     operator: "{agent} has a held-out accuracy of {accuracy:percent}.",
   },
   "agent.tried": {
