@@ -7,6 +7,7 @@ import type { Parameters, Resources, Scenario } from "../../engine/world/scenari
 import { retainRun } from "../run/retained-runs.ts";
 import { Run } from "../run/run.ts";
 import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
+import { failoverFault } from "./failover-fault.ts";
 import { healingActions } from "./heal.ts";
 import { carryOut } from "./injection.ts";
 import { membershipFault } from "./membership-fault.ts";
@@ -51,6 +52,7 @@ export function runSeed(options: SeedOptions): SeedOutcome {
     world.nodes.length,
   );
   carryOut(run, membershipFault(world, faultsUs), faultsUs - 2);
+  carryOut(run, failoverFault(world, faultsUs), faultsUs - 2);
   while (nemesis.nextUs < faultsUs && !run.stopped) {
     if (!passTime(run, nemesis.nextUs) || run.stopped) break;
     // The last fault has taken effect before healing begins.

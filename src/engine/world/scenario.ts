@@ -134,6 +134,8 @@ export interface Scenario extends ScenarioSummary {
   readonly recordsHistory?: boolean;
   /** Whether members join and leave during a run; campaigns then interrupt such changes on purpose. */
   readonly changesMembership?: boolean;
+  /** How long a node must be unreachable before its work moves; campaigns then lose a node for longer on purpose. */
+  readonly failoverUs?: number;
   /** The same scenario on another number of nodes, where it comes in any size. */
   readonly withNodes?: (nodes: number) => Scenario;
   /** The parameter that sets the number of nodes; `nodes` is then only its default. */

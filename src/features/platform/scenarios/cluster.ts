@@ -94,11 +94,13 @@ const EXAMPLES_PER_TASK = 96;
 /** Shared by a node's agents, so that a crowded node is no busier than the default one. */
 const NODE_FLOPS_PER_SECOND = 25_000_000;
 
+export const FAILOVER_US = 2_000_000;
+
 const SUPERVISION: Partial<SupervisionConfig> = {
   statePath: ["placement"],
   leaseUs: 16_000_000,
   renewUs: 1_000_000,
-  failoverUs: 2_000_000,
+  failoverUs: FAILOVER_US,
   bootstrapUs: 100_000,
 };
 

@@ -19,7 +19,7 @@ import { agentName, MEMBERS_MAX } from "../model/roster.ts";
 import { takePlatformSample } from "../readings/sample.ts";
 import { summarizePlatform } from "../readings/summary.ts";
 import { whyExpected } from "../stages/read-stage.ts";
-import { clusterBoot, clusterCode } from "./cluster.ts";
+import { clusterBoot, clusterCode, FAILOVER_US } from "./cluster.ts";
 import { DEFAULT_NODES, PARAMETERS } from "./parameters.ts";
 import { checkData, describeData } from "./task.ts";
 
@@ -32,6 +32,7 @@ export const platform: Scenario = {
   handlerCostUs: 15,
   parameters: PARAMETERS,
   campaignParameters: { taskEveryMs: 1_000, agentsPerNode: 1, trialEveryTasks: 2, deadlineMs: 1_000 },
+  failoverUs: FAILOVER_US,
   resources: ["digits"],
   checkFiles: checkData,
   code: clusterCode,
