@@ -16,7 +16,7 @@ test("an alert says why it called, and its rule is changed while the run goes on
   await expect(page.getByRole("complementary")).toContainText("bell");
   await page.keyboard.press("Escape");
   await alerts.getByRole("button", { name: "Silence : fair" }).click();
-  const threshold = alerts.getByRole("textbox", { name: "light calls above, in ms" });
+  const threshold = alerts.getByRole("textbox", { name: "light fires above, in ms" });
   await threshold.fill("5000");
   await threshold.press("Enter");
   await runUntil(page, "800");
