@@ -23,7 +23,7 @@ test("homework keeps the premise, takes the measured answers and names what it l
   const homework = homeworkOf(lesson, { [figure]: { value: 25.012, interval: null } }, "en");
   expect(sheetOf(homework)).toMatchObject({
     value: {
-      intro: expect.stringContaining("gives up after 5 s"),
+      intro: expect.stringContaining("time out after 5 s"),
       questions: [{ right: { value: 25 } }, {}],
     },
   });
