@@ -5,7 +5,7 @@ import { afterEach, expect, test } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
-import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import { belongsToFile, type ParameterSpec, type Parameters } from "../../engine/world/scenario.ts";
 import { SessionProvider } from "../shell/session-context.tsx";
 import { runStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
@@ -84,10 +84,10 @@ test("reset only drops the edits when the run has the defaults", () => {
   expect(calls).toEqual([]);
 });
 
-test("every parameter of every scenario has a control that shows its default", () => {
+test("every parameter that is not chosen with a file has a control that shows its default", () => {
   for (const { id, parameters } of SCENARIOS) {
     show(parameters);
-    for (const { title, initial } of parameters) {
+    for (const { title, initial } of parameters.filter((spec) => !belongsToFile(spec))) {
       const control = screen.getByLabelText<HTMLInputElement>(title);
       expect(typeof initial === "boolean" ? control.checked : control.value, `${id}: ${title}`).toBe(
         typeof initial === "boolean" ? initial : String(initial),
