@@ -172,8 +172,18 @@ describe("run", () => {
   test("the picker opens another scenario", async () => {
     const calls = show();
     fireEvent.click(screen.getByRole("button", { name: "Scenario: Learning cluster" }));
-    fireEvent.click(await screen.findByRole("button", { name: /Who noticed\?/ }));
-    expect(calls).toEqual([["openRun", { scenario: "unsupervised" }]]);
+    fireEvent.click(await screen.findByRole("button", { name: "OTP and supervision" }));
+    fireEvent.click(screen.getByRole("button", { name: /^Supervision strategies/ }));
+    expect(calls).toEqual([["openRun", { scenario: "supervision-strategies" }]]);
+  });
+
+  test("the gallery's filter opens its best match on Enter", async () => {
+    const calls = show();
+    fireEvent.click(screen.getByRole("button", { name: "Scenario: Learning cluster" }));
+    const filter = await screen.findByRole("searchbox", { name: "Filter scenarios" });
+    fireEvent.change(filter, { target: { value: "circuit breaker" } });
+    fireEvent.keyDown(filter, { key: "Enter" });
+    expect(calls).toEqual([["openRun", { scenario: "fail-fast" }]]);
   });
 
   test("the seed field opens another seed, and says what a seed is", async () => {
