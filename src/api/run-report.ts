@@ -16,14 +16,12 @@ export function reportOf(
     events: world.events,
     inputs: asked.inputs.length,
     skipped: skipped.map(({ atUs, action, reason }) => ({ atUs, action, reason })),
-    invariants: checks
-      .states()
-      .map(({ id, checked, violation, expectedFailure }) => ({
-        id,
-        checked,
-        violation: violation?.text ?? null,
-        ...(expectedFailure && { expectedFailure: describeExpectedFailure(expectedFailure) }),
-      })),
+    invariants: checks.states().map(({ id, checked, violation, expectedFailure }) => ({
+      id,
+      checked,
+      violation: violation?.text ?? null,
+      ...(expectedFailure && { expectedFailure: describeExpectedFailure(expectedFailure) }),
+    })),
     hash: world.hash(),
   };
 }
