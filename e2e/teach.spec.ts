@@ -90,7 +90,7 @@ test("questions on a run, a link and its QR code, two students, and what they sa
   await panel.getByRole("tab", { name: "Answers" }).click();
   const damaged = ben.code.replace(/.$/, (letter) => (letter === "A" ? "B" : "A"));
   await panel.getByRole("textbox").fill(`${ana.code}\n${ben.code.toLowerCase()}\n${damaged}`);
-  await expect(panel.getByText("Two halves: 2 codes read, 1 not:")).toBeVisible();
+  await expect(panel.getByText("Two halves: 2 codes read, 1 unreadable:")).toBeVisible();
   await expect(panel.getByText(/^Line 3, .*: group \d \(.{4}\) has a typo\.$/)).toBeVisible();
   await expect(panel.getByRole("img", { name: "n5: 0, one of the other three: 1, nobody: 1" })).toBeVisible();
   await panel.getByRole("button", { name: "Table" }).first().click();
