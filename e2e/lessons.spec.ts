@@ -55,7 +55,7 @@ for (const theme of ["light", "dark"] as const) {
     await expect(panel(page).getByRole("heading", { name: "Learning paths" })).toBeVisible();
     expect(await axeFindings(page)).toEqual([]);
     await panel(page)
-      .getByRole("button", { name: /Eight agents/ })
+      .getByRole("button", { name: /Parallel learning-rate search/ })
       .first()
       .click();
     await expect(panel(page).getByRole("slider").first()).toBeVisible();
