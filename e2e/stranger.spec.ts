@@ -61,7 +61,8 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   const writers = lesson.getByRole("region", { name: /Which servers commit/ });
   await expect(writers.getByText("Not quite")).toBeVisible();
   const wait = lesson.getByRole("region", { name: /How long after/ });
-  await expect(wait.getByText(/\d\sms too high/)).toBeVisible();
+  // This answer is measured over many seeds.
+  await expect(wait.getByText(/\d\sms too high/)).toBeVisible({ timeout: 200_000 });
   await expect(lesson.getByText(/“The leader decides.”/)).toBeVisible();
   await expect(lesson.getByText(/Measuring in background workers/)).toBeHidden({ timeout: 200_000 });
 
