@@ -93,4 +93,6 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     expect(readServices(nodes).filter(({ status }) => status !== "healthy")).toEqual([]);
     expect(readAlertHistory(nodes).filter(({ resolvedAtUs }) => resolvedAtUs === null)).toEqual([]);
   },
+  // A seed that draws only bursts and herds handles several times the usual number of events.
+  600_000,
 );
