@@ -14,8 +14,7 @@ test("a hot call blocks once it is switched, and a failing data service opens th
   await openPage(page, "#/run/platform?seed=42&speed=1&set=nodes:3;taskEveryMs:250;trialEveryTasks:0");
   await waitForRun(page, (run) => run.nowUs > 500_000);
   await platformPage("Bottlenecks").open(page);
-  await page.getByLabel("Agent status from a read table").press("Space");
-  await page.getByRole("button", { name: "Switch", exact: true }).press("Enter");
+  await page.getByRole("button", { name: /^Make “.*” blocking$/ }).press("Enter");
   await expect(page.getByText("1 of 12")).toBeVisible(SLOW);
   await page.getByLabel("Error rate (%)").fill("100");
   await page.getByLabel("Error rate (%)").press("Enter");

@@ -101,7 +101,7 @@ test("without their config server agents use the cache, a change waits, and an a
     .getByText("n1", { exact: true })
     .click();
   await page.getByRole("button", { name: "Suspend" }).click();
-  await expect(stat(page, "Agents on live settings")).toContainText("2 on their cache");
+  await expect(stat(page, "Agents with current config")).toContainText("2 on their cache");
   const interval = page.getByLabel("Time between training tasks");
   await interval.fill("500");
   await interval.press("Enter");

@@ -23,7 +23,7 @@ test("the backend is switched under a lookup storm, and a sick one is replaced",
     await page.getByRole("button", { name, exact: true }).press("Enter");
   await expect(card(page, "Backends")).toContainText("optimised → partitioned", SLOW);
   await expect(card(page, "Test results")).toContainText("0 failed, 0 stale, 0 entries lost", SLOW);
-  await page.getByRole("button", { name: "Make sick" }).click();
+  await page.getByRole("button", { name: "Fail the backend" }).click();
   await expect(card(page, "Backends")).toContainText("it refuses new entries", SLOW);
   await expect(card(page, "Backends").getByText("optimised", { exact: true })).toHaveCount(1, SLOW);
 });

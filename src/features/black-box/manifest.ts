@@ -9,7 +9,7 @@ export const manifest = {
     {
       id: "objective",
       title: "Black-box optimisation",
-      group: "Multi-agent ML",
+      group: "Bring your own",
       summary:
         "Workers on three nodes evaluate an objective function at the points that a study suggests. Compare samplers, kill a worker, or write your own objective with Edit code.",
       keywords: ["search space", "objective", "trials_dataframe", "sampler", "Optuna", "Branin"],

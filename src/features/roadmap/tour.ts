@@ -91,7 +91,7 @@ at 14 s: apply stage 3`,
 export const TOUR: readonly TourStop[] = [
   {
     caption:
-      "From debt to production. At stage 0 the agents learn and all looks well, until something fails. Arrow keys turn, Space plays.",
+      "From debt to production. At stage 0 the agents learn and all looks well, until something fails. Press → for the next stop, and Space to play.",
     stage: 0,
     setup: MIGRATION,
     seconds: 3.5,

@@ -57,7 +57,7 @@ export function treeOfModules(modules: readonly ElixirModule[]): Result<Fields> 
   if (count.error !== undefined) return err(count.error);
   if (unknown.size > 0)
     assumptions.push(
-      `Taken as permanent workers, because their code is not here: ${[...unknown].join(", ")}.`,
+      `The code of these is not here, so they are workers, and permanent unless the list says otherwise: ${[...unknown].join(", ")}.`,
     );
   return ok({ ...root.tree, assumptions });
 }

@@ -1,8 +1,11 @@
 /** Copies a link to the current moment of the run, or the code that embeds it. */
+import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
+import { writeLinkFiles } from "../state/link-files.ts";
 import type { Session } from "../state/session.ts";
+import { defaultAddress } from "../state/session-address.ts";
 import { addNotice, type UiStore } from "../state/ui-store.ts";
-import { LINK_LENGTH_MAX } from "../state/url-state.ts";
+import { LINK_LENGTH_MAX, parseAddress } from "../state/url-state.ts";
 import { formatTime } from "../widgets/format.ts";
 
 const TOO_LONG =
@@ -10,18 +13,31 @@ const TOO_LONG =
 
 export async function copyLink(session: Session, uiStore: UiStore): Promise<void> {
   const hash = session.linkHash();
-  if (hash.length > LINK_LENGTH_MAX) return addNotice(uiStore, "problem", TOO_LONG);
+  // Code and trees make any link long, and are worth it.
+  if (hash.replace(/&file=[^&]*/, "").length > LINK_LENGTH_MAX)
+    return addNotice(uiStore, "problem", TOO_LONG);
   const link = `${location.href.split("#")[0] ?? ""}${hash}`;
   try {
     await navigator.clipboard.writeText(link);
     addNotice(
       uiStore,
       "info",
-      `Link copied. It opens this run at ${formatTime(session.drawTimeUs())}, paused.`,
+      `Link copied. It opens this run at ${formatTime(session.drawTimeUs())}, paused.${fileNote(hash)}`,
     );
   } catch {
     addNotice(uiStore, "problem", `The browser blocked clipboard access. The link is ${link}`);
   }
+}
+
+/** What the recipient of a link with users' files should know. */
+function fileNote(hash: string): string {
+  const { parameters = {} } = parseAddress(hash, [], defaultAddress([])).address;
+  const leftOut = Object.entries(parameters).filter(
+    ([name, value]) => writeLinkFiles({ [name]: value }).length === 0,
+  );
+  const needed = referencesIn(Object.fromEntries(leftOut)).map(fileNameOf);
+  if (needed.length > 0) return ` It does not contain ${needed.join(" or ")}: send that separately.`;
+  return hash.length > LINK_LENGTH_MAX ? " It is long, so some mail and chat apps may truncate it." : "";
 }
 
 export async function copyEmbedCode(session: Session, uiStore: UiStore): Promise<void> {

@@ -200,8 +200,8 @@ export function shortcutFor(press: KeyPress): Shortcut | undefined {
 }
 
 export function togglePlay({ session, runStore }: Pick<ShortcutContext, "session" | "runStore">): void {
-  const isPlaying = runStore.getState().assigns.run?.playing === true;
-  void session.transport({ kind: isPlaying ? "pause" : "play" });
+  const { run } = runStore.getState().assigns;
+  if (run !== undefined) void session.transport({ kind: run.playing ? "pause" : "play" });
 }
 
 export function nextTheme(uiStore: UiStore): void {

@@ -16,7 +16,10 @@ export function obtainFiles(address: Address, uiStore: UiStore, retry: () => voi
   if (missing === undefined) return true;
   const name = fileNameOf(missing);
   const ask = (text: string): void => {
-    const press = (): void => chooseFile((file) => void take(file));
+    const press = (): void => {
+      uiStore.setState(({ notices }) => ({ notices: notices.filter((notice) => notice.text !== text) }));
+      chooseFile((file) => void take(file));
+    };
     addNotice(uiStore, "problem", text, { label: `Choose ${name}…`, press });
   };
   const take = async (file: File | undefined): Promise<void> => {

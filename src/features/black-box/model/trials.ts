@@ -6,7 +6,7 @@ import { bestTrial, readStudy, type StudyTrial } from "../../studies/index.ts";
 import { type Problem, signOf } from "./problem.ts";
 
 export interface TrialReading {
-  /** From 1. */
+  /** From 0, as in Optuna and in the CSV export. */
   readonly number: number;
   readonly state: TrialState;
   readonly value: number | null;
@@ -19,7 +19,7 @@ export function readTrial(
   { number, state, value, place, agent }: StudyTrial,
 ): TrialReading {
   return {
-    number: number + 1,
+    number,
     state,
     value: value === null ? null : signOf(problem) * value,
     point: pointAt(problem.space, place),

@@ -44,7 +44,7 @@ const supervisor = defineSupervisor("objective_sup", (ctx, parameters: Parameter
 
 export function studyOf(problem: Problem): Scenario {
   const announce = (ctx: Context, before: TrialLog, { number, agent, value }: StudyTrial): void => {
-    const trial = { trial: number + 1, worker: agent };
+    const trial = { trial: number, worker: agent };
     if (value === null) {
       ctx.emit("objective.trial_failed", trial);
       return;

@@ -91,7 +91,10 @@ export function SpaceForm({ onStarted }: { readonly onStarted: () => void }): Re
         <Button onPress={() => setRows([...draft.rows, { ...BLANK, name: `x${draft.rows.length + 1}` }])}>
           Add parameter
         </Button>
-        <span>The code is kept under Edit code, where the objective can be any function.</span>
+        <span>
+          The code is kept under Edit code, where the objective can be any function. Choose the sampler under
+          Parameters.
+        </span>
       </div>
     </form>
   );

@@ -124,10 +124,10 @@ function historyOf({ trials, trialsMax, direction }: StudyAssigns): XyData {
     best = better(best, y);
     return { x, y: best };
   });
-  const padding = (high - low) / 20 || 1;
+  const unit = 10 ** Math.floor(Math.log10(high - low || 1));
   return {
     x: { title: "trial", domain: [0, trialsMax] },
-    y: { title: "value", domain: [low - padding, high + padding] },
+    y: { title: "value", domain: [Math.floor(low / unit) * unit, (Math.floor(high / unit) + 1) * unit] },
     series: [
       { id: "best", label: "Best so far", kind: "step", points, colour: "var(--series-1)", widthPx: 2 },
     ],

@@ -37,16 +37,19 @@ async function readFile(file: File): Promise<Result<Tree>> {
 export function ImportCard({ tree, apply }: { readonly tree: Tree; readonly apply: ApplyTree }): ReactNode {
   const [isPasting, setIsPasting] = useState(false);
   const [refusal, setRefusal] = useState<string | undefined>();
+  const buttons = useRef<HTMLDivElement>(null);
   const fileInput = useRef<HTMLInputElement>(null);
   const take = (read: Result<Tree>): void => {
     setRefusal(apply(read));
-    if (read.ok) setIsPasting(false);
+    if (!read.ok) return;
+    buttons.current?.querySelector("button")?.focus();
+    setIsPasting(false);
   };
   const download = (): void =>
     saveFile("tree.json", new Blob([`${JSON.stringify(tree, null, 2)}\n`], { type: "application/json" }));
   return (
     <Card title="Bring your tree">
-      <div className="own-tree-buttons">
+      <div className="own-tree-buttons" ref={buttons}>
         <Button pressed={isPasting} onPress={() => setIsPasting(!isPasting)}>
           Paste Elixir code
         </Button>

@@ -102,10 +102,9 @@ function nodeOf(
   const node = { id: spec.id, parent: parent?.id ?? null, label: spec.id };
   const kind =
     spec.type === "supervisor" ? spec.strategy : spec.restart === "permanent" ? undefined : spec.restart;
-  const noted = (state: string): string => (kind === undefined ? state : `${kind} · ${state}`);
-  if (!running.includes(spec.id)) return { ...node, note: noted("down"), tone: "bad" };
-  if (impact?.restarts.includes(spec.id)) return { ...node, note: noted("would restart"), tone: "preview" };
+  if (!running.includes(spec.id)) return { ...node, note: "down", tone: "bad" };
+  if (impact?.restarts.includes(spec.id)) return { ...node, note: "would restart", tone: "preview" };
   if (parent !== undefined && impact?.stops.includes(spec.id) && impact.outcome !== "application_down")
-    return { ...node, note: noted("would stop"), tone: "preview" };
+    return { ...node, note: "would stop", tone: "preview" };
   return { ...node, note: kind };
 }

@@ -24,5 +24,7 @@ export function whyExpected(checker: string, nodes: readonly Node[]): string | u
   const off = culprits.filter(({ id }) => nodes.some((node) => readWasOff(node, id)));
   const [first] = off;
   if (first === undefined) return undefined;
-  return off.length === 1 ? `flag ${first.id} off` : `${off.length} flags off, such as ${first.id}`;
+  return off.length === 1
+    ? `flag ${first.id} off`
+    : `${off.length} flags off in this run, such as ${first.id}`;
 }

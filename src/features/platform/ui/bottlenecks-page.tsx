@@ -6,6 +6,7 @@ import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
 import type { CallsReading, HotCallReading } from "../calls/read-calls.ts";
 import { counted, NoPlatform, Status } from "./page-elements.tsx";
@@ -19,7 +20,7 @@ function durationColumn<Row>(title: string, widthPx: number, ms: (row: Row) => n
 }
 
 const HOT_CALL_COLUMNS: readonly Column<HotCallReading>[] = [
-  { title: "Hot call", value: ({ number, operation }) => `${number} ${operation}`, widthPx: 208 },
+  { title: "Hot call", value: ({ operation }) => operation, widthPx: 208 },
   {
     title: "Runs as",
     value: ({ isCured, cure }) => (isCured ? cure : "blocking call"),
@@ -29,8 +30,8 @@ const HOT_CALL_COLUMNS: readonly Column<HotCallReading>[] = [
   { title: "Server", value: ({ server }) => server, widthPx: 136 },
   { title: "Blocking", value: ({ blocking }) => blocking.count, numeric: true, widthPx: 88 },
   durationColumn("Blocking p99", 116, ({ blocking }) => blocking.p99Ms),
-  { title: "Fixed", value: ({ cured }) => cured.count, numeric: true, widthPx: 72 },
-  durationColumn("Fixed p99", 96, ({ cured }) => cured.p99Ms),
+  { title: "Non-blocking", value: ({ cured }) => cured.count, numeric: true, widthPx: 116 },
+  durationColumn("Non-blocking p99", 140, ({ cured }) => cured.p99Ms),
   { title: "Mailbox", value: ({ mailbox }) => mailbox, numeric: true, widthPx: 80 },
   durationColumn("Staleness", 96, ({ stalenessMs }) => stalenessMs),
 ];
@@ -70,7 +71,7 @@ function statsOf({ hotCalls, comms, data }: CallsReading): readonly Stat[] {
       tone: data.openBreakers === 0 ? undefined : "warning",
     },
     {
-      label: "Tasks on repeated data",
+      label: "Tasks that reused old data",
       value: formatCount(data.echoedTasks),
       detail: `${formatCount(data.freshTasks)} on fresh data`,
       hint: "An agent whose next load has not arrived trains on its last examples again",
@@ -86,11 +87,18 @@ export function Lens({ assigns, act, params, setParams }: LensProps<"bottlenecks
   return (
     <Page
       label="Bottlenecks"
-      lead="Frequent calls to a single GenServer, counted while they block the caller and once they are fixed. Suspend a server on the Services page to see who waits for it."
+      lead="Frequent calls to a single GenServer, counted while they block the caller and once they no longer do. Suspend a server on the Services page to see who waits for it."
     >
       <StatCards label="Summary" stats={statsOf(assigns.data)} />
       <Card
         title="Hot calls"
+        action={
+          <Button
+            onPress={() =>
+              act({ kind: "switch_flag", target, flag: chosen.id, to: chosen.isCured ? "off" : "on" })
+            }
+          >{`Make “${chosen.operation}” ${chosen.isCured ? "blocking" : "non-blocking"}`}</Button>
+        }
         hint="select one to switch it; staleness is the age of the server's oldest message"
       >
         <Table
@@ -103,20 +111,9 @@ export function Lens({ assigns, act, params, setParams }: LensProps<"bottlenecks
           visibleRowsMax={hotCalls.length}
           empty="No hot calls."
         />
+        <p className="part-hint">{`${chosen.title}. ${chosen.what}`}</p>
       </Card>
       <Grid>
-        <Card title={`${chosen.number} ${chosen.operation}`}>
-          <Form
-            key={chosen.id}
-            label={`Switch ${chosen.number}`}
-            fields={[{ name: "isCured", label: chosen.title, hint: chosen.what, type: "boolean" }]}
-            values={{ isCured: chosen.isCured }}
-            submitLabel="Switch"
-            onSubmit={({ isCured }) =>
-              void act({ kind: "switch_flag", target, flag: chosen.id, to: isCured ? "on" : "off" })
-            }
-          />
-        </Card>
         <Card title="Data service" hint="behind a rate limiter, a circuit breaker and a pool">
           <Form
             label="Data service"

@@ -57,12 +57,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps): ReactNode 
           />
         ))}
       </div>
-      {isCompact ? null : (
-        <p className={isDegraded ? "team-degraded" : undefined}>
-          {health}
-          {services === null ? "" : " OK"}
-        </p>
-      )}
+      {isCompact ? null : <p className={isDegraded ? "team-degraded" : undefined}>{health}</p>}
     </div>
   );
 });

@@ -18,8 +18,12 @@ export function Lens(props: LensProps<"overview">): ReactNode {
   const { assigns, act, select } = props;
   if (assigns.data === null) return <NoPlatform />;
   const { figures, history, nodes, leaderPid, variables, proposal, events, predictions } = assigns.data;
+  const { debt } = assigns.data;
+  const lead =
+    debt &&
+    `Roadmap stage ${debt.stage}, with ${debt.flagsOff} of its fixes off. Their absence shows under faults; see the Roadmap page.`;
   return (
-    <Page label="Overview">
+    <Page label="Overview" {...(lead !== null && { lead })}>
       <div className="overview">
         <Summary figures={figures} trends={history.trends} />
         <ClusterCard {...props} {...{ nodes, leaderPid }} metric={figures.metric} />

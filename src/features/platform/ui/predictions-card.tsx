@@ -15,7 +15,9 @@ export const PredictionsCard = memo(function PredictionsCard(props: {
   const { predictions } = props;
   const { agent, target = null, samples = [] } = predictions ?? {};
   const hint =
-    target === null ? `${agent} on validation samples` : `${target} by ${agent}, above the actual value`;
+    target === null
+      ? `${agent} on validation samples`
+      : `${target}: predicted by ${agent} (top) and actual (bottom)`;
   const link = (
     <button type="button" className="platform-link" onClick={() => openPage("data")}>
       {target === null ? "Use your own data" : "Change the data"}

@@ -15,7 +15,11 @@ type Row = RegistryData["backends"][number];
 type Props = Pick<LensProps<"registry">, "act" | "params" | "setParams"> & { readonly data: RegistryData };
 
 const TONES = { healthy: undefined, degraded: "warning", unhealthy: "bad" } as const;
-const PHASES = { copying: "copying", comparing: "comparing reads", cut_over: "rollback window" } as const;
+const PHASES = {
+  copying: "copying",
+  comparing: "comparing reads",
+  cut_over: "switched, still revertible",
+} as const;
 
 function sum(statuses: readonly RegistryStatus[], pick: (status: RegistryStatus) => number): number {
   return statuses.reduce((total, status) => total + pick(status), 0);
@@ -180,9 +184,11 @@ export function RegistryBackends({ data, act, params, setParams }: Props): React
             }}
           >
             <Button onClick={() => act({ kind: "lookup_storm", target })}>Lookup storm</Button>
-            <Button onClick={() => act({ kind: "clean_up_namespace", target })}>Clean-up</Button>
+            <Button onClick={() => act({ kind: "clean_up_namespace", target })}>
+              Clean up a test namespace
+            </Button>
             <Button onClick={() => act({ kind: isSick ? "cure_registry" : "sicken_registry", target })}>
-              {isSick ? "Cure" : "Make sick"}
+              {isSick ? "Repair the backend" : "Fail the backend"}
             </Button>
           </Form>
         </Card>

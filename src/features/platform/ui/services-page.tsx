@@ -103,7 +103,7 @@ function statsOf({ health, services, config, fallback }: ServicesData): readonly
   return [
     { ...healthStat(health), detail: `${healthyCount(services)} of ${services.length} instances healthy` },
     {
-      label: "Agents on live settings",
+      label: "Agents with current config",
       value: `${live}\u00a0/\u00a0${live + cache + expired}`,
       detail: `${cache} on their cache, ${expired} on defaults`,
       hint: "Without a config server an agent uses its cache until the TTL ends, and then its defaults",

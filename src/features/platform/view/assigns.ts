@@ -32,6 +32,8 @@ export interface OverviewAssigns extends PageAssigns<OverviewData> {
 export interface OverviewData {
   readonly figures: Figures;
   readonly history: History;
+  /** Null while all flags of the roadmap are on. */
+  readonly debt: { readonly stage: number; readonly flagsOff: number } | null;
   /** The consensus server of the Raft leader; null during an election. */
   readonly leaderPid: string | null;
   /** By node name. */

@@ -22,6 +22,7 @@ import {
 } from "../readings/proposals.ts";
 import { type PlatformSample, readMetric, takePlatformSample } from "../readings/sample.ts";
 import { readTeam } from "../readings/team.ts";
+import { readStage } from "../stages/read-stage.ts";
 import type { AgentFigure, ClusterNode, Figures, OverviewData, StoredEventRow } from "./assigns.ts";
 import { readHistory } from "./history.ts";
 import { messageClassOf } from "./message-class.ts";
@@ -56,7 +57,10 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   const agents = readAgents(nodes);
   const health = readHealth(nodes);
   const proposal = shownProposal(nodes, nowUs);
+  const { stage = 0, flags = {} } = readStage(nodes) ?? {};
+  const flagsOff = Object.values(flags).filter((isOn) => !isOn).length;
   return {
+    debt: flagsOff === 0 ? null : { stage, flagsOff },
     figures: figuresOf(run, agents, health),
     history: readHistory(run, OPTIMISED),
     leaderPid: readLeader(nodes)?.process.pid.toString() ?? null,

@@ -15,7 +15,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     title: "Distributed supervision",
     method:
       "A node is down for 6.5 s. Agents that run nowhere before or after its return are counted, and so are any that ever run twice.",
-    unit: "agents",
+    unit: "agents lost or duplicated",
     target: { comparison: "=", value: 0 },
     flags: ["distributed_supervision"],
     experiment: nodeLoss,
@@ -33,7 +33,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     title: "Coordination health monitoring",
     method:
       "Three votes run with one node four times slower, then two participants hang. The value is the time until both are suspected; a false alarm fails it.",
-    unit: "ms",
+    unit: "ms to detect",
     target: { comparison: "<", value: 2_500 },
     flags: ["coordination_health"],
     experiment: silentParticipants,
@@ -51,7 +51,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     title: "One trace from proposal to update",
     method:
       "Two proposals are put to the vote. Stored votes, decisions, versions and updates whose parent is not a proposal's opening event are counted.",
-    unit: "events",
+    unit: "events without a parent",
     target: { comparison: "=", value: 0 },
     flags: ["coordination_tracing"],
     experiment: workflow,
@@ -100,7 +100,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     title: "Real-time workflow metrics",
     method:
       "The longest time from a counted vote until it is in the metrics, which are read at each whole second as the charts read them.",
-    unit: "ms",
+    unit: "ms of lag",
     target: { comparison: "<", value: 1_000 },
     flags: ["workflow_metrics"],
     experiment: workflow,
@@ -114,7 +114,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     title: "Automated alerts",
     method:
       "An alert server is killed, and then a service on its node hangs for 4 s. The value is the time to the alert, which must fire once and resolve by itself.",
-    unit: "ms",
+    unit: "ms to alert",
     target: { comparison: "<", value: 3_000 },
     flags: ["alerting", "supervised_alert_loop"],
     experiment: hungService,
@@ -148,7 +148,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     title: "Automatic recovery",
     method:
       "A node, an agent, Raft and three monitors fail in turn. The share of faults after which health is 100% and every agent runs within 4 s.",
-    unit: "%",
+    unit: "% of faults",
     target: { comparison: "=", value: 100 },
     flags: ["supervised_health_loop", "supervised_dependency_loop", "supervised_alert_loop"],
     experiment: faultSeries,
@@ -163,7 +163,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     title: "Graceful degradation",
     method:
       "Eleven services are suspended in turn on all nodes, for 1 s each. The value is the training rate in the worst second, against the second before the first.",
-    unit: "%",
+    unit: "% of the training rate",
     target: { comparison: ">=", value: 75 },
     flags: [],
     experiment: serviceOutages,
@@ -181,7 +181,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     title: "Observability",
     method:
       "The share of facts on the dashboard (proposals, votes, versions, updates, agents' starts and accuracy) that lead to a stored event.",
-    unit: "%",
+    unit: "% traceable",
     target: { comparison: "=", value: 100 },
     flags: ["coordination_tracing"],
     experiment: workflow,

@@ -49,7 +49,7 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
       "The monitors' starter crashes on n1, and six monitoring and coordination servers of n2 are killed. Each must be back within 250 ms and run on every node.",
     phase: 1,
     kind: "simulated",
-    unit: "%",
+    unit: "% restarted",
     target: { comparison: "=", value: 100 },
     flags: MONITOR_FLAGS,
     experiment: monitorKills,

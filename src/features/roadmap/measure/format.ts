@@ -3,9 +3,9 @@
 import type { Criterion } from "../criteria/criterion.ts";
 
 export function formatValue(value: number | null, unit: string): string {
-  if (value === null) return "no value";
+  if (value === null) return "(not observed)";
   const rounded = Math.abs(value) >= 1 ? Number(value.toFixed(2)) : Number(value.toPrecision(2));
-  return unit === "%" ? `${rounded}%` : `${rounded} ${unit}`.trimEnd();
+  return unit.startsWith("%") ? `${rounded}${unit}` : `${rounded} ${unit}`.trimEnd();
 }
 
 export function formatTarget({ target, unit }: Pick<Criterion, "target" | "unit">): string {

@@ -45,7 +45,7 @@ function Rows({ row, onCompare }: { readonly row: CriterionRow } & Pick<TablePro
             {row.title}
           </button>
         </th>
-        <td data-label="Target">{row.target.replace(">=", "≥").replace("<=", "≤")}</td>
+        <td data-label="Target">{row.target.replace(/^= /, "").replace(">=", "≥").replace("<=", "≤")}</td>
         <Value label="Before" cell={row.before} />
         <Value label="After" cell={row.after} />
         <td>

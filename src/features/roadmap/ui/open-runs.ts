@@ -3,11 +3,12 @@
 import type { ComparisonActions } from "../../../web/compare/use-comparison.ts";
 import type { LensId } from "../../../web/pages/index.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
-import { runStore } from "../../../web/state/hooks.ts";
+import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
+import { addNotice } from "../../../web/state/ui-store.ts";
 import { type Address, writeAddress } from "../../../web/state/url-state.ts";
 import { beginTalk } from "../../../web/teach/talk.ts";
-import type { RoadmapAssigns, ShownRun } from "../view/assigns.ts";
+import type { CriterionRow, RoadmapAssigns, ShownRun } from "../view/assigns.ts";
 
 /** Seed 1 is the first sample of every criterion. */
 function addressOf({ parameters, inputs, atUs, page }: ShownRun): Address {
@@ -28,14 +29,23 @@ function addressOf({ parameters, inputs, atUs, page }: ShownRun): Address {
 export async function openPairedRuns(
   session: Session,
   comparison: ComparisonActions,
-  shown: ShownRun,
+  { shown, title, method }: CriterionRow,
   stageOfB: number,
 ): Promise<void> {
+  const before = session.linkHash();
   comparison.stop();
   if (!(await session.openLink(addressOf(shown), false))) return;
   // Started first, because the panel's form begins with the variation that is being compared.
   const started = comparison.start({ kind: "parameter", name: "stage", value: stageOfB });
   compareStore.setState({ isOpen: true, isSideBySide: true });
+  const stages = `A is stage ${shown.parameters["stage"]} and B is stage ${stageOfB}`;
+  addNotice(uiStore, "info", `${title}: ${stages}. ${method}`, {
+    label: "Back to my run",
+    press: () => {
+      comparison.stop();
+      location.assign(before);
+    },
+  });
   await started;
 }
 

@@ -57,7 +57,7 @@ export function Lens({ assigns, act }: LensProps<"roadmap">): ReactNode {
               label={title}
               rows={report.rows.filter((row) => row.phase === phase)}
               stages={measurement}
-              onCompare={({ shown }) => void openPairedRuns(session, comparison, shown, measurement.after)}
+              onCompare={(row) => void openPairedRuns(session, comparison, row, measurement.after)}
             />
           </Card>
         );
