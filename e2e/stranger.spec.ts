@@ -60,9 +60,8 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   await lesson.getByRole("button", { name: "Show the result now" }).click();
   const writers = lesson.getByRole("region", { name: /Which servers commit/ });
   await expect(writers.getByText("Not quite")).toBeVisible();
-  const wait = lesson.getByRole("region", { name: /How long after/ });
-  // This answer is measured over many seeds.
-  await expect(wait.getByText(/\d\sms too high/)).toBeVisible({ timeout: 200_000 });
+  const wait = lesson.getByRole("region", { name: /how long after/ });
+  await expect(wait.getByText(/\d\sms too high/)).toBeVisible();
   await expect(lesson.getByText(/“The leader decides.”/)).toBeVisible();
   await expect(lesson.getByText(/Measuring in background workers/)).toBeHidden({ timeout: 200_000 });
 
