@@ -131,7 +131,7 @@ function textOf({ sampler, trials, a, b, c, rows, costs }: ReturnType<typeof rep
   const lower = rows.filter(({ ours, optuna }) => (ours[0] as number) < (optuna[0] as number)).length;
   lines.push(
     `  our median is below Optuna's on ${lower} of ${rows.length} objectives after ${trials[0]} trials`,
-    `  A beats random search: ${verdict(a)}; B matches Optuna's regret: ${verdict(b)}; C matches its speed: ${verdict(c)}`,
+    `  A beats random search: ${verdict(a)}; B matches Optuna's regret: ${verdict(b)}; C matches its speed: ${costs.length === 0 ? "not compared" : verdict(c)}`,
     "",
   );
   return lines.join("\n");
