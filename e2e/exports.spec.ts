@@ -89,7 +89,7 @@ test("the replay page opens from a file, asks nothing of any network, and moves 
 });
 
 for (const lens of ["stage", "density", "telemetry"] as const) {
-  test(`a picture of the ${lens} lens is one that a browser decodes, with something on it`, async ({
+  test(`a picture of the ${lens} page is one that a browser decodes, with something on it`, async ({
     page,
   }, info) => {
     test.setTimeout(240_000);
@@ -99,7 +99,7 @@ for (const lens of ["stage", "density", "telemetry"] as const) {
     const box = await page.locator(".lens-room").boundingBox();
     for (const ending of ["PNG", "SVG"] as const) {
       const path = info.outputPath(`${lens}.${ending.toLowerCase()}`);
-      await exportFrom(page, new RegExp(`^Picture, ${ending}`), path);
+      await exportFrom(page, new RegExp(`^Image, ${ending}`), path);
       const type = ending === "PNG" ? "image/png" : "image/svg+xml";
       const address = `data:${type};base64,${readFileSync(path).toString("base64")}`;
       const seen = await page.evaluate(decode, address);
