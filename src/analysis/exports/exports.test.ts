@@ -54,7 +54,9 @@ describe("the catalogue", () => {
     expect(new Set(ids).size).toBe(ids.length);
     expect(new Set(EXPORTS.map(({ ending }) => ending)).size).toBe(ids.length);
     const missing = findExport("pdf");
-    expect(missing.ok ? "" : missing.error).toBe(`there is no format "pdf"; known: ${ids.join(", ")}`);
+    expect(missing.ok ? "" : missing.error).toBe(
+      `there is no format "pdf"; known: ${ids.join(", ")}, trials-csv`,
+    );
   });
 
   test("names the file after the run", () => {

@@ -184,9 +184,7 @@ export function RegistryBackends({ data, act, params, setParams }: Props): React
             }}
           >
             <Button onClick={() => act({ kind: "lookup_storm", target })}>Lookup storm</Button>
-            <Button onClick={() => act({ kind: "clean_up_namespace", target })}>
-              Clean up a test namespace
-            </Button>
+            <Button onClick={() => act({ kind: "clean_up_namespace", target })}>Test clean-up</Button>
             <Button onClick={() => act({ kind: isSick ? "cure_registry" : "sicken_registry", target })}>
               {isSick ? "Repair the backend" : "Fail the backend"}
             </Button>

@@ -14,6 +14,7 @@ interface BarPlotProps {
 }
 
 const LABELLED_MAX = 6;
+const CHARACTER_PX = 8;
 
 /** Wraps the labels to two lines, where recharts would leave out those that collide. */
 function everyLabel(barWidth: number): Pick<XAxisProps, "interval" | "height" | "tick"> {
@@ -21,14 +22,12 @@ function everyLabel(barWidth: number): Pick<XAxisProps, "interval" | "height" | 
 }
 
 export const BarPlot = memo(function BarPlot({ bars, unit, width, height }: BarPlotProps): ReactNode {
+  const labelWidth = CHARACTER_PX * Math.max(...bars.map(({ label }) => label.length));
+  const isCrowded = bars.length <= LABELLED_MAX && labelWidth > (0.8 * width) / bars.length;
   return (
     <BarChart {...CHART} {...{ width, height }} data={bars}>
       <CartesianGrid {...GRID} />
-      <XAxis
-        {...X_AXIS}
-        dataKey="label"
-        {...(bars.length <= LABELLED_MAX && everyLabel(width / bars.length))}
-      />
+      <XAxis {...X_AXIS} dataKey="label" {...(isCrowded && everyLabel(width / bars.length))} />
       <YAxis {...Y_AXIS} niceTicks="snap125" tickFormatter={tickText} />
       <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
         {unit}
