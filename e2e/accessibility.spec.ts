@@ -71,6 +71,8 @@ for (const [name, [address, sign]] of Object.entries(PAGES))
   test(`${name}: axe finds nothing in either theme, and targets are 24 px and more`, async ({ page }) => {
     await openPage(page, address);
     await expect(page.getByText(sign).filter({ visible: true }).first()).toBeVisible();
+    // The bar that holds the title of an embedded or presented run is loaded on demand.
+    await expect(page.getByRole("heading", { level: 1 }).first()).toBeAttached();
     // On a wall it is light for everybody.
     expect(await findingsInThemes(page, address.includes("present") ? ["light"] : undefined)).toEqual([]);
     expect(await smallTargets(page, TARGET_PX, LINE)).toEqual([]);

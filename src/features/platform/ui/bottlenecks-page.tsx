@@ -30,8 +30,8 @@ const HOT_CALL_COLUMNS: readonly Column<HotCallReading>[] = [
   { title: "Server", value: ({ server }) => server, widthPx: 136 },
   { title: "Blocking", value: ({ blocking }) => blocking.count, numeric: true, widthPx: 88 },
   durationColumn("Blocking p99", 116, ({ blocking }) => blocking.p99Ms),
-  { title: "Non-blocking", value: ({ cured }) => cured.count, numeric: true, widthPx: 116 },
-  durationColumn("Non-blocking p99", 140, ({ cured }) => cured.p99Ms),
+  { title: "Async", value: ({ cured }) => cured.count, numeric: true, widthPx: 72 },
+  durationColumn("Async p99", 96, ({ cured }) => cured.p99Ms),
   { title: "Mailbox", value: ({ mailbox }) => mailbox, numeric: true, widthPx: 80 },
   durationColumn("Staleness", 96, ({ stalenessMs }) => stalenessMs),
 ];
