@@ -17,6 +17,8 @@ async function openTable(page: Page, query: string): Promise<void> {
 /** Moves the lens to a row as a person does: a press on its name. */
 async function lookAt(page: Page, id: string): Promise<void> {
   await row(page, id).locator(".tree-label").click();
+  // The inspector opens and moves the rows, and a row under the pointer would take over the preview.
+  await page.mouse.move(0, 0);
   await expect(page.locator(".detail-toggle b")).toHaveText(id.split("/").at(-1) ?? "");
 }
 

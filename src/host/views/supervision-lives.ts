@@ -42,6 +42,8 @@ export class Lives {
   readonly #numbered = new Map<string, number>();
   #unplaced: Life[] = [];
   #living = new Set<Life>();
+  /** A supervisor looks like a root while its parent is still starting. The rows below such a one are wrong. */
+  hasFalseRoot = false;
 
   of(row: string): RowLives | undefined {
     return this.#byRow.get(row);
@@ -85,6 +87,7 @@ export class Lives {
     };
     const life: Life = { ...facts, name, incarnation, ...end };
     this.#byPid.set(facts.pid.toString(), life);
+    if (this.#roots.has(facts.pid.toString())) this.hasFalseRoot = true;
     this.#unplaced.push(life);
     this.#living.add(life);
   }

@@ -33,13 +33,16 @@ export function createSupervisionView(): LiveView<"supervision"> {
   return {
     name: "supervision",
     render(run, _driving, params) {
+      const assigns = render(run, known, params);
+      if (!known.history.lives.hasFalseRoot) return assigns;
+      known.history = new SupervisionHistory();
       return render(run, known, params);
     },
   };
 }
 
 interface Known {
-  readonly history: SupervisionHistory;
+  history: SupervisionHistory;
   /** Of each big node, with the births and the number of processes they were found at. */
   readonly orphans: Map<Node, { readonly at: string; readonly pids: readonly string[] }>;
 }
