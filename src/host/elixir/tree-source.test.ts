@@ -94,3 +94,7 @@ test("code that would expand without end is cut off", () => {
   const doubling = `a = [A]\n${"a = a ++ a\n".repeat(100)}children = [B] ++ f()\ndef f, do: f() ++ f()`;
   expect(() => read(doubling)).not.toThrow();
 });
+
+test("JSON may come in a code fence too", () => {
+  expect(read('```json\r\n{"children": []}\r\n```\r\n')).toEqual({ children: [] });
+});

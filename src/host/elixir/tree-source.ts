@@ -10,7 +10,8 @@ const CODE_LENGTH_MAX = 200_000;
 const FENCE = /^[ \t]*```\w*[ \t]*$/gm;
 
 export function treeJsonOf(text: string): Result<string> {
-  if (/^\s*\{\s*["}]/.test(text)) return ok(text);
+  const unfenced = text.replace(FENCE, "");
+  if (/^\s*\{\s*["}]/.test(unfenced)) return ok(unfenced);
   if (text.trim() === "") return err("there is no code to import");
   if (text.length > CODE_LENGTH_MAX) return err(`Elixir code may have at most ${CODE_LENGTH_MAX / 1_000} kB`);
   const code = normaliseText(text).replace(FENCE, "");
