@@ -1,6 +1,6 @@
 /** One bar per category. */
 import { memo, type ReactNode } from "react";
-import { Bar, BarChart, CartesianGrid, Tooltip, XAxis, type XAxisProps, YAxis } from "recharts";
+import { Bar, BarChart, CartesianGrid, Tooltip, XAxis, YAxis } from "recharts";
 import { formatNumber } from "../../widgets/format.ts";
 import type { BarDatum } from "../chart-types.ts";
 import { CHART, GRID, LABEL, TOOLTIP, X_AXIS, Y_AXIS } from "./style.ts";
@@ -16,10 +16,8 @@ interface BarPlotProps {
 const LABELLED_MAX = 6;
 const CHARACTER_PX = 8;
 
-/** Wraps the labels to two lines, where recharts would leave out those that collide. */
-function everyLabel(barWidth: number): Pick<XAxisProps, "interval" | "height" | "tick"> {
-  return { interval: 0, height: 36, tick: { ...X_AXIS.tick, width: 0.8 * barWidth } };
-}
+/** Slants the labels, where recharts would leave out those that collide. */
+const SLANTED = { interval: 0, height: 58, angle: -35, textAnchor: "end" } as const;
 
 export const BarPlot = memo(function BarPlot({ bars, unit, width, height }: BarPlotProps): ReactNode {
   const labelWidth = CHARACTER_PX * Math.max(...bars.map(({ label }) => label.length));
@@ -27,7 +25,7 @@ export const BarPlot = memo(function BarPlot({ bars, unit, width, height }: BarP
   return (
     <BarChart {...CHART} {...{ width, height }} data={bars}>
       <CartesianGrid {...GRID} />
-      <XAxis {...X_AXIS} dataKey="label" {...(isCrowded && everyLabel(width / bars.length))} />
+      <XAxis {...X_AXIS} dataKey="label" {...(isCrowded && SLANTED)} />
       <YAxis {...Y_AXIS} niceTicks="snap125" tickFormatter={tickText} />
       <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
         {unit}
