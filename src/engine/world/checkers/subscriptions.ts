@@ -50,8 +50,11 @@ interface Round {
 
 const BITS_MAX = 31;
 
-/** Sets of `Post`s are represented as bit masks. */
+type OfCheckers = readonly (readonly Subscription[] | undefined)[];
+
+/** Sets of `Post`s are represented as bit masks. The detectors whose bits do not fit go into a second `Subscriptions`. */
 export class Subscriptions {
+  private readonly overflow: Subscriptions | undefined;
   /** Each checker's subscription mask; undefined for a checker that runs after every event. */
   private readonly masks: readonly (number | undefined)[];
   private readonly posts: readonly Post[];
@@ -67,9 +70,13 @@ export class Subscriptions {
   /** The detectors that currently hold a change. */
   private finders = 0;
 
-  constructor(ofCheckers: readonly (readonly Subscription[] | undefined)[], nodes: readonly Node[]) {
-    const posts = postsOf(ofCheckers.flatMap((subscriptions) => subscriptions ?? []));
+  constructor(all: OfCheckers, nodes: readonly Node[]) {
+    const posts = postsOf(all.flatMap((subscriptions) => subscriptions ?? []));
     const detectors = posts.map(({ detector }) => detector);
+    const fits = ({ detector }: Subscription): boolean => detectors.includes(detector);
+    const ofCheckers = all.map((subscriptions) => subscriptions?.filter(fits));
+    const rest = all.map((subscriptions) => subscriptions?.filter((one) => !fits(one)) ?? []);
+    this.overflow = rest.some(({ length }) => length > 0) ? new Subscriptions(rest, nodes) : undefined;
     const bitsOf = ({ detector, changeBits }: Subscription): number =>
       changeBits << (posts[detectors.indexOf(detector)] as Post).shift;
     const those = (is: (after: Occasion) => unknown): number =>
@@ -93,6 +100,16 @@ export class Subscriptions {
 
   /** The indices of the checkers to run for the latest event in `node`. Call once per event. */
   concernedBy(node: Node): readonly number[] {
+    if (this.overflow === undefined) return this.ownConcernedBy(node);
+    // A checker may be run for one half's change, and must not find an old one in the other half.
+    this.clearChanges();
+    this.overflow.clearChanges();
+    const own = this.ownConcernedBy(node);
+    const further = this.overflow.concernedBy(node);
+    return further.length === 0 ? own : [...new Set([...own, ...further])].sort((a, b) => a - b);
+  }
+
+  private ownConcernedBy(node: Node): readonly number[] {
     const { ran, dirtyProcesses } = node;
     const round = this.rounds[node.index] as Round;
     let asked = ran === undefined ? 0 : this.ofTurn | this.ofServer(ran.name);
@@ -112,11 +129,16 @@ export class Subscriptions {
   /** Call after the world is restored to another moment. */
   reset(): void {
     for (const round of this.rounds) round.count = -1;
+    this.overflow?.reset();
+  }
+
+  private clearChanges(): void {
+    for (; this.finders !== 0; this.finders &= this.finders - 1)
+      this.firstOf(this.finders).detector.change = undefined;
   }
 
   private ask(asked: number, node: Node, round: Round): readonly number[] {
-    for (; this.finders !== 0; this.finders &= this.finders - 1)
-      this.firstOf(this.finders).detector.change = undefined;
+    this.clearChanges();
     let open = 0;
     for (let left = asked; left !== 0; left &= left - 1) {
       const post = this.firstOf(left);
@@ -159,15 +181,17 @@ function isAtRest({ arrivals, ready }: Node): boolean {
   return arrivals.length === 0 && ready.length === 0;
 }
 
+/** As many of the detectors as have room for their bits. */
 function postsOf(subscriptions: readonly Subscription[]): readonly Post[] {
   const wanted = new Map<ChangeDetector, number>();
   for (const { detector, changeBits } of subscriptions)
     wanted.set(detector, (wanted.get(detector) ?? 0) | changeBits);
   let bits = 0;
-  return Array.from(wanted, ([detector, changeBits]) => {
+  return Array.from(wanted).flatMap(([detector, changeBits]) => {
     const shift = bits;
-    bits += 32 - Math.clz32(changeBits);
-    assert(bits <= BITS_MAX, `checkers of one scenario wait for at most ${BITS_MAX} change bits`);
-    return { detector, changeBits, shift };
+    const width = 32 - Math.clz32(changeBits);
+    assert(width <= BITS_MAX, `a change detector has at most ${BITS_MAX} bits`);
+    bits += width;
+    return bits <= BITS_MAX ? [{ detector, changeBits, shift }] : [];
   });
 }
