@@ -12,6 +12,11 @@ export const workerChunks = [
   { name: "engine", tags: ["$initial"], test: /\/src\/(?!host\/sim\.worker)/ },
   // What nearly every scenario is made of.
   { name: "runtime", test: /\/src\/engine\/(base|kernel|otp|world\/checkers)\// },
+  // What the default scenario needs for its first event.
+  {
+    name: "services",
+    test: /\/src\/platform\/(foundation|mabeam\/(agents|checkers|comms|coordination|learning|variables))\//,
+  },
   { name: "inspector", test: /\/src\/host\/views\/(inspect|why-)/ },
   // Wanted by pool workers only.
   { name: "experiments", test: /\/src\/analysis\/(campaign|experiments|lessons|compare)\// },
