@@ -3,6 +3,9 @@
 /** What a scenario is about: the menu shows those of one subject together. */
 export type ScenarioGroup =
   | "Multi-agent ML"
+  | "Agent coordination"
+  | "Training to serving"
+  | "Operations"
   | "OTP and supervision"
   | "Raft consensus"
   | "Distributed systems"

@@ -14,6 +14,7 @@ import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import type { VariablesState } from "../../../platform/mabeam/variables/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import { backupsOf } from "../model/replicas.ts";
+import { roleOf } from "../model/role.ts";
 import { MODELS, mergeModels, startTask } from "../model/training.ts";
 import { LOAD_TIMEOUT_US } from "./data-service.ts";
 import { hotCall, type Operation, recordHotCall } from "./hot-call.ts";
@@ -61,6 +62,7 @@ export function* shareTask(ctx: Context, state: AgentState): Blocking<AgentState
   const { learnt, settings } = state;
   if (learnt.tasks % settings.replicateEveryTasks === 0)
     yield* hotCall(ctx, NOTIFY, [backupsOf(ctx), ["put", learnt]]);
+  if (roleOf(ctx).mayShare?.(ctx, state) === false) return state;
   const view = yield* hotCall(ctx, READ_VARIABLES, null);
   const peer = view.ok ? choosePeer(ctx, state, view.value) : undefined;
   if (peer === undefined) return state;

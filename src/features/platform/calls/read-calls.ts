@@ -13,6 +13,7 @@ import {
 import { COMMS, type HubState, REQUEST_DURATION } from "../../../platform/mabeam/comms/index.ts";
 import { readServerState } from "../readings/team.ts";
 import { HOT_CALLS, type HotCall } from "../stages/call-flags.ts";
+import { SESSION_HOT_CALLS } from "../stages/session-call-flags.ts";
 import { DATA_ERROR_PERCENT, DATA_LATENCY_MS, DATA_POOL, DATA_SERVICE, USUAL_LATENCY_MS } from "./names.ts";
 import { HOT_CALL_LATENCY, TASKS_BY_DATA } from "./wiring.ts";
 
@@ -76,9 +77,11 @@ export function readCalls(all: readonly Node[]): CallsReading {
     latencyOf(latencies.find(({ labels }) => labels["call"] === call && labels["mode"] === mode));
   const tasks = (data: string): number =>
     series(TASKS_BY_DATA.id).find(({ labels }) => labels["data"] === data)?.count ?? 0;
+  const isInRun = ({ id, server }: HotCall): boolean =>
+    !SESSION_HOT_CALLS.some((call) => call.id === id) || all[0]?.code.get(server) !== undefined;
   const hub = (node: Node) => readServerState<HubState>(node, COMMS);
   return {
-    hotCalls: HOT_CALLS.map((call) => ({
+    hotCalls: HOT_CALLS.filter(isInRun).map((call) => ({
       ...call,
       ...readBacklog(nodes, call.server),
       isCured: flag(call.id) !== false,

@@ -48,6 +48,8 @@ export type Checkpoint = SavedAgent & {
   readonly restarts: number;
   /** In the final checkpoint of an agent that was shut down in order: its node. */
   readonly stoppedOn: number | null;
+  /** What the agent's role keeps across restarts; see `role.ts`. */
+  readonly role?: Term;
 };
 
 /** What an agent measured for its vote: mean validation loss in nats after training with each value. */
@@ -76,6 +78,7 @@ export type JobResult =
   | { readonly kind: "validation"; readonly report: { readonly [field: string]: Term } }
   | { readonly kind: "vote"; readonly proposal: Proposal; readonly comparison: Comparison | string }
   | TrialResult
+  | { readonly kind: "role"; readonly message: Term }
   | { readonly kind: "turn"; readonly holder: Term };
 
 export type AgentState = LearnerState & {
@@ -97,6 +100,8 @@ export type AgentState = LearnerState & {
   readonly client: ConfigClient;
   readonly events: EventBuffer;
   readonly comms: CommsClient;
+  /** What the agent's role keeps while this process lives. */
+  readonly role?: Term;
   readonly data: {
     /** For how many tasks examples are loaded. The last task's are kept until more arrive. */
     readonly tasks: number;

@@ -57,6 +57,7 @@ import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
 import { selectModel } from "./model-selection.ts";
 import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
 import { newestCheckpoint, replicateFinal } from "./replicas.ts";
+import { roleOf } from "./role.ts";
 import { desiredStatus, rosterTopic } from "./roster-server.ts";
 import { finishTrial, retryLater, SEARCH_STEPS, startTrial } from "./search.ts";
 import { refreshSettings } from "./settings.ts";
@@ -106,7 +107,8 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     restarts,
   });
   subscribeTo(ctx, rosterTopic(spec.id));
-  return started(followRoster(ctx, prefetch(ctx, retryLater(ctx, announced)), desiredStatus(ctx, spec.id)));
+  const ready = followRoster(ctx, prefetch(ctx, retryLater(ctx, announced)), desiredStatus(ctx, spec.id));
+  return started(roleOf(ctx).onStart?.(ctx, ready) ?? ready);
 }
 
 function* firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: number): Blocking<Checkpoint> {
@@ -135,6 +137,8 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
       return requestTrial(ctx, state);
     default:
   }
+  const played = roleOf(ctx).onMessage?.(ctx, message, state);
+  if (played !== undefined) return played;
   const client = handleConfigMessage(ctx, state.client, message);
   if (client !== undefined) return { ...state, client };
   const result = takeResult(ctx, state.comms, message);
@@ -157,6 +161,9 @@ function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentSta
       return finishVote(ctx, state, result);
     case "trial":
       return finishTrial(ctx, state, result);
+    case "role":
+      ctx.send(ctx.self, result.message);
+      return state;
     case "turn":
       endTurn(ctx, result.holder);
       return state;
@@ -213,8 +220,11 @@ function finishVote(
   const { id, number, changes } = proposal;
   const measured = evaluationOf(id, comparison);
   const voter = { agent: state.spec.id, proposal, evaluation: measured[0] };
-  const judgement = withPolicy(ctx, judgementOf(comparison), voter);
-  const voted = castVote(ctx, state, proposal, () => judgement);
+  const own = withPolicy(ctx, judgementOf(comparison), voter);
+  const ballot = { proposal, decision: own.decision, ...(measured[0] && { evaluation: measured[0] }) };
+  const { agent = state, ...revised } = roleOf(ctx).beforeVote?.(ctx, state, ballot) ?? {};
+  const judgement = { ...own, ...revised };
+  const voted = castVote(ctx, agent, proposal, () => judgement);
   const next = { ...voted, evaluations: [...state.evaluations, ...measured].slice(-VOTES_KEPT) };
   const wanted = changes.map(({ variable, value }) => ({ variable, value }));
   const data = { proposal: id, number, changes: wanted, ...judgement, ...measured[0] };

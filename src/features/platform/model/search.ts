@@ -28,6 +28,7 @@ import type { AgentState, Candidate, TrialResult } from "./agent-state.ts";
 import { MAX_LEARNING_RATE } from "./hyperparameters.ts";
 import { queueJob } from "./jobs.ts";
 import { publishAsAgent } from "./publish.ts";
+import { roleOf } from "./role.ts";
 
 /** Momentum m averages over 1 / (1 − m) steps; this multiplies that horizon. */
 function scaleHorizon(momentum: number, factor: number): number {
@@ -53,11 +54,13 @@ const EAGER_TASKS = 4;
 const PROPOSAL_MARGINS = 1.5;
 
 /** Begins a trial, if this is a good moment for one. */
-export function startTrial(ctx: Context, state: AgentState): AgentState {
+export function startTrial(ctx: Context, before: AgentState): AgentState {
   const view = localView(ctx);
-  const options = optionsOf(state);
-  if (state.isSuspended || options === undefined || !isQuiet(view, state)) return retryLater(ctx, state);
-  const candidate = candidateOf(view, state.trials.factor);
+  const options = optionsOf(before);
+  if (before.isSuspended || options === undefined || !isQuiet(view, before)) return retryLater(ctx, before);
+  const next = candidateOf(view, before.trials.factor);
+  const chosen = next && roleOf(ctx).beforeTrial?.(ctx, before, next);
+  const { agent: state, candidate } = chosen ?? { agent: before, candidate: next };
   const proposed = candidate && optionsWith(options, candidate.variable, candidate.value);
   if (candidate === undefined || proposed === undefined) return failed(ctx, state);
   const comparison = compareUntimed(ctx, state, options, proposed);
@@ -66,7 +69,8 @@ export function startTrial(ctx: Context, state: AgentState): AgentState {
   return queueJob(ctx, state, comparison.flops, result);
 }
 
-export function finishTrial(ctx: Context, state: AgentState, result: TrialResult): AgentState {
+export function finishTrial(ctx: Context, before: AgentState, result: TrialResult): AgentState {
+  const state = roleOf(ctx).afterTrial?.(ctx, before, result) ?? before;
   const { candidate, comparison } = result;
   const { variable, value } = candidate;
   const proposer = state.spec.id;

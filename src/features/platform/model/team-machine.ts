@@ -31,6 +31,8 @@ export interface TeamLayout {
   readonly nodes: number;
   readonly agentsPerNode: number;
   readonly childFor: (member: Member) => ClusterChild;
+  /** Of a scenario that extends the platform. Each keeps its state under its name. */
+  readonly machines: readonly StateMachine<Term>[];
 }
 
 /** The machine and its variants with a seeded bug, under the names of the variables machines that they extend. */
@@ -44,6 +46,8 @@ export function createTeamMachines(layout: TeamLayout): readonly Module[] {
       apply(state, entry) {
         if (isTagged(entry.command, PLACEMENT)) return applyPlacement(state, entry);
         if (isTagged(entry.command, ROSTER)) return applyLifecycle(layout, state, entry);
+        const added = layout.machines.find(({ name }) => isTagged(entry.command, name));
+        if (added !== undefined) return applyAdded(added, state, entry);
         // The variables machine copies the fields that it does not know.
         return noteRefusal(variables.apply(state, entry) as Applied<TeamState>, entry);
       },
@@ -75,11 +79,18 @@ function memoized(machine: StateMachine<TeamState>): StateMachine<TeamState> {
   };
 }
 
-function initialTeam({ nodes, agentsPerNode, childFor }: TeamLayout): TeamState {
+function initialTeam({ nodes, agentsPerNode, childFor, machines }: TeamLayout): TeamState {
   const roster = Array.from({ length: nodes * agentsPerNode }, (_, index): Member => {
     return { agent: agentName(index), index, home: Math.floor(index / agentsPerNode), desired: "running" };
   });
-  return { ...NO_VARIABLES, roster, refused: [], placement: initialPlacements(roster.map(childFor), nodes) };
+  const placement = initialPlacements(roster.map(childFor), nodes);
+  const added = Object.fromEntries(machines.map(({ name, initial }) => [name, initial]));
+  return { ...NO_VARIABLES, roster, refused: [], placement, ...added };
+}
+
+function applyAdded(machine: StateMachine<Term>, state: TeamState, entry: AppliedEntry): Applied<TeamState> {
+  const applied = machine.apply((state as unknown as Record<string, Term>)[machine.name] as Term, entry);
+  return { ...applied, state: { ...state, [machine.name]: applied.state } };
 }
 
 const REFUSED_KEPT = 50;

@@ -19,6 +19,7 @@ import {
 } from "../../../platform/mabeam/learning/index.ts";
 import type { AgentState, Track } from "./agent-state.ts";
 import { queueJob } from "./jobs.ts";
+import { roleOf } from "./role.ts";
 import { validationPauseUs } from "./settings.ts";
 
 /** Computes a task. Its outcome counts when its virtual time has passed; see `finishTask`. */
@@ -26,6 +27,7 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
   const options = optionsOf(state);
   if (state.isSuspended || state.training !== null || options === undefined || state.data.tasks === 0)
     return state;
+  if (roleOf(ctx).mayTrain?.(ctx, state) === false) return state;
   const { spec, learnt } = state;
   const dataset = getDataset(ctx, spec.config.dataset);
   const seed = state.data.echoSeed ?? ctx.draw(`agent:${spec.id}`);
@@ -66,7 +68,7 @@ export function finishTask(ctx: Context, state: AgentState): AgentState {
   const next = endTask<AgentState>(ctx, trained, (_ctx, ended) => ended);
   if (ctx.now() - next.validatedUs >= validationPauseUs(next.settings, next.spec.teamSize))
     ctx.send(ctx.self, "validate");
-  return next;
+  return roleOf(ctx).afterTask?.(ctx, next) ?? next;
 }
 
 /** The request that a peer answers with `modelsOf`. */

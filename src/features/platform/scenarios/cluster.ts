@@ -64,6 +64,7 @@ import { variableSpecs } from "../model/hyperparameters.ts";
 import { modelSelectionModule } from "../model/model-selection.ts";
 import { AGENT_REPLICAS, replicaBarrierModule, replicasModule } from "../model/replicas.ts";
 import { AGENT_MANAGER } from "../model/requests.ts";
+import { roleModule } from "../model/role.ts";
 import type { Member } from "../model/roster.ts";
 import { agentManagerModule } from "../model/roster-server.ts";
 import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
@@ -75,6 +76,7 @@ import { flagsAtBoot } from "../stages/parameters.ts";
 import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
+import type { ClusterExtension, PlatformExtension } from "./extension.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
 import { type LearningTask, learningTaskOf, shapeFor, withoutData } from "./task.ts";
 
@@ -119,12 +121,20 @@ const SERVICES: readonly ServiceSpec[] = [
   { name: COORDINATION_MONITOR, dependsOn: [VARIABLES] },
 ];
 
-const platformRoot = defineSupervisor("platform_root", (ctx, parameters: Parameters) => {
-  installFlags(ctx, flagsAtBoot(parameters));
-  return ["ok", [{ strategy: "one_for_one", intensity: 12, period: 30 }, rootChildren(typed(parameters))]];
-});
+const PLATFORM_ROOT = "platform_root";
 
-function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
+function rootSupervisor({ children, services = [] }: ClusterExtension): Module {
+  return defineSupervisor(PLATFORM_ROOT, (ctx, parameters: Parameters) => {
+    installFlags(ctx, flagsAtBoot(parameters));
+    const all = [...rootChildren(typed(parameters), services), ...(children?.(ctx.node) ?? [])];
+    return ["ok", [{ strategy: "one_for_one", intensity: 12, period: 30 }, all]];
+  });
+}
+
+function rootChildren(
+  parameters: PlatformParameters,
+  addedServices: readonly ServiceSpec[],
+): readonly ChildSpec[] {
   const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
   const catalogue = {
     ...VARIABLE_EVENTS,
@@ -153,7 +163,7 @@ function rootChildren(parameters: PlatformParameters): readonly ChildSpec[] {
       catalogue,
       metrics: [...PLATFORM_METRICS, ...CALL_METRICS],
       settings: settingsSchema(initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks)),
-      services: SERVICES,
+      services: [...SERVICES, ...addedServices],
     }),
     ...CALL_CHILDREN,
     consensus,
@@ -216,22 +226,28 @@ function shardCount({ nodes, agentsPerNode }: PlatformParameters, { train }: Lea
   return Math.min(SHARDS_MAX, nodes * agentsPerNode, Math.ceil(train.rows / SHARD_ROWS_MIN));
 }
 
-export function clusterCode(given: Parameters, resources: Resources): readonly Module[] {
+export function clusterCode(
+  given: Parameters,
+  resources: Resources,
+  extend?: PlatformExtension["cluster"],
+): readonly Module[] {
   const parameters = typed(given);
   const task = learningTaskOf(given, resources);
   const { nodes, agentsPerNode } = parameters;
+  const added = extend?.({ parameters: given, resources, task }) ?? {};
   const extended = [
     withPlaceholders(agentModule),
     ...createTeamMachines({
       nodes,
       agentsPerNode,
       childFor: (member) => agentChild(parameters, task, member),
+      machines: added.machines ?? [],
     }),
   ];
   const modules = [
     ...PLATFORM_MODULES,
     ROOT,
-    platformRoot,
+    rootSupervisor(added),
     flagServerModule,
     ...HELPER_MODULES,
     ...COORDINATION_HELPERS,
@@ -251,13 +267,15 @@ export function clusterCode(given: Parameters, resources: Resources): readonly M
     ...createShardModules(task.name, task.train, shardCount(parameters, task)),
     createDatasetModule(`${task.name}_held_out`, task.heldOut),
     createDatasetModule(VALIDATION_SET, task.heldOut),
+    ...(added.modules ?? []),
+    ...(added.role === undefined ? [] : [roleModule(added.role)]),
   ];
   return withServiceBehaviour(
-    withHotCalls([...new Set(modules)], OPERATIONS),
-    SERVICES.map(({ name }) => name),
+    withHotCalls([...new Set(modules)], [...OPERATIONS, ...(added.operations ?? [])]),
+    [...SERVICES, ...(added.services ?? [])].map(({ name }) => name),
   );
 }
 
 export function clusterBoot(_node: number, parameters: Parameters): Mfa {
-  return ["root", "start", [platformRoot.name, withoutData(parameters) as Term]];
+  return ["root", "start", [PLATFORM_ROOT, withoutData(parameters) as Term]];
 }

@@ -1,6 +1,7 @@
 /** The hot calls, each with the flag that replaces it by a cast, a read table, a task or a pool. */
 
 import type { Flag } from "./flag.ts";
+import { SESSION_HOT_CALLS } from "./session-call-flags.ts";
 
 export type Cure = "cast" | "read table" | "task" | "pool";
 
@@ -137,6 +138,7 @@ export const HOT_CALLS = [
     title: "Health checks run in parallel",
     what: "The health monitor probes everything at once, instead of waiting for one answer after the other.",
   },
+  ...SESSION_HOT_CALLS,
 ] as const satisfies readonly HotCall[];
 
 /** A hot call is named by its flag. */
