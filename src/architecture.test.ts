@@ -49,7 +49,7 @@ const architecture: Architecture = {
     host: layer(
       "host/",
       [...analysis, "catalog"],
-      ["comlink", "@noble/hashes", "lezer-elixir", "valibot", "virtual:*"],
+      ["comlink", "fflate", "@noble/hashes", "lezer-elixir", "valibot", "virtual:*"],
     ),
     web: layer("web/", [...analysis, "catalog", "host"], [...screen, ...editor]),
     dev: layer("dev/", [...analysis, "feature"]),

@@ -1,21 +1,27 @@
 /** `export SCENARIO --format F`: a run, or a replayed journal, as a file for another program. */
 
-import { existsSync, statSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import type { ExportFile } from "../analysis/exports/export-format.ts";
-import { ALL_EXPORTS, exportRun, findExport } from "../analysis/exports/exports.ts";
-import { err, type Result } from "../engine/base/index.ts";
+import { existsSync, mkdirSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { ALL_EXPORTS, FORMAT_IDS, findExport } from "../analysis/exports/exports.ts";
+import { isModelFormat, MODEL_FORMATS } from "../analysis/exports/formats.ts";
+import { exportMlflow, whyNoModel } from "../analysis/exports/model-exports.ts";
+import type { Run } from "../analysis/run/run.ts";
+import { err, ok, type Result } from "../engine/base/index.ts";
+import { exportOf } from "../host/run-export.ts";
 import { FILE_OPTIONS } from "./file-parameters.ts";
 import { userPath } from "./files.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, runPlan } from "./run-plan.ts";
 import { fail, messageOf, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
 
-const FORMATS = ALL_EXPORTS.map(({ id, opensIn }) => `  ${id.padEnd(24)}${opensIn}`).join("\n");
+const FORMATS = [...ALL_EXPORTS, ...MODEL_FORMATS]
+  .map(({ id, opensIn }) => `  ${id.padEnd(24)}${opensIn}`)
+  .join("\n");
 
 const USAGE = `usage: npm run -s cli -- export SCENARIO --format FORMAT [options]
 
   --format FORMAT   what to write; see below
   --out FILE        write to this file instead of standard output; for a folder, use the format's default file name
+                    (mlflow writes a folder, or a zip if FILE ends in .zip)
 ${PLAN_USAGE}
 
 Formats:
@@ -33,39 +39,64 @@ const OPTIONS = {
 
 export const exportCommand: Subcommand = {
   name: "export",
-  summary: "export a run: replay page, Perfetto, ShiViz, CSV, Prometheus, OTLP",
+  summary: "export a run: replay page, Perfetto, ShiViz, CSV, Prometheus, OTLP, ONNX, MLflow",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
-    const file = writeExport(parsed.value);
-    if (!file.ok) return fail(file.error);
-    return deliver(file.value, parsed.value.values.get("out"));
+    const [id, out] = [parsed.value.values.get("format"), parsed.value.values.get("out")];
+    if (id === undefined) return fail(`--format is missing; known: ${FORMAT_IDS.join(", ")}`);
+    const run = openAndRun(parsed.value, id);
+    if (!run.ok) return fail(run.error);
+    const isFolderWanted = id === "mlflow" && !/\.zip$/i.test(out ?? "");
+    return isFolderWanted ? deliverFolder(run.value, out) : deliverFile(run.value, id, out);
   },
 };
 
-function writeExport(options: ParsedOptions): Result<ExportFile> {
-  const id = options.values.get("format");
-  if (id === undefined)
-    return err(`--format is missing; known: ${ALL_EXPORTS.map((known) => known.id).join(", ")}`);
-  const format = findExport(id);
-  if (!format.ok) return format;
+function openAndRun(options: ParsedOptions, id: string): Result<Run> {
+  const format = isModelFormat(id) ? undefined : findExport(id);
+  if (format?.ok === false) return format;
   const plan = planOf(options);
   if (!plan.ok) return plan;
   const run = openPlan(plan.value, { checks: true });
+  const problem = isModelFormat(id) ? whyNoModel(run.world.scenario) : undefined;
+  if (problem !== undefined) return err(problem);
   runPlan(run, plan.value);
   for (const text of notesOf(plan.value, run.skipped)) note(text);
-  return exportRun(run, id);
+  return ok(run);
 }
 
-function deliver({ fileName, text }: ExportFile, out: string | undefined): number {
-  if (out === undefined) {
-    process.stdout.write(text);
+function deliverFile(run: Run, id: string, out: string | undefined): number {
+  const file = exportOf(run, id);
+  if (!file.ok) return fail(file.error);
+  const { fileName, text, bytes } = file.value;
+  // Binary data would garble a terminal.
+  if (out === undefined && (bytes === undefined || !process.stdout.isTTY)) {
+    process.stdout.write(bytes ?? text);
     return 0;
   }
-  const path = pathOf(userPath(out), fileName);
+  const given = userPath(out ?? ".");
+  const path = isFolder(given) ? join(given, fileName) : given;
+  return writeTo(path, () => writeFileSync(path, bytes ?? text));
+}
+
+function deliverFolder(run: Run, out: string | undefined): number {
+  const folder = exportMlflow(run);
+  if (!folder.ok) return fail(folder.error);
+  const given = userPath(out ?? ".");
+  const isParent = isFolder(given) && !existsSync(join(given, "MLmodel"));
+  const path = isParent ? join(given, folder.value.name) : given;
+  return writeTo(path, () => {
+    for (const [name, bytes] of Object.entries(folder.value.files)) {
+      mkdirSync(dirname(join(path, name)), { recursive: true });
+      writeFileSync(join(path, name), bytes);
+    }
+  });
+}
+
+function writeTo(path: string, write: () => void): number {
   try {
-    writeFileSync(path, text);
+    write();
   } catch (error) {
     process.stderr.write(`cannot write ${path}: ${messageOf(error)}\n`);
     return 1;
@@ -74,7 +105,6 @@ function deliver({ fileName, text }: ExportFile, out: string | undefined): numbe
   return 0;
 }
 
-/** In a folder the format's own file name, otherwise the path as it stands. */
-function pathOf(out: string, fileName: string): string {
-  return existsSync(out) && statSync(out).isDirectory() ? join(out, fileName) : out;
+function isFolder(path: string): boolean {
+  return existsSync(path) && statSync(path).isDirectory();
 }

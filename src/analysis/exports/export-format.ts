@@ -17,7 +17,13 @@ export interface ExportFormat extends FormatFacts {
 export interface ExportFile {
   readonly fileName: string;
   readonly mime: string;
+  /** Empty for a binary file. */
   readonly text: string;
+  readonly bytes?: Uint8Array<ArrayBuffer>;
+}
+
+export function fileNameOf({ world: { scenario, seed } }: Run, ending: string): string {
+  return `mabeam-${scenario.id}-seed-${seed}${ending}`;
 }
 
 /** JSON as a file: indented, with a line break at its end. */

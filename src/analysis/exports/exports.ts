@@ -3,8 +3,8 @@
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { journalOf } from "../../engine/world/journal.ts";
 import type { Run } from "../run/run.ts";
-import { type ExportFile, type ExportFormat, jsonFile } from "./export-format.ts";
-import { EXPORT_FORMATS, type FormatId, TRIALS_FORMAT } from "./formats.ts";
+import { type ExportFile, type ExportFormat, fileNameOf, jsonFile } from "./export-format.ts";
+import { EXPORT_FORMATS, type FormatId, MODEL_FORMATS, TRIALS_FORMAT } from "./formats.ts";
 import { writeHtmlReplay } from "./html-replay.ts";
 import { writeOtlpMetrics } from "./otlp-metrics.ts";
 import { writeOtlpTraces } from "./otlp-traces.ts";
@@ -39,11 +39,13 @@ export const ALL_EXPORTS: readonly ExportFormat[] = [
   { ...TRIALS_FORMAT, write: ({ world }) => trialsCsv(world.scenario.trials?.(world.nodes) ?? []) },
 ];
 
-/** A format by its id, or a sentence that lists those there are. */
+export const FORMAT_IDS: readonly string[] = [...ALL_EXPORTS, ...MODEL_FORMATS].map(({ id }) => id);
+
+/** A text format by its id, or a sentence that lists those there are. */
 export function findExport(id: string): Result<ExportFormat> {
   const format = ALL_EXPORTS.find((candidate) => candidate.id === id);
   if (format !== undefined) return ok(format);
-  return err(`there is no format "${id}"; known: ${ALL_EXPORTS.map((known) => known.id).join(", ")}`);
+  return err(`there is no format "${id}"; known: ${FORMAT_IDS.join(", ")}`);
 }
 
 /** Writes the run as it stands; a sentence when the format is not known. */
@@ -51,8 +53,8 @@ export function exportRun(run: Run, id: string): Result<ExportFile> {
   const format = findExport(id);
   if (!format.ok) return format;
   const { ending, mime, write } = format.value;
-  const { scenario, seed } = run.world;
+  const { scenario } = run.world;
   if (id === TRIALS_FORMAT.id && scenario.trials === undefined)
     return err(`${scenario.id} has no study, so it has no trials`);
-  return ok({ fileName: `mabeam-${scenario.id}-seed-${seed}${ending}`, mime, text: write(run) });
+  return ok({ fileName: fileNameOf(run, ending), mime, text: write(run) });
 }

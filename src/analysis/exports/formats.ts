@@ -105,4 +105,26 @@ export const TRIALS_FORMAT: FormatFacts = {
   mime: "text/csv",
 };
 
+/** Only for scenarios that train a model. The MLflow folder is a zip wherever one file is needed. */
+export const MODEL_FORMATS = [
+  {
+    id: "onnx",
+    title: "Model, ONNX",
+    opensIn: "The trained model with its preprocessing: ONNX Runtime, Netron",
+    ending: ".onnx",
+    mime: "application/octet-stream",
+  },
+  {
+    id: "mlflow",
+    title: "Model, MLflow",
+    opensIn: "The same as an MLflow model folder: mlflow.pyfunc.load_model",
+    ending: "-mlflow.zip",
+    mime: "application/zip",
+  },
+] as const satisfies readonly FormatFacts[];
+
+export function isModelFormat(id: string): boolean {
+  return MODEL_FORMATS.some((format) => format.id === id);
+}
+
 export type FormatId = (typeof EXPORT_FORMATS)[number]["id"];

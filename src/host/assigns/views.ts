@@ -78,6 +78,8 @@ export interface RunAssigns extends InputFacts {
   readonly scenarioTitle: string;
   /** What this scenario is and what to try. */
   readonly headline: string;
+  /** Whether the scenario trains a model that can be exported. */
+  readonly trainsModel?: boolean;
   readonly parameterSpecs: readonly ParameterSpec[];
   /** The value of every parameter, defaults included. */
   readonly parameters: Parameters;

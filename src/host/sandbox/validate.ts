@@ -4,7 +4,7 @@
  */
 
 import * as v from "valibot";
-import { EXPORT_FORMATS, TRIALS_FORMAT } from "../../analysis/exports/formats.ts";
+import { EXPORT_FORMATS, MODEL_FORMATS, TRIALS_FORMAT } from "../../analysis/exports/formats.ts";
 import { applyPatch, type Patch } from "../diff.ts";
 import type { PortMessage } from "../protocol.ts";
 import type { SandboxRole, SandboxStatus } from "./protocol.ts";
@@ -30,9 +30,14 @@ const STATUS = v.variant("kind", [
 
 /** A download can have only the name and type of one of our formats. */
 const exportFile = v.pipe(
-  v.object({ fileName: v.pipe(text, v.regex(/^mabeam-[\w.-]+$/)), mime: text, text }),
+  v.object({
+    fileName: v.pipe(text, v.regex(/^mabeam-[\w.-]+$/)),
+    mime: text,
+    text,
+    bytes: v.optional(v.instance(Uint8Array)),
+  }),
   v.check((file) =>
-    [...EXPORT_FORMATS, TRIALS_FORMAT].some(
+    [...EXPORT_FORMATS, ...MODEL_FORMATS, TRIALS_FORMAT].some(
       ({ ending, mime }) => file.fileName.endsWith(ending) && file.mime === mime,
     ),
   ),

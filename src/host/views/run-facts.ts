@@ -14,6 +14,7 @@ export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
     scenario: world.scenario.id,
     scenarioTitle: world.scenario.title,
     headline: world.scenario.summary,
+    ...(world.scenario.trainedModel && { trainsModel: true }),
     parameterSpecs: world.scenario.parameters,
     parameters: world.parameters,
     seed: world.seed,

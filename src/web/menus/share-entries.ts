@@ -1,5 +1,5 @@
 /** The entries of the Share menu: links, exports, and opening a journal. Each reports its result in a notice. */
-import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
+import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/exports/formats.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { chooseJournalFile } from "../shell/journal-input.tsx";
 import { saveFile } from "../shell/save-file.ts";
@@ -15,12 +15,15 @@ type Save = () => Promise<string | null>;
 export function useShareGroups(): readonly MenuGroup[] {
   const session = useSession();
   const isDisabled = useRun(() => false) ?? true;
+  const trainsModel = useRun((run) => run.trainsModel) === true;
   const saving = (title: string, description: string, save: Save): MenuEntry => ({
     title,
     description,
     isDisabled,
     run: () => saveAndReport(title, save),
   });
+  const exporting = ({ id, title, opensIn }: FormatFacts): MenuEntry =>
+    saving(title, opensIn, () => saveRun(session, id));
   return [
     {
       title: "Share",
@@ -50,12 +53,8 @@ export function useShareGroups(): readonly MenuGroup[] {
         ),
       ],
     },
-    {
-      title: "Export the run so far",
-      entries: EXPORT_FORMATS.map(({ id, title, opensIn }) =>
-        saving(title, opensIn, () => saveRun(session, id)),
-      ),
-    },
+    ...(trainsModel ? [{ title: "Export the trained model", entries: MODEL_FORMATS.map(exporting) }] : []),
+    { title: "Export the run so far", entries: EXPORT_FORMATS.map(exporting) },
   ];
 }
 
@@ -72,7 +71,7 @@ async function saveAndReport(title: string, save: Save): Promise<void> {
 async function saveRun(session: Session, format: string): Promise<string | null> {
   const file = await session.exportRun(format);
   if (file === null) return null;
-  saveFile(file.fileName, new Blob([file.text], { type: file.mime }));
+  saveFile(file.fileName, new Blob([file.bytes ?? file.text], { type: file.mime }));
   return file.fileName;
 }
 

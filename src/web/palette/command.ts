@@ -6,7 +6,7 @@
  * done elsewhere, and nothing is missing.
  */
 
-import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
+import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/exports/formats.ts";
 import type { GlossaryTerm } from "../../analysis/glossary/term.ts";
 import type { Searchable } from "../../analysis/search/match.ts";
 import { searchableScenario } from "../../catalog/gallery.ts";
@@ -61,6 +61,7 @@ export function commandsOf(context: CommandContext): readonly Command[] {
     ...openCommands(context),
     ...thingCommands(context),
     ...EXPORT_FORMATS.map(exportCommand),
+    ...(context.runStore.getState().assigns.run?.trainsModel ? MODEL_FORMATS.map(exportCommand) : []),
     ...LEVELS.map(levelCommand),
     ...frameCommands(context),
   ];
@@ -197,7 +198,7 @@ function thingCommands({ runStore }: CommandContext): readonly Command[] {
   }));
 }
 
-function exportCommand({ id, title }: (typeof EXPORT_FORMATS)[number]): Command {
+function exportCommand({ id, title }: FormatFacts): Command {
   return {
     id: `export ${id}`,
     group: "Export",
@@ -205,7 +206,7 @@ function exportCommand({ id, title }: (typeof EXPORT_FORMATS)[number]): Command 
     async run({ session, uiStore }) {
       const file = await session.exportRun(id);
       if (file === null) return;
-      saveFile(file.fileName, new Blob([file.text], { type: file.mime }));
+      saveFile(file.fileName, new Blob([file.bytes ?? file.text], { type: file.mime }));
       addNotice(uiStore, "info", `Saved ${file.fileName}.`);
     },
   };

@@ -25,6 +25,7 @@ export function extendPlatform(extension: PlatformExtension): Scenario {
     checkers: [...(extension.checkers ?? []), ...platform.checkers],
     actions: [...(extension.actions ?? []), ...(platform.actions ?? [])],
     messages: { en: { ...PLATFORM_MESSAGES, ...extension.messages } },
+    ...(extension.trainedModel && { trainedModel: extension.trainedModel }),
     sample: (nodes) => ({ ...takePlatformSample(nodes), extension: sample?.(nodes) }),
     summarize: (nodes, given) => {
       const own = summarize?.(nodes, given.parameters);

@@ -9,6 +9,7 @@ import type { ParameterSpec, Parameters, Resources } from "../../../engine/world
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
 import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import type { ServiceSpec } from "../../../platform/foundation/service/index.ts";
+import type { ReadTrainedModel } from "../../../platform/mabeam/learning/index.ts";
 import type { Operation } from "../calls/hot-call.ts";
 import type { AgentRole } from "../model/role.ts";
 import type { LearningTask } from "./task.ts";
@@ -49,4 +50,6 @@ export interface PlatformExtension {
   readonly sample?: (nodes: readonly Node[]) => unknown;
   /** Fields for `run --summary`, in front of the platform's. */
   readonly summarize?: (nodes: readonly Node[], parameters: Parameters) => object;
+  /** The model that exports write, where it is not the best agent's. */
+  readonly trainedModel?: ReadTrainedModel;
 }

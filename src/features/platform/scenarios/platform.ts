@@ -18,6 +18,7 @@ import { MAX_LEARNING_RATE } from "../model/hyperparameters.ts";
 import { agentName, MEMBERS_MAX } from "../model/roster.ts";
 import { takePlatformSample } from "../readings/sample.ts";
 import { summarizePlatform } from "../readings/summary.ts";
+import { readBestModel } from "../readings/trained-model.ts";
 import { whyExpected } from "../stages/read-stage.ts";
 import { clusterBoot, clusterCode, FAILOVER_US } from "./cluster.ts";
 import { DEFAULT_NODES, PARAMETERS } from "./parameters.ts";
@@ -42,6 +43,7 @@ export const platform: Scenario = {
     const data = describeData(parameters, resources);
     return { ...summarizePlatform(nodes), ...(data && { data }) };
   },
+  trainedModel: readBestModel,
   invitation: "kill_leader",
   actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS, ...ALERT_ACTIONS, ...ACTIONS],
   variables: [

@@ -9,6 +9,7 @@ import {
   describeTask,
   digitsOf,
   type ModelShape,
+  type Preprocessing,
   type TableSettings,
   type TableTask,
   type TaskDescription,
@@ -42,6 +43,8 @@ export interface LearningTask {
   readonly name: string;
   readonly train: Dataset;
   readonly heldOut: Dataset;
+  /** Absent for the digits. */
+  readonly preprocessing?: Preprocessing;
 }
 
 function readGiven(parameters: Parameters, resources: Resources): Result<TableTask> | undefined {

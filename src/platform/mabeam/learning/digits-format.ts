@@ -31,7 +31,7 @@ const MAGIC = 0x4d4c4447;
 const VERSION = 2;
 const FEATURES = 64;
 const CLASSES = 10;
-const PIXEL_MAX = 16;
+export const PIXEL_MAX = 16;
 const HEADER_BYTES = 16;
 /** More are no file of ours, and would only cost memory before they are found out. */
 const ROWS_MAX = 10_000;

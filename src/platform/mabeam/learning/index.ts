@@ -5,10 +5,10 @@ export { drawRows, startBatches } from "./batches.ts";
 export type { Comparison, ComparisonOptions, Verdict } from "./comparison.ts";
 export { compareValues, SCORE_MAX, verdictOf } from "./comparison.ts";
 export { flopsOfForward, flopsOfStep, virtualDurationUs } from "./cost.ts";
-export type { Dataset } from "./dataset.ts";
+export type { Dataset, Target } from "./dataset.ts";
 export { shard, takeRows } from "./dataset.ts";
 export type { DigitsError } from "./digits-format.ts";
-export { decodeDigits, splitDigits } from "./digits-format.ts";
+export { decodeDigits, PIXEL_MAX, splitDigits } from "./digits-format.ts";
 export { digitsOf } from "./digits-module.ts";
 export type { Evaluation } from "./evaluation.ts";
 export { emptyPredictions, evaluate, lossesOf } from "./evaluation.ts";
@@ -25,9 +25,12 @@ export {
   WEIGHT_MAX,
   weightCount,
 } from "./model.ts";
+export type { CategoryColumn, InputColumn, NumberColumn, Preprocessing, RawValue } from "./preprocessing.ts";
 export { sparseRowsOf } from "./sparse-rows.ts";
 export type { Metric, TableSettings, TableTask, TaskDescription } from "./table-reader.ts";
 export { describeTask, metricOf, provideTableReader, tableTaskOf } from "./table-reader.ts";
+export type { DenseLayer, ReadTrainedModel, TrainedModel } from "./trained-model.ts";
+export { applyLayers, layersOf, softmax } from "./trained-model.ts";
 export type { StepOptions, Training, TrainOptions } from "./training.ts";
 export { trainOnRows, trainSteps } from "./training.ts";
 export type { Workspace } from "./workspace.ts";

@@ -2,6 +2,7 @@
 
 import { mistake, type Result } from "../../../engine/base/index.ts";
 import type { Dataset } from "./dataset.ts";
+import type { Preprocessing } from "./preprocessing.ts";
 
 export interface TableSettings {
   /** A column's name, in any letter case. */
@@ -20,6 +21,7 @@ export interface TableTask {
   readonly columns: readonly string[];
   /** What was skipped, left out or assumed, as sentences. */
   readonly notes: readonly string[];
+  readonly preprocessing: Preprocessing;
 }
 
 export interface TaskDescription {

@@ -4,6 +4,8 @@ import { CELL, type Cell, categoryKey } from "./cells.ts";
 
 /** Further distinct texts share the code −1. */
 const WORDS_MAX = 10_000;
+/** Enough for a column of categories; a numeric column stops collecting early. */
+const OTHER_SPELLINGS_MAX = 256;
 
 export interface Example {
   readonly line: number;
@@ -24,6 +26,8 @@ export class Column {
   readonly examples: (Example | undefined)[] = [];
   readonly #codeBySpelling = new Map<string, number>();
   readonly #codeByKey = new Map<string, number>();
+  /** Of numbers and missing values. */
+  readonly #otherSpellings = new Set<string>();
 
   constructor(name: string, capacity: number) {
     this.name = name;
@@ -46,6 +50,17 @@ export class Column {
     this.length++;
     this.counts[kind] = this.count(kind) + 1;
     this.examples[kind] ??= { line, text };
+    if (kind !== CELL.text && this.#otherSpellings.size < OTHER_SPELLINGS_MAX) this.#otherSpellings.add(text);
+  }
+
+  /** The distinct cells as they were written. */
+  spellings(): readonly string[] {
+    return [...this.#codeBySpelling.keys(), ...this.#otherSpellings];
+  }
+
+  /** The first spelling of a text, if the column has it. */
+  wordFor(text: string): string | undefined {
+    return this.words[this.#codeByKey.get(categoryKey(text)) ?? -1];
   }
 
   #codeOf(text: string): number {

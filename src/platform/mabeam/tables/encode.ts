@@ -1,7 +1,10 @@
 /** Turns columns into the network's inputs. Invariant: everything is fitted on the training rows only. */
 
-import { nameKey } from "./cells.ts";
+import { ok } from "../../../engine/base/index.ts";
+import type { InputColumn, Preprocessing } from "../learning/index.ts";
+import { nameKey, quoted } from "./cells.ts";
 import type { TypedColumn } from "./column-types.ts";
+import { readValue, spellingsOf } from "./raw-values.ts";
 import { type Category, categoryReader, numberReader } from "./values.ts";
 
 /** Two inputs for each of the most columns a table may have. */
@@ -15,14 +18,18 @@ const UNSCALED_COLUMNS = 16;
 interface Encoder {
   readonly width: number;
   readonly note?: string;
-  /** Writes a row's inputs from `at` on, where there are zeros. */
-  readonly write: (row: number, features: Float32Array, at: number) => void;
+  readonly typed: TypedColumn;
+  readonly describe: () => InputColumn;
+  readonly valueAt: (row: number) => Category;
+  /** Writes a value's inputs from `at` on, where there are zeros. False for a category that has no input. */
+  readonly write: (value: Category, features: Float32Array, at: number) => boolean;
 }
 
 export interface Encoding {
   readonly width: number;
   readonly notes: readonly string[];
   readonly encode: (rows: Uint32Array) => Float32Array;
+  readonly preprocessing: (validation: Uint32Array) => Preprocessing;
 }
 
 export function fitEncoding(columns: readonly TypedColumn[], train: Uint32Array): Encoding {
@@ -40,13 +47,39 @@ export function fitEncoding(columns: readonly TypedColumn[], train: Uint32Array)
   const encode = (rows: Uint32Array): Float32Array => {
     const features = new Float32Array(rows.length * width);
     let offset = 0;
-    for (const encoder of encoders) {
-      for (let i = 0; i < rows.length; i++) encoder.write(rows[i] as number, features, i * width + offset);
-      offset += encoder.width;
+    for (const { write, valueAt, width: own } of encoders) {
+      for (let i = 0; i < rows.length; i++) write(valueAt(rows[i] as number), features, i * width + offset);
+      offset += own;
     }
     return features;
   };
-  return { width, notes: encoders.flatMap(({ note }) => note ?? []), encode };
+  const preprocessing = (validation: Uint32Array): Preprocessing => ({
+    columns: encoders.map(({ describe }) => describe()),
+    clip: CLIP,
+    scale,
+    encodeRow: (values) => encodeRow(encoders, values, new Float32Array(width)),
+    validationRow: (row) => encoders.map(({ valueAt }) => valueAt(validation[row] as number)),
+  });
+  return { width, notes: encoders.flatMap(({ note }) => note ?? []), encode, preprocessing };
+}
+
+function encodeRow(
+  encoders: readonly Encoder[],
+  values: readonly Category[],
+  features: Float32Array,
+): ReturnType<Preprocessing["encodeRow"]> {
+  const warnings: string[] = [];
+  let offset = 0;
+  for (const [index, { typed, write, width }] of encoders.entries()) {
+    const read = readValue(typed, values[index] ?? null);
+    if (!read.ok) return read;
+    if (!write(read.value, features, offset)) {
+      const what = read.value === null ? "a missing value" : quoted(String(read.value));
+      warnings.push(`training never saw ${what} in ${quoted(typed.column.name)}`);
+    }
+    offset += width;
+  }
+  return ok({ features, warnings });
 }
 
 /** Of the values that are not NaN. The deviation of a constant is given as 1. */
@@ -63,27 +96,31 @@ export function momentsOf(numberAt: (row: number) => number, rows: Uint32Array) 
 }
 
 /** Standardised. A missing value becomes the mean, and sets a second input if training saw any. */
-function fitNumber({ column, decimal }: TypedColumn, train: Uint32Array, scale: number): Encoder {
+function fitNumber(typed: TypedColumn, train: Uint32Array, scale: number): Encoder {
+  const { column, decimal } = typed;
   const numberAt = numberReader(column, decimal);
   const { count, mean, deviation } = momentsOf(numberAt, train);
   const hasGaps = count < train.length;
   return {
     width: hasGaps ? 2 : 1,
-    write(row, features, at) {
-      const score = (numberAt(row) - mean) / deviation;
-      if (!Number.isNaN(score)) features[at] = scale * Math.max(-CLIP, Math.min(CLIP, score));
+    typed,
+    describe: () => ({ kind: "number", name: column.name, mean, deviation, hasIndicator: hasGaps }),
+    valueAt(row) {
+      const value = numberAt(row);
+      return Number.isNaN(value) ? null : value;
+    },
+    write(value, features, at) {
+      if (typeof value === "number")
+        features[at] = scale * Math.max(-CLIP, Math.min(CLIP, (value - mean) / deviation));
       else if (hasGaps) features[at + 1] = scale;
+      return true;
     },
   };
 }
 
 /** A missing value is a category. Rare categories share the last input; unseen ones do too, or set none. */
-function fitOneHot(
-  { column, decimal }: TypedColumn,
-  train: Uint32Array,
-  scale: number,
-  widthMax: number,
-): Encoder {
+function fitOneHot(typed: TypedColumn, train: Uint32Array, scale: number, widthMax: number): Encoder {
+  const { column, decimal } = typed;
   const categoryAt = categoryReader(column, decimal);
   const counts = new Map<Category, number>();
   for (const row of train) {
@@ -97,9 +134,19 @@ function fitOneHot(
   return {
     width: Math.min(counts.size, widthMax),
     ...(isCapped && { note }),
-    write(row, features, at) {
-      const input = inputs.get(categoryAt(row)) ?? (isCapped ? inputs.size : undefined);
+    typed,
+    describe: () => ({
+      kind: "category",
+      name: column.name,
+      categories: [...inputs.keys()],
+      hasOther: isCapped,
+      spellings: column.words.length === 0 ? undefined : spellingsOf(typed, inputs),
+    }),
+    valueAt: categoryAt,
+    write(value, features, at) {
+      const input = inputs.get(value) ?? (isCapped ? inputs.size : undefined);
       if (input !== undefined) features[at + input] = scale;
+      return input !== undefined;
     },
   };
 }

@@ -124,7 +124,8 @@ function assemble(
       `The classes are imbalanced: always predicting the largest scores ${Math.round(100 * largest)}%.`,
   ].filter((note) => note !== false);
   const columns = features.map((feature) => feature.column.name);
-  return ok({ train: datasetOf(train), heldOut: datasetOf(validation), columns, notes });
+  const preprocessing = encoding.preprocessing(validation);
+  return ok({ train: datasetOf(train), heldOut: datasetOf(validation), columns, notes, preprocessing });
 }
 
 /** Keeps an extreme validation target finite in single precision. */

@@ -37,12 +37,12 @@ export function decimalOf(table: Table, column: Column, chosen: string): Result<
 
 /** The number in a row; NaN for a missing value or text. */
 export function numberReader({ kinds, values }: Column, decimal: Decimal): (row: number) => number {
-  const fraction = decimal === "point" ? CELL.ambiguousPoint : CELL.ambiguousComma;
-  return (row) => {
-    const kind = kinds[row] as number;
-    if (!isNumber(kind)) return Number.NaN;
-    return kind === fraction ? (values[row] as number) / 1_000 : (values[row] as number);
-  };
+  return (row) => numberOfCell(kinds[row] as number, values[row] as number, decimal);
+}
+
+export function numberOfCell(kind: number, value: number, decimal: Decimal): number {
+  if (!isNumber(kind)) return Number.NaN;
+  return kind === (decimal === "point" ? CELL.ambiguousPoint : CELL.ambiguousComma) ? value / 1_000 : value;
 }
 
 /** A number, a text in its first spelling, or null for a missing value. */

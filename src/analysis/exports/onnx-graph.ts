@@ -1,0 +1,127 @@
+/** Builds an ONNX file node by node. The field numbers are those of `onnx.proto`. */
+
+import { type Bytes, bytesField, concat, integerField, textField } from "./protobuf.ts";
+
+export const TYPE = { float: 1, int64: 7, string: 8, double: 11 } as const;
+export type ElementType = (typeof TYPE)[keyof typeof TYPE];
+export type NumberType = Exclude<ElementType, typeof TYPE.string>;
+
+type Attribute = number | readonly number[] | readonly string[];
+type Attributes = Readonly<Record<string, Attribute>>;
+
+const IR_VERSION = 8;
+const OPSET = 13;
+const ML_DOMAIN = "ai.onnx.ml";
+const ML_OPSET = 2;
+const ATTRIBUTE_TYPE = { int: 2, ints: 7, strings: 8 } as const;
+
+/** Every method that adds a value returns its name. Inputs come first, so that they keep the names they ask for. */
+export class OnnxGraph {
+  readonly #names = new Set<string>();
+  readonly #fields: Bytes[] = [];
+  #usesMlDomain = false;
+
+  /** `dimensions` follow the batch dimension. */
+  input(name: string, type: ElementType, dimensions: readonly number[] = []): string {
+    const unique = this.#unique(name);
+    this.#fields.push(bytesField(11, valueInfo(unique, type, dimensions)));
+    return unique;
+  }
+
+  output(name: string, value: string, type: ElementType, dimensions: readonly number[] = []): void {
+    const unique = this.#unique(name);
+    this.#addNode("Identity", [value], unique, {});
+    this.#fields.push(bytesField(12, valueInfo(unique, type, dimensions)));
+  }
+
+  numbers(type: NumberType, values: ArrayLike<number>, shape: readonly number[] = [values.length]): string {
+    return this.#initializer(type, shape, [bytesField(9, littleEndian(type, values))]);
+  }
+
+  texts(values: readonly string[]): string {
+    return this.#initializer(
+      TYPE.string,
+      [values.length],
+      values.map((text) => textField(6, text)),
+    );
+  }
+
+  node(operator: string, inputs: readonly string[], attributes: Attributes = {}): string {
+    const name = this.#unique(`${operator}_${this.#names.size}`);
+    this.#addNode(operator, inputs, name, attributes);
+    return name;
+  }
+
+  toModel(description: string, metadata: Readonly<Record<string, string>>): Bytes {
+    const opset = (domain: string, version: number): Bytes =>
+      bytesField(8, textField(1, domain), integerField(2, version));
+    return concat([
+      integerField(1, IR_VERSION),
+      textField(2, "mabeam"),
+      textField(6, description),
+      bytesField(7, textField(2, "model"), concat(this.#fields)),
+      opset("", OPSET),
+      ...(this.#usesMlDomain ? [opset(ML_DOMAIN, ML_OPSET)] : []),
+      ...Object.entries(metadata).map(([key, value]) =>
+        bytesField(14, textField(1, key), textField(2, value)),
+      ),
+    ]);
+  }
+
+  #unique(wanted: string): string {
+    let name = wanted;
+    while (this.#names.has(name)) name += "_";
+    this.#names.add(name);
+    return name;
+  }
+
+  #initializer(type: ElementType, shape: readonly number[], data: readonly Bytes[]): string {
+    const name = this.#unique(`constant_${this.#names.size}`);
+    const dimensions = shape.map((size) => integerField(1, size));
+    this.#fields.push(bytesField(5, ...dimensions, integerField(2, type), textField(8, name), concat(data)));
+    return name;
+  }
+
+  #addNode(operator: string, inputs: readonly string[], output: string, attributes: Attributes): void {
+    const isMl = operator === "LabelEncoder";
+    this.#usesMlDomain ||= isMl;
+    const node = [
+      ...inputs.map((input) => textField(1, input)),
+      textField(2, output),
+      textField(4, operator),
+      ...Object.entries(attributes).map(([name, value]) =>
+        bytesField(5, textField(1, name), attribute(value)),
+      ),
+      ...(isMl ? [textField(7, ML_DOMAIN)] : []),
+    ];
+    this.#fields.push(bytesField(1, concat(node)));
+  }
+}
+
+function attribute(value: Attribute): Bytes {
+  if (typeof value === "number")
+    return concat([integerField(3, value), integerField(20, ATTRIBUTE_TYPE.int)]);
+  const items = value.map((item) => (typeof item === "string" ? textField(9, item) : integerField(8, item)));
+  return concat([
+    ...items,
+    integerField(20, ATTRIBUTE_TYPE[typeof value[0] === "string" ? "strings" : "ints"]),
+  ]);
+}
+
+function valueInfo(name: string, type: ElementType, dimensions: readonly number[]): Bytes {
+  const sizes = [textField(2, "batch"), ...dimensions.map((size) => integerField(1, size))];
+  const shape = bytesField(2, ...sizes.map((size) => bytesField(1, size)));
+  return concat([textField(1, name), bytesField(2, bytesField(1, integerField(1, type), shape))]);
+}
+
+function littleEndian(type: NumberType, values: ArrayLike<number>): Bytes {
+  const size = type === TYPE.float ? 4 : 8;
+  const view = new DataView(new ArrayBuffer(size * values.length));
+  for (let i = 0; i < values.length; i++) {
+    const value = values[i] as number;
+    if (type === TYPE.float) view.setFloat32(size * i, value, true);
+    else if (type === TYPE.double) view.setFloat64(size * i, value, true);
+    else view.setBigInt64(size * i, BigInt(value), true);
+  }
+  return new Uint8Array(view.buffer);
+}
