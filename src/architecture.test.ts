@@ -59,7 +59,7 @@ const architecture: Architecture = {
       ["node:fs", "node:worker_threads"],
     ),
     code: layer("code/", [...analysis, "catalog", "host", "api"], ["@lezer/*", "comlink", "sucrase"]),
-    cli: layer("cli/", [...analysis, "catalog", "host", "dev", "api", "code"], ["node:*"]),
+    cli: layer("cli/", [...analysis, "catalog", "host", "dev", "api", "code"], ["node:*", "@nats-io/*"]),
   },
   modules: /^src\/(engine\/(base|numeric|kernel|otp)|platform\/[^/]+\/[^/]+|features\/[^/]+)\//,
   catalog: "catalog",

@@ -3,7 +3,16 @@
 // Why a bundle and not Vite's module runner: there every call across modules goes through a getter. Measured on
 // Node 20, a loop over one imported function ran 14 times slower that way, so `bench` and `campaign` would measure
 // the loader. The bundle also starts in a tenth of a second from its cache, and can hold entries for worker threads.
-import { cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { filesUnder, fingerprint } from "./fingerprint.mjs";
 import { ensureInstalled } from "./install.mjs";
@@ -25,11 +34,16 @@ const sources = ["src", "vite.config.ts", "package.json", "package-lock.json", "
  */
 export async function bundleForNode(folder, { entries = {}, sourcemap }) {
   const { build } = await import("vite");
+  const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
   const files = filesUnder(src);
   const workers = files.filter((file) => file.endsWith(".node-worker.ts"));
   await build({
     root,
     logLevel: "error",
+    // Workers on other machines must have the same.
+    define: {
+      MABEAM_VERSION: JSON.stringify(`${version}+${fingerprint(root, ["src", "package-lock.json"])}`),
+    },
     ssr: { noExternal: true, target: "node" },
     build: {
       ssr: true,

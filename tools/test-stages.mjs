@@ -8,7 +8,7 @@ import { build, checkBudget, isBuilt } from "./build.mjs";
 import { runSpecs } from "./e2e.mjs";
 import { ensureElixir } from "./elixir.mjs";
 import { installed, root, run } from "./project.mjs";
-import { pathWithPromtool } from "./promtool.mjs";
+import { pathWithTestPrograms } from "./test-programs.mjs";
 import { countPlaywright, countStage, countVitest, readReport } from "./test-report.mjs";
 
 /** @typedef {import("./test-report.mjs").Count} Count */
@@ -51,7 +51,7 @@ export const longStages = [
     "sweeps and outside programs",
     async (file) => {
       ensureElixir();
-      return vitest(file, [".long.test."], { PATH: pathWithPromtool() });
+      return vitest(file, [".long.test."], { PATH: pathWithTestPrograms() });
     },
   ],
   ["campaign", () => cli("campaign", "--seeds", String(campaignSeeds))],

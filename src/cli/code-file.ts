@@ -47,6 +47,16 @@ export function inheritCode(): void {
   if (typeof reference === "string") installScenario(loadCode(codeOf(reference)), reference);
 }
 
+/** The reference of the file that the command has loaded, if any. */
+export function loadedCode(): string | undefined {
+  return getEnvironmentData(INHERITED) as string | undefined;
+}
+
+/** In a thread of `worker`: loads the file that a command on another machine has loaded. It must be attached. */
+export async function adoptCode(reference: string): Promise<Scenario> {
+  return installScenario(loadCode(codeOf(reference)), reference);
+}
+
 function install(reference: string, origin: string): Result<Scenario> {
   note(`running ${origin} with your user's rights, without a sandbox`);
   try {

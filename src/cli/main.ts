@@ -14,6 +14,7 @@ import { experimentsCommand } from "./experiments/experiments.ts";
 import { exportCommand } from "./export.ts";
 import { historyCommand } from "./history.ts";
 import { listCommand } from "./list.ts";
+import { workerCommand } from "./nats/worker-command.ts";
 import { optimiseCommand } from "./optimise.ts";
 import { raftCommand } from "./raft.ts";
 import { roadmapCommand } from "./roadmap/roadmap.ts";
@@ -33,6 +34,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   roadmapCommand,
   studyCommand,
   optimiseCommand,
+  workerCommand,
   exportCommand,
   historyCommand,
   conformanceCommand,

@@ -3,6 +3,7 @@
 import type { ObjectiveScenario } from "../api/define-objective.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { quantiles } from "../engine/numeric/index.ts";
+import type { Scenario } from "../engine/world/scenario.ts";
 import type { Found, Objective, Point, Sampler } from "../platform/mabeam/objectives/index.ts";
 import { scenarioOfFile } from "./code-file.ts";
 
@@ -36,11 +37,18 @@ interface Outcome {
 export function ownObjective(path: string): Result<OwnObjective> {
   const scenario = scenarioOfFile(path);
   if (!scenario.ok) return scenario;
-  const { problem } = scenario.value as Partial<ObjectiveScenario>;
-  if (problem === undefined) return err(`${path} must end with export default defineObjective(…)`);
+  const objective = objectiveOfScenario(scenario.value);
+  return objective === undefined
+    ? err(`${path} must end with export default defineObjective(…)`)
+    : ok(objective);
+}
+
+export function objectiveOfScenario(scenario: Scenario): OwnObjective | undefined {
+  const { problem } = scenario as Partial<ObjectiveScenario>;
+  if (problem === undefined) return undefined;
   const sign = problem.direction === "minimize" ? 1 : -1;
   const value = (point: Point): number => sign * problem.value(point);
-  return ok({ id: problem.id, space: problem.space, optimum: 0, value, problem, sign });
+  return { id: problem.id, space: problem.space, optimum: 0, value, problem, sign };
 }
 
 export function reportOwn(plan: Plan, asJson: boolean): number {

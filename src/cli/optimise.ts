@@ -1,20 +1,14 @@
 /** `optimise`: samplers on objectives with a known optimum; the best found after each trial, over many seeds. */
 
 import { err, ok, type Result } from "../engine/base/index.ts";
-import {
-  type Found,
-  OBJECTIVES,
-  type Objective,
-  SAMPLERS,
-  type Sampler,
-  search,
-} from "../platform/mabeam/objectives/index.ts";
+import { type Found, OBJECTIVES, type Objective, SAMPLERS } from "../platform/mabeam/objectives/index.ts";
 import { isCodeFile } from "./code-file.ts";
 import { outputPath } from "./files.ts";
+import { NATS_OPTIONS, NATS_USAGE, natsServerOf } from "./nats/options.ts";
 import { writeTrials } from "./optimise-csv.ts";
 import { type OwnObjective, ownObjective, reportOwn } from "./optimise-file.ts";
 import { holdToGates } from "./optimise-gates.ts";
-import { startProgress } from "./progress.ts";
+import { runSearches, type SearchPlan } from "./optimise-search.ts";
 import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "./subcommand.ts";
 
 const USAGE = `usage: npm run -s cli -- optimise [options]
@@ -28,11 +22,15 @@ const USAGE = `usage: npm run -s cli -- optimise [options]
   --gates        compare tpe, gp, cmaes and auto with random search and with Optuna's regret and speed on all objectives.
                  Takes three minutes, and ten more each for gp and auto; of the other options only --sampler and --json apply
   --csv FILE     also write every trial, with the columns of Optuna's trials_dataframe
+  --nats URL     ${NATS_USAGE}
   --json         one JSON object: for each sampler the regret after each trial as [q25, median, q75]
 
 Regret is the best value found minus the optimum. Exit code 0, 1 when a gate is missed, or 2 for a usage error.`;
 
-const OPTIONS = { values: ["objective", "sampler", "trials", "seeds", "csv"], flags: ["gates", "json"] };
+const OPTIONS = {
+  values: ["objective", "sampler", "trials", "seeds", "csv", ...NATS_OPTIONS],
+  flags: ["gates", "json"],
+};
 const WORK_MAX = 10_000_000;
 
 export const optimiseCommand: Subcommand = {
@@ -46,16 +44,13 @@ export const optimiseCommand: Subcommand = {
     if (!plan.ok) return fail(plan.error);
     const asJson = parsed.value.flags.has("json");
     if (parsed.value.flags.has("gates")) {
-      noteUnused(parsed.value, ["objective", "trials", "seeds", "csv"], "with --gates");
+      noteUnused(parsed.value, ["objective", "trials", "seeds", "csv", "nats"], "with --gates");
       return holdToGates(plan.value.samplers, asJson) ? 0 : 1;
     }
     const csv = outputPath("csv", parsed.value.values.get("csv"));
     if (!csv.ok) return fail(csv.error);
     const { objective, trials, seeds } = plan.value;
-    const results = plan.value.samplers.map((sampler) => ({
-      sampler,
-      searches: searchesOf(plan.value, sampler, csv.value !== undefined),
-    }));
+    const results = await runSearches(plan.value, csv.value !== undefined);
     if (csv.value !== undefined) writeTrials(csv.value, objective, results);
     if ("problem" in objective) return reportOwn({ objective, trials, seeds, results }, asJson);
     const curves = results.map(({ sampler, searches }) => [sampler, curveOf(trials, searches)] as const);
@@ -83,11 +78,8 @@ export const optimiseCommand: Subcommand = {
   },
 };
 
-interface Plan {
+interface Plan extends SearchPlan {
   readonly objective: Objective | OwnObjective;
-  readonly samplers: readonly Sampler[];
-  readonly trials: number;
-  readonly seeds: number;
 }
 
 function planOf(values: ReadonlyMap<string, string>): Result<Plan> {
@@ -102,29 +94,14 @@ function planOf(values: ReadonlyMap<string, string>): Result<Plan> {
   const { trials, seeds } = counts.value;
   if (trials * seeds > WORK_MAX) return err(`trials × seeds must be at most ${WORK_MAX}`);
   const samplers = sampler.value === undefined ? SAMPLERS : [sampler.value];
-  return ok({ objective: objective.value, samplers, trials, seeds });
+  const nats = natsServerOf(values);
+  return nats.ok ? ok({ objective: objective.value, samplers, trials, seeds, nats: nats.value }) : nats;
 }
 
 function pick<T extends { readonly id: string }>(known: readonly T[], what: string, id: string): Result<T> {
   const found = known.find((one) => one.id === id);
   if (found !== undefined) return ok(found);
   return err(`there is no ${what} "${id}"; known: ${known.map((one) => one.id).join(", ")}`);
-}
-
-/** One for each seed. The trials themselves take most of the memory, so they are kept only when wanted. */
-function searchesOf(
-  { objective, trials, seeds }: Plan,
-  sampler: Sampler,
-  keepsTrials: boolean,
-): readonly Found[] {
-  const progress = startProgress(seeds, `searches with ${sampler.id}`);
-  const searches = Array.from({ length: seeds }, (_, seed) => {
-    progress.update(seed);
-    const found = search(objective, sampler, trials, seed);
-    return keepsTrials ? found : { ...found, trials: [] };
-  });
-  progress.clear();
-  return searches;
 }
 
 /** Quartiles over the seeds after each trial. */

@@ -136,6 +136,7 @@ export function messageOf(error: unknown): string {
 }
 
 export function fail(message: string): number {
-  process.stderr.write(`${message}\n`);
+  // A misplaced argument is quoted, and may be a server's address with a password or token.
+  process.stderr.write(`${message.replace(/(:\/\/|"(?=[^\s"/]+:[^/]))[^\s]*@/g, "$1***@")}\n`);
   return 2;
 }

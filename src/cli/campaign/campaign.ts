@@ -1,6 +1,7 @@
 /** `campaign`: seeds × random faults with every checker on; a failure prints how to see it again. */
 
 import { writeFileSync } from "node:fs";
+import { NATS_USAGE } from "../nats/options.ts";
 import { startProgress } from "../progress.ts";
 import { fail, noteUnused, parseOptions, type Subcommand } from "../subcommand.ts";
 import type { Block, SeedReport } from "./block.ts";
@@ -20,6 +21,7 @@ const USAGE = `usage: npm run -s cli -- campaign [SCENARIO] [options]
   --faults TIME   length of the phase with faults (default 8s)
   --healthy TIME  length of the healthy phase (default 4s)
   --threads N     seeds run in parallel (default: one per CPU core)
+  --nats URL      ${NATS_USAGE}
   --tree FILE     your supervision tree, as for run
   --data FILE     your CSV file, with --target COLUMN, --types LIST and --decimal WORD, as for run
   --plant NAME    enable a seeded bug (docs/defects.md): its checker must find it
@@ -46,6 +48,7 @@ export const campaignCommand: Subcommand = {
     const plan = planOf(parsed.value);
     if (!plan.ok) return fail(plan.error);
     if (!plan.value.isCatalogue) noteUnused(parsed.value, ["page"], "without --plant all");
+    if (plan.value.nats !== undefined) noteUnused(parsed.value, ["threads"], "with --nats");
     return plan.value.isCatalogue ? proveCatalogue(plan.value) : campaign(plan.value);
   },
 };
@@ -59,7 +62,7 @@ async function campaign(plan: Plan): Promise<number> {
   let isFound = false;
   const expected = new Map<string, number>();
   const progress = startProgress(plan.count * plan.scenarios.length, "seeds");
-  await employ(plan.threads, blocksOf(plan), (report, block) => {
+  await employ(plan, blocksOf(plan), (report, block) => {
     progress.clear();
     for (const seed of report.seeds) {
       const { violation } = seed.outcome;

@@ -48,7 +48,7 @@ export async function proveCatalogue(plan: Plan): Promise<number> {
   ];
   const rows: Row[] = [];
   if (!plan.isJson) process.stdout.write(`${HEAD}\n`);
-  await employ(plan.threads, blocksOf(wanted, plan), (report) => {
+  await employ(plan, blocksOf(wanted, plan), (report) => {
     const row = rowOf(wanted[rows.length] as Wanted, report);
     rows.push(row);
     process.stdout.write(`${plan.isJson ? JSON.stringify(row) : textOf(row)}\n`);

@@ -17,6 +17,7 @@ import {
   impliedScenario,
 } from "../file-parameters.ts";
 import { outputPath } from "../files.ts";
+import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../nats/options.ts";
 import { parseSettings } from "../run-plan.ts";
 import { durationOption, type ParsedOptions, wholeNumbers } from "../subcommand.ts";
 import type { Block } from "./block.ts";
@@ -36,6 +37,7 @@ export interface Plan {
   /** How to ask for these phases and parameters again; empty for the usual ones. */
   readonly phaseOptions: string;
   readonly threads: number;
+  readonly nats: NatsServer | undefined;
   readonly save: string | undefined;
   /** Where the seeds of the catalogue are written. */
   readonly page: string | undefined;
@@ -55,6 +57,7 @@ export const OPTIONS = {
     "save",
     "threads",
     "set",
+    ...NATS_OPTIONS,
     ...Object.keys(FILE_OPTIONS),
   ],
   flags: ["json"],
@@ -90,6 +93,8 @@ export function planOf({ positional, values, flags }: ParsedOptions): Result<Pla
   const faults = durationOption(values, "faults", FAULTS);
   const healthy = durationOption(values, "healthy", HEALTHY);
   if (!(minutes > 0)) return err("--minutes takes a number above 0");
+  const nats = natsServerOf(values);
+  if (!nats.ok) return nats;
   if (!save.ok) return save;
   if (!page.ok) return page;
   if (!faults.ok) return faults;
@@ -109,6 +114,7 @@ export function planOf({ positional, values, flags }: ParsedOptions): Result<Pla
     phases: { faultsUs: faults.value, healthyUs: healthy.value },
     phaseOptions: given.map((option) => ` --${option} ${shellWord(values.get(option) ?? "")}`).join(""),
     threads,
+    nats: nats.value,
     save: save.value,
     page: page.value,
     isJson: flags.has("json"),

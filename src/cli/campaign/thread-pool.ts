@@ -1,12 +1,14 @@
 /**
- * A thread pool that runs blocks of seeds.
+ * Runs blocks of seeds, on a thread pool or on workers of other machines.
  *
  * Invariant: reports come in block order, so a campaign gives the same results on any number of threads; only its progress within
  * a time limit differs.
  */
 
 import { Worker } from "node:worker_threads";
+import { runOnWorkers } from "../nats/remote.ts";
 import { type Block, type BlockReport, carryOut } from "./block.ts";
+import type { Plan } from "./plan.ts";
 
 /** Beside the bundle of the program; see `entries` in tools/cli.mjs. */
 const ENTRY = "block.node-worker.js";
@@ -15,7 +17,19 @@ const ENTRY = "block.node-worker.js";
 export type Hear = (report: BlockReport, block: Block) => boolean;
 
 /** With one thread everything happens here. */
-export async function employ(threads: number, blocks: Iterable<Block>, hear: Hear): Promise<void> {
+export async function employ(
+  { threads, nats, parameters }: Pick<Plan, "threads" | "nats" | "parameters">,
+  blocks: Iterable<Block>,
+  hear: Hear,
+): Promise<void> {
+  if (nats !== undefined) {
+    await runOnWorkers(
+      nats,
+      { jobs: blocks, toRemote: (block) => ({ kind: "block", block }), hear },
+      parameters,
+    );
+    return;
+  }
   if (threads > 1) {
     await employThreads(threads, blocks, hear);
     return;

@@ -3,7 +3,8 @@
 import { availableParallelism } from "node:os";
 import { evaluate, LAST_STAGE, planJobs, readRequest } from "../../catalog/roadmap.ts";
 import { ensure } from "../../engine/base/index.ts";
-import { fail, parseOptions, type Subcommand, wholeNumbers } from "../subcommand.ts";
+import { NATS_OPTIONS, NATS_USAGE, natsServerOf } from "../nats/options.ts";
+import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "../subcommand.ts";
 import { reportJson, reportTable } from "./report.ts";
 import { runJobs } from "./run-jobs.ts";
 
@@ -17,6 +18,7 @@ const USAGE = `usage: npm run -s cli -- roadmap [options]
   --details      each criterion's method and further figures, in the table
   --times        the wall time of each job, on standard error
   --threads N    worker threads (default: one for each processor)
+  --nats URL     ${NATS_USAGE}
   --json         { stage, criteria: [{ id, title, kind, samples, value, target, met }] }
 
 Exit code 0 when everything was measured, whether or not the criteria are met.`;
@@ -27,7 +29,7 @@ export const roadmapCommand: Subcommand = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, {
-      values: ["stage", "seeds", "threads"],
+      values: ["stage", "seeds", "threads", ...NATS_OPTIONS],
       lists: ["only", "on", "off"],
       flags: ["details", "times", "json"],
     });
@@ -43,8 +45,15 @@ export const roadmapCommand: Subcommand = {
     const list = (name: string): string[] => values.get(name)?.split(",") ?? [];
     const request = readRequest({ stage, only: list("only"), on: list("on"), off: list("off") });
     if (!request.ok) return fail(request.error);
+    const nats = natsServerOf(values);
+    if (!nats.ok) return fail(nats.error);
+    if (nats.value !== undefined) noteUnused(parsed.value, ["threads"], "with --nats");
     const { criteria, configuration } = request.value;
-    const results = await runJobs(planJobs(criteria, configuration, seeds), threads, flags.has("times"));
+    const results = await runJobs(
+      planJobs(criteria, configuration, seeds),
+      nats.value ?? threads,
+      flags.has("times"),
+    );
     const rows = criteria.map((criterion) => ({
       criterion,
       verdict: ensure(evaluate(criterion, configuration, seeds, results), "every job has a result"),

@@ -1,30 +1,54 @@
-/** Runs the roadmap's jobs on local worker threads. */
+/** Runs the roadmap's jobs on local threads, or on workers of other machines. */
 
 import type { JobOutcome } from "../../analysis/experiments/order.ts";
 import { type Job, jobKey, orderOf, type Readings, type Results } from "../../catalog/roadmap.ts";
 import { createExperimentPool } from "../../host/experiment-pool.ts";
 import { startExperimentThread } from "../experiments/threads.ts";
+import type { NatsServer } from "../nats/options.ts";
+import { runOnWorkers } from "../nats/remote.ts";
 import { startProgress } from "../progress.ts";
 import { note } from "../subcommand.ts";
 
-/** Rejects with the first job that fails. */
-export async function runJobs(jobs: readonly Job[], threads: number, notesTimes: boolean): Promise<Results> {
-  const pool = createExperimentPool(startExperimentThread, threads);
+type Hear = (outcome: JobOutcome, job: Job) => boolean;
+
+/** `where` is a number of threads or a server. Rejects with the first job that fails. */
+export async function runJobs(
+  jobs: readonly Job[],
+  where: number | NatsServer,
+  notesTimes: boolean,
+): Promise<Results> {
   const progress = startProgress(jobs.length, "jobs");
   const results = new Map<string, Readings>();
-  const runOne = async (job: Job): Promise<void> => {
-    const reply = await pool.run(orderOf(job));
-    if (!reply.ok) throw new Error(`experiment ${job.experiment}, seed ${job.seed}: ${reply.error}`);
-    const { result, ms } = reply.value as JobOutcome;
+  const hear: Hear = ({ result, ms }, job) => {
     results.set(jobKey(job), result as Readings);
     if (notesTimes) note(`${jobKey(job)} took ${Math.round(ms)} ms`);
     else progress.update(results.size);
+    return true;
   };
   try {
-    await Promise.all(jobs.map(runOne));
+    if (typeof where === "number") await runOnThreads(jobs, where, hear);
+    else
+      await runOnWorkers(where, {
+        jobs,
+        toRemote: (job) => ({ kind: "experiment", order: orderOf(job) }),
+        hear,
+      });
     return results;
   } finally {
     progress.clear();
+  }
+}
+
+async function runOnThreads(jobs: readonly Job[], threads: number, hear: Hear): Promise<void> {
+  const pool = createExperimentPool(startExperimentThread, threads);
+  const runOne = async (job: Job): Promise<void> => {
+    const reply = await pool.run(orderOf(job));
+    if (!reply.ok) throw new Error(`experiment ${job.experiment}, seed ${job.seed}: ${reply.error}`);
+    hear(reply.value as JobOutcome, job);
+  };
+  try {
+    await Promise.all(jobs.map(runOne));
+  } finally {
     pool.rest();
   }
 }

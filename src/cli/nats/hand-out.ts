@@ -1,0 +1,196 @@
+/**
+ * The command's side: hands jobs to workers and collects their results.
+ *
+ * Invariants: results are heard once each and in the order of the jobs, however often a job was run. They stay on the
+ * server until the command ends, which is how an interrupted one resumes.
+ */
+
+import { createInbox, type Msg } from "@nats-io/nats-core";
+import type { Result } from "../../engine/base/index.ts";
+import { messageOf, note } from "../subcommand.ts";
+import { type Connection, connectTo } from "./connect.ts";
+import { type JobFiles, type JobMessage, type RemoteJob, VERSION } from "./job.ts";
+import type { NatsServer } from "./options.ts";
+import {
+  dataSubject,
+  ensureStreams,
+  forget,
+  hashOf,
+  load,
+  queueSubject,
+  readPart,
+  store,
+  submit,
+} from "./queue.ts";
+import { WorkerList } from "./worker-list.ts";
+
+export interface Work<J, R> {
+  readonly jobs: Iterable<J>;
+  readonly toRemote: (job: J) => RemoteJob;
+  readonly files: JobFiles;
+  /** Answers false when the rest is not needed. */
+  readonly hear: (result: R, job: J) => boolean;
+  /** Only workers that give this as their version get the jobs. */
+  readonly version?: string;
+}
+
+const RECONNECT_FOR_MS = 60_000;
+/** Results normally arrive by subscription. The sweep finds those that an outage hid, and resubmits lost jobs. */
+const SWEEP_EVERY_MS = 2_000;
+const FAILED_SWEEPS_MAX = 5;
+
+export async function handOut<J, R>(server: NatsServer, work: Work<J, R>): Promise<void> {
+  const connection = await connectTo(server, RECONNECT_FOR_MS);
+  try {
+    await new Dispatcher(connection, work).run();
+  } finally {
+    await connection.nats.close();
+  }
+}
+
+interface Entry<J> {
+  readonly job: J;
+  readonly message: JobMessage;
+  result?: Result<unknown>;
+}
+
+class Dispatcher<J, R> {
+  private readonly connection: Connection;
+  private readonly work: Work<J, R>;
+  private readonly workers: WorkerList;
+  private readonly queue: string;
+  private readonly filesKey: string;
+  private readonly upcoming: Iterator<J>;
+  private next: IteratorResult<J>;
+  private readonly runId: string;
+  /** Handed out and not yet heard, in order. */
+  private readonly entries: Entry<J>[] = [];
+  private resumed = 0;
+  private failedSweeps = 0;
+  private fatal: string | undefined;
+  private wake = (): void => undefined;
+
+  constructor(connection: Connection, work: Work<J, R>) {
+    const { version = VERSION, files } = work;
+    this.connection = connection;
+    this.work = work;
+    this.workers = new WorkerList(version, files.code !== undefined);
+    this.queue = queueSubject(version, files.code === undefined ? "builtin" : "code");
+    this.filesKey = hashOf(files);
+    this.upcoming = work.jobs[Symbol.iterator]();
+    this.next = this.upcoming.next();
+    this.runId = hashOf([version, this.filesKey, this.next.done ? null : work.toRemote(this.next.value)]);
+  }
+
+  async run(): Promise<void> {
+    const { nats } = this.connection;
+    const inbox = createInbox();
+    nats.subscribe(inbox, { callback: (error, reply) => void (error ?? this.onWorker(reply)) });
+    nats.subscribe(dataSubject(this.runId, "*"), {
+      callback: (error, stored) => void (error ?? this.onStored(stored)),
+    });
+    void nats.closed().then(() => this.abort("the NATS server did not come back"));
+    this.workers.ask(nats, inbox);
+    await this.prepare();
+    const timer = setInterval(() => void this.sweep(inbox), SWEEP_EVERY_MS);
+    const error = await this.collect().finally(() => clearInterval(timer));
+    if (this.resumed > 0) note(`resumed: ${this.resumed} jobs were done already`);
+    // What is left behind expires, so a server that has just gone away is no reason to fail.
+    await forget(this.connection, this.queue, this.runId).catch(() => undefined);
+    if (error !== undefined) throw new Error(error);
+  }
+
+  /** Ends with the error of the first job that failed, if one did. */
+  private async collect(): Promise<string | undefined> {
+    for (;;) {
+      for (let first = this.entries[0]; first?.result !== undefined; first = this.entries[0]) {
+        this.entries.shift();
+        if (!first.result.ok) return first.result.error;
+        if (!this.work.hear(first.result.value as R, first.job)) return undefined;
+      }
+      if (this.next.done && this.entries.length === 0) return undefined;
+      if (this.fatal !== undefined) throw new Error(`${this.fatal}. Run the same command again to resume.`);
+      this.fill();
+      await new Promise<void>((resolve) => {
+        this.wake = resolve;
+      });
+    }
+  }
+
+  private fill(): void {
+    for (let open = this.open().length; !this.next.done && open < this.workers.window(); open++) {
+      const job = this.work.toRemote(this.next.value);
+      const entry = {
+        job: this.next.value,
+        message: { run: this.runId, id: hashOf(job), files: this.filesKey, job },
+      };
+      this.entries.push(entry);
+      this.next = this.upcoming.next();
+      // After a failure the next sweep tries again.
+      this.findOrSubmit(entry).then(
+        (isFound) => {
+          this.resumed += Number(isFound);
+        },
+        () => undefined,
+      );
+    }
+  }
+
+  private open(): readonly Entry<J>[] {
+    return this.entries.filter(({ result }) => result === undefined);
+  }
+
+  private async prepare(): Promise<void> {
+    const subject = dataSubject(this.runId, this.filesKey);
+    await ensureStreams(this.connection);
+    if ((await readPart(this.connection, subject)) === undefined)
+      await store(this.connection, subject, this.work.files);
+  }
+
+  /** True if the result was there. */
+  private async findOrSubmit({ message }: Entry<J>): Promise<boolean> {
+    const result = await load(this.connection, dataSubject(this.runId, message.id));
+    if (result === undefined)
+      await submit(this.connection, `${this.queue}.${this.runId}.${message.id}`, message);
+    else this.settle(message.id, result);
+    return result !== undefined;
+  }
+
+  private settle(id: string, result: unknown): void {
+    for (const entry of this.entries) if (entry.message.id === id) entry.result ??= result as Result<unknown>;
+    this.wake();
+  }
+
+  private onStored({ subject, data }: Msg): void {
+    const id = subject.slice(subject.lastIndexOf(".") + 1);
+    if (id === this.filesKey) return;
+    load(this.connection, subject, data).then(
+      (result) => result !== undefined && this.settle(id, result),
+      () => undefined,
+    );
+  }
+
+  private onWorker(reply: Msg): void {
+    this.workers.hear(reply);
+    this.wake();
+  }
+
+  private async sweep(inbox: string): Promise<void> {
+    try {
+      this.workers.ask(this.connection.nats, inbox);
+      await this.prepare();
+      await Promise.all(this.open().map((entry) => this.findOrSubmit(entry)));
+      this.failedSweeps = 0;
+    } catch (error) {
+      // No answer means an outage, which the connection rides out. A refusal, such as a full disk, will not pass.
+      const isRefusal = error instanceof Error && error.name === "JetStreamApiError";
+      if (isRefusal && ++this.failedSweeps >= FAILED_SWEEPS_MAX)
+        this.abort(`the NATS server refuses the jobs: ${messageOf(error)}`);
+    }
+  }
+
+  private abort(reason: string): void {
+    this.fatal ??= reason;
+    this.wake();
+  }
+}

@@ -1,0 +1,207 @@
+// The command line against a real nats-server on loopback, which must be on PATH.
+
+import { execFileSync, spawn } from "node:child_process";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+
+let folder: string;
+let running = [];
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "mabeam-nats-"));
+});
+
+afterEach(async () => {
+  await Promise.all(running.map((program) => program.kill()));
+  running = [];
+  rmSync(folder, { recursive: true, force: true });
+});
+
+function start(command: string, args: string[], env = {}) {
+  const child = spawn(command, args, { env: { ...process.env, ...env } });
+  const program = {
+    stdout: "",
+    stderr: "",
+    ended: new Promise((resolve, reject) => child.on("close", resolve).on("error", reject)),
+    kill(signal = "SIGKILL") {
+      child.kill(signal);
+      return program.ended;
+    },
+    says: (pattern: RegExp) =>
+      expect.poll(() => program.stdout + program.stderr, { timeout: 120_000 }).toMatch(pattern),
+  };
+  for (const stream of ["stdout", "stderr"]) child[stream].on("data", (data) => (program[stream] += data));
+  running.push(program);
+  return program;
+}
+
+const mabeam = (line: string, env = {}) =>
+  start(process.execPath, ["tools/cli.mjs", ...line.split(" ")], env);
+
+async function finished(line: string, env = {}) {
+  const program = mabeam(line, env);
+  const status = await program.ended;
+  return { status, stdout: program.stdout, stderr: program.stderr };
+}
+
+async function startServer(args = ["-js"], port = "-1") {
+  const program = start("nats-server", ["-a", "127.0.0.1", "-p", port, "-sd", folder, ...args]);
+  await program.says(/Server is ready/);
+  const chosen = /client connections on 127.0.0.1:(\d+)/.exec(program.stderr)[1];
+  return { program, port: chosen, nats: `--nats nats://127.0.0.1:${chosen}` };
+}
+
+async function startWorker(options: string, env = {}) {
+  const worker = mabeam(`worker --threads 1 ${options}`, env);
+  await worker.says(/is ready/);
+  return worker;
+}
+
+const withoutTimings = (text: string) => text.replace(/"perMinute":\d+|\d+ a minute/, "");
+
+/** Six jobs of some tenths of a second each. */
+const CAMPAIGN = "campaign learning-cluster --seeds 30 --faults 3s --json";
+let localCampaign: string | undefined;
+
+async function expectWholeCampaign(command) {
+  expect(await command.ended).toBe(0);
+  localCampaign ??= withoutTimings((await finished(CAMPAIGN)).stdout);
+  expect(localCampaign).toContain('{"seeds":30,');
+  expect(withoutTimings(command.stdout)).toBe(localCampaign);
+}
+
+describe("experiments on NATS", { timeout: 300_000 }, () => {
+  it("gives the results of a local run, also for a user's data, code and failures", async () => {
+    // Small messages, so that the data file and some results travel in parts.
+    writeFileSync(join(folder, "nats.conf"), "max_payload: 8192");
+    const { nats } = await startServer(["-js", "-c", join(folder, "nats.conf")]);
+    await Promise.all([startWorker(nats), startWorker(`${nats} --allow-code`)]);
+    for (const [line, status] of [
+      ["campaign --data src/platform/mabeam/learning/data/penguins.csv --target species --seeds 1 --json", 0],
+      ["campaign --plant alerts_call_again --seeds 20", 0],
+      ["campaign examples/protocol-bug.ts --seeds 12", 1],
+      ["optimise --trials 12 --seeds 3 --json", 0],
+      ["optimise --objective examples/objective.ts --sampler tpe --trials 20 --seeds 3 --json", 0],
+      ["roadmap --stage 2 --seeds 2 --only test_cleanup,leak_detection --json", 0],
+    ]) {
+      const [local, remote] = await Promise.all([finished(line), finished(`${line} ${nats}`)]);
+      expect([line, local.status, remote.status], remote.stderr).toEqual([line, status, status]);
+      expect(withoutTimings(remote.stdout)).toBe(withoutTimings(local.stdout));
+    }
+  });
+
+  it.each(["SIGKILL", "SIGINT"])(
+    "redoes the job of a worker that got %s, and counts it once",
+    async (signal) => {
+      const { nats } = await startServer();
+      const first = await startWorker(nats);
+      const command = mabeam(`${CAMPAIGN} ${nats}`);
+      await first.says(/done.*\n.*done/);
+      expect(await first.kill(signal)).toBe(signal === "SIGINT" ? 0 : null);
+      await startWorker(nats);
+      await expectWholeCampaign(command);
+    },
+  );
+
+  it("loses nothing when the server is killed and restarted", async () => {
+    const { program, port, nats } = await startServer();
+    const worker = await startWorker(nats);
+    const command = mabeam(`${CAMPAIGN} ${nats}`);
+    await worker.says(/done/);
+    await program.kill();
+    await command.says(/lost the connection/);
+    await startServer(["-js"], port);
+    await expectWholeCampaign(command);
+  });
+
+  it("resumes an interrupted command without redoing a job", async () => {
+    const { nats } = await startServer();
+    const worker = await startWorker(nats);
+    const interrupted = mabeam(`${CAMPAIGN} ${nats}`);
+    await worker.says(/done/);
+    await interrupted.kill("SIGINT");
+    const command = mabeam(`${CAMPAIGN} ${nats}`);
+    await expectWholeCampaign(command);
+    expect(command.stderr).toMatch(/resumed: [1-6] jobs/);
+    await worker.says(/from 26/);
+    expect(worker.stdout.match(/^done/gm)).toHaveLength(6);
+  });
+
+  it("refuses a worker of another version, and one that does not allow code", async () => {
+    const { nats } = await startServer();
+    const careful = await startWorker(nats);
+    const version = /version (\S+),/.exec(careful.stdout)[1];
+    const script = 'console.log(await (await import("./tools/node-bundle.mjs")).cachedCliBundle())';
+    const copy = join(folder, "other");
+    cpSync(
+      execFileSync(process.execPath, ["--input-type=module", "-e", script], { encoding: "utf8" }).trim(),
+      copy,
+      { recursive: true },
+    );
+    for (const file of readdirSync(copy).filter((name) => name.endsWith(".js")))
+      writeFileSync(
+        join(copy, file),
+        readFileSync(join(copy, file), "utf8").replaceAll(version, "0.0.1+old"),
+      );
+    writeFileSync(join(copy, "package.json"), '{"type":"module"}');
+    writeFileSync(join(copy, "start.js"), 'import { main } from "./main.js"; main(process.argv.slice(2));');
+    const old = start(process.execPath, [
+      join(copy, "start.js"),
+      "worker",
+      "--allow-code",
+      ...nats.split(" "),
+    ]);
+    await old.says(/is ready/);
+    const command = mabeam(`optimise --objective examples/objective.ts --sampler random --seeds 2 ${nats}`);
+    await command.says(/refused worker .*: it has version 0.0.1\+old/);
+    await command.says(/refused worker .*without --allow-code/);
+    await command.says(/waiting for a worker/);
+    await old.says(/refused by a command of version/);
+    await startWorker(`${nats} --allow-code`);
+    expect(await command.ended).toBe(0);
+    expect(old.stdout + careful.stdout).not.toContain("done");
+  });
+
+  it("logs in over TLS, and never prints the password", async () => {
+    const [cert, key] = [join(folder, "cert.pem"), join(folder, "key.pem")];
+    const request = "req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1";
+    execFileSync("openssl", [...request.split(" "), "-keyout", key, "-out", cert], { stdio: "ignore" });
+    const tls = ["--tlsverify", "--tlscert", cert, "--tlskey", key, "--tlscacert", cert];
+    const { port } = await startServer(["-js", "--user", "ann", "--pass", "s3cret", ...tls]);
+    const files = `--nats-ca ${cert} --nats-cert ${cert} --nats-key ${key}`;
+    const worker = await startWorker(`--nats tls://127.0.0.1:${port} ${files}`, {
+      NATS_USER: "ann",
+      NATS_PASSWORD: "s3cret",
+    });
+    const line = "optimise --sampler random --seeds 2 --nats";
+    const good = await finished(`${line} tls://ann:s3cret@127.0.0.1:${port} ${files}`);
+    const wrong = await finished(`${line} tls://ann:s3cret2@127.0.0.1:${port} ${files}`);
+    const untrusted = await finished(`${line} tls://ann:s3cret@127.0.0.1:${port}`);
+    expect([good.status, wrong.status, untrusted.status], good.stderr).toEqual([0, 1, 1]);
+    expect(wrong.stderr).toContain("it refused the credentials");
+    expect(untrusted.stderr).toContain("--nats-ca");
+    expect(JSON.stringify([good, wrong, untrusted, worker.stdout, worker.stderr])).not.toContain("s3cret");
+  });
+
+  it("names the cause when the server cannot be used", async () => {
+    const { program, port, nats } = await startServer([]);
+    const causeOf = async (options: string) => {
+      const { status, stderr } = await finished(`campaign overload ${options}`);
+      expect(status).toBe(1);
+      return stderr;
+    };
+    expect(await causeOf(nats)).toContain("JetStream is not enabled");
+    expect(await causeOf(`--nats tls://127.0.0.1:${port}`)).toContain("the server does not offer it");
+    await program.kill();
+    expect(await causeOf(nats)).toContain(`127.0.0.1:${port}: the connection was refused`);
+    const silent = createServer((socket) => socket.on("error", () => undefined)).listen(
+      Number(port),
+      "127.0.0.1",
+    );
+    expect(await causeOf(nats)).toContain("it did not answer in time");
+    silent.close();
+  });
+});

@@ -1,0 +1,22 @@
+/** How a command reaches its workers. The NATS client is loaded only here, when `--nats` is given. */
+
+import { readResource } from "../../api/resources.ts";
+import { decodeBytes } from "../../engine/base/index.ts";
+import { referencesIn } from "../../engine/world/attachments.ts";
+import type { Parameters } from "../../engine/world/scenario.ts";
+import { loadedCode } from "../code-file.ts";
+import type { Work } from "./hand-out.ts";
+import type { NatsServer } from "./options.ts";
+
+/** The user's code, and the files that `parameters` name, go along with the jobs. */
+export async function runOnWorkers<J, R>(
+  server: NatsServer,
+  work: Omit<Work<J, R>, "files">,
+  parameters: Parameters = {},
+): Promise<void> {
+  const code = loadedCode();
+  const references = [...referencesIn(parameters), ...(code === undefined ? [] : [code])];
+  const attachments = Object.fromEntries(references.map((name) => [name, decodeBytes(readResource(name))]));
+  const { handOut } = await import("./hand-out.ts");
+  await handOut(server, { ...work, files: { attachments, ...(code !== undefined && { code }) } });
+}

@@ -1,0 +1,178 @@
+/**
+ * The worker's side: takes jobs from the server and runs each on a thread.
+ *
+ * Invariant: a job is acknowledged only after its result is stored, so one whose worker dies is handed to another.
+ */
+
+import { hostname } from "node:os";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Consumer, JsMsg } from "@nats-io/jetstream";
+import { err, type Result } from "../../engine/base/index.ts";
+import { messageOf, note } from "../subcommand.ts";
+import { type Connection, connectTo } from "./connect.ts";
+import type { JobFiles, JobMessage } from "./job.ts";
+import { JobThread } from "./job-thread.ts";
+import type { NatsServer } from "./options.ts";
+import {
+  ACK_WAIT_MS,
+  consumerOf,
+  dataSubject,
+  decode,
+  load,
+  type QueueName,
+  readPart,
+  store,
+  WORKERS_SUBJECT,
+  type WorkerInfo,
+} from "./queue.ts";
+import { printable } from "./worker-list.ts";
+
+export interface WorkerOptions extends Omit<WorkerInfo, "name"> {
+  readonly onJob?: (message: JobMessage, result: Result<unknown>, ms: number) => void;
+}
+
+export interface RunningWorker {
+  readonly name: string;
+  /** Settles when it has stopped; with the reason, if the server ended the connection for good. */
+  readonly stopped: Promise<string | undefined>;
+  /** Hands its jobs back. */
+  readonly stop: () => Promise<void>;
+}
+
+const PULL_MS = 2_000;
+const RETRY_MS = 500;
+/** A job that has been delivered this often without a result probably kills its workers. */
+const DELIVERIES_MAX = 10;
+
+interface Shared {
+  readonly connection: Connection;
+  readonly options: WorkerOptions;
+  readonly held: Set<JsMsg>;
+  isStopping: boolean;
+}
+
+export async function startWorker(server: NatsServer, options: WorkerOptions): Promise<RunningWorker> {
+  const { version, threads, allowsCode } = options;
+  const connection = await connectTo(server, Number.POSITIVE_INFINITY);
+  const { nats } = connection;
+  const queues: readonly QueueName[] = allowsCode ? ["builtin", "code"] : ["builtin"];
+  const shared: Shared = { connection, options, held: new Set(), isStopping: false };
+  const name = `${hostname()}/${process.pid}`;
+  const pool: JobThread[] = [];
+  try {
+    for (const queue of queues) {
+      const consumer = await consumerOf(connection, version, queue);
+      const added = Array.from({ length: threads }, () => new JobThread());
+      for (const thread of added) void takeJobs(shared, { queue, consumer, thread });
+      pool.push(...added);
+    }
+  } catch (error) {
+    await nats.close();
+    throw new Error(`cannot open the job queue at ${server.address}: ${messageOf(error)}`);
+  }
+  answerCommands(connection, { name, version, threads, allowsCode });
+  const heartbeat = setInterval(() => {
+    if (!nats.isClosed()) for (const message of shared.held) message.working();
+  }, ACK_WAIT_MS / 4);
+  const stopped = nats.closed().then(async (error) => {
+    shared.isStopping = true;
+    clearInterval(heartbeat);
+    await Promise.all(pool.map((thread) => thread.end()));
+    return error ? messageOf(error) : undefined;
+  });
+  const stop = async (): Promise<void> => {
+    if (shared.isStopping) return;
+    shared.isStopping = true;
+    // With a delay, or the server would hand them straight to this worker's own open requests.
+    for (const message of shared.held) message.nak(RETRY_MS);
+    await Promise.race([nats.flush().catch(() => undefined), sleep(RETRY_MS)]);
+    await nats.close();
+    await stopped;
+  };
+  return { name, stopped, stop };
+}
+
+function answerCommands({ nats }: Connection, info: WorkerInfo): void {
+  const others = new Set<string>();
+  nats.subscribe(WORKERS_SUBJECT, {
+    callback(error, question) {
+      if (error !== null) return;
+      question.respond(JSON.stringify(info));
+      const version = printable(question.string());
+      if (version === printable(info.version) || others.has(version)) return;
+      others.add(version);
+      note(`refused by a command of version ${version}: this worker has version ${info.version}`);
+    },
+  });
+}
+
+interface Slot {
+  readonly queue: QueueName;
+  readonly thread: JobThread;
+  consumer: Consumer;
+}
+
+async function takeJobs(shared: Shared, slot: Slot): Promise<void> {
+  const { connection, options, held } = shared;
+  while (!shared.isStopping && !connection.nats.isClosed()) {
+    try {
+      const delivery = await slot.consumer.next({ expires: PULL_MS });
+      if (delivery === null || shared.isStopping) continue;
+      held.add(delivery);
+      await handle(shared, slot.thread, delivery).finally(() => held.delete(delivery));
+    } catch {
+      // An outage, or a server that came back without its data. A job that was held is delivered again.
+      await sleep(RETRY_MS, undefined, { ref: false });
+      slot.consumer = await consumerOf(connection, options.version, slot.queue).catch(() => slot.consumer);
+    }
+  }
+}
+
+async function handle(shared: Shared, thread: JobThread, delivery: JsMsg): Promise<void> {
+  const { connection, options } = shared;
+  const message = messageIn(delivery);
+  if (message === undefined) return delivery.term();
+  const subject = dataSubject(message.run, message.id);
+  if (delivery.redelivered && (await readPart(connection, subject)) !== undefined) return delivery.ack();
+  if (!thread.hasFiles(message.files)) {
+    const files = (await load(connection, dataSubject(message.run, message.files))) as JobFiles | undefined;
+    // Its command has ended. One that still runs stores the files and submits the job again.
+    if (files === undefined) return delivery.term();
+    if (files.code !== undefined && !options.allowsCode) return delivery.term();
+    await thread.restart(message.files, files);
+  }
+  const startedMs = performance.now();
+  const result =
+    delivery.info.deliveryCount > DELIVERIES_MAX
+      ? err(`a job was handed out ${DELIVERIES_MAX} times, and no worker finished it`)
+      : await thread.run(message.job);
+  if (shared.isStopping) return;
+  const ms = performance.now() - startedMs;
+  await storeResult(shared, subject, result);
+  delivery.ack();
+  options.onJob?.(message, result, ms);
+}
+
+/** Waits out an outage, so that the work is not lost. */
+async function storeResult(shared: Shared, subject: string, result: Result<unknown>): Promise<void> {
+  for (;;) {
+    try {
+      return await store(shared.connection, subject, result);
+    } catch (error) {
+      const isOutage = error instanceof Error && /timeout|connection|closed/i.test(error.message);
+      if (shared.isStopping || !isOutage) throw error;
+      await sleep(RETRY_MS);
+    }
+  }
+}
+
+/** Undefined for a message that no command has sent. */
+function messageIn({ data }: JsMsg): JobMessage | undefined {
+  try {
+    const message = decode(data) as JobMessage;
+    const isValid = [message.run, message.id, message.files].every((key) => /^[0-9a-f]{24}$/.test(key));
+    return isValid && typeof message.job.kind === "string" ? message : undefined;
+  } catch {
+    return undefined;
+  }
+}
