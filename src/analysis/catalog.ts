@@ -43,6 +43,8 @@ export interface FeatureManifest {
   /** Ids of scenarios that can be run by name, for benchmarks and campaigns, but are in no menu. */
   readonly unlistedScenarios?: readonly string[];
   readonly pages?: readonly PageEntry[];
+  /** The feature that its scenarios are built on. What that adds to generic pages applies to them too. */
+  readonly basedOn?: string;
 }
 
 /** The manifest's entry for a scenario, to spread into its definition. */

@@ -16,6 +16,14 @@ export function featureOf(scenario: string): string | undefined {
   return MANIFESTS.find((manifest) => scenarioIdsOf(manifest).includes(scenario))?.id;
 }
 
+/** The features whose additions to generic pages apply in this scenario; the first has priority. */
+export function extendersOf(scenario: string): readonly string[] {
+  const manifest: FeatureManifest | undefined = MANIFESTS.find((one) =>
+    scenarioIdsOf(one).includes(scenario),
+  );
+  return [manifest?.id, manifest?.basedOn].filter((id) => id !== undefined);
+}
+
 export function scenarioIdsOf({ scenarios, unlistedScenarios = [] }: FeatureManifest): readonly string[] {
   return [...scenarios.map(({ id }) => id), ...unlistedScenarios];
 }

@@ -4,7 +4,7 @@
  */
 
 import { FEATURE_VIEWS } from "../../catalog/generated/views.ts";
-import { featureOf } from "../../catalog/summaries.ts";
+import { extendersOf } from "../../catalog/summaries.ts";
 import type { ViewName } from "../assigns/views.ts";
 import type { LiveView, ViewExtension, ViewLoaders } from "../live-view.ts";
 import { createRunView } from "./run-view.ts";
@@ -63,7 +63,9 @@ export function loadView(name: ViewName): Promise<void> | undefined {
 
 /** Fetches what the scenario's feature adds to views. Called before a run of it is opened. */
 export async function loadViewExtensions(scenario: string): Promise<void> {
-  const loaders = Object.entries(FEATURE_VIEWS[featureOf(scenario) ?? ""]?.extensions ?? {});
+  const loaders = extendersOf(scenario)
+    .toReversed()
+    .flatMap((feature) => Object.entries(FEATURE_VIEWS[feature]?.extensions ?? {}));
   const entries = await Promise.all(loaders.map(async ([name, load]) => [name, await load()] as const));
   extensions.set(scenario, new Map(entries));
 }

@@ -6,7 +6,7 @@
  */
 import { type ComponentType, useLayoutEffect, useState } from "react";
 import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
-import { featureOf } from "../../catalog/summaries.ts";
+import { extendersOf } from "../../catalog/summaries.ts";
 import type { ExtensionProps, LensProps, PageLoaders } from "../lens.ts";
 import { useRun } from "../state/hooks.ts";
 import type { LensId } from "./index.ts";
@@ -34,8 +34,9 @@ const fetched = new Map<string, AnyLens>();
 
 /** The feature that extends this page in this scenario, or the empty string. */
 function extenderOf(id: LensId, scenario: string): string {
-  const feature = featureOf(scenario) ?? "";
-  return FEATURE_PAGES[feature]?.extensions?.[id] === undefined ? "" : feature;
+  return (
+    extendersOf(scenario).find((feature) => FEATURE_PAGES[feature]?.extensions?.[id] !== undefined) ?? ""
+  );
 }
 
 async function fetchLens(id: LensId, extender: string): Promise<void> {
