@@ -14,7 +14,7 @@ function layer(folder: string, imports: readonly string[], npm?: readonly string
 const toOtp = ["base", "numeric", "kernel", "otp"];
 const engine = [...toOtp, "world"];
 const platform = [...engine, "foundation", "mabeam", "tables"];
-const analysis = [...platform, "analysis"];
+const analysis = [...platform, "analysis", "promql"];
 const screen = ["qr", "react", "react-aria-components", "react-dom", "recharts", "zustand"];
 
 const editor = [
@@ -37,6 +37,10 @@ const architecture: Architecture = {
     foundation: layer("platform/foundation/", engine),
     tables: { ...layer("platform/mabeam/tables/", [...engine, "mabeam"]), npm: ["papaparse"] },
     mabeam: layer("platform/mabeam/", [...engine, "foundation"]),
+    promql: {
+      ...layer("analysis/promql/", analysis),
+      npm: ["@lezer/common", "@prometheus-io/lezer-promql", "yaml"],
+    },
     analysis: layer("analysis/", platform),
     "feature ui": layer(
       "features/[^/]+/ui/",

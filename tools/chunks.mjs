@@ -20,6 +20,7 @@ export const workerChunks = [
   { name: "inspector", test: /\/src\/host\/views\/(inspect|why-)/ },
   // Wanted by pool workers only.
   { name: "experiments", test: /\/src\/analysis\/(campaign|experiments|lessons|compare)\// },
+  { name: "promql", test: /\/src\/analysis\/promql\// },
 ];
 
 /** @type {Group[]} */

@@ -5,6 +5,7 @@
 
 import { nearestName } from "../engine/base/index.ts";
 import { loadSimd } from "../host/load-simd.ts";
+import { alertsCommand } from "./alerts.ts";
 import { benchCommand } from "./bench/bench.ts";
 import { campaignCommand } from "./campaign/campaign.ts";
 import { CHECKOUT_COMMAND, commandName, NeedsCheckout } from "./checkout.ts";
@@ -36,6 +37,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   optimiseCommand,
   workerCommand,
   exportCommand,
+  alertsCommand,
   historyCommand,
   conformanceCommand,
   raftCommand,

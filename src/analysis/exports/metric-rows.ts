@@ -29,7 +29,7 @@ export function metricsByNode({ world }: Run): readonly MetricRow[] {
 }
 
 /** As `metricsByNode`, with one row per label set: collectors reject duplicates, such as two supervisors with one label. */
-export function uniqueSeriesByNode({ world }: Run): readonly MetricRow[] {
+export function uniqueSeriesByNode({ world }: Pick<Run, "world">): readonly MetricRow[] {
   return world.nodes.flatMap((node) =>
     node.up ? mergeMetrics([readMetrics(node)]).map((reading) => ({ ...reading, node: node.name })) : [],
   );

@@ -57,7 +57,7 @@ export function writeTelemetryJson(run: Run): string {
     scenario: world.scenario.id,
     seed: world.seed,
     virtualTimeUs: world.nowUs,
-    samples: run.samples.map(({ accuracy, metrics: _, ...sample }) => ({
+    samples: run.samples.map(({ accuracy, metrics: _, scrape: _scrape, ...sample }) => ({
       ...sample,
       accuracy: accuracy ?? null,
     })),

@@ -20,6 +20,8 @@ export interface Sample {
   readonly metrics: Readonly<Record<string, number>> | undefined;
   /** What `Scenario.sample` returned. */
   readonly custom: unknown;
+  /** What `Scenario.scrape` returned. */
+  readonly scrape?: unknown;
   /** The lines of the scenario's own charts, by chart. */
   readonly charts: Readonly<Record<string, Readonly<Record<string, number>>>>;
 }
@@ -51,6 +53,7 @@ export function takeSample(world: World, accuracy: Accuracy | undefined): Sample
     metrics: metricTotals(world),
     custom: world.scenario.sample?.(world.nodes),
     charts,
+    ...(world.scenario.scrape && { scrape: world.scenario.scrape(world) }),
   };
 }
 

@@ -13,6 +13,7 @@ import type { InputRecord } from "./input.ts";
 import type { Messages } from "./messages.ts";
 import type { LinkModel } from "./network.ts";
 import type { ScenarioSummary } from "./scenario-summary.ts";
+import type { World } from "./world.ts";
 
 export type ParameterValue = number | string | boolean;
 export type Parameters = Readonly<Record<string, ParameterValue>>;
@@ -119,6 +120,8 @@ export interface Scenario extends ScenarioSummary {
   readonly checkpointBudgetBytes?: number;
   /** What the feature's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */
   readonly sample?: (nodes: readonly Node[]) => unknown;
+  /** Its metrics at each whole second, for Prometheus rules; kept in `Sample.scrape`. Must not touch the world. */
+  readonly scrape?: (world: World) => unknown;
   /** The results of a run as JSON data, for `run --summary`. Must not touch the nodes. */
   readonly summarize?: (
     nodes: readonly Node[],

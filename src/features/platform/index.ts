@@ -3,6 +3,7 @@
 export { hotCall, type Operation, recordHotCall, waitUnlessCured } from "./calls/hot-call.ts";
 export { readBacklog, readCalls } from "./calls/read-calls.ts";
 export { readEventTotals, readHealth, readServices, readStoredEvents } from "./foundation/index.ts";
+export { PROMETHEUS_RULES } from "./foundation/prometheus-rules.ts";
 export type { AgentState } from "./model/agent-state.ts";
 export { AGENT_MANAGER, type LifecycleRequest } from "./model/requests.ts";
 export { type AgentRole, computeThen } from "./model/role.ts";

@@ -76,8 +76,8 @@ export const manifest = {
     {
       id: "alerts",
       title: "Alerts",
-      hint: "Alerts on coordination, firing and resolved",
-      keywords: ["alarm", "firing", "threshold"],
+      hint: "Alerts on coordination, and your own Prometheus rules",
+      keywords: ["alarm", "firing", "threshold", "PromQL", "Prometheus rules"],
       icon: "M4 14h12l-1.5-2.5V8a4.5 4.5 0 00-9 0v3.5zM8.5 17h3",
       group: "Observe",
       position: 70,

@@ -1,6 +1,8 @@
 /** platform: the Foundation services, Raft, distributed supervision and the learning agents, running as one system. */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
+import { inBaseUnit } from "../../../analysis/exports/prometheus-names.ts";
+import { scrape } from "../../../analysis/exports/scrape.ts";
 import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
@@ -39,6 +41,7 @@ export const platform: Scenario = {
   code: clusterCode,
   boot: clusterBoot,
   sample: takePlatformSample,
+  scrape: (world) => scrape(world, inBaseUnit),
   summarize(nodes, { parameters, resources }) {
     const data = describeData(parameters, resources);
     return { ...summarizePlatform(nodes), ...(data && { data }) };

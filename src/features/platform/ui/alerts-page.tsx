@@ -7,6 +7,7 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import type { AlertRecord } from "../foundation/index.ts";
 import { counted, NoPlatform, Status, timeColumn } from "./page-elements.tsx";
+import { PrometheusRules } from "./prometheus-rules.tsx";
 
 const CONDITIONS: Readonly<Record<string, string>> = {
   no_leader: "a node keeps reporting no leader",
@@ -44,7 +45,8 @@ const COLUMNS: readonly Column<AlertRecord>[] = [
   { title: "Raised by", value: ({ nodes }) => nodes.join(", ") },
 ];
 
-export function Lens({ assigns, select }: LensProps<"alerts">): ReactNode {
+export function Lens(props: LensProps<"alerts">): ReactNode {
+  const { assigns, select } = props;
   if (assigns.data === null) return <NoPlatform />;
   const { rules, history } = assigns.data;
   const stats = rules.map(({ id, title }) => {
@@ -67,10 +69,11 @@ export function Lens({ assigns, select }: LensProps<"alerts">): ReactNode {
           rows={history.toSorted((a, b) => Number(isFiring(b)) - Number(isFiring(a)))}
           rowId={({ rule, subject, firedAtUs }) => `${rule} ${subject} ${firedAtUs}`}
           onSelect={({ subject, nodes }) => select(/^(n|agent_)\d+/.exec(subject)?.[0] ?? nodes[0] ?? null)}
-          visibleRowsMax={16}
+          visibleRowsMax={8}
           empty="No alert has fired. To see one, suspend a service on the Services page."
         />
       </Card>
+      <PrometheusRules {...props} />
     </Page>
   );
 }

@@ -16,6 +16,7 @@ import type { PredictionsReading } from "../readings/predictions.ts";
 import type { ProposalReading, VariableReading, VoteReading } from "../readings/proposals.ts";
 import type { Census } from "../stages/read-supervision.ts";
 import type { Verb } from "./lifecycle.ts";
+import type { PrometheusData } from "./prometheus-assigns.ts";
 
 type Values = readonly (number | null)[];
 
@@ -159,6 +160,8 @@ export interface AlertsData {
   readonly rules: readonly { readonly id: string; readonly title: string }[];
   /** Newest first. */
   readonly history: readonly AlertRecord[];
+  /** Null without imported rules. */
+  readonly prometheus: PrometheusData | null;
 }
 
 export interface StoreData {

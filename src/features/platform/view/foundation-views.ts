@@ -1,12 +1,10 @@
-/** The Services and Alerts pages, and the event store for the Events page. */
+/** The Services page, and the event store for the Events page. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
 import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
 import {
-  ALERT_RULES,
-  readAlertHistory,
   readConfig,
   readEventTotals,
   readHealth,
@@ -50,14 +48,6 @@ function readFallback(nodes: readonly Node[]): Fallback {
     expired: count("expired"),
     waiting: [...agents, ...managers].flatMap(({ queue }) => queue).filter((one) => one.wasQueued).length,
   };
-}
-
-export function createAlertsView(): LiveView<"alerts"> {
-  const rules = ALERT_RULES.map(({ id, title }) => ({ id, title }));
-  const read = createPacedReading(({ world }) => {
-    return { rules, history: readAlertHistory(world.nodes).toReversed() };
-  });
-  return { name: "alerts", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
 }
 
 /** Parameter `correlation`: the id to follow. */

@@ -10,7 +10,7 @@ export const VIEWS: FeatureViews = {
     registry: async () => (await import("./registry-view.ts")).createRegistryView,
     services: async () => (await import("./foundation-views.ts")).createServicesView,
     bottlenecks: async () => (await import("./calls-view.ts")).createBottlenecksView,
-    alerts: async () => (await import("./foundation-views.ts")).createAlertsView,
+    alerts: async () => (await import("./alerts-view.ts")).createAlertsView,
   },
   extensions: {
     events: async () => (await import("./foundation-views.ts")).createEventsExtension,

@@ -52,14 +52,23 @@ function currentConditions(ctx: Context, open: readonly Alert[]): readonly Condi
     ? (ctx.tableGet(HEALTH_MONITOR, CONDITIONS_ROW) as PublishedConditions | undefined)
     : undefined;
   if (published === undefined) return open;
-  const isStale = ctx.now() > published.expiresUs;
-  if (published.isComplete && !isStale) return published.conditions;
-  const fresh = isStale
-    ? [{ rule: "service_unhealthy", subject: ctx.nodeName, value: 1 }]
-    : published.conditions;
+  const fresh = freshConditions(published, ctx.nodeName, ctx.now());
+  if (published.isComplete && fresh === published.conditions) return fresh;
   const isKnown = (alert: Alert): boolean =>
     fresh.some(({ rule, subject }) => rule === alert.rule && subject === alert.subject);
   return [...fresh, ...open.filter((alert) => !isKnown(alert))];
+}
+
+/** A monitor that has stopped publishing is itself the trouble. */
+function freshConditions(published: PublishedConditions, node: string, nowUs: number): readonly Condition[] {
+  const isStale = nowUs > published.expiresUs;
+  return isStale ? [{ rule: "service_unhealthy", subject: node, value: 1 }] : published.conditions;
+}
+
+/** What the node's health monitor finds wrong now; nothing where there is none. */
+export function readConditions(node: Node, nowUs: number): readonly Condition[] {
+  const published = node.up ? node.tables.get(HEALTH_MONITOR)?.rows.get(CONDITIONS_ROW) : undefined;
+  return published === undefined ? [] : freshConditions(published as PublishedConditions, node.name, nowUs);
 }
 
 function closedByCrash({ book, savedUs }: Saved): AlertBook {

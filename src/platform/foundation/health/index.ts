@@ -1,6 +1,6 @@
 /** Health checks, their roll-up per service, node and cluster, and the conditions that alerts fire on. */
 
-export { healthAlertsSource, readAlertBook } from "./alerts-source.ts";
+export { healthAlertsSource, readAlertBook, readConditions } from "./alerts-source.ts";
 export { silenceIsUnhealthy } from "./checker.ts";
 export { HEALTH_EVENTS } from "./events.ts";
 export type { HealthCalls } from "./health-monitor.ts";

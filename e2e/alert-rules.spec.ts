@@ -1,0 +1,33 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "playwright/test";
+import { openPage } from "./page.ts";
+
+const RULES = `groups:\r
+- name: mine\r
+  rules:\r
+  - alert: <b>Early</b>\r
+    expr: mabeam_virtual_time_seconds < 3\r
+    for: 1s\r
+  - alert: Top\r
+    expr: topk(1, mabeam_processes)\r
+`;
+
+test("imported Prometheus rules fire on the run so far, and the platform's are exported", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/platform?t=4&lens=alerts");
+  const upload = (buffer: Buffer) =>
+    page
+      .locator('input[aria-label="Rules file"]')
+      .setInputFiles({ name: "r.yml", mimeType: "text/yaml", buffer });
+  await upload(Buffer.from("groups: ["));
+  await expect(page.getByRole("alert").filter({ hasText: "not valid YAML" })).toBeVisible();
+  await upload(Buffer.from(`\uFEFF${RULES}`, "utf16le"));
+  await expect(page.getByRole("region", { name: "Alerts of the imported rules" }).first()).toContainText(
+    /<b>Early<\/b>\s*1\.0.s\s*3\.0.s/,
+  );
+  await expect(page.getByText("the aggregation topk is not supported")).toBeVisible();
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Export the platform's rules" }).click();
+  expect(readFileSync(await (await download).path(), "utf8")).toContain("- alert: NoLeader");
+});

@@ -1,0 +1,109 @@
+/** `alerts SCENARIO --rules FILE`: when Prometheus rules would fire in a run. */
+
+import { inBaseUnit } from "../analysis/exports/prometheus-names.ts";
+import { scrape } from "../analysis/exports/scrape.ts";
+import { type FiredAlert, RuleEvaluator } from "../analysis/promql/evaluator.ts";
+import { formatLabels } from "../analysis/promql/labels.ts";
+import type { RefusedRule, RulesFile } from "../analysis/promql/rules-file.ts";
+import { SECOND_US } from "../analysis/run/run.ts";
+import { PROMETHEUS_RULES } from "../catalog/prometheus.ts";
+import { decodeText, err, type Result } from "../engine/base/index.ts";
+import { FILE_OPTIONS } from "./file-parameters.ts";
+import { readBytes } from "./files.ts";
+import { startProgress } from "./progress.ts";
+import { notesOf, openPlan, PLAN_USAGE, planOf, type RunPlan } from "./run-plan.ts";
+import { fail, note, parseOptions, type Subcommand } from "./subcommand.ts";
+
+const USAGE = `usage: npm run -s cli -- alerts [SCENARIO] [options]
+
+  --rules FILE      a Prometheus rules file (default: the platform's rules); docs/alert-rules.md has the supported subset
+  --skip-refused    evaluate the other rules when some are outside that subset
+  --export          print the platform's rules, and run nothing
+  --json            { alerts: [{ alert, labels, annotations, value, pendingAtS, firedAtS, resolvedAtS }], refused, failed }
+${PLAN_USAGE}
+
+SCENARIO is platform by default. Metrics are scraped at every virtual second, with the names of export --format prometheus-base-units.
+Exit code 0, whether or not alerts fired; 1 when a rule failed to evaluate; 2 for a usage error or a refused rule.`;
+
+const OPTIONS = {
+  values: ["rules", "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
+  lists: ["set", "defect"],
+  flags: ["skip-refused", "export", "json", "no-limits", "allow-code"],
+  takesScenario: true,
+};
+
+export const alertsCommand: Subcommand = {
+  name: "alerts",
+  summary: "evaluate Prometheus alert rules on a run's metrics, or export the platform's rules",
+  usage: USAGE,
+  async run(args) {
+    const parsed = parseOptions(args, OPTIONS);
+    if (!parsed.ok) return fail(parsed.error);
+    const { positional, values, flags } = parsed.value;
+    if (flags.has("export")) {
+      if (args.length > 1) return fail("--export takes no other option");
+      process.stdout.write(PROMETHEUS_RULES);
+      return 0;
+    }
+    const file = await rulesOf(values.get("rules"));
+    if (!file.ok) return fail(file.error);
+    const { rules, refused } = file.value;
+    if (refused.length > 0 && !flags.has("skip-refused"))
+      return fail([...refused.map(refusalOf), "Add --skip-refused to evaluate the other rules."].join("\n"));
+    for (const rule of refused) note(refusalOf(rule));
+    const isNamed = positional.length > 0 || values.has("input") || values.has("tree");
+    const plan = await planOf({ ...parsed.value, positional: isNamed ? positional : ["platform"] });
+    if (!plan.ok) return fail(plan.error);
+    const evaluator = new RuleEvaluator(rules);
+    evaluateOn(plan.value, evaluator);
+    const statuses = evaluator.statuses();
+    const failed = statuses.flatMap(({ rule, error }) =>
+      error === null ? [] : [{ name: rule.name, reason: error }],
+    );
+    for (const { name, reason } of failed) note(`rule ${name} failed ${reason}`);
+    for (const name of new Set(statuses.flatMap(({ missingMetrics }) => missingMetrics)))
+      note(`this run had no series of ${name}`);
+    const alerts = evaluator.history;
+    const lines = [
+      ...alerts.map(lineOf),
+      `${alerts.length} alerts from ${rules.length} rules in ${plan.value.untilUs / 1e6} s`,
+    ];
+    process.stdout.write(
+      `${flags.has("json") ? JSON.stringify({ alerts, refused, failed }) : lines.join("\n")}\n`,
+    );
+    return failed.length === 0 ? 0 : 1;
+  },
+};
+
+async function rulesOf(path: string | undefined): Promise<Result<RulesFile>> {
+  const { RULES_BYTES_MAX, readRules } = await import("../analysis/promql/rules-file.ts");
+  if (path === undefined) return readRules(PROMETHEUS_RULES);
+  const bytes = readBytes(path, 2 * RULES_BYTES_MAX);
+  if (!bytes.ok)
+    return err(
+      `${path}: ${bytes.error.startsWith("cannot") ? bytes.error : "a rules file may have at most 200 kB"}`,
+    );
+  const file = readRules(decodeText(bytes.value));
+  return file.ok ? file : err(`${path}: ${file.error}`);
+}
+
+function evaluateOn(plan: RunPlan, evaluator: RuleEvaluator): void {
+  const run = openPlan(plan, { checks: false, isLean: true });
+  const progress = startProgress(plan.untilUs / 1e6, "virtual s");
+  for (let atUs = 0; atUs <= plan.untilUs; atUs += SECOND_US) {
+    run.advance(atUs, Number.POSITIVE_INFINITY);
+    evaluator.step(atUs / 1_000, scrape(run.world, inBaseUnit));
+    progress.update(atUs / 1e6);
+  }
+  progress.clear();
+  for (const text of notesOf(plan, run.skipped)) note(text);
+}
+
+function refusalOf({ group, name, reason }: RefusedRule): string {
+  return `rule ${name} of group ${group} is refused: ${reason}`;
+}
+
+function lineOf({ alert, labels, firedAtS, resolvedAtS }: FiredAlert): string {
+  const span = resolvedAtS === null ? `from ${firedAtS} s` : `${firedAtS} s to ${resolvedAtS} s`;
+  return `${span.padEnd(18)}${alert}${formatLabels(labels)}`;
+}

@@ -1,0 +1,156 @@
+/** The Prometheus part of the Alerts page: import or edit a rules file, and see what it fires on this run. */
+
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { create } from "zustand";
+import { decodeText } from "../../../engine/base/index.ts";
+import type { LensProps } from "../../../web/lens.ts";
+import { Card, Section } from "../../../web/parts/page.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { saveFile } from "../../../web/shell/save-file.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { usePush } from "../../../web/widgets/use-push.ts";
+import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../foundation/prometheus-rules.ts";
+import type { AlertRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
+import { counted, Status, timeColumn } from "./page-elements.tsx";
+import "./prometheus-rules.css";
+
+/** Twice the limit of a rules file, which UTF-16 may need. */
+const FILE_BYTES_MAX = 400_000;
+
+const EXAMPLE = `${PROMETHEUS_RULES}      - alert: NodeDown
+        expr: mabeam_node_up == 0
+        for: 2s
+      - alert: LowAccuracy
+        expr: avg(mabeam_agents_accuracy_ratio) < 0.8
+        for: 3s
+      - alert: SlowTraining
+        expr: sum(rate(mabeam_agents_tasks_total[10s])) < 5
+        for: 5s
+`;
+
+/** Outlives the page and the run, so that the rules are there when the user comes back. */
+const useRules = create<{ readonly draft: string; readonly applied: string }>(() => ({
+  draft: "",
+  applied: "",
+}));
+
+const apply = (text: string): void => useRules.setState({ draft: text, applied: text });
+
+const RULE_COLUMNS: readonly Column<RuleRow>[] = [
+  { title: "Rule", value: ({ name }) => name, widthPx: 170 },
+  {
+    title: "State",
+    value: ({ state }) => state,
+    render: ({ state, count }) => {
+      const text = count > 0 ? `${count} ${state}` : state;
+      return ["firing", "refused", "failed"].includes(state) ? <Status tone="bad">{text}</Status> : text;
+    },
+    widthPx: 110,
+  },
+  { title: "Expression", value: ({ expr }) => expr },
+  { title: "Note", value: ({ note }) => note },
+];
+
+const ALERT_COLUMNS: readonly Column<AlertRow>[] = [
+  { title: "Alert", value: ({ alert }) => alert, widthPx: 170 },
+  timeColumn("Fired", ({ firedAtS }) => firedAtS * 1e6),
+  {
+    title: "Resolved",
+    value: ({ resolvedAtS }) => resolvedAtS,
+    render: ({ resolvedAtS }) =>
+      resolvedAtS === null ? <Status tone="bad">firing</Status> : `${resolvedAtS.toFixed(1)} s`,
+    numeric: true,
+    widthPx: 100,
+  },
+  { title: "Labels", value: ({ labels }) => labels },
+  { title: "Summary", value: ({ summary }) => summary },
+];
+
+export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
+  const { draft, applied } = useRules();
+  const [fileError, setFileError] = useState<string | null>(null);
+  const input = useRef<HTMLInputElement>(null);
+  const push = usePush(props);
+  useEffect(() => push({ rules: applied }), [applied, push]);
+  const data = props.assigns.data?.prometheus ?? null;
+  const open = async (file: File): Promise<void> => {
+    const isTooLarge = file.size > FILE_BYTES_MAX;
+    const text = isTooLarge ? "" : decodeText(new Uint8Array(await file.arrayBuffer()));
+    setFileError(
+      text.trim() !== "" ? null : `${file.name} is ${isTooLarge ? "larger than 200 kB" : "empty"}.`,
+    );
+    if (text.trim() !== "") apply(text);
+  };
+  return (
+    <Section title="Prometheus rules">
+      <Card title="Rules file" hint="evaluated on this run's metrics for every virtual second so far">
+        <div className="platform-controls">
+          <Button onPress={() => input.current?.click()}>Import a rules file…</Button>
+          {draft === "" ? (
+            <Button onPress={() => apply(EXAMPLE)}>Load an example</Button>
+          ) : (
+            <Button onPress={() => apply(draft)}>Evaluate</Button>
+          )}
+          <Button
+            onPress={() =>
+              saveFile(RULES_FILE_NAME, new Blob([PROMETHEUS_RULES], { type: "application/yaml" }))
+            }
+          >
+            Export the platform's rules
+          </Button>
+        </div>
+        <textarea
+          className="prometheus-text"
+          aria-label="Prometheus rules as YAML"
+          placeholder="Or paste a rules file here. Export › Metrics, Prometheus lists the metric names."
+          rows={draft === "" ? 2 : 8}
+          wrap={draft === "" ? "soft" : "off"}
+          spellCheck={false}
+          value={draft}
+          onChange={({ currentTarget }) => useRules.setState({ draft: currentTarget.value })}
+        />
+        <p className="prometheus-error" role="alert">
+          {fileError ?? data?.error}
+        </p>
+        <input
+          ref={input}
+          type="file"
+          accept=".yml,.yaml,.rules,.json"
+          hidden
+          aria-label="Rules file"
+          onChange={({ currentTarget }) => {
+            const file = currentTarget.files?.[0];
+            if (file !== undefined) void open(file);
+            currentTarget.value = "";
+          }}
+        />
+      </Card>
+      {data === null || data.error !== null ? null : <Results {...data} />}
+    </Section>
+  );
+}
+
+function Results({ rules, alerts }: PrometheusData): ReactNode {
+  return (
+    <>
+      <Card title="Imported rules" hint={counted(rules.length, "rule")}>
+        <Table
+          label="Imported rules"
+          columns={RULE_COLUMNS}
+          rows={rules}
+          rowId={(rule) => String(rules.indexOf(rule))}
+          empty=""
+        />
+      </Card>
+      <Card title="Alerts of the imported rules" hint="newest first">
+        <Table
+          label="Alerts of the imported rules"
+          columns={ALERT_COLUMNS}
+          rows={alerts}
+          rowId={(alert) => String(alerts.length - alerts.indexOf(alert))}
+          empty="None has fired."
+        />
+      </Card>
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+/** The Alerts page: the platform's own alerts, and those of the user's Prometheus rules (parameter `rules`, the file's text). */
+
+import type { Scrape } from "../../../analysis/exports/scrape.ts";
+import { RuleEvaluator } from "../../../analysis/promql/evaluator.ts";
+import { formatLabels } from "../../../analysis/promql/labels.ts";
+import { readRules } from "../../../analysis/promql/rules-file.ts";
+import type { Sample } from "../../../analysis/run/samples.ts";
+import { type LiveView, textParam } from "../../../host/live-view.ts";
+import { ALERT_RULES, readAlertHistory } from "../foundation/index.ts";
+import { createPacedReading } from "./paced-reading.ts";
+import type { PrometheusData, RuleRow } from "./prometheus-assigns.ts";
+
+const ALERTS_SHOWN = 200;
+
+export function createAlertsView(): LiveView<"alerts"> {
+  const rules = ALERT_RULES.map(({ id, title }) => ({ id, title }));
+  let imported: { readonly text: string; readonly read: ReturnType<typeof createRulesReader> } | undefined;
+  const read = createPacedReading(({ world, samples }, params) => {
+    const text = textParam(params, "rules");
+    if (imported?.text !== text) imported = { text, read: createRulesReader(text) };
+    return { rules, history: readAlertHistory(world.nodes).toReversed(), prometheus: imported.read(samples) };
+  });
+  return { name: "alerts", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
+}
+
+/** Goes on from the last sample that it has seen, and starts again after a seek or on another branch. */
+function createRulesReader(text: string): (samples: readonly Sample[]) => PrometheusData | null {
+  if (text === "") return () => null;
+  const file = readRules(text);
+  if (!file.ok) return () => ({ error: file.error, rules: [], alerts: [] });
+  let evaluator = new RuleEvaluator(file.value.rules);
+  let last: Sample | undefined;
+  const refused = file.value.refused.map(
+    ({ name, expr, reason }): RuleRow => ({ name, expr, state: "refused", count: 0, note: reason }),
+  );
+  return (samples) => {
+    const next = last === undefined ? 0 : samples.lastIndexOf(last) + 1;
+    if (next === 0) evaluator = new RuleEvaluator(file.value.rules);
+    for (const { atUs, scrape } of samples.slice(next))
+      if (scrape !== undefined) evaluator.step(atUs / 1_000, scrape as Scrape);
+    last = samples.at(-1);
+    const alerts = evaluator.history
+      .slice(-ALERTS_SHOWN)
+      .map(({ alert, labels, annotations, firedAtS, resolvedAtS }) => {
+        const summary = annotations["summary"] ?? annotations["description"] ?? "";
+        return { alert, labels: formatLabels(labels), summary, firedAtS, resolvedAtS };
+      });
+    return { error: null, rules: [...refused, ...rowsOf(evaluator)], alerts: alerts.toReversed() };
+  };
+}
+
+function rowsOf(evaluator: RuleEvaluator): readonly RuleRow[] {
+  return evaluator
+    .statuses()
+    .map(({ rule: { name, expr, kind }, pending, firing, error, missingMetrics }) => {
+      const idle = kind === "record" ? "recording" : "inactive";
+      const missing = missingMetrics.length === 0 ? "" : `no series of ${missingMetrics.join(", ")} so far`;
+      const state = firing > 0 ? "firing" : pending > 0 ? "pending" : error === null ? idle : "failed";
+      return { name, expr, state, count: firing || pending, note: error ?? missing };
+    });
+}
