@@ -8,6 +8,7 @@ import { LESSONS as of_load } from "../../features/load/lessons/index.ts";
 import { LESSONS as of_logical_clocks } from "../../features/logical-clocks/lessons/index.ts";
 import { LESSONS as of_market } from "../../features/market/lessons/index.ts";
 import { LESSONS as of_parallel_search } from "../../features/parallel-search/lessons/index.ts";
+import { LESSONS as of_pbft } from "../../features/pbft/lessons/index.ts";
 import { LESSONS as of_raft } from "../../features/raft/lessons/index.ts";
 import { LESSONS as of_registry } from "../../features/registry/lessons/index.ts";
 import { LESSONS as of_studies } from "../../features/studies/lessons/index.ts";
@@ -22,6 +23,7 @@ export const FEATURE_LESSONS: Readonly<Record<string, readonly Lesson[]>> = {
   "logical-clocks": of_logical_clocks,
   "market": of_market,
   "parallel-search": of_parallel_search,
+  "pbft": of_pbft,
   "raft": of_raft,
   "registry": of_registry,
   "studies": of_studies,

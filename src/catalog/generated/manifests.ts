@@ -13,6 +13,7 @@ import { manifest as of_logical_clocks } from "../../features/logical-clocks/man
 import { manifest as of_market } from "../../features/market/manifest.ts";
 import { manifest as of_own_tree } from "../../features/own-tree/manifest.ts";
 import { manifest as of_parallel_search } from "../../features/parallel-search/manifest.ts";
+import { manifest as of_pbft } from "../../features/pbft/manifest.ts";
 import { manifest as of_platform } from "../../features/platform/manifest.ts";
 import { manifest as of_raft } from "../../features/raft/manifest.ts";
 import { manifest as of_rate_limiting } from "../../features/rate-limiting/manifest.ts";
@@ -36,6 +37,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_market,
   of_own_tree,
   of_parallel_search,
+  of_pbft,
   of_platform,
   of_raft,
   of_rate_limiting,

@@ -8,6 +8,7 @@ import { PAGES as of_load } from "../../features/load/ui/index.ts";
 import { PAGES as of_market } from "../../features/market/ui/index.ts";
 import { PAGES as of_own_tree } from "../../features/own-tree/ui/index.ts";
 import { PAGES as of_parallel_search } from "../../features/parallel-search/ui/index.ts";
+import { PAGES as of_pbft } from "../../features/pbft/ui/index.ts";
 import { PAGES as of_platform } from "../../features/platform/ui/index.ts";
 import { PAGES as of_raft } from "../../features/raft/ui/index.ts";
 import { PAGES as of_rate_limiting } from "../../features/rate-limiting/ui/index.ts";
@@ -23,6 +24,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "market": of_market,
   "own-tree": of_own_tree,
   "parallel-search": of_parallel_search,
+  "pbft": of_pbft,
   "platform": of_platform,
   "raft": of_raft,
   "rate-limiting": of_rate_limiting,

@@ -15,6 +15,7 @@ export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Sc
   "market": async () => (await import("../../features/market/scenarios/index.ts")).SCENARIOS,
   "own-tree": async () => (await import("../../features/own-tree/scenarios/index.ts")).SCENARIOS,
   "parallel-search": async () => (await import("../../features/parallel-search/scenarios/index.ts")).SCENARIOS,
+  "pbft": async () => (await import("../../features/pbft/scenarios/index.ts")).SCENARIOS,
   "platform": async () => (await import("../../features/platform/scenarios/index.ts")).SCENARIOS,
   "raft": async () => (await import("../../features/raft/scenarios/index.ts")).SCENARIOS,
   "rate-limiting": async () => (await import("../../features/rate-limiting/scenarios/index.ts")).SCENARIOS,

@@ -13,6 +13,7 @@ import { SCENARIOS as of_logical_clocks } from "../../features/logical-clocks/sc
 import { SCENARIOS as of_market } from "../../features/market/scenarios/index.ts";
 import { SCENARIOS as of_own_tree } from "../../features/own-tree/scenarios/index.ts";
 import { SCENARIOS as of_parallel_search } from "../../features/parallel-search/scenarios/index.ts";
+import { SCENARIOS as of_pbft } from "../../features/pbft/scenarios/index.ts";
 import { SCENARIOS as of_platform } from "../../features/platform/scenarios/index.ts";
 import { SCENARIOS as of_raft } from "../../features/raft/scenarios/index.ts";
 import { SCENARIOS as of_rate_limiting } from "../../features/rate-limiting/scenarios/index.ts";
@@ -35,6 +36,7 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_market,
   of_own_tree,
   of_parallel_search,
+  of_pbft,
   of_platform,
   of_raft,
   of_rate_limiting,

@@ -5,6 +5,7 @@ import { SEEDED_BUGS as of_alerts } from "../../features/alerts/seeded-bugs.ts";
 import { SEEDED_BUGS as of_cluster_services } from "../../features/cluster-services/seeded-bugs.ts";
 import { SEEDED_BUGS as of_learning } from "../../features/learning/seeded-bugs.ts";
 import { SEEDED_BUGS as of_market } from "../../features/market/seeded-bugs.ts";
+import { SEEDED_BUGS as of_pbft } from "../../features/pbft/seeded-bugs.ts";
 import { SEEDED_BUGS as of_platform } from "../../features/platform/seeded-bugs.ts";
 import { SEEDED_BUGS as of_raft } from "../../features/raft/seeded-bugs.ts";
 import { SEEDED_BUGS as of_rate_limiting } from "../../features/rate-limiting/seeded-bugs.ts";
@@ -17,6 +18,7 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_cluster_services,
   of_learning,
   of_market,
+  of_pbft,
   of_platform,
   of_raft,
   of_rate_limiting,

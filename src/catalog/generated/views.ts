@@ -8,6 +8,7 @@ import { VIEWS as of_load } from "../../features/load/view/index.ts";
 import { VIEWS as of_market } from "../../features/market/view/index.ts";
 import { VIEWS as of_own_tree } from "../../features/own-tree/view/index.ts";
 import { VIEWS as of_parallel_search } from "../../features/parallel-search/view/index.ts";
+import { VIEWS as of_pbft } from "../../features/pbft/view/index.ts";
 import { VIEWS as of_platform } from "../../features/platform/view/index.ts";
 import { VIEWS as of_raft } from "../../features/raft/view/index.ts";
 import { VIEWS as of_rate_limiting } from "../../features/rate-limiting/view/index.ts";
@@ -23,6 +24,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "market": of_market,
   "own-tree": of_own_tree,
   "parallel-search": of_parallel_search,
+  "pbft": of_pbft,
   "platform": of_platform,
   "raft": of_raft,
   "rate-limiting": of_rate_limiting,

@@ -1,0 +1,31 @@
+/** Mistakes that can be switched on, to show that the checkers find them. */
+
+import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { PBFT_DEFECTS } from "../../platform/mabeam/pbft/index.ts";
+
+const IN_PBFT = { component: "pbft", scenario: "pbft" };
+
+export const SEEDED_BUGS: readonly SeededBug[] = [
+  {
+    ...IN_PBFT,
+    id: PBFT_DEFECTS.smallQuorum,
+    description: "The quorum is f + 1, so two quorums need not share a correct replica.",
+    invariant: "Agreement",
+    checker: "pbft_agreement",
+  },
+  {
+    ...IN_PBFT,
+    id: PBFT_DEFECTS.noAuthentication,
+    description: "A replica believes the sender that a message names, without checking its tag.",
+    invariant: "Agreement",
+    checker: "pbft_agreement",
+  },
+  {
+    ...IN_PBFT,
+    id: PBFT_DEFECTS.noCertificates,
+    description:
+      "View-change messages carry no prepared certificates, so a new primary reuses sequence numbers.",
+    invariant: "View change",
+    checker: "pbft_view_change_keeps_decisions",
+  },
+];

@@ -1,0 +1,136 @@
+/** The PBFT page: one request as a message sequence with its quorums, the recent requests, and the replicas. */
+
+import type { ReactNode } from "react";
+import { formatUs } from "../../../host/format.ts";
+import { useThrottled } from "../../../web/charts/use-throttled.ts";
+import type { LensProps } from "../../../web/lens.ts";
+import { MessageSequence } from "../../../web/parts/message-sequence.tsx";
+import { Card, Page } from "../../../web/parts/page.tsx";
+import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
+import type { PbftAssigns, ReplicaRow, RequestRow } from "../view/pbft-view.ts";
+import { Controls } from "./pbft-controls.tsx";
+
+const STALLED_S = 2;
+
+function percent(share: number): string {
+  return `${(100 * share).toFixed(1)}%`;
+}
+
+const REQUEST_COLUMNS: readonly Column<RequestRow>[] = [
+  { title: "Model", value: (row) => row.version, numeric: true, widthPx: 80 },
+  { title: "Accuracy", value: (row) => row.accuracy, render: (row) => percent(row.accuracy), numeric: true },
+  {
+    title: "Latency",
+    value: (row) => row.waitedUs,
+    render: ({ waitedUs }) => (waitedUs === null ? "–" : formatUs(waitedUs)),
+    numeric: true,
+  },
+  { title: "Messages", value: (row) => row.messages, numeric: true },
+  { title: "Result", value: (row) => row.outcome },
+];
+
+const REPLICA_COLUMNS: readonly Column<ReplicaRow>[] = [
+  { title: "Replica", value: (row) => row.node, widthPx: 90 },
+  { title: "Behaviour", value: (row) => row.behaviour },
+  { title: "Status", value: (row) => row.status },
+  { title: "View", value: (row) => row.view, numeric: true, widthPx: 70 },
+  { title: "Executed", value: (row) => row.executed, numeric: true },
+  { title: "History digest", value: (row) => row.history },
+  { title: "Checkpoint", value: (row) => row.lowWatermark, numeric: true },
+  { title: "Forgeries seen", value: (row) => row.rejected, numeric: true },
+];
+
+function statsOf({ summary, waitingS }: PbftAssigns): readonly Stat[] {
+  const { replicas, tolerated, quorum, byzantine, view, primary, decisions, messagesPerDecision, promoted } =
+    summary;
+  const isTooMany = byzantine.length > (tolerated ?? replicas);
+  const isStalled = waitingS >= STALLED_S;
+  return [
+    {
+      label: "Byzantine replicas",
+      value: `${byzantine.length} of ${replicas}`,
+      detail: `${isTooMany ? "more than" : "tolerates"} f = ${tolerated ?? "–"}`,
+      tone: isTooMany ? "bad" : undefined,
+    },
+    {
+      label: "Quorum",
+      value: `${quorum ?? "–"} of ${replicas}`,
+      detail: `view ${view}, primary ${primary ?? "–"}`,
+      hint: "⌈(n + f + 1) / 2⌉",
+    },
+    {
+      label: "Decisions",
+      value: `${decisions}`,
+      detail: isStalled ? `stalled for ${waitingS} s` : `stable checkpoint at ${summary.stableCheckpoint}`,
+      tone: isStalled ? "bad" : undefined,
+    },
+    {
+      label: "Messages per decision",
+      value: `${messagesPerDecision ?? "–"}`,
+      detail: `2n(n − 1) = ${2 * replicas * (replicas - 1)}`,
+      hint: "Pre-prepare, prepare and commit messages between replicas",
+    },
+    {
+      label: "Promoted model",
+      value: promoted === null ? "–" : percent(promoted.accuracy),
+      detail: promoted === null ? "none confirmed" : `validation accuracy of model ${promoted.version}`,
+    },
+  ];
+}
+
+export function Lens({ assigns, act, params, setParams, selection, select }: LensProps<"pbft">): ReactNode {
+  const current = useThrottled(assigns);
+  const { summary, replicas, requests, lanes, shown } = current;
+  const isPinned = params["request"] !== undefined;
+  return (
+    <Page
+      label="PBFT"
+      lead="A trainer submits each new model to a replicated registry. The replicas agree on the order with PBFT, although some of them lie."
+    >
+      <StatCards label="Summary" stats={statsOf(current)} />
+      <Card
+        title={shown === null ? "Messages" : `Messages for model ${shown.version}`}
+        hint={summary.replicas >= lanes.length ? "the last lane merges the remaining replicas" : ""}
+        action={
+          <Button onPress={() => setParams(isPinned ? {} : { request: shown?.version })}>
+            {isPinned ? "Follow the newest" : "Hold this request"}
+          </Button>
+        }
+      >
+        <MessageSequence
+          label="PBFT messages"
+          lanes={lanes}
+          messages={shown?.messages ?? []}
+          phases={shown?.phases ?? []}
+          empty="No message has arrived yet."
+        />
+      </Card>
+      <Controls {...{ act, setParams }} replicas={summary.replicas} primary={summary.primary ?? "n1"} />
+      <Card title="Requests" hint="select one to see its messages">
+        <Table
+          label="Requests"
+          columns={REQUEST_COLUMNS}
+          rows={requests}
+          rowId={(row) => `${row.version}`}
+          selected={`${shown?.version}`}
+          onSelect={(row) => setParams({ request: row.version })}
+          visibleRowsMax={6}
+          empty="The trainer has submitted no model, or is not running."
+        />
+      </Card>
+      <Card title="Replicas" hint="replicas that have executed equally far must have the same history digest">
+        <Table
+          label="Replicas"
+          columns={REPLICA_COLUMNS}
+          rows={replicas}
+          rowId={(row) => row.node}
+          selected={selection}
+          onSelect={(row) => select(row.node)}
+          empty="No replica is running."
+        />
+      </Card>
+    </Page>
+  );
+}
