@@ -1,0 +1,28 @@
+/** The role by which an agent asks Python for its vote. The policy's state is in the agent, and a restart clears it. */
+
+import type { Decision } from "../../../platform/mabeam/variables/index.ts";
+import type { AgentRole } from "../../platform/index.ts";
+import { callPython } from "./call.ts";
+import { NO_STATE } from "./contract.ts";
+
+export const voterRole: AgentRole = {
+  beforeVote(ctx, agent, { proposal, decision, evaluation }) {
+    const ballot = {
+      agent: agent.spec.id,
+      proposer: proposal.proposer,
+      changes: proposal.changes.map(({ variable, baseValue, value }) => ({
+        variable,
+        from: baseValue,
+        to: value,
+      })),
+      loss:
+        evaluation === undefined
+          ? null
+          : { current: evaluation.currentLoss, proposed: evaluation.proposedLoss, margin: evaluation.margin },
+      default_decision: decision,
+    };
+    const { result, state } = callPython(ctx, agent.spec.id, ballot, String(agent.role ?? NO_STATE));
+    const vote = result as { readonly decision: Decision; readonly reason?: string };
+    return { ...vote, agent: { ...agent, role: state } };
+  },
+};
