@@ -11,6 +11,7 @@ import { assembled } from "./tools/assembly-plugin.mjs";
 import { chunkFileName, pageChunks, workerChunks } from "./tools/chunks.mjs";
 import { sandboxScript, typeService, typescriptLicence } from "./tools/code-plugins.mjs";
 import { contentSecurityPolicy, offline, styleInPage, workerAtOnce } from "./tools/page-plugins.mjs";
+import { pythonFiles } from "./tools/python-plugin.mjs";
 
 /** The engine: plain TypeScript, without styles, pictures or JSX. */
 const engine =
@@ -30,6 +31,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     sandboxScript({ optimization, checks }),
     typeService(),
     typescriptLicence(),
+    pythonFiles(),
     styleInPage(),
     workerAtOnce(firstPageOf(DEFAULT_SCENARIO.id)),
     contentSecurityPolicy(),

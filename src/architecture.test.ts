@@ -62,7 +62,11 @@ const architecture: Architecture = {
       [...analysis, "feature", "catalog", "host"],
       ["node:fs", "node:worker_threads"],
     ),
-    code: layer("code/", [...analysis, "catalog", "host", "api"], ["@lezer/*", "comlink", "sucrase"]),
+    code: layer(
+      "code/",
+      [...analysis, "feature", "catalog", "host", "api"],
+      ["@lezer/*", "comlink", "sucrase"],
+    ),
     cli: layer("cli/", [...analysis, "catalog", "host", "dev", "api", "code"], ["node:*", "@nats-io/*"]),
   },
   modules: /^src\/(engine\/(base|numeric|kernel|otp)|platform\/[^/]+\/[^/]+|features\/[^/]+)\//,

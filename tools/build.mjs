@@ -18,7 +18,7 @@ const stampFile = join(dist, ".vite", "fingerprint");
 const sources = [
   ...["index.html", "src", "public", "vite.config.ts", "package.json", "package-lock.json"],
   ...["tools/assembly-plugin.mjs", "tools/chunks.mjs", "tools/page-plugins.mjs", "tools/service-worker.js"],
-  ...["examples", "tools/code-plugins.mjs", "tools/declarations.mjs"],
+  ...["examples", "tools/code-plugins.mjs", "tools/declarations.mjs", "tools/python-plugin.mjs"],
 ];
 
 /** Whether dist/ is there and was built from these very sources. */

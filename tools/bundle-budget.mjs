@@ -76,7 +76,7 @@ function startsWorker(code, file) {
 }
 
 /**
- * Weighs all scripts of a built page, heaviest first.
+ * Weighs all scripts of a built page and the folders of its optional parts, heaviest first.
  *
  * @param {string} dist absolute
  * @returns {Weight[]}
@@ -99,9 +99,27 @@ export function weigh(dist) {
       first: first.has(file),
       feature: /\/feature\.([^.]+)\./.exec(file)?.[1],
     }))
+    .concat(weighFolders(assets))
     .sort(
       (a, b) => Number(b.first) - Number(a.first) || b.gzipBytes - a.gzipBytes || (a.file < b.file ? -1 : 1),
     );
+}
+
+/**
+ * @param {string} assets absolute
+ * @returns {(Weight & { feature: undefined })[]}
+ */
+function weighFolders(assets) {
+  const entries = existsSync(assets) ? readdirSync(assets, { withFileTypes: true }) : [];
+  return entries
+    .filter((entry) => entry.isDirectory())
+    .flatMap(({ name }) => readdirSync(join(assets, name)).map((file) => `${name}/${file}`))
+    .map((file) => {
+      const content = readFileSync(join(assets, file));
+      // Level 9 would take seconds on megabytes of WebAssembly.
+      const gzipBytes = gzipSync(content).length;
+      return { file: `assets/${file}`, bytes: content.length, gzipBytes, first: false, feature: undefined };
+    });
 }
 
 /**

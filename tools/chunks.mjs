@@ -43,12 +43,14 @@ export const pageChunks = [
  * The large optional parts, each with the modules that mark its chunks and its budget in gzipped bytes. The service worker
  * caches a part only after its first use (src/host/keep-offline.ts).
  *
- * @type {{ id: string, test: RegExp, bytesMax: number }[]}
+ * @type {{ id: string, test?: RegExp, bytesMax: number }[]}
  */
 export const optionalParts = [
   { id: "types", test: /\/@typescript\/|virtual:api-types|\/type-service\./, bytesMax: 1_300_000 },
   { id: "editor", test: /\/src\/web\/editor\/|\/node_modules\/@codemirror\//, bytesMax: 220_000 },
   { id: "sandbox", test: /virtual:sandbox-script/, bytesMax: 800_000 },
+  // Not chunks, but a folder of files (tools/python-plugin.mjs).
+  { id: "python", bytesMax: 6_600_000 },
 ];
 
 /**
@@ -59,7 +61,7 @@ export const optionalParts = [
  * @returns {string}
  */
 export function chunkFileName({ moduleIds }) {
-  const part = optionalParts.find(({ test }) => moduleIds.some((id) => test.test(id)));
+  const part = optionalParts.find(({ test }) => moduleIds.some((id) => test?.test(id)));
   if (part !== undefined) return `assets/optional.${part.id}.[name]-[hash].js`;
   const features = new Set(moduleIds.flatMap((id) => /\/src\/features\/([^/]+)\//.exec(id)?.[1] ?? []));
   return features.size === 1

@@ -11,7 +11,7 @@ import { root } from "./project.mjs";
  * @param {(watch: (file: string) => void) => Promise<string>} generate
  * @returns {import("vite").Plugin}
  */
-function virtualModule(id, generate) {
+export function virtualModule(id, generate) {
   return {
     name: id,
     resolveId: { filter: { id: new RegExp(`^${id}$`) }, handler: () => `\0${id}` },
@@ -47,7 +47,7 @@ export function sandboxScript(rolldownOptions) {
     });
     const [chunk] = [built].flat().flatMap((result) => ("output" in result ? result.output : []));
     if (chunk?.type !== "chunk") throw new Error("the sandbox's build has no script");
-    for (const id of chunk.moduleIds) if (id.endsWith(".ts")) watch(id);
+    for (const id of chunk.moduleIds) if (/\.ts$|\.py\?raw$/.test(id)) watch(id.replace("?raw", ""));
     return `export const script = ${JSON.stringify(chunk.code)};`;
   });
 }

@@ -133,6 +133,14 @@ describe.each([
     expect(onThreads).toContain("0 failed");
   });
 
+  it("runs Python from the one copy of Pyodide, which is the page's", async () => {
+    const files = readdirSync(home, { recursive: true, encoding: "utf8" });
+    expect(files.filter((file) => file.endsWith("pyodide.asm.wasm"))).toHaveLength(1);
+    expect(files).toContain(join("dist", ".vite", "license-pyodide.txt"));
+    const printed = await mabeam("run", join(home, "examples/objective.py"), "--summary", "--json");
+    expect(JSON.parse(printed).summary).toMatchObject({ complete: 100, python: { failures: 0 } });
+  });
+
   it("has declarations with every example, and the examples compile strictly", async () => {
     const examplesOf = (folder: string) =>
       new Map(

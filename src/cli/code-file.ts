@@ -1,4 +1,4 @@
-/** A user's TypeScript file on the command line. There is no sandbox here: the file runs with the user's own rights. */
+/** A user's TypeScript or Python file on the command line. There is no sandbox here: the file runs with the user's own rights. */
 
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { hasResource, readResource } from "../api/resources.ts";
@@ -6,18 +6,20 @@ import { checkCode } from "../code/check.ts";
 import { CodeError } from "../code/code-error.ts";
 import { installScenario } from "../code/install.ts";
 import { loadCode } from "../code/load.ts";
+import { loadPython } from "../code/python/load-python.ts";
 import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
-import { codeIn, type UserCode } from "../host/user-code.ts";
+import { codeIn, isPython, type UserCode } from "../host/user-code.ts";
 import { attachEmbedded, attachFile } from "./file-parameters.ts";
+import { pythonThread } from "./python/python-thread.ts";
 import { note } from "./subcommand.ts";
 
 const INHERITED = "mabeam:code";
 
 export function isCodeFile(name: string | undefined): name is string {
-  return name !== undefined && /\.m?[jt]s$/i.test(name);
+  return name !== undefined && (/\.m?[jt]s$/i.test(name) || isPython(name));
 }
 
 export function scenarioOfFile(path: string): Result<Scenario> {
@@ -44,7 +46,7 @@ export function scenarioOfJournal(journal: Journal, isAllowed: boolean): Result<
 /** In a worker thread: loads the file that the command has loaded, if any. */
 export function inheritCode(): void {
   const reference = getEnvironmentData(INHERITED);
-  if (typeof reference === "string") installScenario(loadCode(codeOf(reference)), reference);
+  if (typeof reference === "string") installScenario(load(codeOf(reference), loadCode), reference);
 }
 
 /** The reference of the file that the command has loaded, if any. */
@@ -54,19 +56,23 @@ export function loadedCode(): string | undefined {
 
 /** In a thread of `worker`: loads the file that a command on another machine has loaded. It must be attached. */
 export async function adoptCode(reference: string): Promise<Scenario> {
-  return installScenario(loadCode(codeOf(reference)), reference);
+  return installScenario(load(codeOf(reference), loadCode), reference);
 }
 
 function install(reference: string, origin: string): Result<Scenario> {
   note(`running ${origin} with your user's rights, without a sandbox`);
   try {
-    const scenario = installScenario(checkCode(codeOf(reference)), reference);
+    const scenario = installScenario(load(codeOf(reference), checkCode), reference);
     setEnvironmentData(INHERITED, reference);
     return ok(scenario);
   } catch (error) {
     if (error instanceof CodeError) return err(error.message);
     throw error;
   }
+}
+
+function load(code: UserCode, loadTypeScript: (code: UserCode) => Scenario): Scenario {
+  return isPython(code.fileName) ? loadPython(code, pythonThread) : loadTypeScript(code);
 }
 
 function codeOf(reference: string): UserCode {

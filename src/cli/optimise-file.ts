@@ -4,6 +4,7 @@ import type { ObjectiveScenario } from "../api/define-objective.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { quantiles } from "../engine/numeric/index.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
+import { isPython } from "../host/user-code.ts";
 import type { Found, Objective, Point, Sampler } from "../platform/mabeam/objectives/index.ts";
 import { scenarioOfFile } from "./code-file.ts";
 
@@ -38,9 +39,10 @@ export function ownObjective(path: string): Result<OwnObjective> {
   const scenario = scenarioOfFile(path);
   if (!scenario.ok) return scenario;
   const objective = objectiveOfScenario(scenario.value);
-  return objective === undefined
-    ? err(`${path} must end with export default defineObjective(…)`)
-    : ok(objective);
+  const needed = isPython(path)
+    ? "define objective(point, state)"
+    : "end with export default defineObjective(…)";
+  return objective === undefined ? err(`${path} must ${needed}`) : ok(objective);
 }
 
 export function objectiveOfScenario(scenario: Scenario): OwnObjective | undefined {

@@ -14,7 +14,7 @@ import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from ".
 const USAGE = `usage: npm run -s cli -- optimise [options]
 
   --objective F  ${OBJECTIVES.map(({ id }) => id).join(", ")} (default hartmann6),
-                 or your own FILE.ts (docs/code.md), which runs with your rights. It also reports values and the best point
+                 or your own FILE.ts or FILE.py (docs/code.md), which runs with your rights. It also reports values and the best point
   --sampler S    ${SAMPLERS.map(({ id }) => id).join(", ")} (default: all of them).
                  auto mixes samplers from the space and the number of trials
   --trials T     evaluations in each search (default 100)

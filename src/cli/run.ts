@@ -20,7 +20,7 @@ import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 
 const USAGE = `usage: npm run -s cli -- run SCENARIO [options]
 
-SCENARIO is the id of a built-in scenario, or your own FILE.ts (docs/code.md).
+SCENARIO is the id of a built-in scenario, or your own FILE.ts or FILE.py (docs/code.md).
 
 ${PLAN_USAGE}
   --no-checks       do not check invariants (for timing)

@@ -12,7 +12,7 @@ export function installScenario(scenario: Scenario, initial = ""): Scenario {
     ...scenario,
     parameters: [
       ...scenario.parameters,
-      { name: CODE_PARAMETER, title: "Code", initial, file: { accept: ".ts" } },
+      { name: CODE_PARAMETER, title: "Code", initial, file: { accept: ".ts,.py" } },
     ],
     code: (parameters, resources) => scenario.code(own(parameters), resources),
     boot: (node, parameters) => scenario.boot(node, own(parameters)),

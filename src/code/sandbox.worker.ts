@@ -6,6 +6,7 @@
 import { expose } from "comlink";
 import { decodeBytes, ensure } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
+import type { Scenario } from "../engine/world/scenario.ts";
 import { CompareHost } from "../host/compare-host.ts";
 import { serveExperiments } from "../host/experiment-host.ts";
 import { loadSimd } from "../host/load-simd.ts";
@@ -15,6 +16,8 @@ import { serveShard, type Wire } from "../host/shard-server.ts";
 import { checkCode } from "./check.ts";
 import { installScenario } from "./install.ts";
 import { loadCode } from "./load.ts";
+import { startInSandbox } from "./python/in-sandbox.ts";
+import { loadPython } from "./python/load-python.ts";
 
 const clock = (): number => performance.now();
 
@@ -47,17 +50,25 @@ function serve({ role, resources }: SandboxStart, port: MessagePort): void {
   }
 }
 
-self.onmessage = ({ data: start, ports }: MessageEvent<SandboxStart>) => {
+async function scenarioOf(start: SandboxStart, onBooted: () => void): Promise<Scenario> {
+  const text = decodeBytes(ensure(start.resources[start.code], "the code is among the resources"));
+  const code = { fileName: fileNameOf(start.code), text };
+  // The other roles start only for a run on the screen, whose file has been checked.
+  if (start.python === undefined) return start.role === "simulation" ? checkCode(code) : loadCode(code);
+  const interpreter = await startInSandbox(start.python);
+  onBooted();
+  return loadPython(code, interpreter);
+}
+
+self.onmessage = async ({ data: start, ports }: MessageEvent<SandboxStart>) => {
   self.onmessage = null;
   const [port, statusPort] = ports as [MessagePort, MessagePort];
   const report = (status: SandboxStatus): void => statusPort.postMessage(status);
-  statusPort.onmessage = () => report({ kind: "alive" });
   self.addEventListener("error", ({ message }) => report({ kind: "failed", message }));
   try {
-    const text = decodeBytes(ensure(start.resources[start.code], "the code is among the resources"));
-    // The other roles start only for a run on the screen, whose file has been checked.
-    const load = start.role === "simulation" ? checkCode : loadCode;
-    const { id } = installScenario(load({ fileName: fileNameOf(start.code), text }));
+    const { id } = installScenario(await scenarioOf(start, () => report({ kind: "booted" })));
+    // Only now, so that a boot which waits for ever counts as silence.
+    statusPort.onmessage = () => report({ kind: "alive" });
     void loadSimd();
     serve(start, port);
     report({ kind: "loaded", scenario: id });

@@ -1,4 +1,4 @@
-/** A user's TypeScript file in a run: the file parameter `code`. A run that has it takes its scenario from that file. */
+/** A user's TypeScript or Python file in a run: the file parameter `code`. A run that has it takes its scenario from that file. */
 
 import { isReference, referencesIn } from "../engine/world/attachments.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
@@ -8,6 +8,10 @@ export const CODE_PARAMETER = "code";
 export interface UserCode {
   readonly fileName: string;
   readonly text: string;
+}
+
+export function isPython(fileName: string): boolean {
+  return /\.py$/i.test(fileName);
 }
 
 /** The reference of a run's code, if it has any. */

@@ -7,6 +7,7 @@ import { SEEDED_BUGS as of_learning } from "../../features/learning/seeded-bugs.
 import { SEEDED_BUGS as of_market } from "../../features/market/seeded-bugs.ts";
 import { SEEDED_BUGS as of_pbft } from "../../features/pbft/seeded-bugs.ts";
 import { SEEDED_BUGS as of_platform } from "../../features/platform/seeded-bugs.ts";
+import { SEEDED_BUGS as of_python } from "../../features/python/seeded-bugs.ts";
 import { SEEDED_BUGS as of_raft } from "../../features/raft/seeded-bugs.ts";
 import { SEEDED_BUGS as of_rate_limiting } from "../../features/rate-limiting/seeded-bugs.ts";
 import { SEEDED_BUGS as of_studies } from "../../features/studies/seeded-bugs.ts";
@@ -20,6 +21,7 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_market,
   of_pbft,
   of_platform,
+  of_python,
   of_raft,
   of_rate_limiting,
   of_studies,

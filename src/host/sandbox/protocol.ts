@@ -12,9 +12,13 @@ export interface SandboxStart {
   /** The reference of the user's file, which is among the resources. */
   readonly code: string;
   readonly resources: Resources;
+  /** Pyodide's files, if the user's file is Python. */
+  readonly python: Resources | undefined;
 }
 
 export type SandboxStatus =
+  /** Python has started, and the user's code is about to run. */
+  | { readonly kind: "booted" }
   | { readonly kind: "loaded"; readonly scenario: string }
   | { readonly kind: "failed"; readonly message: string }
   /** The answer to any message on the status port. */

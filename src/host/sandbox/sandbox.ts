@@ -6,9 +6,10 @@ import type { Parameters } from "../../engine/world/scenario.ts";
 import { keepParts } from "../keep-offline.ts";
 import type { Reply } from "../protocol.ts";
 import { loadEveryResource } from "../resources.ts";
-import { codeIn } from "../user-code.ts";
+import { codeIn, isPython } from "../user-code.ts";
 import { isApproved } from "./approval.ts";
 import type { SandboxRole, SandboxStart } from "./protocol.ts";
+import { loadPythonFiles } from "./python-files.ts";
 import { createFrameCheck, isAnswer, isStatus } from "./validate.ts";
 
 const HEARTBEAT_MS = 1_000;
@@ -19,6 +20,9 @@ const SILENCE_MAX: Readonly<Record<SandboxRole, number>> = {
   experiment: 90,
   shard: 90,
 };
+
+/** Starting Python blocks for some seconds, and much longer on a slow device. */
+const BOOT_SILENCE_MAX = 120;
 
 export class Sandbox extends EventTarget {
   /** The id of the file's scenario once it has loaded, or why it has not. */
@@ -33,12 +37,14 @@ export class Sandbox extends EventTarget {
   #settle: (loaded: Reply<string>) => void = () => undefined;
   #heartbeat: ReturnType<typeof setInterval> | undefined;
   #silence = 0;
+  #isBooting: boolean;
   #isEnded = false;
 
   constructor(role: SandboxRole, parameters: Parameters) {
     super();
     this.#role = role;
     this.#code = ensure(codeIn(parameters), "a sandbox is for a run with code");
+    this.#isBooting = isPython(fileNameOf(this.#code));
     this.loaded = new Promise((resolve) => {
       this.#settle = resolve;
     });
@@ -50,12 +56,14 @@ export class Sandbox extends EventTarget {
     });
     this.#listen(this.#status.port1, (data) => {
       if (!isStatus(data)) return false;
+      if (data.kind === "booted") this.#isBooting = false;
       if (data.kind === "loaded") this.#settle({ ok: true, value: data.scenario });
       if (data.kind === "failed") this.#fail(data.message);
       return true;
     });
+    const part = this.#isBooting ? "Python" : "The sandbox";
     this.#start(parameters).catch((error: unknown) =>
-      this.#fail(`The sandbox could not be loaded; it needs the network on first use. ${String(error)}`),
+      this.#fail(`${part} could not be loaded; it needs the network on first use. ${String(error)}`),
     );
   }
 
@@ -83,15 +91,16 @@ export class Sandbox extends EventTarget {
   }
 
   async #start(parameters: Parameters): Promise<void> {
-    const [{ script }, resources] = await Promise.all([
+    const [{ script }, resources, python] = await Promise.all([
       import("virtual:sandbox-script"),
       loadEveryResource(parameters),
+      this.#isBooting ? loadPythonFiles() : undefined,
     ]);
     if (!isApproved(this.#code))
       return this.#fail("This code has not been approved. Open it in the editor and run it there.");
     if (this.#isEnded) return;
     keepParts("sandbox");
-    const start: SandboxStart = { script, role: this.#role, code: this.#code, resources };
+    const start: SandboxStart = { script, role: this.#role, code: this.#code, resources, python };
     const ports = [this.#channel.port2, this.#status.port2];
     const frame = Object.assign(this.#frame, { src: "./sandbox.html", hidden: true, title: "Sandbox" });
     frame.addEventListener("load", () => frame.contentWindow?.postMessage(start, "/", ports), { once: true });
@@ -102,10 +111,13 @@ export class Sandbox extends EventTarget {
   /** Counts heartbeats instead of time, so that a sleeping machine does not end the run. */
   #beat(): void {
     this.#status.port1.postMessage("ping");
-    if (++this.#silence <= SILENCE_MAX[this.#role]) return;
-    const seconds = (SILENCE_MAX[this.#role] * HEARTBEAT_MS) / 1_000;
+    const silenceMax = this.#isBooting ? BOOT_SILENCE_MAX : SILENCE_MAX[this.#role];
+    if (++this.#silence <= silenceMax) return;
+    const seconds = (silenceMax * HEARTBEAT_MS) / 1_000;
     this.#fail(
-      `${fileNameOf(this.#code)}: stopped after ${seconds} s without returning. Look for an endless loop or recursion.`,
+      this.#isBooting
+        ? `Python did not start within ${seconds} s.`
+        : `${fileNameOf(this.#code)}: stopped after ${seconds} s without returning. Look for an endless loop or recursion.`,
     );
   }
 

@@ -2,3 +2,9 @@
 declare module "virtual:sandbox-script" {
   export const script: string;
 }
+
+/** Pyodide's files, and their folder relative to the page. */
+declare module "virtual:python-files" {
+  export const folder: string;
+  export const names: readonly string[];
+}

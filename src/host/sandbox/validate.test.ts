@@ -53,6 +53,6 @@ it("the frame's policy allows its own script and nothing from the network", () =
     .update(/<script>(.*)<\/script>/s.exec(html)?.[1] ?? "")
     .digest("base64");
   expect(html).toContain(
-    `content="default-src 'none'; script-src 'sha256-${hash}' 'unsafe-eval'; worker-src data:"`,
+    `content="default-src 'none'; script-src 'sha256-${hash}' 'unsafe-eval' data:; worker-src data:"`,
   );
 });

@@ -23,6 +23,7 @@ const parameterSpecs = v.array(v.object({ name: text, title: text, initial: scal
 const violation = v.nullable(v.object({ atUs: number, text }));
 
 const STATUS = v.variant("kind", [
+  v.object({ kind: v.literal("booted") }),
   v.object({ kind: v.literal("loaded"), scenario: scenarioId }),
   v.object({ kind: v.literal("failed"), message: text }),
   v.object({ kind: v.literal("alive") }),

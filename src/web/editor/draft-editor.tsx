@@ -1,10 +1,11 @@
 /** The open draft: a toolbar, the code, and the result of the type check and of the last run. */
 
-import { type ReactNode, useMemo, useRef, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { decodeBytes, INPUT_LIMITS } from "../../engine/base/index.ts";
 import { contentHashOf } from "../../engine/world/attachments.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
+import { isPython } from "../../host/user-code.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useRunState } from "../state/hooks.ts";
@@ -20,6 +21,7 @@ import {
   TEMPLATE_TITLES,
   templateOf,
 } from "./drafts.ts";
+import { PYTHON_SUPPORT } from "./python-support.ts";
 import { lineOf, type RunResult, runDraft } from "./run-draft.ts";
 import { typescriptSupport } from "./typescript-support.ts";
 
@@ -41,9 +43,8 @@ export function DraftEditor({ onStarted }: Pick<DraftProps, "onStarted">): React
 
 function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
   const session = useSession();
-  const [types, setTypes] = useState("Loading the type checker…");
+  const { language, languageStatus } = useLanguage(fileName);
   const [result, setResult] = useState<RunResult | "starting" | null>(null);
-  const language = useMemo(() => typescriptSupport((errors) => setTypes(typeStatus(errors))), []);
   const hash = useMemo(() => contentHashOf(attachmentOf(fileName, text).reference), [fileName, text]);
   // An error belongs to the text that was run: after an edit its line may be wrong.
   const isShown = contentHashOf(useRunState((state) => state.code) ?? "") === hash;
@@ -65,8 +66,10 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
     setResult(outcome);
     if (outcome.error === undefined) onStarted();
   };
+  useRunRequest(fileName, run);
+  const starting = isPython(fileName) ? "Starting Python, which takes some seconds…" : "Starting…";
   const state =
-    result === "starting" ? "Starting…" : isShown ? "This is the code of the open run." : "Not run yet.";
+    result === "starting" ? starting : isShown ? "This is the code of the open run." : "Not run yet.";
   return (
     <>
       <CodeView
@@ -87,11 +90,31 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
           Run
         </Button>
         <span role="status">
-          {error === undefined ? state : ""} {types}
+          {error === undefined ? state : ""} {languageStatus}
         </span>
       </footer>
     </>
   );
+}
+
+function useLanguage(fileName: string) {
+  const [types, setTypes] = useState("Loading the type checker…");
+  const typescript = useMemo(() => typescriptSupport((errors) => setTypes(typeStatus(errors))), []);
+  return isPython(fileName)
+    ? { language: PYTHON_SUPPORT, languageStatus: "Standard library only: no NumPy, no pip." }
+    : { language: typescript, languageStatus: types };
+}
+
+function useRunRequest(fileName: string, run: () => Promise<void>): void {
+  const isRequested = useStore(
+    draftStore,
+    (drafts) => drafts.isRunRequested === true && drafts.open === fileName,
+  );
+  useEffect(() => {
+    if (!isRequested || draftStore.getState().isRunRequested !== true) return;
+    draftStore.setState({ isRunRequested: false });
+    void run();
+  });
 }
 
 function typeStatus(errors: number | undefined): string {
@@ -141,7 +164,7 @@ function Toolbar(): ReactNode {
       <input
         ref={picker}
         type="file"
-        accept=".ts,.mts,.js,.mjs"
+        accept=".ts,.mts,.js,.mjs,.py"
         hidden={true}
         onChange={(event) => void openFile(event.currentTarget)}
       />

@@ -1,9 +1,10 @@
 /** The editor's files: the templates, and the user's drafts, which are saved in this browser on every change. */
 
 import { createStore } from "zustand/vanilla";
+import { isPython } from "../../host/user-code.ts";
 import { readKept, writeKept } from "../state/kept-text.ts";
 
-const SOURCES = import.meta.glob<string>("../../../examples/*.ts", {
+const SOURCES = import.meta.glob<string>("../../../examples/*.{ts,py}", {
   query: "?raw",
   import: "default",
   eager: true,
@@ -16,6 +17,9 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "objective.ts": "Objective with a search space",
   "invariant.ts": "Invariant",
   "protocol-bug.ts": "Protocol with a bug",
+  "voting-policy.py": "Python: voting policy",
+  "objective.py": "Python: objective",
+  "failing-objective.py": "Python: objective that fails",
 };
 
 const FIRST_FILE = "gen-server.ts";
@@ -27,6 +31,8 @@ interface Drafts {
   readonly open: string;
   /** Texts by file name. */
   readonly files: Readonly<Record<string, string>>;
+  /** Set until the editor has started the open draft. */
+  readonly isRunRequested?: boolean;
 }
 
 export function templateOf(fileName: string): string | undefined {
@@ -58,6 +64,12 @@ export function openDraft(fileName: string): void {
   draftStore.setState({ open: fileName });
 }
 
+/** Opens a draft, which the editor then runs as if Run had been pressed. */
+export function requestRun(fileName: string): void {
+  openDraft(fileName);
+  draftStore.setState({ isRunRequested: true });
+}
+
 export function saveDraft(fileName: string, text: string): void {
   writeKept(DRAFT_KEY + fileName, text);
   draftStore.setState(({ files }) => ({ files: { ...files, [fileName]: text } }));
@@ -67,8 +79,9 @@ export function saveDraft(fileName: string, text: string): void {
 export function importDraft(fileName: string, text: string): void {
   const { files } = draftStore.getState();
   const stem = fileName.replace(/\.\w+$/, "").replace(/[^\w.-]+/g, "_");
-  let name = `${stem}.ts`;
-  for (let n = 2; Object.hasOwn(files, name) && files[name] !== text; n++) name = `${stem}-${n}.ts`;
+  const extension = isPython(fileName) ? "py" : "ts";
+  let name = `${stem}.${extension}`;
+  for (let n = 2; Object.hasOwn(files, name) && files[name] !== text; n++) name = `${stem}-${n}.${extension}`;
   saveDraft(name, text);
   openDraft(name);
 }

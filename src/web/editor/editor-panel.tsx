@@ -6,6 +6,7 @@ import { decodeBytes } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { keepParts } from "../../host/keep-offline.ts";
+import { isPython } from "../../host/user-code.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import type { CodeOffer } from "../state/ui-store.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
@@ -14,6 +15,7 @@ import { usePanelFocus } from "../widgets/panel-focus.ts";
 import { CodeView } from "./code-view.tsx";
 import { DraftEditor } from "./draft-editor.tsx";
 import { importDraft } from "./drafts.ts";
+import { PYTHON_SUPPORT } from "./python-support.ts";
 import "./editor.css";
 
 const HIGHLIGHTING = javascript({ typescript: true });
@@ -71,7 +73,11 @@ function Review({
         in a sandbox without access to the network or to your browser’s storage. Its results are only as
         trustworthy as its author.
       </p>
-      <CodeView text={text} label={`Code of ${fileName}`} language={HIGHLIGHTING} />
+      <CodeView
+        text={text}
+        label={`Code of ${fileName}`}
+        language={isPython(fileName) ? PYTHON_SUPPORT : HIGHLIGHTING}
+      />
       <footer className="editor-bar">
         <Button variant="primary" onPress={() => decide(true)}>
           Run this code

@@ -1,0 +1,79 @@
+/**
+ * Python for the command line. The interpreter runs on a thread of its own, for which the caller blocks: so loading a
+ * file stays synchronous, and a call that escapes the step budget can be stopped by the clock.
+ */
+
+import { existsSync, readdirSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
+import type { Interpreter, Reply } from "../../code/python/protocol.ts";
+import type { Result } from "../../engine/base/index.ts";
+import { isCheckout } from "../checkout.ts";
+
+export interface ThreadData {
+  readonly folder: string;
+  readonly port: MessagePort;
+  /** Set to 1 once an answer is on the port. */
+  readonly signal: Int32Array;
+}
+
+/** Beside the bundle of the program (tools/node-bundle.mjs). */
+const ENTRY = "python.node-worker.js";
+const START_TIMEOUT_S = 180;
+const CALL_TIMEOUT_S = 30;
+
+interface Thread extends Pick<ThreadData, "port" | "signal"> {
+  readonly worker: Worker;
+}
+
+let thread: Thread | undefined;
+/** The file that the clock stopped is refused from then on, or a campaign would wait again for every seed. */
+let stopped: { readonly source: string; readonly error: Error } | undefined;
+
+/** Starts the thread on first use. */
+export const pythonThread: Interpreter = (source, call) => {
+  if (stopped?.source === source) throw stopped.error;
+  thread ??= startThread();
+  thread.port.postMessage([source, call]);
+  const timeoutS = Math.max(0, Number(process.env["MABEAM_PYTHON_TIMEOUT_S"])) || CALL_TIMEOUT_S;
+  const answer = awaitAnswer(thread, timeoutS);
+  if (answer?.ok === true) return answer.value;
+  if (answer !== undefined) throw new Error(answer.error);
+  const advice = "Look for one long operation, such as sum(range(10**12)), or raise MABEAM_PYTHON_TIMEOUT_S";
+  thread = undefined;
+  stopped = { source, error: new Error(`stopped after ${timeoutS} s without returning. ${advice}`) };
+  throw stopped.error;
+};
+
+function startThread(): Thread {
+  const { port1, port2 } = new MessageChannel();
+  const signal = new Int32Array(new SharedArrayBuffer(4));
+  const workerData: ThreadData = { folder: pyodideFolder(), port: port2, signal };
+  const worker = new Worker(new URL(ENTRY, import.meta.url), { workerData, transferList: [port2] });
+  worker.unref();
+  const started = { worker, port: port1, signal };
+  const answer = awaitAnswer(started, START_TIMEOUT_S);
+  if (answer?.ok === true) return started;
+  throw new Error(answer?.error ?? `Python did not start within ${START_TIMEOUT_S} s`);
+}
+
+/** Undefined after a timeout, which ends the thread. */
+function awaitAnswer({ worker, port, signal }: Thread, timeoutS: number): Result<Reply> | undefined {
+  // The signal of the previous answer may come late, so only a message ends the wait.
+  do {
+    Atomics.store(signal, 0, 0);
+    const received = receiveMessageOnPort(port);
+    if (received !== undefined) return received.message;
+  } while (Atomics.wait(signal, 0, 0, timeoutS * 1_000) !== "timed-out");
+  void worker.terminate();
+  return undefined;
+}
+
+/** The package ships Pyodide once, as a part of the built page. */
+function pyodideFolder(): string {
+  if (isCheckout()) return resolve("node_modules/pyodide");
+  const assets = resolve("dist/assets");
+  const name = existsSync(assets) && readdirSync(assets).find((one) => one.startsWith("optional.python."));
+  if (!name) throw new Error(`Python is missing from ${assets}; install mabeam-live again`);
+  return join(assets, name);
+}

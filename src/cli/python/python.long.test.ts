@@ -1,0 +1,48 @@
+// Python files through the real binary, whose interpreter runs on a thread. Each command starts Pyodide, so there are few.
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+
+const folder = mkdtempSync(join(tmpdir(), "mabeam-python-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function cli(args, env = {}) {
+  return spawnSync(process.execPath, ["tools/cli.mjs", ...args], {
+    encoding: "utf8",
+    env: { ...process.env, ...env },
+  });
+}
+
+function objectiveFile(name, body, encoding = "utf8") {
+  const text = `\ufeffSPACE = [{"name": "x", "type": "float", "low": 0, "high": 1}]\r\ndef objective(point, state):\r\n    ${body}`;
+  writeFileSync(join(folder, name), text, encoding);
+  return join(folder, name);
+}
+
+it("a campaign on threads finds an objective that always fails, and its journal replays with the traceback", () => {
+  const journal = join(folder, "failure.json");
+  const file = objectiveFile("typo.py", 'return point["y"], None', "utf16le");
+  const found = cli(["campaign", file, "--seeds", "1", "--threads", "2", "--save", journal]);
+  expect(found).toMatchObject({ status: 1, stdout: expect.stringContaining("at line 3 with KeyError: 'y'") });
+  expect(readFileSync(journal, "utf8")).toContain("def objective");
+  const replayed = cli(["run", "--input", journal, "--allow-code"]);
+  expect(replayed.stdout).toMatch(/BROKEN +python_calls_succeed.*equal to the journal's hash/s);
+  expect(replayed.stderr).toContain('File "typo.py", line 3, in objective');
+});
+
+it("optimise reports the best point", () => {
+  const { stdout } = cli(
+    "optimise --objective examples/objective.py --sampler tpe --trials 50 --seeds 3 --json".split(" "),
+  );
+  expect(JSON.parse(stdout).samplers.tpe.best.value).toBeLessThan(0.3);
+});
+
+it("the clock stops a call that takes no steps", () => {
+  const file = objectiveFile("stuck.py", "import itertools; sum(itertools.repeat(0))");
+  expect(cli(["run", file], { MABEAM_PYTHON_TIMEOUT_S: "3" })).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining("stuck.py: stopped after 3 s without returning"),
+  });
+});

@@ -1,0 +1,88 @@
+/** Loads a user's Python file, which defines a voting policy or an objective, as a scenario. */
+
+import { defineObjective, type ObjectiveScenario } from "../../api/define-objective.ts";
+import { createPrng } from "../../engine/base/index.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
+import {
+  type Call,
+  type Failure,
+  NO_STATE,
+  type Outcome,
+  objectiveScenario,
+  type PythonFunction,
+  policyScenario,
+  withFileName,
+} from "../../features/python/index.ts";
+import type { UserCode } from "../../host/user-code.ts";
+import type { Point } from "../../platform/mabeam/objectives/index.ts";
+import { CodeError } from "../code-error.ts";
+import type { Interpreter } from "./protocol.ts";
+
+/** What `load` in bridge.py returns. */
+interface Definition {
+  readonly name: PythonFunction["name"];
+  readonly budget: number;
+  readonly problem: Omit<Parameters<typeof defineObjective>[0], "value"> | null;
+}
+
+/** Throws a `CodeError`. A call that fails later ends only its process, unless the interpreter's host fails. */
+export function loadPython({ fileName, text }: UserCode, interpreter: Interpreter): Scenario {
+  const source = text.replace(/\r\n?/g, "\n");
+  const run = (call?: Call): Outcome => {
+    const { output, ...outcome } = ask(fileName, () => interpreter(source, call));
+    // Standard output belongs to the command's own report.
+    if (output !== "") console.warn(output.replace(/\n$/, ""));
+    return outcome;
+  };
+  const resultOf = (outcome: Outcome): unknown => {
+    if (outcome.ok) return outcome.result;
+    throw errorOf(fileName, outcome);
+  };
+  const { name, budget, problem } = resultOf(run()) as Definition;
+  const python = { name, stepBudget: budget, call: reportingFailures(fileName, run) };
+  if (problem === null) return policyScenario(python);
+  const value = outsideProcess((call) => resultOf(run(call)) as number);
+  const checked = ask(fileName, () => defineObjective({ ...{ id: "objective" }, ...problem, value })).problem;
+  const scenario: ObjectiveScenario = { ...objectiveScenario(checked, python), problem: checked };
+  return scenario;
+}
+
+function ask<T>(fileName: string, question: () => T): T {
+  try {
+    return question();
+  } catch (error) {
+    throw new CodeError(fileName, undefined, error instanceof Error ? error.message : String(error));
+  }
+}
+
+function errorOf(fileName: string, { error, line, traceback }: Failure): CodeError {
+  const details = line === null ? "" : `\n${withFileName(traceback, fileName)}`;
+  return new CodeError(fileName, line ?? undefined, error + details);
+}
+
+/** Writes one traceback for each line and type of exception to the console, so that every command shows it. */
+function reportingFailures(fileName: string, run: PythonFunction["call"]): PythonFunction["call"] {
+  const reported = new Set<string>();
+  return (call) => {
+    const outcome = run(call);
+    if (outcome.ok) return outcome;
+    const kind = `${outcome.line} ${outcome.error.split(":")[0]}`;
+    if (!reported.has(kind))
+      console.warn(
+        `A Python call failed at ${call.timeUs / 1e6} s, so its process exits. Failures like it are not shown again.\n${withFileName(outcome.traceback, fileName)}`,
+      );
+    reported.add(kind);
+    return outcome;
+  };
+}
+
+/** For `optimise`, which has no process to keep a state. It asks for its best point again after every trial. */
+function outsideProcess(evaluate: (call: Call) => number): (point: Point) => number {
+  const values = new WeakMap<Point, number>();
+  return (point) => {
+    const seed = createPrng("python", JSON.stringify(point)).nextUint32();
+    const value = values.get(point) ?? evaluate({ input: point, state: NO_STATE, seed, timeUs: 0 });
+    values.set(point, value);
+    return value;
+  };
+}

@@ -1,0 +1,28 @@
+/** Fetches Pyodide from this app's own folder, for the sandboxes that run a Python file. */
+
+import { folder, names } from "virtual:python-files";
+import type { Resources } from "../../engine/world/scenario.ts";
+import { keepParts } from "../keep-offline.ts";
+
+let loading: Promise<Resources> | undefined;
+
+/** By file name. After a failure, the next call tries again. */
+export function loadPythonFiles(): Promise<Resources> {
+  loading ??= Promise.all(names.map(fetchFile)).then(
+    (entries) => {
+      keepParts("python");
+      return Object.fromEntries(entries);
+    },
+    (error: unknown) => {
+      loading = undefined;
+      throw error;
+    },
+  );
+  return loading;
+}
+
+async function fetchFile(name: string): Promise<readonly [string, Uint8Array]> {
+  const response = await fetch(folder + name);
+  if (!response.ok) throw new Error(`the server answered ${response.status} for ${name}`);
+  return [name, new Uint8Array(await response.arrayBuffer())];
+}
