@@ -1,0 +1,48 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "economics",
+  title: "Agent economics",
+  scenarios: [
+    {
+      id: "compute-market",
+      title: "Compute market for learning agents",
+      group: "Auctions and markets",
+      summary:
+        "Learning agents bid for training time, trade models and bet on proposals. What they win changes their accuracy.",
+      keywords: ["call market", "market maker", "reverse auction", "ledger"],
+      position: 175,
+      defaultSpeed: 1,
+      opensWith: "compute-market",
+      pages: ["overview", "agents", "data", "bottlenecks", "consensus"],
+    },
+  ],
+  pages: [
+    {
+      id: "compute-market",
+      title: "Compute market",
+      hint: "Bids for training slots, resale and accuracy",
+      icon: "M3 15l4-5 4 3 6-8M13 5h4v4",
+      group: "Agents",
+      position: 1,
+    },
+    {
+      id: "marketplace",
+      title: "Marketplace",
+      hint: "Model listings, reputation, audits and prediction markets",
+      icon: "M3 8l2-4h10l2 4zM4 8v8h12V8M8 16v-4h4v4",
+      group: "Agents",
+      position: 2,
+    },
+    {
+      id: "incentives",
+      title: "Incentives",
+      hint: "Nine mechanisms, their properties and counter-examples",
+      icon: "M10 3v14M6 17h8M4 6h12M4 6l-2 5h4zM16 6l-2 5h4z",
+      group: "Agents",
+      position: 3,
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,104 @@
+/**
+ * The auction manager of a node. On the Raft leader it opens a round at a fixed interval; on any node it takes users' changes
+ * of the rules. It keeps nothing that a successor needs: a round that is lost with it is simply held again.
+ */
+
+import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import { defineServer, type NoreplyResult, noreply, reply, started } from "../../../engine/otp/index.ts";
+import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
+import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
+import { localView } from "../../../platform/mabeam/coordination/index.ts";
+import { agentsUp } from "../../../platform/mabeam/variables/index.ts";
+import { AUCTION_MANAGER } from "../names.ts";
+import { poolOf } from "../rules/predictions.ts";
+import { type Economy, type Settings, sum } from "../rules/state.ts";
+import { AUCTION, closeAuction, isDeadlineOf, type OpenAuction, openAuction, withBid } from "./auction.ts";
+import { type CommandId, followLog, newsIn, submitCommand } from "./follow-log.ts";
+import { startTask } from "./tasks.ts";
+
+type State = {
+  readonly roundUs: number;
+  readonly economy: Economy | null;
+  readonly isLeader: boolean;
+  readonly timer: Ref;
+  /** Of its last command. */
+  readonly id: CommandId;
+  /** The auction that it runs itself while `async_auctions` is off. */
+  readonly open: OpenAuction | null;
+};
+
+/** The rest of a round is left for pricing and the commit. */
+const BIDDING_SHARE = 0.7;
+const IDLE_US = 200_000;
+
+function nextId({ id }: State): CommandId {
+  return { ...id, sequence: id.sequence + 1 };
+}
+
+function tick(ctx: Context, state: State): State {
+  const { economy, isLeader, roundUs } = state;
+  const isDue = isLeader && economy !== null && agentsUp(localView(ctx)).length > 0;
+  const timer = ctx.startTimer(isDue ? roundUs : IDLE_US, ctx.self, "tick");
+  if (!isDue) return { ...state, timer };
+  const plan = { economy, id: nextId(state), biddingUs: Math.round(BIDDING_SHARE * roundUs) };
+  const isBlocking = isFlagOff(ctx, "async_auctions");
+  if (!isBlocking) startTask(ctx, AUCTION, plan);
+  return { ...state, timer, id: plan.id, open: isBlocking ? openAuction(ctx, plan, true) : null };
+}
+
+function report(ctx: Context, { round, auction, traders, predictions }: Economy): void {
+  const sold = sum(auction.results.map(({ units }) => units));
+  ctx.emit("economy.round_settled", {
+    round,
+    sold,
+    revenue: sum(auction.results.map(({ payment }) => payment)),
+  });
+  for (const [agent, { penalties }] of Object.entries(traders))
+    for (const { offence } of penalties.filter((penalty) => penalty.round === round))
+      ctx.emit("economy.agent_penalised", { agent, offence });
+  for (const { proposal: number, bets, resolved } of predictions)
+    if (resolved?.round === round)
+      ctx.emit("economy.prediction_resolved", { number, outcome: resolved.outcome, pool: poolOf(bets) });
+}
+
+function handleInfo(ctx: Context, message: Term, state: State): NoreplyResult<State> {
+  if (isTagged(message, "timeout") && message[1] === state.timer) return noreply(tick(ctx, state));
+  if (state.open !== null && isDeadlineOf(state.open, message)) return noreply(state, { continue: "close" });
+  if (isTagged(message, CONSENSUS) && message[1] === "leader")
+    return noreply({ ...state, isLeader: message[2] === true });
+  if (isTagged(message, "configure")) {
+    const id = nextId(state);
+    submitCommand(ctx, id, { kind: "configure", changes: message[1] as Partial<Settings> });
+    return noreply({ ...state, id });
+  }
+  const economy = newsIn(ctx, message, state.economy);
+  if (economy === undefined) return noreply(state);
+  if (state.isLeader && economy.round !== state.economy?.round) report(ctx, economy);
+  return noreply({ ...state, economy });
+}
+
+export function auctionManagerModule(roundUs: number): Module {
+  return defineServer<State>(AUCTION_MANAGER, {
+    init(ctx) {
+      followLog(ctx);
+      const id = {
+        session: `${AUCTION_MANAGER}/${ctx.nodeIncarnation}/${ctx.self}/${ctx.now()}`,
+        sequence: 0,
+      };
+      const timer = ctx.startTimer(IDLE_US, ctx.self, "tick");
+      return started({ roundUs, economy: null, isLeader: false, timer, id, open: null });
+    },
+    handleCall(ctx, request: Term, _from, state) {
+      if (state.open === null) return reply(["error", "no_auction"], state);
+      const open = withBid(ctx, state.open, request);
+      const next = { ...state, open };
+      return open.awaited.length === 0 ? reply("ok", next, { continue: "close" }) : reply("ok", next);
+    },
+    handleCast: (_ctx, _request, state) => noreply(state),
+    handleInfo,
+    *handleContinue(ctx, _step, state) {
+      if (state.open !== null) yield* closeAuction(ctx, state.open);
+      return noreply({ ...state, open: null });
+    },
+  });
+}

@@ -1,0 +1,95 @@
+/** Turns an agent's valuation into its submission and sends it. That may wait for servers, so a helper of Comms runs it. */
+
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import type { Blocking, Context, Module, Term } from "../../../engine/kernel/index.ts";
+import { cast, tryCall } from "../../../engine/otp/index.ts";
+import { hotCall, recordHotCall } from "../../platform/index.ts";
+import { scaleBids } from "../incentives/allocation.ts";
+import { bestListing } from "../rules/marketplace.ts";
+import type { Economy, Offer, Report, Submission } from "../rules/state.ts";
+import { type Announcement, BID } from "./auction.ts";
+import { READ_MARKET } from "./market-data.ts";
+import { calculate } from "./pricing-calculator.ts";
+import { readReputations } from "./reputation-server.ts";
+import type { Valuation } from "./valuation.ts";
+
+export const BIDDER = "compute_bidder";
+
+const CALL_TIMEOUT_US = 200_000;
+/** One for each of the four servers. */
+export const BID_TIMEOUT_US = 4 * CALL_TIMEOUT_US;
+/** A model is offered for this share of what a training slot costs. */
+const MODEL_PRICE_SHARE = 0.25;
+const OVERSTATED_LOSS_SHARE = 0.7;
+
+export type Intent = Valuation & {
+  readonly agent: string;
+  /** The snapshot that it offers; null if models are not traded. */
+  readonly model: number | null;
+  readonly reports: readonly Report[];
+};
+
+function* offerOf(
+  ctx: Context,
+  { auction, settings }: Economy,
+  { agent, model, loss }: Intent,
+): Blocking<Offer | null> {
+  if (model === null) return null;
+  const demands = auction.results.map(({ bids }) => bids);
+  const slotPrice = yield* calculate(
+    ctx,
+    { kind: "slot_price", demands, supply: auction.supply },
+    CALL_TIMEOUT_US,
+  );
+  if (slotPrice === undefined) return null;
+  const claimed = settings.conduct[agent] === "overstate" ? Math.floor(OVERSTATED_LOSS_SHARE * loss) : loss;
+  return { model, loss: claimed, price: Math.ceil(MODEL_PRICE_SHARE * slotPrice) };
+}
+
+function* purchaseOf(
+  ctx: Context,
+  { listings, settings }: Economy,
+  { agent, model, loss }: Intent,
+): Blocking<number | null> {
+  const reputations = model === null ? undefined : yield* readReputations(ctx, CALL_TIMEOUT_US);
+  if (reputations === undefined) return null;
+  const others = listings.filter(({ seller }) => seller !== agent);
+  // A wash trader buys the weakest model, only to give its seller a good rating.
+  const isWashing = settings.conduct[agent] === "wash_trade";
+  const chosen = isWashing
+    ? others.sort((a, b) => b.loss - a.loss)[0]
+    : bestListing(others, reputations, loss);
+  return chosen?.id ?? null;
+}
+
+function* bid(
+  ctx: Context,
+  { round, auction, isBlocking }: Announcement,
+  intent: Intent,
+): Blocking<Result<null, Term>> {
+  const read = yield* hotCall(ctx, READ_MARKET, null, { timeoutUs: CALL_TIMEOUT_US });
+  const economy = read.ok ? read.value : undefined;
+  if (economy === undefined) return err("no_market_data");
+  const { agent, values, loss, auditCost, reports } = intent;
+  const bids = scaleBids(values, economy.settings.bidPercent[agent] ?? 100);
+  const offer = yield* offerOf(ctx, economy, intent);
+  const buys = yield* purchaseOf(ctx, economy, intent);
+  const submission: Submission = {
+    agent,
+    values,
+    bids,
+    auditCost,
+    loss,
+    offer,
+    buys,
+    reports,
+    responseMs: 0,
+  };
+  const startUs = ctx.now();
+  if (isBlocking) yield* tryCall(ctx, auction, [BID, round, submission], CALL_TIMEOUT_US);
+  else cast(ctx, auction, [BID, round, submission]);
+  recordHotCall(ctx, "async_auctions", isBlocking, ctx.now() - startUs);
+  return ok(null);
+}
+
+export const bidderModule: Module = { name: BIDDER, functions: { bid: bid as never } };

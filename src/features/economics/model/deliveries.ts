@@ -1,0 +1,68 @@
+/** How a model gets from its seller to a buyer or an auditor, who measures it before trusting it. */
+
+import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";
+import { localView } from "../../../platform/mabeam/coordination/index.ts";
+import { type Dataset, flopsOfForward, virtualDurationUs } from "../../../platform/mabeam/learning/index.ts";
+import { agentOf } from "../../../platform/mabeam/variables/index.ts";
+import { type AgentState, mergeModels } from "../../platform/index.ts";
+import { ECONOMY } from "../names.ts";
+import type { Statement } from "./market-data.ts";
+import { tradingOf, withTrading } from "./trading-state.ts";
+import { lossOf } from "./valuation.ts";
+
+export const FETCH = "fetch";
+export const DELIVERED = "delivered";
+
+/** An agent validates after its tasks, so one that only buys would otherwise show an old accuracy. */
+const REVALIDATE_US = 2_000_000;
+
+export type Fetch = { readonly tester: Pid; readonly contract: number; readonly model: number };
+export type Delivery = { readonly contract: number; readonly models: readonly Term[] | null };
+
+/** Asks for every model that is still untested, so a lost request is repeated with the next statement. */
+export function takeStatement(ctx: Context, agent: AgentState, statement: Statement): AgentState {
+  const { contracts } = statement;
+  const reports = tradingOf(agent).reports.filter(({ contract }) =>
+    contracts.some(({ id }) => id === contract),
+  );
+  for (const { id, listing } of contracts) {
+    const node = agentOf(localView(ctx), listing.seller)?.node;
+    if (node === undefined || reports.some(({ contract }) => contract === id)) continue;
+    const request: Fetch = { tester: ctx.self, contract: id, model: listing.model };
+    ctx.send({ name: listing.seller, node }, [ECONOMY, FETCH, request]);
+  }
+  return withTrading(agent, { ...statement, reports });
+}
+
+export function deliver(ctx: Context, agent: AgentState, { tester, contract, model }: Fetch): AgentState {
+  const models = tradingOf(agent).snapshots.find(({ id }) => id === model)?.models ?? null;
+  ctx.send(tester, [ECONOMY, DELIVERED, { contract, models }]);
+  return agent;
+}
+
+export function testDelivery(
+  ctx: Context,
+  agent: AgentState,
+  { contract: id, models }: Delivery,
+  sample: Dataset,
+): AgentState {
+  const { contracts, reports } = tradingOf(agent);
+  const contract = contracts.find((one) => one.id === id);
+  if (contract === undefined || reports.some((report) => report.contract === id)) return agent;
+  if (models === null) return withTrading(agent, { reports: [...reports, { contract: id, loss: null }] });
+  const { model } = agent.learnt;
+  const loss = lossOf({ ...model, weights: models[2] as Float32Array }, sample);
+  ctx.spend(virtualDurationUs(flopsOfForward(model.shape, sample.rows), agent.spec.config.flopsPerSecond));
+  const tested = withTrading(agent, { reports: [...reports, { contract: id, loss }] });
+  const isKept = contract.kind === "purchase" && !contract.isWashTrade && loss <= contract.listing.loss;
+  return isKept ? mergePurchase(ctx, withTrading(tested, { purchased: models })) : tested;
+}
+
+/** Waits while a task runs, whose result would overwrite the average. */
+export function mergePurchase(ctx: Context, agent: AgentState): AgentState {
+  const { purchased } = tradingOf(agent);
+  if (purchased === null || agent.training !== null) return agent;
+  if (ctx.now() - agent.validatedUs >= REVALIDATE_US) ctx.send(ctx.self, "validate");
+  const gossip = { peer: purchased[1] as string, round: agent.learnt.tasks };
+  return withTrading(mergeModels({ ...agent, gossip }, purchased), { purchased: null });
+}

@@ -1,0 +1,63 @@
+/** The market data server of a node: keeps the newest state in a read table, and publishes each round to the node's agents. */
+
+import type { Context, Module } from "../../../engine/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { asService, HEALTHY } from "../../../platform/foundation/service/index.ts";
+import type { Operation } from "../../platform/index.ts";
+import { ECONOMY, MARKET_DATA } from "../names.ts";
+import type { Contract, Economy } from "../rules/state.ts";
+import { followLog, newsIn, readRow } from "./follow-log.ts";
+
+/** After this many rounds' time without a settled one, the market counts as stalled. */
+export const STALLED_ROUNDS = 4;
+
+export const UPDATED = "market.data.updated";
+
+/** What an agent is told after a round: its slots so far, and the contracts for which it has to test a model. */
+export type Statement = { readonly slots: number; readonly contracts: readonly Contract[] };
+
+type State = { readonly economy: Economy | null; readonly settledUs: number };
+
+const ROW = "economy";
+
+export const READ_MARKET: Operation<null, Economy | undefined> = {
+  id: "market_read_table",
+  run: (ctx) => readRow<Economy>(ctx, MARKET_DATA, ROW),
+};
+
+function publish(ctx: Context, economy: Economy): void {
+  for (const [agent, { slots }] of Object.entries(economy.traders)) {
+    const pid = ctx.whereis(agent);
+    if (pid === undefined) continue;
+    const statement: Statement = {
+      slots,
+      contracts: economy.contracts.filter(({ tester }) => tester === agent),
+    };
+    ctx.send(pid, [ECONOMY, UPDATED, statement]);
+  }
+}
+
+export function marketDataModule(roundUs: number): Module {
+  const server = defineServer<State>(MARKET_DATA, {
+    init(ctx) {
+      ctx.tableNew(MARKET_DATA);
+      followLog(ctx);
+      return started({ economy: null, settledUs: ctx.now() });
+    },
+    handleCast: (_ctx, _request, state) => noreply(state),
+    handleInfo(ctx, message, state) {
+      const economy = newsIn(ctx, message, state.economy);
+      if (economy === undefined) return noreply(state);
+      ctx.tablePut(MARKET_DATA, ROW, economy);
+      if (economy.round === state.economy?.round) return noreply({ ...state, economy });
+      publish(ctx, economy);
+      return noreply({ economy, settledUs: ctx.now() });
+    },
+  });
+  return asService<State>(server, {
+    health: (ctx, { settledUs }) =>
+      ctx.now() - settledUs > STALLED_ROUNDS * roundUs
+        ? { status: "degraded", reason: "no round settles" }
+        : HEALTHY,
+  });
+}

@@ -1,0 +1,55 @@
+/** The reputation server of a node: maintains a table of scores from the replicated ratings and penalties. */
+
+import type { Blocking, Context, Module } from "../../../engine/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { hotCall, type Operation } from "../../platform/index.ts";
+import { REPUTATION } from "../names.ts";
+import { allReputations } from "../rules/reputation.ts";
+import { type ByAgent, type Economy, sum } from "../rules/state.ts";
+import { followLog, newsIn, readRow } from "./follow-log.ts";
+
+const SCAN_US_PER_RATING = 50;
+
+type Scores = ByAgent<number> | undefined;
+
+function scan(ctx: Context, economy: Economy): ByAgent<number> {
+  ctx.spend(
+    SCAN_US_PER_RATING * sum(Object.values(economy.traders).map(({ ratings }) => ratings.length + 1)),
+  );
+  return allReputations(economy);
+}
+
+/** The blocking variant scans the whole history for each caller. */
+export const SCAN_REPUTATIONS: Operation<null, Scores> = {
+  id: "reputation_read_table",
+  run(ctx) {
+    const economy = readRow<Economy>(ctx, REPUTATION, "history");
+    return economy && scan(ctx, economy);
+  },
+};
+
+/** Undefined if the server is down, or blocks and does not answer in time. */
+export function* readReputations(ctx: Context, timeoutUs: number): Blocking<Scores> {
+  // biome-ignore lint/correctness/useYield: a cure may wait, and a table read does not need to.
+  function* cure(): Blocking<Scores> {
+    return readRow<ByAgent<number>>(ctx, REPUTATION, "scores");
+  }
+  const result = yield* hotCall(ctx, SCAN_REPUTATIONS, null, { timeoutUs, cure });
+  return result.ok ? result.value : undefined;
+}
+
+export const reputationModule: Module = defineServer<Economy | null>(REPUTATION, {
+  init(ctx) {
+    ctx.tableNew(REPUTATION);
+    followLog(ctx);
+    return started(null);
+  },
+  handleCast: (_ctx, _request, known) => noreply(known),
+  handleInfo(ctx, message, known) {
+    const economy = newsIn(ctx, message, known);
+    if (economy === undefined || economy.round === known?.round) return noreply(known);
+    ctx.tablePut(REPUTATION, "history", economy);
+    ctx.tablePut(REPUTATION, "scores", scan(ctx, economy));
+    return noreply(economy);
+  },
+});

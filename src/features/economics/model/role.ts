@@ -1,0 +1,111 @@
+/**
+ * The role of an agent in the economy: it values training, bids, and trains only in the slots that it has.
+ *
+ * Invariant: the log counts an agent's slots and its checkpoint counts its tasks, so no crash or move can spend a slot twice.
+ * A task that a crash has lost is repeated for free.
+ */
+
+import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { runAsync, takeResult } from "../../../platform/mabeam/comms/index.ts";
+import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
+import { type AgentRole, type AgentState, computeThen, modelsOf } from "../../platform/index.ts";
+import { BUGS, ECONOMY } from "../names.ts";
+import { LISTING_ROUNDS } from "../rules/marketplace.ts";
+import { SLOTS_PER_BID } from "../rules/slot-auction.ts";
+import { ANNOUNCED, type Announcement, BID } from "./auction.ts";
+import { betOn } from "./betting.ts";
+import { BID_TIMEOUT_US, BIDDER, type Intent } from "./bidder.ts";
+import {
+  DELIVERED,
+  type Delivery,
+  deliver,
+  FETCH,
+  type Fetch,
+  mergePurchase,
+  takeStatement,
+  testDelivery,
+} from "./deliveries.ts";
+import { type Statement, UPDATED } from "./market-data.ts";
+import { tradingOf, withTrading } from "./trading-state.ts";
+import { type Valuation, valueTraining } from "./valuation.ts";
+
+/** How agents get each other's models: they buy them, average them for free after each task, or not at all. */
+export const SHARING = ["market", "free", "off"] as const;
+
+export interface RoleSetup {
+  readonly sample: Dataset;
+  readonly sharing: (typeof SHARING)[number];
+}
+
+const MEASURED = "measured";
+/** A listing can be bought until it expires, and is fetched after that round. */
+const SNAPSHOTS_KEPT = LISTING_ROUNDS + 2;
+/** An agent wants no more slots than it can use in this round and the next. */
+const UNUSED_SLOTS_MAX = 2 * SLOTS_PER_BID;
+
+type Measured = Valuation & Pick<Intent, "model">;
+
+/** An agent that is still measuring for an earlier round answers this one with that result. */
+function measure(ctx: Context, agent: AgentState, announcement: Announcement, setup: RoleSetup): AgentState {
+  const trading = tradingOf(agent);
+  if (trading.announcement !== null) return withTrading(agent, { announcement });
+  const valued = agent.isSuspended ? undefined : valueTraining(ctx, agent, setup.sample);
+  if (valued === undefined) return agent;
+  const model = setup.sharing === "market" ? ctx.now() : null;
+  const snapshots = model === null ? [] : [...trading.snapshots, { id: model, models: modelsOf(agent) }];
+  const waiting = withTrading(agent, { announcement, snapshots: snapshots.slice(-SNAPSHOTS_KEPT) });
+  return computeThen(ctx, waiting, valued.flops, [ECONOMY, MEASURED, { ...valued.valuation, model }]);
+}
+
+function submit(ctx: Context, agent: AgentState, measured: Measured): AgentState {
+  const { announcement, slots, reports, comms } = tradingOf(agent);
+  if (announcement === null) return agent;
+  const wanted = Math.max(0, UNUSED_SLOTS_MAX - (slots - agent.learnt.tasks));
+  const intent: Intent = {
+    ...measured,
+    values: measured.values.slice(0, wanted),
+    agent: agent.spec.id,
+    reports,
+  };
+  const options = { tag: BID, timeoutUs: BID_TIMEOUT_US };
+  return withTrading(agent, {
+    announcement: null,
+    comms: runAsync(ctx, comms, [BIDDER, BID, [announcement, intent]], options),
+  });
+}
+
+function onMessage(ctx: Context, message: Term, agent: AgentState, setup: RoleSetup): AgentState | undefined {
+  if (!isTagged(message, ECONOMY)) {
+    // A bid that failed is not repeated: the next round asks again.
+    const result = takeResult(ctx, tradingOf(agent).comms, message);
+    return result && withTrading(agent, { comms: result.client });
+  }
+  const [, kind, body] = message;
+  switch (kind) {
+    case ANNOUNCED:
+      return measure(ctx, agent, body as Announcement, setup);
+    case MEASURED:
+      return submit(ctx, agent, body as Measured);
+    case UPDATED:
+      return takeStatement(ctx, agent, body as Statement);
+    case FETCH:
+      return deliver(ctx, agent, body as Fetch);
+    case DELIVERED:
+      return testDelivery(ctx, agent, body as Delivery, setup.sample);
+    default:
+      return agent;
+  }
+}
+
+export function traderRole(setup: RoleSetup): AgentRole {
+  return {
+    onMessage: (ctx, message, agent) => onMessage(ctx, message, agent, setup),
+    mayTrain: (ctx, agent) => agent.learnt.tasks < tradingOf(agent).slots || ctx.hasDefect(BUGS.trainsUnpaid),
+    mayShare: () => setup.sharing === "free",
+    afterTask: mergePurchase,
+    beforeVote(ctx, agent, ballot) {
+      betOn(ctx, agent.spec.id, ballot);
+      return undefined;
+    },
+  };
+}

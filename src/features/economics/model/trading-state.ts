@@ -1,0 +1,38 @@
+/** What an agent keeps for trading while its process lives. After a restart, the next statement restores what matters. */
+
+import type { Term } from "../../../engine/kernel/index.ts";
+import type { CommsClient } from "../../../platform/mabeam/comms/index.ts";
+import type { AgentState } from "../../platform/index.ts";
+import type { Report } from "../rules/state.ts";
+import type { Announcement } from "./auction.ts";
+import type { Statement } from "./market-data.ts";
+
+export type Trading = Statement & {
+  /** The round that it is measuring for. */
+  readonly announcement: Announcement | null;
+  /** Its models as they were when it last listed them, by the time of the snapshot. */
+  readonly snapshots: readonly { readonly id: number; readonly models: Term }[];
+  /** Sent with every submission until their contracts are closed. */
+  readonly reports: readonly Report[];
+  /** Models that it has bought, and averages in when the running task is over. */
+  readonly purchased: readonly Term[] | null;
+  readonly comms: CommsClient;
+};
+
+const IDLE: Trading = {
+  slots: 0,
+  contracts: [],
+  announcement: null,
+  snapshots: [],
+  reports: [],
+  purchased: null,
+  comms: [],
+};
+
+export function tradingOf(agent: AgentState): Trading {
+  return (agent.role as Trading | undefined) ?? IDLE;
+}
+
+export function withTrading(agent: AgentState, changes: Partial<Trading>): AgentState {
+  return { ...agent, role: { ...tradingOf(agent), ...changes } };
+}

@@ -1,0 +1,79 @@
+/** What training is worth to an agent, measured on a copy of its model that is then discarded. */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import type { Context } from "../../../engine/kernel/index.ts";
+import { getDataset, optionsOf } from "../../../platform/mabeam/agents/index.ts";
+import {
+  type Dataset,
+  evaluate,
+  flopsOfForward,
+  flopsOfStep,
+  type PackedModel,
+  takeRows,
+  trainSteps,
+} from "../../../platform/mabeam/learning/index.ts";
+import type { Demand } from "../../market/index.ts";
+import type { AgentState } from "../../platform/index.ts";
+import { creditsFor } from "../rules/value.ts";
+
+export type Valuation = {
+  /** Of the next two tasks. */
+  readonly values: Demand;
+  readonly loss: number;
+  /** What the computation of an audit would be worth if it were spent on training. */
+  readonly auditCost: number;
+};
+
+const SAMPLE_ROWS = 128;
+/** Bounds what one agent can owe in a round. */
+export const VALUE_MAX = 2_500;
+const MILLIONTHS = 1_000_000;
+
+/** All agents measure on the same validation rows, so a claim about a model can be checked exactly. */
+export function sampleOf(heldOut: Dataset): Dataset {
+  const length = Math.min(SAMPLE_ROWS, heldOut.rows);
+  return takeRows(
+    heldOut,
+    Array.from({ length }, (_, i) => Math.floor((i * heldOut.rows) / length)),
+  );
+}
+
+/** In millionths of a nat. */
+export function lossOf(model: PackedModel, sample: Dataset): number {
+  return Math.round(MILLIONTHS * evaluate(model, sample).loss);
+}
+
+/** Auctions need values that never rise, so a second task that gains more than the first shares its gain with it. */
+function demandOf(first: number, second: number): Demand {
+  const mean = Math.floor((first + second) / 2);
+  const values = second > first ? [mean, mean] : [first, second];
+  return values.filter((value) => value >= 1).map((value) => Math.min(value, VALUE_MAX));
+}
+
+/** Undefined while the agent has no learning rate. The caller spends the time of `flops`. */
+export function valueTraining(
+  ctx: Context,
+  agent: AgentState,
+  sample: Dataset,
+): { readonly valuation: Valuation; readonly flops: number } | undefined {
+  const options = optionsOf(agent);
+  if (options === undefined) return undefined;
+  const { spec, learnt } = agent;
+  const dataset = getDataset(ctx, spec.config.dataset);
+  const steps = Math.max(1, Math.round(spec.examplesPerTask / options.batchSize));
+  const source = createPrng("valuation", ctx.draw(`valuation:${spec.id}`));
+  const first = trainSteps<PackedModel>(
+    learnt.model,
+    dataset,
+    { ...options, steps, cursor: learnt.cursor },
+    source,
+  );
+  const second = trainSteps(first.model, dataset, { ...options, steps, cursor: first.cursor }, source);
+  const loss = lossOf(learnt.model, sample);
+  const afterOne = creditsFor(loss, lossOf(first.model, sample));
+  const values = demandOf(afterOne, creditsFor(loss, lossOf(second.model, sample)) - afterOne);
+  const testFlops = flopsOfForward(learnt.model.shape, sample.rows);
+  const taskFlops = steps * flopsOfStep(learnt.model.shape, options.batchSize);
+  const auditCost = 1 + Math.floor(((values[0] ?? 0) * testFlops) / taskFlops);
+  return { valuation: { values, loss, auditCost }, flops: 2 * taskFlops + 3 * testFlops };
+}

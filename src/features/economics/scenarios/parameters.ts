@@ -1,0 +1,63 @@
+/** The scenario's own parameters, and the economy's first settings from them. */
+
+import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import { agentName } from "../../platform/index.ts";
+import { SHARING } from "../model/role.ts";
+import { BID_PERCENT_MAX, CONDUCTS, RULES } from "../names.ts";
+import { SLOTS_PER_BID } from "../rules/slot-auction.ts";
+import type { Settings } from "../rules/state.ts";
+
+/** Agents need this long to measure and bid. */
+const ROUND_MS_MIN = 1_000;
+
+export const PARAMETERS: readonly ParameterSpec[] = [
+  {
+    name: "auction",
+    title: "Auction of training slots",
+    initial: "vcg",
+    choices: Object.keys(RULES.auction),
+  },
+  {
+    name: "bidPercent",
+    title: "Bid of agent_01 (% of its value)",
+    initial: 100,
+    min: 0,
+    max: BID_PERCENT_MAX,
+  },
+  { name: "slots", title: "Slots auctioned per round", initial: 4, min: 1, max: 400, isWhole: true },
+  {
+    name: "grants",
+    title: "Slots granted per round, for resale",
+    initial: 2,
+    min: 0,
+    max: 200,
+    isWhole: true,
+  },
+  { name: "exchange", title: "Resale market", initial: "call_market", choices: Object.keys(RULES.exchange) },
+  { name: "sharing", title: "Model sharing", initial: "market", choices: SHARING },
+  {
+    name: "procurement",
+    title: "Auction of audits",
+    initial: "reverse",
+    choices: Object.keys(RULES.procurement),
+  },
+  { name: "conduct", title: "Conduct of agent_02", initial: "overstate", choices: Object.keys(CONDUCTS) },
+];
+
+/** `resolveParameters` has checked the values. */
+export function settingsOf({
+  auction,
+  exchange,
+  procurement,
+  slots,
+  grants,
+  bidPercent,
+  conduct,
+}: Parameters): Settings {
+  const perAgent = { bidPercent: { [agentName(0)]: bidPercent }, conduct: { [agentName(1)]: conduct } };
+  return { auction, exchange, procurement, slots, grants, ...perAgent } as Settings;
+}
+
+export function roundUsOf({ taskEveryMs }: Parameters): number {
+  return Math.round(1_000 * Math.max(ROUND_MS_MIN, SLOTS_PER_BID * Number(taskEveryMs)));
+}

@@ -1,0 +1,89 @@
+/** Mistakes that can be switched on, to show that the checkers find them. */
+
+import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { BUGS } from "./names.ts";
+
+const ROWS: readonly (readonly [
+  id: string,
+  component: string,
+  description: string,
+  invariant: string,
+  checker: string,
+])[] = [
+  [
+    BUGS.dropsFee,
+    "ledger",
+    "A fee is debited, but credited to no account.",
+    "Conservation of money",
+    "ledger_conserves_money",
+  ],
+  [
+    BUGS.chargesTopBid,
+    "slot auction",
+    "Every slot is charged at the round's highest bid.",
+    "Individual rationality",
+    "slot_auction_sound",
+  ],
+  [
+    BUGS.trainsUnpaid,
+    "agent",
+    "An agent trains whether or not it has a slot.",
+    "Paid training",
+    "training_paid_for",
+  ],
+  [
+    BUGS.stopsAfterOneTrade,
+    "call market",
+    "Only the best bid and the best ask are matched.",
+    "Market clearing",
+    "resale_market_clears",
+  ],
+  [
+    BUGS.sellsShort,
+    "market maker",
+    "The market maker offers slots that it does not hold.",
+    "Inventory limits",
+    "market_maker_covered",
+  ],
+  [
+    BUGS.keepsLosingStakes,
+    "prediction market",
+    "The losing stakes are not paid out to the winners.",
+    "Payouts sum to the pool",
+    "payouts_sum_to_pool",
+  ],
+  [
+    BUGS.picksWorstTender,
+    "procurement",
+    "The reverse auction picks the highest ask, as a forward auction would.",
+    "Best tender wins",
+    "best_tender_wins",
+  ],
+  [
+    BUGS.skipsGate,
+    "marketplace",
+    "A seller below the reputation gate stays listed.",
+    "Reputation gate",
+    "listings_eligible",
+  ],
+  [
+    BUGS.forgetsPenalties,
+    "reputation",
+    "Penalties are dropped when the next round updates the scores.",
+    "Lasting penalties",
+    "penalties_last",
+  ],
+  [
+    BUGS.paysClaimsTwice,
+    "insurance",
+    "The insurer accepts every policy and pays a repeated claim again.",
+    "Solvency",
+    "incentive_properties_hold",
+  ],
+];
+
+export const SEEDED_BUGS: readonly SeededBug[] = ROWS.map(
+  ([id, component, description, invariant, checker]) => {
+    return { id, component, description, invariant, checker, scenario: "compute-market" };
+  },
+);

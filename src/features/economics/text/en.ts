@@ -1,0 +1,23 @@
+/** English sentences for the events of this feature. */
+
+import type { MessagesFor } from "../../../engine/world/messages.ts";
+import type { ECONOMY_EVENTS } from "../model/events.ts";
+
+export const en = {
+  "economy.round_settled": { operator: "Round {round} sold {sold:slot|slots} for {revenue:credit|credits}." },
+  "economy.round_failed": "Round {round} failed, because {reason}. It will be held again.",
+  "economy.agent_penalised": {
+    importance: 3,
+    operator: {
+      by: "offence",
+      cases: {
+        fraud: "{agent} was caught overstating its model. It loses half its stake, and reputation for good.",
+      },
+      otherwise: "{agent} was caught wash trading, and loses reputation for good.",
+    },
+  },
+  "economy.prediction_resolved": {
+    operator:
+      "The prediction market on proposal {number} resolved as {outcome}, and paid out {pool:credit|credits}.",
+  },
+} satisfies MessagesFor<typeof ECONOMY_EVENTS>;

@@ -1,0 +1,177 @@
+/** The Compute market page: what each agent bids for training slots, what it gets, and what that does to its accuracy. */
+import type { ReactNode } from "react";
+import type { LensProps } from "../../../web/lens.ts";
+import { Form } from "../../../web/parts/form.tsx";
+import type { Field } from "../../../web/parts/form-fields.ts";
+import { Card, Grid, Page } from "../../../web/parts/page.tsx";
+import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { formatCount } from "../../../web/widgets/format.ts";
+import { BID_PERCENT_MAX, RULES } from "../names.ts";
+import type { TraderReading } from "../readings/economy.ts";
+import type { ComputeMarketData, OrderRow } from "../view/assigns.ts";
+import {
+  idOf,
+  NoEconomy,
+  numberColumn,
+  percent,
+  progressStat,
+  titledChoice,
+  twoDigits,
+} from "./page-elements.tsx";
+
+function demandColumn(title: string, field: "values" | "bids"): Column<TraderReading> {
+  const render = ({ last }: TraderReading): string =>
+    last === null ? "no answer" : last[field].join(", ") || "none";
+  return { title, value: ({ last }) => last?.[field][0] ?? null, render, numeric: true, widthPx: 108 };
+}
+
+function traderColumns(score: Column<TraderReading>): readonly Column<TraderReading>[] {
+  return [
+    { title: "Agent", value: ({ agent }) => agent },
+    numberColumn(
+      "Bids at",
+      84,
+      (row) => row.bidPercent,
+      (value) => `${value}%`,
+    ),
+    demandColumn("Values", "values"),
+    demandColumn("Bids", "bids"),
+    numberColumn("Won", 64, ({ last }) => last?.won ?? null),
+    numberColumn("Paid", 72, ({ last }) => last?.paid ?? null),
+    numberColumn("Total slots", 100, (row) => row.slots),
+    score,
+    numberColumn("Surplus", 88, (row) => row.surplus),
+    numberColumn("Gain from misreporting", 184, (row) => row.misreportGain),
+  ];
+}
+
+const CLASSIFIER_COLUMNS = traderColumns(numberColumn("Accuracy", 92, (row) => row.accuracy, percent));
+const REGRESSION_COLUMNS = traderColumns(numberColumn("R²", 92, (row) => row.accuracy, twoDigits));
+
+const ORDER_COLUMNS: readonly Column<OrderRow>[] = [
+  { title: "Trader", value: ({ trader }) => trader },
+  { title: "Side", value: ({ side }) => side, widthPx: 64 },
+  numberColumn("Limit", 72, (row) => row.price),
+  numberColumn("Filled at", 88, (row) => row.filledAt),
+];
+
+function statsOf({ progress, summary, moneySupply }: ComputeMarketData): readonly Stat[] {
+  const { auctionPrice, efficiency, money, rules } = summary;
+  return [
+    progressStat(progress),
+    {
+      label: "Price of a slot",
+      value: formatCount(auctionPrice),
+      detail: `credits, ${RULES.auction[rules.auction]}`,
+    },
+    {
+      label: "Auction efficiency",
+      value: efficiency === null ? "–" : percent(efficiency),
+      detail: "of the best possible total value",
+    },
+    {
+      label: "Credits in all accounts",
+      value: formatCount(money),
+      detail: money === moneySupply ? "conserved" : `${Math.abs(money - moneySupply)} unaccounted for`,
+      tone: money === moneySupply ? undefined : "bad",
+    },
+  ];
+}
+
+interface RulesProps extends Pick<LensProps<"compute-market">, "act"> {
+  readonly rules: ComputeMarketData["summary"]["rules"];
+  readonly trader: TraderReading;
+}
+
+function RulesForm({ rules, trader: { agent, bidPercent }, act }: RulesProps): ReactNode {
+  const fields: readonly Field[] = [
+    {
+      name: "bid",
+      label: `Bid of ${agent} (% of value)`,
+      type: "integer",
+      min: 0,
+      max: BID_PERCENT_MAX,
+      hint: "100 is truthful",
+    },
+    titledChoice("auction", "Auction", RULES.auction),
+    titledChoice("exchange", "Resale market", RULES.exchange),
+  ];
+  return (
+    <Form
+      label="Strategy and rules"
+      fields={fields}
+      values={{
+        bid: bidPercent,
+        auction: RULES.auction[rules.auction],
+        exchange: RULES.exchange[rules.exchange],
+      }}
+      submitLabel="Apply"
+      onSubmit={(_, changed) => {
+        if (changed["bid"] !== undefined)
+          act({ kind: "set_bid", target: agent, percent: Number(changed["bid"]) });
+        for (const venue of ["auction", "exchange"] as const) {
+          const title = changed[venue];
+          if (title !== undefined)
+            act({ kind: `set_${venue}`, target: "world", rule: idOf(RULES[venue], title) });
+        }
+      }}
+    />
+  );
+}
+
+export function Lens({ assigns: { data }, act, params, setParams }: LensProps<"compute-market">): ReactNode {
+  if (data === null) return <NoEconomy />;
+  const { summary, isRegression, timeS } = data;
+  const { agents, rules, marketMaker } = summary;
+  const trader = agents.find(({ agent }) => agent === params["agent"]) ?? agents[0];
+  return (
+    <Page
+      label="Compute market"
+      lead="Agents train only in slots that they acquire. Each measures what its next two tasks are worth (1 credit = 0.01% less loss) and bids. Let one bid 200%: it trains more, but does it gain?"
+    >
+      <StatCards label="Summary" stats={statsOf(data)} />
+      <Card
+        title="Bidders"
+        hint="surplus is value won less credits paid; the gain compares it with truthful bids against the same rivals"
+      >
+        <Table
+          label="Bidders"
+          columns={isRegression ? REGRESSION_COLUMNS : CLASSIFIER_COLUMNS}
+          rows={agents}
+          rowId={({ agent }) => agent}
+          selected={trader?.agent ?? null}
+          onSelect={({ agent }) => setParams({ ...params, agent })}
+          visibleRowsMax={8}
+          empty="There are no agents."
+        />
+      </Card>
+      <Grid>
+        <Card title="Strategy and rules" hint="select an agent above to change its bids">
+          {trader === undefined ? null : <RulesForm {...{ rules, trader, act }} />}
+        </Card>
+        <TimeSeries
+          title={isRegression ? "Validation R²" : "Validation accuracy"}
+          unit={isRegression ? "" : "%"}
+          timeS={timeS}
+          lines={data.accuracy}
+        />
+        <Card
+          title="Resale of granted slots"
+          hint={`the market maker holds ${marketMaker.inventory}; its cash has changed by ${formatCount(marketMaker.cashGain)} credits`}
+        >
+          <Table
+            label="Orders of the last round"
+            columns={ORDER_COLUMNS}
+            rows={data.orders}
+            rowId={({ id }) => `${id}`}
+            visibleRowsMax={8}
+            empty="No orders yet."
+          />
+        </Card>
+        <TimeSeries title="Price of a slot" unit="credits" timeS={timeS} lines={data.prices} />
+      </Grid>
+    </Page>
+  );
+}

@@ -1,0 +1,65 @@
+/** What the economy's pages show. */
+
+import type { Order } from "../../market/index.ts";
+import type { IncentiveMechanism } from "../incentives/instance.ts";
+import type { EconomySummary } from "../readings/summary.ts";
+import type { ClosedContract, IncentiveRecord, Listing, Tender } from "../rules/state.ts";
+
+export type Lines = Readonly<Record<string, readonly (number | null)[]>>;
+
+export interface Progress {
+  readonly round: number;
+  readonly bidders: number;
+  /** Whole seconds since the last round, once that is too long ago. */
+  readonly stalledS: number | null;
+}
+
+export interface OrderRow extends Order {
+  readonly filledAt: number | null;
+}
+
+export interface ComputeMarketData {
+  readonly progress: Progress;
+  readonly summary: EconomySummary;
+  readonly moneySupply: number;
+  readonly isRegression: boolean;
+  readonly orders: readonly OrderRow[];
+  readonly timeS: readonly number[];
+  readonly accuracy: Lines;
+  readonly prices: Lines;
+}
+
+export interface TenderRow extends Tender {
+  readonly score: number;
+  readonly paid: number | null;
+}
+
+export interface MarketplaceData {
+  readonly progress: Progress;
+  readonly summary: EconomySummary;
+  readonly gate: number;
+  readonly listings: readonly Listing[];
+  /** Newest first. */
+  readonly contracts: readonly ClosedContract[];
+  readonly tenders: readonly TenderRow[];
+  readonly timeS: readonly number[];
+  readonly reputation: Lines;
+}
+
+export interface MechanismRow extends Omit<IncentiveMechanism, "check"> {
+  readonly record: IncentiveRecord | null;
+}
+
+export interface IncentivesData {
+  readonly progress: Progress;
+  readonly mechanisms: readonly MechanismRow[];
+}
+
+/** `data` is null while no consensus server runs. */
+declare module "../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    readonly "compute-market": { readonly data: ComputeMarketData | null };
+    readonly marketplace: { readonly data: MarketplaceData | null };
+    readonly incentives: { readonly data: IncentivesData | null };
+  }
+}

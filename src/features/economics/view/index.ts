@@ -1,0 +1,11 @@
+/** The worker's side of this feature's pages, loaded on demand. */
+
+import type { FeatureViews } from "../../../host/live-view.ts";
+
+export const VIEWS: FeatureViews = {
+  views: {
+    "compute-market": async () => (await import("./economy-views.ts")).createComputeMarketView,
+    marketplace: async () => (await import("./economy-views.ts")).createMarketplaceView,
+    incentives: async () => (await import("./economy-views.ts")).createIncentivesView,
+  },
+};
