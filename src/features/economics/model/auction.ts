@@ -26,7 +26,7 @@ import { calculate } from "./pricing-calculator.ts";
 export const AUCTION = "auction";
 export const ANNOUNCED = "announced";
 export const BID = "bid";
-export const DEADLINE = "deadline";
+const DEADLINE = "deadline";
 
 const PRICING_TIMEOUT_US = 500_000;
 

@@ -25,8 +25,6 @@ export type Valuation = {
 };
 
 const SAMPLE_ROWS = 128;
-/** Bounds what one agent can owe in a round. */
-export const VALUE_MAX = 2_500;
 const MILLIONTHS = 1_000_000;
 
 /** All agents measure on the same validation rows, so a claim about a model can be checked exactly. */
@@ -47,7 +45,7 @@ export function lossOf(model: PackedModel, sample: Dataset): number {
 function demandOf(first: number, second: number): Demand {
   const mean = Math.floor((first + second) / 2);
   const values = second > first ? [mean, mean] : [first, second];
-  return values.filter((value) => value >= 1).map((value) => Math.min(value, VALUE_MAX));
+  return values.filter((value) => value >= 1);
 }
 
 /** Undefined while the agent has no learning rate. The caller spends the time of `flops`. */

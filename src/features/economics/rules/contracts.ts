@@ -18,7 +18,7 @@ import {
   updateTrader,
 } from "./state.ts";
 
-export const SALE_FEE_PERCENT = 5;
+const SALE_FEE_PERCENT = 5;
 const SLASH_PERCENT = 50;
 const DEADLINE_ROUNDS = 3;
 const CLOSED_KEPT = 20;

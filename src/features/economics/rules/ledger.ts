@@ -11,9 +11,9 @@ export const BETTING_POOLS = "betting_pools";
 export const MARKET_MAKER = "market_maker";
 
 export const MONEY_SUPPLY = 100_000_000;
-export const ENDOWMENT = 50_000;
+export const ENDOWMENT = 100_000;
 /** Covers the largest possible bids, so that no budget distorts an auction. */
-const BALANCE_MIN = 30_000;
+const BALANCE_MIN = 50_000;
 
 export const OPENING_LEDGER: Book = openBook({
   [TREASURY]: MONEY_SUPPLY - ENDOWMENT,

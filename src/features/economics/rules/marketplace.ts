@@ -15,9 +15,9 @@ import {
 } from "./state.ts";
 import { creditsFor } from "./value.ts";
 
-export const LISTING_FEE = 5;
+const LISTING_FEE = 5;
 export const LISTING_ROUNDS = 2;
-export const STAKE = 1_000;
+const STAKE = 1_000;
 
 /**
  * The listing with the highest expected gain to a buyer, if any gains. Averaging with a model closes about half of the gap

@@ -10,13 +10,13 @@ import { BUGS, type Bugs, type RuleOf } from "../names.ts";
 import type { Procurement, Tender } from "./state.ts";
 
 /** What an audit is worth to the treasury before those attributes, and so the reserve price. */
-export const AUDIT_VALUE = 500;
-const CREDITS_PER_REPUTATION = 400;
-const MS_PER_CREDIT = 10;
+const AUDIT_VALUE = 2_000;
+const CREDITS_PER_REPUTATION = 1_000;
+const CREDITS_PER_MS = 1;
 
 /** The buyer's gain in credits, if it paid the ask. */
 export function tenderScore(rule: RuleOf<"procurement">, { ask, reputation, responseMs }: Tender): number {
-  const quality = Math.round(CREDITS_PER_REPUTATION * reputation - responseMs / MS_PER_CREDIT);
+  const quality = Math.round(CREDITS_PER_REPUTATION * reputation - CREDITS_PER_MS * responseMs);
   return AUDIT_VALUE + (rule === "multi_attribute" ? quality : 0) - ask;
 }
 
