@@ -5,6 +5,7 @@ export const MEASURE_LOADERS: Readonly<Record<string, () => Promise<readonly Les
   "alerts": async () => (await import("../../features/alerts/lessons/measures.ts")).MEASURES,
   "circuit-breaker": async () => (await import("../../features/circuit-breaker/lessons/measures.ts")).MEASURES,
   "data-parallel": async () => (await import("../../features/data-parallel/lessons/measures.ts")).MEASURES,
+  "economics": async () => (await import("../../features/economics/lessons/measures.ts")).MEASURES,
   "flaky-tests": async () => (await import("../../features/flaky-tests/lessons/measures.ts")).MEASURES,
   "load": async () => (await import("../../features/load/lessons/measures.ts")).MEASURES,
   "logical-clocks": async () => (await import("../../features/logical-clocks/lessons/measures.ts")).MEASURES,

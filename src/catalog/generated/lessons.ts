@@ -3,6 +3,7 @@ import type { Lesson } from "../../analysis/lessons/lesson.ts";
 import { LESSONS as of_alerts } from "../../features/alerts/lessons/index.ts";
 import { LESSONS as of_circuit_breaker } from "../../features/circuit-breaker/lessons/index.ts";
 import { LESSONS as of_data_parallel } from "../../features/data-parallel/lessons/index.ts";
+import { LESSONS as of_economics } from "../../features/economics/lessons/index.ts";
 import { LESSONS as of_flaky_tests } from "../../features/flaky-tests/lessons/index.ts";
 import { LESSONS as of_load } from "../../features/load/lessons/index.ts";
 import { LESSONS as of_logical_clocks } from "../../features/logical-clocks/lessons/index.ts";
@@ -18,6 +19,7 @@ export const FEATURE_LESSONS: Readonly<Record<string, readonly Lesson[]>> = {
   "alerts": of_alerts,
   "circuit-breaker": of_circuit_breaker,
   "data-parallel": of_data_parallel,
+  "economics": of_economics,
   "flaky-tests": of_flaky_tests,
   "load": of_load,
   "logical-clocks": of_logical_clocks,

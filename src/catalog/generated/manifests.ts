@@ -6,6 +6,7 @@ import { manifest as of_black_box } from "../../features/black-box/manifest.ts";
 import { manifest as of_circuit_breaker } from "../../features/circuit-breaker/manifest.ts";
 import { manifest as of_cluster_services } from "../../features/cluster-services/manifest.ts";
 import { manifest as of_data_parallel } from "../../features/data-parallel/manifest.ts";
+import { manifest as of_economics } from "../../features/economics/manifest.ts";
 import { manifest as of_flaky_tests } from "../../features/flaky-tests/manifest.ts";
 import { manifest as of_learning } from "../../features/learning/manifest.ts";
 import { manifest as of_load } from "../../features/load/manifest.ts";
@@ -31,6 +32,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_circuit_breaker,
   of_cluster_services,
   of_data_parallel,
+  of_economics,
   of_flaky_tests,
   of_learning,
   of_load,

@@ -4,6 +4,7 @@ import { PAGES as of_agreement } from "../../features/agreement/ui/index.ts";
 import { PAGES as of_alerts } from "../../features/alerts/ui/index.ts";
 import { PAGES as of_black_box } from "../../features/black-box/ui/index.ts";
 import { PAGES as of_cluster_services } from "../../features/cluster-services/ui/index.ts";
+import { PAGES as of_economics } from "../../features/economics/ui/index.ts";
 import { PAGES as of_load } from "../../features/load/ui/index.ts";
 import { PAGES as of_market } from "../../features/market/ui/index.ts";
 import { PAGES as of_own_tree } from "../../features/own-tree/ui/index.ts";
@@ -21,6 +22,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "alerts": of_alerts,
   "black-box": of_black_box,
   "cluster-services": of_cluster_services,
+  "economics": of_economics,
   "load": of_load,
   "market": of_market,
   "own-tree": of_own_tree,

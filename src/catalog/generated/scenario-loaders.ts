@@ -8,6 +8,7 @@ export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Sc
   "circuit-breaker": async () => (await import("../../features/circuit-breaker/scenarios/index.ts")).SCENARIOS,
   "cluster-services": async () => (await import("../../features/cluster-services/scenarios/index.ts")).SCENARIOS,
   "data-parallel": async () => (await import("../../features/data-parallel/scenarios/index.ts")).SCENARIOS,
+  "economics": async () => (await import("../../features/economics/scenarios/index.ts")).SCENARIOS,
   "flaky-tests": async () => (await import("../../features/flaky-tests/scenarios/index.ts")).SCENARIOS,
   "learning": async () => (await import("../../features/learning/scenarios/index.ts")).SCENARIOS,
   "load": async () => (await import("../../features/load/scenarios/index.ts")).SCENARIOS,

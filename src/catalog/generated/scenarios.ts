@@ -6,6 +6,7 @@ import { SCENARIOS as of_black_box } from "../../features/black-box/scenarios/in
 import { SCENARIOS as of_circuit_breaker } from "../../features/circuit-breaker/scenarios/index.ts";
 import { SCENARIOS as of_cluster_services } from "../../features/cluster-services/scenarios/index.ts";
 import { SCENARIOS as of_data_parallel } from "../../features/data-parallel/scenarios/index.ts";
+import { SCENARIOS as of_economics } from "../../features/economics/scenarios/index.ts";
 import { SCENARIOS as of_flaky_tests } from "../../features/flaky-tests/scenarios/index.ts";
 import { SCENARIOS as of_learning } from "../../features/learning/scenarios/index.ts";
 import { SCENARIOS as of_load } from "../../features/load/scenarios/index.ts";
@@ -30,6 +31,7 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_circuit_breaker,
   of_cluster_services,
   of_data_parallel,
+  of_economics,
   of_flaky_tests,
   of_learning,
   of_load,

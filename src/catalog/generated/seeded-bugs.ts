@@ -3,6 +3,7 @@ import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import { SEEDED_BUGS as of_agreement } from "../../features/agreement/seeded-bugs.ts";
 import { SEEDED_BUGS as of_alerts } from "../../features/alerts/seeded-bugs.ts";
 import { SEEDED_BUGS as of_cluster_services } from "../../features/cluster-services/seeded-bugs.ts";
+import { SEEDED_BUGS as of_economics } from "../../features/economics/seeded-bugs.ts";
 import { SEEDED_BUGS as of_learning } from "../../features/learning/seeded-bugs.ts";
 import { SEEDED_BUGS as of_market } from "../../features/market/seeded-bugs.ts";
 import { SEEDED_BUGS as of_pbft } from "../../features/pbft/seeded-bugs.ts";
@@ -17,6 +18,7 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_agreement,
   of_alerts,
   of_cluster_services,
+  of_economics,
   of_learning,
   of_market,
   of_pbft,

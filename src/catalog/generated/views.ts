@@ -4,6 +4,7 @@ import { VIEWS as of_agreement } from "../../features/agreement/view/index.ts";
 import { VIEWS as of_alerts } from "../../features/alerts/view/index.ts";
 import { VIEWS as of_black_box } from "../../features/black-box/view/index.ts";
 import { VIEWS as of_cluster_services } from "../../features/cluster-services/view/index.ts";
+import { VIEWS as of_economics } from "../../features/economics/view/index.ts";
 import { VIEWS as of_load } from "../../features/load/view/index.ts";
 import { VIEWS as of_market } from "../../features/market/view/index.ts";
 import { VIEWS as of_own_tree } from "../../features/own-tree/view/index.ts";
@@ -21,6 +22,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "alerts": of_alerts,
   "black-box": of_black_box,
   "cluster-services": of_cluster_services,
+  "economics": of_economics,
   "load": of_load,
   "market": of_market,
   "own-tree": of_own_tree,
