@@ -1,0 +1,157 @@
+/**
+ * The round coordinator. It runs on every node and follows the Raft log; the one on the leader's node asks the agents.
+ *
+ * Invariant: a step counts at most one answer of each agent, and only answers to that step.
+ */
+
+import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { CONSENSUS, submitAsync, subscribe } from "../../foundation/consensus/index.ts";
+import { asService, HEALTHY } from "../../foundation/service/index.ts";
+import { localView } from "../coordination/index.ts";
+import { agentsUp } from "../variables/index.ts";
+import { type Agreed, type Answer, COUNTS_LATE_ANSWERS, type RoundProtocol } from "./protocol.ts";
+
+const TICK_US = { active: 50_000, standby: 250_000 } as const;
+const COMMIT_TIMEOUT_US = 1_000_000;
+const STALL_DEADLINES = 3;
+/** Enough for an election, so that short deadlines do not report every failover. */
+const STALL_MIN_US = 3_000_000;
+
+export type OpenStep<V extends Term, A extends Term> = {
+  readonly openedUs: number;
+  /** As `agent#incarnation`, so that a restarted agent is asked again. */
+  readonly asked: readonly string[];
+  readonly answers: readonly Answer<A>[];
+  /** Set once the step is closed, while its outcome is on the way into the log. */
+  readonly outcome: { readonly value: V; readonly sentUs: number } | null;
+};
+
+export type CoordinatorState<V extends Term = Term, A extends Term = Term> = {
+  readonly consensus: Ref | null;
+  readonly isLeader: boolean;
+  /** Log index of `agreed`: a restarted consensus server may replay older states. */
+  readonly index: number;
+  readonly agreed: Agreed<V> | null;
+  readonly open: OpenStep<V, A> | null;
+  readonly sequence: number;
+  /** When this process started or last saw a step committed. */
+  readonly progressUs: number;
+  readonly isStalled: boolean;
+};
+
+type Protocol = RoundProtocol<Term, Term>;
+
+export function coordinatorChild(name: string): ChildSpec {
+  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
+}
+
+/** Send it `[name, "configure", settings]` to change some settings. */
+export function coordinatorModule(protocol: Protocol): Module {
+  const server = defineServer<CoordinatorState>(protocol.name, {
+    init(ctx: Context) {
+      const idle = { consensus: null, isLeader: false, index: 0, agreed: null, open: null, sequence: 0 };
+      return started(tick(ctx, protocol, { ...idle, progressUs: ctx.now(), isStalled: false }));
+    },
+    handleCast: (_ctx, _request, state) => noreply(state),
+    handleInfo: (ctx, message, state) => noreply(drive(ctx, protocol, handle(ctx, protocol, message, state))),
+  });
+  return asService<CoordinatorState>(server, {
+    health: (_ctx, { isStalled }) =>
+      isStalled ? { status: "degraded", reason: "rounds have stalled" } : HEALTHY,
+  });
+}
+
+function handle(ctx: Context, protocol: Protocol, message: Term, state: CoordinatorState): CoordinatorState {
+  const { name } = protocol;
+  if (message === "tick") return tick(ctx, protocol, state);
+  if (isTagged(message, CONSENSUS)) return onConsensus(ctx, protocol, message, state);
+  if (isTagged(message, "DOWN") && message[1] === state.consensus)
+    return { ...state, consensus: null, isLeader: false, open: null };
+  if (!isTagged(message, name)) return state;
+  if (message[1] === "answer") return withAnswer(ctx, state, message[2] as Answer<Term>);
+  return message[1] === "configure" ? submit(ctx, state, message) : state;
+}
+
+function tick(ctx: Context, protocol: Protocol, state: CoordinatorState): CoordinatorState {
+  const isFinished = state.agreed !== null && protocol.isFinished?.(state.agreed.value) === true;
+  ctx.sendAfter(state.isLeader && !isFinished ? TICK_US.active : TICK_US.standby, ctx.self, "tick");
+  const patienceUs = Math.max(STALL_MIN_US, STALL_DEADLINES * Math.max(protocol.deadlineUs, protocol.minUs));
+  const isStalled = !isFinished && ctx.now() - state.progressUs > patienceUs;
+  const next = isStalled === state.isStalled ? state : { ...state, isStalled };
+  if (next.consensus !== null) return next;
+  subscribe(ctx, [protocol.name]);
+  return { ...next, consensus: ctx.monitor(CONSENSUS) };
+}
+
+function onConsensus(
+  ctx: Context,
+  protocol: Protocol,
+  [, kind, first, second]: readonly Term[],
+  state: CoordinatorState,
+): CoordinatorState {
+  if (kind === "leader") return { ...state, isLeader: first === true, open: null };
+  if (kind === "answer" && first === "configure" && isTagged(second, "error"))
+    ctx.emit("rounds.settings_not_committed", { reason: second[1] });
+  if ((kind !== "state" && kind !== "notice") || Number(first) < state.index) return state;
+  const agreed = (
+    kind === "state" ? (second as Record<string, Term>)[protocol.name] : (second as readonly Term[])[1]
+  ) as Agreed<Term>;
+  const next = { ...state, index: Number(first), agreed };
+  if (agreed.step === state.agreed?.step) return next;
+  if (kind === "notice" && state.isLeader) protocol.announce(ctx, agreed);
+  return { ...next, open: null, progressUs: ctx.now(), isStalled: false };
+}
+
+function withAnswer(ctx: Context, state: CoordinatorState, answer: Answer<Term>): CoordinatorState {
+  const { open, agreed } = state;
+  if (open === null || open.outcome !== null) return state;
+  if (answer.step !== agreed?.step && !ctx.hasDefect(COUNTS_LATE_ANSWERS)) return state;
+  if (open.answers.some(({ agent }) => agent === answer.agent)) return state;
+  const answers = [...open.answers, answer].sort((a, b) => (a.agent < b.agent ? -1 : 1));
+  return { ...state, open: { ...open, answers } };
+}
+
+/** Does whatever the open step needs next: ask, close, or submit its outcome again. */
+function drive(ctx: Context, protocol: Protocol, state: CoordinatorState): CoordinatorState {
+  const { agreed } = state;
+  if (!state.isLeader || agreed === null || protocol.isFinished?.(agreed.value)) return state;
+  const nowUs = ctx.now();
+  const open = state.open ?? { openedUs: nowUs, asked: [], answers: [], outcome: null };
+  const commit = (value: Term): CoordinatorState => {
+    const closed = { ...state, open: { ...open, outcome: { value, sentUs: nowUs } } };
+    return submit(ctx, closed, [protocol.name, "advance", agreed.step, value]);
+  };
+  if (open.outcome !== null)
+    return nowUs - open.outcome.sentUs > COMMIT_TIMEOUT_US ? commit(open.outcome.value) : state;
+
+  const running = agentsUp(localView(ctx));
+  const names = running.map(({ agent }) => agent);
+  const invited = protocol.invite?.(agreed.value, names) ?? names;
+  const missing = running.filter(
+    ({ agent }) => invited.includes(agent) && !open.answers.some((answer) => answer.agent === agent),
+  );
+  if (nowUs - open.openedUs >= Math.max(protocol.minUs, missing.length > 0 ? protocol.deadlineUs : 0)) {
+    const value = protocol.conclude(ctx, agreed, open.answers);
+    return value === undefined ? { ...state, open: null } : commit(value);
+  }
+  const asked = [...open.asked];
+  for (const { agent, incarnation, node } of missing) {
+    if (asked.includes(`${agent}#${incarnation}`)) continue;
+    asked.push(`${agent}#${incarnation}`);
+    const request = { ...agreed, id: `${ctx.nodeName}@${open.openedUs}`, replyTo: ctx.self };
+    ctx.send({ name: agent, node }, [protocol.name, "request", request]);
+  }
+  if (open === state.open && asked.length === open.asked.length) return state;
+  return { ...state, open: { ...open, asked } };
+}
+
+/** Every attempt has its own sequence number: the step number already makes a repeated `advance` harmless. */
+function submit(ctx: Context, state: CoordinatorState, command: readonly Term[]): CoordinatorState {
+  const sequence = state.sequence + 1;
+  const [name, verb] = command;
+  const session = `${String(name)}${ctx.self.toString()}#${ctx.nodeIncarnation}`;
+  const timeout = verb === "advance" && { timeoutUs: COMMIT_TIMEOUT_US };
+  submitAsync(ctx, { session, sequence, command, tag: verb, ...timeout });
+  return { ...state, sequence };
+}

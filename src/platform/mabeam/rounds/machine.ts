@@ -1,0 +1,28 @@
+/** The replicated state machine of a round protocol. Invariant: each step is committed once, and in order. */
+
+import type { Term } from "../../../engine/kernel/index.ts";
+import type { StateMachine } from "../../foundation/consensus/index.ts";
+import type { Agreed, RoundProtocol, RoundSettings } from "./protocol.ts";
+
+/** Commands are `[name, "advance", step, value]` and `[name, "configure", settings]`; a change is announced as `[name, state]`. */
+export function roundMachine({
+  name,
+  initial,
+  settings,
+}: Pick<RoundProtocol<Term, Term>, "name" | "initial" | "settings">): StateMachine<Term> {
+  return {
+    name,
+    initial: { step: 0, value: initial, settings },
+    apply(before, { command }) {
+      const state = applied(before as Agreed<Term>, command as readonly Term[]);
+      if (state === before) return { state, answer: "refused", notices: [] };
+      return { state, answer: "ok", notices: [[name, state]] };
+    },
+  };
+}
+
+function applied(state: Agreed<Term>, [, verb, first, value]: readonly Term[]): Agreed<Term> {
+  if (verb === "advance" && first === state.step) return { ...state, step: state.step + 1, value };
+  if (verb !== "configure") return state;
+  return { ...state, settings: { ...state.settings, ...(first as RoundSettings) } };
+}
