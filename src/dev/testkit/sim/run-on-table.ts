@@ -1,0 +1,32 @@
+/** Runs of a scenario on the platform with a user's table, by default the penguins. */
+
+import { readFileSync } from "node:fs";
+import { Run } from "../../../analysis/run/run.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import { provideTableReader } from "../../../platform/mabeam/learning/index.ts";
+import { readTableTask } from "../../../platform/mabeam/tables/index.ts";
+import { optionsFor, scenarioNamed } from "./open-run.ts";
+
+const PENGUINS = new URL("../../../platform/mabeam/learning/data/penguins.csv", import.meta.url);
+
+export interface TableOptions {
+  readonly csv?: string;
+  readonly reader?: typeof readTableTask;
+}
+
+/** On top of the campaign parameters. Throws the scenario's complaint about the file, if it has one. */
+export function openOnTable(id: string, given: Parameters, { csv, reader }: TableOptions = {}): Run {
+  provideTableReader(reader ?? readTableTask);
+  try {
+    const { campaignParameters } = scenarioNamed(id);
+    const options = optionsFor(id, 1, { ...campaignParameters, data: "table.csv", ...given });
+    const resources = { "table.csv": new TextEncoder().encode(csv ?? readFileSync(PENGUINS, "utf8")) };
+    // Not the shared code, which takes equal parameters for equal data.
+    const scenario = scenarioNamed(id);
+    const problem = scenario.checkFiles?.(options.parameters ?? {}, resources);
+    if (problem !== undefined) throw new Error(problem);
+    return new Run({ ...options, scenario, resources, isLean: true });
+  } finally {
+    provideTableReader(readTableTask);
+  }
+}

@@ -1,0 +1,85 @@
+/** What a user can change in a running federation. Parsers load this file for every scenario, so it imports only names. */
+
+import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
+import {
+  type ActionSpec,
+  type Affected,
+  choiceField,
+  defineAction,
+  numberField,
+} from "../../engine/world/faults/action-spec.ts";
+import { AGENTS_MAX, AGGREGATORS, FEDERATION } from "./model/names.ts";
+
+declare module "../../engine/world/faults/action.ts" {
+  interface ActionsByKind {
+    set_aggregator: { readonly rule: string };
+    poison_updates: { readonly agents: number };
+    delay_updates: { readonly agents: number };
+    drop_updates: { readonly percent: number };
+  }
+}
+
+function hasCoordinator(node: Node): boolean {
+  return node.up && !node.paused && node.names.has(FEDERATION) && node.names.has("consensus");
+}
+
+function configure(world: Affected, settings: Record<string, string | number>, inputSeq: number): void {
+  const taker = world.taker(hasCoordinator);
+  if (taker !== undefined) sendFromOutside(taker, FEDERATION, [FEDERATION, "configure", settings], inputSeq);
+}
+
+const toCoordinator = {
+  family: "load",
+  role: "order",
+  target: "world",
+  canTake: hasCoordinator,
+  whySkipped: ({ nodes }: Affected) =>
+    nodes.some(hasCoordinator)
+      ? undefined
+      : "no running node has a federation coordinator to take the request",
+} as const;
+
+const agentsField = numberField("agents", "Agents", [0, 2, AGENTS_MAX], { whole: true });
+
+export const ACTIONS: readonly ActionSpec[] = [
+  defineAction({
+    ...toCoordinator,
+    kind: "set_aggregator",
+    title: "Change the aggregation rule",
+    what: "The coordinator combines the updates by this rule from the open round on.",
+    fields: [choiceField("rule", "Rule", AGGREGATORS)],
+    phrases: [{ words: "aggregate by {rule}" }],
+    apply: (world, { rule }, inputSeq) => configure(world, { aggregator: rule }, inputSeq),
+    narration: { en: ({ rule }, who) => `${who} changed the aggregation rule to ${rule}` },
+  }),
+  defineAction({
+    ...toCoordinator,
+    kind: "poison_updates",
+    title: "Poison updates",
+    what: "The first so many agents send scaled, sign-flipped updates; 0 ends the attack.",
+    fields: [agentsField],
+    phrases: [{ words: "poison the updates of {agents} agents" }],
+    apply: (world, { agents }, inputSeq) => configure(world, { poisoned: agents }, inputSeq),
+    narration: { en: ({ agents }, who) => `${who} set the number of poisoned agents to ${agents}` },
+  }),
+  defineAction({
+    ...toCoordinator,
+    kind: "delay_updates",
+    title: "Delay updates",
+    what: "The last so many agents become stragglers, and miss most deadlines.",
+    fields: [agentsField],
+    phrases: [{ words: "delay the updates of {agents} agents" }],
+    apply: (world, { agents }, inputSeq) => configure(world, { stragglers: agents }, inputSeq),
+    narration: { en: ({ agents }, who) => `${who} set the number of stragglers to ${agents}` },
+  }),
+  defineAction({
+    ...toCoordinator,
+    kind: "drop_updates",
+    title: "Drop updates",
+    what: "In each round, each agent drops out with this probability.",
+    fields: [numberField("percent", "Dropout", [0, 30, 100], { unit: "%" })],
+    phrases: [{ words: "set the dropout to {percent} %" }],
+    apply: (world, { percent }, inputSeq) => configure(world, { dropoutPercent: percent }, inputSeq),
+    narration: { en: ({ percent }, who) => `${who} set the dropout to ${percent}%` },
+  }),
+];

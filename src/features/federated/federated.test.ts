@@ -1,0 +1,81 @@
+import { expect, test } from "vitest";
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
+import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
+import { scriptOf } from "../../engine/world/fault-script.ts";
+import { giveInput } from "../../engine/world/give-input.ts";
+import { readAgents, readHealth } from "../platform/index.ts";
+import { readFederation, summarizeFederation } from "./readings.ts";
+import { SEEDED_BUGS } from "./seeded-bugs.ts";
+
+const HONEST = { aggregator: "mean", poisoned: 0, stragglers: 0, dropoutPercent: 0, localSteps: 10 };
+
+function open(given, plan = "") {
+  const parameters = { ...scenarioNamed("federated").campaignParameters, ...HONEST, ...given };
+  return openRun("federated", 1, {
+    ...optionsFor("federated", 1, parameters),
+    inputs: scriptOf(plan, ALL_ACTIONS.specs),
+  });
+}
+
+function at(run, seconds) {
+  run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.firstViolation).toBeUndefined();
+  return summarizeFederation(run.world.nodes);
+}
+
+test("the agents hold the global model, until a live attack collapses the mean", () => {
+  const run = open({}, "at 4 s: poison the updates of 1 agents\nat 6 s: aggregate by krum");
+  const { accuracy } = at(run, 4);
+  expect(accuracy).toBeGreaterThan(0.8);
+  for (const agent of readAgents(run.world.nodes)) expect(agent.accuracy).toBeCloseTo(accuracy, 1);
+  expect(at(run, 6).accuracy).toBeLessThan(0.3);
+  expect(at(run, 7)).toMatchObject({ aggregator: "krum", poisoned: 1 });
+  expect(
+    run.checks.states().filter(({ id, checked }) => id.startsWith("federated") && checked > 0),
+  ).toHaveLength(3);
+});
+
+test("rounds go on without stragglers, and stall visibly without any update", () => {
+  const plan =
+    "at 1 s: delay the updates of 1 agents\nat 5 s: set the dropout to 100 %\nat 10 s: set the dropout to 0 %";
+  const run = open({}, plan);
+  expect([2, 3, 4, 5].map((seconds) => at(run, seconds).updates)).toContain(2);
+  const { round, isStalled } = at(run, 10);
+  expect([isStalled, readHealth(run.world.nodes).health < 1]).toEqual([true, true]);
+  expect(at(run, 12).round).toBeGreaterThan(round);
+  expect(at(run, 12).isStalled).toBe(false);
+});
+
+test("the coordinator survives its own crash and that of its node", () => {
+  const run = open({});
+  const first = at(run, 3);
+  giveInput(run.world, { kind: "kill_process", target: `${first.coordinator}:federation` });
+  const second = at(run, 4);
+  expect(second.round).toBeGreaterThan(first.round);
+  giveInput(run.world, { kind: "crash_node", target: second.coordinator });
+  const third = at(run, 9);
+  expect(third).toMatchObject({ updates: 3, isStalled: false });
+  expect(third.coordinator).not.toBe(second.coordinator);
+  expect(third.accuracy).toBeGreaterThan(second.accuracy);
+});
+
+test("the control keeps the initial hyperparameters", () => {
+  const run = open({ learningRate: 0.3 }, "at 1.5 s: propose weight_decay = 0.1");
+  at(run, 5);
+  const { accuracy, controlAccuracy } = readFederation(run.world.nodes).agreed.value;
+  expect(controlAccuracy).toBeGreaterThan(accuracy + 0.05);
+});
+
+test.each([
+  ["species", 0.9],
+  ["body_mass_g", 0.7],
+])("learns the penguins' %s", (target, least) => {
+  expect(at(openOnTable("federated", { ...HONEST, target }), 4).accuracy).toBeGreaterThan(least);
+});
+
+test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker }) => {
+  const run = openRun("federated", 1, { defects: [id] });
+  run.advance(8_000_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.firstViolation?.checker).toBe(checker);
+});

@@ -1,0 +1,32 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "federated",
+  title: "Federated learning",
+  scenarios: [
+    {
+      id: "federated",
+      title: "Federated learning",
+      group: "Training to serving",
+      summary:
+        "FedAvg on non-IID shards, with stragglers and dropouts. Poison two agents and compare the mean with robust aggregation.",
+      keywords: ["FedAvg", "Krum", "median", "poisoning"],
+      position: 21,
+      defaultSpeed: 2,
+      opensWith: "federated",
+      pages: ["overview", "agents", "data", "consensus"],
+    },
+  ],
+  pages: [
+    {
+      id: "federated",
+      title: "Federation",
+      hint: "The global model, each agent's update, attacks and aggregation rules",
+      icon: "M8 8h4v4H8zM3 3l5 5M17 3l-5 5M3 17l5-5M17 17l-5-5",
+      group: "Overview",
+      position: 5,
+    },
+  ],
+} as const satisfies FeatureManifest;

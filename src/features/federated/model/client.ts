@@ -1,0 +1,161 @@
+/**
+ * The agents' side of FedAvg: adopt the global model, train a copy on the own shard, and send it back.
+ *
+ * Invariant: the agent's own model is always a committed global model, so the platform's pages show the federation's result.
+ */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import type { Context } from "../../../engine/kernel/index.ts";
+import { record } from "../../../platform/foundation/telemetry/index.ts";
+import { getDataset, optionsOf, saveAgent } from "../../../platform/mabeam/agents/index.ts";
+import {
+  type StepOptions,
+  startBatches,
+  trainSteps,
+  WEIGHT_MAX,
+} from "../../../platform/mabeam/learning/index.ts";
+import { heldAnswer, type Request, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
+import { type AgentRole, type AgentState, computeThen } from "../../platform/index.ts";
+import {
+  behaviourOf,
+  type FederatedParameters,
+  type GlobalModel,
+  type Settings,
+  type Update,
+} from "./federation.ts";
+import { FEDERATION, KEEPS_LOCAL_MODEL } from "./names.ts";
+
+type RoundRequest = Request<GlobalModel, Settings>;
+
+/** A straggler's update is delayed by up to this many deadlines, so it misses most rounds. */
+const STRAGGLER_DEADLINES = 3;
+/** An agent on a slow node skips rounds instead of queueing them. */
+const JOBS_MAX = 2;
+
+export function shardName(index: number): string {
+  return `federated/${index}`;
+}
+
+/** The round whose global model the agent holds; undefined before its first. */
+export function heldRound({ learnt }: AgentState): number | undefined {
+  return learnt.role as number | undefined;
+}
+
+export function clientRole(parameters: FederatedParameters, shardCount: number): AgentRole {
+  return {
+    // The platform's votes use the agent's dataset too, and must not see more than its shard.
+    onStart(ctx, agent) {
+      const { spec, learnt } = agent;
+      const dataset = shardName(spec.index % shardCount);
+      const source = createPrng("first pass", ctx.draw(`agent:${spec.id}`));
+      const cursor = startBatches(getDataset(ctx, dataset).rows, source);
+      return {
+        ...agent,
+        spec: { ...spec, config: { ...spec.config, dataset } },
+        learnt: { ...learnt, cursor },
+      };
+    },
+    mayTrain: () => false,
+    mayShare: () => false,
+    onMessage(ctx, message, agent) {
+      if (sendIfAnswer(ctx, FEDERATION, message)) return agent;
+      if (Array.isArray(message) && message[0] === "straggle") {
+        const longestUs = Math.round(STRAGGLER_DEADLINES * parameters.roundDeadlineMs * 1_000);
+        ctx.sendAfter(ctx.drawBetween(`agent:${agent.spec.id}`, 0, longestUs), ctx.self, message[1]);
+        return agent;
+      }
+      const request = requestIn<GlobalModel, Settings>(FEDERATION, message);
+      if (request === undefined) return undefined;
+      if (agent.role === request.id || request.step < (heldRound(agent) ?? 0)) return agent;
+      return takePart(ctx, adopt(ctx, agent, request), request, parameters);
+    },
+  };
+}
+
+/** The server has validated this very model, so the agent takes over its figures. */
+function adopt(ctx: Context, agent: AgentState, { id, step, value }: RoundRequest): AgentState {
+  const { learnt, spec } = agent;
+  const { weights, accuracy, loss, controlAccuracy, predictions } = value;
+  const model = { ...learnt.model, weights };
+  record(ctx, "agent.evaluated", {
+    agent: spec.id,
+    accuracy,
+    loss,
+    tasks: learnt.tasks,
+    rows: predictions.length,
+  });
+  return {
+    ...agent,
+    role: id,
+    predictions,
+    learnt: {
+      ...learnt,
+      role: step,
+      model,
+      control: { ...learnt.control, model: { ...model, weights: value.control ?? weights } },
+      lastAccuracy: accuracy,
+      validationLoss: loss,
+      controlAccuracy,
+    },
+  };
+}
+
+function takePart(
+  ctx: Context,
+  agent: AgentState,
+  request: RoundRequest,
+  { localSteps: steps, poisonFactor }: FederatedParameters,
+): AgentState {
+  const { spec, learnt } = agent;
+  const options = optionsOf(agent);
+  const isDropout = ctx.drawBetween(`agent:${spec.id}`, 0, 9_999) < 100 * request.settings.dropoutPercent;
+  if (isDropout || options === undefined || agent.isSuspended || agent.jobs.length >= JOBS_MAX) return agent;
+  const behaviour = behaviourOf(spec.index, spec.teamSize, request.settings);
+  const isPoisoned = behaviour.includes("poisoned");
+  const shard = getDataset(ctx, spec.config.dataset);
+  const seed = ctx.draw(`agent:${spec.id}`);
+  // The held model has no velocity, so momentum starts afresh in each round.
+  const train = (model: typeof learnt.model, settings: StepOptions) => {
+    const local = trainSteps(
+      model,
+      shard,
+      { ...settings, steps, cursor: learnt.cursor },
+      createPrng("task", seed),
+    );
+    const { weights } = local.model;
+    return { ...local, sent: isPoisoned ? flipped(model.weights, weights, poisonFactor) : weights };
+  };
+  const own = train(learnt.model, options);
+  const isControlEqual = request.value.control === null && isSameTraining(options, spec.initial);
+  const control = isControlEqual ? undefined : train(learnt.control.model, spec.initial);
+  const update: Update = { weights: own.sent, control: control?.sent ?? null, rows: shard.rows, isPoisoned };
+  const trained = {
+    ...learnt,
+    ...(ctx.hasDefect(KEEPS_LOCAL_MODEL) && { model: own.model }),
+    cursor: own.cursor,
+    tasks: learnt.tasks + 1,
+    steps: learnt.steps + steps,
+    examples: learnt.examples + steps * options.batchSize,
+    lastLoss: own.diverged ? null : own.lossMean,
+  };
+  saveAgent(ctx, trained);
+  const answer = heldAnswer(FEDERATION, request, spec.id, update);
+  const next = behaviour.includes("straggler") ? ["straggle", answer] : answer;
+  return computeThen(ctx, { ...agent, learnt: trained }, own.flops + (control?.flops ?? 0), next);
+}
+
+function isSameTraining(a: StepOptions, b: StepOptions): boolean {
+  return (
+    a.learningRate === b.learningRate &&
+    a.momentum === b.momentum &&
+    a.batchSize === b.batchSize &&
+    !a.weightDecay
+  );
+}
+
+/** The attack: the honest update, scaled and with its sign flipped. Clamped, because models must stay finite. */
+function flipped(global: Float32Array, local: Float32Array, factor: number): Float32Array {
+  return global.map((weight, at) =>
+    Math.max(-WEIGHT_MAX, Math.min(WEIGHT_MAX, weight - factor * ((local[at] as number) - weight))),
+  );
+}
