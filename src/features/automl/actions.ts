@@ -1,0 +1,59 @@
+/** What a user can change in a running search. Parsers load this file for every scenario, so it imports only names. */
+
+import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
+import {
+  type ActionSpec,
+  type Affected,
+  choiceField,
+  defineAction,
+  numberField,
+} from "../../engine/world/faults/action-spec.ts";
+import { AUTOML, ROUNDS_MAX, SELECTIONS } from "./model/names.ts";
+
+declare module "../../engine/world/faults/action.ts" {
+  interface ActionsByKind {
+    select_pipelines: { readonly selection: string };
+    set_search_rounds: { readonly rounds: number };
+  }
+}
+
+function hasCoordinator(node: Node): boolean {
+  return node.up && !node.paused && node.names.has(AUTOML) && node.names.has("consensus");
+}
+
+function configure(world: Affected, settings: Record<string, string | number>, inputSeq: number): void {
+  const taker = world.taker(hasCoordinator);
+  if (taker !== undefined) sendFromOutside(taker, AUTOML, [AUTOML, "configure", settings], inputSeq);
+}
+
+const toCoordinator = {
+  family: "load",
+  role: "order",
+  target: "world",
+  canTake: hasCoordinator,
+  whySkipped: ({ nodes }: Affected) =>
+    nodes.some(hasCoordinator) ? undefined : "no running node has a search coordinator to take the request",
+} as const;
+
+export const ACTIONS: readonly ActionSpec[] = [
+  defineAction({
+    ...toCoordinator,
+    kind: "select_pipelines",
+    title: "Change how pipelines are selected",
+    what: "Further rounds select by a vote or by an auction.",
+    fields: [choiceField("selection", "Selection", SELECTIONS)],
+    phrases: [{ words: "select pipelines by {selection}" }],
+    apply: (world, { selection }, inputSeq) => configure(world, { selection }, inputSeq),
+    narration: { en: ({ selection }, who) => `${who} asked to select pipelines by ${selection}` },
+  }),
+  defineAction({
+    ...toCoordinator,
+    kind: "set_search_rounds",
+    title: "Change the number of rounds",
+    what: "The search ends after this round. Once it has reached the test rows, it does not go on.",
+    fields: [numberField("rounds", "Rounds", [1, 10, ROUNDS_MAX], { whole: true })],
+    phrases: [{ words: "search for {rounds} rounds" }],
+    apply: (world, { rounds }, inputSeq) => configure(world, { rounds }, inputSeq),
+    narration: { en: ({ rounds }, who) => `${who} asked to search for ${rounds} rounds` },
+  }),
+];

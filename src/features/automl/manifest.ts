@@ -1,0 +1,32 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "automl",
+  title: "AutoML",
+  scenarios: [
+    {
+      id: "automl",
+      title: "AutoML pipeline search",
+      group: "Training to serving",
+      summary:
+        "Agents propose preprocessing, a model family and hyperparameters. A vote or an auction selects, and an unseen test split judges.",
+      keywords: ["model selection", "random forest", "PCA", "data leakage"],
+      position: 23,
+      defaultSpeed: 2,
+      opensWith: "pipelines",
+      pages: ["agents", "data", "consensus"],
+    },
+  ],
+  pages: [
+    {
+      id: "pipelines",
+      title: "Pipelines",
+      hint: "Proposed and selected pipelines of each round, and the test score",
+      icon: "M2 8h4v4H2zM8 8h4v4H8zM14 8h4v4h-4zM6 10h2M12 10h2",
+      group: "Overview",
+      position: 6,
+    },
+  ],
+} as const satisfies FeatureManifest;

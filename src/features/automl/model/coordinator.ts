@@ -1,0 +1,164 @@
+/**
+ * The phases of the search: propose, select by vote or auction, train the winner; after the last round, test.
+ *
+ * Invariant: the test rows are read once, after the best pipeline has been committed, and by no agent.
+ */
+
+import type { Context } from "../../../engine/kernel/index.ts";
+import type { Answer, RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
+import { AUTOML, SELECTS_FIRST } from "./names.ts";
+import { describePipeline, measure } from "./pipeline.ts";
+import { JOB_SECONDS_MAX } from "./role.ts";
+import {
+  type Candidate,
+  INITIAL_CREDITS,
+  type Reply,
+  type Round,
+  resultsOf,
+  type Search,
+  type Settings,
+  winnerOf,
+} from "./search.ts";
+import { getSplit } from "./splits.ts";
+
+export const AUTOML_EVENTS = {
+  "automl.round_finished": {
+    description: "The selected pipeline of a round has been trained and validated.",
+    importance: 2,
+    measurements: ["round", "score"],
+    metadata: ["agent", "pipeline", "selection"],
+  },
+  "automl.tested": {
+    description: "The best pipeline has been scored on the test rows.",
+    importance: 3,
+    measurements: ["score"],
+    metadata: ["pipeline"],
+  },
+} as const;
+
+const SHORTLIST = 3;
+const INCOME_PER_ROUND = 25;
+
+type Answers = readonly Answer<Reply>[];
+
+export function searchProtocol(settings: Settings, phaseMs: number): RoundProtocol<Search, Reply, Settings> {
+  return {
+    name: AUTOML,
+    initial: { phase: "propose", rounds: [], credits: {}, testRowsRead: 0, testScore: null },
+    settings,
+    minUs: Math.round(phaseMs * 1_000),
+    deadlineUs: (JOB_SECONDS_MAX + 1) * 1_000_000,
+    isFinished: ({ phase }) => phase === "done",
+    invite({ phase, rounds }, agents) {
+      if (phase !== "train") return phase === "test" ? [] : agents;
+      const proposer = agents.filter((agent) => agent === winnerOf(rounds.at(-1))?.agent);
+      return proposer.length > 0 ? proposer : agents.slice(0, 1);
+    },
+    conclude(ctx, { value, settings: current }, answers) {
+      if (value.phase === "test") return tested(ctx, value);
+      if (answers.length === 0) return undefined;
+      const testRowsRead = answers.reduce(
+        (sum, { payload }) => sum + payload.testRowsRead,
+        value.testRowsRead,
+      );
+      const search = { ...value, testRowsRead };
+      if (search.phase === "propose") return proposed(ctx, search, answers, current);
+      return search.phase === "vote" ? voted(ctx, search, answers) : trained(search, answers, current);
+    },
+    announce(ctx, { value: search }) {
+      const [best] = resultsOf(search);
+      const last = search.rounds.at(-1);
+      const winner = winnerOf(last);
+      if (search.testScore !== null && best !== undefined)
+        return ctx.emit("automl.tested", {
+          score: rounded(search.testScore),
+          pipeline: describePipeline(best.pipeline),
+        });
+      if (winner === undefined || last?.score == null) return;
+      ctx.emit("automl.round_finished", {
+        round: search.rounds.length,
+        score: rounded(last.score),
+        agent: winner.agent,
+        pipeline: describePipeline(winner.pipeline),
+        selection: last.selection,
+      });
+    },
+  };
+}
+
+function rounded(score: number): number {
+  return Math.round(1_000 * score) / 1_000;
+}
+
+function proposed(ctx: Context, search: Search, answers: Answers, { selection }: Settings): Search {
+  const sorted = answers
+    .flatMap(({ agent, payload }): Candidate[] => {
+      if (payload.kind !== "proposal") return [];
+      const { pipeline, parentRound, estimate, bid } = payload;
+      return [{ agent, pipeline, parentRound, estimate, bid, points: null }];
+    })
+    .sort((a, b) => b.estimate - a.estimate);
+  const open = { selection, candidates: sorted, winner: null, price: 0, score: null };
+  if (selection === "auction") {
+    const bids = sorted.map(({ bid }) => bid);
+    const sold = { ...open, winner: indexOfMost(ctx, bids), price: bids.toSorted((a, b) => b - a)[1] ?? 0 };
+    return { ...search, phase: "train", rounds: [...search.rounds, sold] };
+  }
+  // Two agents may propose the same pipeline, which must not take two places.
+  const names = sorted.map(({ pipeline }) => describePipeline(pipeline));
+  const shortlist = sorted.filter((_, i) => names.indexOf(names[i] as string) === i).slice(0, SHORTLIST);
+  const candidates = sorted.map((one) => (shortlist.includes(one) ? { ...one, points: 0 } : one));
+  return { ...search, phase: "vote", rounds: [...search.rounds, { ...open, candidates }] };
+}
+
+/** Borda count: on each ballot, a point for every rival beaten and half a point for a tie. */
+function voted(ctx: Context, search: Search, answers: Answers): Search {
+  const round = search.rounds.at(-1) as Round;
+  const ballots = answers.flatMap(({ payload }) => (payload.kind === "ballot" ? [payload.scores] : []));
+  const pointsOn = (scores: readonly number[], place: number): number =>
+    scores.reduce((sum, rival) => sum + (1 + Math.sign((scores[place] as number) - rival)) / 2, -0.5);
+  const shortlist = round.candidates.filter(({ points }) => points !== null);
+  const candidates = round.candidates.map((one) => {
+    const place = shortlist.indexOf(one);
+    return place < 0
+      ? one
+      : { ...one, points: ballots.reduce((sum, scores) => sum + pointsOn(scores, place), 0) };
+  });
+  const winner = indexOfMost(
+    ctx,
+    candidates.map(({ points }) => points ?? -1),
+  );
+  return { ...search, phase: "train", rounds: search.rounds.with(-1, { ...round, candidates, winner }) };
+}
+
+/** A tie goes to the better estimate, which comes first. */
+function indexOfMost(ctx: Context, values: readonly number[]): number {
+  return ctx.hasDefect(SELECTS_FIRST) ? 0 : values.indexOf(Math.max(...values));
+}
+
+function trained(search: Search, [answer]: Answers, settings: Settings): Search | undefined {
+  if (answer?.payload.kind !== "result") return undefined;
+  const round = { ...(search.rounds.at(-1) as Round), score: answer.payload.score };
+  const isImprovement = round.score > (resultsOf(search)[0]?.score ?? -1);
+  return {
+    ...search,
+    phase: search.rounds.length >= settings.rounds ? "test" : "propose",
+    rounds: search.rounds.with(-1, round),
+    credits: round.selection === "auction" ? settled(search.credits, round, isImprovement) : search.credits,
+  };
+}
+
+/** The winner pays only if its pipeline did not improve on the best, so that others get the next turns. */
+function settled(credits: Search["credits"], round: Round, isImprovement: boolean): Search["credits"] {
+  const balances = round.candidates.map(({ agent }, i) => {
+    const paid = i === round.winner && !isImprovement ? round.price : 0;
+    return [agent, Math.min(INITIAL_CREDITS, (credits[agent] ?? INITIAL_CREDITS) + INCOME_PER_ROUND) - paid];
+  });
+  return { ...credits, ...Object.fromEntries(balances) };
+}
+
+function tested(ctx: Context, search: Search): Search | undefined {
+  const [best] = resultsOf(search);
+  const result = best && measure(best.pipeline, getSplit(ctx, "train"), getSplit(ctx, "test"));
+  return result && { ...search, phase: "done", testScore: result.score };
+}

@@ -1,0 +1,72 @@
+/** What an agent does for the search: propose and bid, rank the shortlist, or train the winner on all rows. */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import type { Context } from "../../../engine/kernel/index.ts";
+import { heldAnswer, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
+import { type AgentRole, type AgentState, computeThen } from "../../platform/index.ts";
+import { AUTOML, SCALER_SEES_TEST, VALIDATES_ON_TEST } from "./names.ts";
+import { type Measurement, measure, type Pipeline } from "./pipeline.ts";
+import { choosePipeline } from "./proposer.ts";
+import { INITIAL_CREDITS, type Reply, type Search, shortlistOf, winnerOf } from "./search.ts";
+import { getSplit, joined, sampleOf, splitName } from "./splits.ts";
+
+/** Estimates and votes use a sample; only the selected pipeline is worth a full fit. */
+const SAMPLE_ROWS = { train: 200, validation: 100 } as const;
+/** A job is charged at most this much virtual time, so that it meets the deadline on any table. */
+export const JOB_SECONDS_MAX = 2;
+/** An agent on a slow node skips a step instead of queueing it. */
+const JOBS_MAX = 2;
+
+export const searchRole: AgentRole = {
+  onStart(ctx, agent) {
+    if (!ctx.hasDefect(VALIDATES_ON_TEST)) return agent;
+    const { spec } = agent;
+    return { ...agent, spec: { ...spec, config: { ...spec.config, heldOut: splitName("test") } } };
+  },
+  onMessage(ctx, message, agent) {
+    if (sendIfAnswer(ctx, AUTOML, message)) return agent;
+    const request = requestIn<Search>(AUTOML, message);
+    if (request === undefined) return undefined;
+    const backlog = agent.jobs.filter(({ result }) => result.kind === "role").length;
+    if (agent.role === request.id || agent.isSuspended || backlog >= JOBS_MAX) return agent;
+    const { reply, flops } = work(ctx, agent, request.value);
+    const charged = Math.min(flops, JOB_SECONDS_MAX * agent.spec.config.flopsPerSecond);
+    const answer = heldAnswer(AUTOML, request, agent.spec.id, reply);
+    return computeThen(ctx, { ...agent, role: request.id }, charged, answer);
+  },
+};
+
+function work(ctx: Context, { spec }: AgentState, search: Search): { reply: Reply; flops: number } {
+  const source = createPrng("automl", ctx.draw(`agent:${spec.id}`));
+  const rowsOf = (split: "train" | "validation") =>
+    sampleOf(
+      getSplit(ctx, split),
+      search.phase === "train" ? Number.POSITIVE_INFINITY : SAMPLE_ROWS[split],
+      source,
+    );
+  const [train, validation] = [rowsOf("train"), rowsOf("validation")];
+  const statistics = ctx.hasDefect(SCALER_SEES_TEST) ? joined(train, getSplit(ctx, "test")) : train;
+  const tryOut = ({ pipeline }: { readonly pipeline: Pipeline }): Measurement =>
+    measure(pipeline, train, validation, statistics);
+  const round = search.rounds.at(-1);
+  if (search.phase === "vote") {
+    const measured = shortlistOf(round).map(tryOut);
+    const total = (field: keyof Measurement): number => measured.reduce((sum, one) => sum + one[field], 0);
+    const scores = measured.map(({ score }) => score);
+    return { reply: { kind: "ballot", scores, testRowsRead: total("testRowsRead") }, flops: total("flops") };
+  }
+  const winner = search.phase === "train" ? winnerOf(round) : undefined;
+  if (winner !== undefined) {
+    const { flops, ...result } = tryOut(winner);
+    return { reply: { kind: "result", ...result }, flops };
+  }
+  const chosen = choosePipeline(
+    search,
+    { index: spec.index, isRegression: train.targets !== undefined },
+    source,
+  );
+  const { score: estimate, flops, testRowsRead } = tryOut(chosen);
+  // The price is the second-highest bid, so an agent bids its estimate, as far as its credits go.
+  const bid = Math.min(Math.round(100 * estimate), search.credits[spec.id] ?? INITIAL_CREDITS);
+  return { reply: { kind: "proposal", ...chosen, estimate, bid, testRowsRead }, flops };
+}

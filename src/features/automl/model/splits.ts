@@ -1,0 +1,67 @@
+/**
+ * Training, validation and test rows. Every row carries a mark of whether it is a test row, so a leak can be traced.
+ *
+ * The test rows come out of the platform's held-out rows, because a table's encoding is fitted on the training rows.
+ */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import type { Context } from "../../../engine/kernel/index.ts";
+import { shuffledIndices, type UniformSource } from "../../../engine/numeric/index.ts";
+import { getDataset } from "../../../platform/mabeam/agents/index.ts";
+import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
+
+export interface Rows extends Dataset {
+  readonly isTest: Uint8Array;
+}
+
+export type Split = "train" | "validation" | "test";
+
+/** Bounds the cost of a full fit. */
+const TRAIN_ROWS_MAX = 2_000;
+/** Two for each half. */
+export const HELD_OUT_ROWS_MIN = 4;
+
+/** Any range of held-out rows has the classes mixed, so the halves need no shuffle. */
+export function splitsOf(train: Dataset, heldOut: Dataset): Readonly<Record<Split, Rows>> {
+  const validationRows = Math.ceil(heldOut.rows / 2);
+  const all = Array.from({ length: heldOut.rows }, (_, row) => row);
+  const marked = { ...heldOut, isTest: Uint8Array.from(all, (row) => (row < validationRows ? 0 : 1)) };
+  const unmarked = { ...train, isTest: new Uint8Array(train.rows) };
+  return {
+    train: sampleOf(unmarked, TRAIN_ROWS_MAX, createPrng("automl training rows")),
+    validation: pick(marked, all.slice(0, validationRows)),
+    test: pick(marked, all.slice(validationRows)),
+  };
+}
+
+export function splitName(split: string): string {
+  return `automl/${split}`;
+}
+
+export function getSplit(ctx: Pick<Context, "code">, split: Split): Rows {
+  return getDataset(ctx, splitName(split)) as Rows;
+}
+
+function pick(rows: Rows, chosen: ArrayLike<number>): Rows {
+  return { ...takeRows(rows, chosen), isTest: Uint8Array.from(chosen, (row) => rows.isTest[row] as number) };
+}
+
+/** At most `count` rows, drawn without replacement. */
+export function sampleOf(rows: Rows, count: number, source: UniformSource): Rows {
+  return rows.rows <= count ? rows : pick(rows, shuffledIndices(rows.rows, source).subarray(0, count));
+}
+
+export function countTestRows({ isTest }: Rows): number {
+  return isTest.reduce((sum, mark) => sum + mark, 0);
+}
+
+export function joined(a: Rows, b: Rows): Rows {
+  return {
+    ...a,
+    rows: a.rows + b.rows,
+    features: Float32Array.from([...a.features, ...b.features]),
+    labels: Uint8Array.from([...a.labels, ...b.labels]),
+    isTest: Uint8Array.from([...a.isTest, ...b.isTest]),
+    ...(a.targets && { targets: Float32Array.from([...a.targets, ...(b.targets ?? [])]) }),
+  };
+}

@@ -1,0 +1,173 @@
+/** The Pipelines page: what each round proposed and selected, and the test score. */
+
+import { type ReactNode, useMemo, useState } from "react";
+import type { Metric } from "../../../platform/mabeam/learning/index.ts";
+import type { LensProps } from "../../../web/lens.ts";
+import { Card, Grid, Page } from "../../../web/parts/page.tsx";
+import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { useRerun } from "../../../web/parts/use-rerun.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import { SELECTIONS } from "../model/names.ts";
+import type { CandidateReading, RoundReading, SearchSummary } from "../readings.ts";
+import type { PipelinesData } from "../view/pipelines-view.ts";
+import "../../../web/parts/form.css";
+
+const PHASES: Readonly<Record<SearchSummary["phase"], string>> = {
+  propose: "agents are proposing",
+  vote: "agents are voting",
+  train: "training the selected pipeline",
+  test: "scoring the best pipeline",
+  done: "finished",
+};
+
+function formatScore(score: number | null | undefined, metric: Metric): string {
+  if (score == null) return "–";
+  return metric === "r2" ? score.toFixed(3) : `${(100 * score).toFixed(1)}%`;
+}
+
+function scoreColumn<R>(title: string, value: (row: R) => number | null, metric: Metric): Column<R> {
+  return { title, value, render: (row) => formatScore(value(row), metric), numeric: true, widthPx: 104 };
+}
+
+/** The tooltip has the whole text where the column is too narrow. */
+function pipelineColumn<R>(title: string, value: (row: R) => string): Column<R> {
+  return { title, value, render: (row) => <span title={value(row)}>{value(row)}</span> };
+}
+
+function roundColumns(metric: Metric): readonly Column<RoundReading>[] {
+  return [
+    { title: "Round", value: (row) => row.round, numeric: true, widthPx: 76 },
+    pipelineColumn(
+      "Selected pipeline",
+      (row) => row.candidates.find((one) => one.isSelected)?.pipeline ?? "voting…",
+    ),
+    scoreColumn("Validation", (row) => row.validationScore, metric),
+  ];
+}
+
+function candidateColumns(metric: Metric, isAuction: boolean): readonly Column<CandidateReading>[] {
+  return [
+    { title: "Agent", value: (row) => row.agent, widthPx: 100 },
+    pipelineColumn("Pipeline", (row) => row.pipeline),
+    {
+      title: "Origin",
+      value: ({ parentRound }) => (parentRound === null ? "new" : `varies round ${parentRound}`),
+      widthPx: 130,
+    },
+    scoreColumn("Estimate", (row) => row.estimate, metric),
+    { title: isAuction ? "Bid" : "Borda points", value: (row) => row.support, numeric: true, widthPx: 120 },
+    { title: "Outcome", value: (row) => (row.isSelected ? "selected" : ""), widthPx: 96 },
+  ];
+}
+
+function statsOf(search: SearchSummary): readonly Stat[] {
+  const { metric, best, rows, phase, isStalled, coordinator } = search;
+  const name = metric === "r2" ? "R²" : "accuracy";
+  const round = search.rounds.length + (phase === "propose" ? 1 : 0);
+  return [
+    {
+      label: `Test ${name}`,
+      value: formatScore(search.testScore, metric),
+      detail: `${rows.test} rows, ${phase === "done" ? "read once, by no agent" : "unread until the last round"}`,
+    },
+    {
+      label: `Best validation ${name}`,
+      value: formatScore(best?.validationScore, metric),
+      detail: `${rows.validation} rows${best === null ? "" : `, round ${best.round}`}`,
+    },
+    {
+      label: "Round",
+      value: `${round} of ${phase === "done" ? round : Math.max(round, search.settings.rounds)}`,
+      detail: isStalled ? "stalled: no phase is being committed" : PHASES[phase],
+      tone: isStalled ? "bad" : undefined,
+    },
+    {
+      label: "Coordinator",
+      value: coordinator ?? "none",
+      detail: coordinator === null ? "waiting for a Raft leader" : "follows the Raft leader",
+      tone: coordinator === null ? "warning" : undefined,
+    },
+  ];
+}
+
+export function Lens({ assigns: { data } }: LensProps<"pipelines">): ReactNode {
+  if (data !== null) return <Pipelines data={data} />;
+  return (
+    <EmptyState
+      title="No search is running"
+      reason="It needs the scenario “AutoML pipeline search” and a running node."
+    />
+  );
+}
+
+function Pipelines({ data: { search, timeS, best } }: { readonly data: PipelinesData }): ReactNode {
+  const { metric, rounds, testScore } = search;
+  const [chosen, setChosen] = useState<number | null>(null);
+  const shown = rounds.find(({ round }) => round === chosen) ?? rounds.at(-1);
+  const isAuction = shown?.selection === "auction";
+  const ofRounds = useMemo(() => roundColumns(metric), [metric]);
+  const ofCandidates = useMemo(() => candidateColumns(metric, isAuction), [metric, isAuction]);
+  const label = `${search.settings.selection}${testScore === null ? "" : `, test ${formatScore(testScore, metric)}`}`;
+  const { rerun, baseline } = useRerun({ label, timeS, curves: { best } });
+  return (
+    <Page
+      label="Pipelines"
+      lead="In each round every agent proposes a pipeline, a vote or an auction selects one for full training, and the next proposals build on the results."
+    >
+      <StatCards label="Summary" stats={statsOf(search)} />
+      <Card title={`Best pipeline: ${search.best?.pipeline ?? "none yet"}`}>
+        <div className="part-form-buttons">
+          {SELECTIONS.map((selection) => (
+            <Button
+              key={selection}
+              onPress={() => rerun({ selection })}
+              hint="Same seed; this run stays in the chart"
+            >
+              Restart with {selection === "vote" ? "a vote" : "an auction"}
+            </Button>
+          ))}
+        </div>
+      </Card>
+      <Grid>
+        <Card title="Rounds" hint="Select one to see its proposals">
+          <Table
+            label="Rounds"
+            columns={ofRounds}
+            rows={rounds}
+            rowId={({ round }) => String(round)}
+            selected={String(shown?.round)}
+            onSelect={({ round }) => setChosen(round)}
+            visibleRowsMax={6}
+            empty="The first proposals are being measured."
+          />
+        </Card>
+        <TimeSeries
+          title="Best validation score"
+          unit={metric === "r2" ? "" : "%"}
+          timeS={timeS}
+          lines={{ [`By ${search.settings.selection}`]: best }}
+          baselines={baseline("best")}
+        />
+      </Grid>
+      <Card
+        title={`Proposals of round ${shown?.round ?? 1}`}
+        hint={
+          isAuction
+            ? `Second-price auction, sold for ${shown.price}`
+            : "Every agent refits and ranks the three best estimates"
+        }
+      >
+        <Table
+          label="Proposals"
+          columns={ofCandidates}
+          rows={shown?.candidates ?? []}
+          rowId={(row) => row.agent}
+          empty="None yet."
+        />
+      </Card>
+    </Page>
+  );
+}

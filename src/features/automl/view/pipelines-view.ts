@@ -1,0 +1,35 @@
+/** The Pipelines page: the search's summary, and its best validation score over time. */
+
+import type { LiveView } from "../../../host/live-view.ts";
+import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
+import { type SearchSummary, summarizeSearch } from "../readings.ts";
+
+export interface PipelinesData {
+  readonly search: SearchSummary;
+  readonly timeS: readonly number[];
+  /** In percent, or R². */
+  readonly best: readonly (number | null)[];
+}
+
+declare module "../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    /** Null in other scenarios, and while no Raft server is running. */
+    readonly pipelines: { readonly data: PipelinesData | null };
+  }
+}
+
+export function createPipelinesView(): LiveView<"pipelines"> {
+  return {
+    name: "pipelines",
+    render({ world, samples }) {
+      const search = summarizeSearch(world.nodes);
+      if (search === null) return { data: null };
+      const shown = shownSamples(samples);
+      const best = shown.map(({ custom }) => {
+        const score = (custom as { readonly extension: number | null }).extension;
+        return score === null ? null : Math.round(1_000 * score) / (search.metric === "r2" ? 1_000 : 10);
+      });
+      return { data: { search, timeS: timeOf(shown), best } };
+    },
+  };
+}
