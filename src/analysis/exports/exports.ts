@@ -4,7 +4,7 @@ import { err, ok, type Result } from "../../engine/base/index.ts";
 import { journalOf } from "../../engine/world/journal.ts";
 import type { Run } from "../run/run.ts";
 import { type ExportFile, type ExportFormat, fileNameOf, jsonFile } from "./export-format.ts";
-import { EXPORT_FORMATS, type FormatId, MODEL_FORMATS, TRIALS_FORMAT } from "./formats.ts";
+import { EXPORT_FORMATS, type FormatId, MEMORY_FORMAT, MODEL_FORMATS, TRIALS_FORMAT } from "./formats.ts";
 import { writeHtmlReplay } from "./html-replay.ts";
 import { writeOtlpMetrics } from "./otlp-metrics.ts";
 import { writeOtlpTraces } from "./otlp-traces.ts";
@@ -37,6 +37,7 @@ export const EXPORTS: readonly ExportFormat[] = EXPORT_FORMATS.map((facts) => ({
 export const ALL_EXPORTS: readonly ExportFormat[] = [
   ...EXPORTS,
   { ...TRIALS_FORMAT, write: ({ world }) => trialsCsv(world.scenario.trials?.(world.nodes) ?? []) },
+  { ...MEMORY_FORMAT, write: ({ world }) => jsonFile(world.scenario.memory?.(world.nodes)) },
 ];
 
 export const FORMAT_IDS: readonly string[] = [...ALL_EXPORTS, ...MODEL_FORMATS].map(({ id }) => id);
@@ -56,5 +57,7 @@ export function exportRun(run: Run, id: string): Result<ExportFile> {
   const { scenario } = run.world;
   if (id === TRIALS_FORMAT.id && scenario.trials === undefined)
     return err(`${scenario.id} has no study, so it has no trials`);
+  if (id === MEMORY_FORMAT.id && scenario.memory === undefined)
+    return err(`the agents of ${scenario.id} keep no memory; use agent-memory`);
   return ok({ fileName: fileNameOf(run, ending), mime, text: write(run) });
 }

@@ -105,6 +105,15 @@ export const TRIALS_FORMAT: FormatFacts = {
   mime: "text/csv",
 };
 
+/** Only for scenarios whose agents keep one. */
+export const MEMORY_FORMAT: FormatFacts = {
+  id: "memory",
+  title: "Agent memory, JSON",
+  opensIn: "Past trials as vectors: another run of agent-memory (--set memory=FILE)",
+  ending: "-memory.json",
+  mime: JSON_TYPE,
+};
+
 /** Only for scenarios that train a model. The MLflow folder is a zip wherever one file is needed. */
 export const MODEL_FORMATS = [
   {

@@ -129,6 +129,8 @@ export interface Scenario extends ScenarioSummary {
   ) => unknown;
   /** The trials of its study, where it has one. Must not touch the nodes. */
   readonly trials?: (nodes: readonly Node[]) => readonly TrialRecord[];
+  /** What its agents remember, as JSON data, where they keep a memory. Must not touch the nodes. */
+  readonly memory?: (nodes: readonly Node[]) => unknown;
   /** What is wrong with the user's files, as a sentence. Hosts ask before they call `code`. */
   readonly checkFiles?: (parameters: Parameters, resources: Resources) => string | undefined;
   /** How long its processes take to start, where the user sets that; campaigns allow restarts so much longer. */

@@ -1,0 +1,32 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "agent-memory",
+  title: "Agent memory",
+  scenarios: [
+    {
+      id: "agent-memory",
+      title: "Vector memory for agents",
+      group: "Training to serving",
+      summary:
+        "Agents store past trials as vectors and retrieve the nearest before they propose or vote. How many trials does that save?",
+      keywords: ["vector database", "nearest neighbours", "retrieval"],
+      position: 24,
+      defaultSpeed: 4,
+      opensWith: "agent-memory",
+      pages: ["overview", "agents", "data", "consensus"],
+    },
+  ],
+  pages: [
+    {
+      id: "agent-memory",
+      title: "Memory",
+      hint: "What agents retrieved, the trials it saved and the votes it changed",
+      icon: "M4 5c0-2.7 12-2.7 12 0s-12 2.7-12 0v10c0 2.7 12 2.7 12 0V5M4 10c0 2.7 12 2.7 12 0",
+      group: "Overview",
+      position: 7,
+    },
+  ],
+} as const satisfies FeatureManifest;

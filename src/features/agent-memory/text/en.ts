@@ -1,0 +1,8 @@
+/** English sentences for the events of this feature. */
+
+export const en = {
+  "memory.trial_skipped":
+    "{agent} skipped the trial of {variable} = {value}: {neighbours} similar ones had failed.",
+  "memory.vote_changed":
+    "{agent} changed its vote on proposal {number} to {decision} after retrieving {neighbours:trial|trials}.",
+};

@@ -1,0 +1,73 @@
+/** The Memory page: the team's counters over time, and the newest retrievals. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import { fileNameOf } from "../../../engine/world/attachments.ts";
+import type { LiveView } from "../../../host/live-view.ts";
+import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
+import { getDataset } from "../../../platform/mabeam/agents/index.ts";
+import { VALIDATION_SET } from "../../platform/index.ts";
+import { manifest } from "../manifest.ts";
+import type { Retrieval } from "../model/memory.ts";
+import { type MemorySummary, readMemories, summarizeMemory } from "../readings.ts";
+
+export type RetrievalRow = Retrieval & { readonly agent: string };
+
+export interface MemoryData {
+  readonly summary: MemorySummary;
+  readonly usesMemory: boolean;
+  /** The name of the imported file; empty without one. */
+  readonly imported: string;
+  readonly isRegression: boolean;
+  /** Votes, then trials; newest first. */
+  readonly retrievals: readonly RetrievalRow[];
+  readonly timeS: readonly number[];
+  readonly trials: readonly number[];
+  /** Mean of the agents: in percent, or R². */
+  readonly accuracy: readonly (number | null)[];
+}
+
+declare module "../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    /** Null in other scenarios. */
+    readonly "agent-memory": { readonly data: MemoryData | null };
+  }
+}
+
+interface MemorySample {
+  readonly accuracy: { readonly mean: number } | null;
+  readonly extension: MemorySummary;
+}
+
+/** Of each kind, so that the frequent trials do not push out the votes. */
+const RETRIEVALS_SHOWN = 50;
+
+export function createMemoryView(): LiveView<"agent-memory"> {
+  return {
+    name: "agent-memory",
+    render: (run) => ({ data: run.world.scenario.id === manifest.id ? readPage(run) : null }),
+  };
+}
+
+function readPage({ world: { nodes, parameters }, samples }: Run): MemoryData {
+  const isRegression = getDataset(nodes[0] as Node, VALIDATION_SET).targets !== undefined;
+  const shown = shownSamples(samples);
+  const history = shown.map(({ custom }) => custom as MemorySample);
+  const all = [...readMemories(nodes)]
+    .flatMap(([agent, { retrievals }]) => retrievals.map((one) => ({ ...one, agent })))
+    .sort((a, b) => b.atUs - a.atUs);
+  return {
+    summary: summarizeMemory(nodes),
+    usesMemory: parameters["useMemory"] === true,
+    imported: fileNameOf(String(parameters["memory"])),
+    isRegression,
+    retrievals: ["vote", "trial"].flatMap((kind) =>
+      all.filter((one) => one.kind === kind).slice(0, RETRIEVALS_SHOWN),
+    ),
+    timeS: timeOf(shown),
+    trials: history.map(({ extension }) => extension.trialsRun),
+    accuracy: history.map(
+      ({ accuracy }) => accuracy && Math.round(1_000 * accuracy.mean) / (isRegression ? 1_000 : 10),
+    ),
+  };
+}
