@@ -2,13 +2,16 @@
 import type { Scenario } from "../../engine/world/scenario.ts";
 
 export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Scenario[]>>> = {
+  "agent-memory": async () => (await import("../../features/agent-memory/scenarios/index.ts")).SCENARIOS,
   "agreement": async () => (await import("../../features/agreement/scenarios/index.ts")).SCENARIOS,
   "alerts": async () => (await import("../../features/alerts/scenarios/index.ts")).SCENARIOS,
+  "automl": async () => (await import("../../features/automl/scenarios/index.ts")).SCENARIOS,
   "black-box": async () => (await import("../../features/black-box/scenarios/index.ts")).SCENARIOS,
   "circuit-breaker": async () => (await import("../../features/circuit-breaker/scenarios/index.ts")).SCENARIOS,
   "cluster-services": async () => (await import("../../features/cluster-services/scenarios/index.ts")).SCENARIOS,
   "data-parallel": async () => (await import("../../features/data-parallel/scenarios/index.ts")).SCENARIOS,
   "economics": async () => (await import("../../features/economics/scenarios/index.ts")).SCENARIOS,
+  "federated": async () => (await import("../../features/federated/scenarios/index.ts")).SCENARIOS,
   "flaky-tests": async () => (await import("../../features/flaky-tests/scenarios/index.ts")).SCENARIOS,
   "learning": async () => (await import("../../features/learning/scenarios/index.ts")).SCENARIOS,
   "load": async () => (await import("../../features/load/scenarios/index.ts")).SCENARIOS,
