@@ -10,6 +10,8 @@ export { AGENT_MANAGER, type LifecycleRequest } from "./model/requests.ts";
 export { type AgentRole, computeThen } from "./model/role.ts";
 export { agentName, type TeamState } from "./model/roster.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";
+export { agentName, statusOf, type TeamState } from "./model/roster.ts";
+export { ROSTER } from "./model/team-machine.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { readAgents } from "./readings/agents.ts";
 export { readProposals, readVariableValues } from "./readings/proposals.ts";

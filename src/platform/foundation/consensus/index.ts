@@ -13,6 +13,8 @@ export { RAFT_CHECKERS } from "./checkers/index.ts";
 export { LIVENESS_TIMEOUTS, livenessOf } from "./checkers/liveness.ts";
 export type { CurrentRead, LocalRead, ReadOptions, ReadResult, Submit, SubmitResult } from "./client.ts";
 export { logTimeUs, readCurrentAsync, submitAsync, subscribe } from "./client.ts";
+export type { CommandQueue } from "./command-queue.ts";
+export { isQueued, NO_COMMANDS, queueCommand, retryCommands, takeAnswer } from "./command-queue.ts";
 export { consensusModule } from "./consensus-server.ts";
 export { COMMIT_KEY, entryKey, META_KEY } from "./durable.ts";
 export type {
