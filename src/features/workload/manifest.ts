@@ -1,0 +1,32 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "workload",
+  title: "Agent pools",
+  scenarios: [
+    {
+      id: "agent-pools",
+      title: "Load balancing and auto-scaling",
+      group: "Agent coordination",
+      summary:
+        "Training and evaluation jobs arrive in waves. Pools of agents grow and shrink, and the agents choose how to balance the load.",
+      keywords: ["agent pool", "quota", "restart policy", "capability", "orchestration"],
+      position: 16,
+      defaultSpeed: 1,
+      opensWith: "pools",
+      pages: ["overview", "agents", "data", "bottlenecks"],
+    },
+  ],
+  pages: [
+    {
+      id: "pools",
+      title: "Pools",
+      hint: "Jobs, pool sizes, load-balancing strategies, quotas and restart policies",
+      icon: "M3 10h4M7 10l4-5h6M7 10h10M7 10l4 5h6",
+      group: "Agents",
+      position: 6,
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,69 @@
+/** The events of this feature, and which of them a committed command stands for. */
+
+import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import type { Command } from "./machine.ts";
+import { inWords } from "./names.ts";
+import type { Step } from "./reconcile.ts";
+import { describeValue } from "./workload-state.ts";
+
+export const WORKLOAD_EVENTS = {
+  "orchestration.changed": {
+    description: "The agents have changed an orchestration variable.",
+    importance: 2,
+    measurements: [],
+    metadata: ["variable", "value", "reason"],
+  },
+  "orchestration.failed": {
+    description: "A round on an orchestration variable has failed in a new way.",
+    importance: 1,
+    measurements: [],
+    metadata: ["variable", "error", "detail"],
+  },
+  "pool.agent_changed": {
+    description: "The pool manager has started, stopped, suspended, resumed or retired an agent.",
+    importance: 2,
+    measurements: [],
+    metadata: ["agent", "change"],
+  },
+  "pool.quota_changed": {
+    description: "An agent has moved one step on the quota ladder.",
+    importance: 2,
+    measurements: [],
+    metadata: ["agent", "level", "usage"],
+  },
+  "pool.request_refused": {
+    description: "A user's request was refused or got no answer.",
+    importance: 2,
+    measurements: [],
+    metadata: ["reason"],
+  },
+  "balancer.jobs_dropped": {
+    description: "A load balancer has begun to drop jobs.",
+    importance: 2,
+    measurements: [],
+    metadata: [],
+  },
+} as const;
+
+const PAST = {
+  start: "started",
+  stop: "stopped",
+  suspend: "suspended",
+  resume: "resumed",
+  retire: "retired",
+};
+const USERS_VERBS: readonly string[] = ["configure", "pin", "policy", "compare"];
+
+export function emitOutcome(ctx: Context, logged: Term, answer: Term): void {
+  const command = (logged as readonly Term[])[1] as Command | Step;
+  if (isTagged(answer, "refused")) {
+    if (USERS_VERBS.includes(command.verb)) ctx.emit("pool.request_refused", { reason: answer[1] });
+  } else if (command.verb === "adapt") {
+    const { variable, value, reason } = command.change;
+    ctx.emit("orchestration.changed", { variable: inWords(variable), value: describeValue(value), reason });
+  } else if (command.verb === "quota") {
+    ctx.emit("pool.quota_changed", { agent: command.agent, level: command.to, usage: command.usage });
+  } else if ("agent" in command && command.verb !== "hold" && command.verb !== "policy") {
+    ctx.emit("pool.agent_changed", { agent: command.agent, change: PAST[command.verb] });
+  }
+}

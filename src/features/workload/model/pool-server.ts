@@ -1,0 +1,172 @@
+/**
+ * The pool manager of a node. It keeps the node's copy of the agreed state, submits commands to the log and enforces the
+ * quotas of the local agents. On the Raft leader it also starts and stops agents, and asks the orchestrator for a round
+ * on every variable.
+ */
+
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  type Ref,
+  type Term,
+} from "../../../engine/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import {
+  type CommandQueue,
+  NO_COMMANDS,
+  queueCommand,
+  readLocal,
+  retryCommands,
+  takeAnswer,
+} from "../../../platform/foundation/consensus/index.ts";
+import { childOf } from "../../../platform/foundation/distributed-supervision/index.ts";
+import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
+import { ROSTER, recordHotCall, statusOf, type TeamState } from "../../platform/index.ts";
+import { typeOfAgent } from "./agent-types.ts";
+import { emitOutcome } from "./events.ts";
+import type { Command } from "./machine.ts";
+import { type Message, messageIn, tell, tellSelfAfter } from "./messages.ts";
+import { ORCHESTRATOR, POOL_MANAGER, VARIABLE_IDS, type VariableId, WORKLOAD } from "./names.ts";
+import { ASYNC_ORCHESTRATION } from "./orchestrator.ts";
+import { nextQuotaStep } from "./quota.ts";
+import { reconcile } from "./reconcile.ts";
+import {
+  COPY_ROW,
+  type LocalCopy,
+  localCopy,
+  type PoolMember,
+  type WorkloadState,
+} from "./workload-state.ts";
+
+const TICK_US = 200_000;
+const TICKS_PER_ROUND = 5;
+const COMPARISON_LIMIT_US = 45_000_000;
+const INDEX_ROW = "index";
+
+/** A call to the orchestrator that has not been answered yet. */
+type Call = {
+  readonly ref: Ref;
+  readonly variable: VariableId;
+  readonly sinceUs: number;
+  readonly isBlocking: boolean;
+};
+
+type Manager = { readonly serial: number; readonly queue: CommandQueue; readonly calls: readonly Call[] };
+
+export function copyOf(team: TeamState): LocalCopy | undefined {
+  const state = (team as TeamState & { readonly [WORKLOAD]?: WorkloadState })[WORKLOAD];
+  const members = team.roster.flatMap((member): PoolMember[] => {
+    const { agent, index, home, desired } = member;
+    const status = statusOf(team, member);
+    if (status === "retired") return [];
+    const node = childOf(team.placement, agent)?.node ?? home;
+    return [{ agent, type: typeOfAgent(index), node, status, isWanted: desired !== "stopped" }];
+  });
+  return state && { state, members };
+}
+
+function* tick(ctx: Context, before: Manager): Blocking<Manager> {
+  const serial = before.serial + 1;
+  tellSelfAfter(ctx, TICK_US, { is: "tick", serial });
+  const { queue, abandoned } = retryCommands(ctx, before.queue);
+  for (const command of abandoned)
+    emitOutcome(ctx, command, ["refused", "no answer from the Raft log; the outcome is unknown"]);
+  const manager = { ...before, serial, queue };
+  const read = yield* readLocal(ctx);
+  const copy = read && copyOf(read.state as TeamState);
+  if (read === undefined || copy === undefined || !ctx.tableExists(WORKLOAD)) return manager;
+  // A restarted consensus server replays older states.
+  if (read.index < Number(ctx.tableGet(WORKLOAD, INDEX_ROW) ?? 0)) return manager;
+  ctx.tablePut(WORKLOAD, INDEX_ROW, read.index);
+  ctx.tablePut(WORKLOAD, COPY_ROW, copy);
+  return read.role === "leader" ? lead(ctx, manager, copy) : manager;
+}
+
+function lead(ctx: Context, before: Manager, copy: LocalCopy): Manager {
+  let manager = before;
+  for (const step of reconcile(copy, ctx.now())) {
+    const command = [step.verb === "hold" ? WORKLOAD : ROSTER, step];
+    manager = { ...manager, queue: queueCommand(ctx, manager.queue, command, step.agent) };
+  }
+  const { comparison } = copy.state;
+  if (comparison === null) {
+    if (manager.serial % TICKS_PER_ROUND !== 0) return manager;
+    return VARIABLE_IDS.reduce((next, variable) => coordinate(ctx, next, variable), manager);
+  }
+  if (ctx.now() - comparison.sinceUs < COMPARISON_LIMIT_US) return manager;
+  return submit(ctx, manager, { verb: "compared", sinceUs: comparison.sinceUs, results: [] }, "comparison");
+}
+
+function submit(ctx: Context, manager: Manager, command: Command, key?: string): Manager {
+  return { ...manager, queue: queueCommand(ctx, manager.queue, [WORKLOAD, command], key) };
+}
+
+/** The calls for different variables are made side by side, so they queue at an orchestrator that blocks. */
+function coordinate(ctx: Context, manager: Manager, variable: VariableId): Manager {
+  const orchestrator = ctx.whereis(ORCHESTRATOR);
+  if (orchestrator === undefined || manager.calls.some((call) => call.variable === variable)) return manager;
+  const ref = ctx.request(orchestrator, "$gen_call", ["coordinate", variable]);
+  const call = { ref, variable, sinceUs: ctx.now(), isBlocking: isFlagOff(ctx, ASYNC_ORCHESTRATION) };
+  return { ...manager, calls: [...manager.calls, call] };
+}
+
+function handle(ctx: Context, manager: Manager, message: Message): Manager {
+  switch (message.is) {
+    case "submit": {
+      const { command } = message;
+      if (command.verb === "policy" && !isMember(ctx, command.agent)) {
+        ctx.emit("pool.request_refused", { reason: `there is no agent ${command.agent}` });
+        return manager;
+      }
+      return submit(ctx, manager, command, command.verb === "adapt" ? command.change.variable : undefined);
+    }
+    case "compare":
+      return submit(ctx, manager, { verb: "compare", node: ctx.node, sinceUs: ctx.now() });
+    case "report": {
+      const state = localCopy(ctx)?.state;
+      const step = state && nextQuotaStep(ctx, state, message.report);
+      return step === undefined ? manager : submit(ctx, manager, step, `quota of ${step.agent}`);
+    }
+    default:
+      return manager;
+  }
+}
+
+/** True also while this node has not read the roster yet. */
+function isMember(ctx: Context, name: string): boolean {
+  const members = localCopy(ctx)?.members ?? [];
+  return members.length === 0 || members.some(({ agent }) => agent === name);
+}
+
+function onAnswer(ctx: Context, manager: Manager, term: Term): Manager {
+  const answered = takeAnswer(manager.queue, term);
+  if (answered !== undefined) {
+    emitOutcome(ctx, answered.command, answered.answer);
+    return { ...manager, queue: answered.queue };
+  }
+  const call = manager.calls.find(
+    ({ ref }) => isTagged(term, ref) || (isTagged(term, "DOWN") && term[1] === ref),
+  );
+  if (call === undefined) return manager;
+  recordHotCall(ctx, ASYNC_ORCHESTRATION, call.isBlocking, ctx.now() - call.sinceUs);
+  return { ...manager, calls: manager.calls.filter((other) => other !== call) };
+}
+
+export const poolManagerModule: Module = defineServer<Manager>(POOL_MANAGER, {
+  init(ctx: Context) {
+    tell(ctx, ctx.self, { is: "tick", serial: 0 });
+    return started({ serial: 0, queue: NO_COMMANDS, calls: [] });
+  },
+  handleCast: (_ctx: Context, _request: Term, manager) => noreply(manager),
+  handleInfo(ctx, term, manager) {
+    const message = messageIn(term);
+    if (message?.is === "tick" && message.serial === manager.serial)
+      return noreply(manager, { continue: "tick" });
+    return noreply(message === undefined ? onAnswer(ctx, manager, term) : handle(ctx, manager, message));
+  },
+  *handleContinue(ctx: Context, _step: Term, manager: Manager) {
+    return noreply(yield* tick(ctx, manager));
+  },
+});

@@ -1,0 +1,59 @@
+/** The parameters of `agent-pools`, and the state that they start the log with. */
+
+import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import { byPool, typeOfAgent } from "../model/agent-types.ts";
+import { AUTO, RANGES, RESTART_POLICIES, STRATEGIES, TOPOLOGIES } from "../model/names.ts";
+import type { Settings, Variable, WorkloadState } from "../model/workload-state.ts";
+
+function ranged(name: keyof typeof RANGES, title: string): ParameterSpec {
+  const [min, initial, max] = RANGES[name];
+  return { name, title, initial, min, max };
+}
+
+const SETTINGS: readonly ParameterSpec[] = [
+  ranged("jobsPerSecond", "Mean jobs per second"),
+  { name: "swingPercent", title: "Swing of the arrival rate (%)", initial: 75, min: 0, max: 100 },
+  { name: "rebalancing", title: "Rebalance queued jobs", initial: true },
+  { name: "cooldownMs", title: "Cooldown between changes (ms)", initial: 3_000, min: 0, max: 600_000 },
+  ranged("cpuQuotaPercent", "CPU quota per agent (%)"),
+  { ...ranged("memoryQuotaRows", "Memory quota per agent (rows)"), isWhole: true },
+  { name: "restartPolicy", title: "Restart policy", initial: "immediate", choices: RESTART_POLICIES },
+  { name: "restartDelayMs", title: "Delay of a delayed restart (ms)", initial: 3_000, min: 0, max: 600_000 },
+];
+
+export const PARAMETERS: readonly ParameterSpec[] = [
+  { name: "strategy", title: "Load-balancing strategy", initial: AUTO, choices: [AUTO, ...STRATEGIES] },
+  { name: "topology", title: "Topology", initial: AUTO, choices: [AUTO, ...TOPOLOGIES] },
+  { ...ranged("poolSize", "Agents per pool (0: auto-scaling)"), initial: 0, min: 0, isWhole: true },
+  ...SETTINGS,
+];
+
+function variable<V>(pinned: V | undefined, automatic: V): Variable<V> {
+  return { value: pinned ?? automatic, version: 1, isPinned: pinned !== undefined, changedUs: 0 };
+}
+
+export function initialState(parameters: Parameters): WorkloadState {
+  const { nodes, agentsPerNode, poolSize, strategy, topology } = parameters;
+  const types = Array.from({ length: Number(nodes) * Number(agentsPerNode) }, (_, index) =>
+    typeOfAgent(index),
+  );
+  const everybody = byPool((pool) => Math.max(1, types.filter((type) => type === pool).length));
+  return {
+    variables: {
+      pool_size: variable(poolSize === 0 ? undefined : byPool(() => Number(poolSize)), everybody),
+      strategy: variable(
+        STRATEGIES.find((one) => one === strategy),
+        "round_robin",
+      ),
+      topology: variable(
+        TOPOLOGIES.find((one) => one === topology),
+        "mesh",
+      ),
+    },
+    changes: [],
+    settings: Object.fromEntries(SETTINGS.map(({ name }) => [name, parameters[name]])) as Settings,
+    agents: {},
+    comparison: null,
+    compared: [],
+  };
+}
