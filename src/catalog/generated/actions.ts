@@ -5,9 +5,11 @@ import { ACTIONS as of_automl } from "../../features/automl/actions.ts";
 import { ACTIONS as of_economics } from "../../features/economics/actions.ts";
 import { ACTIONS as of_federated } from "../../features/federated/actions.ts";
 import { ACTIONS as of_market } from "../../features/market/actions.ts";
+import { ACTIONS as of_ml_sessions } from "../../features/ml-sessions/actions.ts";
 import { ACTIONS as of_pbft } from "../../features/pbft/actions.ts";
 import { ACTIONS as of_platform } from "../../features/platform/actions.ts";
 import { ACTIONS as of_rate_limiting } from "../../features/rate-limiting/actions.ts";
+import { ACTIONS as of_workload } from "../../features/workload/actions.ts";
 
 export const ACTION_LISTS: ReadonlyArray<readonly ActionSpec[]> = [
   of_agent_memory,
@@ -15,7 +17,9 @@ export const ACTION_LISTS: ReadonlyArray<readonly ActionSpec[]> = [
   of_economics,
   of_federated,
   of_market,
+  of_ml_sessions,
   of_pbft,
   of_platform,
   of_rate_limiting,
+  of_workload,
 ];

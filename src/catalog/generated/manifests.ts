@@ -15,6 +15,7 @@ import { manifest as of_learning } from "../../features/learning/manifest.ts";
 import { manifest as of_load } from "../../features/load/manifest.ts";
 import { manifest as of_logical_clocks } from "../../features/logical-clocks/manifest.ts";
 import { manifest as of_market } from "../../features/market/manifest.ts";
+import { manifest as of_ml_sessions } from "../../features/ml-sessions/manifest.ts";
 import { manifest as of_own_tree } from "../../features/own-tree/manifest.ts";
 import { manifest as of_parallel_search } from "../../features/parallel-search/manifest.ts";
 import { manifest as of_pbft } from "../../features/pbft/manifest.ts";
@@ -27,6 +28,7 @@ import { manifest as of_roadmap } from "../../features/roadmap/manifest.ts";
 import { manifest as of_scale } from "../../features/scale/manifest.ts";
 import { manifest as of_studies } from "../../features/studies/manifest.ts";
 import { manifest as of_supervision } from "../../features/supervision/manifest.ts";
+import { manifest as of_workload } from "../../features/workload/manifest.ts";
 
 export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_agent_memory,
@@ -44,6 +46,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_load,
   of_logical_clocks,
   of_market,
+  of_ml_sessions,
   of_own_tree,
   of_parallel_search,
   of_pbft,
@@ -56,4 +59,5 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_scale,
   of_studies,
   of_supervision,
+  of_workload,
 ];

@@ -10,6 +10,7 @@ import { PAGES as of_economics } from "../../features/economics/ui/index.ts";
 import { PAGES as of_federated } from "../../features/federated/ui/index.ts";
 import { PAGES as of_load } from "../../features/load/ui/index.ts";
 import { PAGES as of_market } from "../../features/market/ui/index.ts";
+import { PAGES as of_ml_sessions } from "../../features/ml-sessions/ui/index.ts";
 import { PAGES as of_own_tree } from "../../features/own-tree/ui/index.ts";
 import { PAGES as of_parallel_search } from "../../features/parallel-search/ui/index.ts";
 import { PAGES as of_pbft } from "../../features/pbft/ui/index.ts";
@@ -19,6 +20,7 @@ import { PAGES as of_raft } from "../../features/raft/ui/index.ts";
 import { PAGES as of_rate_limiting } from "../../features/rate-limiting/ui/index.ts";
 import { PAGES as of_roadmap } from "../../features/roadmap/ui/index.ts";
 import { PAGES as of_studies } from "../../features/studies/ui/index.ts";
+import { PAGES as of_workload } from "../../features/workload/ui/index.ts";
 
 export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "agent-memory": of_agent_memory,
@@ -31,6 +33,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "federated": of_federated,
   "load": of_load,
   "market": of_market,
+  "ml-sessions": of_ml_sessions,
   "own-tree": of_own_tree,
   "parallel-search": of_parallel_search,
   "pbft": of_pbft,
@@ -40,4 +43,5 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "rate-limiting": of_rate_limiting,
   "roadmap": of_roadmap,
   "studies": of_studies,
+  "workload": of_workload,
 };

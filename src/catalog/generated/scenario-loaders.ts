@@ -17,6 +17,7 @@ export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Sc
   "load": async () => (await import("../../features/load/scenarios/index.ts")).SCENARIOS,
   "logical-clocks": async () => (await import("../../features/logical-clocks/scenarios/index.ts")).SCENARIOS,
   "market": async () => (await import("../../features/market/scenarios/index.ts")).SCENARIOS,
+  "ml-sessions": async () => (await import("../../features/ml-sessions/scenarios/index.ts")).SCENARIOS,
   "own-tree": async () => (await import("../../features/own-tree/scenarios/index.ts")).SCENARIOS,
   "parallel-search": async () => (await import("../../features/parallel-search/scenarios/index.ts")).SCENARIOS,
   "pbft": async () => (await import("../../features/pbft/scenarios/index.ts")).SCENARIOS,
@@ -28,4 +29,5 @@ export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Sc
   "scale": async () => (await import("../../features/scale/scenarios/index.ts")).SCENARIOS,
   "studies": async () => (await import("../../features/studies/scenarios/index.ts")).SCENARIOS,
   "supervision": async () => (await import("../../features/supervision/scenarios/index.ts")).SCENARIOS,
+  "workload": async () => (await import("../../features/workload/scenarios/index.ts")).SCENARIOS,
 };

@@ -15,6 +15,7 @@ import { SCENARIOS as of_learning } from "../../features/learning/scenarios/inde
 import { SCENARIOS as of_load } from "../../features/load/scenarios/index.ts";
 import { SCENARIOS as of_logical_clocks } from "../../features/logical-clocks/scenarios/index.ts";
 import { SCENARIOS as of_market } from "../../features/market/scenarios/index.ts";
+import { SCENARIOS as of_ml_sessions } from "../../features/ml-sessions/scenarios/index.ts";
 import { SCENARIOS as of_own_tree } from "../../features/own-tree/scenarios/index.ts";
 import { SCENARIOS as of_parallel_search } from "../../features/parallel-search/scenarios/index.ts";
 import { SCENARIOS as of_pbft } from "../../features/pbft/scenarios/index.ts";
@@ -26,6 +27,7 @@ import { SCENARIOS as of_registry } from "../../features/registry/scenarios/inde
 import { SCENARIOS as of_scale } from "../../features/scale/scenarios/index.ts";
 import { SCENARIOS as of_studies } from "../../features/studies/scenarios/index.ts";
 import { SCENARIOS as of_supervision } from "../../features/supervision/scenarios/index.ts";
+import { SCENARIOS as of_workload } from "../../features/workload/scenarios/index.ts";
 
 export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_agent_memory,
@@ -43,6 +45,7 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_load,
   of_logical_clocks,
   of_market,
+  of_ml_sessions,
   of_own_tree,
   of_parallel_search,
   of_pbft,
@@ -54,4 +57,5 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_scale,
   of_studies,
   of_supervision,
+  of_workload,
 ];

@@ -9,6 +9,7 @@ import { SEEDED_BUGS as of_economics } from "../../features/economics/seeded-bug
 import { SEEDED_BUGS as of_federated } from "../../features/federated/seeded-bugs.ts";
 import { SEEDED_BUGS as of_learning } from "../../features/learning/seeded-bugs.ts";
 import { SEEDED_BUGS as of_market } from "../../features/market/seeded-bugs.ts";
+import { SEEDED_BUGS as of_ml_sessions } from "../../features/ml-sessions/seeded-bugs.ts";
 import { SEEDED_BUGS as of_pbft } from "../../features/pbft/seeded-bugs.ts";
 import { SEEDED_BUGS as of_platform } from "../../features/platform/seeded-bugs.ts";
 import { SEEDED_BUGS as of_python } from "../../features/python/seeded-bugs.ts";
@@ -16,6 +17,7 @@ import { SEEDED_BUGS as of_raft } from "../../features/raft/seeded-bugs.ts";
 import { SEEDED_BUGS as of_rate_limiting } from "../../features/rate-limiting/seeded-bugs.ts";
 import { SEEDED_BUGS as of_studies } from "../../features/studies/seeded-bugs.ts";
 import { SEEDED_BUGS as of_supervision } from "../../features/supervision/seeded-bugs.ts";
+import { SEEDED_BUGS as of_workload } from "../../features/workload/seeded-bugs.ts";
 
 export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_agent_memory,
@@ -27,6 +29,7 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_federated,
   of_learning,
   of_market,
+  of_ml_sessions,
   of_pbft,
   of_platform,
   of_python,
@@ -34,4 +37,5 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_rate_limiting,
   of_studies,
   of_supervision,
+  of_workload,
 ];

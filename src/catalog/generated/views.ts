@@ -10,6 +10,7 @@ import { VIEWS as of_economics } from "../../features/economics/view/index.ts";
 import { VIEWS as of_federated } from "../../features/federated/view/index.ts";
 import { VIEWS as of_load } from "../../features/load/view/index.ts";
 import { VIEWS as of_market } from "../../features/market/view/index.ts";
+import { VIEWS as of_ml_sessions } from "../../features/ml-sessions/view/index.ts";
 import { VIEWS as of_own_tree } from "../../features/own-tree/view/index.ts";
 import { VIEWS as of_parallel_search } from "../../features/parallel-search/view/index.ts";
 import { VIEWS as of_pbft } from "../../features/pbft/view/index.ts";
@@ -19,6 +20,7 @@ import { VIEWS as of_raft } from "../../features/raft/view/index.ts";
 import { VIEWS as of_rate_limiting } from "../../features/rate-limiting/view/index.ts";
 import { VIEWS as of_roadmap } from "../../features/roadmap/view/index.ts";
 import { VIEWS as of_studies } from "../../features/studies/view/index.ts";
+import { VIEWS as of_workload } from "../../features/workload/view/index.ts";
 
 export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "agent-memory": of_agent_memory,
@@ -31,6 +33,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "federated": of_federated,
   "load": of_load,
   "market": of_market,
+  "ml-sessions": of_ml_sessions,
   "own-tree": of_own_tree,
   "parallel-search": of_parallel_search,
   "pbft": of_pbft,
@@ -40,4 +43,5 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "rate-limiting": of_rate_limiting,
   "roadmap": of_roadmap,
   "studies": of_studies,
+  "workload": of_workload,
 };

@@ -1,0 +1,19 @@
+// The ML sessions page by keyboard: a session is started, and shows its steps, its answer and the check.
+
+import { expect, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { openPage } from "./page.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+test.setTimeout(180_000);
+const SLOW = { timeout: 90_000 };
+
+test("a user starts a tool workflow and an ensemble", async ({ page }) => {
+  await openPage(page, "#/run/ml-sessions?seed=1&speed=1&set=demoSessions:0;trialEveryTasks:0");
+  await page.getByRole("button", { name: "Tool workflow" }).press("Enter");
+  await expect(page.getByText(/^Passed: a direct computation gives \d+/)).toBeVisible(SLOW);
+  await expect(page.getByText("sum(counts)")).toBeVisible();
+  await page.getByRole("button", { name: "Ensemble", exact: true }).press("Enter");
+  await expect(page.getByText(/the average agent scores/)).toBeVisible(SLOW);
+  expect(await axeFindings(page)).toEqual([]);
+});

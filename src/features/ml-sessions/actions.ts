@@ -1,0 +1,68 @@
+/** Starting and cancelling sessions. Parsers load this file for every scenario, so it imports only names of the model. */
+
+import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
+import {
+  type ActionSpec,
+  type Affected,
+  choiceField,
+  defineAction,
+  numberField,
+} from "../../engine/world/faults/action-spec.ts";
+import { envelope, type Message } from "./model/messages.ts";
+import { DEADLINE_MS, inWords, KINDS, type Kind, SESSION_MANAGER } from "./model/names.ts";
+
+declare module "../../engine/world/faults/action.ts" {
+  interface ActionsByKind {
+    start_ml_session: { readonly session: Kind; readonly deadlineMs?: number };
+    cancel_ml_session: { readonly number: number };
+  }
+}
+
+function hasManager(node: Node): boolean {
+  return node.up && !node.paused && node.names.has(SESSION_MANAGER);
+}
+
+function tell(world: Affected, message: Message, inputSeq: number): void {
+  const taker = world.taker(hasManager);
+  if (taker !== undefined) sendFromOutside(taker, SESSION_MANAGER, envelope(message), inputSeq);
+}
+
+const toManager = {
+  family: "load",
+  role: "order",
+  target: "world",
+  canTake: hasManager,
+  whySkipped: ({ nodes }: Affected) =>
+    nodes.some(hasManager) ? undefined : "no running node has a session manager to take the request",
+} as const;
+
+export const ACTIONS: readonly ActionSpec[] = [
+  defineAction({
+    ...toManager,
+    kind: "start_ml_session",
+    title: "Start an ML session",
+    what: "The running agents work on one task together, until they have a result or the deadline passes.",
+    fields: [
+      choiceField("session", "Kind", KINDS),
+      numberField("deadlineMs", "Deadline", DEADLINE_MS, { unit: "ms", optional: true }),
+    ],
+    phrases: [
+      { words: "run an ensemble session", when: { session: "ensemble" } },
+      { words: "run a {session} session" },
+    ],
+    clauses: { deadlineMs: ["deadline ", " ms"] },
+    apply: (world, { session, deadlineMs }, inputSeq) =>
+      tell(world, { is: "start", kind: session, deadlineMs }, inputSeq),
+    narration: { en: ({ session }, who) => `${who} asked for a new ${inWords(session)} session` },
+  }),
+  defineAction({
+    ...toManager,
+    kind: "cancel_ml_session",
+    title: "Cancel an ML session",
+    what: "The session ends without a result. Steps that are still running are discarded.",
+    fields: [numberField("number", "Session", [1, 1, 1_000_000], { whole: true })],
+    phrases: [{ words: "cancel ml session {number}" }],
+    apply: (world, { number }, inputSeq) => tell(world, { is: "cancel", id: number }, inputSeq),
+    narration: { en: ({ number }, who) => `${who} asked to cancel session ${number}` },
+  }),
+];

@@ -1,0 +1,32 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "ml-sessions",
+  title: "ML sessions",
+  scenarios: [
+    {
+      id: "ml-sessions",
+      title: "Ensembles and workflows",
+      group: "Agent coordination",
+      summary:
+        "Agents join in sessions: an ensemble, a search, a tournament, late fusion, and step-by-step tasks whose answers are checked.",
+      keywords: ["ML session", "tournament", "fusion", "reasoning", "tool workflow"],
+      position: 17,
+      defaultSpeed: 1,
+      opensWith: "ml-sessions",
+      pages: ["overview", "agents", "data", "consensus"],
+    },
+  ],
+  pages: [
+    {
+      id: "ml-sessions",
+      title: "ML sessions",
+      hint: "Start a session, and see its steps, its answer and the check",
+      icon: "M3 5h4l4 5h6M3 10h8M3 15h4l4-5",
+      group: "Agents",
+      position: 7,
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,59 @@
+/** The events of this feature, and which of them a committed command stands for. */
+
+import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { ACTIVE_MAX, type Command, type Refusal } from "./machine.ts";
+import { inWords } from "./names.ts";
+
+export const ML_SESSION_EVENTS = {
+  "ml_session.started": {
+    description: "A session has been entered in the log.",
+    importance: 2,
+    measurements: ["id"],
+    metadata: ["kind"],
+  },
+  "ml_session.ended": {
+    description: "A session has completed, failed, timed out or been cancelled.",
+    importance: 2,
+    measurements: ["id"],
+    metadata: ["status"],
+  },
+  "ml_session.agent_skipped": {
+    description: "A session goes on without the model of a lost agent.",
+    importance: 2,
+    measurements: ["id"],
+    metadata: ["agent"],
+  },
+  "ml_session.refused": {
+    description: "A user's request was refused or got no answer.",
+    importance: 2,
+    measurements: [],
+    metadata: ["error", "reason"],
+  },
+} as const;
+
+const REASONS: Readonly<Partial<Record<Refusal | "no_answer", string>>> = {
+  too_many_active_sessions: `at most ${ACTIVE_MAX} sessions run at once`,
+  not_found: "there is no session with that number",
+  already_ended: "that session has already ended",
+  no_answer: "no answer from the Raft log; the outcome is unknown",
+};
+
+export function emitOutcome(ctx: Context, logged: Term, answer: Term): void {
+  const command = (logged as readonly Term[])[1] as Command;
+  const [, said] = answer as readonly Term[];
+  if (isTagged(answer, "refused")) {
+    const isUsers =
+      command.verb === "start"
+        ? command.demonstration === null
+        : command.verb === "end" && command.outcome.status === "cancelled";
+    if (isUsers) ctx.emit("ml_session.refused", { error: said, reason: REASONS[said as Refusal] ?? said });
+  } else if (command.verb === "start") {
+    ctx.emit("ml_session.started", { id: said, kind: inWords(command.session.kind) });
+  } else if (command.verb === "end") {
+    const { outcome } = command;
+    const status = outcome.status === "failed" ? `failed, ${inWords(outcome.error)}` : outcome.status;
+    ctx.emit("ml_session.ended", { id: said, status });
+  } else if (command.step.isSkipped) {
+    ctx.emit("ml_session.agent_skipped", { id: said, agent: command.step.agent });
+  }
+}
