@@ -109,5 +109,13 @@ test.describe("offline", () => {
     await page.reload();
     await page.getByRole("button", { name: "Run the voting policy" }).click();
     await expect(page.getByRole("main")).toContainText("chance of a gain", PATIENT);
+
+    const open = (name: RegExp) => page.getByRole("navigation").getByRole("button", { name }).click();
+    await open(/^Data/);
+    await page.getByRole("button", { name: "Load the penguins sample" }).click();
+    await page.getByRole("button", { name: "Train on this data" }).click();
+    await expect.poll(() => inPage(page, "session.linkHash()"), PATIENT).toContain("penguins");
+    await open(/^Python/);
+    await expect(page.getByRole("main")).toContainText(/to voting-policy.py.*chance of a gain/, PATIENT);
   });
 });

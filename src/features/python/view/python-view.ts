@@ -66,7 +66,8 @@ function rowOf({ caller, pid, atUs, input, state, outcome }: LoggedCall): CallRo
 
 /** A value, or a decision with its reason. */
 function resultText(result: unknown): string {
-  return typeof result === "number" ? result.toPrecision(6) : Object.values(result as object).join(": ");
+  if (typeof result === "number") return String(Number(result.toPrecision(6)));
+  return Object.values(result as object).join(": ");
 }
 
 function shortened(state: string): string {
