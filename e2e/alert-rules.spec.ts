@@ -24,7 +24,7 @@ test("imported Prometheus rules fire on the run so far, and the platform's are e
   await expect(page.getByRole("alert").filter({ hasText: "not valid YAML" })).toBeVisible();
   await upload(Buffer.from(`\uFEFF${RULES}`, "utf16le"));
   await expect(page.getByRole("region", { name: "Alerts of the imported rules" }).first()).toContainText(
-    /<b>Early<\/b>\s*1\.0.s\s*3\.0.s/,
+    /<b>Early<\/b>\s*1\.00.s\s*3\.00.s/,
   );
   await expect(page.getByText("the aggregation topk is not supported")).toBeVisible();
   const download = page.waitForEvent("download");

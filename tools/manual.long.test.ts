@@ -50,6 +50,7 @@ function writeJournal(name: string, code: string | undefined) {
 beforeAll(() => {
   cpSync("examples", join(folder, "examples"), { recursive: true });
   writeFileSync(join(folder, "plan.txt"), "at 1 s: crash n2 for 500 ms\n");
+  writeFileSync(join(folder, "rules.yml"), mabeam("alerts", "--export").stdout);
   cpSync("examples", folder, { recursive: true });
 });
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -11,7 +11,7 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../foundation/prometheus-rules.ts";
 import type { AlertRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
-import { counted, Status, timeColumn } from "./page-elements.tsx";
+import { counted, seconds, Status, timeColumn } from "./page-elements.tsx";
 import "./prometheus-rules.css";
 
 /** Twice the limit of a rules file, which UTF-16 may need. */
@@ -58,7 +58,7 @@ const ALERT_COLUMNS: readonly Column<AlertRow>[] = [
     title: "Resolved",
     value: ({ resolvedAtS }) => resolvedAtS,
     render: ({ resolvedAtS }) =>
-      resolvedAtS === null ? <Status tone="bad">firing</Status> : `${resolvedAtS.toFixed(1)} s`,
+      resolvedAtS === null ? <Status tone="bad">firing</Status> : seconds(resolvedAtS * 1e6),
     numeric: true,
     widthPx: 100,
   },
@@ -98,11 +98,12 @@ export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
           >
             Export the platform's rules
           </Button>
+          <span className="platform-quiet">{data?.error === null ? summaryOf(data) : ""}</span>
         </div>
         <textarea
           className="prometheus-text"
           aria-label="Prometheus rules as YAML"
-          placeholder="Or paste a rules file here. Export › Metrics, Prometheus lists the metric names."
+          placeholder="Or paste a rules file here. The Prometheus export under Share lists the metric names."
           rows={draft === "" ? 2 : 8}
           wrap={draft === "" ? "soft" : "off"}
           spellCheck={false}
@@ -128,6 +129,11 @@ export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
       {data === null || data.error !== null ? null : <Results {...data} />}
     </Section>
   );
+}
+
+function summaryOf({ rules, alerts }: PrometheusData): string {
+  const refused = rules.filter(({ state }) => state === "refused").length;
+  return `Below: ${counted(rules.length, "rule")}${refused > 0 ? ` (${refused} refused)` : ""} and ${counted(alerts.length, "alert")}.`;
 }
 
 function Results({ rules, alerts }: PrometheusData): ReactNode {
