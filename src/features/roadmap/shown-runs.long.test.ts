@@ -14,14 +14,14 @@ const shown = [...report.rows.map(({ id, shown: run }) => ({ ...run, caption: id
 
 /** Of the moments of one run, only the latest. */
 const runs = new Map(
-  shown.toSorted((a, b) => a.atUs - b.atUs).map((run) => [JSON.stringify([run.parameters, run.inputs]), run]),
+  shown.toSorted((a, b) => a.atUs - b.atUs).map((run) => [JSON.stringify([run.scenario, run.parameters, run.inputs]), run]),
 );
 
 test.each([...runs.values()])(
   "$caption reaches its moment",
   { timeout: 180_000 },
-  ({ parameters, inputs, atUs }) => {
-    const run = new Run({ ...optionsFor("platform", 1, parameters), inputs, isLean: true });
+  ({ scenario, parameters, inputs, atUs }) => {
+    const run = new Run({ ...optionsFor(scenario, 1, parameters), inputs, isLean: true });
     run.advance(atUs, Number.POSITIVE_INFINITY);
     expect(run.checks.firstViolation).toBeUndefined();
     expect(run.world.nowUs).toBe(atUs);

@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 
 /** A stage of the roadmap, and the flags that are switched against it. */
 export interface Configuration {
@@ -10,15 +10,17 @@ export interface Configuration {
   readonly flags: Readonly<Record<string, boolean>>;
 }
 
-/** A run of the `platform` scenario, apart from its seed and configuration. */
+/** A run of the platform, apart from its seed and configuration. */
 export interface RunSetup {
+  /** One that is built on the platform, in place of `platform` itself. */
+  readonly scenario?: Scenario;
   /** Without the stage and the flags. */
   readonly parameters: Parameters;
   /** A fault plan, as `mabeam run --faults` reads it; may be empty. */
   readonly plan: string;
 }
 
-export interface OpenOptions extends Partial<RunSetup> {
+export interface OpenOptions extends Partial<Omit<RunSetup, "scenario">> {
   readonly seed?: number;
   readonly configuration?: Configuration;
   /** Runs the scenario's invariants after every event, at some cost. A violation never stops the run. */

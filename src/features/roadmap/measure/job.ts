@@ -34,11 +34,12 @@ export function runJob(job: Job, { resources, wallClockMs }: JobHost): Readings 
 function openRun(job: Job, setup: RunSetup, options: OpenOptions, resources: Resources): ObservedRun {
   const { seed = job.seed, configuration = job.configuration, plan = setup.plan, defects = [] } = options;
   const parameters = { ...setup.parameters, ...options.parameters, ...parametersOf(configuration) };
-  const opened = runOptionsOf(platform, { scenario: platform.id, seed, parameters, defects }, resources);
+  const { scenario = platform } = setup;
+  const opened = runOptionsOf(scenario, { scenario: scenario.id, seed, parameters, defects }, resources);
   assert(opened.ok, `experiment ${job.experiment}: ${opened.ok ? "" : opened.error}`);
   const run = new Run({
     ...opened.value,
-    inputs: plan === "" ? [] : scriptOf(plan, platform.actions),
+    inputs: plan === "" ? [] : scriptOf(plan, scenario.actions),
     checks: options.checks === true,
     isLean: options.trace !== true,
   });

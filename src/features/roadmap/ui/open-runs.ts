@@ -11,10 +11,10 @@ import { beginTalk } from "../../../web/teach/talk.ts";
 import type { CriterionRow, RoadmapAssigns, ShownRun } from "../view/assigns.ts";
 
 /** Seed 1 is the first sample of every criterion. */
-function addressOf({ parameters, inputs, atUs, page }: ShownRun): Address {
+function addressOf({ scenario, parameters, inputs, atUs, page }: ShownRun): Address {
   const lens = page as LensId;
   return {
-    scenario: "platform",
+    scenario,
     seed: 1,
     lens,
     selection: null,

@@ -16,6 +16,7 @@ export type Measurement = {
 
 /** A moment of a run of the platform. */
 export interface ShownRun {
+  readonly scenario: string;
   readonly parameters: Parameters;
   readonly inputs: readonly InputRecord[];
   readonly atUs: number;

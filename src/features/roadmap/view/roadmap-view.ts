@@ -26,9 +26,11 @@ export function createRoadmapView(): LiveView<"roadmap"> {
 }
 
 function shownRun({ setup, seconds, page }: Required<ShownAt>, stage: number): ShownRun {
+  const { scenario = platform } = setup;
   return {
+    scenario: scenario.id,
     parameters: { ...setup.parameters, stage },
-    inputs: setup.plan === "" ? [] : scriptOf(setup.plan, platform.actions),
+    inputs: setup.plan === "" ? [] : scriptOf(setup.plan, scenario.actions),
     atUs: Math.round(seconds * SECOND_US),
     page,
   };
