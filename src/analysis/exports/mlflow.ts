@@ -5,6 +5,7 @@ import { type Bytes, utf8 } from "./protobuf.ts";
 /** The versions that the folder was checked with. */
 const MLFLOW_VERSION = "3.10.1";
 const ONNX_VERSION = "1.21.0";
+const PYTHON_VERSION = "3.12";
 const REQUIREMENTS = ["mlflow", "numpy", "onnx", "onnxruntime", "pandas"];
 
 const LOADER_MODULE = "mabeam_loader";
@@ -77,6 +78,7 @@ export function mlflowFiles(
       "    data: model.onnx",
       "    env: {conda: conda.yaml, virtualenv: python_env.yaml}",
       `    loader_module: ${LOADER_MODULE}`,
+      `    python_version: "${PYTHON_VERSION}"`,
       `mlflow_version: ${MLFLOW_VERSION}`,
       "metadata:",
       ...entries,
@@ -85,14 +87,14 @@ export function mlflowFiles(
     [`code/${LOADER_MODULE}.py`]: utf8(LOADER),
     "requirements.txt": lines(...REQUIREMENTS),
     "python_env.yaml": lines(
-      'python: "3.12"',
+      `python: "${PYTHON_VERSION}"`,
       "build_dependencies: [pip]",
       "dependencies: [-r requirements.txt]",
     ),
     "conda.yaml": lines(
       "name: mabeam-model",
       "channels: [conda-forge]",
-      `dependencies: [python=3.12, pip, {pip: [${REQUIREMENTS.join(", ")}]}]`,
+      `dependencies: [python=${PYTHON_VERSION}, pip, {pip: [${REQUIREMENTS.join(", ")}]}]`,
     ),
   };
 }

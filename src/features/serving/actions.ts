@@ -1,0 +1,109 @@
+/** What a user can do with the served model. Parsers load this file for every scenario, so it imports only names of the model. */
+
+import { type Node, sendFromOutside, type Term } from "../../engine/kernel/index.ts";
+import { type ActionSpec, type Affected, choiceField, defineAction, numberField } from "../../engine/world/faults/action-spec.ts";
+import { CANARY_PERCENT, CLIENT, FLAWS, type Flaw, MODEL_REGISTRY, REQUESTS_PER_SECOND_MAX } from "./model/names.ts";
+
+declare module "../../engine/world/faults/action.ts" {
+  interface ActionsByKind {
+    /** JSON: a KServe V2 request, an array of pixels, or an object with a value for each column. */
+    infer: { readonly request: ProposalValue };
+    deploy_model: { readonly flaw: Flaw };
+    promote_model: NoFields;
+    roll_back_model: NoFields;
+    set_canary_split: { readonly percent: number };
+    set_inference_load: { readonly requests: number };
+  }
+}
+
+const REQUEST_LENGTH_MAX = 50_000;
+
+function runs(name: string): (node: Node) => boolean {
+  return (node) => node.up && !node.paused && node.names.has(name);
+}
+
+/** For an action that goes to the first node that runs this server. */
+function sentTo<A>(name: string, messageOf: (action: A, inputSeq: number) => Term) {
+  const canTake = runs(name);
+  return {
+    family: "load",
+    target: "world",
+    canTake,
+    whySkipped: ({ nodes }: Affected) => (nodes.some(canTake) ? undefined : `no running node has ${name}`),
+    apply(world: Affected, action: A, inputSeq: number): void {
+      const taker = world.taker(canTake);
+      if (taker !== undefined) sendFromOutside(taker, name, messageOf(action, inputSeq), inputSeq);
+    },
+  } as const;
+}
+
+export const ACTIONS: readonly ActionSpec[] = [
+  defineAction({
+    ...sentTo(CLIENT, ({ request }: { readonly request: Term }, inputSeq) => ["infer", inputSeq, String(request)]),
+    kind: "infer",
+    role: "order",
+    title: "Request a prediction",
+    what: "Sends an inference request to the gateway of the first running node.",
+    fields: [{ name: "request", title: "Request (JSON)", unit: "", type: { is: "value" }, isOptional: false, initial: "[0, 16]" }],
+    phrases: [{ words: "infer {request}" }],
+    whyMalformed: ({ request }) =>
+      String(request).length > REQUEST_LENGTH_MAX ? `an inference request may have at most ${REQUEST_LENGTH_MAX} characters` : undefined,
+    describe: () => "request a prediction",
+    narration: { en: (_, who) => `${who} requested a prediction` },
+  }),
+  defineAction({
+    ...sentTo(MODEL_REGISTRY, ({ flaw }: { readonly flaw: Flaw }) => ["deploy_flawed", flaw]),
+    kind: "deploy_model",
+    role: "fault",
+    title: "Deploy a flawed model",
+    what: "A copy of the stable version becomes the canary: with wrong outputs, 200 ms slower, or with half of its weights missing.",
+    fields: [choiceField("flaw", "Flaw", FLAWS)],
+    phrases: [{ words: "deploy a {flaw} model" }],
+    aliases: [{ words: "deploy a {flaw} version" }],
+    narration: { en: ({ flaw }, who) => `${who} deployed a ${flaw} model` },
+  }),
+  defineAction({
+    ...sentTo(MODEL_REGISTRY, () => ["command", ["promote"]]),
+    kind: "promote_model",
+    role: "order",
+    title: "Promote the canary",
+    what: "The canary becomes the stable version at once, whatever was measured.",
+    fields: [],
+    phrases: [{ words: "promote the canary" }],
+    narration: { en: (_, who) => `${who} asked to promote the canary` },
+  }),
+  defineAction({
+    ...sentTo(MODEL_REGISTRY, () => ["command", ["roll_back"]]),
+    kind: "roll_back_model",
+    role: "order",
+    title: "Roll back the model",
+    what: "Withdraws the canary. Without one, the previous version replaces the stable one.",
+    fields: [],
+    phrases: [{ words: "withdraw the newest model" }],
+    narration: { en: (_, who) => `${who} asked to roll back the model` },
+  }),
+  defineAction({
+    ...sentTo(MODEL_REGISTRY, ({ percent }: { readonly percent: number }) => ["command", ["split", percent]]),
+    kind: "set_canary_split",
+    role: "order",
+    title: "Canary split",
+    what: "Sets the share of requests that a canary gets.",
+    fields: [numberField("percent", "Share", [CANARY_PERCENT.min, 25, CANARY_PERCENT.max], { unit: "%", whole: true })],
+    phrases: [{ words: "route {percent} % to the canary" }],
+    narration: { en: ({ percent }, who) => `${who} set the canary's share to ${percent}%` },
+  }),
+  defineAction({
+    kind: "set_inference_load",
+    family: "load",
+    role: "order",
+    target: "world",
+    title: "Inference load",
+    what: "Sets how many requests the load generators send in all. One that restarts returns to the initial rate.",
+    fields: [numberField("requests", "Requests per second", [0, 400, REQUESTS_PER_SECOND_MAX], { whole: true })],
+    phrases: [{ words: "generate {requests} inference requests per second" }],
+    apply({ nodes }, { requests }, inputSeq) {
+      for (const node of nodes.filter(runs(CLIENT))) sendFromOutside(node, CLIENT, ["set_load", requests], inputSeq);
+    },
+    narration: { en: ({ requests }, who) => `${who} set the load to ${requests} inference requests per second` },
+  }),
+];

@@ -1,0 +1,119 @@
+/** The invariants of model serving. */
+
+import type { Node } from "../../engine/kernel/index.ts";
+import type { Checker, WorldView } from "../../engine/world/checkers/checker.ts";
+import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
+import { turnsOf } from "../../engine/world/checkers/turns.ts";
+import { watch } from "../../engine/world/checkers/watch.ts";
+import { getDataset } from "../../platform/mabeam/agents/index.ts";
+import { applyLayers, layersOf } from "../../platform/mabeam/learning/index.ts";
+import { readServerState, shapeFor, VALIDATION_SET } from "../platform/index.ts";
+import { errorRate, lateShare, TOLERANCE } from "./model/canary-analysis.ts";
+import type { Gateway } from "./model/gateway.ts";
+import { GATEWAY, MODEL_REGISTRY } from "./model/names.ts";
+import { type Registry, versionIn } from "./model/registry.ts";
+import { REGISTRY_ROW } from "./model/registry-server.ts";
+import { HANDLER_DEADLINE_US } from "./model/request-handler.ts";
+
+/** Undefined where there is nothing to compare, true where all is well, and otherwise what is wrong. */
+type Rule<S> = (now: S, before: S, node: Node) => string | true | undefined;
+
+/** Applies the rule whenever a turn of the server has changed what `read` gives. */
+function onChange<S>(server: string, read: (node: Node) => S | undefined, rule: Rule<S>): Checker["create"] {
+  return (world: WorldView) => {
+    const turns = turnsOf(server)(world);
+    const seen = new SmallMap<number, S | undefined>();
+    return watch({
+      memory: [turns, seen],
+      subscriptions: [turns.subscription],
+      blame: (node) => node.currentSeq,
+      look(node, compared) {
+        const [now, before] = [read(node), seen.get(node.index)];
+        if (now === before) return undefined;
+        seen.set(node.index, now);
+        const finding = now === undefined || before === undefined ? undefined : rule(now, before, node);
+        if (finding !== undefined) compared();
+        return finding === true ? undefined : finding;
+      },
+    });
+  };
+}
+
+function registryOn(node: Node): Registry | undefined {
+  return node.tables.get(MODEL_REGISTRY)?.rows.get(REGISTRY_ROW) as Registry | undefined;
+}
+
+function onGateway(rule: Rule<Gateway>): Checker["create"] {
+  return onChange(GATEWAY, (node) => readServerState<Gateway>(node, GATEWAY), rule);
+}
+
+const predictionMatches: Checker = {
+  id: "serving_prediction_matches_version",
+  title: "A response holds what the version that it names predicts for its own request.",
+  source: "Model serving",
+  create: onGateway(({ lastAnswer }, before, node) => {
+    const registry = registryOn(node);
+    if (lastAnswer === null || lastAnswer === before.lastAnswer || registry === undefined) return undefined;
+    const { version, outputs, batchSize } = lastAnswer.inference;
+    const model = versionIn(registry, version);
+    if (model === undefined) return undefined;
+    const layers = layersOf(shapeFor(getDataset(node, VALIDATION_SET)), model.weights);
+    const isRight = lastAnswer.rows.every((row, i) => applyLayers(layers, row).every((value, k) => value === outputs[i]?.[k]));
+    return isRight || `${node.name} returned a prediction, from a batch of ${batchSize}, that version ${version} does not make for that input`;
+  }),
+};
+
+const routesToLiveVersion: Checker = {
+  id: "serving_routes_to_live_version",
+  title: "A gateway routes only to the stable or the canary version of its node's registry.",
+  source: "Canary release",
+  create: onGateway(({ inFlight, received }, before, node) => {
+    const route = inFlight.at(-1)?.route;
+    if (route === undefined || received !== before.received + 1 || inFlight.length <= before.inFlight.length) return undefined;
+    const isLive = registryOn(node)?.[route.track]?.version === route.version;
+    return isLive || `${node.name} routed a request to version ${route.version}, which is no longer the ${route.track} version`;
+  }),
+};
+
+const answersEveryRequest: Checker = {
+  id: "serving_answers_every_request",
+  title: `Liveness: a gateway answers each request once, and keeps none beyond its deadline of ${HANDLER_DEADLINE_US / 1_000_000} s.`,
+  source: "Model serving",
+  create: onGateway(({ received, succeeded, failed, inFlight, windowStartUs }, _before, node) => {
+    if (received !== succeeded + failed + inFlight.length)
+      return `${node.name} received ${received} requests, answered ${succeeded + failed}, and has ${inFlight.length} in flight`;
+    const isOverdue = windowStartUs - (inFlight[0]?.sinceUs ?? windowStartUs) > HANDLER_DEADLINE_US;
+    return !isOverdue || `${node.name} has left a request unanswered beyond its deadline`;
+  }),
+};
+
+const versionsAreImmutable: Checker = {
+  id: "serving_versions_immutable",
+  title: "A version's weights never change, and a version that was rolled back never serves again.",
+  source: "Model registry",
+  create: onChange(MODEL_REGISTRY, registryOn, (now, before) => {
+    for (const { version, weights } of [now.stable, now.canary].filter((model) => model !== null)) {
+      const earlier = versionIn(before, version)?.weights ?? weights;
+      if (earlier !== weights && earlier.some((weight, i) => weight !== weights[i])) return `the weights of version ${version} changed`;
+      const wasRolledBack = before.history.some((one) => one.version === version && one.status === "rolled_back");
+      // A restarted server may begin with an older copy.
+      if (wasRolledBack && now.rollbacks >= before.rollbacks) return `version ${version} serves again after its rollback`;
+    }
+    return true;
+  }),
+};
+
+const promotionIsMeasured: Checker = {
+  id: "serving_promotion_measured",
+  title: `An automatic promotion rests on an error and a share of late responses within ${100 * TOLERANCE} points of the stable version's.`,
+  source: "Canary release",
+  create: onChange(MODEL_REGISTRY, registryOn, (now, before) => {
+    const record = now.history.find(({ status }) => status === "stable");
+    if (now.promotions <= before.promotions || record?.measured == null) return undefined;
+    const { stable, canary } = record.measured;
+    const isWithin = [errorRate, lateShare].every((of) => (of(canary) ?? 1) - (of(stable) ?? 0) <= TOLERANCE);
+    return isWithin || `version ${record.version} was promoted although it measured worse: ${record.reason}`;
+  }),
+};
+
+export const SERVING_CHECKERS: readonly Checker[] = [predictionMatches, routesToLiveVersion, answersEveryRequest, versionsAreImmutable, promotionIsMeasured];

@@ -1,0 +1,32 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "serving",
+  title: "Model serving",
+  scenarios: [
+    {
+      id: "serving",
+      title: "Model serving with canary releases",
+      group: "Training to serving",
+      summary:
+        "Agents publish models, and replicas serve them. Ask for a prediction, or deploy a bad version and watch it roll back.",
+      keywords: ["inference", "KServe", "model registry", "ONNX", "MLflow"],
+      position: 22,
+      defaultSpeed: 1,
+      opensWith: "serving",
+      pages: ["overview", "agents", "data"],
+    },
+  ],
+  pages: [
+    {
+      id: "serving",
+      title: "Serving",
+      hint: "Predictions, model versions, the canary and the replicas",
+      icon: "M3 10h5l5-5h4M8 10l5 5h4",
+      group: "Overview",
+      position: 5,
+    },
+  ],
+} as const satisfies FeatureManifest;

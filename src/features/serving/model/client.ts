@@ -1,0 +1,79 @@
+/** The callers of a node's gateway: a load generator that sends validation rows, and the user, whose requests are kept for the page. */
+
+import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { ln } from "../../../engine/numeric/index.ts";
+import { WINDOW_US } from "./gateway.ts";
+import { CLIENT, GATEWAY } from "./names.ts";
+import { errorResponse, type Response, requestBody } from "./protocol.ts";
+import { localRegistry } from "./registry-server.ts";
+import { type Attempt, HANDLER_DEADLINE_US } from "./request-handler.ts";
+
+/** By then a running gateway has answered. */
+const TIMEOUT_US = HANDLER_DEADLINE_US + 2 * WINDOW_US;
+const EXCHANGES_KEPT = 10;
+
+export type Exchange = {
+  /** Orders the requests of all nodes. */
+  readonly number: number;
+  /** JSON, unless the user's text is not. */
+  readonly request: string;
+  readonly sentUs: number;
+  readonly answer: { readonly response: Response; readonly attempts: readonly Attempt[]; readonly atUs: number } | null;
+};
+
+export type Client = {
+  /** Of the whole cluster. */
+  readonly requestsPerSecond: number;
+  readonly timer: Ref | null;
+  readonly exchanges: readonly Exchange[];
+};
+
+export interface ClientConfig {
+  readonly requestsPerSecond: number;
+  readonly nodes: number;
+  readonly validationRows: number;
+}
+
+export function createClient({ requestsPerSecond, nodes, validationRows }: ClientConfig): Module {
+  /** Poisson arrivals. */
+  const scheduleNext = (ctx: Context, state: Client): Client => {
+    if (state.requestsPerSecond === 0) return { ...state, timer: null };
+    const gapS = (-ln((ctx.draw(CLIENT) + 1) / 2 ** 32) * nodes) / state.requestsPerSecond;
+    return { ...state, timer: ctx.startTimer(1 + Math.round(gapS * 1_000_000), ctx.self, "arrival") };
+  };
+  const handle = (ctx: Context, message: Term, state: Client): Client => {
+    if (isTagged(message, "timeout") && message[1] === state.timer) {
+      // Like a load balancer with a readiness probe, it sends nothing to a node that has no model.
+      if (localRegistry(ctx)?.stable != null)
+        ctx.send({ name: GATEWAY, node: ctx.node }, ["sample", ctx.drawBetween(CLIENT, 0, validationRows - 1)]);
+      return scheduleNext(ctx, state);
+    }
+    if (isTagged(message, "set_load")) return scheduleNext(ctx, { ...state, requestsPerSecond: Number(message[1]) });
+    if (isTagged(message, "infer")) return send(ctx, state, Number(message[1]), String(message[2]));
+    return isTagged(message, "response") ? receive(ctx, state, message) : state;
+  };
+  return defineServer<Client>(CLIENT, {
+    init: (ctx) => started(scheduleNext(ctx, { requestsPerSecond, timer: null, exchanges: [] })),
+    handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state)),
+  });
+}
+
+function send(ctx: Context, state: Client, number: number, text: string): Client {
+  const request = requestBody(text, `request-${number}`);
+  ctx.send({ name: GATEWAY, node: ctx.node }, ["infer", ctx.self, number, request]);
+  const timeout = errorResponse(504, `the gateway on ${ctx.nodeName} did not answer; send the request again`);
+  ctx.sendAfter(TIMEOUT_US, ctx.self, ["response", number, timeout, []]);
+  const exchange: Exchange = { number, request, sentUs: ctx.now(), answer: null };
+  return { ...state, exchanges: [...state.exchanges, exchange].slice(-EXCHANGES_KEPT) };
+}
+
+function receive(ctx: Context, state: Client, message: readonly Term[]): Client {
+  const [, number, response, attempts] = message as readonly [string, number, Response, readonly Attempt[]];
+  const open = state.exchanges.find((one) => one.number === number && one.answer === null);
+  if (open === undefined) return state;
+  const atUs = ctx.now();
+  ctx.emit("serving.answered", { status: response.status, latencyUs: atUs - open.sentUs, result: response.result });
+  const answered = { ...open, answer: { response, attempts, atUs } };
+  return { ...state, exchanges: state.exchanges.map((one) => (one === open ? answered : one)) };
+}

@@ -1,0 +1,40 @@
+/** The domain events of model serving. */
+
+export const SERVING_EVENTS = {
+  "serving.first_version": {
+    description: "The first version went live, without a canary.",
+    importance: 2,
+    measurements: ["version"],
+    metadata: ["source"],
+  },
+  "serving.canary_started": {
+    description: "A new version gets a share of the requests.",
+    importance: 2,
+    measurements: ["version", "percent"],
+    metadata: ["source"],
+  },
+  "serving.promoted": {
+    description: "The canary became the stable version.",
+    importance: 2,
+    measurements: ["version"],
+    metadata: ["reason"],
+  },
+  "serving.rolled_back": {
+    description: "A version was taken out of service.",
+    importance: 3,
+    measurements: ["version"],
+    metadata: ["reason"],
+  },
+  "serving.refused": {
+    description: "The model registry refused a user's command.",
+    importance: 2,
+    measurements: [],
+    metadata: ["reason"],
+  },
+  "serving.answered": {
+    description: "A user's inference request got its response.",
+    importance: 2,
+    measurements: ["status", "latencyUs"],
+    metadata: ["result"],
+  },
+} as const;

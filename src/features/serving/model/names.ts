@@ -1,0 +1,22 @@
+/** Names that the actions and the catalog need without loading the model. */
+
+/** Each is a module and its registered process. The registry's is also its table and its state machine. */
+export const MODEL_REGISTRY = "model_registry";
+export const GATEWAY = "inference_gateway";
+export const CLIENT = "inference_client";
+export const REPLICAS = { stable: "stable_replica", canary: "canary_replica" } as const;
+
+export type Track = keyof typeof REPLICAS;
+export const TRACKS: readonly Track[] = ["stable", "canary"];
+
+/** What is wrong with a version that a user deploys. */
+export const FLAWS = ["bad", "slow", "corrupt"] as const;
+export type Flaw = (typeof FLAWS)[number];
+
+/** The stable version needs traffic too, as the baseline. */
+export const CANARY_PERCENT = { min: 1, max: 50 } as const;
+export const REQUESTS_PER_SECOND_MAX = 2_000;
+
+/** The seeded bugs. */
+export const MIXES_UP_BATCH = "serving_mixes_up_batch";
+export const CACHES_ROUTE = "serving_caches_route";

@@ -1,0 +1,184 @@
+/**
+ * The model registry, a state machine on the platform's Raft log. The gateways' measurements are log entries too, so every node
+ * reaches the same verdict on a canary, and a change of leader loses none.
+ */
+
+import { isTagged, type Term } from "../../../engine/kernel/index.ts";
+import type { Applied, StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import { areWeightsOf, type ModelShape, weightCount } from "../../../platform/mabeam/learning/index.ts";
+import { addTally, judgeCanary, NO_TALLIES, type Tallies } from "./canary-analysis.ts";
+import type { SERVING_EVENTS } from "./events.ts";
+import { MODEL_REGISTRY } from "./names.ts";
+
+export type Candidate = {
+  /** An agent's name, or a description of a user's version. */
+  readonly source: string;
+  readonly weights: Float32Array;
+  /** On the validation rows; null for a user's version, which skips validation. */
+  readonly score: number | null;
+  /** Added to the time of each batch. */
+  readonly delayUs: number;
+};
+
+export type ModelVersion = Candidate & { readonly version: number };
+
+export type VersionRecord = Pick<ModelVersion, "version" | "source" | "score"> & {
+  readonly status: "stable" | "canary" | "archived" | "rolled_back";
+  readonly reason: string | null;
+  /** What an automatic verdict rested on. */
+  readonly measured: Tallies | null;
+};
+
+export type Registry = {
+  /** The newest last. */
+  readonly history: readonly VersionRecord[];
+  /** Only these three keep their weights. `previous` is what a rollback of the stable version returns to. */
+  readonly stable: ModelVersion | null;
+  readonly canary: ModelVersion | null;
+  readonly previous: ModelVersion | null;
+  readonly canaryPercent: number;
+  /** Since the canary started. */
+  readonly tallies: Tallies;
+  readonly promotions: number;
+  readonly rollbacks: number;
+};
+
+export type Command =
+  | readonly ["publish" | "deploy", Candidate]
+  | readonly ["report", canary: number, Tallies]
+  | readonly ["promote" | "roll_back"]
+  | readonly ["split", percent: number];
+
+export type RegistryEvent = readonly [name: keyof typeof SERVING_EVENTS, data: Term];
+
+export interface RegistryConfig {
+  readonly shape: ModelShape;
+  readonly canaryPercent: number;
+  readonly canaryRequests: number;
+}
+
+const HISTORY_MAX = 50;
+/** Less than this is not worth a release. */
+const SCORE_GAIN_MIN = 0.005;
+const BY_USER = "requested by the user";
+
+/** The registry after a command, or why the command was refused. */
+type Step = { readonly registry: Registry; readonly events: readonly RegistryEvent[] } | string;
+
+/** Answers `["ok"]` or `["refused", sentence]`. A change has the notice `[MODEL_REGISTRY, registry, events]`. */
+export function createRegistryMachine(config: RegistryConfig): StateMachine<Term> {
+  const initial: Registry = {
+    history: [],
+    stable: null,
+    canary: null,
+    previous: null,
+    canaryPercent: config.canaryPercent,
+    tallies: NO_TALLIES,
+    promotions: 0,
+    rollbacks: 0,
+  };
+  return {
+    name: MODEL_REGISTRY,
+    initial,
+    apply(state, { command }): Applied<Term> {
+      const own = isTagged(command, MODEL_REGISTRY) ? command[1] : undefined;
+      const step = Array.isArray(own) ? perform(state as Registry, own as Term as Command, config) : "malformed command";
+      if (typeof step === "string") return { state, answer: ["refused", step], notices: [] };
+      return { state: step.registry, answer: ["ok"], notices: [[MODEL_REGISTRY, step.registry, step.events]] };
+    },
+  };
+}
+
+/** Whether an agent's model with this score would be accepted now. */
+export function wantsScore({ stable, canary }: Registry, score: number): boolean {
+  return canary === null && (stable?.score == null || score >= stable.score + SCORE_GAIN_MIN);
+}
+
+export function versionIn({ stable, canary, previous }: Registry, version: number): ModelVersion | undefined {
+  return [stable, canary, previous].find((one) => one?.version === version) ?? undefined;
+}
+
+function perform(registry: Registry, command: Command, config: RegistryConfig): Step {
+  switch (command[0]) {
+    case "publish":
+      if (!wantsScore(registry, command[1].score ?? 0)) return "a canary is running, or the score is no better";
+      return register(registry, command[1], config.shape);
+    case "deploy":
+      return register(registry, command[1], config.shape);
+    case "report":
+      return addReport(registry, command[1], command[2], config.canaryRequests);
+    case "promote":
+      return promote(registry, BY_USER, null);
+    case "roll_back":
+      return registry.canary === null ? restorePrevious(registry) : dropCanary(registry, BY_USER, null);
+    case "split":
+      return { registry: { ...registry, canaryPercent: command[1] }, events: [] };
+    default:
+      return "unknown command";
+  }
+}
+
+function register(before: Registry, candidate: Candidate, shape: ModelShape): Step {
+  const { source, score, weights } = candidate;
+  if (weights.length !== weightCount(shape))
+    return `the model has ${weights.length} weights, but this network needs ${weightCount(shape)}`;
+  if (!areWeightsOf(shape, weights)) return "the model has weights that are too large or not numbers";
+  const version = (before.history.at(-1)?.version ?? 0) + 1;
+  const status = before.stable === null ? "stable" : "canary";
+  const record: VersionRecord = { version, source, score, status, reason: null, measured: null };
+  const marked = withStatus(before, before.canary, { status: "archived", reason: `replaced by version ${version}` });
+  const history = [...marked, record].filter(
+    (one) => one.version > version - HISTORY_MAX || versionIn(before, one.version) !== undefined,
+  );
+  const event: RegistryEvent =
+    status === "stable"
+      ? ["serving.first_version", { version, source }]
+      : ["serving.canary_started", { version, source, percent: before.canaryPercent }];
+  return { registry: { ...before, history, [status]: { ...candidate, version }, tallies: NO_TALLIES }, events: [event] };
+}
+
+function addReport(before: Registry, version: number, report: Tallies, requestsNeeded: number): Step {
+  if (before.canary?.version !== version) return "that canary has ended";
+  const tallies = {
+    stable: addTally(before.tallies.stable, report.stable),
+    canary: addTally(before.tallies.canary, report.canary),
+  };
+  const registry = { ...before, tallies };
+  const verdict = judgeCanary(tallies, requestsNeeded);
+  if (verdict === undefined) return { registry, events: [] };
+  return (verdict.isPromoted ? promote : dropCanary)(registry, verdict.reason, tallies);
+}
+
+function promote(before: Registry, reason: string, measured: Tallies | null): Step {
+  const { stable, canary, promotions } = before;
+  if (canary === null) return "there is no canary to promote";
+  const archived = { ...before, history: withStatus(before, stable, { status: "archived" }) };
+  const history = withStatus(archived, canary, { status: "stable", reason, measured });
+  return {
+    registry: { ...before, history, stable: canary, canary: null, previous: stable, promotions: promotions + 1 },
+    events: [["serving.promoted", { version: canary.version, reason }]],
+  };
+}
+
+function dropCanary(before: Registry, reason: string, measured: Tallies | null): Step {
+  const history = withStatus(before, before.canary, { status: "rolled_back", reason, measured });
+  return {
+    registry: { ...before, history, canary: null, rollbacks: before.rollbacks + 1 },
+    events: [["serving.rolled_back", { version: before.canary?.version, reason }]],
+  };
+}
+
+function restorePrevious(before: Registry): Step {
+  const { stable, previous, rollbacks } = before;
+  if (previous === null) return "there is no canary, and no previous version to return to";
+  const restored = { ...before, history: withStatus(before, previous, { status: "stable" }) };
+  const history = withStatus(restored, stable, { status: "rolled_back", reason: BY_USER, measured: null });
+  return {
+    registry: { ...before, history, stable: previous, previous: null, rollbacks: rollbacks + 1 },
+    events: [["serving.rolled_back", { version: stable?.version, reason: BY_USER }]],
+  };
+}
+
+function withStatus({ history }: Registry, model: ModelVersion | null, change: Partial<VersionRecord>): Registry["history"] {
+  return history.map((record) => (record.version === model?.version ? { ...record, ...change } : record));
+}

@@ -1,0 +1,71 @@
+/** One process for each request. It calls a replica through the guard, and falls back to the stable version on other nodes. */
+
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { type Blocking, type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import { tryCall } from "../../../engine/otp/index.ts";
+import { type GuardConfig, throughGuard } from "../../../platform/foundation/guard/index.ts";
+import { REPLICAS, type Track } from "./names.ts";
+import { localRegistry } from "./registry-server.ts";
+import type { Inference, Rows } from "./replica.ts";
+
+export const REQUEST_HANDLER = "inference_request";
+export const REPLICA_POOL = "replica_pool";
+
+const CALL_TIMEOUT_US = 500_000;
+const ATTEMPTS_MAX = 3;
+
+const GUARD: Omit<GuardConfig, "name"> = {
+  limit: { calls: 100, windowUs: 1_000_000 },
+  breaker: { failuresMax: 5, windowUs: 5_000_000, openUs: 2_000_000, trials: 1 },
+  pool: REPLICA_POOL,
+  poolTimeoutUs: 100_000,
+};
+
+/** A handler that takes longer is stuck. */
+export const HANDLER_DEADLINE_US = ATTEMPTS_MAX * (CALL_TIMEOUT_US + GUARD.poolTimeoutUs) + 200_000;
+
+export type Route = { readonly track: Track; readonly version: number };
+
+export type Attempt = Route & {
+  readonly node: number;
+  /** Null if the guard refused the call. */
+  readonly sentUs: number | null;
+  readonly endedUs: number;
+} & ({ readonly inference: Inference; readonly error: null } | { readonly inference: null; readonly error: string });
+
+/** Each canary has breakers of its own, so that it does not inherit the failures of the last. */
+export function guardName({ track, version }: Route, node: number): string {
+  return `n${node + 1}:${REPLICAS[track]}${track === "canary" ? `/v${version}` : ""}`;
+}
+
+function* attempt(ctx: Context, route: Route, node: number, rows: Rows): Blocking<Attempt> {
+  let sentUs: number | null = null;
+  function* call(): Blocking<Result<Inference, Term>> {
+    sentUs = ctx.now();
+    const answer = yield* tryCall(ctx, { name: REPLICAS[route.track], node }, ["predict", route.version, rows], CALL_TIMEOUT_US);
+    if (!answer.ok) return answer;
+    const [tag, value] = answer.value as readonly Term[];
+    return tag === "ok" ? ok(value as Inference) : err(value);
+  }
+  const result = yield* throughGuard(ctx, { ...GUARD, name: guardName(route, node) }, call);
+  const facts = { ...route, node, sentUs, endedUs: ctx.now() };
+  if (result.ok) return { ...facts, inference: result.value, error: null };
+  const { error } = result;
+  return { ...facts, inference: null, error: typeof error === "string" ? error : isTagged(error, "nodedown") ? "nodedown" : "crashed" };
+}
+
+/** Sends `["handled", self, attempts]` to the gateway. Inference has no side effects, so a retry is safe. */
+function* handle(ctx: Context, gateway: Pid, first: Route, rows: Rows): Blocking<void> {
+  const nodes = [ctx.node, ...ctx.connectedNodes()];
+  const start = ctx.drawBetween(REQUEST_HANDLER, 0, nodes.length - 1);
+  const attempts: Attempt[] = [];
+  let route = first;
+  while (attempts.length < ATTEMPTS_MAX && attempts.at(-1)?.error !== null) {
+    attempts.push(yield* attempt(ctx, route, nodes[(start + attempts.length) % nodes.length] as number, rows));
+    const stable = localRegistry(ctx)?.stable;
+    if (stable != null) route = { track: "stable", version: stable.version };
+  }
+  ctx.send(gateway, ["handled", ctx.self, attempts]);
+}
+
+export const requestHandlerModule: Module = { name: REQUEST_HANDLER, functions: { handle: handle as never } };

@@ -1,0 +1,90 @@
+/** Reads the registry, the traffic and the user's requests, for the page and for `--summary`. Reading never changes a run. */
+
+import type { Node } from "../../engine/kernel/index.ts";
+import { quantiles } from "../../engine/numeric/index.ts";
+import { readServerState, readTeam } from "../platform/index.ts";
+import { errorRate } from "./model/canary-analysis.ts";
+import type { Client, Exchange } from "./model/client.ts";
+import { type Gateway, WINDOW_US } from "./model/gateway.ts";
+import { type Outcome, talliesOf } from "./model/measurement.ts";
+import { CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "./model/names.ts";
+import type { Registry } from "./model/registry.ts";
+import type { Replica } from "./model/replica.ts";
+
+/** As the most advanced Raft server has it; undefined while none is running. */
+export function readRegistry(nodes: readonly Node[]): Registry | undefined {
+  return (readTeam(nodes) as unknown as Record<string, Registry | undefined>)[MODEL_REGISTRY];
+}
+
+export function readAll<S>(nodes: readonly Node[], name: string): readonly S[] {
+  return nodes.flatMap((node) => readServerState<S>(node, name) ?? []);
+}
+
+/** The user's requests that running nodes remember, the newest last. */
+export function readExchanges(nodes: readonly Node[]): readonly (Exchange & { readonly node: number })[] {
+  return nodes
+    .flatMap((node) => readServerState<Client>(node, CLIENT)?.exchanges.map((one) => ({ ...one, node: node.index })) ?? [])
+    .sort((a, b) => a.number - b.number);
+}
+
+export interface TrackSample {
+  readonly version: number | null;
+  readonly error: number | null;
+  readonly p95Ms: number | null;
+}
+
+/** The last whole second of every gateway. */
+export type ServingSample = Readonly<Record<Track, TrackSample>> & {
+  readonly succeeded: number;
+  readonly failed: number;
+  readonly p95Ms: number | null;
+};
+
+function p95Ms(outcomes: readonly Outcome[]): number | null {
+  const latencies = outcomes.filter(({ isFailed }) => !isFailed).map(({ latencyUs }) => latencyUs / 1_000);
+  return latencies.length === 0 ? null : Math.round(quantiles(latencies, [0.95])[0] ?? 0);
+}
+
+export function takeServingSample(nodes: readonly Node[]): ServingSample {
+  const nowUs = Math.max(...nodes.map((node) => node.nowUs));
+  // A gateway that hangs still holds its last window, which must not pass for current traffic.
+  const outcomes = readAll<Gateway>(nodes, GATEWAY).flatMap(({ lastWindow, windowStartUs }) =>
+    nowUs - windowStartUs > 2 * WINDOW_US ? [] : lastWindow,
+  );
+  const [registry, tallies] = [readRegistry(nodes), talliesOf(outcomes)];
+  const of = (track: Track): TrackSample => ({
+    version: registry?.[track]?.version ?? null,
+    error: errorRate(tallies[track]),
+    p95Ms: p95Ms(outcomes.filter((one) => one.track === track)),
+  });
+  const failed = outcomes.filter(({ isFailed }) => isFailed).length;
+  return { stable: of("stable"), canary: of("canary"), succeeded: outcomes.length - failed, failed, p95Ms: p95Ms(outcomes) };
+}
+
+function sum<T>(items: readonly T[], pick: (item: T) => number): number {
+  return items.reduce((total, item) => total + pick(item), 0);
+}
+
+/** The counts are those of the running gateways and replicas since they started. */
+export function summarizeServing(nodes: readonly Node[]): object {
+  const registry = readRegistry(nodes);
+  const gateways = readAll<Gateway>(nodes, GATEWAY);
+  const replicas = TRACKS.flatMap((track) => readAll<Replica>(nodes, REPLICAS[track]));
+  const batches = sum(replicas, (one) => one.batches);
+  const sample = takeServingSample(nodes);
+  return {
+    stable: sample.stable.version,
+    canary: sample.canary.version,
+    promotions: registry?.promotions ?? 0,
+    rollbacks: registry?.rollbacks ?? 0,
+    succeeded: sum(gateways, (one) => one.succeeded),
+    failed: sum(gateways, (one) => one.failed),
+    meanBatchSize: batches === 0 ? null : sum(replicas, (one) => one.served) / batches,
+    lastSecond: { succeeded: sample.succeeded, failed: sample.failed, p95Ms: sample.p95Ms },
+    versions: registry?.history.map(({ measured: _measured, ...record }) => record) ?? [],
+    responses: readExchanges(nodes).map(({ answer }) => ({
+      status: answer?.response.status ?? null,
+      body: answer && JSON.parse(answer.response.body),
+    })),
+  };
+}

@@ -1,0 +1,13 @@
+/** English sentences for the events of this feature. */
+
+import type { MessagesFor } from "../../../engine/world/messages.ts";
+import type { SERVING_EVENTS } from "../model/events.ts";
+
+export const en = {
+  "serving.first_version": "Model version {version} from {source} is live.",
+  "serving.canary_started": "Model version {version} from {source} is the canary, with {percent}% of the requests.",
+  "serving.promoted": "Model version {version} was promoted: {reason}.",
+  "serving.rolled_back": { operator: "Model version {version} was rolled back: {reason}.", importance: 3 },
+  "serving.refused": "The model registry refused the request: {reason}.",
+  "serving.answered": "Your inference request got status {status} after {latencyUs}: {result}.",
+} satisfies MessagesFor<typeof SERVING_EVENTS>;

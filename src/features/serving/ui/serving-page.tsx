@@ -1,0 +1,92 @@
+/** The Serving page: try the model, release versions, and watch traffic, registry and replicas. */
+import type { ReactNode } from "react";
+import type { LensProps } from "../../../web/lens.ts";
+import { Form } from "../../../web/parts/form.tsx";
+import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
+import { Card, Grid, Page } from "../../../web/parts/page.tsx";
+import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { CANARY_PERCENT, REQUESTS_PER_SECOND_MAX } from "../model/names.ts";
+import type { ReplicaRow, ServingAssigns, VersionRow } from "../view/serving-view.ts";
+import { CanaryCard, percent } from "./canary-card.tsx";
+import { BodiesCard, PredictCard, SequenceCard } from "./request-cards.tsx";
+import "./serving.css";
+
+const TREND_SAMPLES = 60;
+
+const VERSION_COLUMNS: readonly Column<VersionRow>[] = [
+  { title: "Version", value: (row) => row.version, numeric: true, widthPx: 80 },
+  { title: "Source", value: (row) => row.source, widthPx: 130 },
+  { title: "Validation score", value: (row) => row.score, render: (row) => row.score?.toFixed(3) ?? "skipped", numeric: true, widthPx: 140 },
+  { title: "Status", value: (row) => row.status.replace("_", " "), widthPx: 110 },
+  { title: "Verdict (canary against stable)", value: (row) => row.reason },
+];
+
+const REPLICA_COLUMNS: readonly Column<ReplicaRow>[] = [
+  { title: "Replica", value: (row) => `${row.name}${row.pid === null ? " (down)" : ""}` },
+  { title: "Queued", value: (row) => row.queued, numeric: true, widthPx: 76 },
+  { title: "Served", value: (row) => row.served, numeric: true, widthPx: 76 },
+  { title: "Mean batch", value: (row) => row.meanBatchSize, numeric: true, widthPx: 100 },
+  { title: "Open breakers", value: (row) => row.openBreakers, numeric: true, widthPx: 120 },
+];
+
+const TRAFFIC_FIELDS: readonly Field[] = [
+  { name: "requestsPerSecond", label: "Requests per second", type: "integer", min: 0, max: REQUESTS_PER_SECOND_MAX, hint: "More load makes larger batches" },
+  { name: "canaryPercent", label: "Canary's share (%)", type: "integer", ...CANARY_PERCENT },
+];
+
+function statsOf({ versions, lastSecond, history, settings, rules, rollbacks, inputs }: ServingAssigns): readonly Stat[] {
+  const [stable, canary] = ["stable", "canary"].map((wanted) => versions.find(({ status }) => status === wanted));
+  const { succeeded = 0, failed = 0, p95Ms = null } = lastSecond ?? {};
+  const isSilent = succeeded === 0 && settings.requestsPerSecond >= 10 && history.succeeded.some((count) => count > 0);
+  const isSlow = p95Ms !== null && p95Ms > rules.latencyObjectiveMs;
+  const score = stable?.score ?? null;
+  const scoreText = inputs.classes.length === 0 ? `R² ${score?.toFixed(2)}` : `accuracy ${percent(score)}`;
+  return [
+    { label: "Stable version", value: stable ? `v${stable.version}` : "none", detail: score === null ? "not validated" : `validation ${scoreText}` },
+    { label: "Canary", value: canary ? `v${canary.version}` : "none", detail: `${settings.canaryPercent}% of requests; ${rollbacks} rolled back` },
+    {
+      label: "Predictions",
+      value: `${succeeded}/s`,
+      detail: isSilent ? "nothing is being served" : `${failed} failed`,
+      trend: history.succeeded.slice(-TREND_SAMPLES),
+      tone: isSilent || failed > 0 ? "bad" : undefined,
+    },
+    { label: "Latency p95", value: p95Ms === null ? "–" : `${p95Ms} ms`, detail: `${isSlow ? "over the " : ""}objective ${rules.latencyObjectiveMs} ms`, tone: isSlow ? "warning" : undefined },
+  ];
+}
+
+export function Lens({ assigns, act, playing, selection, select }: LensProps<"serving">): ReactNode {
+  const { history, versions, replicas, settings, inputs, exchange } = assigns;
+  const { timeS, markers } = history;
+  const setTraffic = (_all: unknown, { requestsPerSecond, canaryPercent }: Readonly<Record<string, FieldValue>>): void => {
+    if (requestsPerSecond !== undefined) act({ kind: "set_inference_load", target: "network", requests: Number(requestsPerSecond) });
+    if (canaryPercent !== undefined) act({ kind: "set_canary_split", target: "network", percent: Number(canaryPercent) });
+  };
+  const errorHint = inputs.classes.length === 0 ? "Absolute error, in % of the target's standard deviation" : "Share of wrong predictions";
+  return (
+    <Page label="Serving">
+      <StatCards label="Summary" stats={statsOf(assigns)} />
+      <Grid columnMinPx={480}>
+        <PredictCard {...{ assigns, act, playing }} />
+        <CanaryCard {...{ assigns, act }} />
+        <SequenceCard exchange={exchange} />
+        <TimeSeries title="Prediction error" hint={errorHint} unit="%" lines={history.error} {...{ timeS, markers }} />
+        <BodiesCard {...{ assigns, act }} />
+        <TimeSeries title="Latency p95" unit="ms" lines={history.latency} {...{ timeS, markers }} />
+      </Grid>
+      <Card title="Model registry" hint="Replicated through Raft. The Share menu exports the stable version as ONNX or MLflow.">
+        <Table label="Model versions" columns={VERSION_COLUMNS} rows={versions} rowId={(row) => `${row.version}`} visibleRowsMax={6} empty="No agent has published a model yet." />
+      </Card>
+      <Grid columnMinPx={480}>
+        <Card title="Replicas" hint="Select one to inspect or kill it">
+          <Table label="Replicas" columns={REPLICA_COLUMNS} rows={replicas} rowId={(row) => row.pid ?? row.name} selected={selection} onSelect={(row) => select(row.pid)} empty="No node is running." />
+        </Card>
+        <Card title="Traffic" hint="Load generators send validation rows, whose true values are known">
+          <Form label="Traffic" fields={TRAFFIC_FIELDS} values={settings} submitLabel="Apply" onSubmit={setTraffic} />
+        </Card>
+      </Grid>
+    </Page>
+  );
+}

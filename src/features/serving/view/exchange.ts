@@ -1,0 +1,95 @@
+/** A user's request as the page shows it: both bodies, the prediction, and the messages between the processes. */
+
+import { softmax } from "../../../platform/mabeam/learning/index.ts";
+import type { Exchange } from "../model/client.ts";
+import { CLIENT, GATEWAY } from "../model/names.ts";
+import type { Attempt } from "../model/request-handler.ts";
+
+const CLASSES_SHOWN = 3;
+
+interface Arrow {
+  readonly from: string;
+  readonly to: string;
+  readonly kind: string;
+  readonly sentUs: number;
+  readonly receivedUs: number | null;
+  readonly detail?: string;
+}
+
+export interface ExchangeAssigns {
+  readonly request: string;
+  /** Null while the request is under way. */
+  readonly answer: {
+    readonly status: number;
+    readonly body: string;
+    readonly result: string;
+    readonly warning: string | null;
+    readonly latencyUs: number;
+    /** Null for an error. */
+    readonly servedBy: string | null;
+    readonly likeliest: readonly { readonly label: string; readonly probability: number }[];
+  } | null;
+  readonly lanes: readonly { readonly id: string; readonly label: string; readonly note: string; readonly tone?: "bad" }[];
+  readonly messages: readonly Arrow[];
+  readonly phases: readonly { readonly label: string; readonly startUs: number }[];
+}
+
+function laneOf({ node, track }: Attempt): string {
+  return `n${node + 1} ${track}`;
+}
+
+function arrowsOf(attempt: Attempt): Arrow[] {
+  const { sentUs, endedUs, inference } = attempt;
+  if (sentUs === null) return [];
+  const replica = laneOf(attempt);
+  if (inference === null)
+    return [{ from: GATEWAY, to: replica, kind: "failed call", sentUs, receivedUs: null, detail: attempt.error }];
+  return [
+    { from: GATEWAY, to: replica, kind: "call", sentUs, receivedUs: inference.receivedUs },
+    { from: replica, to: GATEWAY, kind: "reply", sentUs: inference.repliedUs, receivedUs: endedUs },
+  ];
+}
+
+function phasesOf({ inference, error, endedUs, node }: Attempt): ExchangeAssigns["phases"] {
+  if (inference === null) return [{ label: `n${node + 1} failed: ${error}`, startUs: endedUs }];
+  return [
+    { label: "Waits for a batch", startUs: inference.receivedUs },
+    { label: `Batch of ${inference.batchSize} runs`, startUs: inference.startedUs },
+    { label: "Reply", startUs: inference.repliedUs },
+  ];
+}
+
+function answerOf({ answer, sentUs }: Exchange, classes: readonly string[]): ExchangeAssigns["answer"] {
+  if (answer === null) return null;
+  const last = answer.attempts.at(-1);
+  const logits = last?.inference?.outputs[0];
+  const probabilities = logits === undefined || classes.length === 0 ? [] : softmax(logits);
+  return {
+    ...answer.response,
+    warning: JSON.parse(answer.response.body).parameters?.warning ?? null,
+    latencyUs: answer.atUs - sentUs,
+    servedBy: last?.inference ? `version ${last.version} (${last.track}) on n${last.node + 1}` : null,
+    likeliest: probabilities
+      .map((probability, index) => ({ label: classes[index] ?? "", probability }))
+      .sort((a, b) => b.probability - a.probability)
+      .slice(0, CLASSES_SHOWN),
+  };
+}
+
+export function showExchange(exchange: Exchange & { readonly node: number }, classes: readonly string[]): ExchangeAssigns {
+  const { request, sentUs, answer, node } = exchange;
+  const attempts = answer?.attempts ?? [];
+  const replicas = attempts.map((attempt) => {
+    const id = laneOf(attempt);
+    return [id, { id, label: id, note: attempt.error ?? `v${attempt.version}`, ...(attempt.error && { tone: "bad" as const }) }] as const;
+  });
+  // The client and its gateway share a node, so their messages take no time.
+  const response = answer && { from: GATEWAY, to: CLIENT, kind: "response", sentUs: answer.atUs, receivedUs: answer.atUs };
+  return {
+    request,
+    answer: answerOf(exchange, classes),
+    lanes: [{ id: CLIENT, label: "You", note: "" }, { id: GATEWAY, label: "Gateway", note: `n${node + 1}` }, ...new Map(replicas).values()],
+    messages: [{ from: CLIENT, to: GATEWAY, kind: "request", sentUs, receivedUs: sentUs }, ...attempts.flatMap(arrowsOf), ...(response ? [response] : [])],
+    phases: attempts.flatMap(phasesOf),
+  };
+}

@@ -1,0 +1,45 @@
+/** What the served model takes and gives, with some validation rows as examples. It does not change during a run. */
+
+import { PIXEL_MAX, type RawValue } from "../../../platform/mabeam/learning/index.ts";
+import type { LearningTask } from "../../platform/index.ts";
+
+const EXAMPLES = 20;
+
+export interface InputField {
+  readonly name: string;
+  readonly isNumber: boolean;
+  /** Null where any text may be typed. */
+  readonly choices: readonly string[] | null;
+}
+
+export interface ModelInputs {
+  readonly modelName: string;
+  /** Null for the digits. */
+  readonly table: { readonly target: string; readonly fields: readonly InputField[] } | null;
+  /** None for a regression. */
+  readonly classes: readonly string[];
+  /** Pixels, or a value for each field. */
+  readonly examples: readonly { readonly values: readonly RawValue[]; readonly actual: string }[];
+}
+
+export function describeInputs({ name, heldOut, preprocessing }: LearningTask): ModelInputs {
+  const { target, rows, features, featureCount, classCount, labels, targets } = heldOut;
+  const digits = Array.from({ length: classCount }, (_, digit) => String(digit));
+  const classes = target === undefined ? digits : target.kind === "classification" ? target.classes : [];
+  const fields = preprocessing?.columns.map((column) => ({
+    name: column.name,
+    isNumber: column.kind === "number" || column.spellings === undefined,
+    choices: column.kind === "number" || column.hasOther ? null : column.categories.flatMap((one) => (one === null ? [] : String(one))),
+  }));
+  const count = Math.min(EXAMPLES, rows);
+  const examples = Array.from({ length: count }, (_, index) => {
+    const row = Math.floor((index * rows) / count);
+    const pixels = features.subarray(row * featureCount, (row + 1) * featureCount);
+    const value = target?.kind === "regression" ? target.mean + (targets?.[row] ?? 0) * target.deviation : 0;
+    return {
+      values: preprocessing?.validationRow(row) ?? Array.from(pixels, (pixel) => pixel * PIXEL_MAX),
+      actual: classes[labels[row] ?? 0] ?? String(Number(value.toPrecision(6))),
+    };
+  });
+  return { modelName: name, table: target && fields ? { target: target.name, fields } : null, classes, examples };
+}

@@ -1,0 +1,144 @@
+/** Reads the registry, the traffic, the replicas and the user's last request into what the page shows. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { LiveView } from "../../../host/live-view.ts";
+import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
+import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
+import { learningTaskOf, readServerState } from "../../platform/index.ts";
+import { errorRate, lateShare, TOLERANCE } from "../model/canary-analysis.ts";
+import type { Client } from "../model/client.ts";
+import { CLIENT, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "../model/names.ts";
+import type { Registry, VersionRecord } from "../model/registry.ts";
+import type { RegistryServer } from "../model/registry-server.ts";
+import type { Replica } from "../model/replica.ts";
+import { guardName } from "../model/request-handler.ts";
+import { readAll, readExchanges, readRegistry, type ServingSample } from "../readings.ts";
+import { type ExchangeAssigns, showExchange } from "./exchange.ts";
+import { describeInputs, type ModelInputs } from "./model-inputs.ts";
+
+type Lines = Readonly<Record<string, readonly (number | null)[]>>;
+
+export type VersionRow = Omit<VersionRecord, "measured">;
+
+export interface ReplicaRow {
+  /** As a target for actions; null while it is down. */
+  readonly pid: string | null;
+  readonly name: string;
+  readonly queued: number | null;
+  readonly served: number | null;
+  readonly meanBatchSize: number | null;
+  /** Gateways whose circuit breaker for it is not closed. */
+  readonly openBreakers: number;
+}
+
+export interface TrackRow {
+  readonly track: Track;
+  readonly requests: number;
+  readonly error: number | null;
+  readonly late: number | null;
+}
+
+export interface ServingAssigns {
+  readonly inputs: ModelInputs;
+  readonly exchange: ExchangeAssigns | null;
+  /** The newest first. */
+  readonly versions: readonly VersionRow[];
+  /** Of the newest canary, running or ended. */
+  readonly analysis: { readonly record: VersionRow; readonly tracks: readonly TrackRow[]; readonly scored: number } | null;
+  readonly rules: { readonly requests: number; readonly tolerance: number; readonly latencyObjectiveMs: number };
+  readonly settings: { readonly canaryPercent: number; readonly requestsPerSecond: number };
+  readonly rollbacks: number;
+  readonly canRollBack: boolean;
+  readonly refusal: string | null;
+  readonly replicas: readonly ReplicaRow[];
+  readonly lastSecond: ServingSample | null;
+  readonly history: {
+    readonly timeS: readonly number[];
+    readonly error: Lines;
+    readonly latency: Lines;
+    readonly succeeded: readonly number[];
+    readonly markers: readonly { readonly atS: number; readonly label: string }[];
+  };
+}
+
+declare module "../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    readonly serving: ServingAssigns;
+  }
+}
+
+export function createServingView(): LiveView<"serving"> {
+  let inputs: ModelInputs | undefined;
+  return {
+    name: "serving",
+    render(run) {
+      const { nodes, parameters, resources } = run.world;
+      inputs ??= describeInputs(learningTaskOf(parameters, resources));
+      const registry = readRegistry(nodes);
+      const exchange = readExchanges(nodes).at(-1);
+      const versions = registry?.history.map(({ measured: _measured, ...row }) => row).reverse() ?? [];
+      const given = (name: string): number => Number(parameters[name]);
+      return {
+        inputs,
+        exchange: exchange === undefined ? null : showExchange(exchange, inputs.classes),
+        versions,
+        analysis: registry === undefined ? null : analysisOf(registry, versions[0]),
+        rules: { requests: given("canaryRequests"), tolerance: TOLERANCE, latencyObjectiveMs: given("latencyObjectiveMs") },
+        settings: {
+          canaryPercent: registry?.canaryPercent ?? given("canaryPercent"),
+          requestsPerSecond: readAll<Client>(nodes, CLIENT)[0]?.requestsPerSecond ?? given("requestsPerSecond"),
+        },
+        rollbacks: registry?.rollbacks ?? 0,
+        canRollBack: (registry?.canary ?? registry?.previous) != null,
+        refusal: readAll<RegistryServer>(nodes, MODEL_REGISTRY)[0]?.refusal ?? null,
+        replicas: TRACKS.flatMap((track) => nodes.map((node) => replicaRow(nodes, node, track, registry))),
+        ...historyOf(run),
+      };
+    },
+  };
+}
+
+function analysisOf({ tallies }: Registry, record: VersionRow | undefined): ServingAssigns["analysis"] {
+  if (record === undefined || record.version === 1) return null;
+  const tracks = TRACKS.map((track) => {
+    const tally = tallies[track];
+    return { track, requests: tally.requests, error: errorRate(tally), late: lateShare(tally) };
+  });
+  return { record, tracks, scored: tallies.canary.scored };
+}
+
+function replicaRow(nodes: readonly Node[], node: Node, track: Track, registry: Registry | undefined): ReplicaRow {
+  const replica = readServerState<Replica>(node, REPLICAS[track]);
+  const guard = guardName({ track, version: registry?.[track]?.version ?? 0 }, node.index);
+  return {
+    pid: (replica && node.names.get(REPLICAS[track])?.toString()) ?? null,
+    name: `${node.name}:${REPLICAS[track]}`,
+    queued: replica?.queue.length ?? null,
+    served: replica?.served ?? null,
+    meanBatchSize: replica?.batches ? Math.round((100 * replica.served) / replica.batches) / 100 : null,
+    openBreakers: nodes.filter((one) => one.up && (breakerOn(one, guard)?.phase ?? "closed") !== "closed").length,
+  };
+}
+
+function historyOf(run: Run): Pick<ServingAssigns, "history" | "lastSecond"> {
+  const shown = shownSamples(run.samples);
+  const samples = shown.map(({ custom }) => (custom as { readonly extension: ServingSample }).extension);
+  const timeS = timeOf(shown);
+  const lines = (pick: (sample: ServingSample[Track]) => number | null): Lines => ({
+    Stable: samples.map(({ stable }) => pick(stable)),
+    Canary: samples.map(({ canary }) => pick(canary)),
+  });
+  return {
+    lastSecond: samples.at(-1) ?? null,
+    history: {
+      timeS,
+      error: lines(({ error }) => (error === null ? null : Math.round(100 * error))),
+      latency: lines(({ p95Ms }) => p95Ms),
+      succeeded: samples.map(({ succeeded }) => succeeded),
+      markers: samples.flatMap(({ stable: { version } }, i) =>
+        version === null || version === samples[i - 1]?.stable.version ? [] : { atS: timeS[i] ?? 0, label: `v${version}` },
+      ),
+    },
+  };
+}
