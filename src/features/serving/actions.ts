@@ -1,8 +1,21 @@
 /** What a user can do with the served model. Parsers load this file for every scenario, so it imports only names of the model. */
 
 import { type Node, sendFromOutside, type Term } from "../../engine/kernel/index.ts";
-import { type ActionSpec, type Affected, choiceField, defineAction, numberField } from "../../engine/world/faults/action-spec.ts";
-import { CANARY_PERCENT, CLIENT, FLAWS, type Flaw, MODEL_REGISTRY, REQUESTS_PER_SECOND_MAX } from "./model/names.ts";
+import {
+  type ActionSpec,
+  type Affected,
+  choiceField,
+  defineAction,
+  numberField,
+} from "../../engine/world/faults/action-spec.ts";
+import {
+  CANARY_PERCENT,
+  CLIENT,
+  FLAWS,
+  type Flaw,
+  MODEL_REGISTRY,
+  REQUESTS_PER_SECOND_MAX,
+} from "./model/names.ts";
 
 declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {
@@ -39,15 +52,30 @@ function sentTo<A>(name: string, messageOf: (action: A, inputSeq: number) => Ter
 
 export const ACTIONS: readonly ActionSpec[] = [
   defineAction({
-    ...sentTo(CLIENT, ({ request }: { readonly request: Term }, inputSeq) => ["infer", inputSeq, String(request)]),
+    ...sentTo(CLIENT, ({ request }: { readonly request: Term }, inputSeq) => [
+      "infer",
+      inputSeq,
+      String(request),
+    ]),
     kind: "infer",
     role: "order",
     title: "Request a prediction",
     what: "Sends an inference request to the gateway of the first running node.",
-    fields: [{ name: "request", title: "Request (JSON)", unit: "", type: { is: "value" }, isOptional: false, initial: "[0, 16]" }],
+    fields: [
+      {
+        name: "request",
+        title: "Request (JSON)",
+        unit: "",
+        type: { is: "value" },
+        isOptional: false,
+        initial: "[0, 16]",
+      },
+    ],
     phrases: [{ words: "infer {request}" }],
     whyMalformed: ({ request }) =>
-      String(request).length > REQUEST_LENGTH_MAX ? `an inference request may have at most ${REQUEST_LENGTH_MAX} characters` : undefined,
+      String(request).length > REQUEST_LENGTH_MAX
+        ? `an inference request may have at most ${REQUEST_LENGTH_MAX} characters`
+        : undefined,
     describe: () => "request a prediction",
     narration: { en: (_, who) => `${who} requested a prediction` },
   }),
@@ -88,7 +116,12 @@ export const ACTIONS: readonly ActionSpec[] = [
     role: "order",
     title: "Canary split",
     what: "Sets the share of requests that a canary gets.",
-    fields: [numberField("percent", "Share", [CANARY_PERCENT.min, 25, CANARY_PERCENT.max], { unit: "%", whole: true })],
+    fields: [
+      numberField("percent", "Share", [CANARY_PERCENT.min, 25, CANARY_PERCENT.max], {
+        unit: "%",
+        whole: true,
+      }),
+    ],
     phrases: [{ words: "route {percent} % to the canary" }],
     narration: { en: ({ percent }, who) => `${who} set the canary's share to ${percent}%` },
   }),
@@ -99,11 +132,16 @@ export const ACTIONS: readonly ActionSpec[] = [
     target: "world",
     title: "Inference load",
     what: "Sets how many requests the load generators send in all. One that restarts returns to the initial rate.",
-    fields: [numberField("requests", "Requests per second", [0, 400, REQUESTS_PER_SECOND_MAX], { whole: true })],
+    fields: [
+      numberField("requests", "Requests per second", [0, 400, REQUESTS_PER_SECOND_MAX], { whole: true }),
+    ],
     phrases: [{ words: "generate {requests} inference requests per second" }],
     apply({ nodes }, { requests }, inputSeq) {
-      for (const node of nodes.filter(runs(CLIENT))) sendFromOutside(node, CLIENT, ["set_load", requests], inputSeq);
+      for (const node of nodes.filter(runs(CLIENT)))
+        sendFromOutside(node, CLIENT, ["set_load", requests], inputSeq);
     },
-    narration: { en: ({ requests }, who) => `${who} set the load to ${requests} inference requests per second` },
+    narration: {
+      en: ({ requests }, who) => `${who} set the load to ${requests} inference requests per second`,
+    },
   }),
 ];

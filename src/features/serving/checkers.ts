@@ -58,8 +58,13 @@ const predictionMatches: Checker = {
     const model = versionIn(registry, version);
     if (model === undefined) return undefined;
     const layers = layersOf(shapeFor(getDataset(node, VALIDATION_SET)), model.weights);
-    const isRight = lastAnswer.rows.every((row, i) => applyLayers(layers, row).every((value, k) => value === outputs[i]?.[k]));
-    return isRight || `${node.name} returned a prediction, from a batch of ${batchSize}, that version ${version} does not make for that input`;
+    const isRight = lastAnswer.rows.every((row, i) =>
+      applyLayers(layers, row).every((value, k) => value === outputs[i]?.[k]),
+    );
+    return (
+      isRight ||
+      `${node.name} returned a prediction, from a batch of ${batchSize}, that version ${version} does not make for that input`
+    );
   }),
 };
 
@@ -69,9 +74,13 @@ const routesToLiveVersion: Checker = {
   source: "Canary release",
   create: onGateway(({ inFlight, received }, before, node) => {
     const route = inFlight.at(-1)?.route;
-    if (route === undefined || received !== before.received + 1 || inFlight.length <= before.inFlight.length) return undefined;
+    if (route === undefined || received !== before.received + 1 || inFlight.length <= before.inFlight.length)
+      return undefined;
     const isLive = registryOn(node)?.[route.track]?.version === route.version;
-    return isLive || `${node.name} routed a request to version ${route.version}, which is no longer the ${route.track} version`;
+    return (
+      isLive ||
+      `${node.name} routed a request to version ${route.version}, which is no longer the ${route.track} version`
+    );
   }),
 };
 
@@ -94,10 +103,14 @@ const versionsAreImmutable: Checker = {
   create: onChange(MODEL_REGISTRY, registryOn, (now, before) => {
     for (const { version, weights } of [now.stable, now.canary].filter((model) => model !== null)) {
       const earlier = versionIn(before, version)?.weights ?? weights;
-      if (earlier !== weights && earlier.some((weight, i) => weight !== weights[i])) return `the weights of version ${version} changed`;
-      const wasRolledBack = before.history.some((one) => one.version === version && one.status === "rolled_back");
+      if (earlier !== weights && earlier.some((weight, i) => weight !== weights[i]))
+        return `the weights of version ${version} changed`;
+      const wasRolledBack = before.history.some(
+        (one) => one.version === version && one.status === "rolled_back",
+      );
       // A restarted server may begin with an older copy.
-      if (wasRolledBack && now.rollbacks >= before.rollbacks) return `version ${version} serves again after its rollback`;
+      if (wasRolledBack && now.rollbacks >= before.rollbacks)
+        return `version ${version} serves again after its rollback`;
     }
     return true;
   }),
@@ -116,4 +129,10 @@ const promotionIsMeasured: Checker = {
   }),
 };
 
-export const SERVING_CHECKERS: readonly Checker[] = [predictionMatches, routesToLiveVersion, answersEveryRequest, versionsAreImmutable, promotionIsMeasured];
+export const SERVING_CHECKERS: readonly Checker[] = [
+  predictionMatches,
+  routesToLiveVersion,
+  answersEveryRequest,
+  versionsAreImmutable,
+  promotionIsMeasured,
+];

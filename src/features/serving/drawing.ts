@@ -22,7 +22,7 @@ export function pixelsOf(strokes: readonly Stroke[]): number[] {
   if (strokes.flat().length === 0) return pixels;
   let cells: readonly Point[] = [];
   for (const radius of PEN_RADII) {
-    cells = inkedCells(fit(strokes, radius), radius);
+    cells = inkedCells(scaleToBitmap(strokes, radius), radius);
     if (cells.length >= INK) break;
   }
   const shift = Math.round((BITMAP - 1) / 2 - cells.reduce((sum, [x]) => sum + x, 0) / cells.length);
@@ -40,21 +40,29 @@ function rangeOf(values: readonly number[]): { readonly middle: number; readonly
 }
 
 /** Scales the strokes so that, drawn with this pen, they fill the bitmap's height. */
-function fit(strokes: readonly Stroke[], radius: number): readonly Stroke[] {
+function scaleToBitmap(strokes: readonly Stroke[], radius: number): readonly Stroke[] {
   const points = strokes.flat();
   const [across, down] = [rangeOf(points.map(([x]) => x)), rangeOf(points.map(([, y]) => y))];
   const scaleY = (BITMAP - 2 * radius) / (Math.max(down.size, across.size / 2) || 1);
   const width = Math.min(WIDTH.max, Math.max(WIDTH.min, across.size * scaleY + 2 * radius));
   const scaleX = across.size <= NARROW * down.size ? scaleY : (width - 2 * radius) / across.size;
   return strokes.map((stroke) =>
-    stroke.map(([x, y]) => [BITMAP / 2 + (x - across.middle) * scaleX, BITMAP / 2 + (y - down.middle) * scaleY]),
+    stroke.map(([x, y]) => [
+      BITMAP / 2 + (x - across.middle) * scaleX,
+      BITMAP / 2 + (y - down.middle) * scaleY,
+    ]),
   );
 }
 
 function inkedCells(strokes: readonly Stroke[], radius: number): readonly Point[] {
   const segments = strokes.flatMap((stroke) => stroke.map((to, i) => [stroke[i - 1] ?? to, to] as const));
-  const cells = Array.from({ length: BITMAP * BITMAP }, (_, i): Point => [i % BITMAP, Math.floor(i / BITMAP)]);
-  return cells.filter(([x, y]) => segments.some(([from, to]) => squaredDistance([x + 0.5, y + 0.5], from, to) <= radius * radius));
+  const cells = Array.from(
+    { length: BITMAP * BITMAP },
+    (_, i): Point => [i % BITMAP, Math.floor(i / BITMAP)],
+  );
+  return cells.filter(([x, y]) =>
+    segments.some(([from, to]) => squaredDistance([x + 0.5, y + 0.5], from, to) <= radius * radius),
+  );
 }
 
 /** From a point to the nearest point of a line segment. */

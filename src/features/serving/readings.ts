@@ -23,7 +23,10 @@ export function readAll<S>(nodes: readonly Node[], name: string): readonly S[] {
 /** The user's requests that running nodes remember, the newest last. */
 export function readExchanges(nodes: readonly Node[]): readonly (Exchange & { readonly node: number })[] {
   return nodes
-    .flatMap((node) => readServerState<Client>(node, CLIENT)?.exchanges.map((one) => ({ ...one, node: node.index })) ?? [])
+    .flatMap(
+      (node) =>
+        readServerState<Client>(node, CLIENT)?.exchanges.map((one) => ({ ...one, node: node.index })) ?? [],
+    )
     .sort((a, b) => a.number - b.number);
 }
 
@@ -58,7 +61,13 @@ export function takeServingSample(nodes: readonly Node[]): ServingSample {
     p95Ms: p95Ms(outcomes.filter((one) => one.track === track)),
   });
   const failed = outcomes.filter(({ isFailed }) => isFailed).length;
-  return { stable: of("stable"), canary: of("canary"), succeeded: outcomes.length - failed, failed, p95Ms: p95Ms(outcomes) };
+  return {
+    stable: of("stable"),
+    canary: of("canary"),
+    succeeded: outcomes.length - failed,
+    failed,
+    p95Ms: p95Ms(outcomes),
+  };
 }
 
 function sum<T>(items: readonly T[], pick: (item: T) => number): number {

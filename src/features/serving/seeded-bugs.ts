@@ -7,7 +7,8 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: MIXES_UP_BATCH,
     component: "model replica",
-    description: "A batch's results are handed out in reverse order, so callers get each other's predictions.",
+    description:
+      "A batch's results are handed out in reverse order, so callers get each other's predictions.",
     invariant: "Prediction matches version",
     checker: "serving_prediction_matches_version",
     scenario: "serving",

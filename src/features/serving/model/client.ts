@@ -1,8 +1,8 @@
 /** The callers of a node's gateway: a load generator that sends validation rows, and the user, whose requests are kept for the page. */
 
 import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { ln } from "../../../engine/numeric/index.ts";
+import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { WINDOW_US } from "./gateway.ts";
 import { CLIENT, GATEWAY } from "./names.ts";
 import { errorResponse, type Response, requestBody } from "./protocol.ts";
@@ -19,7 +19,11 @@ export type Exchange = {
   /** JSON, unless the user's text is not. */
   readonly request: string;
   readonly sentUs: number;
-  readonly answer: { readonly response: Response; readonly attempts: readonly Attempt[]; readonly atUs: number } | null;
+  readonly answer: {
+    readonly response: Response;
+    readonly attempts: readonly Attempt[];
+    readonly atUs: number;
+  } | null;
 };
 
 export type Client = {
@@ -46,10 +50,14 @@ export function createClient({ requestsPerSecond, nodes, validationRows }: Clien
     if (isTagged(message, "timeout") && message[1] === state.timer) {
       // Like a load balancer with a readiness probe, it sends nothing to a node that has no model.
       if (localRegistry(ctx)?.stable != null)
-        ctx.send({ name: GATEWAY, node: ctx.node }, ["sample", ctx.drawBetween(CLIENT, 0, validationRows - 1)]);
+        ctx.send({ name: GATEWAY, node: ctx.node }, [
+          "sample",
+          ctx.drawBetween(CLIENT, 0, validationRows - 1),
+        ]);
       return scheduleNext(ctx, state);
     }
-    if (isTagged(message, "set_load")) return scheduleNext(ctx, { ...state, requestsPerSecond: Number(message[1]) });
+    if (isTagged(message, "set_load"))
+      return scheduleNext(ctx, { ...state, requestsPerSecond: Number(message[1]) });
     if (isTagged(message, "infer")) return send(ctx, state, Number(message[1]), String(message[2]));
     return isTagged(message, "response") ? receive(ctx, state, message) : state;
   };
@@ -73,7 +81,11 @@ function receive(ctx: Context, state: Client, message: readonly Term[]): Client 
   const open = state.exchanges.find((one) => one.number === number && one.answer === null);
   if (open === undefined) return state;
   const atUs = ctx.now();
-  ctx.emit("serving.answered", { status: response.status, latencyUs: atUs - open.sentUs, result: response.result });
+  ctx.emit("serving.answered", {
+    status: response.status,
+    latencyUs: atUs - open.sentUs,
+    result: response.result,
+  });
   const answered = { ...open, answer: { response, attempts, atUs } };
   return { ...state, exchanges: state.exchanges.map((one) => (one === open ? answered : one)) };
 }

@@ -5,7 +5,14 @@
  * Invariant: every request gets exactly one response, also when its handler crashes or hangs.
  */
 
-import { type Context, isTagged, type Module, type Pid, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  isTagged,
+  type Module,
+  type Pid,
+  type Ref,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import type { LearningTask } from "../../platform/index.ts";
 import { errorOf, type Outcome, talliesOf } from "./measurement.ts";
@@ -19,7 +26,12 @@ export const WINDOW_US = 1_000_000;
 
 /** A user's request, or a row of the validation set from the load generator. */
 type Origin =
-  | { readonly client: Pid; readonly exchange: number; readonly id: string | null; readonly warnings: readonly string[] }
+  | {
+      readonly client: Pid;
+      readonly exchange: number;
+      readonly id: string | null;
+      readonly warnings: readonly string[];
+    }
   | { readonly row: number };
 
 type InFlight = {
@@ -57,7 +69,15 @@ export function createGateway(config: GatewayConfig): Module {
       ctx.trapExit(true);
       const timer = ctx.startTimer(WINDOW_US, ctx.self, "window");
       const counts = { received: 0, succeeded: 0, failed: 0, windows: 0, windowStartUs: ctx.now() };
-      return started({ ...counts, timer, inFlight: [], lastRoute: null, lastAnswer: null, window: [], lastWindow: [] });
+      return started({
+        ...counts,
+        timer,
+        inFlight: [],
+        lastRoute: null,
+        lastAnswer: null,
+        window: [],
+        lastWindow: [],
+      });
     },
     handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state, config)),
   });
@@ -70,9 +90,15 @@ function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConf
     return dispatch(ctx, state, { row }, [features.slice(row * featureCount, (row + 1) * featureCount)]);
   }
   if (isTagged(message, "infer")) {
-    const [, client, exchange, body] = message as readonly [string, Pid, number, string];
+    const [, client, exchange, body] = message as Term as readonly [string, Pid, number, string];
     const request = parseRequest(body, config.task);
-    if (!request.ok) return reject(ctx, state, { client, exchange, id: null, warnings: [] }, errorResponse(400, request.error));
+    if (!request.ok)
+      return reject(
+        ctx,
+        state,
+        { client, exchange, id: null, warnings: [] },
+        errorResponse(400, request.error),
+      );
     const { id, warnings, rows } = request.value;
     return dispatch(ctx, state, { client, exchange, id, warnings }, rows);
   }
@@ -80,14 +106,21 @@ function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConf
   if (!isTagged(message, "handled") && !isTagged(message, "EXIT")) return state;
   const request = state.inFlight.find(({ handler }) => handler === message[1]);
   if (request === undefined) return state;
-  return finish(ctx, state, { request, attempts: message[0] === "handled" ? (message[2] as Attempt[]) : [] }, config);
+  return finish(
+    ctx,
+    state,
+    { request, attempts: message[0] === "handled" ? (message[2] as Attempt[]) : [] },
+    config,
+  );
 }
 
 function dispatch(ctx: Context, state: Gateway, origin: Origin, rows: Rows): Gateway {
   const { stable = null, canary = null, canaryPercent = 0 } = localRegistry(ctx) ?? {};
   if (stable === null) return reject(ctx, state, origin, errorResponse(503, "no model version is ready yet"));
   const isCanary = canary !== null && ctx.drawBetween(GATEWAY, 1, 100) <= canaryPercent;
-  const current: Route = isCanary ? { track: "canary", version: canary.version } : { track: "stable", version: stable.version };
+  const current: Route = isCanary
+    ? { track: "canary", version: canary.version }
+    : { track: "stable", version: stable.version };
   const route = ctx.hasDefect(CACHES_ROUTE) && canary === null ? (state.lastRoute ?? current) : current;
   const handler = ctx.spawn([REQUEST_HANDLER, "handle", [ctx.self, route, rows]], { link: true });
   const request = { handler, origin, rows, route, canary: canary?.version ?? null, sinceUs: ctx.now() };
@@ -108,7 +141,8 @@ function finish(
   const { origin, rows, route, canary, sinceUs } = request;
   const inference = attempts.at(-1)?.inference ?? null;
   if ("client" in origin) {
-    const response = inference === null ? failureResponse(attempts) : inferenceResponse(task, inference, origin);
+    const response =
+      inference === null ? failureResponse(attempts) : inferenceResponse(task, inference, origin);
     ctx.send(origin.client, ["response", origin.exchange, response, attempts]);
   }
   const latencyUs = ctx.now() - sinceUs;
@@ -124,7 +158,9 @@ function finish(
   };
   return {
     ...state,
-    ...(inference === null ? { failed: state.failed + 1 } : { succeeded: state.succeeded + 1, lastAnswer: { rows, inference } }),
+    ...(inference === null
+      ? { failed: state.failed + 1 }
+      : { succeeded: state.succeeded + 1, lastAnswer: { rows, inference } }),
     inFlight: state.inFlight.filter((other) => other !== request),
     window: [...state.window, outcome],
   };
@@ -133,7 +169,10 @@ function finish(
 function failureResponse(attempts: readonly Attempt[]): Response {
   if (attempts.length === 0) return errorResponse(500, "the request's handler crashed or hung");
   const status = attempts.every(({ error }) => error === "rate_limited") ? 429 : 503;
-  return errorResponse(status, `no replica answered (${attempts.map(({ node, error }) => `n${node + 1}: ${error}`).join(", ")})`);
+  return errorResponse(
+    status,
+    `no replica answered (${attempts.map(({ node, error }) => `n${node + 1}: ${error}`).join(", ")})`,
+  );
 }
 
 function closeWindow(ctx: Context, before: Gateway, config: GatewayConfig): Gateway {
@@ -146,7 +185,8 @@ function closeWindow(ctx: Context, before: Gateway, config: GatewayConfig): Gate
   const version = localRegistry(ctx)?.canary?.version;
   const measured = state.window.filter(({ canary }) => canary === version);
   // A lost report only delays the verdict, so it is not sent again.
-  if (version !== undefined && measured.length > 0) submitCommand(ctx, windows, ["report", version, talliesOf(measured)]);
+  if (version !== undefined && measured.length > 0)
+    submitCommand(ctx, windows, ["report", version, talliesOf(measured)]);
   const timer = ctx.startTimer(WINDOW_US, ctx.self, "window");
   return { ...state, timer, windows, windowStartUs: ctx.now(), window: [], lastWindow: state.window };
 }

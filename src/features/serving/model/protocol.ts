@@ -2,7 +2,12 @@
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { quoted } from "../../../engine/world/faults/tokens.ts";
-import { PIXEL_MAX, type Preprocessing, type RawValue, softmax } from "../../../platform/mabeam/learning/index.ts";
+import {
+  PIXEL_MAX,
+  type Preprocessing,
+  type RawValue,
+  softmax,
+} from "../../../platform/mabeam/learning/index.ts";
 import type { LearningTask } from "../../platform/index.ts";
 import { largestOf } from "./measurement.ts";
 import type { Inference, Rows } from "./replica.ts";
@@ -49,7 +54,10 @@ function isRawValue(value: unknown): value is RawValue {
 export function requestBody(text: string, id: string): string {
   const given = parseJson(text);
   if (Array.isArray(given) && given.every(isRawValue))
-    return JSON.stringify({ id, inputs: [{ name: PIXELS, shape: [1, given.length], datatype: "FP32", data: given }] });
+    return JSON.stringify({
+      id,
+      inputs: [{ name: PIXELS, shape: [1, given.length], datatype: "FP32", data: given }],
+    });
   if (!isRecord(given) || !Object.values(given).every(isRawValue)) return text;
   const inputs = Object.entries(given).map(([name, value]) => {
     return { name, shape: [1], datatype: typeof value === "string" ? "BYTES" : "FP64", data: [value] };
@@ -57,10 +65,14 @@ export function requestBody(text: string, id: string): string {
   return JSON.stringify({ id, inputs });
 }
 
-export function parseRequest(body: string, task: LearningTask): Result<Encoded & { readonly id: string | null }> {
+export function parseRequest(
+  body: string,
+  task: LearningTask,
+): Result<Encoded & { readonly id: string | null }> {
   const request = parseJson(body);
   if (request === undefined) return err("the request is not valid JSON");
-  if (!isRecord(request) || !Array.isArray(request["inputs"])) return err('the request needs "inputs", an array of tensors');
+  if (!isRecord(request) || !Array.isArray(request["inputs"]))
+    return err('the request needs "inputs", an array of tensors');
   const names = task.preprocessing?.columns.map(({ name }) => name) ?? [PIXELS];
   const tensors = new Map<string, Tensor>();
   for (const input of request["inputs"]) {
@@ -70,17 +82,27 @@ export function parseRequest(body: string, task: LearningTask): Result<Encoded &
     tensors.set(tensor.value.name, tensor.value);
   }
   const absent = names.find((name) => !tensors.has(name));
-  if (absent !== undefined) return err(`input ${quoted(absent)} is absent${task.preprocessing ? "; send null for a missing value" : ""}`);
+  if (absent !== undefined)
+    return err(
+      `input ${quoted(absent)} is absent${task.preprocessing ? "; send null for a missing value" : ""}`,
+    );
   const ordered = names.map((name) => tensors.get(name) as Tensor);
   const encoded = task.preprocessing
     ? encodeColumns(ordered, task.preprocessing)
     : encodePixels(ordered[0] as Tensor, task.heldOut.featureCount);
-  return encoded.ok ? ok({ ...encoded.value, id: typeof request["id"] === "string" ? request["id"] : null }) : encoded;
+  return encoded.ok
+    ? ok({ ...encoded.value, id: typeof request["id"] === "string" ? request["id"] : null })
+    : encoded;
 }
 
 function parseTensor(input: unknown, names: readonly string[]): Result<Tensor> {
   const { name, shape, datatype, data } = isRecord(input) ? input : ({} as Record<string, unknown>);
-  if (typeof name !== "string" || !Array.isArray(shape) || typeof datatype !== "string" || !Array.isArray(data))
+  if (
+    typeof name !== "string" ||
+    !Array.isArray(shape) ||
+    typeof datatype !== "string" ||
+    !Array.isArray(data)
+  )
     return err('each input needs "name", "shape", "datatype" and "data"');
   const label = `input ${quoted(name)}`;
   if (!names.includes(name)) return err(`the model has no ${label}; it takes ${listed(names)}`);
@@ -88,8 +110,10 @@ function parseTensor(input: unknown, names: readonly string[]): Result<Tensor> {
   if (shape.length < 1 || shape.length > 2 || !shape.every((size) => Number.isSafeInteger(size) && size > 0))
     return err(`${label} needs a shape of one or two positive whole numbers`);
   const values: unknown[] = data.flat();
-  if (values.length !== shape[0] * (shape[1] ?? 1)) return err(`${label} has shape [${shape.join(", ")}] but ${values.length} values`);
-  const isValid = (value: unknown): boolean => isRawValue(value) && (typeof value !== "string" || datatype === "BYTES");
+  if (values.length !== shape[0] * (shape[1] ?? 1))
+    return err(`${label} has shape [${shape.join(", ")}] but ${values.length} values`);
+  const isValid = (value: unknown): boolean =>
+    isRawValue(value) && (typeof value !== "string" || datatype === "BYTES");
   if (!values.every(isValid)) return err(`${label} has a value that is not of type ${datatype}`);
   return ok({ name, shape, data: values as RawValue[] });
 }
@@ -104,10 +128,14 @@ function tooManyRows(count: number): Result<never> {
 }
 
 function encodePixels({ shape, data }: Tensor, width: number): Result<Encoded> {
-  if (shape[1] !== width) return err(`input "${PIXELS}" needs shape [rows, ${width}]; got [${shape.join(", ")}]`);
+  if (shape[1] !== width)
+    return err(`input "${PIXELS}" needs shape [rows, ${width}]; got [${shape.join(", ")}]`);
   if (data.length > ROWS_MAX * width) return tooManyRows(data.length / width);
   const wrong = data.findIndex((pixel) => typeof pixel !== "number" || pixel < 0 || pixel > PIXEL_MAX);
-  if (wrong >= 0) return err(`pixels are numbers from 0 to ${PIXEL_MAX}; value ${wrong + 1} is ${quoted(String(data[wrong]))}`);
+  if (wrong >= 0)
+    return err(
+      `pixels are numbers from 0 to ${PIXEL_MAX}; value ${wrong + 1} is ${quoted(String(data[wrong]))}`,
+    );
   const rows = Array.from({ length: data.length / width }, (_, row) =>
     Float32Array.from(data.slice(row * width, (row + 1) * width), (pixel) => Number(pixel) / PIXEL_MAX),
   );
@@ -118,7 +146,8 @@ function encodeColumns(tensors: readonly Tensor[], preprocessing: Preprocessing)
   const count = tensors[0]?.shape[0] ?? 0;
   if (count > ROWS_MAX) return tooManyRows(count);
   const uneven = tensors.find(({ shape, data }) => shape[0] !== count || data.length !== count);
-  if (uneven !== undefined) return err(`input ${quoted(uneven.name)} needs shape [${count}]: one value for each row`);
+  if (uneven !== undefined)
+    return err(`input ${quoted(uneven.name)} needs shape [${count}]: one value for each row`);
   const [rows, warnings]: [Float32Array[], string[]] = [[], []];
   for (let row = 0; row < count; row++) {
     const encoded = preprocessing.encodeRow(tensors.map(({ data }) => data[row] ?? null));
@@ -142,10 +171,27 @@ export function inferenceResponse(
   const rounded = (value: number): number => Number(value.toPrecision(7));
   const outputs =
     target?.kind === "regression"
-      ? [{ name: "value", shape, datatype: "FP64", data: rows.map(([value = 0]) => rounded(target.mean + value * target.deviation)) }]
+      ? [
+          {
+            name: "value",
+            shape,
+            datatype: "FP64",
+            data: rows.map(([value = 0]) => rounded(target.mean + value * target.deviation)),
+          },
+        ]
       : [
-          { name: "label", shape, datatype: target ? "BYTES" : "INT64", data: rows.map(largestOf).map((index) => target?.classes[index] ?? index) },
-          { name: "probabilities", shape: [rows.length, classCount], datatype: "FP32", data: rows.flatMap(softmax).map(rounded) },
+          {
+            name: "label",
+            shape,
+            datatype: target ? "BYTES" : "INT64",
+            data: rows.map(largestOf).map((index) => target?.classes[index] ?? index),
+          },
+          {
+            name: "probabilities",
+            shape: [rows.length, classCount],
+            datatype: "FP32",
+            data: rows.flatMap(softmax).map(rounded),
+          },
         ];
   const parameters = warnings.length === 0 ? undefined : { warning: warnings.join("; ") };
   const body = { model_name: name, model_version: String(version), id: id ?? undefined, parameters, outputs };

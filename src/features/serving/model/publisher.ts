@@ -9,14 +9,20 @@ import { localRegistry } from "./registry-server.ts";
 
 const VALIDATED = "release_validated";
 
-export function createPublisher(heldOut: Dataset): AgentRole {
+export function createPublisher(heldOut: Dataset, warmUpTasks: number): AgentRole {
   return {
     afterTask(ctx, agent) {
-      const { model, lastAccuracy, agent: source } = agent.learnt;
+      const { model, lastAccuracy, tasks, agent: source } = agent.learnt;
+      if (tasks < warmUpTasks) return agent;
       const registry = localRegistry(ctx);
       // The last score belongs to an older model. It only tells whether measuring this one is worth the time.
       if (registry === undefined || !wantsScore(registry, lastAccuracy ?? 0)) return agent;
-      const candidate: Candidate = { source, weights: model.weights, score: evaluate(model, heldOut).accuracy, delayUs: 0 };
+      const candidate: Candidate = {
+        source,
+        weights: model.weights,
+        score: evaluate(model, heldOut).accuracy,
+        delayUs: 0,
+      };
       return computeThen(ctx, agent, flopsOfForward(model.shape, heldOut.rows), [VALIDATED, candidate]);
     },
     onMessage(ctx, message, agent) {

@@ -6,7 +6,12 @@
 
 import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { CONSENSUS, SESSION_WINDOW, submitAsync, subscribe } from "../../../platform/foundation/consensus/index.ts";
+import {
+  CONSENSUS,
+  SESSION_WINDOW,
+  submitAsync,
+  subscribe,
+} from "../../../platform/foundation/consensus/index.ts";
 import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
 import { flawedCopy } from "./flaws.ts";
 import { type Flaw, MODEL_REGISTRY } from "./names.ts";
@@ -32,13 +37,21 @@ export type RegistryServer = {
 
 /** This node's copy; undefined until it has one. */
 export function localRegistry(ctx: Context): Registry | undefined {
-  return ctx.tableExists(MODEL_REGISTRY) ? (ctx.tableGet(MODEL_REGISTRY, REGISTRY_ROW) as Registry) : undefined;
+  return ctx.tableExists(MODEL_REGISTRY)
+    ? (ctx.tableGet(MODEL_REGISTRY, REGISTRY_ROW) as Registry)
+    : undefined;
 }
 
-/** `[session, sequence]` identifies the command; the answer is tagged with the sequence. */
+/** Each process has a Raft session of its own. The answer is tagged with the sequence. */
 export function submitCommand(ctx: Context, sequence: number, command: Command): void {
   const session = `${MODEL_REGISTRY}${ctx.self.toString()}`;
-  submitAsync(ctx, { session, sequence, command: [MODEL_REGISTRY, command], tag: sequence, timeoutUs: TICK_US });
+  submitAsync(ctx, {
+    session,
+    sequence,
+    command: [MODEL_REGISTRY, command],
+    tag: sequence,
+    timeoutUs: TICK_US,
+  });
 }
 
 export function createRegistryServer(shape: ModelShape): Module {
@@ -56,7 +69,8 @@ export function createRegistryServer(shape: ModelShape): Module {
       if (isTagged(message, "command")) return noreply(enqueue(ctx, state, message[1] as Command));
       if (!isTagged(message, "deploy_flawed")) return noreply(state);
       const stable = localRegistry(ctx)?.stable;
-      if (stable == null) return noreply(refuse(ctx, state, "no version is live yet, so there is none to copy"));
+      if (stable == null)
+        return noreply(refuse(ctx, state, "no version is live yet, so there is none to copy"));
       return noreply(enqueue(ctx, state, ["deploy", flawedCopy(stable, message[1] as Flaw, shape)]));
     },
   });
@@ -82,12 +96,17 @@ function tick(ctx: Context, before: RegistryServer): RegistryServer {
   }
   for (const one of before.pending) {
     if (ctx.now() - one.sinceUs < GIVE_UP_US) submitCommand(ctx, one.sequence, one.command);
-    else state = conclude(ctx, state, one, ["refused", "no answer from the Raft log; the outcome is unknown"]);
+    else
+      state = conclude(ctx, state, one, ["refused", "no answer from the Raft log; the outcome is unknown"]);
   }
   return state;
 }
 
-function onConsensus(ctx: Context, state: RegistryServer, [, kind, first, second]: readonly Term[]): RegistryServer {
+function onConsensus(
+  ctx: Context,
+  state: RegistryServer,
+  [, kind, first, second]: readonly Term[],
+): RegistryServer {
   switch (kind) {
     case "state":
       return keep(ctx, state, first as number, (second as Record<string, Term>)[MODEL_REGISTRY]);
@@ -95,7 +114,8 @@ function onConsensus(ctx: Context, state: RegistryServer, [, kind, first, second
       return { ...state, isLeader: first === true };
     case "notice": {
       const [, registry, events] = second as readonly [string, Registry, readonly RegistryEvent[]];
-      if (state.isLeader && (first as number) > state.index) for (const [name, data] of events) ctx.emit(name, data);
+      if (state.isLeader && (first as number) > state.index)
+        for (const [name, data] of events) ctx.emit(name, data);
       return keep(ctx, state, first as number, registry);
     }
     case "answer": {
@@ -115,7 +135,9 @@ function keep(ctx: Context, state: RegistryServer, index: number, registry: Term
 
 function conclude(ctx: Context, before: RegistryServer, one: Pending, answer: Term): RegistryServer {
   const state = { ...before, pending: before.pending.filter((other) => other !== one) };
-  return isTagged(answer, "refused") && one.command[0] !== "publish" ? refuse(ctx, state, String(answer[1])) : state;
+  return isTagged(answer, "refused") && one.command[0] !== "publish"
+    ? refuse(ctx, state, String(answer[1]))
+    : state;
 }
 
 function refuse(ctx: Context, state: RegistryServer, reason: string): RegistryServer {

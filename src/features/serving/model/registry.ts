@@ -23,7 +23,8 @@ export type Candidate = {
 export type ModelVersion = Candidate & { readonly version: number };
 
 export type VersionRecord = Pick<ModelVersion, "version" | "source" | "score"> & {
-  readonly status: "stable" | "canary" | "archived" | "rolled_back";
+  /** `archived` was stable once; `replaced` is a canary that a user's version took the place of. */
+  readonly status: "stable" | "canary" | "archived" | "replaced" | "rolled_back";
   readonly reason: string | null;
   /** What an automatic verdict rested on. */
   readonly measured: Tallies | null;
@@ -82,9 +83,15 @@ export function createRegistryMachine(config: RegistryConfig): StateMachine<Term
     initial,
     apply(state, { command }): Applied<Term> {
       const own = isTagged(command, MODEL_REGISTRY) ? command[1] : undefined;
-      const step = Array.isArray(own) ? perform(state as Registry, own as Term as Command, config) : "malformed command";
+      const step = Array.isArray(own)
+        ? perform(state as Registry, own as Term as Command, config)
+        : "malformed command";
       if (typeof step === "string") return { state, answer: ["refused", step], notices: [] };
-      return { state: step.registry, answer: ["ok"], notices: [[MODEL_REGISTRY, step.registry, step.events]] };
+      return {
+        state: step.registry,
+        answer: ["ok"],
+        notices: [[MODEL_REGISTRY, step.registry, step.events]],
+      };
     },
   };
 }
@@ -101,7 +108,8 @@ export function versionIn({ stable, canary, previous }: Registry, version: numbe
 function perform(registry: Registry, command: Command, config: RegistryConfig): Step {
   switch (command[0]) {
     case "publish":
-      if (!wantsScore(registry, command[1].score ?? 0)) return "a canary is running, or the score is no better";
+      if (!wantsScore(registry, command[1].score ?? 0))
+        return "a canary is running, or the score is no better";
       return register(registry, command[1], config.shape);
     case "deploy":
       return register(registry, command[1], config.shape);
@@ -126,7 +134,7 @@ function register(before: Registry, candidate: Candidate, shape: ModelShape): St
   const version = (before.history.at(-1)?.version ?? 0) + 1;
   const status = before.stable === null ? "stable" : "canary";
   const record: VersionRecord = { version, source, score, status, reason: null, measured: null };
-  const marked = withStatus(before, before.canary, { status: "archived", reason: `replaced by version ${version}` });
+  const marked = withStatus(before, before.canary, { status: "replaced" });
   const history = [...marked, record].filter(
     (one) => one.version > version - HISTORY_MAX || versionIn(before, one.version) !== undefined,
   );
@@ -134,7 +142,10 @@ function register(before: Registry, candidate: Candidate, shape: ModelShape): St
     status === "stable"
       ? ["serving.first_version", { version, source }]
       : ["serving.canary_started", { version, source, percent: before.canaryPercent }];
-  return { registry: { ...before, history, [status]: { ...candidate, version }, tallies: NO_TALLIES }, events: [event] };
+  return {
+    registry: { ...before, history, [status]: { ...candidate, version }, tallies: NO_TALLIES },
+    events: [event],
+  };
 }
 
 function addReport(before: Registry, version: number, report: Tallies, requestsNeeded: number): Step {
@@ -155,7 +166,14 @@ function promote(before: Registry, reason: string, measured: Tallies | null): St
   const archived = { ...before, history: withStatus(before, stable, { status: "archived" }) };
   const history = withStatus(archived, canary, { status: "stable", reason, measured });
   return {
-    registry: { ...before, history, stable: canary, canary: null, previous: stable, promotions: promotions + 1 },
+    registry: {
+      ...before,
+      history,
+      stable: canary,
+      canary: null,
+      previous: stable,
+      promotions: promotions + 1,
+    },
     events: [["serving.promoted", { version: canary.version, reason }]],
   };
 }
@@ -179,6 +197,10 @@ function restorePrevious(before: Registry): Step {
   };
 }
 
-function withStatus({ history }: Registry, model: ModelVersion | null, change: Partial<VersionRecord>): Registry["history"] {
+function withStatus(
+  { history }: Registry,
+  model: ModelVersion | null,
+  change: Partial<VersionRecord>,
+): Registry["history"] {
   return history.map((record) => (record.version === model?.version ? { ...record, ...change } : record));
 }

@@ -42,7 +42,12 @@ export type Inference = {
   readonly repliedUs: number;
 };
 
-type Queued = { readonly from: Term; readonly version: number; readonly rows: Rows; readonly receivedUs: number };
+type Queued = {
+  readonly from: Term;
+  readonly version: number;
+  readonly rows: Rows;
+  readonly receivedUs: number;
+};
 
 export type Replica = {
   readonly queue: readonly Queued[];
@@ -61,7 +66,12 @@ export function createReplica(name: string, config: ReplicaConfig): Module {
     handleCall(ctx: Context, request: Term, from, state) {
       if (!isTagged(request, "predict")) return reply(["error", "unknown_request"], state);
       if (state.queue.length >= QUEUE_MAX) return reply(["error", "queue_full"], state);
-      const one = { from: from as Term, version: request[1] as number, rows: request[2] as Rows, receivedUs: ctx.now() };
+      const one = {
+        from: from as Term,
+        version: request[1] as number,
+        rows: request[2] as Rows,
+        receivedUs: ctx.now(),
+      };
       const next = { ...state, queue: [...state.queue, one] };
       return noreply(state.running.length > 0 ? next : schedule(ctx, next, config));
     },
@@ -79,7 +89,8 @@ function schedule(ctx: Context, state: Replica, config: ReplicaConfig): Replica 
   const [oldest] = state.queue;
   if (oldest === undefined) return { ...state, timer: null };
   const waitUs = Math.ceil(oldest.receivedUs + config.batchWaitUs - ctx.now());
-  if (waitUs <= 0 || state.queue.length >= config.batchSizeMax) return startBatch(ctx, state, oldest.version, config);
+  if (waitUs <= 0 || state.queue.length >= config.batchSizeMax)
+    return startBatch(ctx, state, oldest.version, config);
   return state.timer === null ? { ...state, timer: ctx.startTimer(waitUs, ctx.self, "batch") } : state;
 }
 
@@ -96,8 +107,13 @@ function startBatch(ctx: Context, state: Replica, version: number, config: Repli
   const results = batch.map(({ rows }) => rows.map((row) => applyLayers(layers, row)));
   if (ctx.hasDefect(MIXES_UP_BATCH)) results.reverse();
   const shared = { version, batchSize: batch.length, startedUs: ctx.now() };
-  const running = batch.map(({ from, receivedUs }, i) => [from, { ...shared, receivedUs, outputs: results[i] ?? [] }] as const);
-  ctx.spend(BATCH_OVERHEAD_US + virtualDurationUs(flopsOfForward(config.shape, results.flat().length), FLOPS_PER_SECOND));
+  const running = batch.map(
+    ({ from, receivedUs }, i) => [from, { ...shared, receivedUs, outputs: results[i] ?? [] }] as const,
+  );
+  ctx.spend(
+    BATCH_OVERHEAD_US +
+      virtualDurationUs(flopsOfForward(config.shape, results.flat().length), FLOPS_PER_SECOND),
+  );
   const timer = ctx.startTimer(model.delayUs, ctx.self, "done");
   return { queue, running, timer, batches: state.batches + 1, served: state.served + batch.length };
 }

@@ -1,7 +1,14 @@
 /** One process for each request. It calls a replica through the guard, and falls back to the stable version on other nodes. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import { type Blocking, type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  type Pid,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import { tryCall } from "../../../engine/otp/index.ts";
 import { type GuardConfig, throughGuard } from "../../../platform/foundation/guard/index.ts";
 import { REPLICAS, type Track } from "./names.ts";
@@ -31,7 +38,10 @@ export type Attempt = Route & {
   /** Null if the guard refused the call. */
   readonly sentUs: number | null;
   readonly endedUs: number;
-} & ({ readonly inference: Inference; readonly error: null } | { readonly inference: null; readonly error: string });
+} & (
+    | { readonly inference: Inference; readonly error: null }
+    | { readonly inference: null; readonly error: string }
+  );
 
 /** Each canary has breakers of its own, so that it does not inherit the failures of the last. */
 export function guardName({ track, version }: Route, node: number): string {
@@ -42,7 +52,12 @@ function* attempt(ctx: Context, route: Route, node: number, rows: Rows): Blockin
   let sentUs: number | null = null;
   function* call(): Blocking<Result<Inference, Term>> {
     sentUs = ctx.now();
-    const answer = yield* tryCall(ctx, { name: REPLICAS[route.track], node }, ["predict", route.version, rows], CALL_TIMEOUT_US);
+    const answer = yield* tryCall(
+      ctx,
+      { name: REPLICAS[route.track], node },
+      ["predict", route.version, rows],
+      CALL_TIMEOUT_US,
+    );
     if (!answer.ok) return answer;
     const [tag, value] = answer.value as readonly Term[];
     return tag === "ok" ? ok(value as Inference) : err(value);
@@ -51,7 +66,11 @@ function* attempt(ctx: Context, route: Route, node: number, rows: Rows): Blockin
   const facts = { ...route, node, sentUs, endedUs: ctx.now() };
   if (result.ok) return { ...facts, inference: result.value, error: null };
   const { error } = result;
-  return { ...facts, inference: null, error: typeof error === "string" ? error : isTagged(error, "nodedown") ? "nodedown" : "crashed" };
+  return {
+    ...facts,
+    inference: null,
+    error: typeof error === "string" ? error : isTagged(error, "nodedown") ? "nodedown" : "crashed",
+  };
 }
 
 /** Sends `["handled", self, attempts]` to the gateway. Inference has no side effects, so a retry is safe. */
@@ -61,7 +80,9 @@ function* handle(ctx: Context, gateway: Pid, first: Route, rows: Rows): Blocking
   const attempts: Attempt[] = [];
   let route = first;
   while (attempts.length < ATTEMPTS_MAX && attempts.at(-1)?.error !== null) {
-    attempts.push(yield* attempt(ctx, route, nodes[(start + attempts.length) % nodes.length] as number, rows));
+    attempts.push(
+      yield* attempt(ctx, route, nodes[(start + attempts.length) % nodes.length] as number, rows),
+    );
     const stable = localRegistry(ctx)?.stable;
     if (stable != null) route = { track: "stable", version: stable.version };
   }

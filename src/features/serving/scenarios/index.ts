@@ -6,13 +6,27 @@ import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
 import type { ParameterSpec, Scenario } from "../../../engine/world/scenario.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import { poolChild, poolModule } from "../../../platform/foundation/pool/index.ts";
-import { type ClusterExtension, extendPlatform, learningTaskOf, type PlatformSetup, shapeFor, trainedModelOf } from "../../platform/index.ts";
+import {
+  type ClusterExtension,
+  extendPlatform,
+  learningTaskOf,
+  type PlatformSetup,
+  shapeFor,
+  trainedModelOf,
+} from "../../platform/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { SERVING_CHECKERS } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
 import { createClient } from "../model/client.ts";
 import { createGateway } from "../model/gateway.ts";
-import { CANARY_PERCENT, CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, REQUESTS_PER_SECOND_MAX } from "../model/names.ts";
+import {
+  CANARY_PERCENT,
+  CLIENT,
+  GATEWAY,
+  MODEL_REGISTRY,
+  REPLICAS,
+  REQUESTS_PER_SECOND_MAX,
+} from "../model/names.ts";
 import { createPublisher } from "../model/publisher.ts";
 import { createRegistryMachine } from "../model/registry.ts";
 import { createRegistryServer } from "../model/registry-server.ts";
@@ -22,12 +36,40 @@ import { readRegistry, summarizeServing, takeServingSample } from "../readings.t
 import { en } from "../text/en.ts";
 
 const PARAMETERS: readonly ParameterSpec[] = [
-  { name: "requestsPerSecond", title: "Requests per second", initial: 60, min: 0, max: REQUESTS_PER_SECOND_MAX, isWhole: true },
-  { name: "canaryPercent", title: "Canary's share of requests (%)", initial: 25, ...CANARY_PERCENT, isWhole: true },
-  { name: "canaryRequests", title: "Canary requests before promotion", initial: 60, min: 10, max: 10_000, isWhole: true },
+  {
+    name: "requestsPerSecond",
+    title: "Requests per second",
+    initial: 60,
+    min: 0,
+    max: REQUESTS_PER_SECOND_MAX,
+    isWhole: true,
+  },
+  {
+    name: "canaryPercent",
+    title: "Canary's share of requests (%)",
+    initial: 25,
+    ...CANARY_PERCENT,
+    isWhole: true,
+  },
+  {
+    name: "canaryRequests",
+    title: "Canary requests before promotion",
+    initial: 60,
+    min: 10,
+    max: 10_000,
+    isWhole: true,
+  },
   { name: "latencyObjectiveMs", title: "Latency objective (ms)", initial: 150, min: 10, max: 2_000 },
   { name: "maxBatchSize", title: "Largest inference batch", initial: 8, min: 1, max: 32, isWhole: true },
   { name: "batchWaitMs", title: "Longest wait for a batch (ms)", initial: 20, min: 0, max: 200 },
+  {
+    name: "warmUpTasks",
+    title: "Tasks before an agent publishes",
+    initial: 10,
+    min: 1,
+    max: 10_000,
+    isWhole: true,
+  },
 ];
 
 const SUPERVISOR = "serving_sup";
@@ -42,7 +84,10 @@ const supervisor = defineSupervisor(SUPERVISOR, () => [
   "ok",
   [
     { strategy: "one_for_one", intensity: 30, period: 10 },
-    [poolChild(REPLICA_POOL, CONNECTIONS), ...[MODEL_REGISTRY, ...REPLICA_NAMES, GATEWAY, CLIENT].map(server)],
+    [
+      poolChild(REPLICA_POOL, CONNECTIONS),
+      ...[MODEL_REGISTRY, ...REPLICA_NAMES, GATEWAY, CLIENT].map(server),
+    ],
   ],
 ]);
 
@@ -58,15 +103,31 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
       createRegistryServer(shape),
       ...REPLICA_NAMES.map((name) => createReplica(name, batching)),
       createGateway({ task, latencyObjectiveUs: 1_000 * given("latencyObjectiveMs") }),
-      createClient({ requestsPerSecond: given("requestsPerSecond"), nodes: given("nodes"), validationRows: task.heldOut.rows }),
+      createClient({
+        requestsPerSecond: given("requestsPerSecond"),
+        nodes: given("nodes"),
+        validationRows: task.heldOut.rows,
+      }),
     ],
-    children: () => [{ id: SUPERVISOR, start: ["supervisor", "start_link", [SUPERVISOR, null, { name: SUPERVISOR }]], type: "supervisor" }],
+    children: () => [
+      {
+        id: SUPERVISOR,
+        start: ["supervisor", "start_link", [SUPERVISOR, null, { name: SUPERVISOR }]],
+        type: "supervisor",
+      },
+    ],
     services: [
       { name: MODEL_REGISTRY, dependsOn: [CONSENSUS] },
       ...[...REPLICA_NAMES, GATEWAY].map((name) => ({ name, dependsOn: [MODEL_REGISTRY] })),
     ],
-    machines: [createRegistryMachine({ shape, canaryPercent: given("canaryPercent"), canaryRequests: given("canaryRequests") })],
-    role: createPublisher(task.heldOut),
+    machines: [
+      createRegistryMachine({
+        shape,
+        canaryPercent: given("canaryPercent"),
+        canaryRequests: given("canaryRequests"),
+      }),
+    ],
+    role: createPublisher(task.heldOut, given("warmUpTasks")),
   };
 }
 
@@ -74,8 +135,23 @@ const serving = extendPlatform({
   summary: summaryIn(manifest, "serving"),
   parameters: PARAMETERS,
   // A visitor's drawing should meet a useful model within seconds.
-  defaults: { nodes: 3, agentsPerNode: 1, learningRate: 0.1, momentum: 0.7, batchSize: 16, taskEveryMs: 250, trialEveryTasks: 40 },
-  campaignParameters: { taskEveryMs: 500, trialEveryTasks: 6, requestsPerSecond: 40, canaryPercent: 50, canaryRequests: 10 },
+  defaults: {
+    nodes: 3,
+    agentsPerNode: 1,
+    learningRate: 0.1,
+    momentum: 0.7,
+    batchSize: 16,
+    taskEveryMs: 250,
+    trialEveryTasks: 40,
+  },
+  campaignParameters: {
+    taskEveryMs: 500,
+    trialEveryTasks: 6,
+    requestsPerSecond: 40,
+    canaryPercent: 50,
+    canaryRequests: 10,
+    warmUpTasks: 1,
+  },
   cluster,
   checkers: SERVING_CHECKERS,
   actions: ACTIONS,
@@ -85,7 +161,13 @@ const serving = extendPlatform({
   trainedModel(nodes, { parameters, resources }) {
     const stable = readRegistry(nodes)?.stable;
     if (stable == null) return err("no model version is live yet; export at a later time");
-    return ok(trainedModelOf(learningTaskOf(parameters, resources), stable.weights, `version ${stable.version} from ${stable.source}`));
+    return ok(
+      trainedModelOf(
+        learningTaskOf(parameters, resources),
+        stable.weights,
+        `version ${stable.version} from ${stable.source}`,
+      ),
+    );
   },
 });
 

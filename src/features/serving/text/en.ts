@@ -5,7 +5,8 @@ import type { SERVING_EVENTS } from "../model/events.ts";
 
 export const en = {
   "serving.first_version": "Model version {version} from {source} is live.",
-  "serving.canary_started": "Model version {version} from {source} is the canary, with {percent}% of the requests.",
+  "serving.canary_started":
+    "Model version {version} from {source} is the canary, with {percent}% of the requests.",
   "serving.promoted": "Model version {version} was promoted: {reason}.",
   "serving.rolled_back": { operator: "Model version {version} was rolled back: {reason}.", importance: 3 },
   "serving.refused": "The model registry refused the request: {reason}.",

@@ -5,7 +5,7 @@ import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { Flaw } from "../model/names.ts";
-import type { ServingAssigns, TrackRow } from "../view/serving-view.ts";
+import type { ServingAssigns, TrackRow, VersionRow } from "../view/serving-view.ts";
 
 const FLAW_HINTS: readonly (readonly [Flaw, string])[] = [
   ["bad", "A copy of the stable version with wrong outputs"],
@@ -20,38 +20,79 @@ export function percent(share: number | null): string {
 const COLUMNS: readonly Column<TrackRow>[] = [
   { title: "Track", value: ({ track }) => (track === "stable" ? "Stable" : "Canary"), widthPx: 80 },
   { title: "Requests", value: (row) => row.requests, numeric: true, widthPx: 90 },
-  { title: "Error", value: (row) => row.error, render: (row) => percent(row.error), numeric: true, widthPx: 70 },
+  {
+    title: "Error",
+    value: (row) => row.error,
+    render: (row) => percent(row.error),
+    numeric: true,
+    widthPx: 70,
+  },
   { title: "Late", value: (row) => row.late, render: (row) => percent(row.late), numeric: true, widthPx: 70 },
 ];
 
-function verdictOf({ analysis, rules, settings }: ServingAssigns): string {
-  if (analysis === null) return "No canary has run yet.";
-  const { version, source, status, reason } = analysis.record;
-  const name = `Version ${version} from ${source}`;
-  if (status !== "canary") return `${name} was ${status === "rolled_back" ? "rolled back" : "promoted"}: ${reason}.`;
+/** The two newest canaries, so that a verdict stays on screen when an agent starts the next one at once. */
+function Verdicts({ versions, analysis, rules, settings }: ServingAssigns): ReactNode {
   const waiting = settings.requestsPerSecond === 0 ? " Without load there will be no verdict." : "";
-  return `${name} is the canary: ${analysis.scored} of ${rules.requests} requests measured.${waiting}`;
+  const textOf = ({ status, reason }: VersionRow): string => {
+    if (status === "canary")
+      return `is the canary: ${analysis?.scored} of ${rules.requests} requests measured.${waiting}`;
+    if (status === "replaced") return "was replaced before its verdict.";
+    return `was ${status === "rolled_back" ? "rolled back" : "promoted"}: ${reason}.`;
+  };
+  const newest = versions.filter(({ version }) => version > 1).slice(0, 2);
+  return newest.map((row) => (
+    <p key={row.version} className={row.status === "rolled_back" ? "serving-error" : undefined}>
+      {`v${row.version} from ${row.source} ${textOf(row)}`}
+    </p>
+  ));
 }
 
 export function CanaryCard({ assigns, act }: Pick<LensProps<"serving">, "assigns" | "act">): ReactNode {
   const { analysis, rules, refusal, canRollBack, versions } = assigns;
   const target = "network";
   return (
-    <Card title="Canary analysis" hint={`Rolled back if error or late share (over ${rules.latencyObjectiveMs} ms) is ${100 * rules.tolerance} points higher`}>
+    <Card
+      title="Canary analysis"
+      hint={`Rolled back if error or late share (over ${rules.latencyObjectiveMs} ms) is ${100 * rules.tolerance} points higher`}
+    >
       <div className="part-form-buttons">
         {FLAW_HINTS.map(([flaw, hint]) => (
-          <Button key={flaw} hint={hint} disabled={versions.length === 0} onPress={() => act({ kind: "deploy_model", target, flaw })}>
+          <Button
+            key={flaw}
+            hint={hint}
+            disabled={versions.length === 0}
+            onPress={() => act({ kind: "deploy_model", target, flaw })}
+          >
             {`Deploy a ${flaw} model`}
           </Button>
         ))}
       </div>
-      <p className={analysis?.record.status === "rolled_back" ? "serving-error" : undefined}>{verdictOf(assigns)}</p>
-      {refusal === null ? null : <p className="serving-error" role="alert">{`Your last command was refused: ${refusal}.`}</p>}
-      <Table label="Canary against stable" columns={COLUMNS} rows={analysis?.tracks ?? []} rowId={(row) => row.track} empty="An agent starts one when its model beats the stable version." />
+      <Table
+        label="Canary against stable"
+        columns={COLUMNS}
+        rows={analysis?.tracks ?? []}
+        rowId={(row) => row.track}
+        empty="No canary yet. An agent starts one when its model beats the stable version."
+      />
       <div className="part-form-buttons">
-        <Button disabled={analysis?.record.status !== "canary"} onPress={() => act({ kind: "promote_model", target })}>Promote now</Button>
-        <Button disabled={!canRollBack} hint="Withdraws the canary, or else the stable version" onPress={() => act({ kind: "roll_back_model", target })}>Roll back</Button>
+        <Button
+          disabled={analysis?.record.status !== "canary"}
+          onPress={() => act({ kind: "promote_model", target })}
+        >
+          Promote now
+        </Button>
+        <Button
+          disabled={!canRollBack}
+          hint="Withdraws the canary, or else the stable version"
+          onPress={() => act({ kind: "roll_back_model", target })}
+        >
+          Roll back
+        </Button>
       </div>
+      <Verdicts {...assigns} />
+      {refusal === null ? null : (
+        <p className="serving-error" role="alert">{`Your last command was refused: ${refusal}.`}</p>
+      )}
     </Card>
   );
 }

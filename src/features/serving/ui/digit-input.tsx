@@ -8,7 +8,12 @@ const PAD = 100;
 const KEY_STEP = 10;
 /** Nearer points add nothing to 8 × 8 pixels. */
 const POINT_GAP = 1.5;
-const ARROWS: Readonly<Record<string, Point>> = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+const ARROWS: Readonly<Record<string, Point>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+};
 
 interface DigitInputProps {
   readonly examples: ModelInputs["examples"];
@@ -44,15 +49,33 @@ export const DigitInput = memo(function DigitInput({ examples, send }: DigitInpu
     <div className="serving-draw">
       <Pad {...{ strokes, isSent, draw, predict }} />
       <div className="serving-draw-side">
-        <svg className="serving-pixels" viewBox={`0 0 ${SIDE} ${SIDE}`} role="img" aria-label="The 8 by 8 pixels that are sent">
+        <svg
+          className="serving-pixels"
+          viewBox={`0 0 ${SIDE} ${SIDE}`}
+          role="img"
+          aria-label="The 8 by 8 pixels that are sent"
+        >
           {[...pixels.entries()].map(([at, ink]) => (
-            <rect key={at} x={at % SIDE} y={Math.floor(at / SIDE)} width="1" height="1" fillOpacity={ink / 16} />
+            <rect
+              key={at}
+              x={at % SIDE}
+              y={Math.floor(at / SIDE)}
+              width="1"
+              height="1"
+              fillOpacity={ink / 16}
+            />
           ))}
         </svg>
-        <span className="part-hint">{shown === undefined ? "Model input" : `Actual digit: ${shown.actual}`}</span>
-        <Button variant="primary" disabled={isEmpty} onPress={predict}>Predict</Button>
+        <span className="part-hint">
+          {shown === undefined ? "Model input" : `Actual digit: ${shown.actual}`}
+        </span>
+        <Button variant="primary" disabled={isEmpty} onPress={predict}>
+          Predict
+        </Button>
         <Button onPress={() => draw([])}>Clear</Button>
-        <Button hint="Sends a digit of the validation set" onPress={sendExample}>Send a sample</Button>
+        <Button hint="Sends a digit of the validation set" onPress={sendExample}>
+          Send a sample
+        </Button>
       </div>
     </div>
   );
@@ -90,7 +113,8 @@ function Pad({ strokes, isSent, draw, predict }: PadProps): ReactNode {
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key } = event;
     const [dx, dy] = ARROWS[key] ?? [];
-    if (dx !== undefined && dy !== undefined) move([within(pen[0] + dx * KEY_STEP), within(pen[1] + dy * KEY_STEP)]);
+    if (dx !== undefined && dy !== undefined)
+      move([within(pen[0] + dx * KEY_STEP), within(pen[1] + dy * KEY_STEP)]);
     else if (key === " " && !isDown) lower(pen);
     else if ([" ", "Enter", "Delete", "Backspace"].includes(key)) setDown(false);
     else return;
@@ -123,11 +147,17 @@ function Pad({ strokes, isSent, draw, predict }: PadProps): ReactNode {
       >
         <svg viewBox={`0 0 ${PAD} ${PAD}`} aria-hidden="true">
           <path d={path} />
-          {strokes.length === 0 ? <text x="50" y="53">Draw a digit</text> : null}
+          {strokes.length === 0 ? (
+            <text x="50" y="53">
+              Draw a digit
+            </text>
+          ) : null}
           <circle cx={pen[0]} cy={pen[1]} r="4" data-down={isDown} />
         </svg>
       </div>
-      <p id={help} className="part-hint">Keys: arrows move, Space lowers and lifts the pen, Enter predicts.</p>
+      <p id={help} className="part-hint">
+        Keys: arrows move, Space lowers and lifts the pen, Enter predicts.
+      </p>
     </div>
   );
 }

@@ -21,7 +21,11 @@ export function PredictCard({ assigns: { inputs, exchange }, act, playing }: Pro
   return (
     <Card title={table === null ? "Predict a digit" : `Predict ${table.target}`}>
       <div className="serving-predict">
-        {table === null ? <DigitInput {...{ examples, send }} /> : <RowInput fields={table.fields} {...{ examples, send }} />}
+        {table === null ? (
+          <DigitInput {...{ examples, send }} />
+        ) : (
+          <RowInput fields={table.fields} {...{ examples, send }} />
+        )}
         <div className="serving-result" role="status" aria-label="Prediction">
           <Prediction {...{ exchange, playing }} />
         </div>
@@ -30,10 +34,24 @@ export function PredictCard({ assigns: { inputs, exchange }, act, playing }: Pro
   );
 }
 
-function Prediction({ exchange, playing }: { readonly exchange: ExchangeAssigns | null; readonly playing: boolean }): ReactNode {
-  const paused = playing ? null : <p className="part-hint">The run is paused. Press Play to let requests through.</p>;
+function Prediction({
+  exchange,
+  playing,
+}: {
+  readonly exchange: ExchangeAssigns | null;
+  readonly playing: boolean;
+}): ReactNode {
+  const paused = playing ? null : (
+    <p className="part-hint">The run is paused. Press Play to let requests through.</p>
+  );
   if (exchange?.answer == null)
-    return paused ?? <p className="part-hint">{exchange === null ? "The prediction appears here." : "Waiting for the response…"}</p>;
+    return (
+      paused ?? (
+        <p className="part-hint">
+          {exchange === null ? "The prediction appears here." : "Waiting for the response…"}
+        </p>
+      )
+    );
   const { status, result, warning, latencyUs, servedBy, likeliest } = exchange.answer;
   if (servedBy === null) return <p className="serving-error">{`Error ${status}: ${result}`}</p>;
   return (
@@ -56,8 +74,15 @@ function Prediction({ exchange, playing }: { readonly exchange: ExchangeAssigns 
 export function SequenceCard({ exchange }: { readonly exchange: ExchangeAssigns | null }): ReactNode {
   const { lanes = [], messages = [], phases = [] } = exchange ?? {};
   return (
-    <Card title="Path of your request" hint="The gateway calls a replica through a rate limiter, a circuit breaker and a pool">
-      <MessageSequence label="Your request" {...{ lanes, messages, phases }} empty="Press Predict to follow a request." />
+    <Card
+      title="Path of your request"
+      hint="The gateway calls a replica through a rate limiter, a circuit breaker and a pool"
+    >
+      <MessageSequence
+        label="Your request"
+        {...{ lanes, messages, phases }}
+        empty="Press Predict to follow a request."
+      />
     </Card>
   );
 }
@@ -66,9 +91,12 @@ export function SequenceCard({ exchange }: { readonly exchange: ExchangeAssigns 
 function formatBody(text: string): string {
   try {
     if (!text.startsWith("{")) return text;
-    const compact = (value: unknown): string => JSON.stringify(value, null, 1).replace(/,\n */g, ", ").replace(/\n */g, "");
+    const compact = (value: unknown): string =>
+      JSON.stringify(value, null, 1).replace(/,\n */g, ", ").replace(/\n */g, "");
     const lines = Object.entries(JSON.parse(text)).map(([key, value]) => {
-      const shown = Array.isArray(value) ? `[\n${value.map((item) => `    ${compact(item)}`).join(",\n")}\n  ]` : compact(value);
+      const shown = Array.isArray(value)
+        ? `[\n${value.map((item) => `    ${compact(item)}`).join(",\n")}\n  ]`
+        : compact(value);
       return `  ${JSON.stringify(key)}: ${shown}`;
     });
     return `{\n${lines.join(",\n")}\n}`;
@@ -83,13 +111,21 @@ export function BodiesCard({ assigns: { inputs, exchange }, act }: Omit<Props, "
   const [draft, setDraft] = useState<{ readonly of: string; readonly text: string } | null>(null);
   const { request = "", answer = null } = exchange ?? {};
   const text = draft?.of === request ? draft.text : formatBody(request);
-  const resend = <Button disabled={text === ""} onPress={() => send(text)}>Send this JSON</Button>;
+  const resend = (
+    <Button disabled={text === ""} onPress={() => send(text)}>
+      Send this JSON
+    </Button>
+  );
   return (
     <Card title="Request and response" hint="KServe V2" action={resend}>
       <div className="serving-bodies">
         <label>
           {`POST /v2/models/${inputs.modelName}/infer`}
-          <textarea value={text} spellCheck={false} onChange={(event) => setDraft({ of: request, text: event.target.value })} />
+          <textarea
+            value={text}
+            spellCheck={false}
+            onChange={(event) => setDraft({ of: request, text: event.target.value })}
+          />
         </label>
         <label>
           {answer === null ? "Response" : `Response: ${answer.status}`}

@@ -23,8 +23,14 @@ function cellOf({ isNumber }: InputField, text: string): string | number | null 
 }
 
 function formField({ name, choices }: InputField, index: number): Field {
-  const common = { name: `${index}`, label: name, group: index < FIELDS_UNFOLDED ? undefined : "More columns" };
-  return choices === null ? { ...common, type: "text" } : { ...common, type: "choice", choices: [...choices, MISSING] };
+  const common = {
+    name: `${index}`,
+    label: name,
+    group: index < FIELDS_UNFOLDED ? undefined : "More columns",
+  };
+  return choices === null
+    ? { ...common, type: "text" }
+    : { ...common, type: "choice", choices: [...choices, MISSING] };
 }
 
 export const RowInput = memo(function RowInput({ fields, examples, send }: RowInputProps): ReactNode {
@@ -46,7 +52,14 @@ export const RowInput = memo(function RowInput({ fields, examples, send }: RowIn
   };
   return (
     <div className="serving-row">
-      <Form key={index} label="Row to predict" fields={fields.map(formField)} values={edited ?? Object.fromEntries(initial)} submitLabel="Predict" onSubmit={submit}>
+      <Form
+        key={index}
+        label="Row to predict"
+        fields={fields.map(formField)}
+        values={edited ?? Object.fromEntries(initial)}
+        submitLabel="Predict"
+        onSubmit={submit}
+      >
         <Button onPress={showNext}>Next sample</Button>
       </Form>
       <p className="part-hint">

@@ -18,7 +18,13 @@ const TREND_SAMPLES = 60;
 const VERSION_COLUMNS: readonly Column<VersionRow>[] = [
   { title: "Version", value: (row) => row.version, numeric: true, widthPx: 80 },
   { title: "Source", value: (row) => row.source, widthPx: 130 },
-  { title: "Validation score", value: (row) => row.score, render: (row) => row.score?.toFixed(3) ?? "skipped", numeric: true, widthPx: 140 },
+  {
+    title: "Validation score",
+    value: (row) => row.score,
+    render: (row) => row.score?.toFixed(3) ?? "skipped",
+    numeric: true,
+    widthPx: 140,
+  },
   { title: "Status", value: (row) => row.status.replace("_", " "), widthPx: 110 },
   { title: "Verdict (canary against stable)", value: (row) => row.reason },
 ];
@@ -32,20 +38,46 @@ const REPLICA_COLUMNS: readonly Column<ReplicaRow>[] = [
 ];
 
 const TRAFFIC_FIELDS: readonly Field[] = [
-  { name: "requestsPerSecond", label: "Requests per second", type: "integer", min: 0, max: REQUESTS_PER_SECOND_MAX, hint: "More load makes larger batches" },
+  {
+    name: "requestsPerSecond",
+    label: "Requests per second",
+    type: "integer",
+    min: 0,
+    max: REQUESTS_PER_SECOND_MAX,
+    hint: "More load makes larger batches",
+  },
   { name: "canaryPercent", label: "Canary's share (%)", type: "integer", ...CANARY_PERCENT },
 ];
 
-function statsOf({ versions, lastSecond, history, settings, rules, rollbacks, inputs }: ServingAssigns): readonly Stat[] {
-  const [stable, canary] = ["stable", "canary"].map((wanted) => versions.find(({ status }) => status === wanted));
+function statsOf({
+  versions,
+  lastSecond,
+  history,
+  settings,
+  rules,
+  rollbacks,
+  inputs,
+}: ServingAssigns): readonly Stat[] {
+  const [stable, canary] = ["stable", "canary"].map((wanted) =>
+    versions.find(({ status }) => status === wanted),
+  );
   const { succeeded = 0, failed = 0, p95Ms = null } = lastSecond ?? {};
-  const isSilent = succeeded === 0 && settings.requestsPerSecond >= 10 && history.succeeded.some((count) => count > 0);
+  const isSilent =
+    succeeded === 0 && settings.requestsPerSecond >= 10 && history.succeeded.some((count) => count > 0);
   const isSlow = p95Ms !== null && p95Ms > rules.latencyObjectiveMs;
   const score = stable?.score ?? null;
   const scoreText = inputs.classes.length === 0 ? `R² ${score?.toFixed(2)}` : `accuracy ${percent(score)}`;
   return [
-    { label: "Stable version", value: stable ? `v${stable.version}` : "none", detail: score === null ? "not validated" : `validation ${scoreText}` },
-    { label: "Canary", value: canary ? `v${canary.version}` : "none", detail: `${settings.canaryPercent}% of requests; ${rollbacks} rolled back` },
+    {
+      label: "Stable version",
+      value: stable ? `v${stable.version}` : "none",
+      detail: score === null ? "not validated" : `validation ${scoreText}`,
+    },
+    {
+      label: "Canary",
+      value: canary ? `v${canary.version}` : "none",
+      detail: `${settings.canaryPercent}% of requests; ${rollbacks} rolled back`,
+    },
     {
       label: "Predictions",
       value: `${succeeded}/s`,
@@ -53,18 +85,31 @@ function statsOf({ versions, lastSecond, history, settings, rules, rollbacks, in
       trend: history.succeeded.slice(-TREND_SAMPLES),
       tone: isSilent || failed > 0 ? "bad" : undefined,
     },
-    { label: "Latency p95", value: p95Ms === null ? "–" : `${p95Ms} ms`, detail: `${isSlow ? "over the " : ""}objective ${rules.latencyObjectiveMs} ms`, tone: isSlow ? "warning" : undefined },
+    {
+      label: "Latency p95",
+      value: p95Ms === null ? "–" : `${p95Ms} ms`,
+      detail: `${isSlow ? "over the " : ""}objective ${rules.latencyObjectiveMs} ms`,
+      tone: isSlow ? "warning" : undefined,
+    },
   ];
 }
 
 export function Lens({ assigns, act, playing, selection, select }: LensProps<"serving">): ReactNode {
   const { history, versions, replicas, settings, inputs, exchange } = assigns;
   const { timeS, markers } = history;
-  const setTraffic = (_all: unknown, { requestsPerSecond, canaryPercent }: Readonly<Record<string, FieldValue>>): void => {
-    if (requestsPerSecond !== undefined) act({ kind: "set_inference_load", target: "network", requests: Number(requestsPerSecond) });
-    if (canaryPercent !== undefined) act({ kind: "set_canary_split", target: "network", percent: Number(canaryPercent) });
+  const setTraffic = (
+    _all: unknown,
+    { requestsPerSecond, canaryPercent }: Readonly<Record<string, FieldValue>>,
+  ): void => {
+    if (requestsPerSecond !== undefined)
+      act({ kind: "set_inference_load", target: "network", requests: Number(requestsPerSecond) });
+    if (canaryPercent !== undefined)
+      act({ kind: "set_canary_split", target: "network", percent: Number(canaryPercent) });
   };
-  const errorHint = inputs.classes.length === 0 ? "Absolute error, in % of the target's standard deviation" : "Share of wrong predictions";
+  const errorHint =
+    inputs.classes.length === 0
+      ? "Absolute error, in % of the target's standard deviation"
+      : "Share of wrong predictions";
   return (
     <Page label="Serving">
       <StatCards label="Summary" stats={statsOf(assigns)} />
@@ -72,19 +117,49 @@ export function Lens({ assigns, act, playing, selection, select }: LensProps<"se
         <PredictCard {...{ assigns, act, playing }} />
         <CanaryCard {...{ assigns, act }} />
         <SequenceCard exchange={exchange} />
-        <TimeSeries title="Prediction error" hint={errorHint} unit="%" lines={history.error} {...{ timeS, markers }} />
+        <TimeSeries
+          title="Prediction error"
+          hint={errorHint}
+          unit="%"
+          lines={history.error}
+          {...{ timeS, markers }}
+        />
         <BodiesCard {...{ assigns, act }} />
         <TimeSeries title="Latency p95" unit="ms" lines={history.latency} {...{ timeS, markers }} />
       </Grid>
-      <Card title="Model registry" hint="Replicated through Raft. The Share menu exports the stable version as ONNX or MLflow.">
-        <Table label="Model versions" columns={VERSION_COLUMNS} rows={versions} rowId={(row) => `${row.version}`} visibleRowsMax={6} empty="No agent has published a model yet." />
+      <Card
+        title="Model registry"
+        hint="Replicated through Raft. The Share menu exports the stable version as ONNX or MLflow."
+      >
+        <Table
+          label="Model versions"
+          columns={VERSION_COLUMNS}
+          rows={versions}
+          rowId={(row) => `${row.version}`}
+          visibleRowsMax={6}
+          empty="No agent has published a model yet."
+        />
       </Card>
       <Grid columnMinPx={480}>
         <Card title="Replicas" hint="Select one to inspect or kill it">
-          <Table label="Replicas" columns={REPLICA_COLUMNS} rows={replicas} rowId={(row) => row.pid ?? row.name} selected={selection} onSelect={(row) => select(row.pid)} empty="No node is running." />
+          <Table
+            label="Replicas"
+            columns={REPLICA_COLUMNS}
+            rows={replicas}
+            rowId={(row) => row.pid ?? row.name}
+            selected={selection}
+            onSelect={(row) => select(row.pid)}
+            empty="No node is running."
+          />
         </Card>
         <Card title="Traffic" hint="Load generators send validation rows, whose true values are known">
-          <Form label="Traffic" fields={TRAFFIC_FIELDS} values={settings} submitLabel="Apply" onSubmit={setTraffic} />
+          <Form
+            label="Traffic"
+            fields={TRAFFIC_FIELDS}
+            values={settings}
+            submitLabel="Apply"
+            onSubmit={setTraffic}
+          />
         </Card>
       </Grid>
     </Page>

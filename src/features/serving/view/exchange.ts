@@ -29,7 +29,12 @@ export interface ExchangeAssigns {
     readonly servedBy: string | null;
     readonly likeliest: readonly { readonly label: string; readonly probability: number }[];
   } | null;
-  readonly lanes: readonly { readonly id: string; readonly label: string; readonly note: string; readonly tone?: "bad" }[];
+  readonly lanes: readonly {
+    readonly id: string;
+    readonly label: string;
+    readonly note: string;
+    readonly tone?: "bad";
+  }[];
   readonly messages: readonly Arrow[];
   readonly phases: readonly { readonly label: string; readonly startUs: number }[];
 }
@@ -43,7 +48,9 @@ function arrowsOf(attempt: Attempt): Arrow[] {
   if (sentUs === null) return [];
   const replica = laneOf(attempt);
   if (inference === null)
-    return [{ from: GATEWAY, to: replica, kind: "failed call", sentUs, receivedUs: null, detail: attempt.error }];
+    return [
+      { from: GATEWAY, to: replica, kind: "failed call", sentUs, receivedUs: null, detail: attempt.error },
+    ];
   return [
     { from: GATEWAY, to: replica, kind: "call", sentUs, receivedUs: inference.receivedUs },
     { from: replica, to: GATEWAY, kind: "reply", sentUs: inference.repliedUs, receivedUs: endedUs },
@@ -76,20 +83,45 @@ function answerOf({ answer, sentUs }: Exchange, classes: readonly string[]): Exc
   };
 }
 
-export function showExchange(exchange: Exchange & { readonly node: number }, classes: readonly string[]): ExchangeAssigns {
+export function showExchange(
+  exchange: Exchange & { readonly node: number },
+  classes: readonly string[],
+): ExchangeAssigns {
   const { request, sentUs, answer, node } = exchange;
   const attempts = answer?.attempts ?? [];
   const replicas = attempts.map((attempt) => {
     const id = laneOf(attempt);
-    return [id, { id, label: id, note: attempt.error ?? `v${attempt.version}`, ...(attempt.error && { tone: "bad" as const }) }] as const;
+    return [
+      id,
+      {
+        id,
+        label: id,
+        note: attempt.error ?? `v${attempt.version}`,
+        ...(attempt.error && { tone: "bad" as const }),
+      },
+    ] as const;
   });
   // The client and its gateway share a node, so their messages take no time.
-  const response = answer && { from: GATEWAY, to: CLIENT, kind: "response", sentUs: answer.atUs, receivedUs: answer.atUs };
+  const response = answer && {
+    from: GATEWAY,
+    to: CLIENT,
+    kind: "response",
+    sentUs: answer.atUs,
+    receivedUs: answer.atUs,
+  };
   return {
     request,
     answer: answerOf(exchange, classes),
-    lanes: [{ id: CLIENT, label: "You", note: "" }, { id: GATEWAY, label: "Gateway", note: `n${node + 1}` }, ...new Map(replicas).values()],
-    messages: [{ from: CLIENT, to: GATEWAY, kind: "request", sentUs, receivedUs: sentUs }, ...attempts.flatMap(arrowsOf), ...(response ? [response] : [])],
+    lanes: [
+      { id: CLIENT, label: "You", note: "" },
+      { id: GATEWAY, label: "Gateway", note: `n${node + 1}` },
+      ...new Map(replicas).values(),
+    ],
+    messages: [
+      { from: CLIENT, to: GATEWAY, kind: "request", sentUs, receivedUs: sentUs },
+      ...attempts.flatMap(arrowsOf),
+      ...(response ? [response] : []),
+    ],
     phases: attempts.flatMap(phasesOf),
   };
 }

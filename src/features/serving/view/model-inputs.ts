@@ -29,7 +29,10 @@ export function describeInputs({ name, heldOut, preprocessing }: LearningTask): 
   const fields = preprocessing?.columns.map((column) => ({
     name: column.name,
     isNumber: column.kind === "number" || column.spellings === undefined,
-    choices: column.kind === "number" || column.hasOther ? null : column.categories.flatMap((one) => (one === null ? [] : String(one))),
+    choices:
+      column.kind === "number" || column.hasOther
+        ? null
+        : column.categories.flatMap((one) => (one === null ? [] : String(one))),
   }));
   const count = Math.min(EXAMPLES, rows);
   const examples = Array.from({ length: count }, (_, index) => {
@@ -41,5 +44,10 @@ export function describeInputs({ name, heldOut, preprocessing }: LearningTask): 
       actual: classes[labels[row] ?? 0] ?? String(Number(value.toPrecision(6))),
     };
   });
-  return { modelName: name, table: target && fields ? { target: target.name, fields } : null, classes, examples };
+  return {
+    modelName: name,
+    table: target && fields ? { target: target.name, fields } : null,
+    classes,
+    examples,
+  };
 }

@@ -45,8 +45,16 @@ export interface ServingAssigns {
   /** The newest first. */
   readonly versions: readonly VersionRow[];
   /** Of the newest canary, running or ended. */
-  readonly analysis: { readonly record: VersionRow; readonly tracks: readonly TrackRow[]; readonly scored: number } | null;
-  readonly rules: { readonly requests: number; readonly tolerance: number; readonly latencyObjectiveMs: number };
+  readonly analysis: {
+    readonly record: VersionRow;
+    readonly tracks: readonly TrackRow[];
+    readonly scored: number;
+  } | null;
+  readonly rules: {
+    readonly requests: number;
+    readonly tolerance: number;
+    readonly latencyObjectiveMs: number;
+  };
   readonly settings: { readonly canaryPercent: number; readonly requestsPerSecond: number };
   readonly rollbacks: number;
   readonly canRollBack: boolean;
@@ -84,10 +92,15 @@ export function createServingView(): LiveView<"serving"> {
         exchange: exchange === undefined ? null : showExchange(exchange, inputs.classes),
         versions,
         analysis: registry === undefined ? null : analysisOf(registry, versions[0]),
-        rules: { requests: given("canaryRequests"), tolerance: TOLERANCE, latencyObjectiveMs: given("latencyObjectiveMs") },
+        rules: {
+          requests: given("canaryRequests"),
+          tolerance: TOLERANCE,
+          latencyObjectiveMs: given("latencyObjectiveMs"),
+        },
         settings: {
           canaryPercent: registry?.canaryPercent ?? given("canaryPercent"),
-          requestsPerSecond: readAll<Client>(nodes, CLIENT)[0]?.requestsPerSecond ?? given("requestsPerSecond"),
+          requestsPerSecond:
+            readAll<Client>(nodes, CLIENT)[0]?.requestsPerSecond ?? given("requestsPerSecond"),
         },
         rollbacks: registry?.rollbacks ?? 0,
         canRollBack: (registry?.canary ?? registry?.previous) != null,
@@ -108,7 +121,12 @@ function analysisOf({ tallies }: Registry, record: VersionRow | undefined): Serv
   return { record, tracks, scored: tallies.canary.scored };
 }
 
-function replicaRow(nodes: readonly Node[], node: Node, track: Track, registry: Registry | undefined): ReplicaRow {
+function replicaRow(
+  nodes: readonly Node[],
+  node: Node,
+  track: Track,
+  registry: Registry | undefined,
+): ReplicaRow {
   const replica = readServerState<Replica>(node, REPLICAS[track]);
   const guard = guardName({ track, version: registry?.[track]?.version ?? 0 }, node.index);
   return {
@@ -117,7 +135,8 @@ function replicaRow(nodes: readonly Node[], node: Node, track: Track, registry: 
     queued: replica?.queue.length ?? null,
     served: replica?.served ?? null,
     meanBatchSize: replica?.batches ? Math.round((100 * replica.served) / replica.batches) / 100 : null,
-    openBreakers: nodes.filter((one) => one.up && (breakerOn(one, guard)?.phase ?? "closed") !== "closed").length,
+    openBreakers: nodes.filter((one) => one.up && (breakerOn(one, guard)?.phase ?? "closed") !== "closed")
+      .length,
   };
 }
 
@@ -137,7 +156,9 @@ function historyOf(run: Run): Pick<ServingAssigns, "history" | "lastSecond"> {
       latency: lines(({ p95Ms }) => p95Ms),
       succeeded: samples.map(({ succeeded }) => succeeded),
       markers: samples.flatMap(({ stable: { version } }, i) =>
-        version === null || version === samples[i - 1]?.stable.version ? [] : { atS: timeS[i] ?? 0, label: `v${version}` },
+        version === null || version === samples[i - 1]?.stable.version
+          ? []
+          : { atS: timeS[i] ?? 0, label: `v${version}` },
       ),
     },
   };

@@ -1,0 +1,75 @@
+// Model serving: a drawn digit, a typed row, a rollback, and the model's export.
+
+import { readFileSync } from "node:fs";
+import { unzipSync } from "fflate";
+import { expect, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { openPage, waitForRun } from "./page.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+
+test("a drawn digit is recognised, a bad model is rolled back, and the model is exported", async ({
+  page,
+}) => {
+  test.slow();
+  await openPage(page, "#/run/serving?speed=2");
+  await waitForRun(page, (run) => run.nowUs > 10_000_000);
+  const pad = page.getByRole("application", { name: "Drawing pad" });
+  const prediction = page.getByRole("status", { name: "Prediction" }).locator("strong");
+  const { x = 0, y = 0 } = (await pad.boundingBox()) ?? {};
+  await page.mouse.move(x + 40, y + 30);
+  await page.mouse.down();
+  await page.mouse.move(x + 120, y + 30, { steps: 4 });
+  await page.mouse.move(x + 70, y + 150, { steps: 4 });
+  await page.mouse.up();
+  await page.getByRole("button", { name: "Predict", exact: true }).click();
+  await expect(prediction).toHaveText("7");
+  await expect(page.getByRole("img", { name: /^Your request: 4 messages/ })).toBeVisible();
+
+  await pad.focus();
+  const moves = { Left: "ArrowLeft", Up: "ArrowUp", Right: "ArrowRight", Down: "ArrowDown" };
+  const zero = Object.values(moves).flatMap((key, side) =>
+    new Array<string>(side % 2 === 0 ? 3 : 6).fill(key),
+  );
+  for (const key of ["Space", ...zero, "Enter"]) await page.keyboard.press(key);
+  await expect(prediction).toHaveText("0");
+
+  await page.getByRole("button", { name: "Deploy a bad model" }).click();
+  await expect(page.getByRole("region", { name: "Canary analysis" })).toContainText(
+    "(bad) was rolled back: error",
+    { timeout: 30_000 },
+  );
+  expect(await axeFindings(page)).toEqual([]);
+  await page.screenshot({ path: "/tmp/shots/serving-e2e.png" });
+
+  await page.getByRole("button", { name: "Share" }).click();
+  const download = page.waitForEvent("download");
+  await page.getByRole("menuitem", { name: /^Model, MLflow/ }).click();
+  const files = unzipSync(readFileSync(await (await download).path()));
+  expect(Object.keys(files)).toContain("mabeam-serving-seed-42-mlflow/model.onnx");
+
+  const link = page.url();
+  await page.goto("about:blank");
+  await page.goto(link);
+  await expect(prediction).toHaveText("0", { timeout: 60_000 });
+});
+
+test("a row of a table is predicted, and a wrong cell is named and kept", async ({ page }) => {
+  test.slow();
+  await openPage(page, "#/run/serving?speed=2&lens=data");
+  await page.getByRole("button", { name: "Load the penguins sample" }).click();
+  await page.getByRole("button", { name: "Train on this data" }).click();
+  await expect(page.getByRole("region", { name: "Predictions" })).toContainText("Adelie");
+  await page.getByRole("navigation").getByText("Serving", { exact: true }).click();
+  await waitForRun(page, (run) => run.nowUs > 4_000_000);
+  const prediction = page.getByRole("status", { name: "Prediction" });
+  await page.getByLabel("body_mass_g", { exact: true }).fill("heavy");
+  await page.keyboard.press("Enter");
+  await expect(prediction).toContainText('Error 400: "body_mass_g" needs a number');
+  await expect(page.getByLabel("body_mass_g", { exact: true })).toHaveValue("heavy");
+  await page.getByLabel("body_mass_g", { exact: true }).fill("");
+  await page.keyboard.press("Enter");
+  await expect(prediction.locator("strong")).toHaveText(/Adelie|Chinstrap|Gentoo/);
+  expect(await axeFindings(page)).toEqual([]);
+  await page.screenshot({ path: "/tmp/shots/serving-e2e2.png" });
+});
