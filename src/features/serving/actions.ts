@@ -76,7 +76,6 @@ export const ACTIONS: readonly ActionSpec[] = [
       String(request).length > REQUEST_LENGTH_MAX
         ? `an inference request may have at most ${REQUEST_LENGTH_MAX} characters`
         : undefined,
-    describe: () => "request a prediction",
     narration: { en: (_, who) => `${who} requested a prediction` },
   }),
   defineAction({

@@ -34,6 +34,7 @@ import { createReplica } from "../model/replica.ts";
 import { REPLICA_POOL, requestHandlerModule } from "../model/request-handler.ts";
 import { readRegistry, summarizeServing, takeServingSample } from "../readings.ts";
 import { en } from "../text/en.ts";
+import { outcome } from "../text/outcome.ts";
 
 const PARAMETERS: readonly ParameterSpec[] = [
   {
@@ -42,7 +43,6 @@ const PARAMETERS: readonly ParameterSpec[] = [
     initial: 60,
     min: 0,
     max: REQUESTS_PER_SECOND_MAX,
-    isWhole: true,
   },
   {
     name: "canaryPercent",
@@ -171,4 +171,4 @@ const serving = extendPlatform({
   },
 });
 
-export const SCENARIOS: readonly Scenario[] = [serving];
+export const SCENARIOS: readonly Scenario[] = [{ ...serving, messages: { ...serving.messages, outcome } }];

@@ -61,7 +61,7 @@ function phasesOf({ inference, error, endedUs, node }: Attempt): ExchangeAssigns
   if (inference === null) return [{ label: `n${node + 1} failed: ${error}`, startUs: endedUs }];
   return [
     { label: "Waits for a batch", startUs: inference.receivedUs },
-    { label: `Batch of ${inference.batchSize} runs`, startUs: inference.startedUs },
+    { label: `Inference, batch of ${inference.batchSize}`, startUs: inference.startedUs },
     { label: "Reply", startUs: inference.repliedUs },
   ];
 }
