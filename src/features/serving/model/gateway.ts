@@ -117,7 +117,7 @@ function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConf
 function dispatch(ctx: Context, state: Gateway, origin: Origin, rows: Rows): Gateway {
   const { stable = null, canary = null, canaryPercent = 0 } = localRegistry(ctx) ?? {};
   if (stable === null) return reject(ctx, state, origin, errorResponse(503, "no model version is ready yet"));
-  const isCanary = canary !== null && ctx.drawBetween(GATEWAY, 1, 100) <= canaryPercent;
+  const isCanary = canary !== null && ctx.drawBetween(GATEWAY, 1, 10_000) <= 100 * canaryPercent;
   const current: Route = isCanary
     ? { track: "canary", version: canary.version }
     : { track: "stable", version: stable.version };

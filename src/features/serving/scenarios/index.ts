@@ -49,7 +49,6 @@ const PARAMETERS: readonly ParameterSpec[] = [
     title: "Canary's share of requests (%)",
     initial: 25,
     ...CANARY_PERCENT,
-    isWhole: true,
   },
   {
     name: "canaryRequests",

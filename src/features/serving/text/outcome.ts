@@ -13,21 +13,29 @@ function fieldsOf(event: DomainEvent | undefined): Readonly<Record<string, Term>
 function ofRequest(events: readonly DomainEvent[]): Outcome {
   const { status, result } = fieldsOf(events.find(({ name }) => name === "serving.answered"));
   if (status === undefined) return { text: "Your request is under way.", pending: true };
-  const text = status === 200 ? `The model predicted ${result}.` : `Your request got error ${status}: ${result}.`;
+  const text =
+    status === 200 ? `The model predicted ${result}.` : `Your request got error ${status}: ${result}.`;
   return { text, pending: false };
 }
 
 function ofDeployment(flaw: string, sinceUs: number, events: readonly DomainEvent[]): Outcome {
   const { reason } = fieldsOf(events.find(({ name }) => name === "serving.refused"));
-  if (reason !== undefined) return { text: `The registry refused the ${flaw} model: ${reason}.`, pending: false };
+  if (reason !== undefined)
+    return { text: `The registry refused the ${flaw} model: ${reason}.`, pending: false };
   const { version } = fieldsOf(events.find((event) => fieldsOf(event)["source"] === `the user (${flaw})`));
   const verdict = events.find(
-    (event) => ["serving.rolled_back", "serving.promoted"].includes(event.name) && fieldsOf(event)["version"] === version,
+    (event) =>
+      ["serving.rolled_back", "serving.promoted"].includes(event.name) &&
+      fieldsOf(event)["version"] === version,
   );
-  if (verdict === undefined) return { text: `The ${flaw} model awaits its verdict as a canary.`, pending: true };
+  if (verdict === undefined)
+    return { text: `The ${flaw} model awaits its verdict as a canary.`, pending: true };
   const what = verdict.name === "serving.promoted" ? "promoted" : "rolled back";
   const afterS = ((verdict.atUs - sinceUs) / 1_000_000).toFixed(1);
-  return { text: `The ${flaw} model was ${what} after ${afterS} s: ${fieldsOf(verdict)["reason"]}.`, pending: false };
+  return {
+    text: `The ${flaw} model was ${what} after ${afterS} s: ${fieldsOf(verdict)["reason"]}.`,
+    pending: false,
+  };
 }
 
 export const outcome: NonNullable<Messages["outcome"]> = (_world, { action, atUs }, events) => {

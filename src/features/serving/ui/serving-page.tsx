@@ -95,17 +95,8 @@ function statsOf({
 }
 
 export function Lens({ assigns, act, playing, selection, select }: LensProps<"serving">): ReactNode {
-  const { history, versions, replicas, settings, inputs, exchange } = assigns;
+  const { history, versions, replicas, inputs, exchange } = assigns;
   const { timeS, markers } = history;
-  const setTraffic = (
-    _all: unknown,
-    { requestsPerSecond, canaryPercent }: Readonly<Record<string, FieldValue>>,
-  ): void => {
-    if (requestsPerSecond !== undefined)
-      act({ kind: "set_inference_load", target: "network", requests: Number(requestsPerSecond) });
-    if (canaryPercent !== undefined)
-      act({ kind: "set_canary_split", target: "network", percent: Number(canaryPercent) });
-  };
   const errorHint =
     inputs.classes.length === 0
       ? "Absolute error, in % of the target's standard deviation"
@@ -152,16 +143,34 @@ export function Lens({ assigns, act, playing, selection, select }: LensProps<"se
             empty="No node is running."
           />
         </Card>
-        <Card title="Traffic" hint="Load generators send validation rows, whose true values are known">
-          <Form
-            label="Traffic"
-            fields={TRAFFIC_FIELDS}
-            values={settings}
-            submitLabel="Apply"
-            onSubmit={setTraffic}
-          />
-        </Card>
+        <TrafficCard {...{ assigns, act }} />
       </Grid>
     </Page>
+  );
+}
+
+function TrafficCard({
+  assigns: { settings },
+  act,
+}: Pick<LensProps<"serving">, "assigns" | "act">): ReactNode {
+  const setTraffic = (
+    _all: unknown,
+    { requestsPerSecond, canaryPercent }: Readonly<Record<string, FieldValue>>,
+  ): void => {
+    if (requestsPerSecond !== undefined)
+      act({ kind: "set_inference_load", target: "network", requests: Number(requestsPerSecond) });
+    if (canaryPercent !== undefined)
+      act({ kind: "set_canary_split", target: "network", percent: Number(canaryPercent) });
+  };
+  return (
+    <Card title="Traffic" hint="Load generators send validation rows, whose true values are known">
+      <Form
+        label="Traffic"
+        fields={TRAFFIC_FIELDS}
+        values={settings}
+        submitLabel="Apply"
+        onSubmit={setTraffic}
+      />
+    </Card>
   );
 }
