@@ -23,8 +23,8 @@ export const oneProposal = variablesChecker(
           return `${node.name} holds two proposals of one request`;
         }
         return firstProblem(proposals, ({ id, number, changes, proposer }) => {
-          const wanted = changes.map(({ variable, value, baseVersion }) => {
-            return `${variable} = ${String(value)} over version ${baseVersion}`;
+          const wanted = changes.map(({ variable, value, proposedValue = value, baseVersion }) => {
+            return `${variable} = ${String(proposedValue)} over version ${baseVersion}`;
           });
           const content = `${number}: ${wanted.join(" and ")} by ${proposer}`;
           const before = known.get(id);

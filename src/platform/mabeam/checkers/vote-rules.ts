@@ -29,7 +29,7 @@ export const votesCountOnce = variablesChecker(
   }),
 );
 
-/** V3. */
+/** V3. The verdicts of protocols are checked against their own rules, in `../protocols/checkers.ts`. */
 export const decisionFollowsRule = variablesChecker(
   {
     id: "variables_decision_follows_rule",
@@ -40,7 +40,8 @@ export const decisionFollowsRule = variablesChecker(
   () => ({
     memory: [],
     ofChange: ({ after, proposals }, node) =>
-      firstProblem(proposals, ({ number, changes, rule, electorate, votes, transitions }) => {
+      firstProblem(proposals, ({ number, changes, rule, protocol, electorate, votes, transitions }) => {
+        if (protocol !== undefined) return undefined;
         if (!changes.some(({ variable }) => needsVote(variableOf(after, variable)?.spec ?? {})))
           return undefined;
         const decided = transitions.find(({ state }) => state === "accepted" || state === "rejected");

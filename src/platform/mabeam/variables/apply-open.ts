@@ -66,12 +66,13 @@ export function applyOpen(state: VariablesState, command: OpenCommand, place: Pl
     const names = changes.map(({ variable }) => variable).join(" and ");
     return refuse(state, "no_electorate", `nobody could vote on ${names}: no agent is up`);
   }
-  const { id, rule, guard, deadlineTicks, proposer, session } = command;
+  const { id, rule, protocol, guard, deadlineTicks, proposer, session } = command;
   const proposal: Proposal = {
     id,
     number: state.opened + 1,
     changes,
     rule,
+    ...(isVoted && protocol !== undefined && { protocol }),
     guard,
     deadlineTicks,
     proposer,

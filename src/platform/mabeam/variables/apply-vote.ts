@@ -25,6 +25,8 @@ import { tallyOf, VOTING_RULES, verdictOfTally } from "./voting-rule.ts";
 export function applyVote(state: VariablesState, command: VoteCommand, place: Place): Outcome {
   const proposal = findProposal(state, command.proposal);
   if (proposal === undefined) return refuse(state, "unknown_proposal", `no proposal ${command.proposal}`);
+  if (proposal.protocol !== undefined)
+    return refuse(state, "not_permitted", `proposal ${proposal.number} is decided by ${proposal.protocol}`);
   const earlier = proposal.votes.find(({ agent }) => agent === command.agent);
   if (earlier !== undefined && isSameVote(earlier, command)) return unchanged(state, ["ok", proposal.id]);
   const objection = objectionTo(proposal, command, earlier);

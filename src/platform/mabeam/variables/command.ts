@@ -19,6 +19,8 @@ export type OpenCommand = {
   readonly id: string;
   readonly changes: readonly WantedChange[];
   readonly rule: RuleName;
+  /** The protocol that decides it in place of `rule`; see `ConcludeCommand`. */
+  readonly protocol?: string;
   readonly guard: Guard | null;
   readonly deadlineTicks: number;
   readonly proposer: string;
@@ -32,6 +34,17 @@ export type VoteCommand = {
   readonly decision: Decision;
   readonly score: number;
   readonly reason: string;
+};
+/** The outcome of a protocol session: all its votes at once, and the values that they were cast on. */
+export type ConcludeCommand = {
+  readonly kind: "conclude";
+  readonly proposal: string;
+  readonly verdict: "accepted" | "rejected";
+  /** One for each change of the proposal. */
+  readonly values: readonly Term[];
+  readonly votes: readonly Omit<VoteCommand, "kind" | "proposal">[];
+  /** How the protocol came to its verdict. The machine only keeps it. */
+  readonly result: Term;
 };
 /** Proposed by the leader of `term` when the deadline has passed. */
 export type ExpireCommand = { readonly kind: "expire"; readonly proposal: string; readonly term: number };
@@ -93,6 +106,7 @@ export type VariablesCommand =
   | DeclareCommand
   | OpenCommand
   | VoteCommand
+  | ConcludeCommand
   | ExpireCommand
   | WithdrawCommand
   | ActivateCommand

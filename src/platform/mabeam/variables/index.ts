@@ -6,6 +6,7 @@ export type {
   ActivateCommand,
   AgentDownCommand,
   AgentUpCommand,
+  ConcludeCommand,
   DeclareCommand,
   ExpireCommand,
   FreezeCommand,

@@ -52,6 +52,16 @@ const versions: FieldCheck = [
   "a record of versions by variable",
 ];
 
+const VOTE = { agent: agentName, incarnation: positive, decision, score: integer, reason: text };
+const votes: FieldCheck = [
+  (value) =>
+    Array.isArray(value) &&
+    value.every(
+      (vote) => isRecord(vote) && Object.entries(VOTE).every(([field, [isFit]]) => isFit(vote[field])),
+    ),
+  "a list of votes",
+];
+
 /** What each command carries. */
 const FIELDS: { readonly [K in VariablesCommand["kind"]]: Readonly<Record<FieldsOf<K>, FieldCheck>> } = {
   batch: { commands: [Array.isArray, "a list of commands"] },
@@ -60,12 +70,20 @@ const FIELDS: { readonly [K in VariablesCommand["kind"]]: Readonly<Record<Fields
     id: text,
     changes,
     rule: oneOf(RULE_NAMES),
+    protocol: [(value) => value === undefined || isText(value), "absent, or a name"],
     guard,
     deadlineTicks: positive,
     proposer: text,
     session: text,
   },
-  vote: { proposal: text, agent: agentName, incarnation: positive, decision, score: integer, reason: text },
+  vote: { proposal: text, ...VOTE },
+  conclude: {
+    proposal: text,
+    verdict: oneOf(["accepted", "rejected"]),
+    values: [Array.isArray, "a list of values"],
+    votes,
+    result: anything,
+  },
   expire: { proposal: text, term: count },
   withdraw: { proposal: text, session: text },
   activate: { proposal: text, tick: count },

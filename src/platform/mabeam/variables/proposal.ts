@@ -13,6 +13,7 @@
  * - The electorate is frozen at Open and never changes; an agent votes as the incarnation that was frozen.
  */
 
+import type { Term } from "../../../engine/kernel/index.ts";
 import type { Guard, HealthReport } from "./guard.ts";
 import type { VariableValue } from "./variable-spec.ts";
 import type { Decision, Elector, RuleName } from "./voting-rule.ts";
@@ -48,6 +49,8 @@ export type Change = {
   readonly baseVersion: number;
   readonly baseValue: VariableValue;
   readonly value: VariableValue;
+  /** What the proposer asked for, where a protocol has amended it. */
+  readonly proposedValue?: VariableValue;
   /** Version it became; 0 while the proposal is not active. */
   readonly version: number;
 };
@@ -60,6 +63,9 @@ export type Proposal = {
   /** At least one; each of another variable. */
   readonly changes: readonly Change[];
   readonly rule: RuleName;
+  /** The protocol that decides it in place of `rule`, and how it came to its verdict. */
+  readonly protocol?: string;
+  readonly result?: Term;
   /** Watches the new versions and may take them back; null: nobody does. */
   readonly guard: Guard | null;
   /** How many ticks of a leader it may stay open. */

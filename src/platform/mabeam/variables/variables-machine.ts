@@ -15,6 +15,7 @@ import type { AppliedEntry, StateMachine } from "../../foundation/consensus/inde
 import { applyActivate, applyRollback } from "./apply-activation.ts";
 import { applyAgentDown, applyAgentUp } from "./apply-agents.ts";
 import { applyExpire, applyWithdraw } from "./apply-closing.ts";
+import { applyConclude } from "./apply-conclude.ts";
 import { applyDeclare, applyFreeze, applyOpen } from "./apply-open.ts";
 import { applyAck, applyHealth } from "./apply-reports.ts";
 import { applyVote } from "./apply-vote.ts";
@@ -41,6 +42,8 @@ function applyCommand(state: VariablesState, command: VariablesCommand, place: P
       return applyOpen(state, command, place);
     case "vote":
       return applyVote(state, command, place);
+    case "conclude":
+      return applyConclude(state, command, place);
     case "expire":
       return applyExpire(state, command, place);
     case "withdraw":
