@@ -15,7 +15,7 @@ export const workerChunks = [
   // What the default scenario needs for its first event.
   {
     name: "services",
-    test: /\/src\/platform\/(foundation|mabeam\/(agents|checkers|comms|coordination|learning|variables))\//,
+    test: /\/src\/platform\/(foundation|mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables))\//,
   },
   { name: "inspector", test: /\/src\/host\/views\/(inspect|why-)/ },
   // Wanted by pool workers only.

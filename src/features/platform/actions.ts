@@ -15,6 +15,7 @@ import {
 import { nodeIndexOf } from "../../engine/world/faults/targets.ts";
 import { DATA_ACTIONS } from "./calls/actions.ts";
 import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest } from "./model/requests.ts";
+import { PROTOCOL_ACTIONS } from "./protocols/actions.ts";
 import { REGISTRY_ACTIONS } from "./registry/actions.ts";
 import { STAGE_ACTIONS } from "./stages/actions.ts";
 import { RUN_TESTS } from "./test-suites/action.ts";
@@ -139,4 +140,5 @@ export const ACTIONS: readonly ActionSpec[] = [
   ...DATA_ACTIONS,
   RUN_TESTS,
   ...REGISTRY_ACTIONS,
+  ...PROTOCOL_ACTIONS,
 ];

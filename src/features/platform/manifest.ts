@@ -16,7 +16,7 @@ export const manifest = {
       position: 5,
       defaultSpeed: 1,
       opensWith: "overview",
-      pages: ["variables", "consensus", "cluster", "roadmap", "tests"],
+      pages: ["variables", "coordination", "consensus", "cluster", "roadmap", "tests"],
     },
   ],
   pages: [

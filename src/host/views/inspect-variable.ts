@@ -79,7 +79,7 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
       { name: "Proposer", value: proposal.proposer, target: null },
       {
         name: "Voting rule",
-        value: `${proposal.rule} of ${proposal.electorate.length} agents`,
+        value: `${proposal.protocol ?? proposal.rule} of ${proposal.electorate.length} agents`,
         target: null,
       },
       { name: "Opened", value: opened, target: null },

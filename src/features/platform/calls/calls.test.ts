@@ -7,6 +7,7 @@ import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { readAgentStates } from "../readings/team.ts";
 import { platform } from "../scenarios/platform.ts";
 import { HOT_CALLS } from "../stages/call-flags.ts";
+import { SESSION_HOT_CALLS } from "../stages/session-call-flags.ts";
 import { readCalls } from "./read-calls.ts";
 
 function open(plan: string) {
@@ -27,7 +28,7 @@ test("every hot call is in use, and follows its flag on the running system", () 
   const unused = (seconds: number, mode: "blocking" | "cured") =>
     at(seconds).hotCalls.flatMap((call) => (call[mode].count === 0 ? call.id : []));
   expect(unused(2.4, "cured")).toEqual([]);
-  expect(unused(2.4, "blocking")).toHaveLength(HOT_CALLS.length);
+  expect(unused(2.4, "blocking")).toHaveLength(HOT_CALLS.length - SESSION_HOT_CALLS.length);
   expect(unused(5, "blocking")).toEqual([]);
   const blocked = (seconds: number) => at(seconds).hotCalls.map(({ blocking }) => blocking.count);
   expect(blocked(5.5)).toEqual(blocked(6.5));

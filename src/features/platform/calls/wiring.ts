@@ -29,6 +29,7 @@ import { CHECK_RATE, dataServiceModule, FETCH } from "./data-service.ts";
 import { CALL_EVENTS } from "./events.ts";
 import { LIST_AGENTS } from "./health-calls.ts";
 import { DATA_POOL } from "./names.ts";
+import { SESSION_STATUS } from "./protocol-calls.ts";
 
 const DATA_GUARD = "data_guard";
 const CONNECTIONS: PoolConfig = { size: 2, overflowMax: 2 };
@@ -70,6 +71,7 @@ export const OPERATIONS = [
   LIST_AGENTS,
   CHECK_RATE,
   FETCH,
+  SESSION_STATUS,
 ] as const;
 
 export const CALL_CATALOGUE: Catalogue = { ...CALL_EVENTS, ...COMMS_EVENTS, ...CIRCUIT_EVENTS };

@@ -6,6 +6,7 @@ import type { EventBuffer } from "../../../platform/foundation/event-store/index
 import type { AgentSpec, LearnerState, Plain, SavedAgent } from "../../../platform/mabeam/agents/index.ts";
 import type { CommsClient } from "../../../platform/mabeam/comms/index.ts";
 import type { BatchCursor, Comparison, PackedModel } from "../../../platform/mabeam/learning/index.ts";
+import type { Participant } from "../../../platform/mabeam/protocols/index.ts";
 import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";
 
@@ -55,6 +56,8 @@ export type Checkpoint = SavedAgent & {
 /** What an agent measured for its vote: mean validation loss in nats after training with each value. */
 export type Evaluation = {
   readonly proposal: string;
+  /** Under a protocol, which may amend the proposal: the values that were measured. */
+  readonly values?: string;
   readonly currentLoss: number;
   readonly proposedLoss: number;
   /** Half-width of the 95% confidence interval of the difference. */
@@ -100,6 +103,8 @@ export type AgentState = LearnerState & {
   readonly client: ConfigClient;
   readonly events: EventBuffer;
   readonly comms: CommsClient;
+  /** Absent until the agent has taken part in a protocol session. */
+  readonly participant?: Participant;
   /** What the agent's role keeps while this process lives. */
   readonly role?: Term;
   readonly data: {

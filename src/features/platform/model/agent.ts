@@ -28,21 +28,18 @@ import { record } from "../../../platform/foundation/telemetry/index.ts";
 import {
   applyVersions,
   askForTurn,
-  castVote,
   endTurn,
   enter,
   joinCluster,
-  judgementOf,
   LEARNER,
-  measureProposal,
   newLearnt,
   saveAgent,
   stayEnrolled,
-  VOTES_KEPT,
 } from "../../../platform/mabeam/agents/index.ts";
 import { publicationOf, subscribeTo, takeResult } from "../../../platform/mabeam/comms/index.ts";
 import { type AppliedValue, localView, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
-import { type Proposal, variableOf } from "../../../platform/mabeam/variables/index.ts";
+import { isProtocolMessage } from "../../../platform/mabeam/protocols/index.ts";
+import { variableOf } from "../../../platform/mabeam/variables/index.ts";
 import {
   beginTask,
   hasEventsToStore,
@@ -51,7 +48,7 @@ import {
   shareTask,
   storeHeldEvents,
 } from "../calls/agent-calls.ts";
-import type { AgentState, Checkpoint, Evaluation, JobResult, PlatformAgentSpec } from "./agent-state.ts";
+import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
 import { followRoster, refreshStatus } from "./follow-roster.ts";
 import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
 import { selectModel } from "./model-selection.ts";
@@ -62,9 +59,7 @@ import { desiredStatus, rosterTopic } from "./roster-server.ts";
 import { finishTrial, retryLater, SEARCH_STEPS, startTrial } from "./search.ts";
 import { refreshSettings } from "./settings.ts";
 import { finishTask, MODELS, modelsOf, validate } from "./training.ts";
-import { withPolicy } from "./voting-policy.ts";
-
-const MILLIONTHS = 1_000_000;
+import { finishVote, onEvaluate, onSessionMessage } from "./votes.ts";
 
 function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<AgentState>> {
   const entered = yield* enter(ctx, spec);
@@ -137,6 +132,7 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
       return requestTrial(ctx, state);
     default:
   }
+  if (isProtocolMessage(message)) return onSessionMessage(ctx, state, message);
   const played = roleOf(ctx).onMessage?.(ctx, message, state);
   if (played !== undefined) return played;
   const client = handleConfigMessage(ctx, state.client, message);
@@ -145,7 +141,7 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
   if (result !== undefined) return onResult(ctx, state, result);
   if (isTagged(message, "trial")) return onTurn(ctx, state, message);
   if (isTagged(message, VARIABLES)) {
-    if (message[1] === "evaluate") return startVote(ctx, state, message[2] as Proposal);
+    if (message[1] === "evaluate") return onEvaluate(ctx, state, message);
     if (message[1] === "apply") return apply(ctx, state, message[2] as readonly AppliedValue[]);
   }
   return state;
@@ -198,46 +194,6 @@ function requestTrial(ctx: Context, state: AgentState): AgentState {
 
 function onTurn(ctx: Context, state: AgentState, [, kind, holder]: readonly Term[]): AgentState {
   return kind === "granted" ? queueJob(ctx, startTrial(ctx, state), 0, { kind: "turn", holder }) : state;
-}
-
-function startVote(ctx: Context, state: AgentState, proposal: Proposal): AgentState {
-  const { id } = proposal;
-  const isMeasuring = state.jobs.some(({ result }) => result.kind === "vote" && result.proposal.id === id);
-  if (state.isSuspended || isMeasuring) return state;
-  if (state.votes.some((cast) => cast.proposal === id))
-    return castVote(ctx, state, proposal, () => judgementOf("already voted"));
-  const comparison = measureProposal(ctx, state, proposal);
-  const flops = typeof comparison === "string" ? 0 : comparison.flops;
-  return queueJob(ctx, state, flops, { kind: "vote", proposal, comparison });
-}
-
-function finishVote(
-  ctx: Context,
-  state: AgentState,
-  { proposal, comparison }: JobResult & { kind: "vote" },
-): AgentState {
-  if (state.isSuspended) return state;
-  const { id, number, changes } = proposal;
-  const measured = evaluationOf(id, comparison);
-  const voter = { agent: state.spec.id, proposal, evaluation: measured[0] };
-  const own = withPolicy(ctx, judgementOf(comparison), voter);
-  const ballot = { proposal, decision: own.decision, ...(measured[0] && { evaluation: measured[0] }) };
-  const { agent = state, ...revised } = roleOf(ctx).beforeVote?.(ctx, state, ballot) ?? {};
-  const judgement = { ...own, ...revised };
-  const voted = castVote(ctx, agent, proposal, () => judgement);
-  const next = { ...voted, evaluations: [...state.evaluations, ...measured].slice(-VOTES_KEPT) };
-  const wanted = changes.map(({ variable, value }) => ({ variable, value }));
-  const data = { proposal: id, number, changes: wanted, ...judgement, ...measured[0] };
-  return publishAsAgent(ctx, next, "agent.voted", data);
-}
-
-/** Empty when there are no two losses to compare, as after a divergence. */
-function evaluationOf(proposal: string, comparison: ReturnType<typeof measureProposal>): Evaluation[] {
-  if (typeof comparison === "string" || comparison.kind !== "scored") return [];
-  const { baseLoss, score, margin } = comparison;
-  if (baseLoss === undefined) return [];
-  const [currentLoss, proposedLoss] = [baseLoss / MILLIONTHS, (baseLoss - score) / MILLIONTHS];
-  return [{ proposal, currentLoss, proposedLoss, margin: margin / MILLIONTHS }];
 }
 
 function apply(ctx: Context, state: AgentState, values: readonly AppliedValue[]): AgentState {

@@ -30,7 +30,7 @@ export interface AgentRole {
     candidate: Candidate,
   ): { readonly agent: AgentState; readonly candidate: Candidate | undefined };
   afterTrial?(ctx: Context, agent: AgentState, result: TrialResult): AgentState;
-  /** After the agent has measured a proposal. Undefined keeps its decision. */
+  /** After the agent has measured a proposal. Undefined keeps its decision. A protocol that amends proposals calls it for each value it tries. */
   beforeVote?(
     ctx: Context,
     agent: AgentState,

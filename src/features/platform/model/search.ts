@@ -112,7 +112,8 @@ function candidateOf(view: VariablesState, stepIndex: number): Candidate | undef
   const value = Math.min(step(Number(variable.value)), Number(limit ?? Number.POSITIVE_INFINITY));
   if (value === variable.value || !checkValue(variable.spec, value).ok) return undefined;
   const last = view.proposals.at(-1);
-  if (last?.state === "rejected" && changeOf(last, name)?.value === value) return undefined;
+  const rejected = last?.state === "rejected" ? changeOf(last, name) : undefined;
+  if ((rejected?.proposedValue ?? rejected?.value) === value) return undefined;
   return { variable: name, value, baseVersion: variable.version };
 }
 

@@ -1,6 +1,14 @@
 /** Variables, proposals with each agent's evaluation and vote, and decision times. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import {
+  ballotOn,
+  keyOfValues,
+  type ProtocolName,
+  type ProtocolResult,
+  resultOf,
+  valuesOf,
+} from "../../../platform/mabeam/protocols/index.ts";
 import type {
   Change,
   Decision,
@@ -48,10 +56,14 @@ export interface VoteReading {
 export function readVote(proposal: Proposal, agent: string, state: AgentState | undefined): VoteReading {
   const counted = proposal.votes.find((vote) => vote.agent === agent);
   const isOpen = proposal.state === "open";
-  const vote = counted ?? (isOpen ? undefined : state?.votes.find((one) => one.proposal === proposal.id));
+  const own =
+    ballotOn(state?.participant, proposal) ?? state?.votes.find((one) => one.proposal === proposal.id);
+  const vote = counted ?? (isOpen ? undefined : own);
   if (vote === undefined)
     return { agent, stage: isOpen ? "evaluating" : "silent", decision: null, reason: null, evaluation: null };
-  const evaluation = state?.evaluations.find((one) => one.proposal === proposal.id) ?? null;
+  const key = keyOfValues(valuesOf(proposal));
+  const evaluation =
+    state?.evaluations.find((one) => one.proposal === proposal.id && (one.values ?? key) === key) ?? null;
   return {
     agent,
     stage: counted ? "counted" : "late",
@@ -69,10 +81,13 @@ export interface ProposalReading {
   /** An agent's name, or "user". */
   readonly by: string;
   readonly state: ProposalState;
+  readonly protocol: ProtocolName;
+  /** How a protocol other than `majority` came to its verdict. */
+  readonly result: ProtocolResult | null;
   /** Counted votes. */
   readonly for: number;
   readonly against: number;
-  /** Votes in favour that accept it; 0 for a variable that changes without a vote. */
+  /** Votes in favour that make a majority; 0 for a variable that changes without a vote. */
   readonly needed: number;
   readonly votes: readonly VoteReading[];
   /** Null when no running node has witnessed it. */
@@ -98,6 +113,8 @@ export function readProposals(
       changes,
       by: proposerName(proposer),
       state,
+      protocol: (proposal.protocol ?? "majority") as ProtocolName,
+      result: resultOf(proposal) ?? null,
       for: count("accept"),
       against: count("reject"),
       needed: electorate.length === 0 ? 0 : Math.floor(electorate.length / 2) + 1,

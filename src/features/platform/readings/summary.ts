@@ -2,6 +2,7 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { readTree } from "../../../engine/world/read-tree.ts";
+import type { ProtocolResult } from "../../../platform/mabeam/protocols/index.ts";
 import type { ProposalState, VariableValue } from "../../../platform/mabeam/variables/index.ts";
 import { readAlertHistory, readConfig, readEventTotals, readHealth } from "../foundation/index.ts";
 import { readProposals, readVariableValues } from "./proposals.ts";
@@ -27,6 +28,9 @@ export interface PlatformSummary {
     readonly for: number;
     readonly against: number;
     readonly outcome: Exclude<ProposalState, "active" | "settled"> | "refused";
+    /** Where a protocol has amended the proposal: the value that was proposed. */
+    readonly proposed?: VariableValue;
+    readonly result?: ProtocolResult;
   }[];
   readonly alerts: readonly {
     readonly rule: string;
@@ -62,11 +66,20 @@ export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
 function proposalRows(nodes: readonly Node[]): PlatformSummary["proposals"] {
   type Placed = { readonly position: number; readonly row: PlatformSummary["proposals"][number] };
   const opened = readProposals(nodes).flatMap(
-    ({ number, changes, by, state, against, for: inFavour }): Placed[] => {
+    ({ number, changes, by, state, against, for: inFavour, result }): Placed[] => {
       const outcome = state === "active" || state === "settled" ? "accepted" : state;
-      return changes.map(({ variable, value }) => ({
+      return changes.map(({ variable, value, proposedValue: proposed }) => ({
         position: number,
-        row: { variable, value, by, for: inFavour, against, outcome },
+        row: {
+          variable,
+          value,
+          by,
+          for: inFavour,
+          against,
+          outcome,
+          ...(proposed !== undefined && { proposed }),
+          ...(result && { result }),
+        },
       }));
     },
   );

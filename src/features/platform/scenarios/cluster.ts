@@ -37,13 +37,16 @@ import {
   COORDINATION_HEALTH_EVENTS,
   COORDINATION_HELPERS,
   COORDINATION_MONITOR,
-  coordinationMonitorModule,
+  installSessionTrace,
+  sessionTraceModule,
   TICK_US,
   VARIABLES,
 } from "../../../platform/mabeam/coordination/index.ts";
 import { DIGITS_SHAPE, flopsOfForward } from "../../../platform/mabeam/learning/index.ts";
+import { PROTOCOL_EVENTS } from "../../../platform/mabeam/protocols/index.ts";
 import { VARIABLE_EVENTS } from "../../../platform/mabeam/variables/index.ts";
 import { withHotCalls } from "../calls/hot-call.ts";
+import { coordinationMonitorModule } from "../calls/protocol-calls.ts";
 import {
   CALL_CATALOGUE,
   CALL_CHILDREN,
@@ -69,6 +72,7 @@ import type { Member } from "../model/roster.ts";
 import { agentManagerModule } from "../model/roster-server.ts";
 import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
+import { withProtocolEngine } from "../protocols/wiring.ts";
 import { BENCH_EVENTS } from "../registry/events.ts";
 import { REGISTRY_BENCH } from "../registry/fixture.ts";
 import { BENCH_MODULES } from "../registry/modules.ts";
@@ -126,6 +130,7 @@ const PLATFORM_ROOT = "platform_root";
 function rootSupervisor({ children, services = [] }: ClusterExtension): Module {
   return defineSupervisor(PLATFORM_ROOT, (ctx, parameters: Parameters) => {
     installFlags(ctx, flagsAtBoot(parameters));
+    installSessionTrace(ctx);
     const all = [...rootChildren(typed(parameters), services), ...(children?.(ctx.node) ?? [])];
     return ["ok", [{ strategy: "one_for_one", intensity: 12, period: 30 }, all]];
   });
@@ -144,11 +149,13 @@ function rootChildren(
     ...CALL_CATALOGUE,
     ...BENCH_EVENTS,
     ...COORDINATION_HEALTH_EVENTS,
+    ...PROTOCOL_EVENTS,
   };
   const [consensus, agentLayer] = agentNodeChildren({
     consensus: { members: nodes.slice(0, VOTERS_MAX), learners: nodes.slice(VOTERS_MAX), ...RAFT_TIMES },
     variables: {
       specs: variableSpecs(parameters),
+      ...(parameters.protocol !== "majority" && { protocol: parameters.protocol }),
       deadlineTicks: Math.ceil((parameters.deadlineMs * 1_000) / TICK_US),
       isBatching: parameters.nodes * parameters.agentsPerNode > UNBATCHED_AGENTS_MAX,
     },
@@ -234,7 +241,7 @@ export function clusterCode(
   const parameters = typed(given);
   const task = learningTaskOf(given, resources);
   const { nodes, agentsPerNode } = parameters;
-  const added = extend?.({ parameters: given, resources, task }) ?? {};
+  const added = withProtocolEngine(given, extend?.({ parameters: given, resources, task }) ?? {});
   const extended = [
     withPlaceholders(agentModule),
     ...createTeamMachines({
@@ -253,6 +260,7 @@ export function clusterCode(
     ...COORDINATION_HELPERS,
     ...PLACEHOLDER_MODULES,
     coordinationMonitorModule,
+    sessionTraceModule,
     modelSelectionModule,
     replicaBarrierModule,
     ...PLATFORM_FOUNDATION_MODULES,

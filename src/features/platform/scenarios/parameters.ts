@@ -1,6 +1,7 @@
 /** The parameters of the `platform` scenario, and their values as typed data. */
 
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import type { ProtocolName } from "../../../platform/mabeam/protocols/index.ts";
 import {
   BATCH_SIZE_RANGE,
   type Hyperparameters,
@@ -8,6 +9,7 @@ import {
   MOMENTUM_RANGE,
 } from "../model/hyperparameters.ts";
 import { TASK_INTERVAL_MS, TRIAL_EVERY_TASKS } from "../model/settings.ts";
+import { PROTOCOL_PARAMETERS } from "../protocols/parameters.ts";
 import { STAGE_PARAMETERS } from "../stages/parameters.ts";
 import { DATA_PARAMETERS } from "./task.ts";
 
@@ -34,6 +36,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
     min: 200,
     max: 60_000,
   },
+  ...PROTOCOL_PARAMETERS,
   ...STAGE_PARAMETERS,
   ...DATA_PARAMETERS,
 ];
@@ -44,6 +47,7 @@ export interface PlatformParameters extends Hyperparameters {
   readonly taskEveryMs: number;
   readonly trialEveryTasks: number;
   readonly deadlineMs: number;
+  readonly protocol: ProtocolName;
 }
 
 /** `resolveParameters` has checked them against `PARAMETERS`. */

@@ -10,6 +10,7 @@ import { ALERT_ACTIONS } from "../../../platform/foundation/alerts/index.ts";
 import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
 import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
+import { PROTOCOL_CHECKERS } from "../../../platform/mabeam/protocols/index.ts";
 import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { CALL_CHECKERS } from "../calls/invariants.ts";
@@ -18,6 +19,7 @@ import { manifest } from "../manifest.ts";
 import { resumesFromReplica } from "../model/checkers.ts";
 import { MAX_LEARNING_RATE } from "../model/hyperparameters.ts";
 import { agentName, MEMBERS_MAX } from "../model/roster.ts";
+import { costsOf, readSessions } from "../protocols/read-sessions.ts";
 import { takePlatformSample } from "../readings/sample.ts";
 import { summarizePlatform } from "../readings/summary.ts";
 import { readBestModel } from "../readings/trained-model.ts";
@@ -44,7 +46,8 @@ export const platform: Scenario = {
   scrape: (world) => scrape(world, inBaseUnit),
   summarize(nodes, { parameters, resources }) {
     const data = describeData(parameters, resources);
-    return { ...summarizePlatform(nodes), ...(data && { data }) };
+    const costs = parameters["protocol"] !== "majority" && { coordination: costsOf(readSessions(nodes)) };
+    return { ...summarizePlatform(nodes), ...costs, ...(data && { data }) };
   },
   trainedModel: readBestModel,
   invitation: "kill_leader",
@@ -74,5 +77,6 @@ export const platform: Scenario = {
     ...REGISTRY_CHECKERS,
     ...SUPERVISION_CHECKERS,
     ...NETWORK_CHECKERS,
+    ...PROTOCOL_CHECKERS,
   ],
 };

@@ -2,6 +2,7 @@
 
 import type { MessagesFor } from "../../../engine/world/messages.ts";
 import type { COMMS_EVENTS } from "../../../platform/mabeam/comms/index.ts";
+import type { PROTOCOL_EVENTS } from "../../../platform/mabeam/protocols/index.ts";
 import type { CALL_EVENTS } from "../calls/events.ts";
 import type { PLATFORM_EVENTS } from "../model/events.ts";
 
@@ -24,6 +25,23 @@ export const en = {
     },
   },
   "roster.request_refused": { importance: 3, operator: "The request was refused: {reason}." },
+  "protocol.session_started": {
+    operator: "{node} starts a {protocol} session on proposal {number} with {participants:agent|agents}.",
+  },
+  "protocol.session_ended": {
+    importance: ({ data }) => ((data as { readonly status: string }).status === "decided" ? undefined : 2),
+    operator: {
+      by: "status",
+      cases: {
+        decided: "The {protocol} session on proposal {number} has decided after {durationUs}.",
+        timed_out: "The {protocol} session on proposal {number} has reached its deadline without a decision.",
+        cancelled: "The {protocol} session on proposal {number} was cancelled after {durationUs}.",
+      },
+      otherwise: "The {protocol} session on proposal {number} has ended: the proposal is no longer open.",
+    },
+  },
+  "protocol.representative_replaced":
+    "The cluster of {previous} has not reported on proposal {number}, so {representative} now represents it.",
   "hot_call.finished": "The hot call {call} on {node} took {waitedUs} ({mode}).",
   "agent.data_used": "An agent on {node} began a task on {data} data.",
   "comms.request_finished": "A {tag} request on {node} ended after {durationUs}: {outcome}.",
@@ -31,4 +49,6 @@ export const en = {
     importance: 2,
     operator: "A Comms helper on {node} crashed ({reason}), and its caller got an error.",
   },
-} as const satisfies MessagesFor<typeof CALL_EVENTS & typeof COMMS_EVENTS & typeof PLATFORM_EVENTS>;
+} as const satisfies MessagesFor<
+  typeof CALL_EVENTS & typeof COMMS_EVENTS & typeof PLATFORM_EVENTS & typeof PROTOCOL_EVENTS
+>;

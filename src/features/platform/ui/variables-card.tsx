@@ -150,7 +150,8 @@ function Ballot({ proposal, select }: BallotProps): ReactNode {
   const { id, state, changes, by, votes } = proposal;
   const isLabelled = votes.length <= LABELLED_VOTES_MAX;
   const wanted = changes.map(
-    (one) => `${one.variable} ${valueText(one.baseValue)} → ${valueText(one.value)}`,
+    (one) =>
+      `${one.variable} ${valueText(one.baseValue)} → ${valueText(one.value)}${one.proposedValue === undefined ? "" : ` (proposed: ${valueText(one.proposedValue)})`}`,
   );
   return (
     <>

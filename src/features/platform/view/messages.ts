@@ -67,7 +67,7 @@ export function lossChangeText({ evaluation }: VoteReading): string {
   return `${change < 0 ? "−" : "+"}${Math.abs(change).toFixed(Math.abs(change) < 1 ? 3 : 1)}`;
 }
 
-export function tallyText({ votes, needed, against, for: inFavour }: ProposalReading): string {
+export function tallyText({ votes, needed, against, for: inFavour, protocol }: ProposalReading): string {
   const count = (stage: VoteReading["stage"]): number => votes.filter((vote) => vote.stage === stage).length;
   const others = [
     [
@@ -79,5 +79,10 @@ export function tallyText({ votes, needed, against, for: inFavour }: ProposalRea
     [count("silent"), "did not vote"],
   ] as const;
   const more = others.filter(([number]) => number > 0).map((parts) => parts.join(" "));
-  return [`${inFavour} for`, `${against} against`, ...more, `${needed} needed`].join(" · ");
+  return [
+    `${inFavour} for`,
+    `${against} against`,
+    ...more,
+    protocol === "majority" ? `${needed} needed` : `protocol: ${protocol}`,
+  ].join(" · ");
 }

@@ -34,6 +34,8 @@ export type VariablesArgs = {
   /** Variables that whoever leads declares. */
   readonly specs: readonly VariableSpec[];
   readonly rule?: RuleName;
+  /** Leaves the decision to the protocol engine: the server then asks no agent to vote. */
+  readonly protocol?: string;
   /** Watches every change after it has become active. Default: nobody does. */
   readonly guard?: Guard;
   /** How many leader ticks a proposal may stay open. Default 75: 15 s. */

@@ -17,13 +17,26 @@ export type {
 export type { MonitorState, ProposalHealth } from "./participant-monitor.ts";
 export {
   COORDINATION_MONITOR,
-  coordinationMonitorModule,
+  createCoordinationMonitor,
 } from "./participant-monitor.ts";
 export type { ProposeRequest, RequestedChange } from "./propose.ts";
 export type { AgentStage, ElectorView, ProposalView, VariablesView } from "./read-variables.ts";
 export { readVariables } from "./read-variables.ts";
 export type { ReadLevel, ReadResult, ReadValue } from "./reads.ts";
 export { read } from "./reads.ts";
+export type { Phase, SessionStatus, SessionTrace, TracedMessage } from "./session-trace.ts";
+export {
+  installSessionTrace,
+  RAFT_LOG,
+  readSessionTrace,
+  SESSIONS_TRACED,
+  sessionStatus,
+  sessionTraceModule,
+  TRACED_MESSAGES_MAX,
+  traceReceived,
+  traceSent,
+  traceStatus,
+} from "./session-trace.ts";
 export type { VariableClientState } from "./variable-client.ts";
 export { VARIABLE_CLIENT, VARIABLE_CLIENT_MODULE, variableClientChild } from "./variable-client.ts";
 export { variablesModule } from "./variables-server.ts";

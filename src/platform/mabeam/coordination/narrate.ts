@@ -10,6 +10,7 @@ import {
   type Variable,
   type WantedChange,
 } from "../variables/index.ts";
+import { RAFT_LOG, traceReceived } from "./session-trace.ts";
 
 function record(ctx: Context, event: string, data: Term): void {
   ctx.emit(event, data);
@@ -61,6 +62,8 @@ function tellProposal(ctx: Context, notice: Notice, proposal: Proposal, index: n
       if (notice.vote !== undefined) {
         const { agent, decision, score, reason } = notice.vote;
         record(ctx, "variables.vote_cast", { proposal: id, number, agent, decision, score, reason, index });
+        if (proposal.protocol === undefined)
+          traceReceived(ctx, number, { from: agent, to: RAFT_LOG, kind: "vote", sentUs: null });
       }
       return;
     case "decided":

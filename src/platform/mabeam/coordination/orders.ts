@@ -1,14 +1,14 @@
-/** An operator's orders about a variable: take the newest change back, allow no new proposals, allow them again. */
+/** An operator's orders about a variable: take the newest change back, allow no new proposals or allow them again, cancel the open one. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import type { From } from "../../../engine/otp/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
-import { findProposal, type VariablesCommand, variableOf } from "../variables/index.ts";
+import { changeOf, findProposal, type VariablesCommand, variableOf } from "../variables/index.ts";
 import type { CoordinatorState } from "./coordinator-state.ts";
 import { named } from "./duties.ts";
 import { begin, ORDER } from "./submissions.ts";
 
-export type Order = "rollback" | "freeze" | "release";
+export type Order = "rollback" | "freeze" | "release" | "cancel";
 
 /** Takes back a proposal by its id, for a process that waits for the answer. */
 export function beginRollback(
@@ -43,6 +43,11 @@ export function beginOrder(
 function commandFor({ view }: CoordinatorState, order: Order, name: string): VariablesCommand | string {
   const variable = variableOf(view, name);
   if (variable === undefined) return `there is no variable "${name.slice(0, 40)}"`;
+  if (order === "cancel") {
+    const open = view.proposals.find((one) => one.state === "open" && changeOf(one, name) !== undefined);
+    if (open === undefined) return `no proposal on ${name} is being decided`;
+    return { kind: "withdraw", proposal: open.id, session: open.session };
+  }
   if (order !== "rollback") return { kind: "freeze", variable: name, isFrozen: order === "freeze" };
   const newest = variable.history.at(-1);
   if (newest === undefined || newest.proposal === null) return `${name} is as it began: nothing to take back`;

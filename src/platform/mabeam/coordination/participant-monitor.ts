@@ -3,9 +3,17 @@
  *
  * It judges from the replicated state, and only where its node leads: the copy of a node that is cut off would make
  * everybody look silent. A participant owes a vote while the proposal is open, and an acknowledgement once it is active.
+ * Where a protocol decides, votes reach the log only at the end, so the monitor asks for the status of the session.
  */
 
-import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  type Ref,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { CONSENSUS, subscribe } from "../../foundation/consensus/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
@@ -14,6 +22,7 @@ import { agentOf, findProposal, isTerminal, type Proposal, type VariablesState }
 import { localView } from "./client.ts";
 import { TICK_US } from "./coordinator-state.ts";
 import { COORDINATION_HEALTH_EVENTS } from "./events.ts";
+import type { SessionStatus } from "./session-trace.ts";
 
 export const COORDINATION_MONITOR = "coordination_monitor";
 
@@ -48,13 +57,20 @@ export type MonitorState = {
   readonly proposals: readonly ProposalHealth[];
 };
 
+/** By the number of the proposal. */
+type Statuses = ReadonlyMap<number, SessionStatus | undefined>;
+const NO_SESSIONS: Statuses = new Map();
+
 const record = recorder(COORDINATION_HEALTH_EVENTS);
 
 function hasAnswered(
   view: VariablesState,
   proposal: Proposal,
   { agent, owes }: Omit<Suspicion, "delayUs" | "hasAnswered">,
+  session: SessionStatus | undefined,
 ): boolean {
+  if (owes === "vote" && proposal.state === "open" && proposal.protocol !== undefined)
+    return session?.awaited.includes(agent) === false;
   if (owes === "vote") return proposal.votes.some((vote) => vote.agent === agent);
   const applied = agentOf(view, agent)?.applied ?? {};
   return proposal.changes.every(({ variable, version }) => (applied[variable] ?? 1) >= version);
@@ -64,13 +80,14 @@ function judge(
   ctx: Context,
   view: VariablesState,
   proposal: Proposal,
-  known: ProposalHealth | undefined,
+  { known, sessions }: { readonly known?: ProposalHealth; readonly sessions: Statuses },
 ): ProposalHealth {
   const { id, number, state, electorate } = proposal;
   const sinceUs = known?.state === state ? known.sinceUs : ctx.now();
-  const silentUs = ctx.now() - sinceUs;
+  const session = sessions.get(number);
+  const silentUs = ctx.now() - (session?.phases.at(-1)?.startUs ?? sinceUs);
   const suspicions = (known?.suspicions ?? []).map((one) => {
-    if (one.hasAnswered || !hasAnswered(view, proposal, one)) return one;
+    if (one.hasAnswered || !hasAnswered(view, proposal, one, session)) return one;
     record(ctx, "coordination.participant_answered", {
       proposal: id,
       number,
@@ -80,10 +97,11 @@ function judge(
     return { ...one, hasAnswered: true };
   });
   const owes = state === "open" ? "vote" : "acknowledgement";
-  const isOverdue = silentUs >= SUSPECT_AFTER_US && (state === "open" || state === "active");
+  const isAsked = state === "open" && (proposal.protocol === undefined || session !== undefined);
+  const isOverdue = silentUs >= SUSPECT_AFTER_US && (isAsked || state === "active");
   for (const { agent } of isOverdue ? electorate : []) {
     const isKnown = suspicions.some((one) => one.agent === agent && one.owes === owes);
-    if (isKnown || hasAnswered(view, proposal, { agent, owes })) continue;
+    if (isKnown || hasAnswered(view, proposal, { agent, owes }, session)) continue;
     record(ctx, "coordination.participant_suspected", { proposal: id, number, agent, owes, silentUs });
     suspicions.push({ agent, owes, delayUs: silentUs, hasAnswered: false });
   }
@@ -92,17 +110,17 @@ function judge(
   return { id, number, state, sinceUs, status, participants: electorate.length, suspicions };
 }
 
-function look(ctx: Context, known: readonly ProposalHealth[]): readonly ProposalHealth[] {
+function look(ctx: Context, known: readonly ProposalHealth[], sessions: Statuses): readonly ProposalHealth[] {
   const view = localView(ctx);
   const updated = known.flatMap((one) => {
     if (one.status === "ended") return [one];
     const proposal = findProposal(view, one.id);
-    return proposal === undefined ? [] : [judge(ctx, view, proposal, one)];
+    return proposal === undefined ? [] : [judge(ctx, view, proposal, { known: one, sessions })];
   });
   const fresh = view.proposals.filter(
     ({ id, state }) => !isTerminal(state) && !known.some((one) => one.id === id),
   );
-  return [...updated, ...fresh.map((one) => judge(ctx, view, one, undefined))].slice(-PROPOSALS_KEPT);
+  return [...updated, ...fresh.map((one) => judge(ctx, view, one, { sessions }))].slice(-PROPOSALS_KEPT);
 }
 
 /** The timer runs only while there is something to do, so followers are idle. */
@@ -117,11 +135,14 @@ function connected(ctx: Context, state: MonitorState): MonitorState {
   return { ...state, consensus: ctx.monitor(CONSENSUS) };
 }
 
-function handle(ctx: Context, message: Term, state: MonitorState): MonitorState {
+function isWatching(ctx: Context, { isLeader }: MonitorState): boolean {
+  return isLeader && !isFlagOff(ctx, "coordination_health");
+}
+
+function handle(ctx: Context, message: Term, state: MonitorState, sessions = NO_SESSIONS): MonitorState {
   if (isTagged(message, "timeout")) {
-    const isWatching = state.isLeader && !isFlagOff(ctx, "coordination_health");
-    const proposals = isWatching
-      ? look(ctx, state.proposals)
+    const proposals = isWatching(ctx, state)
+      ? look(ctx, state.proposals, sessions)
       : state.proposals.filter(({ status }) => status === "ended");
     return connected(ctx, { ...state, timer: null, proposals });
   }
@@ -131,8 +152,23 @@ function handle(ctx: Context, message: Term, state: MonitorState): MonitorState 
   return isLost ? { ...state, consensus: null, isLeader: false } : state;
 }
 
-export const coordinationMonitorModule: Module = defineServer<MonitorState>(COORDINATION_MONITOR, {
-  init: (ctx) =>
-    started(armed(ctx, connected(ctx, { consensus: null, isLeader: false, timer: null, proposals: [] }))),
-  handleInfo: (ctx, message, state) => noreply(armed(ctx, handle(ctx, message, state))),
-});
+/** `statusOf` asks the protocol engine about the session of a proposal, and may wait. */
+export function createCoordinationMonitor(
+  statusOf: (ctx: Context, proposalNumber: number) => Blocking<SessionStatus | undefined>,
+): Module {
+  function* askFirst(ctx: Context, message: Term, state: MonitorState, open: readonly Proposal[]) {
+    const sessions = new Map<number, SessionStatus | undefined>();
+    for (const { number } of open) sessions.set(number, yield* statusOf(ctx, number));
+    return noreply(armed(ctx, handle(ctx, message, state, sessions)));
+  }
+  return defineServer<MonitorState>(COORDINATION_MONITOR, {
+    init: (ctx) =>
+      started(armed(ctx, connected(ctx, { consensus: null, isLeader: false, timer: null, proposals: [] }))),
+    handleInfo(ctx, message, state) {
+      const watched = isTagged(message, "timeout") && isWatching(ctx, state) ? localView(ctx).proposals : [];
+      const open = watched.filter((one) => one.state === "open" && one.protocol !== undefined);
+      if (open.length > 0) return askFirst(ctx, message, state, open);
+      return noreply(armed(ctx, handle(ctx, message, state)));
+    },
+  });
+}

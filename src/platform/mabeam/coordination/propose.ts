@@ -47,6 +47,7 @@ export function beginProposal(
       value,
     })),
     rule: state.args.rule ?? "majority",
+    ...(state.args.protocol !== undefined && { protocol: state.args.protocol }),
     guard: state.args.guard ?? null,
     deadlineTicks: state.args.deadlineTicks ?? DEADLINE_TICKS,
     proposer,

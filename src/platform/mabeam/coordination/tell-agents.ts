@@ -15,10 +15,11 @@ import { deliver, EVALUATION_COURIER, VERSION_COURIER } from "./carriers.ts";
 import { ASK_AGAIN_TICKS, type CoordinatorState, revised, SEND_AGAIN_TICKS } from "./coordinator-state.ts";
 import { mayStillVote } from "./duties.ts";
 import type { AgentHealth, AppliedValue, LocalAgent } from "./local-agent.ts";
+import { RAFT_LOG, traceReceived, traceSent } from "./session-trace.ts";
 
 /** Tells each local agent what it has not been told, or has not answered for long. Asking twice is harmless. */
 export function tellAgents(ctx: Context, state: CoordinatorState): CoordinatorState {
-  const open = state.view.proposals.filter((proposal) => proposal.state === "open");
+  const open = state.view.proposals.filter((one) => one.state === "open" && one.protocol === undefined);
   const locals = state.locals.map((local) => {
     return askToEvaluate(ctx, sendVersions(ctx, local, state.view, state.tick), open, state.tick);
   });
@@ -81,6 +82,9 @@ function askToEvaluate(ctx: Context, local: LocalAgent, open: readonly Proposal[
       continue;
     const message = ["variables", "evaluate", proposal as Term];
     deliver(ctx, EVALUATION_COURIER, { to: local.pid, message, subject: id, againTicks: ASK_AGAIN_TICKS });
+    const sent = { from: RAFT_LOG, kind: "evaluate" };
+    traceSent(ctx, proposal.number, { ...sent, to: [local.agent] });
+    traceReceived(ctx, proposal.number, { ...sent, to: local.agent, sentUs: null });
     asked = { ...asked, [id]: tick };
   }
   return asked === local.asked ? local : { ...local, asked };

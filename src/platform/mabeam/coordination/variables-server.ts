@@ -120,6 +120,7 @@ function handleInfo(ctx: Context, message: Term, state: CoordinatorState): Norep
     case "rollback":
     case "freeze":
     case "release":
+    case "cancel":
       return noreply(beginOrder(ctx, state, tag, String(subject)));
     default:
       return noreply(state);

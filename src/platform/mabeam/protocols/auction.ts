@@ -1,0 +1,46 @@
+/**
+ * A sealed-bid auction between changing and keeping the values: the pivotal (Clarke) mechanism. Each agent bids what its
+ * side is worth to it, and the side with the larger sum wins, however few agents are on it.
+ */
+
+import type { Blocking, Context } from "../../../engine/kernel/index.ts";
+import { type Ballot, valuesOf } from "./messages.ts";
+import { ballotsOf, poll } from "./poll.ts";
+import type { Conclusion, Session } from "./session.ts";
+import { sumOf } from "./weights.ts";
+
+export type AuctionResult = {
+  readonly protocol: "auction";
+  /** In millionths of a nat. A positive amount is for the change, a negative one against it. */
+  readonly bids: readonly { readonly agent: string; readonly amount: number; readonly tax: number }[];
+};
+
+/** One nat. Without a limit, one diverged measurement would outbid everybody. */
+const BID_MAX = 1_000_000;
+
+export function* auction(ctx: Context, session: Session): Blocking<Conclusion<AuctionResult>> {
+  const values = valuesOf(session.proposal);
+  const answers = yield* poll(ctx, session, {
+    label: "Sealed bids",
+    kinds: ["call for bids", "bid"],
+    candidates: () => [values],
+  });
+  const ballots = ballotsOf(answers);
+  const amounts = ballots.map(bidOf);
+  const taxes = clarkeTaxes(amounts);
+  const bids = ballots.map(({ agent }, at) => ({ agent, amount: amounts[at] ?? 0, tax: taxes[at] ?? 0 }));
+  const verdict = sumOf(amounts) > 0 ? "accepted" : "rejected";
+  return { verdict, values, ballots, result: { protocol: "auction", bids } };
+}
+
+/** How far the measured gain is from the least that the agent would vote for. */
+function bidOf({ decision, score, margin }: Ballot): number {
+  const amount = Math.min(BID_MAX, Math.max(1, Math.abs(score - margin)));
+  return decision === "abstain" ? 0 : decision === "accept" ? amount : -amount;
+}
+
+/** An agent whose bid turns the outcome owes what that costs the others. */
+export function clarkeTaxes(amounts: readonly number[]): readonly number[] {
+  const total = sumOf(amounts);
+  return amounts.map((amount) => (total > 0 === total - amount > 0 ? 0 : Math.abs(total - amount)));
+}

@@ -1,0 +1,147 @@
+/** The invariants of the protocols. Each is checked on the results that the Raft log holds. */
+
+import type { Process } from "../../../engine/kernel/index.ts";
+import { serverStateOf } from "../../../engine/otp/index.ts";
+import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
+import { firstProblem, variablesChecker } from "../checkers/index.ts";
+import type { Proposal } from "../variables/index.ts";
+import { agentsIn, verdictIn } from "./clusters.ts";
+import { ballotOn, type Participant } from "./participant.ts";
+import { verdictByQuorum } from "./pbft-session.ts";
+import { equalWeights, verdictByWeight } from "./poll.ts";
+import { type ProtocolResult, resultOf } from "./run-session.ts";
+import { stopRuleOf } from "./stop-rules.ts";
+import { sumOf } from "./weights.ts";
+
+const source = "Coordination protocols";
+
+function resultChecker(
+  id: string,
+  title: string,
+  problemWith: (result: ProtocolResult, proposal: Proposal) => string | undefined,
+): Checker {
+  return variablesChecker({ id, title, source }, () => ({
+    memory: [],
+    ofChange: ({ proposals }) =>
+      firstProblem(proposals, (proposal) => {
+        const result = resultOf(proposal);
+        const problem = result && problemWith(result, proposal);
+        return problem && `proposal ${proposal.number}: ${problem}`;
+      }),
+  }));
+}
+
+type Voter = { readonly incarnation: number; readonly participant?: Participant };
+
+function voterOf(process: Process | undefined): Voter | undefined {
+  return process && (serverStateOf(process)?.state as Voter | undefined);
+}
+
+const votesWereCast = variablesChecker(
+  {
+    id: "protocol_votes_were_cast",
+    title:
+      "Traceable results: every vote in a session's result is one that its agent cast on the decided values.",
+    source,
+  },
+  ({ nodes }) => {
+    // Agents forget old ballots, so a result is compared with them only when it first appears.
+    const seen = new AppendMap<string, true>();
+    const problemWith = (proposal: Proposal): string | undefined => {
+      if (proposal.result === undefined || seen.has(proposal.id)) return undefined;
+      seen.set(proposal.id, true);
+      return firstProblem(proposal.votes, ({ agent, incarnation, score, reason }) => {
+        const node = nodes[proposal.electorate.find((elector) => elector.agent === agent)?.node ?? -1];
+        const pid = node?.up === true ? node.names.get(agent) : undefined;
+        const voter = voterOf(pid && node?.find(pid));
+        if (voter?.incarnation !== incarnation) return undefined;
+        // Not the decision: an equivocating agent has sent both.
+        const ballot = ballotOn(voter.participant, proposal);
+        if (ballot?.score === score && ballot.reason === reason) return undefined;
+        return `the result of proposal ${proposal.number} has a vote that ${agent} did not cast`;
+      });
+    };
+    return { memory: [seen], ofChange: ({ proposals }) => firstProblem(proposals, problemWith) };
+  },
+);
+
+function verdictByRule(result: ProtocolResult, { electorate, votes }: Proposal): string | undefined {
+  const accepts = votes.filter(({ decision }) => decision === "accept").length;
+  const verdictOf = (isAccepted: boolean): string => (isAccepted ? "accepted" : "rejected");
+  switch (result.protocol) {
+    case "weighted":
+      return verdictByWeight(
+        electorate.map((elector, at) => ({ ...elector, weight: result.weights[at]?.weight ?? 0 })),
+        votes,
+      );
+    case "pbft":
+      return verdictByQuorum({ electors: electorate.length, votes });
+    case "hierarchical":
+      return verdictIn(result.clusters, votes);
+    case "refinement":
+      return verdictByWeight(equalWeights(electorate), votes);
+    case "negotiation":
+      return verdictOf(2 * accepts > electorate.length && result.offers.at(-1)?.objectors.length === 0);
+    case "auction":
+      if (2 * votes.length <= electorate.length) return undefined;
+      return verdictOf(sumOf(result.bids.map(({ amount }) => amount)) > 0);
+  }
+}
+
+const verdictFollowsRule = resultChecker(
+  "protocol_verdict_follows_rule",
+  "Protocol verdict: a session accepts or rejects exactly as its protocol and its votes require.",
+  (result, proposal) => {
+    const [held, due] = [proposal.transitions[1]?.state, verdictByRule(result, proposal)];
+    return held === due ? undefined : `it is ${held}, but by ${result.protocol} it is ${due ?? "undecided"}`;
+  },
+);
+
+const capHolds = resultChecker(
+  "weighted_cap_holds",
+  "Fairness cap: no agent has more than the capped share of the total weight, unless all weights are equal.",
+  (result) => {
+    if (result.protocol !== "weighted") return undefined;
+    const weights = result.weights.map(({ weight }) => weight);
+    const [largest, total] = [Math.max(...weights), sumOf(weights)];
+    if (100 * largest <= result.capPercent * total || largest === Math.min(...weights)) return undefined;
+    return `one agent has ${((100 * largest) / total).toFixed(1)}% of the weight; the cap is ${result.capPercent}%`;
+  },
+);
+
+const stopsByRule = resultChecker(
+  "refinement_stops_by_rule",
+  "Stop rules: refinement ends after the first round in which a stop rule holds, and names that rule.",
+  (result) => {
+    if (result.protocol !== "refinement") return undefined;
+    const { rounds, settings, stoppedBy } = result;
+    const rules = rounds.map((_, at) => stopRuleOf(rounds.slice(0, at + 1), settings));
+    const first = rules.findIndex((rule) => rule !== undefined);
+    if (first >= 0 && first < rounds.length - 1)
+      return `${rules[first]} held after round ${first + 1}, but refinement went on to round ${rounds.length}`;
+    const due = rules.at(-1) ?? "deadline";
+    return due === stoppedBy ? undefined : `refinement stopped by ${stoppedBy} instead of ${due}`;
+  },
+);
+
+const countsOnce = resultChecker(
+  "hierarchy_counts_each_once",
+  "Hierarchy: every elector is in exactly one cluster, so that its vote counts once.",
+  (result, { electorate }) => {
+    if (result.protocol !== "hierarchical") return undefined;
+    const members = agentsIn(result.clusters);
+    return firstProblem(electorate, ({ agent }) => {
+      const count = members.filter((member) => member === agent).length;
+      return count === 1 ? undefined : `${agent} is counted ${count} times in the hierarchy`;
+    });
+  },
+);
+
+export const PROTOCOL_CHECKERS: readonly Checker[] = [
+  votesWereCast,
+  verdictFollowsRule,
+  capHolds,
+  stopsByRule,
+  countsOnce,
+];

@@ -1,0 +1,7 @@
+/** Seeded bugs of the protocols. */
+
+export const SILENCE_IS_CONSENT = "protocol_silence_is_consent";
+export const CAPS_IN_ONE_PASS = "weighted_caps_in_one_pass";
+export const IGNORES_WEIGHTS = "weighted_counts_heads";
+export const FORGETS_ROUNDS = "refinement_forgets_rounds";
+export const COUNTS_REPRESENTATIVE_TWICE = "hierarchy_counts_representative_twice";

@@ -1,0 +1,212 @@
+/**
+ * The gen_server "protocol_engine". On the Raft leader's node it starts a session for each open proposal, and submits
+ * each session's conclusion until the log has closed the proposal.
+ *
+ * It keeps nothing that it cannot derive again: after a crash of a session, of the engine or of the leader, a new session
+ * starts on whatever is still open.
+ */
+
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  type Ref,
+  receiveWithin,
+  type Term,
+} from "../../../engine/kernel/index.ts";
+import {
+  type ChildSpec,
+  defineServer,
+  defineSupervisor,
+  noreply,
+  started,
+  taskSupervisor,
+} from "../../../engine/otp/index.ts";
+import { CONSENSUS, submitAsync, subscribe } from "../../foundation/consensus/index.ts";
+import { localView, TICK_US } from "../coordination/index.ts";
+import {
+  type ConcludeCommand,
+  type Notice,
+  type Proposal,
+  type VariablesState,
+  variableOf,
+} from "../variables/index.ts";
+import { rangeOf } from "./amendment.ts";
+import { stateOf } from "./messages.ts";
+import { PROTOCOL_SESSION, sessionModule } from "./run-session.ts";
+import { SESSION_RESULT, type SessionResult, type SessionSpec } from "./session.ts";
+import type { ProtocolSettings } from "./settings.ts";
+
+export const PROTOCOL_ENGINE = "protocol_engine";
+const PROTOCOL_SUPERVISOR = "protocol_sup";
+const SESSION_SUPERVISOR = "protocol_sessions";
+
+const RESUBMIT_US = 1_000_000;
+
+type Entry = Pick<Proposal, "id" | "number"> & {
+  readonly monitor: Ref;
+  readonly result: SessionResult | null;
+  readonly submitUs: number;
+};
+
+type EngineState = {
+  readonly settings: ProtocolSettings;
+  readonly consensus: Ref | null;
+  readonly isLeader: boolean;
+  readonly sequence: number;
+  /** One for each open proposal that has had a session here. */
+  readonly sessions: readonly Entry[];
+};
+
+export interface EngineHooks {
+  /** Called when a session has started. It may call `wait`, which holds up the engine until the session is over. */
+  afterStart<R>(ctx: Context, wait: () => Blocking<R>): Blocking<R | undefined>;
+  /** A protocol does not amend the variable beyond this. */
+  ceilingOf(view: VariablesState, variable: string): number | undefined;
+}
+
+function tick(ctx: Context, state: EngineState): EngineState {
+  ctx.sendAfter(TICK_US, ctx.self, "tick");
+  const sessions = state.sessions.filter((entry) => stateOf(ctx, entry) === "open");
+  if (state.consensus !== null || ctx.whereis(CONSENSUS) === undefined)
+    return submitDue(ctx, { ...state, sessions });
+  subscribe(ctx, ["opened"]);
+  return { ...state, sessions, consensus: ctx.monitor(CONSENSUS) };
+}
+
+/** Concluding twice is harmless, so each submission takes a new sequence number. */
+function submitDue(ctx: Context, state: EngineState): EngineState {
+  let { sequence } = state;
+  const sessions = state.sessions.map((entry) => {
+    if (entry.result?.status !== "decided" || ctx.now() < entry.submitUs) return entry;
+    const { verdict, values, ballots, result } = entry.result.conclusion;
+    const command: ConcludeCommand = {
+      kind: "conclude",
+      proposal: entry.id,
+      verdict,
+      values,
+      votes: ballots,
+      result,
+    };
+    sequence++;
+    submitAsync(ctx, {
+      session: `${PROTOCOL_ENGINE}${ctx.self}`,
+      sequence,
+      command,
+      tag: sequence,
+      timeoutUs: RESUBMIT_US,
+    });
+    return { ...entry, submitUs: ctx.now() + RESUBMIT_US };
+  });
+  return { ...state, sequence, sessions };
+}
+
+function handle(ctx: Context, message: Term, state: EngineState): EngineState {
+  if (message === "tick") return tick(ctx, state);
+  if (isTagged(message, CONSENSUS) && message[1] === "leader")
+    return { ...state, isLeader: message[2] === true };
+  if (isTagged(message, SESSION_RESULT)) {
+    const result = message[2] as SessionResult;
+    const sessions = state.sessions.map((entry) => (entry.id === message[1] ? { ...entry, result } : entry));
+    return submitDue(ctx, { ...state, sessions });
+  }
+  if (!isTagged(message, "DOWN")) return state;
+  if (message[1] === state.consensus) return { ...state, consensus: null, isLeader: false };
+  return {
+    ...state,
+    sessions: state.sessions.filter(({ monitor, result }) => monitor !== message[1] || result !== null),
+  };
+}
+
+/** The notice of a new proposal may arrive before the node's copy of the variables has it. */
+function nextProposal(
+  ctx: Context,
+  message: Term,
+  { isLeader, sessions }: EngineState,
+): Proposal | undefined {
+  if (!isLeader) return undefined;
+  const noticed =
+    isTagged(message, CONSENSUS) && message[1] === "notice" ? (message[3] as Notice).proposal : undefined;
+  const known = message === "tick" ? localView(ctx).proposals : [];
+  return (noticed === undefined ? known : [noticed]).find(
+    (one) =>
+      one.protocol !== undefined &&
+      one.state === "open" &&
+      stateOf(ctx, one) === "open" &&
+      !sessions.some(({ id }) => id === one.id),
+  );
+}
+
+function* startSession(
+  ctx: Context,
+  hooks: EngineHooks,
+  proposal: Proposal,
+  state: EngineState,
+): Blocking<EngineState> {
+  const { id, number, changes, deadlineTicks } = proposal;
+  const view = localView(ctx);
+  const ranges = changes.map(({ variable }) =>
+    rangeOf(variableOf(view, variable)?.spec, hooks.ceilingOf(view, variable)),
+  );
+  const spec: SessionSpec = { proposal, ranges, settings: state.settings, engine: ctx.self };
+  const options = { label: PROTOCOL_SESSION, shutdown: "brutal_kill" } as const;
+  const child = yield* taskSupervisor.startChild(
+    ctx,
+    SESSION_SUPERVISOR,
+    [PROTOCOL_SESSION, "run", [spec]],
+    options,
+  );
+  if (child === "ignore" || child[0] !== "ok") return state;
+  const monitor = ctx.monitor(child[1]);
+  const next = {
+    ...state,
+    sessions: [...state.sessions, { id, number, monitor, result: null, submitUs: 0 }],
+  };
+  const isEnd = (message: Term): boolean =>
+    (isTagged(message, SESSION_RESULT) && message[1] === id) ||
+    (isTagged(message, "DOWN") && message[1] === monitor);
+  const end = yield* hooks.afterStart(ctx, () => receiveWithin((deadlineTicks + 1) * TICK_US, isEnd));
+  return Array.isArray(end) ? handle(ctx, end, next) : next;
+}
+
+/** one_for_all: a session whose engine is gone has nobody to hand its result to. */
+const protocolSupervisor = defineSupervisor(PROTOCOL_SUPERVISOR, (_ctx, settings: ProtocolSettings) => [
+  "ok",
+  [
+    { strategy: "one_for_all", intensity: 10, period: 5 },
+    [
+      {
+        id: SESSION_SUPERVISOR,
+        start: ["task_supervisor", "start_link", [{ name: SESSION_SUPERVISOR }]],
+        type: "supervisor",
+      },
+      {
+        id: PROTOCOL_ENGINE,
+        start: ["gen_server", "start_link", [PROTOCOL_ENGINE, settings, { name: PROTOCOL_ENGINE }]],
+      },
+    ],
+  ],
+]);
+
+export function protocolEngineChild(settings: ProtocolSettings): ChildSpec {
+  const name = PROTOCOL_SUPERVISOR;
+  return { id: name, start: ["supervisor", "start_link", [name, settings, { name }]], type: "supervisor" };
+}
+
+/** The engine, its supervisor and its sessions; list them in a scenario's code. */
+export function createProtocolModules(hooks: EngineHooks): readonly Module[] {
+  const engine = defineServer<EngineState>(PROTOCOL_ENGINE, {
+    init: (ctx, settings: ProtocolSettings) =>
+      started(tick(ctx, { settings, consensus: null, isLeader: false, sequence: 0, sessions: [] })),
+    handleInfo(ctx, message, before) {
+      const state = handle(ctx, message, before);
+      const proposal = nextProposal(ctx, message, state);
+      return proposal === undefined ? noreply(state) : noreply(state, { continue: proposal });
+    },
+    *handleContinue(ctx: Context, proposal: Proposal, state: EngineState) {
+      return noreply(yield* startSession(ctx, hooks, proposal, state));
+    },
+  });
+  return [engine, protocolSupervisor, sessionModule];
+}

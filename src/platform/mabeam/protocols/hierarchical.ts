@@ -1,0 +1,114 @@
+/**
+ * Hierarchical consensus. The coordinator delegates each cluster to a representative, which gathers its members' votes
+ * in the same way and reports once its cluster has decided. A cluster that does not report gets the next representative.
+ *
+ * Invariant: a report carries the ballots themselves, and they are merged by agent. So two representatives of one cluster
+ * cannot make a vote count twice.
+ */
+
+import type { Blocking, Context } from "../../../engine/kernel/index.ts";
+import { recorder } from "../../foundation/telemetry/index.ts";
+import { agentsIn, clustersOf, levelsOf, representativeOf, sizeWith, verdictIn } from "./clusters.ts";
+import { COUNTS_REPRESENTATIVE_TWICE } from "./defects.ts";
+import { PROTOCOL_EVENTS } from "./events.ts";
+import { type Answer, type Ballot, type Cluster, post, type Sender, valuesOf } from "./messages.ts";
+import type { Conclusion, Session } from "./session.ts";
+
+export type HierarchicalResult = { readonly protocol: "hierarchical"; readonly clusters: Cluster };
+
+/** The votes of one cluster, as the coordinator or a representative collects them. */
+export type Gathering = {
+  readonly cluster: Cluster;
+  readonly attempt: number;
+  readonly ballots: readonly Ballot[];
+};
+
+/** Longer than a measurement that queues behind a task and a validation. */
+const PATIENCE_PER_LEVEL_US = 800_000;
+
+const record = recorder(PROTOCOL_EVENTS);
+
+export function pollOf(cluster: Cluster): string {
+  const agents = agentsIn(cluster);
+  return `${agents[0]}+${agents.length}`;
+}
+
+/** Long enough for the levels below to replace a representative first. */
+export function patienceUs({ cluster }: Gathering): number {
+  return PATIENCE_PER_LEVEL_US * Math.max(1, levelsOf(cluster) - 1);
+}
+
+function undecided({ cluster, ballots }: Gathering): Cluster {
+  return cluster.filter((member) => verdictIn(member, ballots) === undefined);
+}
+
+export function askMembers(ctx: Context, sender: Sender, gathering: Gathering): void {
+  const { attempt } = gathering;
+  const poll = pollOf(gathering.cluster);
+  const candidates = [valuesOf(sender.proposal)];
+  for (const member of undecided(gathering)) {
+    const to = [representativeOf(member, attempt)];
+    if (typeof member === "string")
+      post(ctx, sender, to, {
+        kind: "call for votes",
+        body: { type: "measure", candidates, poll, answerKind: "vote" },
+      });
+    else
+      post(ctx, sender, to, {
+        kind: "delegate",
+        body: {
+          type: "delegate",
+          cluster: member,
+          attempt,
+          poll,
+          answerKind: "report",
+        },
+      });
+  }
+}
+
+export function askAgain<G extends Gathering>(ctx: Context, sender: Sender, gathering: G): G {
+  const { id: proposal, number } = sender.proposal;
+  const next = { ...gathering, attempt: gathering.attempt + 1 };
+  for (const member of undecided(gathering)) {
+    if (typeof member === "string") continue;
+    const [previous, representative] = [gathering, next].map(({ attempt }) =>
+      representativeOf(member, attempt),
+    );
+    record(ctx, "protocol.representative_replaced", { proposal, number, previous, representative });
+  }
+  askMembers(ctx, sender, next);
+  return next;
+}
+
+export function withAnswer<G extends Gathering>(gathering: G, { ballots }: Answer): G {
+  const fresh = ballots.filter(({ agent }) => !gathering.ballots.some((known) => known.agent === agent));
+  return { ...gathering, ballots: [...gathering.ballots, ...fresh] };
+}
+
+export function* hierarchical(ctx: Context, session: Session): Blocking<Conclusion<HierarchicalResult>> {
+  const { proposal, settings } = session;
+  const tree = clustersOf(proposal.electorate, settings.clusterSize);
+  const cluster = ctx.hasDefect(COUNTS_REPRESENTATIVE_TWICE) ? [...tree, representativeOf(tree, 0)] : tree;
+  let gathering: Gathering = { cluster, attempt: 0, ballots: [] };
+  const label = levelsOf(cluster) === 1 ? "Vote" : "Cluster votes";
+  session.beginPhase({ label, needed: session.majority, unit: "represented in favour" });
+  askMembers(ctx, session, gathering);
+  let untilUs = ctx.now() + patienceUs(gathering);
+  for (;;) {
+    const { ballots, attempt } = gathering;
+    const awaited = undecided(gathering).map((member) => representativeOf(member, attempt));
+    session.report(sizeWith(cluster, ballots, "accepted"), awaited);
+    const verdict = verdictIn(cluster, ballots);
+    if (verdict !== undefined)
+      return {
+        verdict,
+        values: valuesOf(proposal),
+        ballots,
+        result: { protocol: "hierarchical", clusters: cluster },
+      };
+    const answer = yield* session.receive(untilUs);
+    gathering = answer === undefined ? askAgain(ctx, session, gathering) : withAnswer(gathering, answer);
+    if (answer === undefined) untilUs = ctx.now() + patienceUs(gathering);
+  }
+}

@@ -1,0 +1,32 @@
+/** The protocol engine, its protocols, and an agent's part in them. */
+
+export type { Behaviour } from "./byzantine.ts";
+export {
+  AGENT_BEHAVIOURS,
+  behaviourFlags,
+  behaviourOf,
+  contradicting,
+  DELAY_US,
+  readBehaviour,
+  reportedJudgement,
+} from "./byzantine.ts";
+export { PROTOCOL_CHECKERS } from "./checkers.ts";
+export { agentsIn, levelsOf, verdictIn } from "./clusters.ts";
+export type { EngineHooks } from "./engine.ts";
+export { createProtocolModules, PROTOCOL_ENGINE, protocolEngineChild } from "./engine.ts";
+export { PROTOCOL_EVENTS } from "./events.ts";
+export type { Ballot, Cluster, Profile } from "./messages.ts";
+export { COORDINATOR, keyOfValues, valuesOf } from "./messages.ts";
+export type { Participant, Self } from "./participant.ts";
+export {
+  ballotOn,
+  isProtocolMessage,
+  NEW_PARTICIPANT,
+  onMeasured,
+  onProtocolMessage,
+} from "./participant.ts";
+export type { ProtocolResult } from "./run-session.ts";
+export { resultOf } from "./run-session.ts";
+export type { ProtocolName, ProtocolSettings } from "./settings.ts";
+export { CONVERGENCE_METHODS, PROTOCOLS } from "./settings.ts";
+export { similarityOf } from "./stop-rules.ts";

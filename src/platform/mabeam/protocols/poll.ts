@@ -1,0 +1,104 @@
+/** One phase of a session: ask every agent, repeat the question to the silent ones, and count each agent's first answer. */
+
+import type { Blocking, Context } from "../../../engine/kernel/index.ts";
+import { type Elector, tallyOf, VOTING_RULES, verdictOfTally } from "../variables/index.ts";
+import { type Answer, type Ballot, post, type Values } from "./messages.ts";
+import type { Conclusion, Session } from "./session.ts";
+
+export const ASK_AGAIN_US = 1_000_000;
+/** How long a phase that wants to hear everybody waits for the last agents. */
+const GRACE_US = 400_000;
+
+export type Answers = ReadonlyMap<string, Answer>;
+
+export interface Poll {
+  /** Unique in its session. */
+  readonly label: string;
+  /** What the request and the answer are called in the trace. */
+  readonly kinds: readonly [request: string, answer: string];
+  /** The values that an agent is to measure, by its position in the electorate. Without it, agents send their profile. */
+  readonly candidates?: (index: number) => readonly Values[];
+  /** After this many answers the rest get a grace period. Default: a majority, or with a quorum no such limit. */
+  readonly graceAfter?: number;
+  /** Ends the phase as soon as the answers settle the matter. */
+  readonly quorum?: {
+    readonly needed: number;
+    readonly unit: string;
+    reached(answers: Answers): number;
+    isSettled(answers: Answers): boolean;
+  };
+}
+
+export function* poll(ctx: Context, session: Session, asked: Poll): Blocking<Answers> {
+  const { label, quorum } = asked;
+  const { agents, majority } = session;
+  const { graceAfter = quorum === undefined ? majority : agents.length } = asked;
+  const answers = new Map<string, Answer>();
+  session.beginPhase({ label, needed: quorum?.needed ?? majority, unit: quorum?.unit ?? "answered" });
+  let [askUs, closeUs] = [ctx.now(), Number.POSITIVE_INFINITY];
+  while (answers.size < agents.length && quorum?.isSettled(answers) !== true && ctx.now() < closeUs) {
+    if (ctx.now() >= askUs) {
+      ask(ctx, session, asked, answers);
+      askUs = ctx.now() + ASK_AGAIN_US;
+    }
+    const answer = yield* session.receive(Math.min(askUs, closeUs));
+    if (answer?.poll !== label || answers.has(answer.from)) continue;
+    answers.set(answer.from, answer);
+    const awaited = agents.filter((agent) => !answers.has(agent));
+    session.report(quorum?.reached(answers) ?? answers.size, awaited);
+    if (answers.size === graceAfter) closeUs = ctx.now() + GRACE_US;
+  }
+  return answers;
+}
+
+function ask(ctx: Context, session: Session, { label, kinds, candidates }: Poll, answers: Answers): void {
+  const [kind, answerKind] = kinds;
+  for (const [index, agent] of session.agents.entries()) {
+    if (answers.has(agent)) continue;
+    const what =
+      candidates === undefined
+        ? { type: "profile" as const }
+        : { type: "measure" as const, candidates: candidates(index) };
+    post(ctx, session, [agent], { kind: kind, body: { ...what, poll: label, answerKind } });
+  }
+}
+
+/** Each agent's ballot on one of the candidates, in order of arrival. */
+export function ballotsOf(answers: Answers, candidate = 0): readonly Ballot[] {
+  return [...answers.values()].flatMap(({ ballots }) => ballots[candidate] ?? []);
+}
+
+/** More than half of the electorate's weight accepts; undefined while the missing votes could change that. */
+export function verdictByWeight(
+  electorate: readonly Elector[],
+  votes: readonly Pick<Ballot, "agent" | "decision">[],
+): Conclusion["verdict"] | undefined {
+  return verdictOfTally(VOTING_RULES.weighted_majority, tallyOf(electorate, votes));
+}
+
+export function equalWeights(electorate: readonly Elector[]): readonly Elector[] {
+  return electorate.map((elector) => ({ ...elector, weight: 1 }));
+}
+
+/** A vote that ends as soon as its outcome is certain, in either direction. */
+export function* vote(
+  ctx: Context,
+  session: Session,
+  values: Values,
+  electorate = equalWeights(session.proposal.electorate),
+): Blocking<Omit<Conclusion, "result">> {
+  const total = electorate.reduce((sum, { weight }) => sum + weight, 0);
+  const answers = yield* poll(ctx, session, {
+    label: "Vote",
+    kinds: ["call for votes", "vote"],
+    candidates: () => [values],
+    quorum: {
+      needed: Math.floor(total / 2) + 1,
+      unit: total === electorate.length ? "in favour" : "weight in favour",
+      reached: (given) => tallyOf(electorate, ballotsOf(given)).accept.weight,
+      isSettled: (given) => verdictByWeight(electorate, ballotsOf(given)) !== undefined,
+    },
+  });
+  const ballots = ballotsOf(answers);
+  return { verdict: verdictByWeight(electorate, ballots) ?? "rejected", values, ballots };
+}
