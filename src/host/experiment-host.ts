@@ -9,7 +9,7 @@ import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
 import { JOB_RUNNER_LOADERS } from "../catalog/generated/job-runners.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
-import type { Resources } from "../engine/world/scenario.ts";
+import type { Resources, Scenario } from "../engine/world/scenario.ts";
 import { defectProblem } from "./variations.ts";
 
 /** To the worker; `id` comes back with everything that is said about this order. */
@@ -81,9 +81,12 @@ async function compute(
   { load, resourcesOf }: Data,
 ): Promise<Computed> {
   if (order.kind === "lesson") return (await import("./lesson-trial.ts")).measureOrder(order, load);
-  const scenario = await loadScenario(order.scenario, order.kind === "job" ? {} : order.parameters);
+  const scenario = await loadScenario(order.scenario, order.parameters);
   if (!scenario.ok) return scenario;
-  if (order.kind === "job") return runFeatureJob(order, await resourcesOf(scenario.value.resources), options);
+  if (order.kind === "job") {
+    const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters ?? {}));
+    return runFeatureJob(order, scenario.value, resources, options);
+  }
   const unknown = defectProblem(order.defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
   const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters));
@@ -94,13 +97,14 @@ async function compute(
 
 async function runFeatureJob(
   { feature, job }: JobOrder,
+  scenario: Scenario,
   resources: Resources,
   { nowMs }: ExperimentHostOptions,
 ): Promise<Computed> {
   const runner = await JOB_RUNNER_LOADERS[feature]?.();
   if (runner === undefined) return { ok: false, error: `the feature "${feature}" has no jobs` };
   const startedMs = nowMs();
-  const result = runner.run(job, { resources, wallClockMs: nowMs });
+  const result = runner.run(job, { scenario, resources, wallClockMs: nowMs });
   return { ok: true, value: { kind: "job", result, ms: nowMs() - startedMs } };
 }
 

@@ -1,9 +1,11 @@
 /** Work that a feature defines for pool workers. Its `jobs.ts` exports the runner as `JOB_RUNNER`. */
 
-import type { Resources } from "../../engine/world/scenario.ts";
+import type { Resources, Scenario } from "../../engine/world/scenario.ts";
 
 /** What deterministic code cannot get by itself. */
 export interface JobHost {
+  /** The scenario that the order names. */
+  readonly scenario?: Scenario;
   readonly resources: Resources;
   readonly wallClockMs: () => number;
 }

@@ -58,6 +58,8 @@ export interface JobOrder {
   readonly feature: string;
   /** The scenario whose data files it needs. */
   readonly scenario: string;
+  /** Of a run that the job repeats: they may name a user's files, which are then among the resources. */
+  readonly parameters?: Parameters;
   readonly job: unknown;
 }
 

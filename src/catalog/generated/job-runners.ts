@@ -2,5 +2,6 @@
 import type { JobRunner } from "../../analysis/experiments/feature-job.ts";
 
 export const JOB_RUNNER_LOADERS: Readonly<Record<string, () => Promise<JobRunner>>> = {
+  "protocols": async () => (await import("../../features/protocols/jobs.ts")).JOB_RUNNER,
   "roadmap": async () => (await import("../../features/roadmap/jobs.ts")).JOB_RUNNER,
 };

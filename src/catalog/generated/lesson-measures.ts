@@ -12,6 +12,7 @@ export const MEASURE_LOADERS: Readonly<Record<string, () => Promise<readonly Les
   "market": async () => (await import("../../features/market/lessons/measures.ts")).MEASURES,
   "parallel-search": async () => (await import("../../features/parallel-search/lessons/measures.ts")).MEASURES,
   "pbft": async () => (await import("../../features/pbft/lessons/measures.ts")).MEASURES,
+  "protocols": async () => (await import("../../features/protocols/lessons/measures.ts")).MEASURES,
   "raft": async () => (await import("../../features/raft/lessons/measures.ts")).MEASURES,
   "registry": async () => (await import("../../features/registry/lessons/measures.ts")).MEASURES,
   "studies": async () => (await import("../../features/studies/lessons/measures.ts")).MEASURES,

@@ -10,6 +10,7 @@ import { LESSONS as of_logical_clocks } from "../../features/logical-clocks/less
 import { LESSONS as of_market } from "../../features/market/lessons/index.ts";
 import { LESSONS as of_parallel_search } from "../../features/parallel-search/lessons/index.ts";
 import { LESSONS as of_pbft } from "../../features/pbft/lessons/index.ts";
+import { LESSONS as of_protocols } from "../../features/protocols/lessons/index.ts";
 import { LESSONS as of_raft } from "../../features/raft/lessons/index.ts";
 import { LESSONS as of_registry } from "../../features/registry/lessons/index.ts";
 import { LESSONS as of_studies } from "../../features/studies/lessons/index.ts";
@@ -26,6 +27,7 @@ export const FEATURE_LESSONS: Readonly<Record<string, readonly Lesson[]>> = {
   "market": of_market,
   "parallel-search": of_parallel_search,
   "pbft": of_pbft,
+  "protocols": of_protocols,
   "raft": of_raft,
   "registry": of_registry,
   "studies": of_studies,

@@ -12,6 +12,7 @@ import { SEEDED_BUGS as of_market } from "../../features/market/seeded-bugs.ts";
 import { SEEDED_BUGS as of_ml_sessions } from "../../features/ml-sessions/seeded-bugs.ts";
 import { SEEDED_BUGS as of_pbft } from "../../features/pbft/seeded-bugs.ts";
 import { SEEDED_BUGS as of_platform } from "../../features/platform/seeded-bugs.ts";
+import { SEEDED_BUGS as of_protocols } from "../../features/protocols/seeded-bugs.ts";
 import { SEEDED_BUGS as of_python } from "../../features/python/seeded-bugs.ts";
 import { SEEDED_BUGS as of_raft } from "../../features/raft/seeded-bugs.ts";
 import { SEEDED_BUGS as of_rate_limiting } from "../../features/rate-limiting/seeded-bugs.ts";
@@ -33,6 +34,7 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_ml_sessions,
   of_pbft,
   of_platform,
+  of_protocols,
   of_python,
   of_raft,
   of_rate_limiting,

@@ -30,7 +30,8 @@ export interface SequenceMessage {
 export interface SequencePhase {
   readonly label: string;
   readonly startUs: number;
-  readonly quorum?: { readonly reached: number; readonly needed: number } | undefined;
+  /** `unit` says what is counted, such as "in favour". */
+  readonly quorum?: { readonly reached: number; readonly needed: number; readonly unit?: string } | undefined;
 }
 
 export interface MessageSequenceProps {
@@ -104,8 +105,10 @@ function Phases({
         <li key={index} data-short={quorum !== undefined && quorum.reached < quorum.needed}>
           <b>{index + 1}</b> {label}
           <small>
-            {quorum === undefined ? "" : `${quorum.reached} of ${quorum.needed} needed, `}+
-            {formatUs(atUs - startUs)}
+            {quorum === undefined
+              ? ""
+              : `${quorum.reached} ${quorum.unit ?? "reached"}, ${quorum.needed} needed · `}
+            +{formatUs(atUs - startUs)}
           </small>
         </li>
       ))}

@@ -1,0 +1,61 @@
+/** One row of the comparison: the user's run, repeated under one protocol. */
+
+import type { JobHost } from "../../analysis/experiments/feature-job.ts";
+import { runOptionsOf } from "../../analysis/experiments/open-order.ts";
+import type { RunOrder } from "../../analysis/experiments/order.ts";
+import { Run, SECOND_US } from "../../analysis/run/run.ts";
+import { assert } from "../../engine/base/index.ts";
+import type { InputRecord } from "../../engine/world/input.ts";
+import type { ProtocolName } from "../../platform/mabeam/protocols/index.ts";
+import {
+  costsOf,
+  platform,
+  readSessions,
+  type SessionCosts,
+  type SessionReading,
+  takePlatformSample,
+} from "../platform/index.ts";
+
+export interface ComparisonJob extends RunOrder {
+  readonly protocol: ProtocolName;
+  readonly inputs: readonly InputRecord[];
+  readonly seconds: number;
+}
+
+export interface ComparisonRow extends SessionCosts {
+  readonly protocol: ProtocolName;
+  readonly accepted: number;
+  /** The team's mean on the validation rows at the end; R² for regression. */
+  readonly accuracy: number | null;
+  /** The first invariant that the run broke. */
+  readonly violation: string | null;
+}
+
+export function runComparisonJob(
+  job: ComparisonJob,
+  { scenario = platform, resources }: JobHost,
+): ComparisonRow {
+  const { protocol, inputs, seconds } = job;
+  const options = runOptionsOf(scenario, { ...job, parameters: { ...job.parameters, protocol } }, resources);
+  assert(options.ok, options.ok ? "" : options.error);
+  const run = new Run({ ...options.value, inputs, isLean: true });
+  run.goOn();
+  // Read every second, because nodes trace only their newest sessions, and forget them in a crash.
+  const sessions = new Map<number, SessionReading>();
+  for (let second = 1; second <= seconds; second++) {
+    run.advance(second * SECOND_US, Number.POSITIVE_INFINITY);
+    for (const session of readSessions(run.world.nodes)) {
+      const known = sessions.get(session.number);
+      const isForgotten = known?.isDecided === true && known.messages.length > session.messages.length;
+      if (!isForgotten) sessions.set(session.number, session);
+    }
+  }
+  const all = [...sessions.values()];
+  return {
+    protocol,
+    ...costsOf(all),
+    accepted: all.filter(({ isDecided, state }) => isDecided && state !== "rejected").length,
+    accuracy: takePlatformSample(run.world.nodes).accuracy?.mean ?? null,
+    violation: run.checks.firstViolation?.checker ?? null,
+  };
+}

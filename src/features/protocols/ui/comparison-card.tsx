@@ -1,0 +1,88 @@
+/** The button that compares all protocols, and its results. */
+import { type ReactNode, useMemo } from "react";
+import { useStore } from "zustand";
+import { Card } from "../../../web/parts/page.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { useRun, useRunState } from "../../../web/state/hooks.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { formatDuration } from "../../../web/widgets/format.ts";
+import type { ComparisonRow } from "../compare.ts";
+import type { CoordinationData } from "../view/assigns.ts";
+import { compareProtocols, comparisonStore, stopComparison } from "./comparison-store.ts";
+import { PROTOCOL_TEXT, scoreLabel, scoreText } from "./protocol-text.ts";
+
+function columnsFor(metric: CoordinationData["metric"]): readonly Column<ComparisonRow>[] {
+  return [
+    { title: "Protocol", value: ({ protocol }) => PROTOCOL_TEXT[protocol].name },
+    {
+      title: "Decision time",
+      value: ({ decisionMs }) => decisionMs,
+      render: ({ decisionMs }) => formatDuration(decisionMs === null ? null : 1_000 * decisionMs),
+      numeric: true,
+      widthPx: 124,
+    },
+    { title: "Messages", value: ({ messages }) => messages, numeric: true, widthPx: 100 },
+    {
+      title: scoreLabel(metric),
+      value: ({ accuracy }) => accuracy,
+      render: ({ accuracy }) => scoreText(metric, accuracy),
+      numeric: true,
+      widthPx: 160,
+    },
+    { title: "Fan-in", value: ({ fanIn }) => fanIn, numeric: true, widthPx: 80 },
+    { title: "Decided", value: ({ decided }) => decided, numeric: true, widthPx: 90 },
+    { title: "Accepted", value: ({ accepted }) => accepted, numeric: true, widthPx: 96 },
+    { title: "Timed out", value: ({ expired }) => expired, numeric: true, widthPx: 100 },
+    {
+      title: "Invariants",
+      value: ({ violation }) => (violation === null ? "hold" : `${violation} violated`),
+    },
+  ];
+}
+
+export function CompareButton({ data }: { readonly data: CoordinationData }): ReactNode {
+  const isRunning = useStore(comparisonStore, ({ pool }) => pool !== null);
+  const hasOwnCode = useRunState(({ code }) => code !== undefined);
+  return (
+    <Button
+      variant={isRunning ? "plain" : "primary"}
+      disabled={hasOwnCode}
+      hint={
+        hasOwnCode
+          ? "Pool workers do not run your own code"
+          : "Repeats this run, with your inputs, under each protocol"
+      }
+      onPress={() => (isRunning ? stopComparison() : void compareProtocols(data))}
+    >
+      {isRunning ? "Stop comparing" : "Compare all protocols"}
+    </Button>
+  );
+}
+
+export function ComparisonCard({ total }: { readonly total: number }): ReactNode {
+  const { subject, rows, pool, problem } = useStore(comparisonStore);
+  const scenario = useRun((run) => run.scenario);
+  const metric = subject?.metric ?? "accuracy";
+  const columns = useMemo(() => columnsFor(metric), [metric]);
+  if (subject === null || subject.scenario !== scenario) return null;
+  return (
+    <Card
+      title="Protocols compared"
+      hint={subject.text}
+      action={<span role="status">{`${rows.length} of ${total} runs done`}</span>}
+    >
+      <Table
+        label="Protocols compared"
+        columns={columns}
+        rows={rows}
+        rowId={({ protocol }) => protocol}
+        empty={pool === null ? "No run has finished." : "Running…"}
+      />
+      <p className="coordination-note">
+        Time, messages and fan-in (the most messages to one participant) are medians per decision. Raft's own
+        messages are not counted: a majority vote takes one log entry per vote, the others one per decision.
+      </p>
+      {problem === null ? null : <p role="alert">{problem}</p>}
+    </Card>
+  );
+}

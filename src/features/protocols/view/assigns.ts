@@ -1,0 +1,63 @@
+/** What the Coordination page draws. */
+
+import type { InputRecord } from "../../../engine/world/input.ts";
+import type { Phase, TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
+import type { Metric } from "../../../platform/mabeam/learning/index.ts";
+import type { Behaviour, ProtocolName } from "../../../platform/mabeam/protocols/index.ts";
+import type { SessionCosts } from "../../platform/index.ts";
+
+export interface SessionRow {
+  readonly number: number;
+  readonly change: string;
+  readonly by: string;
+  readonly outcome: string;
+  readonly durationUs: number | null;
+  readonly messages: number;
+}
+
+export interface Lane {
+  readonly id: string;
+  readonly label: string;
+  readonly note: string | undefined;
+  readonly tone: "warning" | undefined;
+}
+
+/** How the protocol came to its verdict: a sentence and a table. The first cell of a row is unique. */
+export interface Explanation {
+  readonly text: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+export interface ShownSession extends SessionRow {
+  /** The variable by which it can be cancelled; null once it is over. */
+  readonly openOn: string | null;
+  readonly lanes: readonly Lane[];
+  readonly hiddenLanes: number;
+  /** Null when there are too many to draw. */
+  readonly arrows: readonly TracedMessage[] | null;
+  readonly phases: readonly Phase[];
+  readonly explanation: Explanation;
+}
+
+export interface CoordinationData {
+  readonly protocol: ProtocolName;
+  readonly protocols: readonly ProtocolName[];
+  readonly behaviours: readonly Behaviour[];
+  readonly agents: readonly { readonly agent: string; readonly behaviour: Behaviour }[];
+  readonly costs: SessionCosts;
+  readonly metric: Metric;
+  readonly accuracy: number | null;
+  /** Newest first. */
+  readonly sessions: readonly SessionRow[];
+  readonly shown: ShownSession | null;
+  /** The user's inputs, in a form that means the same under another protocol. */
+  readonly inputs: readonly InputRecord[];
+}
+
+declare module "../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    /** Null in a scenario that does not run the platform. */
+    readonly coordination: { readonly data: CoordinationData | null };
+  }
+}

@@ -1,0 +1,138 @@
+/** How a session came to its verdict, in the terms of its protocol. */
+
+import {
+  agentsIn,
+  keyOfValues,
+  type ProtocolResult,
+  similarityOf,
+  verdictIn,
+} from "../../../platform/mabeam/protocols/index.ts";
+import type { SessionReading } from "../../platform/index.ts";
+import type { Explanation } from "./assigns.ts";
+
+type Result<P> = Extract<ProtocolResult, { readonly protocol: P }>;
+
+const VOTES = { accept: "for", reject: "against", abstain: "abstains" } as const;
+
+const STOP_RULES = {
+  quality: "the value saves enough of the loss",
+  convergence: "the suggestions have converged",
+  stagnation: "two rounds brought no improvement",
+  max_rounds: "the round limit was reached",
+  deadline: "another round would have missed the deadline",
+} as const;
+
+function percent(share: number): string {
+  return `${(100 * share).toFixed(1)}%`;
+}
+
+function nats(millionths: number): string {
+  return (millionths / 1_000_000).toFixed(3);
+}
+
+function voteOf({ votes }: SessionReading, agent: string): string {
+  const { decision = null, stage } = votes.find((vote) => vote.agent === agent) ?? {};
+  if (decision === null) return stage === "evaluating" ? "pending" : "none";
+  return stage === "late" ? `${VOTES[decision]} (late)` : VOTES[decision];
+}
+
+export function explain(session: SessionReading): Explanation {
+  const { result, protocol, votes } = session;
+  const tally = `${session.for} for and ${session.against} against, of ${votes.length}.`;
+  switch (result?.protocol) {
+    case "weighted":
+      return explainWeights(session, result);
+    case "hierarchical":
+      return explainClusters(session, result);
+    case "refinement":
+      return explainRounds(result, tally);
+    case "negotiation":
+      return {
+        text: `An offer needs ${session.needed} in favour and no objection.`,
+        columns: ["Offer", "Value", "In favour", "Objections"],
+        rows: result.offers.map(({ values, accepts, objectors }, at) => [
+          `${at + 1}`,
+          keyOfValues(values),
+          `${accepts}`,
+          `${objectors.length}`,
+        ]),
+      };
+    case "auction":
+      return explainBids(result);
+    case "pbft":
+      return explainVotes(session, `${tally} It takes ${result.quorum} in favour; f = ${result.tolerated}.`);
+    case undefined:
+      if (protocol === "majority")
+        return explainVotes(session, `${tally} It takes ${session.needed} in favour.`);
+      return explainVotes(
+        session,
+        session.state === "open" ? "The session is running." : "The session ended without a result.",
+      );
+  }
+}
+
+function explainVotes(session: SessionReading, text: string): Explanation {
+  const rows = session.votes.map(({ agent, reason }) => [agent, voteOf(session, agent), reason ?? "–"]);
+  return { text, columns: ["Agent", "Vote", "Reason"], rows };
+}
+
+function explainWeights(
+  session: SessionReading,
+  { weights, capPercent, gini, entropyBits }: Result<"weighted">,
+): Explanation {
+  const total = weights.reduce((sum, { weight }) => sum + weight, 0);
+  const evenBits = Math.log2(weights.length).toFixed(2);
+  return {
+    text: `Cap ${capPercent}%. Gini coefficient ${gini.toFixed(3)}; entropy ${entropyBits.toFixed(2)} of at most ${evenBits} bits.`,
+    columns: ["Agent", "Expertise", "Share", "Vote"],
+    rows: weights.map(({ agent, expertise, uncapped, weight }) => [
+      agent,
+      expertise.toFixed(2),
+      `${percent(weight / total)}${weight < uncapped ? " (capped)" : ""}`,
+      voteOf(session, agent),
+    ]),
+  };
+}
+
+function explainClusters({ votes }: SessionReading, { clusters }: Result<"hierarchical">): Explanation {
+  const counted = votes.flatMap(({ agent, stage, decision }) =>
+    stage === "counted" && decision !== null ? [{ agent, decision }] : [],
+  );
+  return {
+    text: "Each cluster votes as a block, with one vote for each of its agents.",
+    columns: ["Cluster", "Agents", "Verdict"],
+    rows: clusters.map((cluster, at) => [
+      `${at + 1}`,
+      agentsIn(cluster).join(", ").replaceAll("agent_", ""),
+      verdictIn(cluster, counted) ?? "not needed",
+    ]),
+  };
+}
+
+function explainRounds({ rounds, stoppedBy, settings }: Result<"refinement">, tally: string): Explanation {
+  return {
+    text: `Stopped because ${STOP_RULES[stoppedBy]}. Final vote: ${tally}`,
+    columns: ["Round", "Best value", "Loss saved", "Similarity"],
+    rows: rounds.map((round, at) => {
+      const before = rounds[at - 1];
+      const similarity =
+        before === undefined ? "–" : similarityOf(before, round, settings.convergence).toFixed(2);
+      return [`${at + 1}`, keyOfValues(round.values), percent(round.quality), similarity];
+    }),
+  };
+}
+
+function explainBids({ bids }: Result<"auction">): Explanation {
+  const sum = (sign: number): string =>
+    nats(bids.reduce((total, { amount }) => total + Math.max(0, sign * amount), 0));
+  return {
+    text: `Bids in nats of validation loss: ${sum(1)} for the change, ${sum(-1)} against it.`,
+    columns: ["Agent", "Side", "Bid", "Clarke tax"],
+    rows: bids.map(({ agent, amount, tax }) => [
+      agent,
+      amount > 0 ? "for" : amount < 0 ? "against" : "none",
+      nats(Math.abs(amount)),
+      nats(tax),
+    ]),
+  };
+}

@@ -1,0 +1,7 @@
+/** The worker's side of the Coordination page, loaded on demand. */
+
+import type { FeatureViews } from "../../../host/live-view.ts";
+
+export const VIEWS: FeatureViews = {
+  views: { coordination: async () => (await import("./coordination-view.ts")).createCoordinationView },
+};
