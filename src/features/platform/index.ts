@@ -21,7 +21,6 @@ export { readServerState, readTeam } from "./readings/team.ts";
 export { trainedModelOf } from "./readings/trained-model.ts";
 export { LEGACY_FAULTS } from "./registry/faults.ts";
 export { MODEL_NAME, VALIDATION_SET } from "./scenarios/cluster.ts";
-export { VALIDATION_SET } from "./scenarios/cluster.ts";
 export { extendPlatform } from "./scenarios/extend-platform.ts";
 export type { ClusterExtension, PlatformSetup } from "./scenarios/extension.ts";
 export { SCENARIOS } from "./scenarios/index.ts";
