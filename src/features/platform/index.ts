@@ -11,7 +11,6 @@ export { type AgentRole, computeThen } from "./model/role.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";
 export { agentName, statusOf, type TeamState } from "./model/roster.ts";
 export { ROSTER } from "./model/team-machine.ts";
-export { mergeModels, modelsOf } from "./model/training.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { readAgents } from "./readings/agents.ts";
