@@ -13,7 +13,7 @@ function layer(folder: string, imports: readonly string[], npm?: readonly string
 
 const toOtp = ["base", "numeric", "kernel", "otp"];
 const engine = [...toOtp, "world"];
-const platform = [...engine, "foundation", "mabeam", "tables"];
+const platform = [...engine, "foundation", "mabeam", "tables", "security"];
 const analysis = [...platform, "analysis", "promql"];
 const screen = ["qr", "react", "react-aria-components", "react-dom", "recharts", "zustand"];
 
@@ -36,6 +36,10 @@ const architecture: Architecture = {
     world: layer("engine/world/", toOtp),
     foundation: layer("platform/foundation/", engine),
     tables: { ...layer("platform/mabeam/tables/", [...engine, "mabeam"]), npm: ["papaparse"] },
+    security: {
+      ...layer("platform/security/", [...engine, "mabeam"]),
+      npm: ["@noble/curves", "@noble/hashes"],
+    },
     mabeam: layer("platform/mabeam/", [...engine, "foundation"]),
     promql: {
       ...layer("analysis/promql/", analysis),

@@ -6,6 +6,7 @@
 import { nearestName } from "../engine/base/index.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import { alertsCommand } from "./alerts.ts";
+import { auditCommand } from "./audit.ts";
 import { benchCommand } from "./bench/bench.ts";
 import { campaignCommand } from "./campaign/campaign.ts";
 import { CHECKOUT_COMMAND, commandName, NeedsCheckout } from "./checkout.ts";
@@ -39,6 +40,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   exportCommand,
   alertsCommand,
   historyCommand,
+  auditCommand,
   conformanceCommand,
   raftCommand,
   benchCommand,

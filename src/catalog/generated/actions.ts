@@ -9,6 +9,7 @@ import { ACTIONS as of_ml_sessions } from "../../features/ml-sessions/actions.ts
 import { ACTIONS as of_pbft } from "../../features/pbft/actions.ts";
 import { ACTIONS as of_platform } from "../../features/platform/actions.ts";
 import { ACTIONS as of_rate_limiting } from "../../features/rate-limiting/actions.ts";
+import { ACTIONS as of_security } from "../../features/security/actions.ts";
 import { ACTIONS as of_serving } from "../../features/serving/actions.ts";
 import { ACTIONS as of_workload } from "../../features/workload/actions.ts";
 
@@ -22,6 +23,7 @@ export const ACTION_LISTS: ReadonlyArray<readonly ActionSpec[]> = [
   of_pbft,
   of_platform,
   of_rate_limiting,
+  of_security,
   of_serving,
   of_workload,
 ];

@@ -27,6 +27,7 @@ import { manifest as of_rate_limiting } from "../../features/rate-limiting/manif
 import { manifest as of_registry } from "../../features/registry/manifest.ts";
 import { manifest as of_roadmap } from "../../features/roadmap/manifest.ts";
 import { manifest as of_scale } from "../../features/scale/manifest.ts";
+import { manifest as of_security } from "../../features/security/manifest.ts";
 import { manifest as of_serving } from "../../features/serving/manifest.ts";
 import { manifest as of_studies } from "../../features/studies/manifest.ts";
 import { manifest as of_supervision } from "../../features/supervision/manifest.ts";
@@ -60,6 +61,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_registry,
   of_roadmap,
   of_scale,
+  of_security,
   of_serving,
   of_studies,
   of_supervision,

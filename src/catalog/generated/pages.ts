@@ -20,6 +20,7 @@ import { PAGES as of_python } from "../../features/python/ui/index.ts";
 import { PAGES as of_raft } from "../../features/raft/ui/index.ts";
 import { PAGES as of_rate_limiting } from "../../features/rate-limiting/ui/index.ts";
 import { PAGES as of_roadmap } from "../../features/roadmap/ui/index.ts";
+import { PAGES as of_security } from "../../features/security/ui/index.ts";
 import { PAGES as of_serving } from "../../features/serving/ui/index.ts";
 import { PAGES as of_studies } from "../../features/studies/ui/index.ts";
 import { PAGES as of_workload } from "../../features/workload/ui/index.ts";
@@ -45,6 +46,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "raft": of_raft,
   "rate-limiting": of_rate_limiting,
   "roadmap": of_roadmap,
+  "security": of_security,
   "serving": of_serving,
   "studies": of_studies,
   "workload": of_workload,

@@ -28,6 +28,7 @@ export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Sc
   "rate-limiting": async () => (await import("../../features/rate-limiting/scenarios/index.ts")).SCENARIOS,
   "registry": async () => (await import("../../features/registry/scenarios/index.ts")).SCENARIOS,
   "scale": async () => (await import("../../features/scale/scenarios/index.ts")).SCENARIOS,
+  "security": async () => (await import("../../features/security/scenarios/index.ts")).SCENARIOS,
   "serving": async () => (await import("../../features/serving/scenarios/index.ts")).SCENARIOS,
   "studies": async () => (await import("../../features/studies/scenarios/index.ts")).SCENARIOS,
   "supervision": async () => (await import("../../features/supervision/scenarios/index.ts")).SCENARIOS,

@@ -26,6 +26,7 @@ import { SCENARIOS as of_raft } from "../../features/raft/scenarios/index.ts";
 import { SCENARIOS as of_rate_limiting } from "../../features/rate-limiting/scenarios/index.ts";
 import { SCENARIOS as of_registry } from "../../features/registry/scenarios/index.ts";
 import { SCENARIOS as of_scale } from "../../features/scale/scenarios/index.ts";
+import { SCENARIOS as of_security } from "../../features/security/scenarios/index.ts";
 import { SCENARIOS as of_serving } from "../../features/serving/scenarios/index.ts";
 import { SCENARIOS as of_studies } from "../../features/studies/scenarios/index.ts";
 import { SCENARIOS as of_supervision } from "../../features/supervision/scenarios/index.ts";
@@ -58,6 +59,7 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_rate_limiting,
   of_registry,
   of_scale,
+  of_security,
   of_serving,
   of_studies,
   of_supervision,

@@ -20,6 +20,7 @@ import { VIEWS as of_python } from "../../features/python/view/index.ts";
 import { VIEWS as of_raft } from "../../features/raft/view/index.ts";
 import { VIEWS as of_rate_limiting } from "../../features/rate-limiting/view/index.ts";
 import { VIEWS as of_roadmap } from "../../features/roadmap/view/index.ts";
+import { VIEWS as of_security } from "../../features/security/view/index.ts";
 import { VIEWS as of_serving } from "../../features/serving/view/index.ts";
 import { VIEWS as of_studies } from "../../features/studies/view/index.ts";
 import { VIEWS as of_workload } from "../../features/workload/view/index.ts";
@@ -45,6 +46,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "raft": of_raft,
   "rate-limiting": of_rate_limiting,
   "roadmap": of_roadmap,
+  "security": of_security,
   "serving": of_serving,
   "studies": of_studies,
   "workload": of_workload,

@@ -17,8 +17,8 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     ...IN_PBFT,
     id: PBFT_DEFECTS.noAuthentication,
     description: "A replica believes the sender that a message names, without checking its tag.",
-    invariant: "Agreement",
-    checker: "pbft_agreement",
+    invariant: "View change",
+    checker: "pbft_view_change_keeps_decisions",
   },
   {
     ...IN_PBFT,

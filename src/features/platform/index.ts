@@ -8,6 +8,8 @@ export type { AgentState } from "./model/agent-state.ts";
 export { AGENT_REPLICAS } from "./model/replicas.ts";
 export { AGENT_MANAGER, type LifecycleRequest } from "./model/requests.ts";
 export { type AgentRole, computeThen } from "./model/role.ts";
+export { agentName, type TeamState } from "./model/roster.ts";
+export { ROSTER } from "./model/team-machine.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";
 export { agentName, statusOf, type TeamState } from "./model/roster.ts";
 export { ROSTER } from "./model/team-machine.ts";

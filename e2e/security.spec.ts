@@ -1,0 +1,31 @@
+// The Security page: forged votes with and without signatures, and an audit log that is downloaded, edited and verified.
+
+import { readFileSync } from "node:fs";
+import { expect, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { openPage } from "./page.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+test.setTimeout(180_000);
+const SLOW = { timeout: 60_000 };
+
+test("forged votes count only with signatures off, and an edited audit log is detected", async ({ page }) => {
+  await openPage(page, "#/run/security?seed=1&speed=2&set=agentsPerNode:1;trialEveryTasks:0");
+  await expect(page.getByText("0 counted, 3 denied")).toBeVisible(SLOW);
+  await page.getByRole("button", { name: "Switch signatures off" }).press("Enter");
+  await page.getByRole("button", { name: "Forge votes", exact: true }).press("Enter");
+  await expect(page.getByText("accepted by forgery")).toBeVisible(SLOW);
+
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Download", exact: true }).press("Enter");
+  const log = readFileSync(await (await download).path(), "utf8");
+  const verify = (text: string) =>
+    page
+      .getByLabel("Audit log file")
+      .setInputFiles({ name: "a.jsonl", mimeType: "text/plain", buffer: Buffer.from(text) });
+  await verify(log);
+  await expect(page.getByText("a.jsonl: intact")).toBeVisible();
+  await verify(log.replace('"bob"', '"alice"'));
+  await expect(page.getByText("entry 1 (line 2) has been edited")).toBeVisible();
+  expect(await axeFindings(page)).toEqual([]);
+});

@@ -1,0 +1,135 @@
+/** What named users and the forger can do. Parsers load this file for every scenario, so it imports only names of the model. */
+
+import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
+import {
+  type ActionSpec,
+  type Affected,
+  choiceField,
+  defineAction,
+  type FieldSpec,
+} from "../../engine/world/faults/action-spec.ts";
+import { unknownName } from "../../engine/world/faults/unknown-name.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
+import {
+  ADMIN,
+  AGENT_VERBS,
+  CONSOLE,
+  type ConsoleRequest,
+  FORGER,
+  ROLES,
+  type Role,
+  USERS,
+} from "./model/names.ts";
+
+declare module "../../engine/world/faults/action.ts" {
+  interface ActionsByKind {
+    forge_votes: { readonly value: ProposalValue };
+    set_signatures: { readonly state: "on" | "off" };
+    propose_as: { readonly user: string; readonly value: ProposalValue };
+    manage_agent_as: { readonly user: string; readonly verb: (typeof AGENT_VERBS)[number] };
+    grant_role: { readonly principal: ProposalValue; readonly role: Role };
+  }
+}
+
+function hasConsole(node: Node): boolean {
+  return node.up && !node.paused && node.names.has(CONSOLE);
+}
+
+function ask(world: Affected, user: string, request: ConsoleRequest, inputSeq: number): void {
+  const taker = world.taker(hasConsole);
+  if (taker !== undefined) sendFromOutside(taker, CONSOLE, [CONSOLE, user, request], inputSeq);
+}
+
+const toConsole = {
+  family: "process",
+  role: "order",
+  canTake: hasConsole,
+  whySkipped: ({ nodes }: Affected) =>
+    nodes.some(hasConsole) ? undefined : "no running node has a security console to take the request",
+} as const;
+
+const USER = choiceField("user", "User", USERS);
+const VALUE: FieldSpec = {
+  name: "value",
+  title: "Value",
+  unit: "",
+  type: { is: "value" },
+  isOptional: false,
+  initial: 0.000_01,
+};
+
+function whyNoVariable(
+  { variables = [] }: Scenario,
+  { target }: { readonly target: string },
+): string | undefined {
+  const names = variables.map(({ name }) => name);
+  return names.includes(target) ? undefined : unknownName("variable", target, names);
+}
+
+export const ACTIONS: readonly ActionSpec[] = [
+  defineAction({
+    ...toConsole,
+    kind: "forge_votes",
+    title: "Forge votes",
+    what: `The operator ${FORGER} proposes a value, and votes for it in the name of every agent.`,
+    target: "variable",
+    fields: [VALUE],
+    phrases: [{ words: "forge votes for {target} = {value}" }],
+    whyInvalid: whyNoVariable,
+    apply: (world, { target, value }, inputSeq) =>
+      ask(world, FORGER, { verb: "forge", variable: target, value }, inputSeq),
+    narration: {
+      en: ({ value }, who, target) => `${who} had ${FORGER} forge votes for ${target} = ${value}`,
+    },
+  }),
+  defineAction({
+    ...toConsole,
+    kind: "set_signatures",
+    title: "Signatures",
+    what: "Whether the cluster verifies who sent a proposal, vote or order.",
+    target: "world",
+    fields: [choiceField("state", "Signatures", ["off", "on"])],
+    phrases: [{ words: "switch signatures {state}" }],
+    apply: (world, { state }, inputSeq) => ask(world, ADMIN, { verb: "set_signatures", state }, inputSeq),
+    narration: { en: ({ state }, who) => `${who} switched signatures ${state}` },
+  }),
+  defineAction({
+    ...toConsole,
+    kind: "propose_as",
+    title: "Propose as a user",
+    what: "The proposal is opened if the user's role permits it for this variable.",
+    target: "variable",
+    fields: [USER, VALUE],
+    phrases: [{ words: "have {user} propose {target} = {value}" }],
+    whyInvalid: whyNoVariable,
+    apply: (world, { user, target, value }, inputSeq) =>
+      ask(world, user, { verb: "propose", variable: target, value }, inputSeq),
+    narration: { en: ({ user, value }, who, target) => `${who} had ${user} propose ${target} = ${value}` },
+  }),
+  defineAction({
+    ...toConsole,
+    kind: "manage_agent_as",
+    title: "Manage an agent as a user",
+    what: "The order is carried out if the user's role permits it.",
+    target: "agent",
+    fields: [USER, choiceField("verb", "Order", AGENT_VERBS)],
+    phrases: [{ words: "have {user} {verb} {target}" }],
+    apply: (world, { user, verb, target }, inputSeq) => ask(world, user, { verb, agent: target }, inputSeq),
+    narration: { en: ({ user, verb }, who, target) => `${who} had ${user} ${verb} ${target}` },
+  }),
+  defineAction({
+    ...toConsole,
+    kind: "grant_role",
+    title: "Grant a role",
+    what: "Gives a user or an agent a role in place of the one that it has.",
+    target: "world",
+    fields: [
+      { ...VALUE, name: "principal", title: "User or agent", initial: "bob" },
+      choiceField("role", "Role", ROLES),
+    ],
+    phrases: [{ words: "grant {principal} the role {role}" }],
+    apply: (world, { principal, role }, inputSeq) =>
+      ask(world, ADMIN, { verb: "grant", principal: String(principal), role }, inputSeq),
+    narration: { en: ({ principal, role }, who) => `${who} granted ${principal} the role ${role}` },
+  }),
+];

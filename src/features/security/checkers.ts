@@ -1,0 +1,158 @@
+/** The invariants of access control and of the audit log. Each looks at what an entry of the Raft log did when it was first applied. */
+
+import type { Node } from "../../engine/kernel/index.ts";
+import type { Checker, RunningChecker } from "../../engine/world/checkers/checker.ts";
+import { AppendMap } from "../../engine/world/checkers/memory/append-map.ts";
+import { Cell, type Memory } from "../../engine/world/checkers/memory/memory.ts";
+import type { ChangeDetector } from "../../engine/world/checkers/subscriptions.ts";
+import { watch } from "../../engine/world/checkers/watch.ts";
+import { processAt } from "../../engine/world/process-at.ts";
+import { CONSENSUS, consensusStateOf } from "../../platform/foundation/consensus/index.ts";
+import { type CoordinatorState, VARIABLES } from "../../platform/mabeam/coordination/index.ts";
+import { type AuditEntry, hashOfEntry, NO_HASH } from "../../platform/security/audit/index.ts";
+import { readServerState } from "../platform/index.ts";
+import type { Role } from "./model/names.ts";
+import { isPermitted } from "./model/policy.ts";
+import { readSecured, type SecuredState } from "./model/state.ts";
+
+const VOTES_AUTHENTIC = "security_votes_authentic";
+
+const afterServer = (server: string): ChangeDetector => ({ after: { server }, lookAt: () => 1 });
+const [APPLIED, VOTED] = [afterServer(CONSENSUS), afterServer(VARIABLES)];
+
+interface Rule {
+  /** `sinceIndex`: entries up to it have been checked. */
+  readonly check: (state: SecuredState, sinceIndex: number) => string | undefined;
+  /** Called also after each turn of a variables server. */
+  readonly observe?: (node: Node) => void;
+  readonly memory?: readonly Memory[];
+}
+
+function watchLog({ check, observe, memory = [] }: Rule): RunningChecker {
+  const checkedIndex = new Cell<number | undefined>(undefined);
+  const detectors = observe === undefined ? [APPLIED] : [APPLIED, VOTED];
+  return watch({
+    memory: [checkedIndex, ...memory],
+    subscriptions: detectors.map((detector) => ({ detector, changeBits: 1 })),
+    look(node, compared) {
+      observe?.(node);
+      const process = processAt(node, CONSENSUS);
+      const replicated = process && consensusStateOf(process)?.replicated;
+      const sinceIndex = checkedIndex.value;
+      if (replicated === undefined || replicated.index <= (sinceIndex ?? -1)) return undefined;
+      checkedIndex.value = replicated.index;
+      if (sinceIndex === undefined) return undefined;
+      compared();
+      return check(replicated.machineState as SecuredState, sinceIndex);
+    },
+  });
+}
+
+function entriesSince({ audit }: SecuredState, sinceIndex: number): readonly AuditEntry[] {
+  return audit.slice(audit.findLastIndex(({ logIndex }) => logIndex <= sinceIndex) + 1);
+}
+
+function votesSince({ proposals }: SecuredState, sinceIndex: number) {
+  return proposals.flatMap((proposal) =>
+    proposal.votes
+      .filter(({ index, decision }) => index > sinceIndex && decision !== "abstain")
+      .map((vote) => ({ proposal, vote })),
+  );
+}
+
+const votesAuthentic: Checker = {
+  id: VOTES_AUTHENTIC,
+  title: "Authenticity: every counted vote was cast by the agent that it names.",
+  source: "the security policy",
+  create() {
+    const cast = new AppendMap<string, string>();
+    return watchLog({
+      memory: [cast],
+      observe(node) {
+        for (const { votes } of readServerState<CoordinatorState>(node, VARIABLES)?.locals ?? [])
+          for (const { proposal, agent, incarnation, decision } of votes) {
+            const key = `${proposal} ${agent} ${incarnation} ${decision}`;
+            if (!cast.has(key)) cast.set(key, agent);
+          }
+      },
+      check(state, sinceIndex) {
+        const forged = votesSince(state, sinceIndex).find(
+          ({ proposal, vote }) =>
+            !cast.has(`${proposal.id} ${vote.agent} ${vote.incarnation} ${vote.decision}`),
+        );
+        return (
+          forged &&
+          `proposal ${forged.proposal.number} counts a vote of ${forged.vote.agent} that the agent never cast`
+        );
+      },
+    });
+  },
+};
+
+const permissionsEnforced: Checker = {
+  id: "security_permissions_enforced",
+  title: "Authorisation: a request is allowed only if its principal's role permits it.",
+  source: "the security policy",
+  create: () =>
+    watchLog({
+      check(state, sinceIndex) {
+        const wrong = entriesSince(state, sinceIndex).find(
+          ({ outcome, role, action, resources }) =>
+            outcome === "allowed" && !isPermitted(role as Role | null, action, resources),
+        );
+        return (
+          wrong &&
+          `the ${wrong.role} ${wrong.principal} was allowed to ${wrong.action} ${wrong.resources.join(", ")}`
+        );
+      },
+    }),
+};
+
+function brokenLink(state: SecuredState, sinceIndex: number): string | undefined {
+  const { audit } = state;
+  for (let at = audit.length - entriesSince(state, sinceIndex).length; at < audit.length; at++) {
+    const entry = audit[at] as AuditEntry;
+    if (entry.previous !== (audit[at - 1]?.hash ?? NO_HASH) || entry.hash !== hashOfEntry(entry))
+      return `the audit entry for log index ${entry.logIndex} is not chained to the one before`;
+  }
+  return undefined;
+}
+
+function unaudited(state: SecuredState, sinceIndex: number): string | undefined {
+  const allowed = entriesSince(state, sinceIndex).filter(({ outcome }) => outcome === "allowed");
+  const opened = state.proposals.flatMap(({ proposer, transitions: [first] }) =>
+    first !== undefined && first.index > sinceIndex
+      ? [{ principal: proposer, action: "propose", index: first.index }]
+      : [],
+  );
+  const voted = votesSince(state, sinceIndex).map(({ vote }) => ({
+    principal: vote.agent,
+    action: "vote",
+    index: vote.index,
+  }));
+  const missing = [...opened, ...voted].find(
+    ({ principal, action, index }) =>
+      !allowed.some(
+        (entry) => entry.logIndex === index && entry.principal === principal && entry.action === action,
+      ),
+  );
+  return (
+    missing &&
+    `the audit log does not show that ${missing.principal} was allowed to ${missing.action} at log index ${missing.index}`
+  );
+}
+
+const auditComplete: Checker = {
+  id: "security_audit_chain",
+  title: "Audit: the log is one hash chain, with an entry for every proposal and counted vote.",
+  source: "the security policy",
+  create: () =>
+    watchLog({ check: (state, sinceIndex) => brokenLink(state, sinceIndex) ?? unaudited(state, sinceIndex) }),
+};
+
+export const SECURITY_CHECKERS: readonly Checker[] = [votesAuthentic, permissionsEnforced, auditComplete];
+
+export function whyForgeryExpected(checker: string, nodes: readonly Node[]): string | undefined {
+  const isOff = checker === VOTES_AUTHENTIC && readSecured(nodes)?.security.requiresSignatures === false;
+  return isOff ? "signatures are off" : undefined;
+}

@@ -1,0 +1,32 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "security",
+  title: "Security",
+  scenarios: [
+    {
+      id: "security",
+      title: "Access control, signatures and audit log",
+      group: "Operations",
+      summary:
+        "Roles and Ed25519 signatures guard the agents' proposals and votes. An insider forges votes: switch signatures off, and they count.",
+      keywords: ["security", "RBAC", "Ed25519", "audit", "hash chain"],
+      position: 96,
+      defaultSpeed: 1,
+      opensWith: "security",
+      pages: ["overview", "agents", "data", "variables"],
+    },
+  ],
+  pages: [
+    {
+      id: "security",
+      title: "Security",
+      hint: "Forged votes, roles and the audit log",
+      icon: "M10 2.5l6 2.5v5c0 3.5-2.5 6-6 7.5-3.5-1.5-6-4-6-7.5V5z",
+      group: "Overview",
+      position: 25,
+    },
+  ],
+} as const satisfies FeatureManifest;

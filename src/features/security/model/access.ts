@@ -1,0 +1,56 @@
+/** The access decision: authentication by signature, then authorisation by role. */
+
+import type { AuditRecord } from "../../../platform/security/audit/index.ts";
+import { isSignedBy, publicKeyOf } from "../../../platform/security/signatures/index.ts";
+import { DEFECTS, type Defect } from "./names.ts";
+import { isPermitted } from "./policy.ts";
+import { type AccessRequest, statementOf } from "./requests.ts";
+import { principalsOf, roleOf, type SecuredState } from "./state.ts";
+
+export type Decision = Pick<AuditRecord, "role" | "outcome" | "reason" | "signature"> & {
+  /** The request is taken to come from its principal. */
+  readonly isAuthentic: boolean;
+};
+
+export function decide(state: SecuredState, request: AccessRequest, defect: Defect | undefined): Decision {
+  const { principal, action, resources, credentials } = request;
+  const { requiresSignatures } = state.security;
+  const role = roleOf(state, principal);
+  const doubt =
+    role === null
+      ? "unknown principal"
+      : requiresSignatures
+        ? whyNotAuthentic(state, request, defect)
+        : undefined;
+  if (doubt !== undefined)
+    return { role, outcome: "denied", reason: doubt, signature: null, isAuthentic: false };
+  const known = {
+    role,
+    signature: requiresSignatures ? (credentials?.signature ?? null) : null,
+    isAuthentic: true,
+  };
+  if (defect !== DEFECTS.skipsRoles && !isPermitted(role, action, resources))
+    return { ...known, outcome: "denied", reason: `not permitted for the role ${role}` };
+  return {
+    ...known,
+    outcome: "allowed",
+    reason: requiresSignatures ? "valid signature" : "signature not checked",
+  };
+}
+
+function whyNotAuthentic(
+  state: SecuredState,
+  { principal, action, body, credentials }: AccessRequest,
+  defect: Defect | undefined,
+): string | undefined {
+  if (credentials === undefined) return "not signed";
+  const { nonce, publicKey, signature } = credentials;
+  if (!isSignedBy(publicKey, statementOf(body, principal, nonce), signature)) return "invalid signature";
+  if (publicKey !== publicKeyOf(principal) && defect !== DEFECTS.trustsAttachedKey) {
+    const owner = principalsOf(state).find((one) => publicKeyOf(one) === publicKey);
+    return `forged: signed with ${owner === undefined ? "an unknown" : `${owner}'s`} key`;
+  }
+  // A vote names its proposal and counts once, so repeating it is harmless, and normal after a lost answer.
+  const isReplayed = action !== "vote" && state.audit.some((entry) => entry.signature === signature);
+  return isReplayed ? "replayed" : undefined;
+}

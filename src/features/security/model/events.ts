@@ -1,0 +1,16 @@
+/** The events of the security console. */
+
+export const SECURITY_EVENTS = {
+  "security.denied": {
+    description: "A request was refused by its signature or its principal's role.",
+    importance: 3,
+    measurements: [],
+    metadata: ["principal", "request", "reason"],
+  },
+  "security.failed": {
+    description: "A user's request through the console was refused, or got no answer.",
+    importance: 2,
+    measurements: [],
+    metadata: ["principal", "reason"],
+  },
+} as const;

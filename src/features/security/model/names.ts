@@ -1,0 +1,35 @@
+/** Names and requests that the actions and the page need without loading the model. */
+
+export const CONSOLE = "security_console";
+
+/** The policy's field in the replicated state, and the tag of its commands and of audit notices. */
+export const SECURITY = "security";
+
+/** The user behind the platform's own controls. */
+export const ADMIN = "person";
+export const FORGER = "mallory";
+export const USERS = ["alice", "bob", FORGER, ADMIN] as const;
+
+export const ROLES = ["viewer", "voter", "agent", "operator", "admin"] as const;
+export type Role = (typeof ROLES)[number];
+
+export const AGENT_VERBS = ["suspend", "resume", "stop", "start", "retire"] as const;
+
+export type PolicyChange =
+  | { readonly verb: "grant"; readonly principal: string; readonly role: Role }
+  | { readonly verb: "set_signatures"; readonly state: "on" | "off" };
+
+export type Change = { readonly variable: string; readonly value: string | number | boolean };
+
+/** The console's messages are `[CONSOLE, user, ConsoleRequest]`. */
+export type ConsoleRequest =
+  | PolicyChange
+  | ({ readonly verb: "propose" | "forge" } & Change)
+  | { readonly verb: (typeof AGENT_VERBS)[number]; readonly agent: string };
+
+export const DEFECTS = {
+  trustsAttachedKey: "security_trusts_attached_key",
+  skipsRoles: "security_skips_roles",
+  unchained: "security_audit_unchained",
+} as const;
+export type Defect = (typeof DEFECTS)[keyof typeof DEFECTS];

@@ -1,0 +1,25 @@
+/** The replicated state of this scenario: the platform's, with the policy and the audit log beside it. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { AuditEntry } from "../../../platform/security/audit/index.ts";
+import { readTeam, type TeamState } from "../../platform/index.ts";
+import type { Role } from "./names.ts";
+import type { Policy } from "./policy.ts";
+
+export type SecuredState = TeamState & { readonly security: Policy; readonly audit: readonly AuditEntry[] };
+
+/** Undefined while no Raft server is running. */
+export function readSecured(nodes: readonly Node[]): SecuredState | undefined {
+  const team = readTeam(nodes);
+  return "security" in team ? (team as SecuredState) : undefined;
+}
+
+export function principalsOf({ security, roster }: SecuredState): readonly string[] {
+  return [...new Set([...Object.keys(security.roles), ...roster.map(({ agent }) => agent)])];
+}
+
+/** Null for a name that the cluster does not know. */
+export function roleOf({ security: { roles }, roster }: SecuredState, principal: string): Role | null {
+  if (Object.hasOwn(roles, principal)) return roles[principal] ?? null;
+  return roster.some(({ agent }) => agent === principal) ? "agent" : null;
+}

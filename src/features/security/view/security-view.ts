@@ -1,0 +1,50 @@
+/** Reads the policy and the audit log into what the Security page shows. */
+
+import type { LiveView } from "../../../host/live-view.ts";
+import type { AuditEntry } from "../../../platform/security/audit/index.ts";
+import type { Role } from "../model/names.ts";
+import { principalsOf, readSecured, roleOf, type SecuredState } from "../model/state.ts";
+import { readSecurity, type SecurityReading } from "../readings.ts";
+
+export interface SecurityData extends SecurityReading {
+  readonly values: Readonly<Record<string, string>>;
+  readonly agents: readonly string[];
+  readonly principals: readonly { readonly name: string; readonly role: Role | null }[];
+  readonly audit: readonly AuditEntry[];
+}
+
+declare module "../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    readonly security: { readonly data: SecurityData | null };
+  }
+}
+
+export function createSecurityView(): LiveView<"security"> {
+  let [shownState, data]: [SecuredState | undefined, SecurityData | null] = [undefined, null];
+  return {
+    name: "security",
+    render({ world: { nodes } }) {
+      const state = readSecured(nodes);
+      const isKnown =
+        state?.audit === shownState?.audit &&
+        state?.proposals === shownState?.proposals &&
+        state?.variables === shownState?.variables;
+      if (isKnown) return { data };
+      const reading = readSecurity(nodes);
+      shownState = state;
+      data =
+        state === undefined || reading === null
+          ? null
+          : {
+              ...reading,
+              values: Object.fromEntries(
+                Object.entries(state.variables).map(([name, { value }]) => [name, String(value)]),
+              ),
+              agents: state.roster.map(({ agent }) => agent),
+              principals: principalsOf(state).map((name) => ({ name, role: roleOf(state, name) })),
+              audit: state.audit,
+            };
+      return { data };
+    },
+  };
+}

@@ -1,0 +1,13 @@
+/** Finds the audit log in a cluster's replicated state. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import { readVariables } from "../../mabeam/variables/index.ts";
+import type { AuditEntry } from "./audit-log.ts";
+
+/** Its field in the replicated state. */
+export const AUDIT_LOG = "audit";
+
+/** As the most advanced Raft server has it; undefined if none is running, or the scenario keeps no audit log. */
+export function readAuditLog(nodes: readonly Node[]): readonly AuditEntry[] | undefined {
+  return (readVariables(nodes) as { readonly [AUDIT_LOG]?: readonly AuditEntry[] })[AUDIT_LOG];
+}
