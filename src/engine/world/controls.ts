@@ -2,15 +2,15 @@
  * The queue of the world's own events (controls): inputs, their delayed effects, and connection changes.
  *
  * At one instant, controls come before all node events: inputs in journal order, then the rest in the order of
- * scheduling. So the result does not depend on how early an input was known.
+ * scheduling, then power commands by sender. So the result does not depend on how early an input or a command was known.
  */
 
 import type { Action, InputRecord } from "./input.ts";
 
 export type Control =
   | { readonly kind: "input"; readonly record: InputRecord; readonly inputSeq: number }
-  /** A later part of an input that takes its time: a flap, a burst. */
-  | { readonly kind: "effect"; readonly action: Action; readonly inputSeq: number }
+  /** A later part of an input that takes its time: a flap, a burst. With `sender`, a power command of that node. */
+  | { readonly kind: "effect"; readonly action: Action; readonly inputSeq: number; readonly sender?: number }
   /** Both ends notice that the link between `a` and `b` has been silent too long. */
   | { readonly kind: "disconnect"; readonly a: number; readonly b: number; readonly inputSeq: number }
   | { readonly kind: "connect"; readonly a: number; readonly b: number; readonly inputSeq: number };
@@ -88,7 +88,12 @@ export class Controls {
 /** Whether `entry`, which was scheduled later than `other`, comes first all the same. */
 function isBefore(entry: ScheduledControl, other: ScheduledControl): boolean {
   if (entry.atUs !== other.atUs) return entry.atUs < other.atUs;
-  return entry.control.kind === "input" && other.control.kind !== "input";
+  return rankOf(entry.control) < rankOf(other.control);
+}
+
+function rankOf(control: Control): number {
+  if (control.kind === "input") return -2;
+  return control.kind === "effect" ? (control.sender ?? -1) : -1;
 }
 
 /** What a control does to the world, when that is an action. */

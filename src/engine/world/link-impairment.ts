@@ -131,9 +131,11 @@ export function mixDisturbance(
     readonly impairment: Impairment | undefined;
     readonly clog: Clog | undefined;
     readonly duplicated: number;
+    readonly bytes: number;
   },
 ): void {
-  const { impairment, clog, duplicated } = link;
+  const { impairment, clog, duplicated, bytes } = link;
+  if (bytes > 0) mixNumber(lanes, bytes);
   if (duplicated > 0) mixNumber(lanes, duplicated);
   if (impairment !== undefined) mixImpairment(lanes, impairment);
   if (clog !== undefined) mixClog(lanes, clog);

@@ -10,18 +10,24 @@ export interface LinkModel {
   readonly minUs: number;
   /** Lost signals per million. */
   readonly lossPpm: number;
+  /** Absent: size costs no time, and bytes are not counted. */
+  readonly bytesPerSecond?: number;
 }
+
+/** What differs on the link from one node to another. It cannot lower `minUs`. */
+export type LinkBetween = (from: number, to: number) => Pick<Partial<LinkModel>, "latencyUs" | "bytesPerSecond">;
 
 export interface LinkState {
   readonly model: LinkModel;
   readonly cut: boolean;
   readonly lastArrivalUs: number;
   readonly lost: number;
+  readonly bytes: number;
   readonly impairment: Impairment | undefined;
   readonly clog: Clog | undefined;
 }
 
 /** A link that has never carried a signal or been disturbed. */
 export function unusedLink(model: LinkModel): LinkState {
-  return { model, cut: false, lastArrivalUs: 0, lost: 0, impairment: undefined, clog: undefined };
+  return { model, cut: false, lastArrivalUs: 0, lost: 0, bytes: 0, impairment: undefined, clog: undefined };
 }

@@ -12,8 +12,10 @@
  */
 
 import { assert, createPrng, type Lanes, mix, mixNumber, type Prng, resumePrng } from "../base/index.ts";
-import type { SignalKind } from "../kernel/index.ts";
+import type { RemoteSignal, SignalKind } from "../kernel/index.ts";
 import { meanOf, sampleDurationUs } from "../numeric/index.ts";
+import { islandsOf } from "./islands.ts";
+import { enqueue, type Throughput } from "./link-bandwidth.ts";
 import {
   type Clog,
   captureImpairment,
@@ -26,11 +28,11 @@ import {
   type Stuck,
   startImpairment,
 } from "./link-impairment.ts";
-import { type LinkModel, type LinkState, unusedLink } from "./link-state.ts";
+import { type LinkBetween, type LinkModel, type LinkState, unusedLink } from "./link-state.ts";
 
 export type { LinkModel };
 
-export interface Link {
+export interface Link extends Throughput {
   readonly from: number;
   readonly to: number;
   model: LinkModel;
@@ -62,17 +64,19 @@ export class Network {
   private readonly size: number;
   private readonly seed: number;
   private readonly model: LinkModel;
+  private readonly between: LinkBetween | undefined;
   /** By sending node, then by receiving node. */
   private rows: ((Link | undefined)[] | undefined)[];
   /** Of the signal drawn last: the delay of its copy in µs (-1: none), and whether it may overtake others. */
   copyUs = -1;
   isFree = false;
 
-  constructor(size: number, seed: number, model: LinkModel) {
+  constructor(size: number, seed: number, model: LinkModel, between?: LinkBetween) {
     assert(model.minUs >= 1, "a link needs a smallest delay of at least 1 µs");
     this.size = size;
     this.seed = seed;
     this.model = model;
+    this.between = between;
     this.rows = new Array<undefined>(size).fill(undefined);
   }
 
@@ -82,25 +86,27 @@ export class Network {
 
   /** The state of a link for an observer, which must not create one. */
   peek(from: number, to: number): LinkState {
-    return this.rows[from]?.[to] ?? unusedLink(this.model);
+    return this.rows[from]?.[to] ?? unusedLink(this.modelOf(from, to));
   }
 
   /** The delay in µs of a signal that is being sent, or undefined when a cut or chance takes it. */
-  draw(link: Link, kind: SignalKind): Passage {
+  draw(link: Link, { kind, body }: RemoteSignal, nowUs: number): Passage {
     link.sent++;
     this.copyUs = -1;
     this.isFree = false;
-    const delayUs = Math.max(sampleDurationUs(link.model.latencyUs, link.stream), link.model.minUs);
-    const isLost = link.stream.nextChance(link.model.lossPpm);
-    if (!link.cut && !isLost)
-      return link.impairment === undefined ? delayUs : this.weathered(link, delayUs, kind);
+    const { latencyUs, minUs, lossPpm, bytesPerSecond } = link.model;
+    const delayUs = Math.max(sampleDurationUs(latencyUs, link.stream), minUs);
+    const isLost = link.stream.nextChance(lossPpm);
+    const queuedUs = bytesPerSecond === undefined || link.cut ? 0 : enqueue(link, bytesPerSecond, body, nowUs);
+    if (!link.cut && !isLost && queuedUs !== undefined) return this.weathered(link, delayUs + queuedUs, kind);
     link.lost++;
     return undefined;
   }
 
   /** The delay after impairment. */
   private weathered(link: Link, delayUs: number, kind: SignalKind): Passage {
-    const drawn = drawImpairment(link.impairment as Impairment, kind);
+    if (link.impairment === undefined) return delayUs;
+    const drawn = drawImpairment(link.impairment, kind);
     if (drawn === undefined) {
       link.lost++;
       return undefined;
@@ -207,19 +213,7 @@ export class Network {
 
   /** For each node the smallest index it can reach through links that are not cut, among nodes that are up. */
   islands(isUp: (node: number) => boolean): number[] {
-    const island = Array.from({ length: this.size }, (_, i) => i);
-    for (let node = 0; node < this.size; node++) {
-      if (island[node] !== node || !isUp(node)) continue;
-      const reached = [node];
-      for (let i = 0; i < reached.length; i++) {
-        for (let other = node + 1; other < this.size; other++) {
-          if (island[other] !== other || !isUp(other) || this.isCut(reached[i] as number, other)) continue;
-          island[other] = node;
-          reached.push(other);
-        }
-      }
-    }
-    return island;
+    return islandsOf(this.size, isUp, (a, b) => this.isCut(a, b));
   }
 
   snapshot(): NetworkSnapshot {
@@ -258,17 +252,23 @@ export class Network {
     }
   }
 
+  private modelOf(from: number, to: number): LinkModel {
+    return this.between === undefined ? this.model : { ...this.model, ...this.between(from, to) };
+  }
+
   private open(from: number, to: number): Link {
     const stream = createPrng(this.seed, from, "link", to);
     return this.put({
       from,
       to,
-      model: this.model,
+      model: this.modelOf(from, to),
       cut: false,
       lastArrivalUs: 0,
       sent: 0,
       lost: 0,
       duplicated: 0,
+      bytes: 0,
+      busyUntilUs: 0,
       stream,
       impairment: undefined,
       clog: undefined,

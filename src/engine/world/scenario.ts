@@ -10,8 +10,9 @@ import type { Checker } from "./checkers/checker.ts";
 import type { ProposalValue } from "./faults/action.ts";
 import type { ActionSpec } from "./faults/action-spec.ts";
 import type { InputRecord } from "./input.ts";
+import type { LinkBetween } from "./link-state.ts";
 import type { Messages } from "./messages.ts";
-import type { LinkModel } from "./network.ts";
+import type { LinkModel, Network } from "./network.ts";
 import type { ScenarioSummary } from "./scenario-summary.ts";
 import type { World } from "./world.ts";
 
@@ -92,6 +93,9 @@ export type Resources = Readonly<Record<string, Uint8Array>>;
 export interface Scenario extends ScenarioSummary {
   readonly nodes: number;
   readonly link: LinkModel;
+  readonly linkBetween?: LinkBetween;
+  /** Nodes that fail together, such as those of a zone, by name. */
+  readonly failureDomains?: ReadonlyMap<string, readonly number[]>;
   readonly schedulers: number;
   readonly handlerCostUs: number;
   /** How long a write to disk takes to become durable, in µs; absent: no time. */
@@ -125,13 +129,13 @@ export interface Scenario extends ScenarioSummary {
   /** The results of a run as JSON data, for `run --summary`. Must not touch the nodes. */
   readonly summarize?: (
     nodes: readonly Node[],
-    given: { readonly parameters: Parameters; readonly resources: Resources },
+    given: { readonly parameters: Parameters; readonly resources: Resources; readonly network?: Network },
   ) => unknown;
   /** The trials of its study, where it has one. Must not touch the nodes. */
   readonly trials?: (nodes: readonly Node[]) => readonly TrialRecord[];
   /** What its agents remember, as JSON data, where they keep a memory. Must not touch the nodes. */
   readonly memory?: (nodes: readonly Node[]) => unknown;
-  /** What is wrong with the user's files, as a sentence. Hosts ask before they call `code`. */
+  /** What is wrong with the user's files or tables, as a sentence. Hosts ask before they call `code`. */
   readonly checkFiles?: (parameters: Parameters, resources: Resources) => string | undefined;
   /** How long its processes take to start, where the user sets that; campaigns allow restarts so much longer. */
   readonly startUpUs?: (parameters: Parameters, resources: Resources) => number;
@@ -145,6 +149,10 @@ export interface Scenario extends ScenarioSummary {
   readonly withNodes?: (nodes: number) => Scenario;
   /** The parameter that sets the number of nodes; `nodes` is then only its default. */
   readonly nodesParameter?: string;
+  /** The fields that depend on the parameters; `settled` puts them in place. It may be called before `checkFiles`. */
+  readonly withParameters?: (
+    parameters: Parameters,
+  ) => Partial<Pick<Scenario, "nodes" | "linkBetween" | "failureDomains" | "script">>;
   /** Inputs that belong to the scenario itself, in order of time; a person's come on top. */
   readonly script?: readonly InputRecord[];
   /** The same where the seed decides what happens; `settled` puts it in the place of `script`. */
@@ -164,14 +172,16 @@ export function withMessages(messages: Messages, scenarios: readonly Scenario[])
 
 /** The scenario as it is with this seed and these parameters: its script is drawn and its size is set. */
 export function settled(scenario: Scenario, seed: number, parameters: Parameters): Scenario {
-  const { drawScript } = scenario;
+  const { drawScript, withParameters } = scenario;
   const nodes = nodeCountOf(scenario, parameters);
-  const sized = nodes === scenario.nodes ? scenario : { ...scenario, nodes };
+  const isSame = nodes === scenario.nodes && withParameters === undefined;
+  const sized = isSame ? scenario : { ...scenario, ...withParameters?.(parameters), nodes };
   return drawScript === undefined ? sized : { ...sized, script: drawScript(seed) };
 }
 
-export function nodeCountOf({ nodes, nodesParameter }: Scenario, parameters: Parameters): number {
-  return nodesParameter === undefined ? nodes : Number(parameters[nodesParameter] ?? nodes);
+export function nodeCountOf({ nodes, nodesParameter, withParameters }: Scenario, parameters: Parameters): number {
+  const given = nodesParameter === undefined ? undefined : parameters[nodesParameter];
+  return withParameters?.(parameters).nodes ?? Number(given ?? nodes);
 }
 
 /** Parameters with defaults filled in, or a sentence that says what is wrong. */

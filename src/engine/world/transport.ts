@@ -7,13 +7,14 @@
 
 import type { RemoteSignal } from "../kernel/index.ts";
 import type { Link } from "./network.ts";
+import { powerCommandOf, schedulePower } from "./power.ts";
 import type { World } from "./world.ts";
 
 /** Seeded bug: signals to a node that is down are gone without being counted as lost. */
 const UNCOUNTED = "network_loses_uncounted";
 
 /** What it carries for. */
-type TransportHost = Pick<World, "nodes" | "network" | "flights" | "nowUs" | "expect">;
+type TransportHost = Pick<World, "nodes" | "network" | "flights" | "controls" | "nowUs" | "expect">;
 
 export class LinkTransport {
   /** Last sequence of each sending node. */
@@ -27,9 +28,14 @@ export class LinkTransport {
 
   /** A node sends a signal. */
   transmit(from: number, to: number, signal: RemoteSignal): void {
-    const { network } = this.world;
+    const { network, nowUs } = this.world;
+    const command = powerCommandOf(nowUs, from, signal);
+    if (command !== undefined) {
+      schedulePower(this.world.controls, command);
+      return;
+    }
     const link = network.link(from, to);
-    const delayUs = network.draw(link, signal.kind);
+    const delayUs = network.draw(link, signal, nowUs);
     if (delayUs === undefined) {
       this.show(link, undefined, signal);
       return;

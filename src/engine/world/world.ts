@@ -96,7 +96,7 @@ export class World {
     this.actions = options.knownActions?.with(scenario.actions) ?? actionsOf(scenario);
     this.resources = options.resources;
     this.code = createCode(scenario.code(parameters, this.resources));
-    this.network = new Network(scenario.nodes, seed, scenario.link);
+    this.network = new Network(scenario.nodes, seed, scenario.link, scenario.linkBetween);
     this.order = new KeyHeap(scenario.nodes);
     this.transport = new LinkTransport(this, scenario.nodes);
     this.defects = options.defects ?? [];

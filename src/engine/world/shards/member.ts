@@ -156,7 +156,8 @@ export class Member {
       this.#letters.push(letter);
       if (letter.arriveUs < nextUs) nextUs = letter.arriveUs;
     });
-    const head = { nextUs, taker: shard.offeredTaker(), downs: this.#phase === "again" ? [] : downs };
+    const { commands } = shard;
+    const head = { nextUs, taker: shard.offeredTaker(), downs: this.#phase === "again" ? [] : downs, commands };
     for (const writer of this.#writers) if (writer !== undefined) writeHead(writer, head);
     // What will be settled again need not be sent now.
     if (head.downs.length === 0) {
@@ -193,7 +194,8 @@ export class Member {
       return;
     }
     const shard = this.#shard;
-    shard.finishRound(this.#phase === "again" ? this.#downs : downs);
+    const commands = [own, ...reports].flatMap((head) => head.commands);
+    shard.finishRound(this.#phase === "again" ? this.#downs : downs, commands);
     for (const letter of this.#letters) {
       if (this.#owner[letter.to] === this.#options.shard) shard.deliver(letter);
     }

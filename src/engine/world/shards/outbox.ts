@@ -57,7 +57,7 @@ export class Outbox {
 
   /** `isUp`: whether the receiving node was up when the round began. */
   send(link: Link, sentUs: number, isUp: boolean, signal: RemoteSignal): void {
-    const delayUs = this.#network.draw(link, signal.kind);
+    const delayUs = this.#network.draw(link, signal, sentUs);
     if (delayUs === undefined) return;
     const { copyUs, isFree } = this.#network;
     this.#put(link, sentUs, isUp, { delayUs, isFree, signal });

@@ -35,8 +35,8 @@ export function shardsOfNodes(shards: number, nodes: number): Int32Array {
  * The look-ahead in µs: no signal arrives sooner, and no node is detected as halted sooner.
  * Inputs change loss and cuts of a link, never its delay, so this holds for the whole run.
  */
-export function lookAheadUs({ latencyUs, minUs }: LinkModel): number {
-  return Math.min(Math.max(minUs, Math.floor(lowestOf(latencyUs))), CRASH_NOTICE_US);
+export function lookAheadUs({ latencyUs, minUs }: LinkModel, areLinksAlike = true): number {
+  return Math.min(Math.max(minUs, areLinksAlike ? Math.floor(lowestOf(latencyUs)) : 0), CRASH_NOTICE_US);
 }
 
 function lowestOf(latency: Distribution): number {

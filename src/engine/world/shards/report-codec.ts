@@ -1,9 +1,10 @@
 /**
  * Encodes the report that a shard sends to another after a round: the time of its next event, which of its nodes halted by
- * themselves, and the signals for the receiver. One buffer per round and receiver.
+ * themselves, their power commands, and the signals for the receiver. One buffer per round and receiver.
  */
 
 import { Pid, Ref, type RemoteName, type RemoteSignal, type SignalKind } from "../../kernel/index.ts";
+import type { PowerCommand } from "../power.ts";
 import { ByteReader } from "./byte-reader.ts";
 import type { ByteWriter } from "./byte-writer.ts";
 import type { Identities } from "./identities.ts";
@@ -17,13 +18,14 @@ export interface ReportHead {
   /** Its first node that could take a proposal; Infinity when there is none or nobody asks. */
   readonly taker: number;
   readonly downs: readonly Down[];
+  readonly commands: readonly PowerCommand[];
 }
 
 export interface Report extends ReportHead {
   readonly letters: readonly Letter[];
 }
 
-export function writeHead(to: ByteWriter, { nextUs, taker, downs }: ReportHead): void {
+export function writeHead(to: ByteWriter, { nextUs, taker, downs, commands }: ReportHead): void {
   to.double(nextUs);
   to.double(taker);
   to.whole(downs.length);
@@ -31,6 +33,13 @@ export function writeHead(to: ByteWriter, { nextUs, taker, downs }: ReportHead):
     to.double(atUs);
     to.whole(node);
     to.whole(order + 1);
+  }
+  to.whole(commands.length);
+  for (const command of commands) {
+    to.double(command.sentUs);
+    to.whole(command.from);
+    to.whole(command.to);
+    to.byte(command.isOn ? 1 : 0);
   }
 }
 
@@ -56,7 +65,11 @@ export function readReport(buffer: ArrayBuffer, identities: Identities): Report 
   for (let left = from.whole(); left > 0; left--) {
     downs.push({ atUs: from.double(), node: from.whole(), order: from.whole() - 1 });
   }
-  return { nextUs, taker, downs, letters: readLetters(from, identities) };
+  const commands: PowerCommand[] = [];
+  for (let left = from.whole(); left > 0; left--) {
+    commands.push({ sentUs: from.double(), from: from.whole(), to: from.whole(), isOn: from.byte() === 1 });
+  }
+  return { nextUs, taker, downs, commands, letters: readLetters(from, identities) };
 }
 
 function readLetters(from: ByteReader, identities: Identities): Letter[] {

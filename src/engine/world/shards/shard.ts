@@ -20,6 +20,7 @@ import type { ActionSpec } from "../faults/action-spec.ts";
 import { actionsOf } from "../faults/core-actions.ts";
 import type { InputRecord } from "../input.ts";
 import { Network } from "../network.ts";
+import { type PowerCommand, powerCommandOf, schedulePower } from "../power.ts";
 import { settled } from "../scenario.ts";
 import type { WorldOptions } from "../world.ts";
 import { compareDowns, type Down, type Letter, Outbox } from "./outbox.ts";
@@ -54,6 +55,7 @@ export class Shard {
   readonly #nextUs: Float64Array;
   readonly #own: readonly Node[];
   #downs: Down[] = [];
+  #commands: PowerCommand[] = [];
   #scheduled = 0;
   /** The first node of all that could take a proposal when the round began. */
   #taker = NEVER;
@@ -64,8 +66,8 @@ export class Shard {
     this.scenario = scenario;
     this.#options = options;
     this.range = rangeOf(shard, shards, scenario.nodes);
-    this.network = new Network(scenario.nodes, seed, scenario.link);
-    this.lookAheadUs = lookAheadUs(scenario.link);
+    this.network = new Network(scenario.nodes, seed, scenario.link, scenario.linkBetween);
+    this.lookAheadUs = lookAheadUs(scenario.link, scenario.linkBetween === undefined);
     this.#outbox = new Outbox(this.network, scenario.nodes);
     this.#nextUs = new Float64Array(this.range.end - this.range.first).fill(NEVER);
     const code = createCode(scenario.code(parameters, resources));
@@ -125,16 +127,23 @@ export class Shard {
     return this.#downs;
   }
 
+  /** What own nodes have commanded in this round. */
+  get commands(): readonly PowerCommand[] {
+    return this.#commands;
+  }
+
   /** Decides what of this round's signals arrives when these nodes stopped; `post` gets each letter. */
   settle(downs: readonly Down[], post: (letter: Letter) => void): void {
     this.#outbox.takeBack();
     this.#outbox.settle(downs, post);
   }
 
-  /** Ends the round: all shards learn who stopped by itself. */
-  finishRound(downs: readonly Down[]): void {
+  /** Ends the round: all shards learn who stopped by itself, and the power commands. */
+  finishRound(downs: readonly Down[], commands: readonly PowerCommand[]): void {
     this.#outbox.clear();
     this.#downs = [];
+    this.#commands = [];
+    for (const command of commands) schedulePower(this.controls, command);
     for (const { node: index, atUs } of Array.from(downs).sort(compareDowns)) {
       const node = this.nodes[index] as Node;
       if (node.up) crashNode(node, 0);
@@ -256,6 +265,11 @@ export class Shard {
   }
 
   #transmit(from: number, to: number, signal: RemoteSignal): void {
+    const command = powerCommandOf(this.nowUs, from, signal);
+    if (command !== undefined) {
+      this.#commands.push(command);
+      return;
+    }
     const target = this.nodes[to];
     assert(target !== undefined, `there is no node n${to + 1} to send to`);
     const wasUp = target.up || this.#downs.some(({ node }) => node === to);
