@@ -16,6 +16,7 @@ import { experimentsCommand } from "./experiments/experiments.ts";
 import { exportCommand } from "./export.ts";
 import { historyCommand } from "./history.ts";
 import { listCommand } from "./list.ts";
+import { manifestsCommand } from "./manifests.ts";
 import { workerCommand } from "./nats/worker-command.ts";
 import { optimiseCommand } from "./optimise.ts";
 import { raftCommand } from "./raft.ts";
@@ -39,6 +40,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   workerCommand,
   exportCommand,
   alertsCommand,
+  manifestsCommand,
   historyCommand,
   auditCommand,
   conformanceCommand,

@@ -3,9 +3,12 @@ import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
 import { ACTIONS as of_agent_memory } from "../../features/agent-memory/actions.ts";
 import { ACTIONS as of_automl } from "../../features/automl/actions.ts";
 import { ACTIONS as of_economics } from "../../features/economics/actions.ts";
+import { ACTIONS as of_edge } from "../../features/edge/actions.ts";
 import { ACTIONS as of_federated } from "../../features/federated/actions.ts";
+import { ACTIONS as of_kubernetes } from "../../features/kubernetes/actions.ts";
 import { ACTIONS as of_market } from "../../features/market/actions.ts";
 import { ACTIONS as of_ml_sessions } from "../../features/ml-sessions/actions.ts";
+import { ACTIONS as of_multi_region } from "../../features/multi-region/actions.ts";
 import { ACTIONS as of_pbft } from "../../features/pbft/actions.ts";
 import { ACTIONS as of_platform } from "../../features/platform/actions.ts";
 import { ACTIONS as of_rate_limiting } from "../../features/rate-limiting/actions.ts";
@@ -17,9 +20,12 @@ export const ACTION_LISTS: ReadonlyArray<readonly ActionSpec[]> = [
   of_agent_memory,
   of_automl,
   of_economics,
+  of_edge,
   of_federated,
+  of_kubernetes,
   of_market,
   of_ml_sessions,
+  of_multi_region,
   of_pbft,
   of_platform,
   of_rate_limiting,

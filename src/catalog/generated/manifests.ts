@@ -9,13 +9,16 @@ import { manifest as of_circuit_breaker } from "../../features/circuit-breaker/m
 import { manifest as of_cluster_services } from "../../features/cluster-services/manifest.ts";
 import { manifest as of_data_parallel } from "../../features/data-parallel/manifest.ts";
 import { manifest as of_economics } from "../../features/economics/manifest.ts";
+import { manifest as of_edge } from "../../features/edge/manifest.ts";
 import { manifest as of_federated } from "../../features/federated/manifest.ts";
 import { manifest as of_flaky_tests } from "../../features/flaky-tests/manifest.ts";
+import { manifest as of_kubernetes } from "../../features/kubernetes/manifest.ts";
 import { manifest as of_learning } from "../../features/learning/manifest.ts";
 import { manifest as of_load } from "../../features/load/manifest.ts";
 import { manifest as of_logical_clocks } from "../../features/logical-clocks/manifest.ts";
 import { manifest as of_market } from "../../features/market/manifest.ts";
 import { manifest as of_ml_sessions } from "../../features/ml-sessions/manifest.ts";
+import { manifest as of_multi_region } from "../../features/multi-region/manifest.ts";
 import { manifest as of_own_tree } from "../../features/own-tree/manifest.ts";
 import { manifest as of_parallel_search } from "../../features/parallel-search/manifest.ts";
 import { manifest as of_pbft } from "../../features/pbft/manifest.ts";
@@ -43,13 +46,16 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_cluster_services,
   of_data_parallel,
   of_economics,
+  of_edge,
   of_federated,
   of_flaky_tests,
+  of_kubernetes,
   of_learning,
   of_load,
   of_logical_clocks,
   of_market,
   of_ml_sessions,
+  of_multi_region,
   of_own_tree,
   of_parallel_search,
   of_pbft,

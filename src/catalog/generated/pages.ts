@@ -7,10 +7,13 @@ import { PAGES as of_automl } from "../../features/automl/ui/index.ts";
 import { PAGES as of_black_box } from "../../features/black-box/ui/index.ts";
 import { PAGES as of_cluster_services } from "../../features/cluster-services/ui/index.ts";
 import { PAGES as of_economics } from "../../features/economics/ui/index.ts";
+import { PAGES as of_edge } from "../../features/edge/ui/index.ts";
 import { PAGES as of_federated } from "../../features/federated/ui/index.ts";
+import { PAGES as of_kubernetes } from "../../features/kubernetes/ui/index.ts";
 import { PAGES as of_load } from "../../features/load/ui/index.ts";
 import { PAGES as of_market } from "../../features/market/ui/index.ts";
 import { PAGES as of_ml_sessions } from "../../features/ml-sessions/ui/index.ts";
+import { PAGES as of_multi_region } from "../../features/multi-region/ui/index.ts";
 import { PAGES as of_own_tree } from "../../features/own-tree/ui/index.ts";
 import { PAGES as of_parallel_search } from "../../features/parallel-search/ui/index.ts";
 import { PAGES as of_pbft } from "../../features/pbft/ui/index.ts";
@@ -33,10 +36,13 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "black-box": of_black_box,
   "cluster-services": of_cluster_services,
   "economics": of_economics,
+  "edge": of_edge,
   "federated": of_federated,
+  "kubernetes": of_kubernetes,
   "load": of_load,
   "market": of_market,
   "ml-sessions": of_ml_sessions,
+  "multi-region": of_multi_region,
   "own-tree": of_own_tree,
   "parallel-search": of_parallel_search,
   "pbft": of_pbft,

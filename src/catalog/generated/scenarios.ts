@@ -9,13 +9,16 @@ import { SCENARIOS as of_circuit_breaker } from "../../features/circuit-breaker/
 import { SCENARIOS as of_cluster_services } from "../../features/cluster-services/scenarios/index.ts";
 import { SCENARIOS as of_data_parallel } from "../../features/data-parallel/scenarios/index.ts";
 import { SCENARIOS as of_economics } from "../../features/economics/scenarios/index.ts";
+import { SCENARIOS as of_edge } from "../../features/edge/scenarios/index.ts";
 import { SCENARIOS as of_federated } from "../../features/federated/scenarios/index.ts";
 import { SCENARIOS as of_flaky_tests } from "../../features/flaky-tests/scenarios/index.ts";
+import { SCENARIOS as of_kubernetes } from "../../features/kubernetes/scenarios/index.ts";
 import { SCENARIOS as of_learning } from "../../features/learning/scenarios/index.ts";
 import { SCENARIOS as of_load } from "../../features/load/scenarios/index.ts";
 import { SCENARIOS as of_logical_clocks } from "../../features/logical-clocks/scenarios/index.ts";
 import { SCENARIOS as of_market } from "../../features/market/scenarios/index.ts";
 import { SCENARIOS as of_ml_sessions } from "../../features/ml-sessions/scenarios/index.ts";
+import { SCENARIOS as of_multi_region } from "../../features/multi-region/scenarios/index.ts";
 import { SCENARIOS as of_own_tree } from "../../features/own-tree/scenarios/index.ts";
 import { SCENARIOS as of_parallel_search } from "../../features/parallel-search/scenarios/index.ts";
 import { SCENARIOS as of_pbft } from "../../features/pbft/scenarios/index.ts";
@@ -42,13 +45,16 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_cluster_services,
   of_data_parallel,
   of_economics,
+  of_edge,
   of_federated,
   of_flaky_tests,
+  of_kubernetes,
   of_learning,
   of_load,
   of_logical_clocks,
   of_market,
   of_ml_sessions,
+  of_multi_region,
   of_own_tree,
   of_parallel_search,
   of_pbft,

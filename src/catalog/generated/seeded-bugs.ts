@@ -6,10 +6,13 @@ import { SEEDED_BUGS as of_alerts } from "../../features/alerts/seeded-bugs.ts";
 import { SEEDED_BUGS as of_automl } from "../../features/automl/seeded-bugs.ts";
 import { SEEDED_BUGS as of_cluster_services } from "../../features/cluster-services/seeded-bugs.ts";
 import { SEEDED_BUGS as of_economics } from "../../features/economics/seeded-bugs.ts";
+import { SEEDED_BUGS as of_edge } from "../../features/edge/seeded-bugs.ts";
 import { SEEDED_BUGS as of_federated } from "../../features/federated/seeded-bugs.ts";
+import { SEEDED_BUGS as of_kubernetes } from "../../features/kubernetes/seeded-bugs.ts";
 import { SEEDED_BUGS as of_learning } from "../../features/learning/seeded-bugs.ts";
 import { SEEDED_BUGS as of_market } from "../../features/market/seeded-bugs.ts";
 import { SEEDED_BUGS as of_ml_sessions } from "../../features/ml-sessions/seeded-bugs.ts";
+import { SEEDED_BUGS as of_multi_region } from "../../features/multi-region/seeded-bugs.ts";
 import { SEEDED_BUGS as of_pbft } from "../../features/pbft/seeded-bugs.ts";
 import { SEEDED_BUGS as of_platform } from "../../features/platform/seeded-bugs.ts";
 import { SEEDED_BUGS as of_protocols } from "../../features/protocols/seeded-bugs.ts";
@@ -29,10 +32,13 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_automl,
   of_cluster_services,
   of_economics,
+  of_edge,
   of_federated,
+  of_kubernetes,
   of_learning,
   of_market,
   of_ml_sessions,
+  of_multi_region,
   of_pbft,
   of_platform,
   of_protocols,

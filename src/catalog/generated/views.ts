@@ -7,10 +7,13 @@ import { VIEWS as of_automl } from "../../features/automl/view/index.ts";
 import { VIEWS as of_black_box } from "../../features/black-box/view/index.ts";
 import { VIEWS as of_cluster_services } from "../../features/cluster-services/view/index.ts";
 import { VIEWS as of_economics } from "../../features/economics/view/index.ts";
+import { VIEWS as of_edge } from "../../features/edge/view/index.ts";
 import { VIEWS as of_federated } from "../../features/federated/view/index.ts";
+import { VIEWS as of_kubernetes } from "../../features/kubernetes/view/index.ts";
 import { VIEWS as of_load } from "../../features/load/view/index.ts";
 import { VIEWS as of_market } from "../../features/market/view/index.ts";
 import { VIEWS as of_ml_sessions } from "../../features/ml-sessions/view/index.ts";
+import { VIEWS as of_multi_region } from "../../features/multi-region/view/index.ts";
 import { VIEWS as of_own_tree } from "../../features/own-tree/view/index.ts";
 import { VIEWS as of_parallel_search } from "../../features/parallel-search/view/index.ts";
 import { VIEWS as of_pbft } from "../../features/pbft/view/index.ts";
@@ -33,10 +36,13 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "black-box": of_black_box,
   "cluster-services": of_cluster_services,
   "economics": of_economics,
+  "edge": of_edge,
   "federated": of_federated,
+  "kubernetes": of_kubernetes,
   "load": of_load,
   "market": of_market,
   "ml-sessions": of_ml_sessions,
+  "multi-region": of_multi_region,
   "own-tree": of_own_tree,
   "parallel-search": of_parallel_search,
   "pbft": of_pbft,

@@ -15,7 +15,10 @@ export interface LinkModel {
 }
 
 /** What differs on the link from one node to another. It cannot lower `minUs`. */
-export type LinkBetween = (from: number, to: number) => Pick<Partial<LinkModel>, "latencyUs" | "bytesPerSecond">;
+export type LinkBetween = (
+  from: number,
+  to: number,
+) => Pick<Partial<LinkModel>, "latencyUs" | "bytesPerSecond">;
 
 export interface LinkState {
   readonly model: LinkModel;

@@ -97,7 +97,8 @@ export class Network {
     const { latencyUs, minUs, lossPpm, bytesPerSecond } = link.model;
     const delayUs = Math.max(sampleDurationUs(latencyUs, link.stream), minUs);
     const isLost = link.stream.nextChance(lossPpm);
-    const queuedUs = bytesPerSecond === undefined || link.cut ? 0 : enqueue(link, bytesPerSecond, body, nowUs);
+    const queuedUs =
+      bytesPerSecond === undefined || link.cut ? 0 : enqueue(link, bytesPerSecond, body, nowUs);
     if (!link.cut && !isLost && queuedUs !== undefined) return this.weathered(link, delayUs + queuedUs, kind);
     link.lost++;
     return undefined;

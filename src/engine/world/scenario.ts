@@ -179,7 +179,10 @@ export function settled(scenario: Scenario, seed: number, parameters: Parameters
   return drawScript === undefined ? sized : { ...sized, script: drawScript(seed) };
 }
 
-export function nodeCountOf({ nodes, nodesParameter, withParameters }: Scenario, parameters: Parameters): number {
+export function nodeCountOf(
+  { nodes, nodesParameter, withParameters }: Scenario,
+  parameters: Parameters,
+): number {
   const given = nodesParameter === undefined ? undefined : parameters[nodesParameter];
   return withParameters?.(parameters).nodes ?? Number(given ?? nodes);
 }

@@ -6,7 +6,7 @@ export { readEventTotals, readHealth, readServices, readStoredEvents } from "./f
 export { PROMETHEUS_RULES } from "./foundation/prometheus-rules.ts";
 export type { AgentState } from "./model/agent-state.ts";
 export { AGENT_REPLICAS } from "./model/replicas.ts";
-export { AGENT_MANAGER, type LifecycleRequest } from "./model/requests.ts";
+export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest } from "./model/requests.ts";
 export { type AgentRole, computeThen } from "./model/role.ts";
 export { ROSTER } from "./model/team-machine.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";

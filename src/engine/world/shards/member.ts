@@ -157,7 +157,12 @@ export class Member {
       if (letter.arriveUs < nextUs) nextUs = letter.arriveUs;
     });
     const { commands } = shard;
-    const head = { nextUs, taker: shard.offeredTaker(), downs: this.#phase === "again" ? [] : downs, commands };
+    const head = {
+      nextUs,
+      taker: shard.offeredTaker(),
+      downs: this.#phase === "again" ? [] : downs,
+      commands,
+    };
     for (const writer of this.#writers) if (writer !== undefined) writeHead(writer, head);
     // What will be settled again need not be sent now.
     if (head.downs.length === 0) {

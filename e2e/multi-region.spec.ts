@@ -1,0 +1,29 @@
+// The Regions page: tables are checked and travel in the link, and placements are measured in workers.
+
+import { expect, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { openPage } from "./page.ts";
+
+test.setTimeout(180_000);
+const PATIENT = { timeout: 120_000 };
+
+test("edited prices survive a reload and reach the comparison", async ({ page }) => {
+  await openPage(page, "#/run/multi-region?speed=0.5&set=nodes:3;taskEveryMs:3000");
+  const prices = page.getByRole("textbox", { name: /^Prices/ });
+  const apply = page.getByRole("button", { name: "Apply and restart" });
+  const table = await prices.inputValue();
+  await prices.fill(table.replace("0.04", "cheap"));
+  await apply.click();
+  await expect(page.getByRole("alert").filter({ hasText: "prices, row 1" })).toContainText(
+    '"cheap" is not a number',
+  );
+  await prices.fill(table.replace("0.04", "7"));
+  await apply.click();
+  await expect(page).toHaveURL(/prices/);
+  await page.reload();
+  await expect(prices).toHaveValue(/^virginia 7 /, PATIENT);
+  await page.getByRole("button", { name: "Measure", exact: true }).press("Enter");
+  await expect(page.getByText("4 of 4 measured")).toBeVisible(PATIENT);
+  await expect(page.getByRole("row").filter({ hasText: "One zone" })).toContainText("21.0");
+  expect(await axeFindings(page)).toEqual([]);
+});

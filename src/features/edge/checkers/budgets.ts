@@ -1,0 +1,63 @@
+/** An agent on a device stays within its three budgets. */
+
+import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import { batchSizeOf, memoryBytesOf, SYNC_SHARE, syncBytesOf } from "../model/budgets.ts";
+import { meterOf } from "../model/device.ts";
+import { deviceChecker } from "./device-checker.ts";
+
+const source = "Device budgets";
+const ROUNDING_MJ = 1e-6;
+
+const memory = deviceChecker(
+  {
+    id: "edge_memory_budget",
+    title: "A device begins no task, vote or trial that exceeds its memory.",
+    source,
+  },
+  ({ agent, before, device: { budget } }) => {
+    const isNew = (result: unknown): boolean => before?.jobs.every((job) => job.result !== result) === true;
+    for (const { result } of agent.jobs) {
+      const { kind } = result;
+      if (!isNew(result) || (kind !== "task" && kind !== "vote" && kind !== "trial")) continue;
+      const changes =
+        result.kind === "vote" ? result.proposal.changes : result.kind === "trial" ? [result.candidate] : [];
+      const tried = Number(changes.find(({ variable }) => variable === "batch_size")?.value ?? 0);
+      const bytes = memoryBytesOf(
+        agent,
+        kind === "task" ? kind : "comparison",
+        Math.max(tried, batchSizeOf(agent)),
+      );
+      if (bytes > budget.memoryBytes)
+        return { problem: `began a ${kind} that needs ${bytes} of its ${budget.memoryBytes} bytes` };
+    }
+    return {};
+  },
+);
+
+const battery = deviceChecker(
+  { id: "edge_battery_budget", title: "A device's battery stays between empty and full.", source },
+  ({ agent, device: { budget } }) => {
+    const { batteryMj } = meterOf(agent);
+    const isValid = batteryMj >= -ROUNDING_MJ && batteryMj <= budget.batteryMj;
+    return isValid
+      ? {}
+      : { problem: `has ${batteryMj.toFixed(1)} mJ in a battery of ${budget.batteryMj} mJ` };
+  },
+);
+
+const bandwidth = deviceChecker(
+  {
+    id: "edge_bandwidth_budget",
+    title: "A device's model syncs use at most a quarter of its bandwidth.",
+    source,
+  },
+  ({ agent, device: { budget, syncBytes, sentUs, startedUs } }) => {
+    const seconds = Math.max(0, sentUs - startedUs) / 1_000_000;
+    const allowed = Math.ceil(syncBytesOf(agent) + SYNC_SHARE * budget.bytesPerSecond * seconds);
+    return syncBytes <= allowed
+      ? {}
+      : { problem: `synced ${syncBytes} bytes in ${seconds} s; its share is ${allowed}` };
+  },
+);
+
+export const BUDGET_CHECKERS: readonly Checker[] = [memory, battery, bandwidth];

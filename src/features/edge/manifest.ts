@@ -1,0 +1,32 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "edge",
+  title: "Edge agents",
+  scenarios: [
+    {
+      id: "edge",
+      title: "Edge agents",
+      group: "Operations",
+      summary:
+        "Agents with little memory, bandwidth and battery train offline, and catch up when their link returns.",
+      keywords: ["edge computing", "IoT", "offline", "battery"],
+      position: 94,
+      defaultSpeed: 1,
+      opensWith: "devices",
+      pages: ["overview", "agents", "data"],
+    },
+  ],
+  pages: [
+    {
+      id: "devices",
+      title: "Devices",
+      hint: "Budgets, connectivity and catch-up of each device",
+      icon: "M6 2.5h8v15H6zM9 14.5h2",
+      group: "Overview",
+      position: 7,
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,76 @@
+/** A device's budgets, and what each kind of work costs of them. The costs follow from the agent's real network and batch size. */
+
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import { optionsOf } from "../../../platform/mabeam/agents/index.ts";
+import { flopsOfForward, weightCount } from "../../../platform/mabeam/learning/index.ts";
+import type { AgentState } from "../../platform/index.ts";
+
+/** Devices take these classes in turn, and get this share of every budget. */
+const CLASSES = [
+  ["large", 1],
+  ["medium", 0.75],
+  ["small", 0.5],
+] as const;
+
+const FLOAT_BYTES = 4;
+const MJ_PER_FLOP = 0.000_01;
+const MJ_PER_BYTE = 0.000_5;
+/** Forwards and backwards. */
+const PASSES_PER_EXAMPLE = 3;
+/** A vote or a trial trains two copies on 256 examples, and validates both on 200 rows. */
+const COMPARISON_PASSES = 2 * (256 * PASSES_PER_EXAMPLE + 200);
+
+/** Of the link; the rest is left to the platform's own traffic. */
+export const SYNC_SHARE = 0.25;
+
+export type Budget = {
+  readonly size: string;
+  readonly memoryBytes: number;
+  readonly bytesPerSecond: number;
+  readonly batteryMj: number;
+  readonly chargeMw: number;
+};
+
+/** Undefined for a cloud node. */
+export function budgetOf(parameters: Parameters, node: number): Budget | undefined {
+  const device = node - Number(parameters["cloudNodes"]);
+  const [size, share] = (device < 0 ? undefined : CLASSES[device % CLASSES.length]) ?? [];
+  if (size === undefined || share === undefined) return undefined;
+  const scaled = (name: string): number => Number(parameters[name]) * share;
+  return {
+    size,
+    memoryBytes: scaled("memoryKilobytes") * 1_000,
+    bytesPerSecond: scaled("bandwidthKbps") * 125,
+    batteryMj: scaled("batteryMillijoules"),
+    chargeMw: scaled("chargeMilliwatts"),
+  };
+}
+
+/** `comparison` is a vote or a trial. */
+export type Work = "task" | "comparison" | "sync";
+
+export function batchSizeOf(agent: AgentState): number {
+  return optionsOf(agent)?.batchSize ?? agent.spec.initial.batchSize;
+}
+
+/** Weights, momentum and gradient, and a batch's activations with their gradients. A comparison holds two more models. */
+export function memoryBytesOf({ learnt }: AgentState, work: Work, batchSize: number): number {
+  const { shape } = learnt.model;
+  const activations = work === "sync" ? 0 : 2 * batchSize * (shape.inputs + shape.hidden + shape.outputs);
+  return FLOAT_BYTES * ((work === "comparison" ? 7 : 3) * weightCount(shape) + activations);
+}
+
+/** The weights of the model and of its control, up and down. */
+export function syncBytesOf({ learnt }: AgentState): number {
+  return 4 * FLOAT_BYTES * weightCount(learnt.model.shape);
+}
+
+export function syncUsOf(agent: AgentState, { bytesPerSecond }: Budget): number {
+  return Math.ceil((syncBytesOf(agent) * 1_000_000) / bytesPerSecond);
+}
+
+export function energyMjOf(agent: AgentState, work: Work): number {
+  if (work === "sync") return Math.ceil(syncBytesOf(agent) * MJ_PER_BYTE);
+  const passes = work === "task" ? agent.spec.examplesPerTask * PASSES_PER_EXAMPLE : COMPARISON_PASSES;
+  return Math.ceil(flopsOfForward(agent.learnt.model.shape, passes) * MJ_PER_FLOP);
+}

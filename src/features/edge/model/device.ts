@@ -1,0 +1,103 @@
+/** What an agent on a device keeps beside its models, and whether it can afford a piece of work. */
+
+import type { Context, Ref } from "../../../engine/kernel/index.ts";
+import { saveAgent } from "../../../platform/mabeam/agents/index.ts";
+import type { AgentState } from "../../platform/index.ts";
+import { type Budget, batchSizeOf, energyMjOf, memoryBytesOf, type Work } from "./budgets.ts";
+
+export type CatchUp = {
+  readonly sinceUs: number;
+  /** By variable, from a linearizable read after the link returned; null until that is answered. */
+  readonly versions: { readonly [variable: string]: number } | null;
+  /** The sum of the versions that the agent had applied at the start. */
+  readonly appliedBefore: number;
+};
+
+/** Lives as long as the process. */
+export type Device = {
+  readonly budget: Budget;
+  readonly cloudNodes: number;
+  readonly timer: Ref;
+  readonly startedUs: number;
+  readonly chargedUs: number;
+  readonly isOnline: boolean;
+  readonly catchUp: CatchUp | null;
+  /** When the newest sync was sent, and the newest one that was answered; -1 before the first. */
+  readonly sentUs: number;
+  readonly answeredUs: number;
+  readonly syncedTasks: number;
+  readonly syncBytes: number;
+};
+
+/** Saved with the agent's checkpoints, so that a restart does not refill the battery. */
+export type Meter = {
+  readonly batteryMj: number;
+  /** Since the last catch-up, and in all. */
+  readonly unsyncedTasks: number;
+  readonly offlineTasks: number;
+  readonly syncs: number;
+  readonly catchUps: number;
+  readonly lastCatchUpUs: number | null;
+  /** Votes and trials that a budget has prevented. */
+  readonly declined: number;
+};
+
+/** Undefined for an agent in the cloud. */
+export function deviceOf({ role }: AgentState): Device | undefined {
+  return role as Device | undefined;
+}
+
+export function meterOf({ learnt }: AgentState): Meter {
+  return learnt.role as Meter;
+}
+
+export function withDevice(agent: AgentState, change: Partial<Device>): AgentState {
+  return { ...agent, role: { ...(agent.role as Device), ...change } };
+}
+
+export function withMeter(agent: AgentState, change: Partial<Meter>): AgentState {
+  return { ...agent, learnt: { ...agent.learnt, role: { ...meterOf(agent), ...change } } };
+}
+
+/** Saved at once: the platform's own checkpoint of a task comes before its bill. */
+export function setBattery(ctx: Context, agent: AgentState, batteryMj: number): AgentState {
+  const next = withMeter(agent, { batteryMj });
+  saveAgent(ctx, next.learnt);
+  return next;
+}
+
+export function spend(ctx: Context, agent: AgentState, work: Work): AgentState {
+  return setBattery(ctx, agent, meterOf(agent).batteryMj - energyMjOf(agent, work));
+}
+
+/** Tasks and votes are paid when they end, so those under way have a claim on the battery. */
+export function claimedMj(agent: AgentState): number {
+  return agent.jobs.reduce((sum, { result: { kind } }) => {
+    if (kind === "task") return sum + energyMjOf(agent, "task");
+    return kind === "vote" ? sum + energyMjOf(agent, "comparison") : sum;
+  }, 0);
+}
+
+/** What optional work leaves in the battery, so that training cannot starve syncs and votes. */
+export function reserveMj(agent: AgentState, budget: Budget): number {
+  const canVote = memoryBytesOf(agent, "comparison", batchSizeOf(agent)) <= budget.memoryBytes;
+  const wanted = energyMjOf(agent, "sync") + (canVote ? energyMjOf(agent, "comparison") : 0);
+  return Math.min(wanted, budget.batteryMj / 2);
+}
+
+/** The budget that prevents the work; undefined when it fits. */
+export function shortageOf(
+  agent: AgentState,
+  budget: Budget,
+  work: Work,
+  { batchSize = batchSizeOf(agent), keepMj = 0 } = {},
+): "memory" | "battery" | undefined {
+  if (memoryBytesOf(agent, work, batchSize) > budget.memoryBytes) return "memory";
+  return meterOf(agent).batteryMj - claimedMj(agent) - keepMj < energyMjOf(agent, work)
+    ? "battery"
+    : undefined;
+}
+
+export function taskShortageOf(agent: AgentState, budget: Budget): ReturnType<typeof shortageOf> {
+  return shortageOf(agent, budget, "task", { keepMj: reserveMj(agent, budget) });
+}

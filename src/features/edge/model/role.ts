@@ -1,0 +1,160 @@
+/** The role of every agent in `edge`. On a device it keeps the agent within its budgets; in the cloud it answers syncs. */
+
+import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
+import { castVote } from "../../../platform/mabeam/agents/index.ts";
+import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
+import { changeOf, type Proposal } from "../../../platform/mabeam/variables/index.ts";
+import type { AgentRole, AgentState } from "../../platform/index.ts";
+import { type Budget, batchSizeOf, budgetOf } from "./budgets.ts";
+import {
+  claimedMj,
+  type Device,
+  deviceOf,
+  type Meter,
+  meterOf,
+  reserveMj,
+  setBattery,
+  shortageOf,
+  spend,
+  taskShortageOf,
+  withDevice,
+  withMeter,
+} from "./device.ts";
+import { IGNORES_BATTERY, IGNORES_MEMORY, SET_BATTERY } from "./names.ts";
+import { answerSync, followLink, SYNC, SYNCED, syncIfDue, takeSync, takeVersions, VERSIONS } from "./sync.ts";
+
+const TICK_US = 100_000;
+
+function start(ctx: Context, agent: AgentState, budget: Budget, cloudNodes: number): AgentState {
+  const counts = {
+    unsyncedTasks: 0,
+    offlineTasks: 0,
+    syncs: 0,
+    catchUps: 0,
+    lastCatchUpUs: null,
+    declined: 0,
+  };
+  const saved = (agent.learnt.role as Meter | undefined) ?? { ...counts, batteryMj: budget.batteryMj };
+  const device: Device = {
+    ...{ budget, cloudNodes, startedUs: ctx.now(), chargedUs: ctx.now() },
+    ...{ sentUs: -1, answeredUs: -1, syncedTasks: agent.learnt.tasks, syncBytes: 0, catchUp: null },
+    timer: ctx.startTimer(TICK_US, ctx.self, "device"),
+    // So that a restart does not skip a catch-up.
+    isOnline: saved.unsyncedTasks === 0,
+  };
+  return withMeter(
+    { ...agent, role: device },
+    { ...saved, batteryMj: Math.min(saved.batteryMj, budget.batteryMj) },
+  );
+}
+
+function tick(ctx: Context, before: AgentState, device: Device): AgentState {
+  const { budget, chargedUs } = device;
+  const charged = meterOf(before).batteryMj + (budget.chargeMw * (ctx.now() - chargedUs)) / 1_000_000;
+  const timer = ctx.startTimer(TICK_US, ctx.self, "device");
+  const fed = withMeter(withDevice(before, { timer, chargedUs: ctx.now() }), {
+    batteryMj: Math.min(budget.batteryMj, charged),
+  });
+  const agent = followLink(ctx, fed, device);
+  return syncIfDue(ctx, agent, deviceOf(agent) as Device);
+}
+
+function comparisonShortage(
+  ctx: Context,
+  agent: AgentState,
+  budget: Budget,
+  { batchSize, keepMj = 0 }: { readonly batchSize: unknown; readonly keepMj?: number },
+) {
+  const largest = Math.max(batchSizeOf(agent), Number(batchSize ?? 0));
+  const allowed = ctx.hasDefect(IGNORES_MEMORY)
+    ? { ...budget, memoryBytes: Number.POSITIVE_INFINITY }
+    : budget;
+  return shortageOf(agent, allowed, "comparison", { batchSize: largest, keepMj });
+}
+
+function declined(agent: AgentState): AgentState {
+  return withMeter(agent, { declined: meterOf(agent).declined + 1 });
+}
+
+/** Undefined leaves the vote to the agent's own measurement. */
+function declineVote(
+  ctx: Context,
+  agent: AgentState,
+  budget: Budget,
+  proposal: Proposal,
+): AgentState | undefined {
+  const isKnown =
+    agent.votes.some((vote) => vote.proposal === proposal.id) ||
+    agent.jobs.some(({ result }) => result.kind === "vote" && result.proposal.id === proposal.id);
+  const shortage = comparisonShortage(ctx, agent, budget, {
+    batchSize: changeOf(proposal, "batch_size")?.value,
+  });
+  if (isKnown || agent.isSuspended || shortage === undefined) return undefined;
+  ctx.emit("edge.vote_declined", { agent: agent.spec.id, number: proposal.number, shortage });
+  return castVote(ctx, declined(agent), proposal, () => ({
+    decision: "abstain",
+    score: 0,
+    reason: `not enough ${shortage}`,
+  }));
+}
+
+function onMessage(ctx: Context, message: Term, agent: AgentState): AgentState | undefined {
+  if (isTagged(message, SYNC)) return answerSync(ctx, agent, message);
+  const device = deviceOf(agent);
+  if (device === undefined) return undefined;
+  if (isTagged(message, "timeout") && message[1] === device.timer) return tick(ctx, agent, device);
+  if (isTagged(message, SYNCED)) return takeSync(agent, device, message);
+  if (isTagged(message, CONSENSUS) && isTagged(message[2], VERSIONS))
+    return takeVersions(agent, device, message);
+  if (isTagged(message, SET_BATTERY))
+    return setBattery(
+      ctx,
+      agent,
+      Math.max(claimedMj(agent), (device.budget.batteryMj * Number(message[1])) / 100),
+    );
+  const isVote = isTagged(message, VARIABLES) && message[1] === "evaluate";
+  return isVote ? declineVote(ctx, agent, device.budget, message[2] as Proposal) : undefined;
+}
+
+export function edgeRole(parameters: Parameters): AgentRole {
+  return {
+    onStart(ctx, agent) {
+      const budget = budgetOf(parameters, ctx.node);
+      return budget === undefined ? agent : start(ctx, agent, budget, Number(parameters["cloudNodes"]));
+    },
+    onMessage,
+    mayTrain(ctx, agent) {
+      const device = deviceOf(agent);
+      const shortage = device && taskShortageOf(agent, device.budget);
+      return shortage === undefined || (shortage === "battery" && ctx.hasDefect(IGNORES_BATTERY));
+    },
+    afterTask(ctx, agent) {
+      const device = deviceOf(agent);
+      if (device === undefined) return agent;
+      const { unsyncedTasks, offlineTasks } = meterOf(agent);
+      const counted = device.isOnline
+        ? {}
+        : { unsyncedTasks: unsyncedTasks + 1, offlineTasks: offlineTasks + 1 };
+      return spend(ctx, withMeter(agent, counted), "task");
+    },
+    mayShare: (_ctx, agent) => deviceOf(agent) === undefined,
+    beforeTrial(ctx, agent, candidate) {
+      const device = deviceOf(agent);
+      if (device === undefined) return { agent, candidate };
+      // Offline, a good result could not be proposed.
+      if (!device.isOnline) return { agent, candidate: undefined };
+      const batchSize = candidate.variable === "batch_size" ? candidate.value : undefined;
+      const shortage = comparisonShortage(ctx, agent, device.budget, {
+        batchSize,
+        keepMj: reserveMj(agent, device.budget),
+      });
+      return shortage === undefined
+        ? { agent: spend(ctx, agent, "comparison"), candidate }
+        : { agent: declined(agent), candidate: undefined };
+    },
+    beforeVote: (ctx, agent, { decision }) =>
+      deviceOf(agent) && { agent: spend(ctx, agent, "comparison"), decision },
+  };
+}

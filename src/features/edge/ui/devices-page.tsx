@@ -1,0 +1,171 @@
+/** The Devices page: each device's link and budgets, what they cost in accuracy, and the means to change them. */
+
+import type { ReactNode } from "react";
+import { useThrottled } from "../../../web/charts/use-throttled.ts";
+import type { LensProps } from "../../../web/lens.ts";
+import { Form } from "../../../web/parts/form.tsx";
+import type { Field } from "../../../web/parts/form-fields.ts";
+import { Card, Grid, Page } from "../../../web/parts/page.tsx";
+import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { useRun } from "../../../web/state/hooks.ts";
+import { reopenWith } from "../../../web/state/reopen-with.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { formatDuration, formatNumber } from "../../../web/widgets/format.ts";
+import type { DeviceRow } from "../view/devices-view.ts";
+import "./devices-page.css";
+
+const LEAD =
+  "Agents on devices train within their budgets, keep training offline, and catch up with the cloud when the link returns.";
+const BUDGETS = [
+  "memoryKilobytes",
+  "bandwidthKbps",
+  "batteryMillijoules",
+  "chargeMilliwatts",
+  "onlineS",
+  "offlineS",
+];
+
+const lacks = (budget: DeviceRow["trainingLacks"]): string => (budget === null ? "yes" : `low ${budget}`);
+
+const COLUMNS: readonly Column<DeviceRow>[] = [
+  { title: "Device", value: (row) => `${row.agent} (${row.size})`, widthPx: 165 },
+  { title: "Link", value: (row) => row.link },
+  { title: "Can train", value: (row) => lacks(row.trainingLacks) },
+  { title: "Can vote", value: (row) => lacks(row.votingLacks) },
+  {
+    title: "Battery",
+    value: (row) => row.battery,
+    render: (row) => `${Math.round(row.battery * 100)}%`,
+    numeric: true,
+    widthPx: 80,
+  },
+  {
+    title: "Memory (kB)",
+    value: (row) => row.trainingBytes,
+    render: (row) => `${Math.round(row.trainingBytes / 1_000)} of ${Math.round(row.memoryBytes / 1_000)}`,
+    numeric: true,
+  },
+  {
+    title: "Traffic",
+    value: (row) => row.linkBytes,
+    render: (row) => formatNumber(row.linkBytes, "B"),
+    numeric: true,
+    widthPx: 90,
+  },
+  { title: "Tasks", value: (row) => row.tasks, numeric: true, widthPx: 70 },
+  { title: "Versions behind", value: (row) => row.versionsBehind, numeric: true, widthPx: 130 },
+];
+
+function statsOf(devices: readonly DeviceRow[]): readonly Stat[] {
+  const total = (pick: (row: DeviceRow) => number): number =>
+    devices.reduce((sum, row) => sum + pick(row), 0);
+  const times = devices.flatMap(({ lastCatchUpUs }) => lastCatchUpUs ?? []);
+  const stuck = devices.filter(({ trainingLacks }) => trainingLacks === "memory").length;
+  return [
+    {
+      label: "Online",
+      value: `${total((row) => Number(row.link === "online"))} of ${devices.length}`,
+      detail: `${total((row) => Number(row.link === "catching up"))} catching up`,
+    },
+    {
+      label: "Tasks trained offline",
+      value: `${total((row) => row.offlineTasks)} of ${total((row) => row.tasks)}`,
+      detail:
+        stuck > 0
+          ? `${stuck} cannot train: low memory`
+          : `${total((row) => row.unsyncedTasks)} not yet shared`,
+      tone: stuck > 0 ? "bad" : undefined,
+    },
+    {
+      label: "Catch-ups",
+      value: `${total((row) => row.catchUps)}`,
+      detail:
+        times.length === 0 ? "none yet" : `slowest of the latest: ${formatDuration(Math.max(...times))}`,
+    },
+    {
+      label: "Votes and trials declined",
+      value: `${total((row) => row.declined)}`,
+      detail: "for lack of memory or battery",
+    },
+  ];
+}
+
+function DeviceControls({
+  row,
+  act,
+}: { readonly row: DeviceRow } & Pick<LensProps<"devices">, "act">): ReactNode {
+  const setBattery = (percent: number) => () => act({ kind: "set_battery", target: row.agent, percent });
+  return (
+    <fieldset className="devices-controls" aria-label={row.agent}>
+      <span>{`${row.agent} on ${row.node}`}</span>
+      <Button
+        onPress={() => act({ kind: row.isCut ? "regain_coverage" : "lose_coverage", target: row.node })}
+      >
+        {row.isCut ? "Bring online" : "Take offline"}
+      </Button>
+      <Button onPress={setBattery(0)}>Drain</Button>
+      <Button onPress={setBattery(100)}>Recharge</Button>
+    </fieldset>
+  );
+}
+
+function BudgetsForm(): ReactNode {
+  const session = useSession();
+  const parameters = useRun((run) => run.parameters) ?? {};
+  const fields = (useRun((run) => run.parameterSpecs) ?? [])
+    .filter(({ name }) => BUDGETS.includes(name))
+    .map(
+      ({ name, title, min, max, isWhole }): Field => ({
+        name,
+        label: title,
+        type: isWhole ? "integer" : "number",
+        min,
+        max,
+      }),
+    );
+  return (
+    <Form
+      label="Budgets of a large device"
+      fields={fields}
+      values={parameters}
+      submitLabel="Apply and restart"
+      onSubmit={(_, changed) => reopenWith(session, changed)}
+    />
+  );
+}
+
+export function Lens({ assigns, selection, select, act }: LensProps<"devices">): ReactNode {
+  const { devices, isRegression, timeS, battery, accuracy, team } = useThrottled(assigns);
+  const [title, unit] = isRegression ? ["Validation R²", ""] : ["Validation accuracy", "%"];
+  return (
+    <Page label="Devices" lead={LEAD}>
+      <StatCards label="Summary" stats={statsOf(devices)} />
+      <Card title="Agents on devices">
+        <Table
+          label="Devices and their budgets"
+          columns={COLUMNS}
+          rows={devices}
+          rowId={(row) => row.agent}
+          selected={devices.find(({ node }) => node === selection)?.agent ?? null}
+          onSelect={(row) => select(row.node)}
+          empty="No agent is running on a device."
+        />
+      </Card>
+      <Grid>
+        <TimeSeries title={title} unit={unit} timeS={timeS} lines={accuracy} baselines={team} />
+        <TimeSeries title="Battery" unit="%" timeS={timeS} lines={battery} />
+        <Card title="Links and batteries" hint="The scheduled outages go on">
+          {devices.map((row) => (
+            <DeviceControls key={row.agent} row={row} act={act} />
+          ))}
+        </Card>
+        <Card title="Budgets" hint="Of a large device; a medium one has 75%, a small one 50%">
+          <BudgetsForm />
+        </Card>
+      </Grid>
+    </Page>
+  );
+}

@@ -1,0 +1,169 @@
+/** The invariants of the controllers, and of what they are meant to protect: Raft's quorum. */
+
+import type { Node, Pid } from "../../engine/kernel/index.ts";
+import type { Checker } from "../../engine/world/checkers/checker.ts";
+import { Cell, type Memory } from "../../engine/world/checkers/memory/memory.ts";
+import { turnsOf } from "../../engine/world/checkers/turns.ts";
+import { watch } from "../../engine/world/checkers/watch.ts";
+import { readServer } from "../../platform/foundation/consensus/index.ts";
+import { type Cluster, type DeletionCause, isAvailable, type Pod, podOf } from "./model/cluster.ts";
+import { CONTROL_PLANE, podName } from "./model/names.ts";
+import { quorumOf, scaledUs } from "./model/settings.ts";
+import { readCluster, readLiveCluster } from "./readings.ts";
+
+/** `before` is undefined after a restart of the control plane, whose disk may have lost writes. */
+type Rule = (after: Cluster, before: Cluster | undefined) => string | undefined;
+
+function clusterChecker(
+  description: Omit<Checker, "create">,
+  open: (nodes: readonly Node[]) => { readonly rule: Rule; readonly memory?: readonly Memory[] },
+): Checker {
+  return {
+    ...description,
+    create(world) {
+      const turns = turnsOf(CONTROL_PLANE)(world);
+      const last = new Cell<{ readonly pid: Pid | undefined; readonly cluster: Cluster } | undefined>(
+        undefined,
+      );
+      const { rule, memory = [] } = open(world.nodes);
+      return watch({
+        memory: [turns, last, ...memory],
+        subscriptions: [turns.subscription],
+        look(node, compared) {
+          const cluster = readLiveCluster(world.nodes);
+          const pid = node.names.get(CONTROL_PLANE);
+          if (cluster === undefined || pid === undefined) return undefined;
+          const before = last.value?.pid === pid ? last.value.cluster : undefined;
+          last.value = { pid, cluster };
+          compared();
+          return rule(cluster, before);
+        },
+      });
+    },
+  };
+}
+
+function newlyDeleted(after: Cluster, before: Cluster | undefined, cause: DeletionCause): readonly Pod[] {
+  const wasThere = ({ ordinal }: Pod): boolean =>
+    before !== undefined && podOf(before, ordinal)?.deletion === null;
+  return after.pods.filter((pod) => pod.deletion?.cause === cause && wasThere(pod));
+}
+
+/** The pods that were available before a step and that the step has not deleted. */
+function keptAvailable(after: Cluster, before: Cluster): number {
+  return before.pods.filter((pod) => isAvailable(pod) && podOf(after, pod.ordinal)?.deletion === null).length;
+}
+
+const budgetRespected = clusterChecker(
+  {
+    id: "k8s_budget_respected",
+    title: "No eviction leaves fewer Ready pods than the disruption budget requires.",
+    source: "Kubernetes: Disruptions",
+  },
+  () => ({
+    rule(after, before) {
+      const { maxUnavailable } = after.settings;
+      const [evicted] = newlyDeleted(after, before, "eviction").filter(isRunning);
+      if (evicted === undefined || before === undefined || maxUnavailable === null) return undefined;
+      const [left, required] = [keptAvailable(after, before), after.replicas - maxUnavailable];
+      if (left >= required) return undefined;
+      return `evicting ${podName(evicted.ordinal)} left ${left} Ready pods; the budget requires ${required}`;
+    },
+  }),
+);
+
+function isRunning({ container }: Pod): boolean {
+  return container !== null;
+}
+
+const rolloutInOrder = clusterChecker(
+  {
+    id: "k8s_rollout_in_order",
+    title: "A rolling update replaces a pod only when all higher ordinals are updated and Ready.",
+    source: "Kubernetes: StatefulSets",
+  },
+  () => ({
+    rule(after, before) {
+      const [deleted] = newlyDeleted(after, before, "update");
+      if (deleted === undefined) return undefined;
+      const skipped = after.pods
+        .filter(({ ordinal }) => ordinal > deleted.ordinal && ordinal < after.replicas)
+        .find((pod) => pod.revision !== after.revision || !isAvailable(pod));
+      if (skipped === undefined) return undefined;
+      return `${podName(deleted.ordinal)} was deleted before ${podName(skipped.ordinal)} was updated and Ready`;
+    },
+  }),
+);
+
+const scalingStabilized = clusterChecker(
+  {
+    id: "k8s_scaling_stabilized",
+    title: "The autoscaler keeps all voters, and never scales down below a recommendation within its window.",
+    source: "Kubernetes: Horizontal Pod Autoscaling",
+  },
+  () => ({
+    rule({ replicas, settings, recommendations }, before) {
+      if (replicas < settings.voters)
+        return `${replicas} replicas are fewer than the ${settings.voters} voters`;
+      if (before === undefined || replicas >= before.replicas) return undefined;
+      const sinceUs = (recommendations.at(-1)?.atUs ?? 0) - scaledUs(settings.stabilizationSeconds);
+      const higher = before.recommendations.find((one) => one.atUs > sinceUs && one.replicas > replicas);
+      return (
+        higher && `scaled down to ${replicas} although ${higher.replicas} were recommended within the window`
+      );
+    },
+  }),
+);
+
+const QUORUM_KEPT = "k8s_quorum_kept";
+
+/** Judged by the real Raft processes, not by what the probes say. Crashes are not the control plane's doing and do not count. */
+const quorumKept = clusterChecker(
+  {
+    id: QUORUM_KEPT,
+    title: "Rollouts and drains never take a majority of the Raft voters away at once.",
+    source: "Raft paper §5.6",
+  },
+  (nodes) => {
+    const disrupted = new Cell<readonly number[]>([]);
+    const rule: Rule = (after, before) => {
+      const away = before === undefined ? [] : disrupted.value;
+      const isAway = ({ index }: Node): boolean =>
+        podOf(after, index)?.deletion !== null ||
+        (away.includes(index) && !hasRejoined(after, nodes[index] as Node));
+      const { voters } = after.settings;
+      disrupted.value = nodes
+        .slice(0, voters)
+        .filter(isAway)
+        .map(({ index }) => index);
+      if (voters - disrupted.value.length >= quorumOf(after.settings)) return undefined;
+      return `${disrupted.value.map(podName).join(", ")} are being replaced at once, of ${voters} voters`;
+    };
+    return { rule, memory: [disrupted] };
+  },
+);
+
+function hasRejoined(cluster: Cluster, node: Node): boolean {
+  const pod = podOf(cluster, node.index);
+  if (pod?.probe === "caught_up" && isAvailable(pod)) return true;
+  return node.incarnation > (cluster.retired[node.index] ?? 0) && readServer(node) !== undefined;
+}
+
+export const CHECKERS: readonly Checker[] = [budgetRespected, rolloutInOrder, scalingStabilized, quorumKept];
+
+/** The settings that are known to be unsafe, and pods that are down by design. */
+export function whyExpected(checker: string, nodes: readonly Node[]): string | undefined {
+  const cluster = readCluster(nodes);
+  if (cluster === undefined) return undefined;
+  const { settings, pods } = cluster;
+  if (checker === "converges_nodes") {
+    const isIdle = ({ index }: Node): boolean =>
+      index < settings.maxReplicas && (podOf(cluster, index)?.worker ?? null) === null;
+    return nodes.every((node) => node.up || isIdle(node)) ? "no pod is scheduled for it" : undefined;
+  }
+  if (checker !== QUORUM_KEPT) return undefined;
+  if (pods.some(({ probe }) => probe === "port")) return "the readiness probe checks only the port";
+  if (settings.maxUnavailable === null) return "there is no disruption budget";
+  const spare = settings.voters - quorumOf(settings);
+  return settings.maxUnavailable > spare ? "the disruption budget is larger than a minority" : undefined;
+}

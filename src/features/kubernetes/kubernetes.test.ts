@@ -1,0 +1,136 @@
+// Rollouts and drains against the real Raft members, probes and back-off, and the autoscaler.
+
+import { expect, test } from "vitest";
+import { Run } from "../../analysis/run/run.ts";
+import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { scriptOf } from "../../engine/world/fault-script.ts";
+import { runShardsInProcess } from "../../engine/world/shards/in-process.ts";
+import { readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
+import { readAgents } from "../platform/index.ts";
+import { recommend } from "./model/autoscaler.ts";
+import { backOffSeconds } from "./model/containers.ts";
+import { readCluster } from "./readings.ts";
+
+const QUIET = { nodes: 5, taskEveryMs: 5_000, trialEveryTasks: 0 };
+
+/** `lostMs` is measured on the Raft processes themselves, not by the control plane. */
+function play(plan: string, untilS: number, parameters = {}, defects: string[] = []) {
+  const options = optionsFor("kubernetes", 1, { ...QUIET, ...parameters });
+  const run = new Run({
+    ...options,
+    defects,
+    isLean: true,
+    inputs: scriptOf(plan, options.scenario.actions),
+  });
+  const events = [];
+  run.onDomainEvent = (event) => events.push(event);
+  const { nodes } = run.world;
+  let lostMs = 0;
+  for (let ms = 1_000; ms <= untilS * 1_000 && !run.stopped; ms += 50) {
+    run.advance(ms * 1_000, Number.POSITIVE_INFINITY);
+    const isAbsent = (node: number) => !nodes[node].names.has("consensus");
+    if (!readQuorum({ nodes, network: { isCut: (a, b) => isAbsent(a) || isAbsent(b) } })) lostMs += 50;
+  }
+  if (defects.length === 0) expect(run.checks.firstViolation).toBeUndefined();
+  return {
+    run,
+    lostMs,
+    cluster: readCluster(nodes),
+    named: (name: string) => events.filter((event) => event.name === `k8s.${name}`),
+    because: run.checks.states().find(({ id }) => id === "k8s_quorum_kept").expectedFailure?.because,
+  };
+}
+
+test("a rollout whose readiness probe passes before the member has caught up loses the quorum", () => {
+  const { lostMs, cluster, because, run } = play("at 2 s: update the pods with the port probe", 12);
+  expect(lostMs).toBeGreaterThan(1_500);
+  expect(Math.abs(cluster.quorumLostUs / 1_000 - lostMs)).toBeLessThan(1_000);
+  expect(because).toBe("the readiness probe checks only the port");
+  expect(readLeader(run.world.nodes)).toBeDefined();
+});
+
+test("a probe that waits for the member keeps it, and the pods are replaced from the highest ordinal", () => {
+  const { lostMs, cluster, because, named } = play("at 2 s: update the pods with the caught up probe", 24);
+  expect([lostMs, cluster.quorumLostUs, because]).toEqual([0, 0, undefined]);
+  expect(named("pod_deleted").map(({ data }) => data.pod.at(-1))).toEqual(["4", "3", "2", "1", "0"]);
+  expect(named("rollout_finished")).toHaveLength(1);
+});
+
+test("draining three of five workers without a budget loses the quorum", () => {
+  const { lostMs, because } = play("at 1 s: delete the disruption budget\nat 2 s: drain workers 1 to 3", 8);
+  expect(lostMs).toBeGreaterThan(2_500);
+  expect(because).toBe("there is no disruption budget");
+});
+
+test("with a budget the same drain finishes one pod at a time, also across a crash of the control plane", () => {
+  const { lostMs, cluster, named } = play("at 2 s: drain workers 1 to 3\nat 4 s: kill n6:control_plane", 17);
+  expect(lostMs).toBe(0);
+  expect(named("drained")).toHaveLength(3);
+  expect(cluster.evictions.allowed).toBe(3);
+  expect(cluster.evictions.refused).toBeGreaterThan(0);
+  expect(cluster.pods.every(({ worker, status }) => worker > 3 && status.isReady)).toBe(true);
+});
+
+test("the liveness probe restarts a pod whose Raft member hangs", () => {
+  const { cluster, named } = play("at 2 s: hang n2:consensus", 12, {
+    nodes: 3,
+    startupSeconds: 5,
+    livenessDelaySeconds: 10,
+  });
+  expect(named("liveness_failed").map(({ data }) => data)).toEqual([{ pod: "mabeam-1", failures: 3 }]);
+  expect(cluster.pods[1]).toMatchObject({ restarts: 1, status: { isReady: true } });
+});
+
+test("a liveness delay shorter than the start-up ends in a crash loop with a doubling back-off", () => {
+  const { named } = play("at 2 s: crash n2", 18, { nodes: 3, livenessDelaySeconds: 0 });
+  const [failed, restarted] = [named("liveness_failed"), named("container_restarted")];
+  expect(restarted[0].atUs).toBeLessThan(2_300_000);
+  expect(restarted.slice(1).map(({ atUs }, i) => Math.floor((atUs - failed[i].atUs) / 1e6))).toEqual([
+    1, 2, 4,
+  ]);
+  expect([0, 1, 2, 5, 6, 99].map(backOffSeconds)).toEqual([0, 10, 20, 160, 300, 300]);
+});
+
+test.each([
+  ["twice the target doubles", [200, 200], 0, 0, 4],
+  ["half the target halves", [50, 50, 50, 50], 0, 0, 2],
+  ["within the tolerance nothing changes", [109, 109, 109, 109], 0, 0, 4],
+  ["beyond it the result is rounded up", [111, 111, 111, 111], 0, 0, 5],
+  ["a missing metric counts as the target when scaling down", [10, 10], 2, 0, 3],
+  ["a pod that is not Ready counts as idle when scaling up", [200, 200], 0, 2, 4],
+  ["a reversed direction changes nothing", [120], 3, 0, 4],
+])("replica formula: %s", (_, values, missing, notReady, replicas) => {
+  expect(recommend(values.length + missing + notReady, 100, { values, missing, notReady })).toBe(replicas);
+});
+
+test("the autoscaler waits for its window to scale down, and scales up when the agents work harder", () => {
+  const parameters = {
+    nodes: 7,
+    taskEveryMs: 1_500,
+    targetTasksPerSecond: 1.2,
+    stabilizationSeconds: 40,
+    startupSeconds: 5,
+  };
+  const { named, run } = play("at 11 s: configure agents.task_interval_ms = 750", 20, parameters);
+  const scaled = named("scaled");
+  expect(scaled[0].atUs).toBeGreaterThan(4_000_000);
+  expect(Math.min(...scaled.map(({ data }) => data.replicas))).toBe(5);
+  expect(scaled.at(-1).data.replicas).toBe(7);
+  expect(readAgents(run.world.nodes).map(({ node }) => node)).toEqual([0, 1, 2, 3, 4, 5, 6]);
+});
+
+test.each([
+  ["k8s_budget_counts_terminating", "k8s_budget_respected"],
+  ["k8s_rollout_does_not_wait", "k8s_rollout_in_order"],
+])("%s is found by %s", (defect, checker) => {
+  const { run } = play("", 8, { nodes: 3, startupSeconds: 2, maintenance: true }, [defect]);
+  expect(run.checks.firstViolation?.checker).toBe(checker);
+});
+
+test("pods that are stopped and started give the same hash on three shards", () => {
+  const options = optionsFor("kubernetes", 1);
+  const run = new Run({ ...options, checks: false, isLean: true });
+  run.advance(2_000_000, Number.POSITIVE_INFINITY);
+  expect(run.world.nodes[2].incarnation).toBe(2);
+  expect(runShardsInProcess({ ...options, inputs: [], shards: 3 }, 2_000_000).hash).toBe(run.world.hash());
+});

@@ -1,0 +1,32 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "kubernetes",
+  title: "Kubernetes",
+  scenarios: [
+    {
+      id: "kubernetes",
+      title: "Kubernetes rollouts and drains",
+      group: "Operations",
+      summary:
+        "The platform runs as a StatefulSet. Does its Raft quorum survive a rolling update or a drain?",
+      keywords: ["k8s", "readiness probe", "PodDisruptionBudget", "autoscaling"],
+      position: 92,
+      defaultSpeed: 1,
+      opensWith: "pods",
+      pages: ["agents", "data", "consensus"],
+    },
+  ],
+  pages: [
+    {
+      id: "pods",
+      title: "Pods",
+      hint: "Rolling update, drain, autoscaling and manifests",
+      icon: "M10 2.5l6.5 3.5v8L10 17.5 3.5 14V6zM3.5 6l6.5 3.5L16.5 6M10 9.5v8",
+      group: "Overview",
+      position: 5,
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,89 @@
+/** The Kubernetes objects that the simulated cluster stands for, with unscaled times. */
+
+import { PROBE_TIMEOUT_SECONDS, type Settings, TERMINATION_GRACE_SECONDS } from "./model/settings.ts";
+import { toYaml, type Yaml } from "./yaml.ts";
+
+const NAME = "mabeam";
+const LABELS = { "app.kubernetes.io/name": NAME };
+const SELECTOR = { matchLabels: LABELS };
+const PORTS = { http: 4000, epmd: 4369, distribution: 9100 };
+
+export const PLACEHOLDER_IMAGE = "registry.example.com/mabeam:1.0.0";
+
+function object(apiVersion: string, kind: string, spec: Yaml): Yaml {
+  return { apiVersion, kind, metadata: { name: NAME, labels: LABELS }, spec };
+}
+
+function containerOf(settings: Settings, image: string): Yaml {
+  const { probePeriodSeconds: periodSeconds, failureThreshold } = settings;
+  const timing = { periodSeconds, timeoutSeconds: PROBE_TIMEOUT_SECONDS, failureThreshold };
+  const get = (path: string) => ({ httpGet: { path, port: "http" } });
+  const readiness = settings.readinessProbe === "port" ? { tcpSocket: { port: "http" } } : get("/readyz");
+  return {
+    name: NAME,
+    image,
+    ports: Object.entries(PORTS).map(([name, containerPort]) => ({ name, containerPort })),
+    env: [{ name: "RAFT_VOTERS", value: String(settings.voters) }],
+    readinessProbe: { ...readiness, ...timing },
+    livenessProbe: { ...get("/livez"), initialDelaySeconds: settings.livenessDelaySeconds, ...timing },
+    volumeMounts: [{ name: "data", mountPath: "/var/lib/mabeam" }],
+  };
+}
+
+function statefulSetOf(settings: Settings, image: string): Yaml {
+  const podAffinityTerm = { labelSelector: SELECTOR, topologyKey: "kubernetes.io/hostname" };
+  const spread = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] };
+  const volume = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
+  // No `replicas`: applying the file again would override the autoscaler.
+  return object("apps/v1", "StatefulSet", {
+    serviceName: NAME,
+    // With OrderedReady, the first pod would wait for a quorum that needs the second.
+    podManagementPolicy: "Parallel",
+    updateStrategy: { type: "RollingUpdate" },
+    selector: SELECTOR,
+    template: {
+      metadata: { labels: LABELS },
+      spec: {
+        terminationGracePeriodSeconds: TERMINATION_GRACE_SECONDS,
+        affinity: { podAntiAffinity: spread },
+        containers: [containerOf(settings, image)],
+      },
+    },
+    volumeClaimTemplates: [{ metadata: { name: "data" }, spec: volume }],
+  });
+}
+
+function autoscalerOf(settings: Settings): Yaml {
+  const target = {
+    type: "AverageValue",
+    averageValue: `${Math.round(settings.targetTasksPerSecond * 1_000)}m`,
+  };
+  return object("autoscaling/v2", "HorizontalPodAutoscaler", {
+    scaleTargetRef: { apiVersion: "apps/v1", kind: "StatefulSet", name: NAME },
+    minReplicas: settings.voters,
+    maxReplicas: settings.maxReplicas,
+    metrics: [{ type: "Pods", pods: { metric: { name: "training_tasks_per_second" }, target } }],
+    behavior: { scaleDown: { stabilizationWindowSeconds: settings.stabilizationSeconds } },
+  });
+}
+
+export function manifestsOf(settings: Settings, image = PLACEHOLDER_IMAGE): string {
+  const { maxUnavailable } = settings;
+  const objects = [
+    // Members have to find each other before any of them can be Ready.
+    object("v1", "Service", {
+      clusterIP: "None",
+      publishNotReadyAddresses: true,
+      selector: LABELS,
+      ports: Object.entries(PORTS).map(([name, port]) => ({ name, port })),
+    }),
+    statefulSetOf(settings, image),
+    ...(maxUnavailable === null
+      ? []
+      : [object("policy/v1", "PodDisruptionBudget", { maxUnavailable, selector: SELECTOR })]),
+    autoscalerOf(settings),
+  ];
+  const header =
+    "# Exported by MABEAM Live. The image, its ports, /readyz, /livez and the metric are yours to provide.";
+  return `${header}\n${objects.map(toYaml).join("---\n")}`;
+}

@@ -1,0 +1,82 @@
+/** The control plane: one server, on a node of its own, that stores the cluster's state on disk and runs the controllers. */
+
+import {
+  type Context,
+  getDoubleWritten,
+  isTagged,
+  type Module,
+  putDoubleWritten,
+  type Ref,
+  type Term,
+} from "../../../engine/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { autoscale } from "./autoscaler.ts";
+import { type Cluster, initialCluster, type PodStatus, votersUp } from "./cluster.ts";
+import { runContainers, takeStatus } from "./containers.ts";
+import { drain } from "./eviction.ts";
+import { CONTROL_PLANE, type Command, KUBECTL } from "./names.ts";
+import { quorumOf, type Settings } from "./settings.ts";
+import { rollUpdate, scale, schedule } from "./stateful-set.ts";
+
+/** Tag of a kubelet's `[POD_STATUS, PodStatus]`. */
+export const POD_STATUS = "pod_status";
+export const STORE_KEY = "cluster";
+
+const TICK_US = 100_000;
+
+export type ControlPlane = { readonly cluster: Cluster; readonly timer: Ref };
+
+const CONTROLLERS = [autoscale, scale, schedule, drain, rollUpdate, runContainers, monitorQuorum];
+
+function monitorQuorum(ctx: Context, cluster: Cluster): Cluster {
+  const voters = votersUp(cluster);
+  if (voters >= quorumOf(cluster.settings)) {
+    if (cluster.quorum === "lost") ctx.emit("k8s.quorum_restored", { voters });
+    return { ...cluster, quorum: "held" };
+  }
+  if (cluster.quorum === "unknown") return cluster;
+  if (cluster.quorum === "held") ctx.emit("k8s.quorum_lost", { voters });
+  return { ...cluster, quorum: "lost", quorumLostUs: cluster.quorumLostUs + TICK_US };
+}
+
+function obey(ctx: Context, cluster: Cluster, command: Command): Cluster {
+  const { settings } = cluster;
+  if (command.verb === "budget")
+    return { ...cluster, settings: { ...settings, maxUnavailable: command.maxUnavailable } };
+  if (command.verb === "roll_out") {
+    const revision = cluster.revision + 1;
+    const readinessProbe = command.probe ?? settings.readinessProbe;
+    return { ...cluster, revision, rolloutSinceUs: ctx.now(), settings: { ...settings, readinessProbe } };
+  }
+  const { first, last } = command;
+  const workers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  const cordoned = cluster.cordoned.filter((worker) => !workers.includes(worker));
+  const drains = cluster.drains.filter(({ worker }) => !workers.includes(worker));
+  if (command.verb === "uncordon") return { ...cluster, cordoned, drains };
+  const begun = workers.map((worker) => ({ worker, retryAtUs: 0 }));
+  return { ...cluster, cordoned: [...cordoned, ...workers], drains: [...drains, ...begun] };
+}
+
+function stored(ctx: Context, cluster: Cluster): Cluster {
+  putDoubleWritten(ctx, STORE_KEY, cluster);
+  return cluster;
+}
+
+function handle(ctx: Context, message: Term, state: ControlPlane): ControlPlane {
+  const { cluster, timer } = state;
+  if (isTagged(message, POD_STATUS))
+    return { timer, cluster: takeStatus(ctx, cluster, message[1] as PodStatus) };
+  if (isTagged(message, KUBECTL))
+    return { timer, cluster: stored(ctx, obey(ctx, cluster, message[1] as Command)) };
+  if (!isTagged(message, "timeout") || message[1] !== timer) return state;
+  const reconciled = CONTROLLERS.reduce((now, controller) => controller(ctx, now), cluster);
+  return { cluster: stored(ctx, reconciled), timer: ctx.startTimer(TICK_US, ctx.self, "tick") };
+}
+
+export const controlPlaneModule: Module = defineServer<ControlPlane>(CONTROL_PLANE, {
+  init(ctx, settings: Settings) {
+    const cluster = (getDoubleWritten(ctx, STORE_KEY) as Cluster | undefined) ?? initialCluster(settings);
+    return started({ cluster, timer: ctx.startTimer(TICK_US, ctx.self, "tick") });
+  },
+  handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state)),
+});

@@ -1,0 +1,27 @@
+/** Names and types that the actions and the catalog need without loading the model. */
+
+export const CONTROL_PLANE = "control_plane";
+export const KUBELET = "kubelet";
+
+/** `port`: the container accepts connections. `caught_up`: its Raft member completes a linearizable read. */
+export const PROBES = ["caught_up", "port"] as const;
+export type Probe = (typeof PROBES)[number];
+
+export const PODS_MAX = 12;
+
+/** Tag of the message `[KUBECTL, Command]`. */
+export const KUBECTL = "kubectl";
+
+/** Workers are numbered from 1. */
+export type Command =
+  | { readonly verb: "roll_out"; readonly probe: Probe | null }
+  | { readonly verb: "drain" | "uncordon"; readonly first: number; readonly last: number }
+  | { readonly verb: "budget"; readonly maxUnavailable: number | null };
+
+/** The seeded bugs. */
+export const COUNTS_TERMINATING = "k8s_budget_counts_terminating";
+export const ROLLOUT_DOES_NOT_WAIT = "k8s_rollout_does_not_wait";
+
+export function podName(ordinal: number): string {
+  return `mabeam-${ordinal}`;
+}

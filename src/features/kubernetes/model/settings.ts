@@ -1,0 +1,75 @@
+/** The scenario's parameters, and Kubernetes' own constants. Durations are in Kubernetes' seconds unless they end in `Us`. */
+
+import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import { PODS_MAX, PROBES, type Probe } from "./names.ts";
+
+/** Kubernetes' timers run ten times as fast as in a real cluster; Raft and the agents keep their own times. */
+export function scaledUs(seconds: number): number {
+  return seconds * 100_000;
+}
+
+export const PROBE_TIMEOUT_SECONDS = 3;
+export const TERMINATION_GRACE_SECONDS = 30;
+export const NODE_MONITOR_GRACE_SECONDS = 50;
+
+/** As on the platform, whose further nodes are Raft learners. The autoscaler only adds and removes those. */
+const VOTERS_MAX = 5;
+
+function whole(name: string, title: string, [min, initial, max]: readonly [number, number, number]) {
+  return { name, title, initial, min, max, isWhole: true };
+}
+
+export const PARAMETERS: readonly ParameterSpec[] = [
+  { name: "readinessProbe", title: "Readiness probe", initial: "caught_up", choices: PROBES },
+  { name: "disruptionBudget", title: "PodDisruptionBudget", initial: true },
+  whole("maxUnavailable", "Budget: pods that may be unavailable", [0, 1, PODS_MAX]),
+  whole("startupSeconds", "Start-up time of a Raft member (Kubernetes seconds)", [0, 30, 600]),
+  whole("livenessDelaySeconds", "Liveness probe: initialDelaySeconds", [0, 40, 600]),
+  whole("probePeriodSeconds", "Probes: periodSeconds", [1, 5, 60]),
+  whole("failureThreshold", "Probes: failureThreshold", [1, 3, 10]),
+  {
+    name: "targetTasksPerSecond",
+    title: "Autoscaler: tasks per second per pod",
+    initial: 2.5,
+    min: 0.1,
+    max: 100,
+  },
+  whole("stabilizationSeconds", "Autoscaler: scale-down stabilization window", [0, 300, 3_600]),
+  { name: "maintenance", title: "Run a scripted drain and rollout", initial: false },
+];
+
+export type Settings = {
+  readonly readinessProbe: Probe;
+  /** Null without a PodDisruptionBudget. */
+  readonly maxUnavailable: number | null;
+  readonly startupSeconds: number;
+  readonly livenessDelaySeconds: number;
+  readonly probePeriodSeconds: number;
+  readonly failureThreshold: number;
+  readonly targetTasksPerSecond: number;
+  readonly stabilizationSeconds: number;
+  /** Also the autoscaler's minimum. */
+  readonly voters: number;
+  /** Also the number of workers, and the index of the control plane's node. */
+  readonly maxReplicas: number;
+};
+
+export function settingsOf(parameters: Parameters): Settings {
+  const number = (name: string): number => Number(parameters[name]);
+  return {
+    readinessProbe: parameters["readinessProbe"] as Probe,
+    maxUnavailable: parameters["disruptionBudget"] === true ? number("maxUnavailable") : null,
+    startupSeconds: number("startupSeconds"),
+    livenessDelaySeconds: number("livenessDelaySeconds"),
+    probePeriodSeconds: number("probePeriodSeconds"),
+    failureThreshold: number("failureThreshold"),
+    targetTasksPerSecond: number("targetTasksPerSecond"),
+    stabilizationSeconds: number("stabilizationSeconds"),
+    voters: Math.min(VOTERS_MAX, number("nodes")),
+    maxReplicas: number("nodes"),
+  };
+}
+
+export function quorumOf({ voters }: Settings): number {
+  return Math.floor(voters / 2) + 1;
+}

@@ -1,0 +1,58 @@
+/** The StatefulSet controller with `podManagementPolicy: Parallel` and a rolling update, and the scheduler. */
+
+import type { Context } from "../../../engine/kernel/index.ts";
+import {
+  type Cluster,
+  type DeletionCause,
+  isAvailable,
+  newPod,
+  type Pod,
+  podOf,
+  withPod,
+} from "./cluster.ts";
+import { podName, ROLLOUT_DOES_NOT_WAIT } from "./names.ts";
+import { scaledUs, TERMINATION_GRACE_SECONDS } from "./settings.ts";
+
+export function deletePod(ctx: Context, cluster: Cluster, pod: Pod, cause: DeletionCause): Cluster {
+  ctx.emit("k8s.pod_deleted", { pod: podName(pod.ordinal), cause });
+  const deadlineUs = ctx.now() + scaledUs(TERMINATION_GRACE_SECONDS);
+  return withPod(cluster, { ...pod, deletion: { cause, deadlineUs } });
+}
+
+/** A replacement is created only when its predecessor is gone, so no ordinal ever has two pods. */
+export function scale(ctx: Context, cluster: Cluster): Cluster {
+  let next = cluster;
+  for (let ordinal = 0; ordinal < cluster.replicas; ordinal++) {
+    if (podOf(next, ordinal) === undefined)
+      next = withPod(next, newPod(ordinal, cluster.revision, cluster.settings.readinessProbe));
+  }
+  const surplus = cluster.pods.filter((pod) => pod.ordinal >= cluster.replicas && pod.deletion === null);
+  return surplus.reduceRight((now, pod) => deletePod(ctx, now, pod, "scale_down"), next);
+}
+
+/** From the highest ordinal down, with `maxUnavailable: 1`: any pod that is not Ready holds the update up. */
+export function rollUpdate(ctx: Context, cluster: Cluster): Cluster {
+  const { revision, rolloutSinceUs } = cluster;
+  if (rolloutSinceUs === null) return cluster;
+  const pods = cluster.pods.filter(({ ordinal }) => ordinal < cluster.replicas);
+  const isHasty = ctx.hasDefect(ROLLOUT_DOES_NOT_WAIT);
+  if (!pods.every((pod) => (isHasty ? pod.deletion === null : isAvailable(pod)))) return cluster;
+  const outdated = pods.findLast((pod) => pod.revision !== revision);
+  if (outdated !== undefined) return deletePod(ctx, cluster, outdated, "update");
+  ctx.emit("k8s.rollout_finished", { revision, durationUs: ctx.now() - rolloutSinceUs });
+  return { ...cluster, rolloutSinceUs: null };
+}
+
+/** Preferred anti-affinity: the schedulable worker with the fewest pods. */
+export function schedule(_ctx: Context, cluster: Cluster): Cluster {
+  const workers = Array.from({ length: cluster.settings.maxReplicas }, (_, index) => index + 1);
+  const open = workers.filter((worker) => !cluster.cordoned.includes(worker));
+  if (open.length === 0) return cluster;
+  let next = cluster;
+  for (const pod of cluster.pods.filter(({ worker }) => worker === null)) {
+    const podsOn = (worker: number): number => next.pods.filter((one) => one.worker === worker).length;
+    const worker = open.reduce((best, one) => (podsOn(one) < podsOn(best) ? one : best));
+    next = withPod(next, { ...pod, worker });
+  }
+  return next;
+}

@@ -1,0 +1,90 @@
+/** The cluster as observers see it: for the page, the samples and `--summary`. Reading never changes a run. */
+
+import { isDamaged, type Node } from "../../engine/kernel/index.ts";
+import { readServer } from "../../platform/foundation/consensus/index.ts";
+import { readServerState } from "../platform/index.ts";
+import { usageOf } from "./model/autoscaler.ts";
+import { type Cluster, isAvailable, type Pod, votersUp } from "./model/cluster.ts";
+import { type ControlPlane, STORE_KEY } from "./model/control-plane.ts";
+import { CONTROL_PLANE, type Probe, podName } from "./model/names.ts";
+
+/** Undefined while the control plane is not running. */
+export function readLiveCluster(nodes: readonly Node[]): Cluster | undefined {
+  return readServerState<ControlPlane>(nodes.at(-1), CONTROL_PLANE)?.cluster;
+}
+
+/** While the control plane is down, what it stored last. */
+export function readCluster(nodes: readonly Node[]): Cluster | undefined {
+  const stored = nodes.at(-1)?.disk.get(STORE_KEY);
+  return readLiveCluster(nodes) ?? (isDamaged(stored) ? undefined : (stored as Cluster | undefined));
+}
+
+export interface PodReading {
+  readonly pod: string;
+  readonly node: string;
+  readonly worker: number | null;
+  /** As `kubectl get pods` would print it. */
+  readonly status: string;
+  readonly isReady: boolean;
+  readonly probe: Probe;
+  readonly revision: number;
+  readonly restarts: number;
+  /** Null without a Raft member. */
+  readonly raftRole: string | null;
+  readonly commitIndex: number | null;
+  readonly tasksPerSecond: number | null;
+}
+
+function statusOf({ worker, deletion, container, status, failures }: Pod, node: Node): string {
+  if (deletion !== null) return "Terminating";
+  if (worker === null) return "Pending";
+  if (container === null) return "ContainerCreating";
+  if (!node.up) return failures > 0 ? "CrashLoopBackOff" : "Error";
+  return status === null ? "Unknown" : "Running";
+}
+
+export function readPods(nodes: readonly Node[], { pods, settings }: Cluster): readonly PodReading[] {
+  return pods.map((pod) => {
+    const { ordinal, worker, probe, revision, restarts, status } = pod;
+    const node = nodes[ordinal] as Node;
+    const server = readServer(node);
+    return {
+      ...{ pod: podName(ordinal), node: node.name, worker, probe, revision, restarts },
+      status: statusOf(pod, node),
+      isReady: isAvailable(pod),
+      raftRole: server === undefined ? null : ordinal < settings.voters ? server.role : "learner",
+      commitIndex: server?.commitIndex ?? null,
+      tasksPerSecond: status?.tasksPerSecond ?? null,
+    };
+  });
+}
+
+export interface ClusterSample {
+  readonly replicas: number;
+  readonly ready: number;
+  readonly votersUp: number;
+  /** The autoscaler's metric; null while no pod has it. */
+  readonly tasksPerSecond: number | null;
+}
+
+export function sampleOf(cluster: Cluster): ClusterSample {
+  const { values } = usageOf(cluster);
+  return {
+    replicas: cluster.replicas,
+    ready: cluster.pods.filter(isAvailable).length,
+    votersUp: votersUp(cluster),
+    tasksPerSecond: values.length === 0 ? null : values.reduce((sum, value) => sum + value) / values.length,
+  };
+}
+
+export function summarizeCluster(nodes: readonly Node[]): object | null {
+  const cluster = readCluster(nodes);
+  if (cluster === undefined) return null;
+  const { revision, rolloutSinceUs, quorumLostUs, evictions, cordoned, drains } = cluster;
+  return {
+    ...sampleOf(cluster),
+    ...{ revision, isRollingOut: rolloutSinceUs !== null, quorumLostUs, evictions, cordoned },
+    draining: drains.map(({ worker }) => worker),
+    pods: readPods(nodes, cluster),
+  };
+}

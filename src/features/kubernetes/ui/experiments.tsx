@@ -1,0 +1,56 @@
+/** The three things to try, each with its safe and its unsafe variant. */
+
+import type { ReactNode } from "react";
+import type { Action } from "../../../host/protocol.ts";
+import { Card, Grid } from "../../../web/parts/page.tsx";
+import { useRun } from "../../../web/state/hooks.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { quorumOf } from "../model/settings.ts";
+import type { PodsData } from "../view/pods-view.ts";
+
+const target = "network";
+
+interface Props {
+  readonly data: PodsData;
+  readonly act: (action: Action) => void;
+}
+
+export function Experiments({ data: { settings, cordoned }, act }: Props): ReactNode {
+  const taskEveryMs = Number(useRun((run) => run.parameters["taskEveryMs"]));
+  const last = settings.voters - quorumOf(settings) + 1;
+  const uncordon = (): void =>
+    act({ kind: "uncordon_workers", target, worker: 1, last: settings.maxReplicas });
+  const drain = (budget: { readonly maxUnavailable?: number }): void => {
+    act({ kind: "set_disruption_budget", target, ...budget });
+    act({ kind: "drain_workers", target, worker: 1, last });
+  };
+  const setInterval = (value: number): void =>
+    act({ kind: "set_config", target, path: "agents.task_interval_ms", value });
+  return (
+    <Grid columnMinPx={260}>
+      <Card title="Rolling update" hint="Readiness probe">
+        <div className="pods-buttons">
+          <Button onPress={() => act({ kind: "roll_out_pods", target, probe: "port" })}>Port is open</Button>
+          <Button onPress={() => act({ kind: "roll_out_pods", target, probe: "caught_up" })}>
+            Raft has caught up
+          </Button>
+        </div>
+      </Card>
+      <Card title={`Drain workers 1 to ${last}`} hint="Disruption budget">
+        <div className="pods-buttons">
+          <Button onPress={() => drain({})}>No budget</Button>
+          <Button onPress={() => drain({ maxUnavailable: settings.maxUnavailable ?? 1 })}>With budget</Button>
+          <Button onPress={uncordon} disabled={cordoned.length === 0}>
+            Uncordon
+          </Button>
+        </div>
+      </Card>
+      <Card title="Autoscaling" hint="Training load">
+        <div className="pods-buttons">
+          <Button onPress={() => setInterval(Math.round(taskEveryMs / 2))}>Double load</Button>
+          <Button onPress={() => setInterval(taskEveryMs)}>Normal load</Button>
+        </div>
+      </Card>
+    </Grid>
+  );
+}

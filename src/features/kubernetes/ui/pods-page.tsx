@@ -1,0 +1,116 @@
+/** The Pods page: what Kubernetes believes, beside what the Raft members are doing. */
+
+import type { ReactNode } from "react";
+import { useThrottled } from "../../../web/charts/use-throttled.ts";
+import type { LensProps } from "../../../web/lens.ts";
+import { Card, Grid, Page } from "../../../web/parts/page.tsx";
+import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { saveFile } from "../../../web/shell/save-file.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { formatDuration, formatNumber } from "../../../web/widgets/format.ts";
+import { manifestsOf } from "../manifests.ts";
+import type { PodReading } from "../readings.ts";
+import type { PodsData } from "../view/pods-view.ts";
+import { Experiments } from "./experiments.tsx";
+import "./pods-page.css";
+
+const LEAD =
+  "A model of Kubernetes, with its timers ten times as fast, runs the real Raft members and agents as pods.";
+
+const COLUMNS: readonly Column<PodReading>[] = [
+  { title: "Pod", value: ({ pod, node }) => `${pod} (${node})`, widthPx: 140 },
+  { title: "Status", value: (row) => row.status, widthPx: 150 },
+  { title: "Ready", value: (row) => (row.isReady ? "yes" : "no"), widthPx: 80 },
+  { title: "Raft member", value: (row) => row.raftRole ?? "not running" },
+  { title: "Commit index", value: (row) => row.commitIndex, numeric: true },
+  { title: "Worker", value: (row) => row.worker, numeric: true, widthPx: 90 },
+  { title: "Revision", value: (row) => row.revision, numeric: true, widthPx: 90 },
+  { title: "Restarts", value: (row) => row.restarts, numeric: true, widthPx: 90 },
+];
+
+function statsOf(data: PodsData): readonly Stat[] {
+  const { settings, pods, revision, draining, evictions, quorum, quorumLostUs } = data;
+  const updated = pods.filter((pod) => pod.revision === revision && pod.isReady).length;
+  return [
+    {
+      label: "Raft quorum",
+      value: { held: "Held", lost: "Lost", unknown: "Starting" }[quorum],
+      detail: `${data.votersUp} of ${settings.voters} voters; ${quorumLostUs === 0 ? "never lost" : `lost for ${formatDuration(quorumLostUs)}`}`,
+      tone: quorum === "lost" ? "bad" : undefined,
+    },
+    data.isControlPlaneUp
+      ? {
+          label: "Ready pods",
+          value: `${data.ready} of ${data.replicas}`,
+          detail: `autoscaled from ${settings.voters} to ${settings.maxReplicas}`,
+        }
+      : { label: "Ready pods", value: "Unknown", detail: "the control plane is down", tone: "bad" },
+    {
+      label: "Rollout",
+      value: data.isRollingOut ? `${updated} of ${data.replicas} updated` : `Revision ${revision}`,
+      detail: settings.readinessProbe === "port" ? "probe: port is open" : "probe: Raft has caught up",
+    },
+    {
+      label: "Disruption budget",
+      value: settings.maxUnavailable === null ? "None" : `${settings.maxUnavailable} unavailable`,
+      detail: `${draining.length > 0 ? `draining ${draining.join(", ")}; ` : ""}${evictions.allowed} evicted, ${evictions.refused} refused`,
+    },
+  ];
+}
+
+function Manifests({ settings }: Pick<PodsData, "settings">): ReactNode {
+  const text = manifestsOf(settings);
+  const save = (): void => saveFile("mabeam.yaml", new Blob([text], { type: "application/yaml" }));
+  return (
+    <Card
+      title="Manifests"
+      hint="For the current settings"
+      action={<Button onPress={save}>Download YAML</Button>}
+    >
+      <details className="pods-manifests">
+        <summary>Show YAML</summary>
+        <pre>{text}</pre>
+      </details>
+    </Card>
+  );
+}
+
+export function Lens({ assigns, selection, select, act }: LensProps<"pods">): ReactNode {
+  const { data } = useThrottled(assigns);
+  return (
+    <Page label="Pods" lead={LEAD}>
+      {data === null ? null : (
+        <>
+          <StatCards label="Cluster" stats={statsOf(data)} />
+          <Experiments data={data} act={act} />
+          <Card
+            title="StatefulSet mabeam"
+            hint={data.cordoned.length === 0 ? "" : `Cordoned workers: ${data.cordoned.join(", ")}`}
+          >
+            <Table
+              label="Pods of the StatefulSet"
+              columns={COLUMNS}
+              rows={data.pods}
+              rowId={(row) => row.node}
+              selected={selection}
+              onSelect={(row) => select(row.node)}
+              empty="There is no pod."
+            />
+          </Card>
+          <Grid>
+            <TimeSeries title="Readiness and quorum" unit="pods" {...data.availability} />
+            <TimeSeries
+              title="Autoscaler metric"
+              hint={`${formatNumber(data.tasksPerSecond)} training tasks a second per pod`}
+              unit="tasks/s"
+              {...data.load}
+            />
+          </Grid>
+          <Manifests settings={data.settings} />
+        </>
+      )}
+    </Page>
+  );
+}

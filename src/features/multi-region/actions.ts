@@ -1,0 +1,94 @@
+/** Outages, and work for the on-demand agents. Parsers load this file for every scenario, so it imports only names of the model. */
+
+import { sendFromOutside } from "../../engine/kernel/index.ts";
+import { applyInput } from "../../engine/world/apply-input.ts";
+import type { ProposalValue } from "../../engine/world/faults/action.ts";
+import {
+  type ActionSpec,
+  type Affected,
+  choiceField,
+  defineAction,
+  numberField,
+} from "../../engine/world/faults/action-spec.ts";
+import { quoted } from "../../engine/world/faults/tokens.ts";
+import { DISPATCHER, LEVELS, type Level, REQUEST_TASKS } from "./model/names.ts";
+
+type Domain = { readonly level: Level; readonly name: ProposalValue };
+
+declare module "../../engine/world/faults/action.ts" {
+  interface ActionsByKind {
+    begin_outage: Domain;
+    end_outage: Domain;
+    request_on_demand_tasks: { readonly count: number };
+  }
+}
+
+function nodesIn({ scenario }: Affected, { level, name }: Domain): readonly number[] {
+  return scenario.failureDomains?.get(`${level} ${String(name).toLowerCase()}`) ?? [];
+}
+
+function onDomain(verb: string, kind: "crash_node" | "restart_node") {
+  return {
+    family: "node",
+    role: "order",
+    target: "world",
+    fields: [
+      choiceField("level", "Level", LEVELS),
+      {
+        name: "name",
+        title: "Name",
+        unit: "",
+        type: { is: "value" },
+        isOptional: false,
+        initial: "virginia",
+      },
+    ],
+    phrases: LEVELS.map((level) => ({ words: `${verb} ${level} {name}`, when: { level } })),
+    whySkipped(world: Affected, domain: Domain) {
+      if (nodesIn(world, domain).length > 0) return undefined;
+      const known = [...(world.scenario.failureDomains?.keys() ?? [])].join(", ");
+      return `no node runs in ${domain.level} ${quoted(String(domain.name))}; nodes run in ${known}`;
+    },
+    apply(world: Affected, domain: Domain, inputSeq: number) {
+      for (const node of nodesIn(world, domain))
+        applyInput(world, { kind, target: `n${node + 1}` }, inputSeq);
+    },
+  } as const;
+}
+
+export const ACTIONS: readonly ActionSpec[] = [
+  defineAction({
+    ...onDomain("take down", "crash_node"),
+    kind: "begin_outage",
+    title: "Zone or region outage",
+    what: "All nodes in the zone or region crash at once.",
+    end: (action) => ({ ...action, kind: "end_outage" }),
+    narration: { en: ({ level, name }, who) => `${who} took down ${level} ${name}` },
+  }),
+  defineAction({
+    ...onDomain("restore", "restart_node"),
+    kind: "end_outage",
+    title: "End an outage",
+    what: "The nodes in the zone or region boot from their disks.",
+    narration: { en: ({ level, name }, who) => `${who} restored ${level} ${name}` },
+  }),
+  defineAction({
+    kind: "request_on_demand_tasks",
+    family: "load",
+    role: "order",
+    target: "world",
+    title: "Invoke on-demand agents",
+    what: "Queues training tasks for the on-demand agents, which start if they are stopped.",
+    fields: [numberField("count", "Tasks", [1, 3, 100], { whole: true })],
+    phrases: [{ words: "invoke {count} training tasks" }],
+    whySkipped: ({ nodes }) =>
+      nodes.at(-1)?.names.has(DISPATCHER) === true
+        ? undefined
+        : "no dispatcher of on-demand agents is running",
+    apply({ nodes }, { count }, inputSeq) {
+      const node = nodes.at(-1);
+      if (node?.up === true) sendFromOutside(node, DISPATCHER, [REQUEST_TASKS, count], inputSeq);
+    },
+    narration: { en: ({ count }, who) => `${who} invoked ${count} training tasks` },
+  }),
+];

@@ -1,0 +1,31 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "multi-region",
+  title: "Multi-region deployment",
+  scenarios: [
+    {
+      id: "multi-region",
+      title: "Multi-region deployment",
+      group: "Operations",
+      summary: "Place the platform in zones and regions, and compare commit latency, availability and cost.",
+      keywords: ["availability zone", "outage", "serverless", "cold start"],
+      position: 93,
+      defaultSpeed: 1,
+      opensWith: "regions",
+      pages: ["agents", "data", "consensus"],
+    },
+  ],
+  pages: [
+    {
+      id: "regions",
+      title: "Regions",
+      hint: "Placements, outages, latency and price tables",
+      icon: "M10 3a7 7 0 100 14 7 7 0 000-14zM3 10h14M10 3c-4 4-4 10 0 14 4-4 4-10 0-14",
+      group: "Overview",
+      position: 6,
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,56 @@
+/** A node's entry point for the client: it commits writes through Raft, and passes on requests to start and stop agents. */
+
+import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { CONSENSUS, type StateMachine, submitAsync } from "../../../platform/foundation/consensus/index.ts";
+import { AGENT_MANAGER, LIFECYCLE } from "../../platform/index.ts";
+import { ACKS_BEFORE_COMMIT, REGION_GATEWAY } from "./names.ts";
+
+/** `[WRITE, id, client]` is answered with `[WRITTEN, id]` once it is committed, and otherwise not at all. */
+export const WRITE = "write";
+export const WRITTEN = "written";
+/** `[SET_RUNNING, agent, isRunning]`. */
+export const SET_RUNNING = "set_running";
+
+export const WRITE_TIMEOUT_US = 1_000_000;
+
+/** Counts the committed writes. */
+export const writesMachine: StateMachine<Term> = {
+  name: "client_writes",
+  initial: 0,
+  apply: (count) => ({ state: Number(count) + 1, answer: "ok", notices: [] }),
+};
+
+function handle(ctx: Context, message: Term, sequence: number): number {
+  if (isTagged(message, WRITE)) {
+    if (ctx.hasDefect(ACKS_BEFORE_COMMIT)) ctx.send(message[2] as Pid, [WRITTEN, message[1]]);
+    const session = `${REGION_GATEWAY}${ctx.self.toString()}`;
+    submitAsync(ctx, {
+      session,
+      sequence,
+      command: [writesMachine.name],
+      tag: message,
+      timeoutUs: WRITE_TIMEOUT_US,
+    });
+    return sequence + 1;
+  }
+  if (isTagged(message, CONSENSUS) && isTagged(message[2], WRITE) && isTagged(message[3], "ok"))
+    ctx.send(message[2][2] as Pid, [WRITTEN, message[2][1]]);
+  if (isTagged(message, SET_RUNNING)) setRunning(ctx, String(message[1]), message[2] === true);
+  return sequence;
+}
+
+/** An agent that the user has suspended or retired is left alone. */
+function setRunning(ctx: Context, agent: string, isRunning: boolean): void {
+  const desired = ctx.tableExists(AGENT_MANAGER) ? ctx.tableGet(AGENT_MANAGER, agent) : undefined;
+  if (desired === (isRunning ? "stopped" : "running"))
+    ctx.send({ name: AGENT_MANAGER, node: ctx.node }, [
+      LIFECYCLE,
+      { verb: isRunning ? "start" : "stop", agent },
+    ]);
+}
+
+export const gatewayModule: Module = defineServer<number>(REGION_GATEWAY, {
+  init: () => started(1),
+  handleInfo: (ctx, message, sequence) => noreply(handle(ctx, message, sequence)),
+});

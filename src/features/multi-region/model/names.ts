@@ -1,0 +1,17 @@
+/** Names that the actions and the catalog need without loading the model. */
+
+/** On every node of the platform. */
+export const REGION_GATEWAY = "region_gateway";
+/** On the client's node, which is the last one. */
+export const WRITE_CLIENT = "write_client";
+export const DISPATCHER = "dispatcher";
+
+/** Tag of `[REQUEST_TASKS, count]` to the dispatcher. */
+export const REQUEST_TASKS = "request_tasks";
+
+export const LEVELS = ["region", "zone"] as const;
+export type Level = (typeof LEVELS)[number];
+
+/** The seeded bugs. */
+export const ACKS_BEFORE_COMMIT = "regions_ack_before_commit";
+export const BILLS_STOPPED_AGENTS = "regions_bills_stopped_agents";

@@ -1,0 +1,72 @@
+/** Edits the placement and the tables as text, which can be pasted from a spreadsheet. */
+
+import { type ReactNode, type SyntheticEvent, useState } from "react";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import { Card, Grid } from "../../../web/parts/page.tsx";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { reopenWith } from "../../../web/state/reopen-with.ts";
+import { readLayout } from "../layout.ts";
+import { LATENCY_COLUMNS, PRICE_COLUMNS, rowsOf } from "../tables.ts";
+import "../../../web/parts/form.css";
+
+const FIELDS = [
+  { name: "placement", label: "Zones, dealt to the nodes in turn", rows: 1 },
+  { name: "clientRegion", label: "Region of the client", rows: 1 },
+  { name: "latency", label: `Latency: ${LATENCY_COLUMNS}`, rows: 10 },
+  { name: "prices", label: `Prices: ${PRICE_COLUMNS}`, rows: 10 },
+] as const;
+
+function joinRows(text: string, separator: string): string {
+  return rowsOf(text)
+    .map((cells) => cells.join(" "))
+    .join(separator);
+}
+
+export function TablesEditor({ parameters }: { readonly parameters: Parameters }): ReactNode {
+  const session = useSession();
+  const [drafts, setDrafts] = useState<Readonly<Record<string, string>>>({});
+  const [problem, setProblem] = useState<string | null>(null);
+  const submit = (event: SyntheticEvent): void => {
+    event.preventDefault();
+    const layout = readLayout({ ...parameters, ...drafts });
+    setProblem(layout.ok ? null : layout.error);
+    if (!layout.ok) return;
+    reopenWith(
+      session,
+      Object.fromEntries(Object.entries(drafts).map(([name, text]) => [name, joinRows(text, "; ")])),
+    );
+    setDrafts({});
+  };
+  return (
+    <Card
+      title="Placement and tables"
+      hint="The default prices and latencies are made-up examples. Enter your own."
+    >
+      <form className="part-form" aria-label="Edit the placement and the tables" onSubmit={submit}>
+        <Grid columnMinPx={420}>
+          {FIELDS.map(({ name, label, rows }) => (
+            <label key={name} className="regions-editor">
+              {label}
+              <textarea
+                rows={rows}
+                spellCheck={false}
+                value={drafts[name] ?? joinRows(String(parameters[name]), "\n")}
+                onChange={({ target }) => setDrafts({ ...drafts, [name]: target.value })}
+              />
+            </label>
+          ))}
+        </Grid>
+        {problem === null ? null : (
+          <p className="part-form-error" role="alert">
+            {problem}
+          </p>
+        )}
+        <div className="part-form-buttons">
+          <button type="submit" className="button button-primary">
+            Apply and restart
+          </button>
+        </div>
+      </form>
+    </Card>
+  );
+}
