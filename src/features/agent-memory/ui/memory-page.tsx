@@ -48,7 +48,7 @@ function Memory({ data }: { readonly data: MemoryData }): ReactNode {
   return (
     <Page
       label="Memory"
-      lead="Agents store trials as vectors. Before a trial or a vote they retrieve the nearest three: they skip what has failed, and pool the evidence in a vote."
+      lead="An agent skips a trial when similar ones have failed, and pools its own measurement with similar ones in a vote."
     >
       <StatCards label="Summary" stats={statsOf(data)} />
       <Controls rerun={rerun} usesMemory={usesMemory} />

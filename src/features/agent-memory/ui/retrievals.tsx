@@ -53,7 +53,7 @@ const COLUMNS: readonly Column<RetrievalRow>[] = [
     title: "Effect",
     value: effectOf,
     render: (row) => (isChangedVote(row) ? <strong>{effectOf(row)}</strong> : effectOf(row)),
-    widthPx: 130,
+    widthPx: 156,
   },
 ];
 

@@ -1,7 +1,7 @@
 /**
  * The phases of the search: propose, select by vote or auction, train the winner; after the last round, test.
  *
- * Invariant: the test rows are read once, after the best pipeline has been committed, and by no agent.
+ * Invariant: the test rows are read only after the best pipeline has been committed, and by no agent.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";

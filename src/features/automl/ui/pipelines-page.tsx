@@ -71,7 +71,7 @@ function statsOf(search: SearchSummary): readonly Stat[] {
     {
       label: `Test ${name}`,
       value: formatScore(search.testScore, metric),
-      detail: `${rows.test} rows, ${phase === "done" ? "read once, by no agent" : "unread until the last round"}`,
+      detail: `${rows.test} rows, ${phase === "done" ? "read at the end, by no agent" : "unread until the last round"}`,
     },
     {
       label: `Best validation ${name}`,
@@ -103,7 +103,7 @@ export function Lens({ assigns: { data } }: LensProps<"pipelines">): ReactNode {
   );
 }
 
-function Pipelines({ data: { search, timeS, best } }: { readonly data: PipelinesData }): ReactNode {
+function Pipelines({ data: { search, timeS, error } }: { readonly data: PipelinesData }): ReactNode {
   const { metric, rounds, testScore } = search;
   const [chosen, setChosen] = useState<number | null>(null);
   const shown = rounds.find(({ round }) => round === chosen) ?? rounds.at(-1);
@@ -111,12 +111,9 @@ function Pipelines({ data: { search, timeS, best } }: { readonly data: Pipelines
   const ofRounds = useMemo(() => roundColumns(metric), [metric]);
   const ofCandidates = useMemo(() => candidateColumns(metric, isAuction), [metric, isAuction]);
   const label = `${search.settings.selection}${testScore === null ? "" : `, test ${formatScore(testScore, metric)}`}`;
-  const { rerun, baseline } = useRerun({ label, timeS, curves: { best } });
+  const { rerun, baseline } = useRerun({ label, timeS, curves: { error } });
   return (
-    <Page
-      label="Pipelines"
-      lead="In each round every agent proposes a pipeline, a vote or an auction selects one for full training, and the next proposals build on the results."
-    >
+    <Page label="Pipelines">
       <StatCards label="Summary" stats={statsOf(search)} />
       <Card title={`Best pipeline: ${search.best?.pipeline ?? "none yet"}`}>
         <div className="part-form-buttons">
@@ -145,11 +142,11 @@ function Pipelines({ data: { search, timeS, best } }: { readonly data: Pipelines
           />
         </Card>
         <TimeSeries
-          title="Best validation score"
+          title={metric === "r2" ? "Best validation 1 − R²" : "Best validation error"}
           unit={metric === "r2" ? "" : "%"}
           timeS={timeS}
-          lines={{ [`By ${search.settings.selection}`]: best }}
-          baselines={baseline("best")}
+          lines={{ [`By ${search.settings.selection}`]: error }}
+          baselines={baseline("error")}
         />
       </Grid>
       <Card

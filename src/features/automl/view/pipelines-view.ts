@@ -1,4 +1,4 @@
-/** The Pipelines page: the search's summary, and its best validation score over time. */
+/** The Pipelines page: the search's summary, and its best validation error over time. */
 
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
@@ -7,8 +7,8 @@ import { type SearchSummary, summarizeSearch } from "../readings.ts";
 export interface PipelinesData {
   readonly search: SearchSummary;
   readonly timeS: readonly number[];
-  /** In percent, or R². */
-  readonly best: readonly (number | null)[];
+  /** In percent, or 1 − R². */
+  readonly error: readonly (number | null)[];
 }
 
 declare module "../../../host/assigns/views.ts" {
@@ -25,11 +25,13 @@ export function createPipelinesView(): LiveView<"pipelines"> {
       const search = summarizeSearch(world.nodes);
       if (search === null) return { data: null };
       const shown = shownSamples(samples);
-      const best = shown.map(({ custom }) => {
+      const error = shown.map(({ custom }) => {
         const score = (custom as { readonly extension: number | null }).extension;
-        return score === null ? null : Math.round(1_000 * score) / (search.metric === "r2" ? 1_000 : 10);
+        return score === null
+          ? null
+          : Math.round(1_000 * (1 - score)) / (search.metric === "r2" ? 1_000 : 10);
       });
-      return { data: { search, timeS: timeOf(shown), best } };
+      return { data: { search, timeS: timeOf(shown), error } };
     },
   };
 }

@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { runSeed } from "../../analysis/campaign/seed-run.ts";
+import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { summarizeSearch } from "./readings.ts";
+
+const PHASES = { faultsUs: 6_000_000, healthyUs: 0, meanGapUs: 200_000, defects: [] };
+
+test.each([1, 2, 3, 4, 5, 6])(
+  "the search ends with a test score after the random faults of seed %i",
+  (seed) => {
+    const given = { ...scenarioNamed("automl").campaignParameters, selection: seed % 2 ? "vote" : "auction" };
+    const options = optionsFor("automl", seed, given);
+    const { inputs } = runSeed({ ...options, ...PHASES });
+    const run = openRun("automl", seed, { ...options, inputs, isLean: true });
+    const testScore = () => summarizeSearch(run.world.nodes)?.testScore;
+    for (let seconds = 8; seconds <= 25 && !testScore(); seconds++)
+      run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
+    expect(run.checks.firstViolation).toBeUndefined();
+    expect(testScore()).toBeGreaterThan(0.85);
+  },
+  60_000,
+);
