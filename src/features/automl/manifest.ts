@@ -16,7 +16,7 @@ export const manifest = {
       position: 23,
       defaultSpeed: 2,
       opensWith: "pipelines",
-      pages: ["agents", "data", "consensus"],
+      pages: ["overview", "agents", "data", "consensus"],
     },
   ],
   pages: [
