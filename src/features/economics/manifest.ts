@@ -22,7 +22,7 @@ export const manifest = {
   pages: [
     {
       id: "compute-market",
-      title: "Compute market",
+      title: "Auctions",
       hint: "Bids for training slots, resale and accuracy",
       icon: "M3 15l4-5 4 3 6-8M13 5h4v4",
       group: "Agents",

@@ -19,10 +19,10 @@ export const RULES = {
     english: "English",
     dutch: "Dutch",
     equal_share: "Equal shares",
-    first_come: "First come, first served",
+    first_come: "First come",
   },
   exchange: { call_market: "Call market", order_book: "Order book" },
-  procurement: { reverse: "Reverse auction", multi_attribute: "Multi-attribute auction" },
+  procurement: { reverse: "Reverse", multi_attribute: "Multi-attribute" },
 } as const;
 
 export type Venue = keyof typeof RULES;
@@ -30,7 +30,7 @@ export type RuleOf<V extends Venue> = keyof (typeof RULES)[V];
 
 export const CONDUCTS = {
   honest: "Honest",
-  overstate: "Overstates its model",
+  overstate: "Overstates",
   wash_trade: "Wash trades",
 } as const;
 

@@ -1,5 +1,6 @@
-// Liveness of the economy after random faults.
+// Liveness of the economy after random faults, and its runs on a table, in other clusters and at stage 0.
 
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { Run } from "../../../analysis/run/run.ts";
@@ -23,6 +24,29 @@ test.each([1, 2, 3, 4])(
     const after = summarizeEconomy(run.world.nodes);
     expect(after.rounds).toBeGreaterThanOrEqual(rounds + 2);
     expect(after.money).toBe(MONEY_SUPPLY);
+  },
+  60_000,
+);
+
+const PENGUINS = new Uint8Array(readFileSync("src/platform/mabeam/learning/data/penguins.csv"));
+
+test.each([
+  { data: "table.csv", target: "Species" },
+  { data: "table.csv", target: "Body Mass (g)" },
+  { nodes: 1, agentsPerNode: 3 },
+  { nodes: 6, agentsPerNode: 3, slots: 12, auction: "english" },
+  { stage: 0 },
+])(
+  "agents trade and learn with %j",
+  (parameters) => {
+    const options = optionsFor("compute-market", 1, parameters);
+    const run = new Run({ ...options, resources: { ...options.resources, "table.csv": PENGUINS } });
+    run.advance(8_000_000, ALL);
+    const { rounds, modelsSold, agents } = summarizeEconomy(run.world.nodes);
+    expect(run.checks.firstViolation).toBeUndefined();
+    expect(rounds).toBeGreaterThanOrEqual(6);
+    expect(modelsSold).toBeGreaterThan(0);
+    expect(Math.max(...agents.map(({ accuracy }) => accuracy))).toBeGreaterThan(0.4);
   },
   60_000,
 );

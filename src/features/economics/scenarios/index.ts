@@ -73,7 +73,7 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
 const computeMarket = extendPlatform({
   summary: summaryIn(manifest, "compute-market"),
   parameters: PARAMETERS,
-  defaults: { nodes: 3, taskEveryMs: 500 },
+  defaults: { nodes: 3, taskEveryMs: 500, learningRate: 0.03, trialEveryTasks: 3 },
   campaignParameters: { nodes: 3, taskEveryMs: 500, slots: 2 },
   cluster,
   checkers: CHECKERS,

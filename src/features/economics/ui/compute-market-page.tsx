@@ -1,4 +1,4 @@
-/** The Compute market page: what each agent bids for training slots, what it gets, and what that does to its accuracy. */
+/** The Auctions page: what each agent bids for training slots, what it gets, and what that does to its accuracy. */
 import type { ReactNode } from "react";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form } from "../../../web/parts/form.tsx";
@@ -7,6 +7,7 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { BID_PERCENT_MAX, RULES } from "../names.ts";
 import type { TraderReading } from "../readings/economy.ts";
@@ -43,7 +44,7 @@ function traderColumns(score: Column<TraderReading>): readonly Column<TraderRead
     numberColumn("Total slots", 100, (row) => row.slots),
     score,
     numberColumn("Surplus", 88, (row) => row.surplus),
-    numberColumn("Gain from misreporting", 184, (row) => row.misreportGain),
+    numberColumn("Gain from misreporting", 196, (row) => row.misreportGain),
   ];
 }
 
@@ -83,6 +84,15 @@ function statsOf({ progress, summary, moneySupply }: ComputeMarketData): readonl
 interface RulesProps extends Pick<LensProps<"compute-market">, "act"> {
   readonly rules: ComputeMarketData["summary"]["rules"];
   readonly trader: TraderReading;
+}
+
+function OverbidButton({ trader: { agent, bidPercent }, act }: Omit<RulesProps, "rules">): ReactNode {
+  const next = bidPercent === 100 ? 200 : 100;
+  return (
+    <Button
+      onPress={() => act({ kind: "set_bid", target: agent, percent: next })}
+    >{`Let ${agent} bid ${next}%`}</Button>
+  );
 }
 
 function RulesForm({ rules, trader: { agent, bidPercent }, act }: RulesProps): ReactNode {
@@ -128,12 +138,13 @@ export function Lens({ assigns: { data }, act, params, setParams }: LensProps<"c
   const trader = agents.find(({ agent }) => agent === params["agent"]) ?? agents[0];
   return (
     <Page
-      label="Compute market"
-      lead="Agents train only in slots that they acquire. Each measures what its next two tasks are worth (1 credit = 0.01% less loss) and bids. Let one bid 200%: it trains more, but does it gain?"
+      label="Auctions"
+      lead="Agents train only in slots that they acquire, and bid what they measure a slot to be worth: 1 credit is 0.01% less loss. Does overbidding pay?"
     >
       <StatCards label="Summary" stats={statsOf(data)} />
       <Card
         title="Bidders"
+        action={trader && <OverbidButton {...{ trader, act }} />}
         hint="surplus is value won less credits paid; the gain compares it with truthful bids against the same rivals"
       >
         <Table
@@ -147,7 +158,7 @@ export function Lens({ assigns: { data }, act, params, setParams }: LensProps<"c
           empty="There are no agents."
         />
       </Card>
-      <Grid>
+      <Grid columnMinPx={480}>
         <Card title="Strategy and rules" hint="select an agent above to change its bids">
           {trader === undefined ? null : <RulesForm {...{ rules, trader, act }} />}
         </Card>

@@ -26,7 +26,7 @@ const spaced = (name: string): string => name.replaceAll("_", " ");
 
 const TRADER_COLUMNS: readonly Column<TraderReading>[] = [
   { title: "Agent", value: ({ agent }) => agent, widthPx: 96 },
-  { title: "Conduct", value: ({ conduct }) => CONDUCTS[conduct], widthPx: 156 },
+  { title: "Conduct", value: ({ conduct }) => CONDUCTS[conduct], widthPx: 112 },
   numberColumn("Reputation", 104, (row) => row.reputation, twoDigits),
   { title: "May sell", value: ({ maySell }) => (maySell ? "yes" : "no"), widthPx: 84 },
   numberColumn("Penalty", 84, (row) => row.penalty, twoDigits),
