@@ -31,8 +31,8 @@ test.each([1, 2, 3, 4])(
 const PENGUINS = new Uint8Array(readFileSync("src/platform/mabeam/learning/data/penguins.csv"));
 
 test.each([
-  { data: "table.csv", target: "Species" },
-  { data: "table.csv", target: "Body Mass (g)" },
+  { data: "table.csv", target: "species" },
+  { data: "table.csv", target: "body_mass_g" },
   { nodes: 1, agentsPerNode: 3 },
   { nodes: 6, agentsPerNode: 3, slots: 12, auction: "english" },
   { stage: 0 },

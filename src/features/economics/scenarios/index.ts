@@ -9,12 +9,12 @@ import { ACTIONS } from "../actions.ts";
 import { CHECKERS } from "../checkers/index.ts";
 import { manifest } from "../manifest.ts";
 import { auctionModule } from "../model/auction.ts";
-import { auctionManagerModule } from "../model/auction-manager.ts";
 import { bidderModule } from "../model/bidder.ts";
 import { marketDataModule, READ_MARKET } from "../model/market-data.ts";
 import { PRICING_MODULES } from "../model/pricing-calculator.ts";
 import { reputationModule, SCAN_REPUTATIONS } from "../model/reputation-server.ts";
 import { type RoleSetup, traderRole } from "../model/role.ts";
+import { auctionManagerModule } from "../model/round-scheduler.ts";
 import { taskSupervisorModule } from "../model/tasks.ts";
 import { sampleOf } from "../model/valuation.ts";
 import {

@@ -92,7 +92,7 @@ function statsOf({ progress, summary, gate }: MarketplaceData): readonly Stat[] 
   ];
 }
 
-function Activity({ data }: { readonly data: MarketplaceData }): ReactNode {
+function PredictionsAndContracts({ data }: { readonly data: MarketplaceData }): ReactNode {
   return (
     <>
       <Card
@@ -122,6 +122,31 @@ function Activity({ data }: { readonly data: MarketplaceData }): ReactNode {
   );
 }
 
+interface ConductProps extends Pick<LensProps<"marketplace">, "act"> {
+  readonly rules: MarketplaceData["summary"]["rules"];
+  readonly trader: TraderReading;
+}
+
+function ConductForm({ rules, trader, act }: ConductProps): ReactNode {
+  return (
+    <Form
+      label="Conduct and rules"
+      fields={[
+        titledChoice("conduct", `Conduct of ${trader.agent}`, CONDUCTS),
+        titledChoice("rule", "Auction of audits", RULES.procurement),
+      ]}
+      values={{ conduct: CONDUCTS[trader.conduct], rule: RULES.procurement[rules.procurement] }}
+      submitLabel="Apply"
+      onSubmit={(_, { conduct, rule }) => {
+        if (conduct !== undefined)
+          act({ kind: "set_conduct", target: trader.agent, conduct: idOf(CONDUCTS, conduct) });
+        if (rule !== undefined)
+          act({ kind: "set_procurement", target: "world", rule: idOf(RULES.procurement, rule) });
+      }}
+    />
+  );
+}
+
 export function Lens({ assigns: { data }, act, params, setParams }: LensProps<"marketplace">): ReactNode {
   if (data === null) return <NoEconomy />;
   const { agents, rules } = data.summary;
@@ -146,23 +171,7 @@ export function Lens({ assigns: { data }, act, params, setParams }: LensProps<"m
       </Card>
       <Grid columnMinPx={480}>
         <Card title="Conduct and rules" hint="select an agent above to change its conduct">
-          {trader === undefined ? null : (
-            <Form
-              label="Conduct and rules"
-              fields={[
-                titledChoice("conduct", `Conduct of ${trader.agent}`, CONDUCTS),
-                titledChoice("rule", "Auction of audits", RULES.procurement),
-              ]}
-              values={{ conduct: CONDUCTS[trader.conduct], rule: RULES.procurement[rules.procurement] }}
-              submitLabel="Apply"
-              onSubmit={(_, { conduct, rule }) => {
-                if (conduct !== undefined)
-                  act({ kind: "set_conduct", target: trader.agent, conduct: idOf(CONDUCTS, conduct) });
-                if (rule !== undefined)
-                  act({ kind: "set_procurement", target: "world", rule: idOf(RULES.procurement, rule) });
-              }}
-            />
-          )}
+          {trader === undefined ? null : <ConductForm {...{ rules, trader, act }} />}
         </Card>
         <TimeSeries title="Reputation" unit="" timeS={data.timeS} lines={data.reputation} />
         <Card title="Listings" hint="a buyer takes the best expected gain for the price">
@@ -189,7 +198,7 @@ export function Lens({ assigns: { data }, act, params, setParams }: LensProps<"m
           />
         </Card>
       </Grid>
-      <Activity data={data} />
+      <PredictionsAndContracts data={data} />
     </Page>
   );
 }
