@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { Run } from "../../../analysis/run/run.ts";
+import { installTableReader } from "../../../catalog/table-reader.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";
@@ -28,12 +29,14 @@ test.each([1, 2, 3, 4])(
   60_000,
 );
 
+installTableReader();
+
 const PENGUINS = new Uint8Array(readFileSync("src/platform/mabeam/learning/data/penguins.csv"));
 
 test.each([
   { data: "table.csv", target: "species" },
   { data: "table.csv", target: "body_mass_g" },
-  { nodes: 1, agentsPerNode: 3 },
+  { nodes: 1, agentsPerNode: 3, slots: 2, grants: 1 },
   { nodes: 6, agentsPerNode: 3, slots: 12, auction: "english" },
   { stage: 0 },
 ])(
