@@ -44,10 +44,10 @@ test.each([
   (parameters) => {
     const options = optionsFor("compute-market", 1, parameters);
     const run = new Run({ ...options, resources: { ...options.resources, "table.csv": PENGUINS } });
-    run.advance(8_000_000, ALL);
+    run.advance(14_000_000, ALL);
     const { rounds, modelsSold, agents } = summarizeEconomy(run.world.nodes);
     expect(run.checks.firstViolation).toBeUndefined();
-    expect(rounds).toBeGreaterThanOrEqual(6);
+    expect(rounds).toBeGreaterThanOrEqual(12);
     expect(modelsSold).toBeGreaterThan(0);
     expect(Math.max(...agents.map(({ accuracy }) => accuracy))).toBeGreaterThan(0.4);
   },
