@@ -30,7 +30,8 @@ class Model:
         index = data.index if isinstance(data, pd.DataFrame) else None
         if not self.classes:
             return pd.DataFrame({"value": outputs[0]}, index=index)
-        probabilities = {f"probability_{name}": outputs[1][:, i] for i, name in enumerate(self.classes)}
+        columns = zip(self.classes, outputs[1].T) if len(outputs) > 1 else []
+        probabilities = {f"probability_{name}": column for name, column in columns}
         return pd.DataFrame({"label": outputs[0], **probabilities}, index=index)
 
     def _feeds(self, data):

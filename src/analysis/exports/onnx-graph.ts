@@ -30,7 +30,7 @@ export class OnnxGraph {
 
   output(name: string, value: string, type: ElementType, dimensions: readonly number[] = []): void {
     const unique = this.#unique(name);
-    this.#addNode("Identity", [value], unique, {});
+    this.#addNode("Identity", [value], [unique], {});
     this.#fields.push(bytesField(12, valueInfo(unique, type, dimensions)));
   }
 
@@ -48,8 +48,15 @@ export class OnnxGraph {
 
   node(operator: string, inputs: readonly string[], attributes: Attributes = {}): string {
     const name = this.#unique(`${operator}_${this.#names.size}`);
-    this.#addNode(operator, inputs, name, attributes);
+    this.#addNode(operator, inputs, [name], attributes);
     return name;
+  }
+
+  /** The indices of the `count` smallest values of each row; of equal values, the first. */
+  smallest(values: string, count: number): string {
+    const outputs = [this.#unique("smallest_values"), this.#unique("smallest_indices")] as const;
+    this.#addNode("TopK", [values, this.numbers(TYPE.int64, [count])], outputs, { axis: 1, largest: 0 });
+    return outputs[1];
   }
 
   toModel(description: string, metadata: Readonly<Record<string, string>>): Bytes {
@@ -82,12 +89,17 @@ export class OnnxGraph {
     return name;
   }
 
-  #addNode(operator: string, inputs: readonly string[], output: string, attributes: Attributes): void {
+  #addNode(
+    operator: string,
+    inputs: readonly string[],
+    outputs: readonly string[],
+    attributes: Attributes,
+  ): void {
     const isMl = operator === "LabelEncoder";
     this.#usesMlDomain ||= isMl;
     const node = [
       ...inputs.map((input) => textField(1, input)),
-      textField(2, output),
+      ...outputs.map((output) => textField(2, output)),
       textField(4, operator),
       ...Object.entries(attributes).map(([name, value]) =>
         bytesField(5, textField(1, name), attribute(value)),

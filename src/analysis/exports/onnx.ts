@@ -9,7 +9,8 @@ import {
   type Preprocessing,
   type TrainedModel,
 } from "../../platform/mabeam/learning/index.ts";
-import { type NumberType, OnnxGraph, TYPE } from "./onnx-graph.ts";
+import { OnnxGraph, TYPE } from "./onnx-graph.ts";
+import { addLayer, scalar, secondAxis } from "./onnx-layers.ts";
 import type { Bytes } from "./protobuf.ts";
 
 /** Stands for a missing numeric category, since NaN equals nothing. No cell of a table is this large. */
@@ -18,15 +19,12 @@ const MISSING_KEY = Number.MAX_VALUE;
 export function writeOnnx(model: TrainedModel, metadata: Readonly<Record<string, string>>): Bytes {
   const { layers, preprocessing, target } = model;
   const graph = new OnnxGraph();
+  const isSingle = layers.every((layer) => layer.kind === "dense" && layer.weights instanceof Float32Array);
   // Undoing the target's scaling multiplies rounding errors by its deviation, which single precision cannot afford.
-  const type = target?.kind === "regression" ? TYPE.double : TYPE.float;
+  const type = isSingle && target?.kind !== "regression" ? TYPE.float : TYPE.double;
   let values = preprocessing === undefined ? pixelFeatures(graph) : tableFeatures(graph, preprocessing);
   if (type === TYPE.double) values = graph.node("Cast", [values], { to: type });
-  for (const { weights, biases, activation } of layers) {
-    const matrix = graph.numbers(type, weights, [weights.length / biases.length, biases.length]);
-    values = graph.node("Gemm", [values, matrix, graph.numbers(type, biases)]);
-    if (activation === "relu") values = graph.node("Relu", [values]);
-  }
+  for (const layer of layers) values = addLayer(graph, values, layer, type);
   const classes = addOutputs(graph, values, model);
   return graph.toModel(`Predicts ${target?.name ?? "a handwritten digit"}. From ${model.source}.`, {
     ...metadata,
@@ -38,7 +36,7 @@ export function writeOnnx(model: TrainedModel, metadata: Readonly<Record<string,
 function addOutputs(
   graph: OnnxGraph,
   outputs: string,
-  { target }: TrainedModel,
+  { target, classScores }: TrainedModel,
 ): readonly string[] | undefined {
   if (target?.kind === "regression") {
     const scaled = graph.node("Mul", [outputs, scalar(graph, target.deviation)]);
@@ -50,7 +48,11 @@ function addOutputs(
   const best = graph.node("ArgMax", [outputs], { axis: 1, keepdims: 0 });
   if (target === undefined) graph.output("label", best, TYPE.int64);
   else graph.output("label", graph.node("Gather", [graph.texts(classes), best]), TYPE.string);
-  graph.output("probabilities", graph.node("Softmax", [outputs], { axis: 1 }), TYPE.float, [classes.length]);
+  if (classScores === "scores") return classes;
+  const probabilities = classScores === "logits" ? graph.node("Softmax", [outputs], { axis: 1 }) : outputs;
+  graph.output("probabilities", graph.node("Cast", [probabilities], { to: TYPE.float }), TYPE.float, [
+    classes.length,
+  ]);
   return classes;
 }
 
@@ -107,12 +109,4 @@ function matchCategories(
     default_int64: -1,
   });
   return graph.node("Equal", [index, graph.numbers(TYPE.int64, [...categories.keys()])]);
-}
-
-function scalar(graph: OnnxGraph, value: number, type: NumberType = TYPE.double): string {
-  return graph.numbers(type, [value], []);
-}
-
-function secondAxis(graph: OnnxGraph): string {
-  return graph.numbers(TYPE.int64, [1]);
 }

@@ -1,18 +1,14 @@
-/** Runs an exported model in ONNX Runtime, and opens runs on tables for it. */
+/** Runs an exported model in ONNX Runtime. */
 
 import { readFileSync } from "node:fs";
 import { env, InferenceSession, Tensor } from "onnxruntime-web";
 import { expect } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { installTableReader } from "../../catalog/table-reader.ts";
-import { type Parameters, resolveParameters } from "../../engine/world/scenario.ts";
 import {
   type Dataset,
   PIXEL_MAX,
   type Preprocessing,
   type RawValue,
 } from "../../platform/mabeam/learning/index.ts";
-import { scenarioNamed } from "./sim/open-run.ts";
 
 env.wasm.numThreads = 1;
 
@@ -20,20 +16,6 @@ export const PENGUINS = readFileSync(
   new URL("../../platform/mabeam/learning/data/penguins.csv", import.meta.url),
   "utf8",
 );
-
-/** With the scenario's campaign parameters. */
-export function openRunOnTable(id: string, csv: string, given: Parameters): Run {
-  installTableReader();
-  const scenario = scenarioNamed(id);
-  const parameters = resolveParameters(scenario, {
-    ...scenario.campaignParameters,
-    data: "table.csv",
-    ...given,
-  });
-  if (!parameters.ok) throw new Error(parameters.error);
-  const resources = { "table.csv": new TextEncoder().encode(csv) };
-  return new Run({ scenario, seed: 1, parameters: parameters.value, resources });
-}
 
 export function pixelFeeds({ features, rows, featureCount }: Dataset): Record<string, Tensor> {
   const pixels = features.map((value) => value * PIXEL_MAX);

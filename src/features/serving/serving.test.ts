@@ -1,14 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import {
-  columnFeeds,
-  expectClose,
-  openRunOnTable,
-  PENGUINS,
-  runOnnx,
-} from "../../dev/testkit/onnx-oracle.ts";
+import { columnFeeds, expectClose, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { journalOf, parseJournal } from "../../engine/world/journal.ts";
@@ -165,7 +160,7 @@ describe("requests", () => {
   test.each(["species", "body_mass_g"])(
     "a typed row gets the %s that the exported stable version gives",
     async (target) => {
-      const run = openRunOnTable("serving", PENGUINS, {
+      const run = openOnTable("serving", {
         target,
         requestsPerSecond: 0,
         canaryPercent: 1,

@@ -1,9 +1,9 @@
 /** A pipeline: a scaler, a dimensionality reduction and a model; and how one is fitted and scored. */
 
 import { createPrng } from "../../../engine/base/index.ts";
-import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
+import type { Dataset, Layer } from "../../../platform/mabeam/learning/index.ts";
 import { extraTrees } from "./families/extra-trees.ts";
-import type { Family } from "./families/family.ts";
+import type { Family, Prediction } from "./families/family.ts";
 import { naiveBayes } from "./families/naive-bayes.ts";
 import { nearestNeighbours } from "./families/nearest-neighbours.ts";
 import { neuralNetwork } from "./families/neural-network.ts";
@@ -68,27 +68,44 @@ export function describePipeline({
 }
 
 /** A pure function of its arguments, so the final test refits exactly the model that was validated. */
-export function measure(
+export function fitPipeline(
   pipeline: Pipeline,
-  train: Rows,
-  scored: Rows,
+  train: Dataset,
+  scored: Dataset,
   preprocessingRows = train,
-): Measurement {
+): Prediction {
+  const transforms: Transform[] = [];
   let sets: readonly Dataset[] = [train, scored, ...(preprocessingRows === train ? [] : [preprocessingRows])];
   let flops = 0;
   for (const fit of stepsOf(pipeline, train.featureCount)) {
     const fitted = (sets[2] ?? sets[0]) as Dataset;
     const { featureCount } = fitted;
     flops += (train.rows + scored.rows) * featureCount * (fit.isQuadratic ? 2 * featureCount : 6);
-    sets = sets.map(fit.on(fitted));
+    const transform = fit.on(fitted);
+    transforms.push(transform);
+    sets = sets.map(transform);
   }
   const [fitRows, query] = sets as [Dataset, Dataset];
   const source = createPrng("fit", describePipeline(pipeline));
   const prediction = FAMILIES[pipeline.family].fitPredict(fitRows, query, pipeline.hyperparameters, source);
+  const layers = (): readonly Layer[] => [
+    ...transforms.flatMap(({ layer }): Layer[] => [layer(), { kind: "round" }]),
+    ...prediction.layers(),
+  ];
+  return { values: prediction.values, flops: flops + prediction.flops, layers };
+}
+
+export function measure(
+  pipeline: Pipeline,
+  train: Rows,
+  scored: Rows,
+  preprocessingRows = train,
+): Measurement {
+  const { values, flops } = fitPipeline(pipeline, train, scored, preprocessingRows);
   const read = [...new Set([train, scored, preprocessingRows])];
   return {
-    score: scoreOf(prediction.values, scored),
-    flops: flops + prediction.flops,
+    score: scoreOf(values, scored),
+    flops,
     testRowsRead: read.reduce((sum, rows) => sum + countTestRows(rows), 0),
   };
 }

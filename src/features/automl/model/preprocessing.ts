@@ -2,10 +2,14 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import { dot, euclideanNorm, nextOpenUnit } from "../../../engine/numeric/index.ts";
-import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
+import { type Dataset, type Layer, linearLayer } from "../../../platform/mabeam/learning/index.ts";
 import { columnMeans, columnVariances, crossProducts, scatterMatrix } from "./matrix.ts";
 
-export type Transform = (data: Dataset) => Dataset;
+export interface Transform {
+  (data: Dataset): Dataset;
+  /** The same step, for exports. */
+  readonly layer: () => Layer;
+}
 
 /** In scaled units; a column that was almost constant in training must not dominate. */
 const CLIP = 6;
@@ -31,7 +35,7 @@ export function fitMinMaxScaler({ featureCount, features }: Dataset): Transform 
 }
 
 function rescale(offsets: Float64Array, scales: Float64Array): Transform {
-  return (data) => {
+  const apply = (data: Dataset): Dataset => {
     const features = new Float32Array(data.features.length);
     for (let at = 0; at < features.length; at++) {
       const i = at % offsets.length;
@@ -40,6 +44,13 @@ function rescale(offsets: Float64Array, scales: Float64Array): Transform {
     }
     return { ...data, features };
   };
+  const layer = (): Layer => ({
+    kind: "rescale",
+    offsets,
+    scales: scales.map((scale) => scale || 1),
+    clip: CLIP,
+  });
+  return Object.assign(apply, { layer });
 }
 
 /** Keeps the `count` columns with the highest F statistic: one-way ANOVA for classes, correlation for values. */
@@ -56,12 +67,20 @@ export function fitFeatureSelection(data: Dataset, count: number): Transform {
   const kept = Array.from(explained.keys())
     .sort((a, b) => (explained[b] as number) - (explained[a] as number))
     .slice(0, count);
-  return (given) => {
+  const apply = (given: Dataset): Dataset => {
     const features = new Float32Array(given.rows * kept.length);
     for (let row = 0, at = 0; row < given.rows; row++)
       for (const column of kept) features[at++] = given.features[row * given.featureCount + column] as number;
     return { ...given, featureCount: kept.length, features };
   };
+  const unit = (column: number): Float64Array => means.map((_, i) => Number(i === column));
+  return Object.assign(apply, {
+    layer: () =>
+      linearLayer(
+        kept.map(unit),
+        kept.map(() => 0),
+      ),
+  });
 }
 
 /** Projects on the first `count` principal components, approximated by subspace iteration. */
@@ -74,7 +93,7 @@ export function fitPca(data: Dataset, count: number): Transform {
   let axes: Float64Array[] = Array.from({ length: count }, () => means.map(() => nextOpenUnit(source) - 0.5));
   for (let iteration = 0; iteration < POWER_ITERATIONS; iteration++)
     axes = orthonormal(axes.map((axis) => axis.map((_, i) => dot(scatterRows[i] as Float64Array, axis))));
-  return (given) => {
+  const apply = (given: Dataset): Dataset => {
     const features = new Float32Array(given.rows * count);
     const centred = new Float64Array(n);
     for (let row = 0, at = 0; row < given.rows; row++) {
@@ -83,6 +102,13 @@ export function fitPca(data: Dataset, count: number): Transform {
     }
     return { ...given, featureCount: count, features };
   };
+  return Object.assign(apply, {
+    layer: () =>
+      linearLayer(
+        axes,
+        axes.map((axis) => -dot(axis, means)),
+      ),
+  });
 }
 
 /** Gram–Schmidt, in place. A vector beyond the rank of the data becomes zero. */

@@ -21,6 +21,7 @@ import { searchRole } from "../model/role.ts";
 import { HELD_OUT_ROWS_MIN, splitName, splitsOf } from "../model/splits.ts";
 import { readBestScore, summarizeSearch } from "../readings.ts";
 import { en } from "../text/en.ts";
+import { readBestPipeline } from "../trained-model.ts";
 
 function cluster({ parameters: { selection, rounds, phaseMs }, task }: PlatformSetup): ClusterExtension {
   const splits = splitsOf(task.train, task.heldOut);
@@ -51,8 +52,7 @@ function whyTooSmall(parameters: Parameters, resources: Resources): string | und
   return `the table is too small for a test split: it leaves ${rows} held-out rows, and AutoML needs ${HELD_OUT_ROWS_MIN} (about 16 rows in all)`;
 }
 
-// The model exports would write the platform's network, which is not the search's result.
-const { trainedModel: _network, ...extended } = extendPlatform({
+const extended = extendPlatform({
   summary: summaryIn(manifest, "automl"),
   parameters: [
     { name: "selection", title: "Selection", initial: "vote", choices: SELECTIONS },
@@ -65,6 +65,7 @@ const { trainedModel: _network, ...extended } = extendPlatform({
   checkers: CHECKERS,
   actions: ACTIONS,
   messages: en,
+  trainedModel: readBestPipeline,
   sample: readBestScore,
   summarize: (nodes) => ({ automl: summarizeSearch(nodes) }),
 });

@@ -3,15 +3,9 @@
 import { unzipSync } from "fflate";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import {
-  columnFeeds,
-  expectClose,
-  openRunOnTable,
-  PENGUINS,
-  pixelFeeds,
-  runOnnx,
-} from "../../../dev/testkit/onnx-oracle.ts";
+import { columnFeeds, expectClose, pixelFeeds, runOnnx } from "../../../dev/testkit/onnx-oracle.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
+import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
 import { exportOf } from "../../../host/run-export.ts";
 import { applyLayers, emptyPredictions, evaluate, softmax } from "../../../platform/mabeam/learning/index.ts";
 import { learningTaskOf } from "../scenarios/task.ts";
@@ -47,7 +41,7 @@ test("digits: raw pixels give the best agent's labels and probabilities", async 
 });
 
 test("a table: categories, missing values, other spellings and outliers", async () => {
-  const run = openRunOnTable("platform", PENGUINS, { ...FAST, target: "species", types: "year:category" });
+  const run = openOnTable("platform", { ...FAST, target: "species", types: "year:category" });
   const { model, own, outputs, raw, onnx } = trained(run);
   const { preprocessing, layers, target } = model;
   const { label, probabilities } = await runOnnx(onnx, columnFeeds(preprocessing, raw));
@@ -71,10 +65,14 @@ test("a regression around zero in large units, with merged categories and a colu
     const x = ((i * 37) % 101) - 50;
     return [i % 9 === 0 ? "" : x, 1.7e9 + ((i * 13) % 47), `Städt ${i % 40}`, x * 20_000 + (i % 40)].join();
   });
-  const run = openRunOnTable("platform", ["value,time,city,profit", ...lines].join("\n"), {
-    ...FAST,
-    target: "profit",
-  });
+  const run = openOnTable(
+    "platform",
+    {
+      ...FAST,
+      target: "profit",
+    },
+    { csv: ["value,time,city,profit", ...lines].join("\n") },
+  );
   const { model, own, outputs, raw, onnx } = trained(run);
   const { mean, deviation } = model.target;
   expect(model.preprocessing.columns[0]).toMatchObject({ name: "city", hasOther: true });
@@ -87,7 +85,7 @@ test("a regression around zero in large units, with merged categories and a colu
 });
 
 test("the MLflow zip holds the same model, and exporting changes nothing", () => {
-  const run = openRunOnTable("platform", PENGUINS, { ...FAST, target: "body_mass_g" });
+  const run = openOnTable("platform", { ...FAST, target: "body_mass_g" });
   const { model, onnx } = trained(run);
   const hash = run.world.hash();
   const { bytes, fileName } = exportOf(run, "mlflow").value;

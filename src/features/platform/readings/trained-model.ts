@@ -22,6 +22,7 @@ export function trainedModelOf(task: LearningTask, weights: Float32Array, source
   return {
     source,
     layers: layersOf(shape, weights),
+    classScores: "logits",
     preprocessing,
     target: heldOut.target,
     metrics: { [`validation_${metricOf(heldOut)}`]: accuracy, validation_loss: loss },

@@ -14,6 +14,8 @@ export type { Evaluation } from "./evaluation.ts";
 export { emptyPredictions, evaluate, lossesOf } from "./evaluation.ts";
 export type { Push, SharedModel } from "./gradient.ts";
 export { pushOf, withPushes } from "./gradient.ts";
+export type { DecisionTree, ForestLayer, Layer, NeighboursLayer } from "./layers.ts";
+export { linearLayer } from "./layers.ts";
 export type { Model, ModelShape, PackedModel } from "./model.ts";
 export {
   areWeightsOf,
@@ -29,7 +31,7 @@ export type { CategoryColumn, InputColumn, NumberColumn, Preprocessing, RawValue
 export { sparseRowsOf } from "./sparse-rows.ts";
 export type { Metric, TableSettings, TableTask, TaskDescription } from "./table-reader.ts";
 export { describeTask, metricOf, provideTableReader, tableTaskOf } from "./table-reader.ts";
-export type { DenseLayer, ReadTrainedModel, TrainedModel } from "./trained-model.ts";
+export type { ClassScores, ReadTrainedModel, TrainedModel } from "./trained-model.ts";
 export { applyLayers, layersOf, softmax } from "./trained-model.ts";
 export type { StepOptions, Training, TrainOptions } from "./training.ts";
 export { trainOnRows, trainSteps } from "./training.ts";

@@ -1,10 +1,11 @@
-/** A model as it leaves training, for exports and for serving: dense layers, and what their inputs and outputs mean. */
+/** A model as it leaves training, for exports and for serving: its layers, and what their inputs and outputs mean. */
 
 import type { Result } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { exp } from "../../../engine/numeric/index.ts";
 import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
 import type { Target } from "./dataset.ts";
+import type { DenseLayer, Layer } from "./layers.ts";
 import { layoutOf, type ModelShape } from "./model.ts";
 import type { Preprocessing } from "./preprocessing.ts";
 
@@ -20,18 +21,15 @@ export type ReadTrainedModel = (
   given: { readonly parameters: Parameters; readonly resources: Resources },
 ) => Result<TrainedModel>;
 
-export interface DenseLayer {
-  /** One run of `biases.length` weights for each input. */
-  readonly weights: Float32Array | Float64Array;
-  readonly biases: Float32Array | Float64Array;
-  readonly activation: "relu" | "none";
-}
+/** What a classifier's outputs are. The largest always gives the class, but mere `scores` give no probabilities. */
+export type ClassScores = "logits" | "probabilities" | "scores";
 
 export interface TrainedModel {
   /** Where it comes from, such as "agent_03 after 40 tasks". */
   readonly source: string;
-  /** The last gives a logit for each class, or the standardised value of a regression. */
-  readonly layers: readonly DenseLayer[];
+  /** The last gives a score for each class, or the standardised value of a regression. */
+  readonly layers: readonly Layer[];
+  readonly classScores: ClassScores;
   /** Both are undefined for the digits. */
   readonly preprocessing: Preprocessing | undefined;
   readonly target: Target | undefined;
@@ -40,15 +38,17 @@ export interface TrainedModel {
 }
 
 /** The layers share the memory of `weights`. */
-export function layersOf(shape: ModelShape, weights: Float32Array): readonly DenseLayer[] {
+export function layersOf(shape: ModelShape, weights: Float32Array | Float64Array): readonly DenseLayer[] {
   const { hiddenBias, output, outputBias } = layoutOf(shape);
   return [
     {
+      kind: "dense",
       weights: weights.subarray(0, hiddenBias),
       biases: weights.subarray(hiddenBias, output),
       activation: "relu",
     },
     {
+      kind: "dense",
       weights: weights.subarray(output, outputBias),
       biases: weights.subarray(outputBias),
       activation: "none",

@@ -4,17 +4,17 @@
  */
 
 import { nextIndex, nextOpenUnit, type UniformSource } from "../../../../engine/numeric/index.ts";
-import type { Dataset } from "../../../../platform/mabeam/learning/index.ts";
+import type { Dataset, DecisionTree } from "../../../../platform/mabeam/learning/index.ts";
 import { decide, type Family, predictRows } from "./family.ts";
 
 type Cut = { readonly column: number; readonly threshold: number };
-type Tree = Float64Array | (Cut & { readonly low: Tree; readonly high: Tree });
 
 const CUTS_MIN = 4;
 
 export const extraTrees: Family<"trees" | "depth"> = {
   title: "extra trees",
   grid: { trees: [3, 6, 12, 24], depth: [3, 6, 9, 14] },
+  classScores: "probabilities",
   fitPredict(train, query, { trees, depth }, source) {
     const all = Array.from(train.labels.keys());
     const forest = Array.from({ length: trees }, () => grow(train, all, depth, source));
@@ -27,7 +27,11 @@ export const extraTrees: Family<"trees" | "depth"> = {
       }
       return decide(train, scores);
     });
-    return { values, flops: trees * depth * (6 * cutsFor(train) * train.rows + query.rows) };
+    return {
+      values,
+      flops: trees * depth * (6 * cutsFor(train) * train.rows + query.rows),
+      layers: () => [{ kind: "forest", trees: forest, outputs: train.classCount }],
+    };
   },
 };
 
@@ -36,7 +40,7 @@ function cutsFor({ featureCount, targets }: Dataset): number {
   return Math.max(CUTS_MIN, Math.round(targets === undefined ? Math.sqrt(featureCount) : featureCount / 3));
 }
 
-function grow(data: Dataset, rows: readonly number[], depth: number, source: UniformSource): Tree {
+function grow(data: Dataset, rows: readonly number[], depth: number, source: UniformSource): DecisionTree {
   const { featureCount: n, features, labels, targets } = data;
   const sums = new Float64Array(data.classCount);
   for (const row of rows)

@@ -1,13 +1,15 @@
 /** The contract of a model family. */
 
 import type { UniformSource } from "../../../../engine/numeric/index.ts";
-import type { Dataset } from "../../../../platform/mabeam/learning/index.ts";
+import type { ClassScores, Dataset, Layer } from "../../../../platform/mabeam/learning/index.ts";
 
 export interface Prediction {
   /** A class or a standardised value for each row. */
   readonly values: ArrayLike<number>;
   /** An estimate, for virtual time. */
   readonly flops: number;
+  /** The fitted model, for exports. */
+  readonly layers: () => readonly Layer[];
 }
 
 export interface Family<Name extends string = string> {
@@ -15,6 +17,7 @@ export interface Family<Name extends string = string> {
   /** The values that each hyperparameter may take, ascending. */
   readonly grid: Readonly<Record<Name, readonly number[]>>;
   readonly isClassifierOnly?: boolean;
+  readonly classScores: ClassScores;
   /** Learns from `train`, and predicts `query` from its features alone. */
   fitPredict(
     train: Dataset,

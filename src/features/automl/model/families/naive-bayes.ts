@@ -1,7 +1,7 @@
 /** Gaussian naive Bayes. `smoothing` adds that share of the largest variance to every variance. */
 
-import { ln } from "../../../../engine/numeric/index.ts";
-import { takeRows } from "../../../../platform/mabeam/learning/index.ts";
+import { dot, ln } from "../../../../engine/numeric/index.ts";
+import { type Layer, linearLayer, takeRows } from "../../../../platform/mabeam/learning/index.ts";
 import { columnMeans, columnVariances } from "../matrix.ts";
 import { decide, type Family, predictRows } from "./family.ts";
 
@@ -9,6 +9,7 @@ export const naiveBayes: Family<"smoothing"> = {
   title: "naive Bayes",
   grid: { smoothing: [0.000_1, 0.001, 0.01, 0.1, 1] },
   isClassifierOnly: true,
+  classScores: "logits",
   fitPredict(train, query, { smoothing }) {
     const { rows, featureCount: n, classCount, labels } = train;
     const added = smoothing * (Math.max(...columnVariances(train, columnMeans(train))) || 1);
@@ -34,6 +35,35 @@ export const naiveBayes: Family<"smoothing"> = {
       });
       return decide(train, scores);
     });
-    return { values, flops: 8 * n * rows + 4 * n * classCount * query.rows };
+    return {
+      values,
+      flops: 8 * n * rows + 4 * n * classCount * query.rows,
+      layers: () => layersOfClasses(classes, n),
+    };
   },
 };
+
+type Gaussian = { readonly means: Float64Array; readonly variances: Float64Array; readonly base: number };
+
+/** Multiplied out, the log-likelihood is linear in the inputs and their squares. */
+function layersOfClasses(classes: readonly (Gaussian | undefined)[], inputs: number): readonly Layer[] {
+  const absent = {
+    means: new Float64Array(inputs),
+    variances: new Float64Array(inputs).fill(1),
+    base: Number.NEGATIVE_INFINITY,
+  };
+  const terms = classes.map(({ means, variances, base } = absent) => {
+    const linear = means.map((mean, i) => mean / (variances[i] as number));
+    return {
+      weights: [...linear, ...variances.map((variance) => -0.5 / variance)],
+      bias: base - dot(means, linear) / 2,
+    };
+  });
+  return [
+    { kind: "with_squares" },
+    linearLayer(
+      terms.map(({ weights }) => weights),
+      terms.map(({ bias }) => bias),
+    ),
+  ];
+}

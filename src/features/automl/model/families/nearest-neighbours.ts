@@ -1,10 +1,12 @@
 /** k-nearest neighbours by Euclidean distance; of equally distant rows the earlier wins. */
 
+import type { Dataset, Layer } from "../../../../platform/mabeam/learning/index.ts";
 import { decide, type Family, predictRows } from "./family.ts";
 
 export const nearestNeighbours: Family<"k"> = {
   title: "k-NN",
   grid: { k: [1, 3, 5, 9, 15, 25] },
+  classScores: "probabilities",
   fitPredict(train, query, { k }) {
     const { rows, featureCount: n, features, labels, targets } = train;
     const values = predictRows(query, (x) => {
@@ -27,6 +29,12 @@ export const nearestNeighbours: Family<"k"> = {
       }
       return decide(train, scores);
     });
-    return { values, flops: 3 * rows * n * query.rows };
+    return { values, flops: 3 * rows * n * query.rows, layers: () => [layerOf(train, k)] };
   },
 };
+
+function layerOf({ rows, features, classCount, labels, targets }: Dataset, k: number): Layer {
+  const outputs = new Float64Array(rows * classCount);
+  for (const [row, label] of labels.entries()) outputs[row * classCount + label] = targets?.[row] ?? 1;
+  return { kind: "neighbours", k, rows, features, outputs };
+}

@@ -5,6 +5,7 @@ import {
   evaluate,
   flopsOfForward,
   initModel,
+  layersOf,
   startBatches,
   trainSteps,
 } from "../../../../platform/mabeam/learning/index.ts";
@@ -16,6 +17,7 @@ const MOMENTUM = 0.9;
 export const neuralNetwork: Family<"hidden" | "rate" | "epochs"> = {
   title: "neural network",
   grid: { hidden: [8, 16, 32], rate: [0.003, 0.01, 0.03, 0.1], epochs: [3, 6, 12] },
+  classScores: "logits",
   fitPredict(train, query, { hidden, rate, epochs }, source) {
     const shape = { inputs: train.featureCount, hidden, outputs: train.classCount };
     const options = {
@@ -29,6 +31,10 @@ export const neuralNetwork: Family<"hidden" | "rate" | "epochs"> = {
     const { model, flops } = trainSteps(initModel(shape, source), train, options, source);
     const values = emptyPredictions(query);
     evaluate(model, query, values);
-    return { values, flops: flops + flopsOfForward(shape, query.rows) };
+    return {
+      values,
+      flops: flops + flopsOfForward(shape, query.rows),
+      layers: () => layersOf(shape, model.weights),
+    };
   },
 };

@@ -7,12 +7,14 @@ import {
   solveLowerInPlace,
   solveUpperInPlace,
 } from "../../../../engine/numeric/index.ts";
+import { linearLayer } from "../../../../platform/mabeam/learning/index.ts";
 import { columnMeans, crossProducts, scatterMatrix } from "../matrix.ts";
 import { decide, type Family, predictRows } from "./family.ts";
 
 export const ridge: Family<"alpha"> = {
   title: "ridge",
   grid: { alpha: [0.01, 0.1, 1, 10, 100] },
+  classScores: "scores",
   fitPredict(train, query, { alpha }) {
     const { rows, featureCount: n, classCount } = train;
     const means = columnMeans(train);
@@ -31,6 +33,12 @@ export const ridge: Family<"alpha"> = {
         sums.map((sum, output) => sum / rows + dot(weights[output] as Float64Array, centred)),
       );
     });
-    return { values, flops: n * n * (rows + n + 2 * classCount) + 2 * n * classCount * query.rows };
+    const layers = () => [
+      linearLayer(
+        weights,
+        weights.map((column, output) => (sums[output] as number) / rows - dot(column, means)),
+      ),
+    ];
+    return { values, layers, flops: n * n * (rows + n + 2 * classCount) + 2 * n * classCount * query.rows };
   },
 };
