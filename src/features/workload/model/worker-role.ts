@@ -3,7 +3,7 @@
  * tasks and votes, and reports its load.
  */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import { type Context, exit } from "../../../engine/kernel/index.ts";
 import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
 import { type AgentRole, type AgentState, computeThen } from "../../platform/index.ts";
 import { PROFILES, typeOfAgent } from "./agent-types.ts";
@@ -125,10 +125,13 @@ function finish(ctx: Context, agent: AgentState, assignment: Assignment, sets: r
   const before = agent.role as Worker;
   const { running, slowdown, leakedRows } = before;
   if (running === null || !isSame(running, assignment)) return before;
+  const state = localCopy(ctx)?.state;
+  if (ctx.drawBetween(`jobs:${agent.spec.id}`, 0, 999) < (state?.settings.crashPerMille ?? 0))
+    exit("job_crashed");
   const { job, ticket, balancer, sinceUs } = running;
   const tookUs = ctx.now() - sinceUs;
   const measured = tookUs / nominalUs(job);
-  const pauseUs = Math.round(tookUs * (1 / dutyCycleOf(localCopy(ctx)?.state, agent.spec.id) - 1));
+  const pauseUs = Math.round(tookUs * (1 / dutyCycleOf(state, agent.spec.id) - 1));
   if (pauseUs > 0) tellSelfAfter(ctx, pauseUs, { is: "wake" });
   const worker: Worker = {
     ...before,

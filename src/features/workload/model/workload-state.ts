@@ -49,6 +49,8 @@ export type Settings = {
   readonly memoryQuotaRows: number;
   readonly restartPolicy: RestartPolicy;
   readonly restartDelayMs: number;
+  /** The chance that a job crashes its agent. */
+  readonly crashPerMille: number;
 };
 
 /** Why the pool manager keeps an agent out of service. An agent that a user stopped has no hold, and is left alone. */

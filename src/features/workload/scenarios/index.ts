@@ -71,7 +71,7 @@ const extended = extendPlatform({
   summary: summaryIn(manifest, "agent-pools"),
   parameters: PARAMETERS,
   defaults: { nodes: 3, agentsPerNode: 3, taskEveryMs: 1_500 },
-  // Two agents in each pool, so that pools can shrink, and a quota that is exceeded now and then.
+  // Two agents in each pool, so that pools can shrink, and now and then a crash or an exceeded quota.
   campaignParameters: {
     nodes: 3,
     agentsPerNode: 2,
@@ -79,6 +79,7 @@ const extended = extendPlatform({
     cpuQuotaPercent: 60,
     restartPolicy: "delayed",
     restartDelayMs: 500,
+    crashPerMille: 30,
   },
   cluster,
   checkers: CHECKERS,

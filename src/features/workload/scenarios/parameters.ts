@@ -19,6 +19,7 @@ const SETTINGS: readonly ParameterSpec[] = [
   { ...ranged("memoryQuotaRows", "Memory quota per agent (rows)"), isWhole: true },
   { name: "restartPolicy", title: "Restart policy", initial: "immediate", choices: RESTART_POLICIES },
   { name: "restartDelayMs", title: "Delay of a delayed restart (ms)", initial: 3_000, min: 0, max: 600_000 },
+  { name: "crashPerMille", title: "Jobs that crash their agent (per mille)", initial: 0, min: 0, max: 1_000 },
 ];
 
 export const PARAMETERS: readonly ParameterSpec[] = [

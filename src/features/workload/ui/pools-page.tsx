@@ -20,7 +20,7 @@ import { WorkerCards } from "./worker-cards.tsx";
 const VARIABLE_COLUMNS: readonly Column<VariableReading>[] = [
   { title: "Variable", value: ({ id }) => inWords(id), widthPx: 90 },
   { title: "Type", value: ({ type }) => inWords(type), widthPx: 180 },
-  { title: "Value", value: ({ value }) => value, widthPx: 260 },
+  { title: "Value", value: ({ value }) => value, widthPx: 300 },
   { title: "Set by", value: ({ isPinned }) => (isPinned ? "you" : "agents"), widthPx: 76 },
   {
     title: "Last round",
@@ -89,10 +89,7 @@ export function Lens({ assigns, act, params, setParams }: LensProps<"pools">): R
   const { timeS, rates, pools, latency } = data.history;
   const compare = (): void => act({ kind: "compare_strategies", target: "world" });
   return (
-    <Page
-      label="Pools"
-      lead="Training and evaluation jobs arrive in waves. The agents measure the load, and choose the pool sizes, the load-balancing strategy and the topology."
-    >
+    <Page label="Pools">
       <StatCards label="Summary" stats={statsOf(data)} />
       <Grid columnMinPx={280}>
         <TimeSeries title="Jobs" unit="jobs/s" timeS={timeS} lines={rates} />

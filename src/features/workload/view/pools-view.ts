@@ -48,7 +48,8 @@ declare module "../../../host/assigns/views.ts" {
 }
 
 function readHistory(run: Run): History {
-  const shown = shownSamples(run.samples);
+  // At t = 0 no process has run yet.
+  const shown = shownSamples(run.samples.filter(({ atUs }) => atUs > 0));
   const samples = shown.map(({ custom }) => (custom as { readonly extension: Traffic }).extension);
   return {
     timeS: timeOf(shown),
