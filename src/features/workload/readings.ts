@@ -84,7 +84,7 @@ export function readTraffic(nodes: readonly Node[]): Traffic {
     retried: total("retried"),
     rebalanced: total("rebalanced"),
     open: open.length,
-    arrivedPerSecond: perSecond([...recent, ...open].filter(({ arrivedUs }) => isRecent(arrivedUs)).length),
+    arrivedPerSecond: perSecond(balancers.flatMap(({ arrivalsUs }) => arrivalsUs).filter(isRecent).length),
     completedPerSecond: perSecond(recent.length),
     p50Ms,
     p95Ms,

@@ -127,6 +127,13 @@ test("a killed balancer keeps its jobs, and jobs that nobody can run show as tro
   expect(at(11).traffic).toMatchObject({ trouble: null, dropped: 0 });
 });
 
+test("under overload the excess is dropped, and still counts as arrived", () => {
+  const { traffic } = open("", { nodes: 1, jobsPerSecond: 100 })(3);
+  expect(traffic.trouble).toBe("dropping jobs");
+  expect(traffic.arrivedPerSecond).toBeGreaterThan(80);
+  expect(traffic.completed).toBeGreaterThan(5);
+});
+
 describe("the orchestrator", () => {
   test("makes its callers queue only while its flag is off", () => {
     const { nodes } = open("at 3 s: switch async_orchestration on", { async_orchestration: "off" })(6);

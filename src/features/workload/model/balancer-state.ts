@@ -18,7 +18,10 @@ export type Batches = {
 export type Balancer = {
   readonly ticks: number;
   readonly tickedUs: number;
+  /** Serial of the newest arrival. */
   readonly arrivals: number;
+  /** Within `RECENT_US`, including those of jobs that were dropped. */
+  readonly arrivalsUs: readonly number[];
   readonly tickets: number;
   readonly turns: Readonly<Record<JobKind, number>>;
   readonly directory: readonly DirectoryEntry[];

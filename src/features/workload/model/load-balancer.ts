@@ -39,7 +39,7 @@ function init(ctx: Context): Balancer {
   const book = saved.open.reduce((next, job) => (job.attempt === null ? next : retry(next, job)), saved);
   const turns = { training: 0, evaluation: 0, trial: 0 };
   const counters = { ticks: 0, tickedUs: ctx.now(), arrivals: 0, tickets: 0, turns };
-  return { ...counters, directory: [], book, recent: [], droppedUs: null, batches: null };
+  return { ...counters, arrivalsUs: [], directory: [], book, recent: [], droppedUs: null, batches: null };
 }
 
 function handle(ctx: Context, balancer: Balancer, state: WorkloadState, message: Message): Balancer {
@@ -49,6 +49,7 @@ function handle(ctx: Context, balancer: Balancer, state: WorkloadState, message:
       return {
         ...balancer,
         arrivals: message.serial,
+        arrivalsUs: [...balancer.arrivalsUs, ctx.now()],
         book: admit(balancer.book, jobOf(ctx.draw(ARRIVALS)), ctx.now(), null),
       };
     case "report":
@@ -106,9 +107,10 @@ function tick(ctx: Context, before: Balancer, state: WorkloadState): Balancer {
       : retry(book, open);
   }
   const recent = before.recent.filter(({ completedUs }) => nowUs - completedUs < RECENT_US);
+  const arrivalsUs = before.arrivalsUs.filter((atUs) => nowUs - atUs < RECENT_US);
   const balancer = advanceComparison(
     ctx,
-    { ...before, ticks, tickedUs: nowUs, directory, book, recent },
+    { ...before, ticks, tickedUs: nowUs, directory, book, recent, arrivalsUs },
     state,
   );
   return state.settings.rebalancing ? rebalance(ctx, balancer, state) : balancer;

@@ -83,7 +83,7 @@ export function Lens({ assigns, act, params, setParams }: LensProps<"pools">): R
     return (
       <EmptyState
         title="No pools to show"
-        reason="They appear as soon as a node of the cluster is running."
+        reason="They need a running node of the scenario “Load balancing and auto-scaling”."
       />
     );
   const { timeS, rates, pools, latency } = data.history;
