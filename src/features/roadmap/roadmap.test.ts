@@ -4,14 +4,14 @@ import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { resolveParameters } from "../../engine/world/scenario.ts";
-import { FLAGS, LAST_STAGE, platform } from "../platform/index.ts";
+import { FLAGS, LAST_STAGE } from "../platform/index.ts";
 import { CRITERIA } from "./criteria/all.ts";
 import { STAGE_TITLES } from "./phases.ts";
 import { createRoadmapView } from "./view/roadmap-view.ts";
 
-test("there are 24 criteria of the phases and 9 global metrics, each with an id of its own", () => {
+test("there are 30 criteria of the phases and 9 global metrics, each with an id of its own", () => {
   const counts = [1, 2, 3, 4, "global"].map((phase) => CRITERIA.filter((one) => one.phase === phase).length);
-  expect(counts).toEqual([6, 7, 4, 7, 9]);
+  expect(counts).toEqual([6, 13, 4, 7, 9]);
   expect(new Set(CRITERIA.map(({ id }) => id)).size).toBe(CRITERIA.length);
   const experiments = new Set(CRITERIA.map(({ experiment }) => experiment));
   expect(new Set([...experiments].map(({ id }) => id)).size).toBe(experiments.size);
@@ -29,7 +29,7 @@ test("the view gives runs that can be opened, and takes any parameters", () => {
   const { running, report, tour } = createRoadmapView().render(run, undefined as never, params);
   expect(running?.stage).toBe(2);
   expect(report.missing).toHaveLength(report.jobs);
-  for (const { parameters } of [...report.rows.map(({ shown }) => shown), ...tour])
-    expect(resolveParameters(platform, parameters)).toMatchObject({ ok: true });
+  for (const { scenario, parameters } of [...report.rows.map(({ shown }) => shown), ...tour])
+    expect(resolveParameters(optionsFor(scenario, 1).scenario, parameters)).toMatchObject({ ok: true });
   expect(tour.filter(({ caption }) => caption.length > 160)).toEqual([]);
 });

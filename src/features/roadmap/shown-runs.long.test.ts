@@ -14,7 +14,9 @@ const shown = [...report.rows.map(({ id, shown: run }) => ({ ...run, caption: id
 
 /** Of the moments of one run, only the latest. */
 const runs = new Map(
-  shown.toSorted((a, b) => a.atUs - b.atUs).map((run) => [JSON.stringify([run.scenario, run.parameters, run.inputs]), run]),
+  shown
+    .toSorted((a, b) => a.atUs - b.atUs)
+    .map((run) => [JSON.stringify([run.scenario, run.parameters, run.inputs]), run]),
 );
 
 test.each([...runs.values()])(

@@ -4,6 +4,7 @@ import { CALL_CRITERIA } from "./calls.ts";
 import type { Criterion, Phase } from "./criterion.ts";
 import { OPERATIONS_CRITERIA } from "./operations.ts";
 import { REGISTRY_CRITERIA } from "./registry.ts";
+import { SESSION_CALL_CRITERIA } from "./session-calls.ts";
 import { SUPERVISION_CRITERIA } from "./supervision.ts";
 import { TESTING_CRITERIA } from "./testing.ts";
 
@@ -13,6 +14,7 @@ const LISTED = [
   ...REGISTRY_CRITERIA,
   ...SUPERVISION_CRITERIA,
   ...CALL_CRITERIA,
+  ...SESSION_CALL_CRITERIA,
   ...TESTING_CRITERIA,
   ...OPERATIONS_CRITERIA,
 ];
