@@ -4,6 +4,7 @@
  */
 import { type ReactNode, useId } from "react";
 import { formatUs } from "../../host/format.ts";
+import { createSequenceScale, type SequenceScale } from "./sequence-scale.ts";
 import "./message-sequence.css";
 
 export interface SequenceLane {
@@ -46,18 +47,18 @@ export interface MessageSequenceProps {
 const LANE_PX = 30;
 const TOP_PX = 18;
 const SERIES = 6;
+const LABELLED_PAUSES_MAX = 8;
 
 export function MessageSequence(props: MessageSequenceProps): ReactNode {
   const { label, lanes, phases = [], empty } = props;
   const rows = new Map(lanes.map(({ id }, row) => [id, TOP_PX + (row + 0.5) * LANE_PX]));
   const messages = props.messages.filter(({ from, to }) => rows.has(from) && rows.has(to));
   if (messages.length === 0) return <p className="sequence-empty">{empty}</p>;
-  const times = [
-    ...messages.flatMap((one) => [one.sentUs, one.receivedUs ?? one.sentUs]),
-    ...phases.map((one) => one.startUs),
-  ];
-  const startUs = Math.min(...times);
-  const spanUs = Math.max(1, Math.max(...times) - startUs);
+  const scale = createSequenceScale([
+    ...messages.map(({ sentUs, receivedUs }) => ({ fromUs: sentUs, toUs: receivedUs ?? sentUs })),
+    ...phases.map((one) => ({ fromUs: one.startUs, toUs: one.startUs })),
+  ]);
+  const { startUs, spanUs } = scale;
   const kinds = [...new Set(messages.map(({ kind }) => kind))];
   const summary = `${label}: ${messages.length} messages between ${lanes.length} participants in ${formatUs(spanUs)}`;
   return (
@@ -71,7 +72,7 @@ export function MessageSequence(props: MessageSequenceProps): ReactNode {
             </li>
           ))}
         </ul>
-        <Arrows {...{ summary, rows, messages, phases, kinds, startUs, spanUs }} />
+        <Arrows {...{ summary, rows, messages, phases, kinds, scale }} />
       </div>
       <ul className="sequence-legend" aria-label="Messages by kind">
         {kinds.map((kind, index) => (
@@ -82,6 +83,7 @@ export function MessageSequence(props: MessageSequenceProps): ReactNode {
         ))}
         <li>Duration {formatUs(spanUs)}</li>
         {messages.some(({ receivedUs }) => receivedUs === null) ? <li>Dashed: not received</li> : null}
+        {scale.pauses.length === 0 ? null : <li>Shaded: a pause, shortened</li>}
       </ul>
     </div>
   );
@@ -107,8 +109,8 @@ function Phases({
           <small>
             {quorum === undefined
               ? ""
-              : `${quorum.reached} ${quorum.unit ?? "reached"}, ${quorum.needed} needed · `}
-            +{formatUs(atUs - startUs)}
+              : `${quorum.reached} ${quorum.unit ?? "reached"}, ${quorum.needed} needed`}
+            {atUs === startUs ? "" : ` (+${formatUs(atUs - startUs)})`}
           </small>
         </li>
       ))}
@@ -122,13 +124,12 @@ interface ArrowsProps {
   readonly messages: readonly SequenceMessage[];
   readonly phases: readonly SequencePhase[];
   readonly kinds: readonly string[];
-  readonly startUs: number;
-  readonly spanUs: number;
+  readonly scale: SequenceScale;
 }
 
-function Arrows({ summary, rows, messages, phases, kinds, startUs, spanUs }: ArrowsProps): ReactNode {
+function Arrows({ summary, rows, messages, phases, kinds, scale }: ArrowsProps): ReactNode {
   const marker = useId();
-  const x = (us: number, shift = 0): string => `${(2 + (94 * (us - startUs)) / spanUs + shift).toFixed(2)}%`;
+  const x = (us: number, shift = 0): string => `${(2 + 94 * scale.shareAt(us) + shift).toFixed(2)}%`;
   const heightPx = TOP_PX + rows.size * LANE_PX;
   return (
     <svg role="img" aria-label={summary} height={heightPx}>
@@ -145,6 +146,19 @@ function Arrows({ summary, rows, messages, phases, kinds, startUs, spanUs }: Arr
         >
           <path d="M0 0L6 3L0 6z" fill={colourOf(index)} />
         </marker>
+      ))}
+      {scale.pauses.map(({ fromUs, toUs }) => (
+        <g key={fromUs} className="sequence-pause">
+          <rect
+            x={x(fromUs)}
+            width={`${94 * (scale.shareAt(toUs) - scale.shareAt(fromUs))}%`}
+            y={TOP_PX}
+            height={heightPx - TOP_PX}
+          />
+          <text x={x((fromUs + toUs) / 2)} y={TOP_PX + 11}>
+            {scale.pauses.length <= LABELLED_PAUSES_MAX ? formatUs(toUs - fromUs) : ""}
+          </text>
+        </g>
       ))}
       {[...rows].map(([id, y]) => (
         <line key={id} className="sequence-lifeline" x1="0" x2="100%" y1={y} y2={y} />
