@@ -12,9 +12,9 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "weighted-voting",
   },
   {
-    id: "weighted_counts_heads",
-    component: "weighted voting",
-    description: "The weights are computed, but the tally counts one vote per agent.",
+    id: "protocol_ignores_missing_votes",
+    component: "protocol engine",
+    description: "A tally takes the votes received so far for the whole electorate.",
     invariant: "Protocol verdict",
     checker: "protocol_verdict_follows_rule",
     scenario: "weighted-voting",

@@ -49,7 +49,7 @@ export function phasesOf(session: SessionReading): readonly Phase[] {
     const reached = new Set(sent.map(({ from }) => from)).size;
     return sent[0] === undefined
       ? []
-      : [{ label: label.replace("-", " "), startUs: sent[0].sentUs, reached, needed, unit: "senders" }];
+      : [{ label: label.replace("-", " "), startUs: sent[0].sentUs, reached, needed, unit: "sent" }];
   });
   return [...phases, ...amongReplicas].sort((a, b) => a.startUs - b.startUs);
 }

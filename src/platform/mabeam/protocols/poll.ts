@@ -2,6 +2,7 @@
 
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
 import { type Elector, tallyOf, VOTING_RULES, verdictOfTally } from "../variables/index.ts";
+import { IGNORES_MISSING_VOTES } from "./defects.ts";
 import { type Answer, type Ballot, post, type Values } from "./messages.ts";
 import type { Conclusion, Session } from "./session.ts";
 
@@ -88,6 +89,11 @@ export function* vote(
   electorate = equalWeights(session.proposal.electorate),
 ): Blocking<Omit<Conclusion, "result">> {
   const total = electorate.reduce((sum, { weight }) => sum + weight, 0);
+  const verdictOf = (given: Answers): Conclusion["verdict"] | undefined => {
+    const isPartial = given.size > 0 && ctx.hasDefect(IGNORES_MISSING_VOTES);
+    const counted = isPartial ? electorate.filter(({ agent }) => given.has(agent)) : electorate;
+    return verdictByWeight(counted, ballotsOf(given));
+  };
   const answers = yield* poll(ctx, session, {
     label: "Vote",
     kinds: ["call for votes", "vote"],
@@ -96,9 +102,8 @@ export function* vote(
       needed: Math.floor(total / 2) + 1,
       unit: total === electorate.length ? "in favour" : "weight in favour",
       reached: (given) => tallyOf(electorate, ballotsOf(given)).accept.weight,
-      isSettled: (given) => verdictByWeight(electorate, ballotsOf(given)) !== undefined,
+      isSettled: (given) => verdictOf(given) !== undefined,
     },
   });
-  const ballots = ballotsOf(answers);
-  return { verdict: verdictByWeight(electorate, ballots) ?? "rejected", values, ballots };
+  return { verdict: verdictOf(answers) ?? "rejected", values, ballots: ballotsOf(answers) };
 }

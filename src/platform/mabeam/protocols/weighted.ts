@@ -3,7 +3,7 @@
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
 import { localView } from "../coordination/index.ts";
 import type { Proposal } from "../variables/index.ts";
-import { CAPS_IN_ONE_PASS, IGNORES_WEIGHTS } from "./defects.ts";
+import { CAPS_IN_ONE_PASS } from "./defects.ts";
 import { valuesOf } from "./messages.ts";
 import { poll, vote } from "./poll.ts";
 import type { Conclusion, Session } from "./session.ts";
@@ -47,12 +47,7 @@ export function* weighted(ctx: Context, session: Session): Blocking<Conclusion<W
     ? uncapped.map((weight) => Math.min(weight, Math.floor((sumOf(uncapped) * capPercent) / 100)))
     : capWeights(uncapped, capPercent);
   const electorate = proposal.electorate.map((elector, at) => ({ ...elector, weight: capped[at] ?? 1 }));
-  const outcome = yield* vote(
-    ctx,
-    session,
-    valuesOf(proposal),
-    ctx.hasDefect(IGNORES_WEIGHTS) ? undefined : electorate,
-  );
+  const outcome = yield* vote(ctx, session, valuesOf(proposal), electorate);
   const weights = electorate.map(({ agent, weight }, at) => {
     return { agent, expertise: expertise[at] ?? 0, uncapped: uncapped[at] ?? 0, weight };
   });
