@@ -1,0 +1,29 @@
+// Every protocol at every stage of the roadmap: a good proposal becomes the next version, and the page shows how.
+
+import { describe, expect, test } from "vitest";
+import { Run } from "../../analysis/run/run.ts";
+import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { scriptOf } from "../../engine/world/fault-script.ts";
+import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
+import { platform, readVariableValues } from "../platform/index.ts";
+import { createCoordinationView } from "./view/coordination-view.ts";
+
+const TEAM = { nodes: 4, agentsPerNode: 1, trialEveryTasks: 0, protocolRounds: 2, clusterSize: 2 };
+const inputs = scriptOf("at 1.5 s: propose learning_rate = 0.05", platform.actions);
+
+describe.each(PROTOCOLS)("%s", (protocol) => {
+  test.each([0, 1, 2, 3, 4])("stage %i", (stage) => {
+    const run = new Run({ ...optionsFor("platform", 1, { ...TEAM, protocol, stage }), inputs, isLean: true });
+    run.advance(3_500_000, Number.POSITIVE_INFINITY);
+    expect(run.checks.firstViolation).toBeUndefined();
+    expect(readVariableValues(run.world.nodes)[0]).toMatchObject({
+      name: "learning_rate",
+      version: 2,
+      appliedBy: 4,
+    });
+    const { shown } = createCoordinationView().render(run, { playing: false }, {}).data;
+    expect(shown.outcome).toBe("Accepted");
+    expect(shown.phases.filter(({ reached, needed }) => reached < needed)).toEqual([]);
+    expect(new Set(shown.arrows.map(({ from }) => from))).toEqual(new Set(shown.lanes.map(({ id }) => id)));
+  });
+});
