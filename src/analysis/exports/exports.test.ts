@@ -55,7 +55,7 @@ describe("the catalogue", () => {
     expect(new Set(EXPORTS.map(({ ending }) => ending)).size).toBe(ids.length);
     const missing = findExport("pdf");
     expect(missing.ok ? "" : missing.error).toBe(
-      `there is no format "pdf"; known: ${ids.join(", ")}, trials-csv, onnx, mlflow`,
+      `there is no format "pdf"; known: ${ids.join(", ")}, trials-csv, memory, onnx, mlflow`,
     );
   });
 
