@@ -5,7 +5,7 @@ import { axeFindings } from "./axe.ts";
 import { openPage } from "./page.ts";
 
 test.setTimeout(180_000);
-const PATIENT = { timeout: 120_000 };
+const PATIENT = { timeout: 60_000 };
 
 test("edited prices survive a reload and reach the comparison", async ({ page }) => {
   await openPage(page, "#/run/multi-region?speed=0.5&set=nodes:3;taskEveryMs:3000");

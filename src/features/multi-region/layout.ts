@@ -4,18 +4,12 @@ import { err, ok, type Result } from "../../engine/base/index.ts";
 import { quoted } from "../../engine/world/faults/tokens.ts";
 import type { LinkBetween } from "../../engine/world/link-state.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
-import {
-  NAME,
-  readTables,
-  rowsOf,
-  SAME_ZONE_ROUND_TRIP_MS,
-  type Tables,
-  whyUnknownRegion,
-} from "./tables.ts";
+import { readTables, rowsOf, SAME_ZONE_ROUND_TRIP_MS, type Tables, whyUnknownRegion } from "./tables.ts";
 
 const BYTES_PER_SECOND = 125_000_000;
 /** The mean of the exponential delay on top of the table's, as a share of it. */
 const JITTER_SHARE = 0.05;
+const ZONE_SUFFIX = /^[a-z0-9_-]{0,4}$/;
 const PLACEMENT_LENGTH_MAX = 1_000;
 
 export interface Site {
@@ -29,12 +23,12 @@ export interface Layout extends Tables {
   readonly clientRegion: string;
 }
 
-/** A zone's name begins with its region's: `virginia_a`, `us-east-1a`. */
+/** A zone's name is its region's and a short suffix: `virginia_a`, `us-east-1a`. */
 function siteOf(zone: string, { prices }: Tables): Site | undefined {
   const [region] = [...prices.keys()]
     .filter((name) => zone.startsWith(name))
     .sort((a, b) => b.length - a.length);
-  return region === undefined || !NAME.test(zone) ? undefined : { region, zone };
+  return region === undefined || !ZONE_SUFFIX.test(zone.slice(region.length)) ? undefined : { region, zone };
 }
 
 /** Nodes are dealt to the zones of `placement` in turn. */
@@ -117,5 +111,5 @@ export function candidatePlacements({ sites, prices, roundTripMs }: Layout): rea
   ];
   return choices
     .filter(([, zones]) => zones.length <= sites.length)
-    .map(([title, zones]) => ({ title, zones: zones.join(" ") }));
+    .map(([title, zones]) => ({ title, zones: zones.join("/") }));
 }

@@ -65,8 +65,8 @@ test("a user's tables set the latency and the price", () => {
 
 test.each([
   [{ latency: `${DEFAULT_LATENCY}; virginia ohio` }, 'latency, row 11 ("virginia ohio"): expected 3 cells'],
-  [{ latency: DEFAULT_LATENCY.replace("ohio 12", "ohio 12ms") }, '"12ms" is not a number from 0.5 to 400'],
-  [{ latency: DEFAULT_LATENCY.replace("virginia ohio 12", "") }, 'needs a row for "ohio virginia"'],
+  [{ latency: DEFAULT_LATENCY.replace("ohio/12", "ohio/12ms") }, '"12ms" is not a number from 0.5 to 400'],
+  [{ latency: DEFAULT_LATENCY.replace("virginia/ohio/12", "") }, 'needs a row for "ohio virginia"'],
   [{ latency: `${DEFAULT_LATENCY}; ohio virginia 13` }, "an earlier row gives this pair 12 ms"],
   [{ latency: "virgina ohio 12" }, 'no region "virgina"; the nearest is virginia'],
   [{ latency: "x".repeat(5_001) }, "longer than 5000 characters"],
@@ -75,6 +75,7 @@ test.each([
   [{ prices: `${DEFAULT_PRICES}; ohio 1 1 1 1` }, "ohio has a row already"],
   [{ prices: "" }, "prices: the table needs a row"],
   [{ placement: "paris_a" }, '"paris_a" is not a zone'],
+  [{ placement: "virginia_aohio_a" }, "is not a zone"],
   [{ placement: "" }, "name 1 to 5 zones"],
   [{ clientRegion: "mars" }, "clientRegion: the price table has no region"],
 ])("bad input %# is refused with its cause", (given, message) => {

@@ -1,14 +1,14 @@
-/** Reads the latency and price tables. Rows end at a line break or a semicolon; cells are separated by blanks or commas. */
+/** Reads the latency and price tables. Rows end at a line break or a semicolon; slashes, blanks or commas separate cells. */
 
 import { err, nearestName, ok, type Result } from "../../engine/base/index.ts";
 import { quoted } from "../../engine/world/faults/tokens.ts";
 
 /** Made-up examples, like the prices. */
 export const DEFAULT_LATENCY =
-  "virginia virginia 2; ohio ohio 2; oregon oregon 2; ireland ireland 2; virginia ohio 12; virginia oregon 66; " +
-  "virginia ireland 76; ohio oregon 52; ohio ireland 86; oregon ireland 126";
+  "virginia/virginia/2;ohio/ohio/2;oregon/oregon/2;ireland/ireland/2;virginia/ohio/12;virginia/oregon/66;" +
+  "virginia/ireland/76;ohio/oregon/52;ohio/ireland/86;oregon/ireland/126";
 export const DEFAULT_PRICES =
-  "virginia 0.04 0.03 0.01 0.05; ohio 0.04 0.03 0.01 0.05; oregon 0.045 0.035 0.01 0.05; ireland 0.05 0.04 0.01 0.06";
+  "virginia/0.04/0.03/0.01/0.05;ohio/0.04/0.03/0.01/0.05;oregon/0.045/0.035/0.01/0.05;ireland/0.05/0.04/0.01/0.06";
 
 export const LATENCY_COLUMNS = "region, region, round trip in ms";
 export const PRICE_COLUMNS =
@@ -21,7 +21,7 @@ const PRICE_MAX = 1_000_000;
 const REGIONS_MAX = 12;
 const TEXT_LENGTH_MAX = 5_000;
 
-export const NAME = /^[a-z][a-z0-9_-]{0,39}$/;
+const NAME = /^[a-z][a-z0-9_-]{0,39}$/;
 const DECIMAL = /^(\d+\.?\d*|\.\d+)$/;
 
 export interface Prices {
@@ -42,8 +42,15 @@ export function rowsOf(text: string): readonly (readonly string[])[] {
   return text
     .toLowerCase()
     .split(/[;\r\n]/)
-    .map((row) => row.split(/[\s,]+/).filter((cell) => cell !== ""))
+    .map((row) => row.split(/[\s,/]+/).filter((cell) => cell !== ""))
     .filter((cells) => cells.length > 0);
+}
+
+/** The form in which a table is a parameter: without blanks, which reading a link removes. */
+export function compact(text: string): string {
+  return rowsOf(text)
+    .map((cells) => cells.join("/"))
+    .join(";");
 }
 
 /** Calls `take` for each row, until it or the shape of a row is refused. */

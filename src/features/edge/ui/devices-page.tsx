@@ -56,7 +56,7 @@ const COLUMNS: readonly Column<DeviceRow>[] = [
     widthPx: 90,
   },
   { title: "Tasks", value: (row) => row.tasks, numeric: true, widthPx: 70 },
-  { title: "Versions behind", value: (row) => row.versionsBehind, numeric: true, widthPx: 130 },
+  { title: "Versions behind", value: (row) => row.versionsBehind, numeric: true, widthPx: 145 },
 ];
 
 function statsOf(devices: readonly DeviceRow[]): readonly Stat[] {
@@ -157,6 +157,8 @@ export function Lens({ assigns, selection, select, act }: LensProps<"devices">):
       <Grid>
         <TimeSeries title={title} unit={unit} timeS={timeS} lines={accuracy} baselines={team} />
         <TimeSeries title="Battery" unit="%" timeS={timeS} lines={battery} />
+      </Grid>
+      <Grid>
         <Card title="Links and batteries" hint="The scheduled outages go on">
           {devices.map((row) => (
             <DeviceControls key={row.agent} row={row} act={act} />

@@ -62,15 +62,15 @@ const kubernetes: Scenario = {
   },
   startUpUs: (parameters) => REPLACEMENT_US + scaledUs(settingsOf(parameters).startupSeconds),
   whyExpected: (checker, nodes) => whyExpected(checker, nodes) ?? base.whyExpected?.(checker, nodes),
-  // The platform's health is that of the pods that should exist.
+  // The control plane's node is no part of the platform's health.
   sample(nodes) {
     const cluster = readCluster(nodes);
-    const platform = base.sample?.(nodes.slice(0, cluster?.replicas ?? -1)) as object;
+    const platform = base.sample?.(nodes.slice(0, -1)) as object;
     return { ...platform, extension: cluster && sampleOf(cluster) };
   },
   summarize: (nodes, given) => ({
     kubernetes: summarizeCluster(nodes),
-    ...(base.summarize?.(nodes.slice(0, readCluster(nodes)?.replicas ?? -1), given) as object),
+    ...(base.summarize?.(nodes.slice(0, -1), given) as object),
   }),
 };
 

@@ -9,7 +9,7 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import { formatDuration, formatNumber } from "../../../web/widgets/format.ts";
+import { formatDuration } from "../../../web/widgets/format.ts";
 import { manifestsOf } from "../manifests.ts";
 import type { PodReading } from "../readings.ts";
 import type { PodsData } from "../view/pods-view.ts";
@@ -44,7 +44,7 @@ function statsOf(data: PodsData): readonly Stat[] {
       ? {
           label: "Ready pods",
           value: `${data.ready} of ${data.replicas}`,
-          detail: `autoscaled from ${settings.voters} to ${settings.maxReplicas}`,
+          detail: `autoscaler range: ${settings.voters} to ${settings.maxReplicas}`,
         }
       : { label: "Ready pods", value: "Unknown", detail: "the control plane is down", tone: "bad" },
     {
@@ -54,7 +54,7 @@ function statsOf(data: PodsData): readonly Stat[] {
     },
     {
       label: "Disruption budget",
-      value: settings.maxUnavailable === null ? "None" : `${settings.maxUnavailable} unavailable`,
+      value: settings.maxUnavailable === null ? "None" : `At most ${settings.maxUnavailable} down`,
       detail: `${draining.length > 0 ? `draining ${draining.join(", ")}; ` : ""}${evictions.allowed} evicted, ${evictions.refused} refused`,
     },
   ];
@@ -101,12 +101,7 @@ export function Lens({ assigns, selection, select, act }: LensProps<"pods">): Re
           </Card>
           <Grid>
             <TimeSeries title="Readiness and quorum" unit="pods" {...data.availability} />
-            <TimeSeries
-              title="Autoscaler metric"
-              hint={`${formatNumber(data.tasksPerSecond)} training tasks a second per pod`}
-              unit="tasks/s"
-              {...data.load}
-            />
+            <TimeSeries title="Autoscaler metric" unit="tasks/s" {...data.load} />
           </Grid>
           <Manifests settings={data.settings} />
         </>

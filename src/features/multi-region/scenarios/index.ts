@@ -25,7 +25,7 @@ const PARAMETERS: readonly ParameterSpec[] = [
   {
     name: "placement",
     title: "Zones, dealt to the nodes in turn",
-    initial: "virginia_a virginia_b virginia_c",
+    initial: "virginia_a/virginia_b/virginia_c",
   },
   { name: "clientRegion", title: "Region of the client", initial: "virginia" },
   { name: "latency", title: "Latency table", initial: DEFAULT_LATENCY, group: "Tables" },
@@ -83,7 +83,7 @@ const base = extendPlatform({
   parameters: PARAMETERS,
   defaults: { nodes: DEFAULT_NODES, agentsPerNode: 1 },
   campaignParameters: {
-    ...{ nodes: 3, placement: "virginia_a ohio_a oregon_a" },
+    ...{ nodes: 3, placement: "virginia_a/ohio_a/oregon_a" },
     ...{ onDemandAgents: 1, coldStartMs: 300, idleTimeoutS: 1, burstEveryS: 4 },
   },
   cluster: ({ parameters }) => clusterOf(parameters),

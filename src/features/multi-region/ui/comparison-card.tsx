@@ -15,6 +15,7 @@ import type { PlacementJob } from "../jobs.ts";
 import type { Placement } from "../layout.ts";
 import { LEVELS } from "../model/names.ts";
 import type { Figures } from "../readings.ts";
+import { compact } from "../tables.ts";
 import type { RegionsData } from "../view/regions-view.ts";
 import { cancelComparison, compare, comparisonStore, keyOf } from "./comparison-store.ts";
 import { formatAvailability, formatCost } from "./format.ts";
@@ -30,12 +31,12 @@ function measured(
 ) {
   const value = ({ figures }: Row): number | null => (figures === undefined ? null : pick(figures));
   const render = (row: Row): string => (value(row) === null ? "–" : format(value(row) as number));
-  return { title, value, render, numeric: true, widthPx: 115 };
+  return { title, value, render, numeric: true, widthPx: 130 };
 }
 
 const COLUMNS: readonly Column<Row>[] = [
   { title: "Placement", value: (row) => row.title, widthPx: 130 },
-  { title: "Zones", value: (row) => row.zones },
+  { title: "Zones", value: (row) => row.zones.replaceAll("/", ", ") },
   measured("Commit p50", (figures) => figures.commitP50Us, formatDuration),
   measured("Commit p99", (figures) => figures.commitP99Us, formatDuration),
   measured("Availability", (figures) => figures.availability, formatAvailability),
@@ -68,7 +69,7 @@ export function ComparisonCard({
   const faults = faultChoices(data);
   const inputs = [...faults.values()][choice] ?? [];
   const untilUs = Math.max(RUN_US, (inputs.at(-1)?.atUs ?? 0) + RUN_US - RESTORED_US);
-  const own = { title: "This run", zones: String(parameters["placement"]) };
+  const own = { title: "This run", zones: compact(String(parameters["placement"])) };
   const isListed = data.placements.some(({ zones }) => zones === own.zones);
   const rows = [...data.placements, ...(isListed ? [] : [own])].map((placement): Row => {
     const job = { seed, parameters: { ...parameters, placement: placement.zones }, inputs, untilUs };

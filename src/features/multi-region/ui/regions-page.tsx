@@ -18,7 +18,7 @@ import { TablesEditor } from "./tables-editor.tsx";
 import "./regions-page.css";
 
 const LEAD =
-  "A client writes to the real Raft log five times a second. Distances and prices come from the tables below.";
+  "A client writes to the real Raft log five times a second. Latencies and prices come from the tables below, whose defaults are made up.";
 
 const COLUMNS: readonly Column<NodeRow>[] = [
   { title: "Node", value: (row) => row.node, widthPx: 80 },

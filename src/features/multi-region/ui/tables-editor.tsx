@@ -6,7 +6,7 @@ import { Card, Grid } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
 import { readLayout } from "../layout.ts";
-import { LATENCY_COLUMNS, PRICE_COLUMNS, rowsOf } from "../tables.ts";
+import { compact, LATENCY_COLUMNS, PRICE_COLUMNS, rowsOf } from "../tables.ts";
 import "../../../web/parts/form.css";
 
 const FIELDS = [
@@ -16,10 +16,10 @@ const FIELDS = [
   { name: "prices", label: `Prices: ${PRICE_COLUMNS}`, rows: 10 },
 ] as const;
 
-function joinRows(text: string, separator: string): string {
+function asLines(text: string): string {
   return rowsOf(text)
     .map((cells) => cells.join(" "))
-    .join(separator);
+    .join("\n");
 }
 
 export function TablesEditor({ parameters }: { readonly parameters: Parameters }): ReactNode {
@@ -33,7 +33,7 @@ export function TablesEditor({ parameters }: { readonly parameters: Parameters }
     if (!layout.ok) return;
     reopenWith(
       session,
-      Object.fromEntries(Object.entries(drafts).map(([name, text]) => [name, joinRows(text, "; ")])),
+      Object.fromEntries(Object.entries(drafts).map(([name, text]) => [name, compact(text)])),
     );
     setDrafts({});
   };
@@ -50,7 +50,7 @@ export function TablesEditor({ parameters }: { readonly parameters: Parameters }
               <textarea
                 rows={rows}
                 spellCheck={false}
-                value={drafts[name] ?? joinRows(String(parameters[name]), "\n")}
+                value={drafts[name] ?? asLines(String(parameters[name]))}
                 onChange={({ target }) => setDrafts({ ...drafts, [name]: target.value })}
               />
             </label>
