@@ -40,7 +40,6 @@ test("a drawn digit is recognised, a bad model is rolled back, and the model is 
     { timeout: 30_000 },
   );
   expect(await axeFindings(page)).toEqual([]);
-  await page.screenshot({ path: "/tmp/shots/serving-e2e.png" });
 
   await page.getByRole("button", { name: "Share" }).click();
   const download = page.waitForEvent("download");
@@ -71,5 +70,4 @@ test("a row of a table is predicted, and a wrong cell is named and kept", async 
   await page.keyboard.press("Enter");
   await expect(prediction.locator("strong")).toHaveText(/Adelie|Chinstrap|Gentoo/);
   expect(await axeFindings(page)).toEqual([]);
-  await page.screenshot({ path: "/tmp/shots/serving-e2e2.png" });
 });

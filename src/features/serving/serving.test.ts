@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { outcomeOf } from "../../analysis/narration/outcome.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { columnFeeds, expectClose, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
@@ -52,7 +53,9 @@ describe("releases", () => {
     ["bad", /^error/],
     ["slow", /^late responses/],
   ])("a %s version is rolled back within 3 s, and no request fails", (flaw, reason) => {
-    const { versions, stable, failed } = advance(open(`at 4 s: deploy a ${flaw} model`), 7);
+    const run = open(`at 4 s: deploy a ${flaw} model`);
+    const { versions, stable, failed } = advance(run, 7);
+    expect(outcomeOf(run.world, run.notes.at(-1), run.inputEffects).text).toContain("was rolled back");
     expect(versions.find(({ score }) => score === null)).toMatchObject({
       status: "rolled_back",
       reason: expect.stringMatching(reason),
@@ -133,6 +136,9 @@ describe("requests", () => {
         ],
       },
     });
+    expect(outcomeOf(run.world, run.notes.at(-1), run.inputEffects).text).toBe(
+      `The model predicted ${label}.`,
+    );
     const { inputs } = parseJournal(JSON.stringify(journalOf(run.world)), run.world.actions).value;
     const replay = open("", {}, { inputs });
     replay.advance(run.world.nowUs, Number.POSITIVE_INFINITY);

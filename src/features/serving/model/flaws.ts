@@ -6,8 +6,12 @@ import type { Candidate } from "./registry.ts";
 
 const SLOW_DELAY_US = 200_000;
 
+export function sourceOfFlawed(flaw: Flaw): string {
+  return `the user (${flaw})`;
+}
+
 export function flawedCopy({ weights }: Candidate, flaw: Flaw, shape: ModelShape): Candidate {
-  const copy = { source: `the user (${flaw})`, weights, score: null, delayUs: 0 };
+  const copy = { source: sourceOfFlawed(flaw), weights, score: null, delayUs: 0 };
   switch (flaw) {
     case "bad":
       return { ...copy, weights: withWrongOutputs(weights, shape) };

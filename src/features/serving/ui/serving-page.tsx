@@ -34,7 +34,7 @@ const REPLICA_COLUMNS: readonly Column<ReplicaRow>[] = [
   { title: "Queued", value: (row) => row.queued, numeric: true, widthPx: 76 },
   { title: "Served", value: (row) => row.served, numeric: true, widthPx: 76 },
   { title: "Mean batch", value: (row) => row.meanBatchSize, numeric: true, widthPx: 100 },
-  { title: "Open breakers", value: (row) => row.openBreakers, numeric: true, widthPx: 120 },
+  { title: "Open breakers", value: (row) => row.openBreakers, numeric: true, widthPx: 132 },
 ];
 
 const TRAFFIC_FIELDS: readonly Field[] = [
