@@ -15,7 +15,7 @@ export type Settings = {
 export interface FederatedParameters extends Settings {
   readonly nodes: number;
   readonly agentsPerNode: number;
-  readonly alphaFactor: number;
+  readonly alpha: number;
   readonly partitionSeed: number;
   readonly poisonFactor: number;
   readonly assumedAttackers: number;

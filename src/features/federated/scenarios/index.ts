@@ -32,7 +32,7 @@ const PARAMETERS: readonly ParameterSpec[] = [
   },
   { name: "stragglers", title: "Stragglers", initial: 1, ...AGENT_COUNT },
   { name: "dropoutPercent", title: "Dropout per round (%)", initial: 5, min: 0, max: 100 },
-  { name: "alphaFactor", title: "Dirichlet α (lower: more label skew)", initial: 0.5, min: 0.01, max: 1_000 },
+  { name: "alpha", title: "Dirichlet α (lower: more label skew)", initial: 0.5, min: 0.01, max: 1_000 },
   { name: "partitionSeed", title: "Seed of the shards", initial: 1, min: 0, max: 1_000_000, isWhole: true },
   {
     name: "localSteps",
@@ -49,8 +49,8 @@ const PARAMETERS: readonly ParameterSpec[] = [
 
 function cluster({ parameters: given, task }: PlatformSetup): ClusterExtension {
   const parameters = given as unknown as FederatedParameters;
-  const { nodes, agentsPerNode, alphaFactor, partitionSeed } = parameters;
-  const shards = dirichletShards(task.train, nodes * agentsPerNode, alphaFactor, partitionSeed);
+  const { nodes, agentsPerNode, alpha, partitionSeed } = parameters;
+  const shards = dirichletShards(task.train, nodes * agentsPerNode, alpha, partitionSeed);
   const protocol = federatedProtocol(parameters, task.heldOut);
   return {
     modules: [

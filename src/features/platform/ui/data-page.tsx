@@ -6,6 +6,7 @@ import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { TableSettings } from "../../../platform/mabeam/learning/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
+import { firstPageOf } from "../../../web/pages/index.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { droppedFile } from "../../../web/shell/use-file-drop.ts";
@@ -24,12 +25,12 @@ export function Lens({ assigns: { task } }: LensProps<"data">): ReactNode {
   const input = useRef<HTMLInputElement>(null);
   useInitialDraft(data);
   const train = async (chosen: Parameters): Promise<void> => {
-    const { parameters, parameterSpecs } = runStore.getState().assigns.run ?? {};
+    const { scenario = "", parameters, parameterSpecs } = runStore.getState().assigns.run ?? {};
     const changed = Object.entries({ ...parameters, ...chosen }).filter(
       ([name, value]) => value !== parameterSpecs?.find((spec) => spec.name === name)?.initial,
     );
     await session.openRun({ parameters: Object.fromEntries(changed) });
-    openPage("overview");
+    openPage(firstPageOf(scenario));
   };
   return (
     <Page
