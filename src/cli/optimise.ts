@@ -4,7 +4,7 @@ import { err, ok, type Result } from "../engine/base/index.ts";
 import { type Found, OBJECTIVES, type Objective, SAMPLERS } from "../platform/mabeam/objectives/index.ts";
 import { isCodeFile } from "./code-file.ts";
 import { outputPath } from "./files.ts";
-import { NATS_OPTIONS, NATS_USAGE, natsServerOf } from "./nats/options.ts";
+import { NATS_OPTIONS, natsServerOf, natsUsage } from "./nats/options.ts";
 import { writeTrials } from "./optimise-csv.ts";
 import { type OwnObjective, ownObjective, reportOwn } from "./optimise-file.ts";
 import { holdToGates } from "./optimise-gates.ts";
@@ -22,7 +22,7 @@ const USAGE = `usage: npm run -s cli -- optimise [options]
   --gates        compare tpe, gp, cmaes and auto with random search and with Optuna's regret and speed on all objectives.
                  Takes three minutes, and ten more each for gp and auto; of the other options only --sampler and --json apply
   --csv FILE     also write every trial, with the columns of Optuna's trials_dataframe
-  --nats URL     ${NATS_USAGE}
+${natsUsage(17)}
   --json         one JSON object: for each sampler the regret after each trial as [q25, median, q75]
 
 Regret is the best value found minus the optimum. Exit code 0, 1 when a gate is missed, or 2 for a usage error.`;

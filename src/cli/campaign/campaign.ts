@@ -1,7 +1,7 @@
 /** `campaign`: seeds × random faults with every checker on; a failure prints how to see it again. */
 
 import { writeFileSync } from "node:fs";
-import { NATS_USAGE } from "../nats/options.ts";
+import { natsUsage } from "../nats/options.ts";
 import { startProgress } from "../progress.ts";
 import { fail, noteUnused, parseOptions, type Subcommand } from "../subcommand.ts";
 import type { Block, SeedReport } from "./block.ts";
@@ -21,7 +21,7 @@ const USAGE = `usage: npm run -s cli -- campaign [SCENARIO] [options]
   --faults TIME   length of the phase with faults (default 8s)
   --healthy TIME  length of the healthy phase (default 4s)
   --threads N     seeds run in parallel (default: one per CPU core)
-  --nats URL      ${NATS_USAGE}
+${natsUsage(18)}
   --tree FILE     your supervision tree, as for run
   --data FILE     your CSV file, with --target COLUMN, --types LIST and --decimal WORD, as for run
   --plant NAME    enable a seeded bug (docs/defects.md): its checker must find it

@@ -14,8 +14,18 @@ const FILES = {
 
 export const NATS_OPTIONS: readonly string[] = ["nats", ...Object.keys(FILES)];
 
-export const NATS_USAGE =
-  "hand the work to `worker` processes through a NATS server; `worker --help` has credentials and TLS";
+/** The help for `--nats`, whose text begins in this column. */
+export function natsUsage(column: number): string {
+  const lines = [
+    "hand the work to `worker` processes through a NATS server. `worker --help` explains",
+    "credentials and TLS: --nats-creds, --nats-ca, --nats-cert and --nats-key",
+  ];
+  return (
+    "  --nats URL".padEnd(column) +
+    lines.join(`
+${" ".repeat(column)}`)
+  );
+}
 
 export interface NatsServer {
   /** `host:port`, safe to print. */

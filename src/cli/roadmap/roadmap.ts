@@ -3,7 +3,7 @@
 import { availableParallelism } from "node:os";
 import { evaluate, LAST_STAGE, planJobs, readRequest } from "../../catalog/roadmap.ts";
 import { ensure } from "../../engine/base/index.ts";
-import { NATS_OPTIONS, NATS_USAGE, natsServerOf } from "../nats/options.ts";
+import { NATS_OPTIONS, natsServerOf, natsUsage } from "../nats/options.ts";
 import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "../subcommand.ts";
 import { reportJson, reportTable } from "./report.ts";
 import { runJobs } from "./run-jobs.ts";
@@ -18,7 +18,7 @@ const USAGE = `usage: npm run -s cli -- roadmap [options]
   --details      each criterion's method and further figures, in the table
   --times        the wall time of each job, on standard error
   --threads N    worker threads (default: one for each processor)
-  --nats URL     ${NATS_USAGE}
+${natsUsage(17)}
   --json         { stage, criteria: [{ id, title, kind, samples, value, target, met }] }
 
 Exit code 0 when everything was measured, whether or not the criteria are met.`;

@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "agent-memory",
   title: "Agent memory",
+  basedOn: "platform",
   scenarios: [
     {
       id: "agent-memory",

@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "automl",
   title: "AutoML",
+  basedOn: "platform",
   scenarios: [
     {
       id: "automl",

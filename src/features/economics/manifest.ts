@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "economics",
   title: "Agent economics",
+  basedOn: "platform",
   scenarios: [
     {
       id: "compute-market",

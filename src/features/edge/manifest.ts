@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "edge",
   title: "Edge agents",
+  basedOn: "platform",
   scenarios: [
     {
       id: "edge",

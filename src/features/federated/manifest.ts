@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "federated",
   title: "Federated learning",
+  basedOn: "platform",
   scenarios: [
     {
       id: "federated",

@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "kubernetes",
   title: "Kubernetes",
+  basedOn: "platform",
   scenarios: [
     {
       id: "kubernetes",

@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "ml-sessions",
   title: "ML sessions",
+  basedOn: "platform",
   scenarios: [
     {
       id: "ml-sessions",

@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "multi-region",
   title: "Multi-region deployment",
+  basedOn: "platform",
   scenarios: [
     {
       id: "multi-region",

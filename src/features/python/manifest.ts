@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "python",
   title: "Python bridge",
+  basedOn: "platform",
   scenarios: [
     {
       id: "python-policy",

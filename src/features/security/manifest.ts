@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "security",
   title: "Security",
+  basedOn: "platform",
   scenarios: [
     {
       id: "security",

@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "serving",
   title: "Model serving",
+  basedOn: "platform",
   scenarios: [
     {
       id: "serving",

@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "workload",
   title: "Agent pools",
+  basedOn: "platform",
   scenarios: [
     {
       id: "agent-pools",

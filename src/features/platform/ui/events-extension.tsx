@@ -35,6 +35,7 @@ export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNo
   useEffect(() => {
     if (isEventId(selection)) push({ tab: "trace" });
   }, [selection, push]);
+  if (assigns.store === null) return <Base {...props} />;
   const tab = params["tab"] === "trace" ? "trace" : "store";
   return (
     <div className="platform-events">

@@ -11,7 +11,7 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../foundation/prometheus-rules.ts";
 import type { AlertRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
-import { counted, seconds, Status, timeColumn } from "./page-elements.tsx";
+import { counted, Status, seconds, timeColumn } from "./page-elements.tsx";
 import "./prometheus-rules.css";
 
 /** Twice the limit of a rules file, which UTF-16 may need. */
