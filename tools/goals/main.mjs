@@ -18,6 +18,7 @@ import { renewed } from "./document.mjs";
 import { measurePage, PAGES } from "./lighthouse.mjs";
 import { liveGoals } from "./live.mjs";
 import { memoryGoals } from "./memory.mjs";
+import { pbftGoals } from "./pbft.mjs";
 import { spacetimeGoals } from "./spacetime.mjs";
 
 /**
@@ -78,6 +79,7 @@ function measurements(browser, url) {
     { name: "Live", measure: () => liveGoals(browser, url) },
     { name: "Space-time", measure: () => spacetimeGoals(browser, url) },
     { name: "Crowd", measure: () => crowdGoals(browser, url) },
+    { name: "PBFT", measure: () => pbftGoals(browser, url) },
     { name: "Memory", measure: () => memoryGoals(browser, url) },
     { name: "Axe", measure: async () => [await axeGoal()] },
     ...PAGES.map((page) => ({

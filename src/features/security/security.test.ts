@@ -9,6 +9,7 @@ import { signed } from "./model/requests.ts";
 import { readSecured } from "./model/state.ts";
 import { readSecurity } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
+import { outcome } from "./text/outcome.ts";
 
 function after(seconds, parameters = {}, plan = "", defects = []) {
   const options = optionsFor("security", 1, { agentsPerNode: 1, trialEveryTasks: 0, ...parameters });
@@ -32,7 +33,10 @@ function after(seconds, parameters = {}, plan = "", defects = []) {
 }
 
 test("with signatures on, forged votes are denied and audited, and the agents reject the proposal", () => {
-  const { state, denials, reading, broken } = after(6);
+  const { run, state, denials, reading, broken } = after(6);
+  expect(outcome(run.world, run.notes.at(-1).record).text).toBe(
+    "0 forged votes were counted and 3 denied. The proposal learning_rate = 0.00001 is rejected.",
+  );
   expect(broken).toBeUndefined();
   expect(reading.forgeries).toMatchObject([
     { forgedCounted: 0, forgedDenied: 3, realFor: 0, outcome: "rejected" },
@@ -98,7 +102,7 @@ test("the agents' own proposals and their batched votes are signed", () => {
   expect(new Set(actions.map(({ action }) => action))).toEqual(new Set(["propose", "vote"]));
 });
 
-test("without a console the guard still stands, and the audit log outlives all nodes", () => {
+test("a killed console is restarted, and the audit log outlives a crash of all nodes", () => {
   const crashes = ["n1", "n2", "n3"].map((node) => `at 5 s: crash ${node} for 500 ms`).join("\n");
   const { denials, broken } = after(8, {}, `at 1 s: kill n1:security_console\n${crashes}`);
   expect([broken, denials.length]).toEqual([undefined, 4]);

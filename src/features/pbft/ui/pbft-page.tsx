@@ -70,12 +70,12 @@ function statsOf({ summary, waitingS }: PbftAssigns): readonly Stat[] {
       label: "Messages per decision",
       value: `${messagesPerDecision ?? "–"}`,
       detail: `2n(n − 1) = ${2 * replicas * (replicas - 1)}`,
-      hint: "Pre-prepare, prepare and commit messages between replicas",
+      hint: "Pre-prepare, prepare and commit messages between replicas. The formula holds without faults.",
     },
     {
       label: "Promoted model",
       value: promoted === null ? "–" : percent(promoted.accuracy),
-      detail: promoted === null ? "none confirmed" : `validation accuracy of model ${promoted.version}`,
+      detail: promoted === null ? "none confirmed" : `accuracy of model ${promoted.version}`,
     },
   ];
 }
@@ -92,7 +92,7 @@ export function Lens({ assigns, act, params, setParams, selection, select }: Len
       <StatCards label="Summary" stats={statsOf(current)} />
       <Card
         title={shown === null ? "Messages" : `Messages for model ${shown.version}`}
-        hint={summary.replicas >= lanes.length ? "the last lane merges the remaining replicas" : ""}
+        hint={`a replica that lacks a quorum asks for the votes again${summary.replicas >= lanes.length ? "; the last lane merges the remaining replicas" : ""}`}
         action={
           <Button onPress={() => setParams(isPinned ? {} : { request: shown?.version })}>
             {isPinned ? "Follow the newest" : "Hold this request"}

@@ -13,12 +13,12 @@ import {
   isUndecidedOrPending,
   type VariablesState,
 } from "../../../platform/mabeam/variables/index.ts";
-import type { AuditEntry } from "../../../platform/security/audit/index.ts";
+import { type AuditEntry, describeRequest } from "../../../platform/security/audit/index.ts";
 import { commandFor } from "./console-commands.ts";
 import { CONSOLE, type ConsoleRequest, SECURITY } from "./names.ts";
 
 const TICK_US = 250_000;
-const GIVE_UP_US = 15_000_000;
+export const GIVE_UP_US = 15_000_000;
 
 type Job = {
   readonly user: string;
@@ -28,19 +28,25 @@ type Job = {
   readonly command: Term;
 };
 
-type Console = {
+export type Console = {
   readonly consensus: Ref | null;
   readonly isLeader: boolean;
   /** Of the first job. */
   readonly sequence: number;
   readonly jobs: readonly Job[];
+  /** The job that ended last. `id` is that of its proposal, if it made one. */
+  readonly finished: {
+    readonly sinceUs: number;
+    readonly id: string;
+    readonly refusal: string | null;
+  } | null;
 };
 
 export function consoleModule(deadlineTicks: number): Module {
   return defineServer<Console>(CONSOLE, {
     init(ctx) {
       ctx.send(ctx.self, "tick");
-      return started<Console>({ consensus: null, isLeader: false, sequence: 1, jobs: [] });
+      return started<Console>({ consensus: null, isLeader: false, sequence: 1, jobs: [], finished: null });
     },
     handleInfo(ctx, message, before) {
       const state = handle(ctx, message, before);
@@ -89,11 +95,15 @@ function isReady(view: VariablesState, request: ConsoleRequest): boolean {
   return !isBusy && agentsUp(view).length > 0;
 }
 
+function sessionOf(ctx: Context): string {
+  return `${CONSOLE}${ctx.self.toString()}`;
+}
+
 function submitFirst(ctx: Context, state: Console, deadlineTicks: number): Console {
   const { sequence, jobs } = state;
   const [job] = jobs;
   if (job === undefined || (job.command === null && !isReady(localView(ctx), job.request))) return state;
-  const session = `${CONSOLE}${ctx.self.toString()}`;
+  const session = sessionOf(ctx);
   const command =
     job.command ??
     commandFor(localView(ctx), job.request, { user: job.user, session, sequence, deadlineTicks });
@@ -104,9 +114,10 @@ function submitFirst(ctx: Context, state: Console, deadlineTicks: number): Conso
 function onConsensus(ctx: Context, [, kind, first, second]: readonly Term[], state: Console): Console {
   if (kind === "leader") return { ...state, isLeader: first === true };
   if (kind === "notice" && state.isLeader && isTagged(second, SECURITY)) {
-    const { principal, action, resources, detail, outcome, reason } = second[1] as AuditEntry;
-    const request = [action, ...resources, detail].join(" ").trim();
-    if (outcome === "denied") ctx.emit("security.denied", { principal, request, reason });
+    const entry = second[1] as AuditEntry;
+    const { principal, outcome, reason } = entry;
+    if (outcome === "denied")
+      ctx.emit("security.denied", { principal, request: describeRequest(entry), reason });
   }
   if (kind !== "answer" || first !== state.sequence || !isTagged(second, "ok")) return state;
   const answer = second[1];
@@ -115,6 +126,12 @@ function onConsensus(ctx: Context, [, kind, first, second]: readonly Term[], sta
 
 function finish(ctx: Context, state: Console, reason: string | undefined): Console {
   const [job, ...jobs] = state.jobs;
-  if (job !== undefined && reason !== undefined) ctx.emit("security.failed", { principal: job.user, reason });
-  return { ...state, jobs, sequence: state.sequence + 1 };
+  if (job === undefined) return state;
+  if (reason !== undefined) ctx.emit("security.failed", { principal: job.user, reason });
+  const finished = {
+    sinceUs: job.sinceUs,
+    id: `${sessionOf(ctx)}:${state.sequence}`,
+    refusal: reason ?? null,
+  };
+  return { ...state, jobs, finished, sequence: state.sequence + 1 };
 }

@@ -105,7 +105,7 @@ function auditVersions(turn: Turn, before: SecuredState): void {
     value,
   } of variablesOf(turn.state)) {
     if (version === (before.variables[name]?.version ?? 1)) continue;
-    const change = { action: "set", resources: [name], detail: `to ${value}`, reason: `version ${version}` };
+    const change = { action: "set", resources: [name], detail: String(value), reason: `version ${version}` };
     audit(turn, { principal: "cluster", role: null, ...change, outcome: "applied", signature: null });
   }
 }

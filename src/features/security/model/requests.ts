@@ -101,7 +101,7 @@ function onVariables(state: VariablesState, body: Body): Wanted {
     return {
       action: "propose",
       resources: changes.map(({ variable }) => variable),
-      detail: `to ${changes.map(({ value }) => String(value)).join(", ")}`,
+      detail: changes.map(({ value }) => String(value)).join(", "),
     };
   }
   if (command.kind === "freeze")

@@ -15,6 +15,7 @@ import { initialPolicy } from "../model/policy.ts";
 import { secureModules } from "../model/secure-modules.ts";
 import { readSecurity } from "../readings.ts";
 import { en } from "../text/en.ts";
+import { outcome } from "../text/outcome.ts";
 
 const SCRIPT = `
   at 2 s: have bob propose weight_decay = 0.1
@@ -46,6 +47,7 @@ const security: Scenario = {
   code: (parameters, resources) =>
     secureModules(base.code(parameters, resources), initialPolicy(parameters["signatures"] === "on")),
   whyExpected: (checker, nodes) => whyForgeryExpected(checker, nodes) ?? base.whyExpected?.(checker, nodes),
+  messages: { ...base.messages, outcome },
   script: scriptOf(SCRIPT, ACTIONS),
 };
 

@@ -5,6 +5,7 @@ import { decodeBytes, tooManyBytes } from "../../../engine/base/index.ts";
 import {
   AUDIT_FILE_BYTES_MAX,
   type AuditEntry,
+  describeRequest,
   type Verdict,
   verifyAuditFile,
   writeAuditFile,
@@ -19,7 +20,7 @@ const COLUMNS: readonly Column<AuditEntry>[] = [
   { title: "Principal", value: (entry) => entry.principal, widthPx: 100 },
   {
     title: "Request",
-    value: ({ action, resources, detail }) => [action, ...resources, detail].join(" "),
+    value: describeRequest,
     widthPx: 290,
   },
   {

@@ -29,6 +29,12 @@ export const NO_HASH = "0".repeat(64);
 /** The log is replicated state, so it is bounded: at twice this many entries, the older half is dropped. */
 const ENTRIES_KEPT = 1_000;
 
+/** "propose momentum: 0.9". */
+export function describeRequest({ action, resources, detail }: AuditRecord): string {
+  const subject = `${action} ${resources.join(", ")}`.trim();
+  return detail === "" ? subject : `${subject}: ${detail}`;
+}
+
 export function hashOfEntry(entry: Omit<AuditEntry, "hash">): string {
   return hashOf({ ...entry, hash: undefined });
 }

@@ -1,5 +1,12 @@
 /** Entry point of `audit`: a hash-chained log of access decisions, and its file format. */
 
 export { AUDIT_FILE_BYTES_MAX, type Verdict, verifyAuditFile, writeAuditFile } from "./audit-file.ts";
-export { type AuditEntry, type AuditRecord, appendEntry, hashOfEntry, NO_HASH } from "./audit-log.ts";
+export {
+  type AuditEntry,
+  type AuditRecord,
+  appendEntry,
+  describeRequest,
+  hashOfEntry,
+  NO_HASH,
+} from "./audit-log.ts";
 export { AUDIT_LOG, readAuditLog } from "./read-audit-log.ts";
