@@ -10,7 +10,7 @@ const SLOW = { timeout: 45_000 };
 
 test("a silent primary is replaced, and three colluders of seven break agreement", async ({ page }) => {
   await openPage(page, "#/run/pbft?seed=1&speed=1&set=faulty:0");
-  await expect(page.getByText("5 of 5 needed").first()).toBeVisible(SLOW);
+  await expect(page.getByText("5 needed").first()).toBeVisible(SLOW);
   await page.getByRole("button", { name: "Apply" }).press("Enter");
   await expect(page.getByText("view 1, primary n2")).toBeVisible(SLOW);
   expect(await axeFindings(page)).toEqual([]);

@@ -41,7 +41,7 @@ interface Lane {
   readonly id: string;
   readonly label: string;
   readonly note: string;
-  readonly tone: "warning" | undefined;
+  readonly tone: "bad" | undefined;
 }
 
 export interface PbftAssigns {
@@ -144,6 +144,6 @@ function lanesOf(servers: readonly ReplicaServer[], trainer: Trainer | undefined
         : members.length > 1 && faults.length > 0
           ? `${faults.length} Byzantine`
           : (faults[0] ?? "");
-    return { id, label: id, note, tone: faults.length > 0 ? "warning" : undefined };
+    return { id, label: id, note, tone: faults.length > 0 ? "bad" : undefined };
   });
 }

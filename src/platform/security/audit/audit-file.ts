@@ -73,7 +73,7 @@ export function verifyAuditFile(text: string, knownHash?: string): Verdict {
     return {
       status: "unreadable",
       entry: null,
-      message: `the log has format version ${header.version}; only ${VERSION} can be read`,
+      message: `the log has format version ${JSON.stringify(header.version)}; only ${VERSION} can be read`,
     };
   const { signature, ...statement } = header;
   if (!isSignedBy(publicKeyOf(AUDITOR), statement, String(signature)))
