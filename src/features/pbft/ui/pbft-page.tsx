@@ -82,13 +82,21 @@ function statsOf({ summary, waitingS }: PbftAssigns): readonly Stat[] {
 
 export function Lens({ assigns, act, params, setParams, selection, select }: LensProps<"pbft">): ReactNode {
   const current = useThrottled(assigns);
-  const { summary, replicas, requests, lanes, shown } = current;
+  const { summary, replicas, requests, lanes, shown, violation } = current;
   const isPinned = params["request"] !== undefined;
   return (
     <Page
       label="PBFT"
       lead="A trainer submits each new model to a replicated registry. The replicas agree on the order with PBFT, although some of them lie."
     >
+      {violation === null ? null : (
+        <StatCards
+          label="Violation"
+          stats={[
+            { label: "Safety or liveness", value: "Invariant violated", detail: violation, tone: "bad" },
+          ]}
+        />
+      )}
       <StatCards label="Summary" stats={statsOf(current)} />
       <Card
         title={shown === null ? "Messages" : `Messages for model ${shown.version}`}

@@ -47,6 +47,7 @@ interface Lane {
 export interface PbftAssigns {
   readonly summary: PbftSummary;
   readonly waitingS: number;
+  readonly violation: string | null;
   readonly replicas: readonly ReplicaRow[];
   readonly requests: readonly RequestRow[];
   readonly lanes: readonly Lane[];
@@ -66,7 +67,7 @@ export function createPbftView(): LiveView<"pbft"> {
   let shown: PbftAssigns["shown"] = null;
   return {
     name: "pbft",
-    render({ world: { nodes, nowUs } }, { playing }, params) {
+    render({ world: { nodes, nowUs }, checks }, { playing }, params) {
       const servers = readReplicas(nodes);
       const trainer = readTrainer(nodes);
       const submissions = trainer?.submissions ?? [];
@@ -83,6 +84,7 @@ export function createPbftView(): LiveView<"pbft"> {
       return {
         summary,
         waitingS: Math.floor((nowUs - (summary.waitingSinceUs ?? nowUs)) / 1_000_000),
+        violation: checks.firstViolation?.text ?? null,
         replicas: nodes.map(replicaRow),
         requests: submissions.map((one) => requestRow(one, messages)).reverse(),
         lanes: lanesOf(servers, trainer),

@@ -70,7 +70,11 @@ export function readSequence(servers: readonly ReplicaServer[], trainer: Trainer
   const messages = drawn
     .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
     .map((one) => arrowOf(one, group));
-  return { messages, phases: phasesOf(received, group).slice(0, PHASES_MAX) };
+  // A liar may vote early, which does not begin a phase.
+  const isLiar = ({ lane }: Receipt): number =>
+    Number(lane < OWN_LANES && servers.some(({ replica, fault }) => replica.self === lane && fault !== null));
+  const correctFirst = received.toSorted((a, b) => isLiar(a) - isLiar(b));
+  return { messages, phases: phasesOf(correctFirst, group).slice(0, PHASES_MAX) };
 }
 
 function arrowOf(
@@ -100,7 +104,7 @@ function phaseOf(
   return kind === "state-transfer" ? undefined : [`Change to view ${view}`, quorum];
 }
 
-/** A phase begins with its first message. Its quorum is the most matching votes that a correct receiver held. */
+/** A phase begins with the first of its messages in `received`. Its quorum is the most matching votes that a correct receiver held. */
 function phasesOf(received: readonly Received[], group: Group): readonly Phase[] {
   const phases = new Map<string, Phase>();
   for (const receipt of received) {
@@ -111,5 +115,5 @@ function phasesOf(received: readonly Received[], group: Group): readonly Phase[]
     const quorum = needed === undefined ? {} : { quorum: { reached, needed } };
     phases.set(label, { label, startUs: known?.startUs ?? receipt.sentUs, ...quorum });
   }
-  return [...phases.values()];
+  return [...phases.values()].sort((a, b) => a.startUs - b.startUs);
 }
