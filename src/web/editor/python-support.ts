@@ -1,6 +1,7 @@
-/** Python in CodeMirror. */
+/** Python in CodeMirror: highlighting, indentation, and completion of local and built-in names. */
 
+import { python } from "@codemirror/lang-python";
 import { indentUnit } from "@codemirror/language";
 import type { Extension } from "@codemirror/state";
 
-export const PYTHON_SUPPORT: Extension = [indentUnit.of("    ")];
+export const PYTHON_SUPPORT: Extension = [python(), indentUnit.of("    ")];
