@@ -318,3 +318,11 @@ describe("links of another engine", () => {
     expect(parseAddress(hash, SCENARIOS, FALLBACK, "1").problems).toEqual([]);
   });
 });
+
+test.each(["body mass (g)", "a~_b ~0020", "one\ntwo\tthree\u00a0four"])(
+  "the setting %j keeps its blanks",
+  (target) => {
+    const address = { ...FALLBACK, parameters: { target, nodes: 3 } };
+    expect(parseAddress(writeAddress(address), SCENARIOS, FALLBACK)).toMatchObject({ address, problems: [] });
+  },
+);

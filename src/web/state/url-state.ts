@@ -33,6 +33,7 @@ import { readLinkFields } from "./link-fields.ts";
 import { writeLinkFiles } from "./link-files.ts";
 import { guardEnd, splitLink } from "./link-repair.ts";
 import { packInputs, unpackInputs } from "./packed-inputs.ts";
+import { decode, readSettings, writeSetting } from "./settings-codec.ts";
 import { parseSeconds, TIME_MAX_S, writeSeconds } from "./virtual-time.ts";
 
 export interface Address {
@@ -239,27 +240,6 @@ function readInputs(fields: ReadonlyMap<string, string>, problems: string[]): re
   return [];
 }
 
-function writeSetting([name, value]: readonly [string, number | string | boolean]): string {
-  return `${encodeURIComponent(name)}:${encodeURIComponent(String(value))}`;
-}
-
-/** `set=taskEveryMs:2000;agentsPerNode:1`. Which names and values a scenario knows is the worker's to judge. */
-function readSettings(text: string | undefined, problems: string[]): { readonly parameters?: Parameters } {
-  if (text === undefined || text === "") return {};
-  const parameters: Record<string, number | string | boolean> = {};
-  for (const part of text.split(";")) {
-    const [name, value, ...rest] = part.split(":").map((piece) => decode(piece) ?? "");
-    if (!name || value === undefined || value === "" || rest.length > 0) {
-      problems.push(`“${part}” is not a setting: write name:value, such as taskEveryMs:2000.`);
-      continue;
-    }
-    const isNumber = Number.isFinite(Number(value));
-    parameters[name] =
-      value === "true" || value === "false" ? value === "true" : isNumber ? Number(value) : value;
-  }
-  return { parameters };
-}
-
 /** `plant=raft_small_quorum;vote_counted_twice`. Which there are is the worker's to know. */
 function readDefects(text = ""): { readonly defects?: readonly string[] } {
   const defects = text.split(";").flatMap((part) => decode(part) || []);
@@ -272,12 +252,4 @@ function readDisplay(
 ): { readonly display?: Display } {
   const display = parseDisplay(fields, problems);
   return writeDisplay(display).length === 0 ? {} : { display };
-}
-
-function decode(text: string): string | null {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return null;
-  }
 }

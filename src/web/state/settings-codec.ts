@@ -1,0 +1,52 @@
+/** A run's parameters as the `set` field of a link. */
+
+import type { Parameters } from "../../host/protocol.ts";
+
+export function writeSetting([name, value]: readonly [string, number | string | boolean]): string {
+  return `${encodeURIComponent(name)}:${encodeURIComponent(escapeBlanks(String(value)))}`;
+}
+
+/** `set=taskEveryMs:2000;agentsPerNode:1`. Which names and values a scenario knows is the worker's to judge. */
+export function readSettings(
+  text: string | undefined,
+  problems: string[],
+): { readonly parameters?: Parameters } {
+  if (text === undefined || text === "") return {};
+  const parameters: Record<string, number | string | boolean> = {};
+  for (const part of text.split(";")) {
+    const [name, value, ...rest] = part.split(":").map((piece) => decode(piece) ?? "");
+    if (!name || value === undefined || value === "" || rest.length > 0) {
+      problems.push(`“${part}” is not a setting: write name:value, such as taskEveryMs:2000.`);
+      continue;
+    }
+    const isNumber = Number.isFinite(Number(value));
+    parameters[name] =
+      value === "true" || value === "false"
+        ? value === "true"
+        : isNumber
+          ? Number(value)
+          : unescapeBlanks(value);
+  }
+  return { parameters };
+}
+
+/** Reading drops the blanks that mail programs put into a link, so those of a value, such as a column's name, are escaped. */
+function escapeBlanks(text: string): string {
+  return text.replace(/[\s~]/g, (one) =>
+    one === " " ? "~_" : `~${one.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+}
+
+function unescapeBlanks(text: string): string {
+  return text.replace(/~(?:_|([0-9a-f]{4}))/g, (_all, code = "20") =>
+    String.fromCharCode(Number.parseInt(code, 16)),
+  );
+}
+
+export function decode(text: string): string | null {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return null;
+  }
+}
