@@ -130,7 +130,7 @@ test.each([
 test("pods that are stopped and started give the same hash on three shards", () => {
   const options = optionsFor("kubernetes", 1);
   const run = new Run({ ...options, checks: false, isLean: true });
-  run.advance(2_000_000, Number.POSITIVE_INFINITY);
+  run.advance(4_000_000, Number.POSITIVE_INFINITY);
   expect(run.world.nodes[2].incarnation).toBe(2);
-  expect(runShardsInProcess({ ...options, inputs: [], shards: 3 }, 2_000_000).hash).toBe(run.world.hash());
+  expect(runShardsInProcess({ ...options, inputs: [], shards: 3 }, 4_000_000).hash).toBe(run.world.hash());
 });

@@ -53,7 +53,7 @@ import { followRoster, refreshStatus } from "./follow-roster.ts";
 import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
 import { selectModel } from "./model-selection.ts";
 import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
-import { newestCheckpoint, replicateFinal } from "./replicas.ts";
+import { isNewer, newestCheckpoint, replicateFinal } from "./replicas.ts";
 import { roleOf } from "./role.ts";
 import { desiredStatus, rosterTopic } from "./roster-server.ts";
 import { finishTrial, retryLater, SEARCH_STEPS, startTrial } from "./search.ts";
@@ -74,7 +74,7 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
       ? yield* firstCheckpoint(ctx, spec, incarnation)
       : { ...found, incarnation, restarts: found.restarts + (isMigration ? 0 : 1), stoppedOn: null };
   const { tasks, steps, restarts } = learnt;
-  const from = found === undefined ? null : found.model === local?.model ? restored?.from : "replica";
+  const from = found === undefined ? null : local && !isNewer(found, local) ? restored?.from : "replica";
   if (from !== null) record(ctx, "agent.restored", { agent: spec.id, tasks, steps, incarnation, from });
   const learner = joinCluster(ctx, spec, learnt);
   const state: AgentState = {
