@@ -39,7 +39,8 @@ export const auditCommand: Subcommand = {
     if (verb === "export") return exportLog(args);
     if (verb === "verify") return verifyLog(args);
     if (verb?.startsWith("-")) return fail(`there is no option ${verb} before "export" or "verify"`);
-    return fail(`audit takes "export" or "verify"${verb === undefined ? "" : `; got "${verb}"`}; see --help`);
+    const stray = verb === undefined ? "" : `unexpected argument "${verb}"; `;
+    return fail(`${stray}audit takes "export" or "verify"; see --help`);
   },
 };
 

@@ -84,8 +84,6 @@ export const ACTIONS: readonly ActionSpec[] = [
       const next = { ...action, count: count - 1 };
       world.controls.schedule(after(offlineMs + onlineMs), { kind: "effect", action: next, inputSeq });
     },
-    describe: ({ target, offlineMs, onlineMs }) =>
-      `alternate ${target} between ${offlineMs / 1_000} s offline and ${onlineMs / 1_000} s online`,
     narration: { en: (_, who, target) => `${who} made the link of ${target} intermittent` },
   }),
   defineAction({

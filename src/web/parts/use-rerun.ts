@@ -4,6 +4,7 @@ import { create } from "zustand";
 import type { Parameters } from "../../engine/world/scenario.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, useRun } from "../state/hooks.ts";
+import { reopenWith } from "../state/reopen-with.ts";
 
 type Values = readonly (number | null)[];
 
@@ -34,13 +35,9 @@ export function useRerun(current: RunCurves): Rerun {
   const isSuccessor = useRun((run) => keyOf(run.seed, run.parameters)) === successor;
   return {
     rerun(changes) {
-      const { seed, parameters, parameterSpecs } = runStore.getState().assigns.run ?? {};
-      const next = { ...parameters, ...changes };
-      const changed = Object.entries(next).filter(
-        ([name, value]) => value !== parameterSpecs?.find((spec) => spec.name === name)?.initial,
-      );
-      usePrevious.setState({ run: current, successor: keyOf(seed, next) });
-      void session.openRun({ parameters: Object.fromEntries(changed) });
+      const { seed, parameters } = runStore.getState().assigns.run ?? {};
+      usePrevious.setState({ run: current, successor: keyOf(seed, { ...parameters, ...changes }) });
+      void reopenWith(session, changes);
     },
     baseline(curve) {
       if (previous === undefined || !isSuccessor) return {};

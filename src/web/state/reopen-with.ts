@@ -5,10 +5,10 @@ import { runStore } from "./hooks.ts";
 import type { Session } from "./session.ts";
 
 /** Values that equal their default stay out of the link. */
-export function reopenWith(session: Session, chosen: Parameters): void {
+export async function reopenWith(session: Session, chosen: Parameters): Promise<void> {
   const { parameters, parameterSpecs } = runStore.getState().assigns.run ?? {};
   const changed = Object.entries({ ...parameters, ...chosen }).filter(
     ([name, value]) => value !== parameterSpecs?.find((spec) => spec.name === name)?.initial,
   );
-  void session.openRun({ parameters: Object.fromEntries(changed) });
+  await session.openRun({ parameters: Object.fromEntries(changed) });
 }

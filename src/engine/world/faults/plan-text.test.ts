@@ -74,17 +74,15 @@ describe("a typed plan", () => {
 
   it("may use the description that the page prints of any action", () => {
     // The page prints the name and value of a proposal without quotes, so they have to be words.
-    const action = fc
-      .oneof(...ALL_ACTIONS.specs.map((spec) => actionOf(spec)))
+    const actions = ALL_ACTIONS.specs
+      .flatMap((spec) => fc.sample(actionOf(spec), 12))
       .filter(
         (one) => one.kind !== "propose" || (one.target === "learning_rate" && typeof one.value !== "string"),
       );
-    fc.assert(
-      fc.property(action, (one) => {
-        expect(readPhrase(describeAction(one, ALL_ACTIONS), ALL_ACTIONS)).toEqual({ ok: true, value: one });
-      }),
-      { numRuns: 500 },
-    );
+    for (const one of actions)
+      expect
+        .soft(readPhrase(describeAction(one, ALL_ACTIONS), ALL_ACTIONS))
+        .toEqual({ ok: true, value: one });
   });
 
   it("gets an example that can itself be read, whichever phrase is mistyped", () => {

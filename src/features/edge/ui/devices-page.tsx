@@ -132,7 +132,7 @@ function BudgetsForm(): ReactNode {
       fields={fields}
       values={parameters}
       submitLabel="Apply and restart"
-      onSubmit={(_, changed) => reopenWith(session, changed)}
+      onSubmit={(_, changed) => void reopenWith(session, changed)}
     />
   );
 }

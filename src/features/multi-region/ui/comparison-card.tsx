@@ -103,7 +103,7 @@ export function ComparisonCard({
         rows={rows}
         rowId={(row) => row.zones}
         selected={own.zones}
-        onSelect={({ zones }) => zones !== own.zones && reopenWith(session, { placement: zones })}
+        onSelect={({ zones }) => zones !== own.zones && void reopenWith(session, { placement: zones })}
         empty="There is no placement."
       />
     </Card>

@@ -31,7 +31,7 @@ export function TablesEditor({ parameters }: { readonly parameters: Parameters }
     const layout = readLayout({ ...parameters, ...drafts });
     setProblem(layout.ok ? null : layout.error);
     if (!layout.ok) return;
-    reopenWith(
+    void reopenWith(
       session,
       Object.fromEntries(Object.entries(drafts).map(([name, text]) => [name, compact(text)])),
     );

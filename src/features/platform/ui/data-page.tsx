@@ -11,6 +11,7 @@ import { Card, Page } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { droppedFile } from "../../../web/shell/use-file-drop.ts";
 import { runStore, useRun } from "../../../web/state/hooks.ts";
+import { reopenWith } from "../../../web/state/reopen-with.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { DEFAULT_SETTINGS, openFile, openResource, useDraft } from "./data-draft.ts";
 import { DataPreview, taskSentence } from "./data-preview.tsx";
@@ -25,12 +26,8 @@ export function Lens({ assigns: { task } }: LensProps<"data">): ReactNode {
   const input = useRef<HTMLInputElement>(null);
   useInitialDraft(data);
   const train = async (chosen: Parameters): Promise<void> => {
-    const { scenario = "", parameters, parameterSpecs } = runStore.getState().assigns.run ?? {};
-    const changed = Object.entries({ ...parameters, ...chosen }).filter(
-      ([name, value]) => value !== parameterSpecs?.find((spec) => spec.name === name)?.initial,
-    );
-    await session.openRun({ parameters: Object.fromEntries(changed) });
-    openPage(firstPageOf(scenario));
+    await reopenWith(session, chosen);
+    openPage(firstPageOf(runStore.getState().assigns.run?.scenario ?? ""));
   };
   return (
     <Page
