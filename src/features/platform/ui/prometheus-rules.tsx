@@ -10,7 +10,7 @@ import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../foundation/prometheus-rules.ts";
-import type { AlertRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
+import type { AlertRow, MetricRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
 import { counted, Status, seconds, timeColumn } from "./page-elements.tsx";
 import "./prometheus-rules.css";
 
@@ -66,6 +66,13 @@ const ALERT_COLUMNS: readonly Column<AlertRow>[] = [
   { title: "Summary", value: ({ summary }) => summary },
 ];
 
+const METRIC_COLUMNS: readonly Column<MetricRow>[] = [
+  { title: "Name", value: ({ name }) => name, widthPx: 340 },
+  { title: "Type", value: ({ type }) => type, widthPx: 96 },
+  { title: "Labels", value: ({ labels }) => labels, widthPx: 170 },
+  { title: "Meaning", value: ({ help }) => help },
+];
+
 export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
   const { draft, applied } = useRules();
   const [fileError, setFileError] = useState<string | null>(null);
@@ -103,7 +110,7 @@ export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
         <textarea
           className="prometheus-text"
           aria-label="Prometheus rules as YAML"
-          placeholder="Or paste a rules file here. The Prometheus export under Share lists the metric names."
+          placeholder="Or paste a rules file here. The metrics are listed below."
           rows={draft === "" ? 2 : 8}
           wrap={draft === "" ? "soft" : "off"}
           spellCheck={false}
@@ -127,7 +134,16 @@ export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
         />
       </Card>
       {data === null || data.error !== null ? null : <Results {...data} />}
+      <Metrics metrics={props.assigns.data?.metrics ?? []} />
     </Section>
+  );
+}
+
+function Metrics({ metrics }: { readonly metrics: readonly MetricRow[] }): ReactNode {
+  return (
+    <Card title="Metrics" hint="a histogram has the series _bucket, _sum and _count">
+      <Table label="Metrics" columns={METRIC_COLUMNS} rows={metrics} rowId={({ name }) => name} empty="" />
+    </Card>
   );
 }
 

@@ -8,7 +8,7 @@ import type { Sample } from "../../../analysis/run/samples.ts";
 import { type LiveView, textParam } from "../../../host/live-view.ts";
 import { ALERT_RULES, readAlertHistory } from "../foundation/index.ts";
 import { createPacedReading } from "./paced-reading.ts";
-import type { PrometheusData, RuleRow } from "./prometheus-assigns.ts";
+import type { MetricRow, PrometheusData, RuleRow } from "./prometheus-assigns.ts";
 
 const ALERTS_SHOWN = 200;
 
@@ -18,9 +18,25 @@ export function createAlertsView(): LiveView<"alerts"> {
   const read = createPacedReading(({ world, samples }, params) => {
     const text = textParam(params, "rules");
     if (imported?.text !== text) imported = { text, read: createRulesReader(text) };
-    return { rules, history: readAlertHistory(world.nodes).toReversed(), prometheus: imported.read(samples) };
+    return {
+      rules,
+      history: readAlertHistory(world.nodes).toReversed(),
+      prometheus: imported.read(samples),
+      metrics: metricsOf(samples.at(-1)),
+    };
   });
   return { name: "alerts", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
+}
+
+function metricsOf(sample: Sample | undefined): readonly MetricRow[] {
+  const byName = new Map((sample?.scrape as Scrape | undefined)?.metrics.map((one) => [one.name, one]));
+  const rows = [...byName.values()].map(({ name, type, labels, help }) => ({
+    name,
+    type,
+    labels: labels.map(([label]) => label).join(", "),
+    help,
+  }));
+  return rows.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** Goes on from the last sample that it has seen, and starts again after a seek or on another branch. */

@@ -16,7 +16,7 @@ import type { PredictionsReading } from "../readings/predictions.ts";
 import type { ProposalReading, VariableReading, VoteReading } from "../readings/proposals.ts";
 import type { Census } from "../stages/read-supervision.ts";
 import type { Verb } from "./lifecycle.ts";
-import type { PrometheusData } from "./prometheus-assigns.ts";
+import type { MetricRow, PrometheusData } from "./prometheus-assigns.ts";
 
 type Values = readonly (number | null)[];
 
@@ -160,6 +160,8 @@ export interface AlertsData {
   readonly rules: readonly { readonly id: string; readonly title: string }[];
   /** Newest first. */
   readonly history: readonly AlertRecord[];
+  /** What rules can select at this moment. */
+  readonly metrics: readonly MetricRow[];
   /** Null without imported rules. */
   readonly prometheus: PrometheusData | null;
 }

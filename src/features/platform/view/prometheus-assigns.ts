@@ -17,6 +17,13 @@ export interface AlertRow {
   readonly resolvedAtS: number | null;
 }
 
+export interface MetricRow {
+  readonly name: string;
+  readonly type: string;
+  readonly labels: string;
+  readonly help: string;
+}
+
 export interface PrometheusData {
   /** Why the whole file cannot be read. */
   readonly error: string | null;
