@@ -2,12 +2,16 @@
  * R24: with pre-vote, a leader that a majority follows is never deposed. Its followers grant no votes within the minimum election
  * timeout, so a new term needs another cause: a leadership transfer, or clock drift.
  *
- * A new leader is exempt for one round trip, because replies to an earlier pre-vote may still be in flight.
+ * A new leader is exempt for one round trip, because replies to an earlier pre-vote may still be in flight. So is one that
+ * had really lost its majority when another server began to campaign, and has regained it since, as after a pause.
  */
 
+import type { Node } from "../../../../engine/kernel/index.ts";
 import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
 import { quorumIndex } from "../quorum.ts";
 import type { RaftState } from "../raft-state.ts";
+import { readServer } from "../readings/cluster.ts";
+import { consensusStateOf } from "../state-of.ts";
 import { CHANGE } from "./change-bits.ts";
 import { raftChecker } from "./raft-checker.ts";
 
@@ -32,6 +36,8 @@ export const leaderUndisturbed = raftChecker(
         const isSame = after.role.kind === "leader" && after.durable.term === before?.durable.term;
         if (after.role.kind !== "leader") leading.set(node.index, null);
         else if (sinceUs === null || !isSame) leading.set(node.index, nowUs);
+        if (after.role.kind === "pre_candidate" || after.role.kind === "candidate")
+          for (const other of nodes) if (isUnfollowedLeader(other, nowUs)) leading.set(other.index, nowUs);
         if (before === undefined || sinceUs === null || after.durable.term === before.durable.term)
           return undefined;
         const isNew = nowUs - sinceUs < LATE_TIMEOUTS * before.config.electionTimeoutMaxUs;
@@ -44,6 +50,12 @@ export const leaderUndisturbed = raftChecker(
     };
   },
 );
+
+function isUnfollowedLeader(node: Node, nowUs: number): boolean {
+  const process = readServer(node)?.process;
+  const raft = process && consensusStateOf(process)?.raft;
+  return raft?.role.kind === "leader" && nowUs - followedUs(raft, nowUs) >= raft.config.electionTimeoutMinUs;
+}
 
 /** Since when a majority is known to have followed this leader; −Infinity when it had asked others to take over. */
 function followedUs({ role, configuration, config }: RaftState, nowUs: number): number {
