@@ -6,6 +6,8 @@
  * - `render` reads the run and touches nothing in it.
  * - A view may keep caches of its own between renders; it is created anew for each run and whenever the run has been
  *   put to another moment.
+ * - It may be given a run of any scenario: a link can name any page, and a view stays mounted while the next run opens.
+ *   `Sample.custom` and the agents' role state then belong to another feature.
  * - `params` come from the page: unknown or wrong ones are ignored, never fatal.
  */
 

@@ -44,7 +44,7 @@ describe("releases", () => {
     const { promotions, failed, versions } = advance(run, 10);
     expect({ failed, isPromoted: promotions > 0 }).toEqual({ failed: 0, isPromoted: true });
     expect(versions.find(({ status }) => status === "stable").score).toBeGreaterThan(versions[0].score);
-    const { rules, replicas, lastSecond } = createServingView().render(run, {}, {});
+    const { rules, replicas, lastSecond } = createServingView().render(run, {}, {}).data;
     expect(replicas).toHaveLength(6);
     expect(lastSecond.p95Ms).toBeLessThan(rules.latencyObjectiveMs);
   });
@@ -117,7 +117,7 @@ describe("requests", () => {
   test("a digit gets a V2 response, and its journal replays it", () => {
     const run = open();
     advance(run, 4);
-    const { values } = createServingView().render(run, {}, {}).inputs.examples[0];
+    const { values } = createServingView().render(run, {}, {}).data.inputs.examples[0];
     const { layers } = run.world.scenario.trainedModel(run.world.nodes, run.world).value;
     const label = largestOf(
       applyLayers(

@@ -13,8 +13,9 @@ import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
 import { Button } from "../../../web/widgets/button.tsx";
+import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatDuration, formatNumber } from "../../../web/widgets/format.ts";
-import type { DeviceRow } from "../view/devices-view.ts";
+import type { DeviceRow, DevicesData } from "../view/devices-view.ts";
 import "./devices-page.css";
 
 const LEAD =
@@ -137,8 +138,17 @@ function BudgetsForm(): ReactNode {
   );
 }
 
-export function Lens({ assigns, selection, select, act }: LensProps<"devices">): ReactNode {
-  const { devices, isRegression, timeS, battery, accuracy, team } = useThrottled(assigns);
+export function Lens({ assigns: { data }, ...props }: LensProps<"devices">): ReactNode {
+  if (data !== null) return <Devices data={data} {...props} />;
+  return (
+    <EmptyState title="There are no devices" reason="Open the scenario “Edge agents” to use this page." />
+  );
+}
+
+type DevicesProps = Omit<LensProps<"devices">, "assigns"> & { readonly data: DevicesData };
+
+function Devices({ data, selection, select, act }: DevicesProps): ReactNode {
+  const { devices, isRegression, timeS, battery, accuracy, team } = useThrottled(data);
   const [title, unit] = isRegression ? ["Validation R²", ""] : ["Validation accuracy", "%"];
   return (
     <Page label="Devices" lead={LEAD}>

@@ -4,6 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import { readMetric } from "../../platform/index.ts";
+import { manifest } from "../manifest.ts";
 import { type DeviceReading, type EdgeSample, readDevices } from "../readings.ts";
 
 type Lines = Readonly<Record<string, readonly (number | null)[]>>;
@@ -25,7 +26,8 @@ export interface DevicesData {
 
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
-    readonly devices: DevicesData;
+    /** Null in other scenarios. */
+    readonly devices: { readonly data: DevicesData | null };
   }
 }
 
@@ -62,5 +64,8 @@ function readPage({ world: { nodes, network }, samples }: Run): DevicesData {
 }
 
 export function createDevicesView(): LiveView<"devices"> {
-  return { name: "devices", render: readPage };
+  return {
+    name: "devices",
+    render: (run) => ({ data: run.world.scenario.id === manifest.id ? readPage(run) : null }),
+  };
 }

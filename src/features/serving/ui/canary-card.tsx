@@ -1,11 +1,11 @@
 /** The newest canary against the stable version, with the buttons that start and end one. */
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { Flaw } from "../model/names.ts";
 import type { ServingAssigns, TrackRow, VersionRow } from "../view/serving-view.ts";
+import type { ServingProps } from "./props.ts";
 
 const FLAW_HINTS: readonly (readonly [Flaw, string])[] = [
   ["bad", "A copy of the stable version with wrong outputs"],
@@ -47,7 +47,7 @@ function Verdicts({ versions, analysis, rules, settings }: ServingAssigns): Reac
   ));
 }
 
-export function CanaryCard({ assigns, act }: Pick<LensProps<"serving">, "assigns" | "act">): ReactNode {
+export function CanaryCard({ assigns, act }: Pick<ServingProps, "assigns" | "act">): ReactNode {
   const { analysis, rules, refusal, canRollBack, versions } = assigns;
   const target = "network";
   return (

@@ -1,15 +1,15 @@
 /** The user's request: its input, the prediction, its way through the cluster, and both JSON bodies. */
 import { type ReactNode, useCallback, useState } from "react";
 import { formatUs } from "../../../host/format.ts";
-import type { LensProps } from "../../../web/lens.ts";
 import { MessageSequence } from "../../../web/parts/message-sequence.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { ExchangeAssigns } from "../view/exchange.ts";
 import { DigitInput } from "./digit-input.tsx";
+import type { ServingProps } from "./props.ts";
 import { RowInput } from "./row-input.tsx";
 
-type Props = Pick<LensProps<"serving">, "assigns" | "act" | "playing">;
+type Props = Pick<ServingProps, "assigns" | "act" | "playing">;
 
 function useSend(act: Props["act"]): (request: string) => void {
   return useCallback((request: string) => act({ kind: "infer", target: "network", request }), [act]);

@@ -7,9 +7,11 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { CANARY_PERCENT, REQUESTS_PER_SECOND_MAX } from "../model/names.ts";
 import type { ReplicaRow, ServingAssigns, VersionRow } from "../view/serving-view.ts";
 import { CanaryCard, percent } from "./canary-card.tsx";
+import type { ServingProps } from "./props.ts";
 import { BodiesCard, PredictCard, SequenceCard } from "./request-cards.tsx";
 import "./serving.css";
 
@@ -94,7 +96,17 @@ function statsOf({
   ];
 }
 
-export function Lens({ assigns, act, playing, selection, select }: LensProps<"serving">): ReactNode {
+export function Lens({ assigns: { data }, ...props }: LensProps<"serving">): ReactNode {
+  if (data !== null) return <Serving assigns={data} {...props} />;
+  return (
+    <EmptyState
+      title="No model is being served"
+      reason="Open the scenario “Model serving with canary releases” to use this page."
+    />
+  );
+}
+
+function Serving({ assigns, act, playing, selection, select }: ServingProps): ReactNode {
   const { history, versions, replicas, inputs, exchange } = assigns;
   const { timeS, markers } = history;
   const errorHint =
@@ -149,10 +161,7 @@ export function Lens({ assigns, act, playing, selection, select }: LensProps<"se
   );
 }
 
-function TrafficCard({
-  assigns: { settings },
-  act,
-}: Pick<LensProps<"serving">, "assigns" | "act">): ReactNode {
+function TrafficCard({ assigns: { settings }, act }: Pick<ServingProps, "assigns" | "act">): ReactNode {
   const setTraffic = (
     _all: unknown,
     { requestsPerSecond, canaryPercent }: Readonly<Record<string, FieldValue>>,

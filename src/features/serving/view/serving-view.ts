@@ -6,6 +6,7 @@ import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
 import { learningTaskOf, readServerState } from "../../platform/index.ts";
+import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, TOLERANCE } from "../model/canary-analysis.ts";
 import type { Client } from "../model/client.ts";
 import { CLIENT, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "../model/names.ts";
@@ -72,7 +73,8 @@ export interface ServingAssigns {
 
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
-    readonly serving: ServingAssigns;
+    /** Null in other scenarios. */
+    readonly serving: { readonly data: ServingAssigns | null };
   }
 }
 
@@ -81,13 +83,14 @@ export function createServingView(): LiveView<"serving"> {
   return {
     name: "serving",
     render(run) {
-      const { nodes, parameters, resources } = run.world;
+      const { scenario, nodes, parameters, resources } = run.world;
+      if (scenario.id !== manifest.id) return { data: null };
       inputs ??= describeInputs(learningTaskOf(parameters, resources));
       const registry = readRegistry(nodes);
       const exchange = readExchanges(nodes).at(-1);
       const versions = registry?.history.map(({ measured: _measured, ...row }) => row).reverse() ?? [];
       const given = (name: string): number => Number(parameters[name]);
-      return {
+      const data: ServingAssigns = {
         inputs,
         exchange: exchange === undefined ? null : showExchange(exchange, inputs.classes),
         versions,
@@ -108,6 +111,7 @@ export function createServingView(): LiveView<"serving"> {
         replicas: TRACKS.flatMap((track) => nodes.map((node) => replicaRow(nodes, node, track, registry))),
         ...historyOf(run),
       };
+      return { data };
     },
   };
 }
