@@ -49,15 +49,22 @@ export function proposed(
     if (state === undefined) return waiting(say("voting", { settings }));
     return final(say("proposal_ended", { whose, settings, state: stateText(state, say) }));
   }
+  const agreed = settingsText(decided);
   const undone = own.filter((event) => isRollback(event, "guard"));
   if (undone[0] !== undefined) {
     const [later, complaints] = [spanText(undone[0].atUs - decided.atUs), textOf(undone[0], "complaints")];
-    return final(say("taken_back", { whose, settings, later, complaints, back: settingsOf(undone, id) }));
+    return final(
+      say("taken_back", { whose, settings: agreed, later, complaints, back: settingsOf(undone, id) }),
+    );
   }
   const after = spanText(decided.atUs - note.record.atUs);
   const [accepts, rejects] = [textOf(decided, "accepts"), textOf(decided, "rejects")];
   const state = stateText(textOf(decided, "state"), say);
-  return final(say("proposal_decided", { whose, settings, state, after, accepts, rejects }));
+  const verdict = { whose, settings, state, after, accepts, rejects };
+  // Refinement and negotiation may decide on other values than those proposed.
+  return final(
+    agreed === settings ? say("proposal_decided", verdict) : say("proposal_amended", { ...verdict, agreed }),
+  );
 }
 
 /** A burst or a herd: how many of its proposals were put to a vote, refused or lost. */

@@ -87,6 +87,8 @@ export const OUTCOMES = {
   voting: "The agents evaluate {settings} on their own data and vote…",
   proposal_decided:
     "{whose} proposal {settings} was {state} {after} later ({accepts} for, {rejects} against).",
+  proposal_amended:
+    "{whose} proposal {settings} was amended to {agreed} and {state} {after} later ({accepts} for, {rejects} against).",
   yours: "Your",
   scripted: "The",
   taken_back:

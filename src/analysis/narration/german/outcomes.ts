@@ -93,6 +93,8 @@ export const GERMAN_OUTCOMES: OutcomeMessages = {
   voting: "Die Agenten messen {settings} an ihren eigenen Daten und stimmen ab…",
   proposal_decided:
     "{whose} Vorschlag {settings} wurde {after} später {state} ({accepts} dafür, {rejects} dagegen).",
+  proposal_amended:
+    "{whose} Vorschlag {settings} wurde zu {agreed} geändert und {after} später {state} ({accepts} dafür, {rejects} dagegen).",
   yours: "Dein",
   scripted: "Der",
   taken_back:
