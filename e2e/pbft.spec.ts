@@ -19,4 +19,6 @@ test("a silent primary is replaced, and three colluders of seven break agreement
   await page.keyboard.press("Enter");
   await expect(page.getByText("more than f = 2")).toBeVisible(SLOW);
   await expect(page.getByText(/executed a no-op/).first()).toBeVisible(SLOW);
+  await expect(page.getByText("Safety: agreement violated")).toBeInViewport();
+  await expect(page.getByRole("region", { name: "Narration" })).toContainText("executed a no-op");
 });

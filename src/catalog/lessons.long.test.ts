@@ -37,6 +37,7 @@ it.each(LESSONS)(
       ({ id, counterExample }) => counterExamples[id]?.(play(counterExample)) !== true,
     );
     expect(failing.map(({ id }) => id)).toEqual([]);
-    for (const { run } of lesson.variations) expect(play(run).stopped).toBe(false);
+    for (const { run, violates } of lesson.variations)
+      expect(play(run).checks.firstViolation?.checker).toBe(violates);
   },
 );

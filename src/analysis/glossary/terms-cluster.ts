@@ -46,13 +46,26 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     "majority",
     [
       "majority",
-      "majorities, quorum",
-      "More than half of the nodes, also called a quorum. Any two majorities overlap, so they cannot make conflicting decisions.",
+      "majorities",
+      "More than half of the nodes. Any two majorities overlap, so they cannot make conflicting decisions.",
     ],
     [
       "Mehrheit",
-      "Mehrheiten, Quorum",
-      "Mehr als die Hälfte der Knoten, auch Quorum genannt. Zwei Mehrheiten überschneiden sich immer und können sich daher nicht widersprechen.",
+      "Mehrheiten",
+      "Mehr als die Hälfte der Knoten. Zwei Mehrheiten überschneiden sich immer und können sich daher nicht widersprechen.",
+    ],
+  ),
+  term(
+    "quorum",
+    [
+      "quorum",
+      "quorums",
+      "The number of nodes that must agree on a decision. In Raft it is a majority. In PBFT it is about two thirds (2f + 1 of 3f + 1), so that any two quorums share a correct node.",
+    ],
+    [
+      "Quorum",
+      "Quoren, Quorums",
+      "Die Zahl der Knoten, die einer Entscheidung zustimmen müssen. In Raft ist das eine Mehrheit. In PBFT sind es etwa zwei Drittel (2f + 1 von 3f + 1), damit je zwei Quoren einen korrekten Knoten gemeinsam haben.",
     ],
   ),
   term(
@@ -73,12 +86,12 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     [
       "committed",
       "commit, commits",
-      "A log entry is committed once the leader has replicated it, or a later entry, to a majority in its own term. It is never lost or overwritten.",
+      "A log entry is committed once the leader has replicated it, or a later entry, to a majority in its own term. It is never lost or overwritten. In PBFT it takes a quorum of matching commit messages.",
     ],
     [
       "committet",
       "committen, committete, committeten, committeter, festgeschrieben",
-      "Ein Log-Eintrag ist committet, sobald der Leader ihn oder einen späteren Eintrag im eigenen Term auf eine Mehrheit repliziert hat. Er geht nie mehr verloren.",
+      "Ein Log-Eintrag ist committet, sobald der Leader ihn oder einen späteren Eintrag im eigenen Term auf eine Mehrheit repliziert hat. Er geht nie mehr verloren. In PBFT braucht es ein Quorum gleicher Commit-Nachrichten.",
     ],
   ),
   term(

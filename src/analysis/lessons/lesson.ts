@@ -201,8 +201,12 @@ export interface Lesson {
   /** One idea per paragraph. */
   readonly explanation: readonly Text[];
   readonly misconceptions: readonly Misconception[];
-  /** What to try next, each a run to play with. */
-  readonly variations: readonly { readonly text: Text; readonly run: LessonRun }[];
+  /** What to try next, each a run to play with. `violates`: the invariant that the run is meant to break. */
+  readonly variations: readonly {
+    readonly text: Text;
+    readonly run: LessonRun;
+    readonly violates?: string;
+  }[];
   /** Introduces the incident exercises, where the lesson prepares for them. */
   readonly incident?: Text;
   /** The same thing in Elixir: a few lines that would run, and what to see in them. */

@@ -31,12 +31,17 @@ export function NarrationLine() {
   const isPhone = useMedia(PHONE);
   const level = useUi((state) => state.level);
   const latest = latestSentence(lines);
+  const violation = useRun(
+    (run) => Object.values(run.invariants).find((one) => one.violation)?.violation?.text,
+  );
   return (
     <section className="narration" aria-label="Narration">
       {isOpen ? <NarrationHistory lines={lines} /> : null}
       <p className="narration-sentence" aria-live={isSpoken ? "polite" : "off"}>
         {latest === undefined ? (
-          <span className="narration-none">{NO_STORY}</span>
+          <span className="narration-none">
+            {violation === undefined ? NO_STORY : `Invariant violated: ${violation}`}
+          </span>
         ) : (
           <>
             <span className="narration-time data">{formatTime(latest.atUs)}</span>{" "}

@@ -9,6 +9,7 @@ function runWith(replicas: number, faulty: number, behaviour: string, untilUs = 
 }
 
 const run: LessonRun = { ...runWith(7, 2, "colluding", 450_000), speed: 0.04 };
+const threeColluders: LessonRun = { ...runWith(7, 3, "colluding"), speed: run.speed };
 
 export const byzantineFaultsLesson: Lesson = {
   id: "byzantine-faults",
@@ -87,7 +88,7 @@ export const byzantineFaultsLesson: Lesson = {
       min: 0,
       max: 150,
       step: 2,
-      tolerance: 14,
+      tolerance: 0,
     },
   ],
   figures: {
@@ -144,8 +145,7 @@ export const byzantineFaultsLesson: Lesson = {
         de: "„Eine korrekte Mehrheit genügt.“ Bei Abstürzen ja. Lügner können diese Mehrheit teilen und mit beiden Hälften stimmen.",
       },
       counterExample: {
-        ...runWith(7, 3, "colluding"),
-        speed: run.speed,
+        ...threeColluders,
         look: {
           en: "Two correct replicas and three liars make a quorum on each side. The agreement invariant breaks.",
           de: "Zwei korrekte Replikate und drei Lügner bilden auf jeder Seite ein Quorum. Die Agreement-Invariante bricht.",
@@ -199,6 +199,14 @@ export const byzantineFaultsLesson: Lesson = {
     },
   ],
   variations: [
+    {
+      text: {
+        en: "Seven replicas against three colluders: watch agreement break.",
+        de: "Sieben Replikate gegen drei Lügner: Sieh zu, wie die Agreement-Invariante bricht.",
+      },
+      run: threeColluders,
+      violates: "pbft_agreement",
+    },
     {
       text: {
         en: "Ten replicas against three colluders: is that enough?",

@@ -1,6 +1,6 @@
 /** The PBFT page: one request as a message sequence with its quorums, the recent requests, and the replicas. */
 
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect, useRef } from "react";
 import { formatUs } from "../../../host/format.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { LensProps } from "../../../web/lens.ts";
@@ -13,6 +13,13 @@ import type { PbftAssigns, ReplicaRow, RequestRow } from "../view/pbft-view.ts";
 import { Controls } from "./pbft-controls.tsx";
 
 const STALLED_S = 2;
+
+const PROPERTIES: Readonly<Record<string, string>> = {
+  pbft_agreement: "Safety: agreement",
+  pbft_validity: "Safety: validity",
+  pbft_view_change_keeps_decisions: "Safety: view change",
+  pbft_liveness: "Liveness",
+};
 
 function percent(share: number): string {
   return `${(100 * share).toFixed(1)}%`;
@@ -80,6 +87,20 @@ function statsOf({ summary, waitingS }: PbftAssigns): readonly Stat[] {
   ];
 }
 
+function Violation({ checker, text }: NonNullable<PbftAssigns["violation"]>): ReactNode {
+  const element = useRef<HTMLDivElement>(null);
+  // The controls that cause a violation are further down the page.
+  useEffect(() => {
+    element.current?.scrollIntoView({ block: "center" });
+  }, []);
+  const value = `${PROPERTIES[checker] ?? checker} violated`;
+  return (
+    <div ref={element} role="alert">
+      <StatCards label="Violation" stats={[{ label: "Invariant", value, detail: text, tone: "bad" }]} />
+    </div>
+  );
+}
+
 export function Lens({ assigns, act, params, setParams, selection, select }: LensProps<"pbft">): ReactNode {
   const current = useThrottled(assigns);
   const { summary, replicas, requests, lanes, shown, violation } = current;
@@ -89,14 +110,7 @@ export function Lens({ assigns, act, params, setParams, selection, select }: Len
       label="PBFT"
       lead="A trainer submits each new model to a replicated registry. The replicas agree on the order with PBFT, although some of them lie."
     >
-      {violation === null ? null : (
-        <StatCards
-          label="Violation"
-          stats={[
-            { label: "Safety or liveness", value: "Invariant violated", detail: violation, tone: "bad" },
-          ]}
-        />
-      )}
+      {violation === null ? null : <Violation {...violation} />}
       <StatCards label="Summary" stats={statsOf(current)} />
       <Card
         title={shown === null ? "Messages" : `Messages for model ${shown.version}`}

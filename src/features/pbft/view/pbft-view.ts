@@ -47,7 +47,7 @@ interface Lane {
 export interface PbftAssigns {
   readonly summary: PbftSummary;
   readonly waitingS: number;
-  readonly violation: string | null;
+  readonly violation: { readonly checker: string; readonly text: string } | null;
   readonly replicas: readonly ReplicaRow[];
   readonly requests: readonly RequestRow[];
   readonly lanes: readonly Lane[];
@@ -79,12 +79,13 @@ export function createPbftView(): LiveView<"pbft"> {
       const version = submissions.some((one) => one.version === chosen) ? chosen : newest?.version;
       if (!isKept && trainer !== undefined && version !== undefined)
         shown = { version, ...readSequence(servers, trainer, version) };
+      const violation = checks.firstViolation;
       const summary = summarize(nodes);
       const messages = messagesBySequence(servers);
       return {
         summary,
         waitingS: Math.floor((nowUs - (summary.waitingSinceUs ?? nowUs)) / 1_000_000),
-        violation: checks.firstViolation?.text ?? null,
+        violation: violation === undefined ? null : { checker: violation.checker, text: violation.text },
         replicas: nodes.map(replicaRow),
         requests: submissions.map((one) => requestRow(one, messages)).reverse(),
         lanes: lanesOf(servers, trainer),
