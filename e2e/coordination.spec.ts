@@ -11,6 +11,9 @@ const PATIENT = { timeout: 180_000 };
 test("sessions are drawn, switched to PBFT and compared", async ({ page }) => {
   await openPage(page, "#/run/weighted-voting?seed=42&speed=1");
   await expect(page.getByText(/Gini coefficient/)).toBeVisible(PATIENT);
+  await page.getByRole("button", { name: /voters grew from . to 5/ }).press("Enter", PATIENT);
+  await expect(page.getByText(/% of the weight in favour/)).toBeVisible(PATIENT);
+  await page.getByRole("button", { name: "Follow the newest" }).press("Enter");
   await page.getByRole("button", { name: "Set behaviour" }).press("Enter");
   await expect(page.getByText("agent_01 is equivocating")).toBeVisible(PATIENT);
   await page.getByRole("button", { name: "PBFT", exact: true }).press("Enter");
@@ -20,4 +23,11 @@ test("sessions are drawn, switched to PBFT and compared", async ({ page }) => {
   await expect(page.getByText("7 of 7 runs done")).toBeVisible(PATIENT);
   await expect(page.getByRole("row").filter({ hasText: /%.*hold/ })).toHaveCount(7);
   expect(await axeFindings(page, ".part-page")).toEqual([]);
+  await page.getByRole("button", { name: "Auction", exact: true }).press("Enter");
+  await expect(page.getByText(/Each agent bids/)).toBeVisible(PATIENT);
+  await expect(page.getByText("7 of 7 runs done")).toBeVisible();
+  await page.evaluate('location.hash = "#/run/weighted-voting?seed=43&speed=1"');
+  await expect(page.getByText("7 of 7 runs done")).toBeHidden(PATIENT);
+  await expect(page.getByRole("button", { name: "Compare all protocols" })).toBeVisible(PATIENT);
+  await expect(page.getByText("7 of 7 runs done")).toBeHidden();
 });

@@ -2,6 +2,7 @@
 // they are counted; everywhere else they are the agents' own measurements.
 
 import { describe, expect, test } from "vitest";
+import { outcomeOf } from "../../analysis/narration/outcome.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
@@ -38,9 +39,9 @@ function play(parameters, plan, seconds, inFavour?) {
   const { nodes } = run.world;
   const ends = events.filter(({ name }) => name === "protocol.session_ended").map(({ status }) => status);
   const rate = readVariableValues(nodes).find(({ name }) => name === "learning_rate");
-  const { shown } = createCoordinationView().render(run, { playing: false }, {}).data;
+  const { shown, highlights } = createCoordinationView().render(run, { playing: false }, {}).data;
   expect(shown.explanation.rows).not.toEqual([]);
-  return { nodes, events, ends, rate, ...readSessions(nodes)[0] };
+  return { run, shown, highlights, nodes, events, ends, rate, ...readSessions(nodes)[0] };
 }
 
 function underBoth(protocol, parameters, ...rest) {
@@ -82,6 +83,10 @@ describe("deciding differently from a majority", () => {
     const [majority, refined] = underBoth("refinement", {}, "at 1.5 s: propose learning_rate = 0.02", 5);
     expect(majority.rate.value).toBe(0.02);
     expect(refined.rate.value).toBeGreaterThan(0.04);
+    const { run } = refined;
+    expect(outcomeOf(run.world, run.notes[0], run.inputEffects, { language: "en" }).text).toContain(
+      `learning_rate = 0.02 was amended to learning_rate = ${refined.rate.value} and accepted`,
+    );
     expect(refined.changes[0].proposedValue).toBe(0.02);
     expect(refined.result.rounds.at(-1).quality).toBeGreaterThan(refined.result.rounds[0].quality);
   });
@@ -101,6 +106,19 @@ describe("deciding differently from a majority", () => {
   test("negotiation: one objection blocks what a majority wants", () => {
     const [majority, negotiated] = underBoth("negotiation", { protocolRounds: 2 }, GOOD, 3, [1, 2]);
     expect([majority.state, negotiated.state]).toEqual(["settled", "rejected"]);
+  });
+
+  test("auction: one correct agent that measures a large gain outbids two with less at stake", () => {
+    const plan = "at 6 s: propose learning_rate = 0.3";
+    const [majority, auction] = underBoth("auction", { learningRate: 0.5 }, plan, 7, [2]);
+    expect([majority.state, auction.state]).toEqual(["rejected", "settled"]);
+    expect([auction.for, auction.against]).toEqual([1, 2]);
+    for (const { agent, amount } of auction.result.bids) {
+      const { currentLoss, proposedLoss, margin } = auction.votes.find(
+        (vote) => vote.agent === agent,
+      ).evaluation;
+      expect(Math.abs(amount) / 1_000_000).toBeCloseTo(Math.abs(currentLoss - proposedLoss - margin), 5);
+    }
   });
 
   test("auction: one agent that claims a large gain outbids two that measure a small loss, and owes their bids", () => {
@@ -130,13 +148,14 @@ test.each([
 
 test("a hierarchy decides although two of its three representatives are killed", () => {
   const plan = `${GOOD}\nat 1.65 s: kill n2:agent_04\nat 1.65 s: kill n3:agent_07`;
-  const { state, events, votes } = play(
+  const { state, events, votes, highlights } = play(
     { protocol: "hierarchical", agentsPerNode: 3, clusterSize: 3 },
     plan,
     3.5,
   );
   expect(state).toBe("settled");
   expect(events.flatMap(({ representative }) => representative ?? [])).toEqual(["agent_05", "agent_08"]);
+  expect(highlights).toEqual([{ number: 1, text: "2 representatives replaced" }]);
   expect(votes.filter(({ stage }) => stage === "silent").map(({ agent }) => agent)).toEqual([
     "agent_04",
     "agent_07",
@@ -146,13 +165,16 @@ test("a hierarchy decides although two of its three representatives are killed",
 test.each(["silent", "equivocating", "delayed", "forging", "colluding"])(
   "PBFT decides although its primary is %s",
   (behaviour) => {
-    const { state, messages } = play(
+    const { state, messages, shown } = play(
       { protocol: "pbft", nodes: 4 },
       `at 1 s: make agent_01 ${behaviour}\n${GOOD}`,
       4.5,
     );
     expect(state).toBe("settled");
     if (behaviour === "silent") expect(messages.map(({ kind }) => kind)).toContain("new-view");
+    const labels = shown.phases.map(({ label }) => label).join(", ");
+    expect(labels).toMatch(/^Vote, Request, .*Prepare, Commit, Reply$/);
+    if (behaviour === "equivocating") expect(labels).toMatch(/Prepare, .*View change, New view, .*Prepare/);
   },
 );
 

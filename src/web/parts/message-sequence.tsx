@@ -31,8 +31,8 @@ export interface SequenceMessage {
 export interface SequencePhase {
   readonly label: string;
   readonly startUs: number;
-  /** `unit` says what is counted, such as "in favour". */
-  readonly quorum?: { readonly reached: number; readonly needed: number; readonly unit?: string } | undefined;
+  /** `text` replaces "4 reached, 5 needed". */
+  readonly quorum?: { readonly reached: number; readonly needed: number; readonly text?: string } | undefined;
 }
 
 export interface MessageSequenceProps {
@@ -81,7 +81,7 @@ export function MessageSequence(props: MessageSequenceProps): ReactNode {
             {messages.filter((one) => one.kind === kind).length})
           </li>
         ))}
-        <li>Duration {formatUs(spanUs)}</li>
+        <li>First to last message: {formatUs(spanUs)}</li>
         {messages.some(({ receivedUs }) => receivedUs === null) ? <li>Dashed: not received</li> : null}
         {scale.pauses.length === 0 ? null : <li>Shaded: a pause, shortened</li>}
       </ul>
@@ -109,7 +109,7 @@ function Phases({
           <small>
             {quorum === undefined
               ? ""
-              : `${quorum.reached} ${quorum.unit ?? "reached"}, ${quorum.needed} needed`}
+              : (quorum.text ?? `${quorum.reached} reached, ${quorum.needed} needed`)}
             {atUs === startUs ? "" : ` (+${formatUs(atUs - startUs)})`}
           </small>
         </li>

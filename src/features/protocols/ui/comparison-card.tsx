@@ -9,6 +9,7 @@ import { formatDuration } from "../../../web/widgets/format.ts";
 import type { ComparisonRow } from "../compare.ts";
 import type { CoordinationData } from "../view/assigns.ts";
 import { compareProtocols, comparisonStore, stopComparison } from "./comparison-store.ts";
+import { setupKey } from "./current-run.ts";
 import { PROTOCOL_TEXT, scoreLabel, scoreText } from "./protocol-text.ts";
 
 function columnsFor(metric: CoordinationData["metric"]): readonly Column<ComparisonRow>[] {
@@ -40,8 +41,17 @@ function columnsFor(metric: CoordinationData["metric"]): readonly Column<Compari
   ];
 }
 
+/** Whether the comparison is of the run that is open. */
+function useIsMeasured({ inputs }: CoordinationData): boolean {
+  const subject = useStore(comparisonStore, (state) => state.subject);
+  const setup = useRun((run) => setupKey(run, inputs, subject?.seconds ?? 0));
+  const hasOwnCode = useRunState(({ code }) => code !== undefined);
+  return subject !== null && subject.setup === setup && !hasOwnCode;
+}
+
 export function CompareButton({ data }: { readonly data: CoordinationData }): ReactNode {
-  const isRunning = useStore(comparisonStore, ({ pool }) => pool !== null);
+  const isMeasured = useIsMeasured(data);
+  const isRunning = useStore(comparisonStore, ({ pool }) => pool !== null) && isMeasured;
   const hasOwnCode = useRunState(({ code }) => code !== undefined);
   return (
     <Button
@@ -59,17 +69,17 @@ export function CompareButton({ data }: { readonly data: CoordinationData }): Re
   );
 }
 
-export function ComparisonCard({ total }: { readonly total: number }): ReactNode {
+export function ComparisonCard({ data }: { readonly data: CoordinationData }): ReactNode {
   const { subject, rows, pool, problem } = useStore(comparisonStore);
-  const scenario = useRun((run) => run.scenario);
+  const isMeasured = useIsMeasured(data);
   const metric = subject?.metric ?? "accuracy";
   const columns = useMemo(() => columnsFor(metric), [metric]);
-  if (subject === null || subject.scenario !== scenario) return null;
+  if (subject === null || !isMeasured) return null;
   return (
     <Card
       title="Protocols compared"
       hint={subject.text}
-      action={<span role="status">{`${rows.length} of ${total} runs done`}</span>}
+      action={<span role="status">{`${rows.length} of ${data.protocols.length} runs done`}</span>}
     >
       <Table
         label="Protocols compared"

@@ -4,17 +4,20 @@ import { createStore } from "zustand/vanilla";
 import type { JobOutcome } from "../../../analysis/experiments/order.ts";
 import { createExperimentPool, type ExperimentPool, poolSizeFor } from "../../../host/experiment-pool.ts";
 import { startExperimentWorker } from "../../../host/start-experiment-worker.ts";
+import { runStore } from "../../../web/state/hooks.ts";
 import type { ComparisonJob, ComparisonRow } from "../compare.ts";
 import { manifest } from "../manifest.ts";
 import type { CoordinationData } from "../view/assigns.ts";
-import { orderUnder } from "./current-run.ts";
+import { orderUnder, setupKey } from "./current-run.ts";
 
 const SECONDS = { min: 12, afterLastInput: 5, max: 120 };
 
 interface ComparisonState {
   /** What was compared; null before the first comparison. */
   readonly subject: {
-    readonly scenario: string;
+    /** See `setupKey`. */
+    readonly setup: string;
+    readonly seconds: number;
     readonly text: string;
     readonly metric: CoordinationData["metric"];
   } | null;
@@ -37,8 +40,8 @@ export async function compareProtocols({
   inputs,
   metric,
 }: CoordinationData): Promise<void> {
-  const order = orderUnder(own);
-  if (order === undefined) return;
+  const [order, { run }] = [orderUnder(own), runStore.getState().assigns];
+  if (order === undefined || run === undefined) return;
   stopComparison();
   const lastInputS = Math.ceil((inputs.at(-1)?.atUs ?? 0) / 1_000_000);
   const seconds = Math.min(SECONDS.max, Math.max(SECONDS.min, lastInputS + SECONDS.afterLastInput));
@@ -47,7 +50,8 @@ export async function compareProtocols({
   const text = `Seed ${seed}, first ${seconds} s, ${repeated} ${repeated === 1 ? "input" : "inputs"} of yours. One seed is one sample.`;
   const pool = createExperimentPool(startExperimentWorker, poolSizeFor(navigator.hardwareConcurrency ?? 1));
   const isCurrent = (): boolean => comparisonStore.getState().pool === pool;
-  comparisonStore.setState({ subject: { scenario, text, metric }, rows: [], pool, problem: null });
+  const setup = setupKey(run, inputs, seconds);
+  comparisonStore.setState({ subject: { setup, seconds, text, metric }, rows: [], pool, problem: null });
   await Promise.all(
     protocols.map(async (protocol) => {
       const job: ComparisonJob = { ...order, protocol, inputs, seconds };

@@ -13,7 +13,7 @@ import type { CoordinationData } from "../view/assigns.ts";
 import { CompareButton, ComparisonCard } from "./comparison-card.tsx";
 import { switchProtocol } from "./current-run.ts";
 import { PROTOCOL_TEXT, scoreLabel, scoreText } from "./protocol-text.ts";
-import { ExplanationCard, SequenceCard, SessionsCard } from "./session-cards.tsx";
+import { ExplanationCard, Highlights, SequenceCard, SessionsCard } from "./session-cards.tsx";
 import "./coordination.css";
 
 type Props = LensProps<"coordination">;
@@ -42,6 +42,7 @@ function statsOf({ costs, metric, accuracy }: CoordinationData): readonly Stat[]
       label: "Decision time",
       value: formatDuration(decisionMs === null ? null : 1_000 * decisionMs),
       detail: "median",
+      hint: "From the opening of a session to its decision",
     },
     {
       label: "Messages per decision",
@@ -125,6 +126,7 @@ export function Lens({ assigns: { data }, act, params, setParams }: Props): Reac
     );
   const { shown, sessions } = data;
   const openOn = shown?.openOn ?? null;
+  const onShow = (session: number): void => setParams({ session });
   const buttons = (
     <>
       {params["session"] === shown?.number ? (
@@ -141,7 +143,7 @@ export function Lens({ assigns: { data }, act, params, setParams }: Props): Reac
   return (
     <Page label="Coordination">
       <Toolbar data={data} />
-      <ComparisonCard total={data.protocols.length} />
+      <ComparisonCard data={data} />
       <StatCards label="Cost of a decision" stats={statsOf(data)} />
       {shown === null ? (
         <Card title="No session yet">
@@ -151,14 +153,11 @@ export function Lens({ assigns: { data }, act, params, setParams }: Props): Reac
         </Card>
       ) : (
         <>
+          <Highlights highlights={data.highlights} shown={shown.number} onShow={onShow} />
           <SequenceCard shown={shown} action={buttons} />
           <Grid columnMinPx={480}>
             <ExplanationCard explanation={shown.explanation} />
-            <SessionsCard
-              sessions={sessions}
-              shown={shown.number}
-              onShow={(session) => setParams({ session })}
-            />
+            <SessionsCard sessions={sessions} shown={shown.number} unvoted={data.unvoted} onShow={onShow} />
           </Grid>
         </>
       )}

@@ -1,6 +1,7 @@
 /** The open run as something to repeat under another protocol. */
 
 import type { RunOrder } from "../../../analysis/experiments/order.ts";
+import type { RunAssigns } from "../../../host/assigns/views.ts";
 import { runStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
 import type { CoordinationData } from "../view/assigns.ts";
@@ -18,6 +19,20 @@ export function orderUnder(protocol: CoordinationData["protocol"]): RunOrder | u
     defects: run.defects,
     parameters: Object.fromEntries(changed),
   };
+}
+
+/** Equal for runs that differ only in their protocol, or in inputs after `seconds`. */
+export function setupKey(
+  { scenario, seed, defects, parameters }: Pick<RunAssigns, "scenario" | "seed" | "defects" | "parameters">,
+  inputs: CoordinationData["inputs"],
+  seconds: number,
+): string {
+  const shared = Object.entries(parameters).filter(([name]) => name !== "protocol");
+  // Without targets, because a pid becomes a name only while that name is registered.
+  const early = inputs
+    .filter(({ atUs }) => atUs < seconds * 1_000_000)
+    .map(({ atUs, action }) => [atUs, { ...action, target: undefined }]);
+  return JSON.stringify([scenario, seed, defects, shared.sort(), early]);
 }
 
 /** Replays the run, with the user's inputs, up to the same moment. */

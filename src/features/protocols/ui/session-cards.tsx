@@ -3,16 +3,20 @@ import { type ReactNode, useMemo } from "react";
 import { MessageSequence } from "../../../web/parts/message-sequence.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
-import type { Explanation, SessionRow, ShownSession } from "../view/assigns.ts";
+import type { CoordinationData, Explanation, SessionRow, ShownSession } from "../view/assigns.ts";
+
+/** Narrow, so that a phone has room for the reason beside them. */
+const WIDTHS_PX: Readonly<Record<string, number>> = { Agent: 92, Vote: 104 };
+
+function wrapped(text: string | undefined): ReactNode {
+  return <span className="coordination-cell">{text}</span>;
+}
 
 const SESSION_COLUMNS: readonly Column<SessionRow>[] = [
   { title: "No.", value: ({ number }) => number, numeric: true, widthPx: 56 },
-  {
-    title: "Change",
-    value: ({ change }) => change,
-    render: ({ change }) => <span title={change}>{change}</span>,
-  },
+  { title: "Change", value: ({ change }) => change, render: ({ change }) => wrapped(change) },
   { title: "Outcome", value: ({ outcome }) => outcome, widthPx: 96 },
   {
     title: "Time",
@@ -42,7 +46,7 @@ export function SequenceCard({
         label={`Session ${number}`}
         lanes={lanes}
         messages={arrows ?? []}
-        phases={phases.map(({ label, startUs, ...quorum }) => ({ label, startUs, quorum }))}
+        phases={phases}
         empty={
           arrows === null
             ? `${messages} messages are too many to draw.`
@@ -57,16 +61,21 @@ export function SequenceCard({
 }
 
 export function ExplanationCard({
-  explanation: { text, columns, rows },
+  explanation: { text, columns, rows, legend },
 }: {
   readonly explanation: Explanation;
 }): ReactNode {
   const titles = columns.join("\n");
   const cells = useMemo(
     () =>
-      titles
-        .split("\n")
-        .map((title, at): Column<readonly string[]> => ({ title, value: (row) => row[at] ?? null })),
+      titles.split("\n").map(
+        (title, at): Column<readonly string[]> => ({
+          title,
+          value: (row) => row[at] ?? null,
+          render: (row) => wrapped(row[at]),
+          ...(title in WIDTHS_PX && { widthPx: WIDTHS_PX[title] }),
+        }),
+      ),
     [titles],
   );
   return (
@@ -81,17 +90,41 @@ export function ExplanationCard({
         visibleRowsMax={10}
         empty="Nobody has answered."
       />
+      {legend === undefined ? null : <p className="coordination-note">{legend}</p>}
     </Card>
   );
 }
 
-interface SessionsProps {
-  readonly sessions: readonly SessionRow[];
+interface ChoiceProps {
   readonly shown: number;
   readonly onShow: (number: number) => void;
 }
 
-export function SessionsCard({ sessions, shown, onShow }: SessionsProps): ReactNode {
+export function Highlights({
+  highlights,
+  shown,
+  onShow,
+}: ChoiceProps & Pick<CoordinationData, "highlights">): ReactNode {
+  if (highlights.length === 0) return null;
+  return (
+    <div className="coordination-toolbar">
+      <fieldset aria-label="Notable sessions">
+        {highlights.map(({ number, text }) => (
+          <Button key={number} pressed={number === shown} onPress={() => onShow(number)}>
+            {`Show session ${number}: ${text}`}
+          </Button>
+        ))}
+      </fieldset>
+    </div>
+  );
+}
+
+export function SessionsCard({
+  sessions,
+  unvoted,
+  shown,
+  onShow,
+}: ChoiceProps & Pick<CoordinationData, "sessions" | "unvoted">): ReactNode {
   return (
     <Card title="Sessions" hint="Select one to see its messages">
       <Table
@@ -104,6 +137,15 @@ export function SessionsCard({ sessions, shown, onShow }: SessionsProps): ReactN
         visibleRowsMax={10}
         empty="No session yet."
       />
+      {unvoted.length === 0 ? null : (
+        <p className="coordination-note">
+          {`Changed without a vote, so not listed: ${unvoted.map(({ number, change }) => `no. ${number} (${change})`).join(", ")}.`}
+        </p>
+      )}
+      <p className="coordination-note">
+        Time counts from the opening of the session. The banner counts from your input, so it also includes
+        the proposal's way into the Raft log.
+      </p>
     </Card>
   );
 }

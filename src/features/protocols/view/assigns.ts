@@ -1,7 +1,7 @@
 /** What the Coordination page draws. */
 
 import type { InputRecord } from "../../../engine/world/input.ts";
-import type { Phase, TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
+import type { TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { Behaviour, ProtocolName } from "../../../platform/mabeam/protocols/index.ts";
 import type { SessionCosts } from "../../platform/index.ts";
@@ -27,6 +27,20 @@ export interface Explanation {
   readonly text: string;
   readonly columns: readonly string[];
   readonly rows: readonly (readonly string[])[];
+  /** What the columns mean. */
+  readonly legend?: string;
+}
+
+export interface ShownPhase {
+  readonly label: string;
+  readonly startUs: number;
+  readonly quorum?: { readonly reached: number; readonly needed: number; readonly text: string };
+}
+
+/** A session that followed a join, or had a failover. */
+export interface Highlight {
+  readonly number: number;
+  readonly text: string;
 }
 
 export interface ShownSession extends SessionRow {
@@ -36,7 +50,7 @@ export interface ShownSession extends SessionRow {
   readonly hiddenLanes: number;
   /** Null when there are too many to draw. */
   readonly arrows: readonly TracedMessage[] | null;
-  readonly phases: readonly Phase[];
+  readonly phases: readonly ShownPhase[];
   readonly explanation: Explanation;
 }
 
@@ -50,6 +64,9 @@ export interface CoordinationData {
   readonly accuracy: number | null;
   /** Newest first. */
   readonly sessions: readonly SessionRow[];
+  /** Proposals that needed no vote. They take a number, but have no session. */
+  readonly unvoted: readonly Pick<SessionRow, "number" | "change">[];
+  readonly highlights: readonly Highlight[];
   readonly shown: ShownSession | null;
   /** The user's inputs, in a form that means the same under another protocol. */
   readonly inputs: readonly InputRecord[];

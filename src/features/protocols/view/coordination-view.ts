@@ -6,11 +6,12 @@ import { parsePid } from "../../../engine/world/faults/targets.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import { type LiveView, numberParam } from "../../../host/live-view.ts";
 import { hostClock } from "../../../host/views/slow-reading.ts";
-import { TRACED_MESSAGES_MAX } from "../../../platform/mabeam/coordination/index.ts";
+import { SESSIONS_TRACED, TRACED_MESSAGES_MAX } from "../../../platform/mabeam/coordination/index.ts";
 import { AGENT_BEHAVIOURS, PROTOCOLS, readBehaviour } from "../../../platform/mabeam/protocols/index.ts";
 import {
   costsOf,
   readMetric,
+  readProposals,
   readSessions,
   readTeam,
   type SessionReading,
@@ -18,7 +19,9 @@ import {
 } from "../../platform/index.ts";
 import type { CoordinationData, SessionRow, ShownSession } from "./assigns.ts";
 import { explain } from "./explain.ts";
-import { lanesOf, phasesOf } from "./sequence.ts";
+import { highlightsOf } from "./highlights.ts";
+import { lanesOf } from "./lanes.ts";
+import { phasesOf } from "./phases.ts";
 
 const LANES_MAX = 31;
 const INTERVAL_MS = 150;
@@ -79,18 +82,26 @@ function readCoordination(run: Run, wanted: number): CoordinationData | null {
     metric: readMetric(nodes),
     accuracy: takePlatformSample(nodes).accuracy?.mean ?? null,
     sessions: sessions.map(rowOf),
+    unvoted: readProposals(nodes, SESSIONS_TRACED)
+      .filter(({ votes }) => votes.length === 0)
+      .map(({ number, changes }) => ({ number, change: changeText(changes) })),
+    highlights: highlightsOf(sessions, nodes.length * Number(parameters["agentsPerNode"])),
     shown: shown === undefined ? null : showSession(nodes, shown),
     inputs: portableInputs(run),
   };
 }
 
-function rowOf({ number, changes, by, state, durationUs, messages }: SessionReading): SessionRow {
+function changeText(changes: SessionReading["changes"]): string {
   const texts = changes.map(({ variable, baseValue, value, proposedValue }) => {
     return `${variable} ${baseValue} → ${value}${proposedValue === undefined ? "" : ` (proposed: ${proposedValue})`}`;
   });
+  return texts.join(", ");
+}
+
+function rowOf({ number, changes, by, state, durationUs, messages }: SessionReading): SessionRow {
   return {
     number,
-    change: texts.join(", "),
+    change: changeText(changes),
     by,
     outcome: OUTCOMES[state],
     durationUs,

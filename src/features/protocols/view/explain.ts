@@ -112,7 +112,9 @@ function explainClusters({ votes }: SessionReading, { clusters }: Result<"hierar
 function explainRounds({ rounds, stoppedBy, settings }: Result<"refinement">, tally: string): Explanation {
   return {
     text: `Stopped because ${STOP_RULES[stoppedBy]}. Final vote: ${tally}`,
-    columns: ["Round", "Best value", "Loss saved", "Similarity"],
+    columns: ["Round", "Winner", "Loss saved", "Similarity"],
+    legend:
+      "The winner lowers the validation loss most, by the agents' median. Loss saved is the median of the same gain as a share of each agent's loss, so it can dip when the winner changes. Similarity is how alike the suggestions are to those of the round before, from 0 to 1.",
     rows: rounds.map((round, at) => {
       const before = rounds[at - 1];
       const similarity =
