@@ -1,7 +1,7 @@
 /** Compares the state hash after a journal's replay with the recorded one, and reports the result either way. */
 
 import type { RunStore } from "./run-store.ts";
-import { addNotice, type UiStore } from "./ui-store.ts";
+import { addNotice, addRunProblem, type UiStore } from "./ui-store.ts";
 import { writeSeconds } from "./virtual-time.ts";
 
 /** Waits for the replay to arrive, then compares once. Gives up silently when the person moves on before. */
@@ -19,9 +19,8 @@ export function compareHash(
     if (run.hash === wanted.hash)
       addNotice(uiStore, "info", `Journal ${where}: the same state, hash ${run.hash}.`);
     else
-      addNotice(
+      addRunProblem(
         uiStore,
-        "problem",
         `Journal ${where}, but the state differs: hash ${run.hash} instead of ${wanted.hash}.`,
       );
   });

@@ -47,6 +47,18 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
+test("opening a run dismisses the refusals of the run before, and keeps the problems of its own link", async () => {
+  const { session, uiStore, bar } = setUp("", { act: { ok: false, error: "no such agent" } });
+  await session.begin();
+  await session.act({ kind: "crash_node", target: "n1" });
+  expect(texts(uiStore)).toEqual(["no such agent"]);
+  bar.hash = "#/run/partition-3-2?seed=many";
+  await session.openAddressBar();
+  expect(texts(uiStore)).toEqual([expect.stringContaining("seed")]);
+  await session.openRun({ seed: 2 });
+  expect(texts(uiStore)).toEqual([]);
+});
+
 describe("begin", () => {
   test("opens the run of the address bar and mounts what is on the screen", async () => {
     const { session, calls, uiStore } = setUp(

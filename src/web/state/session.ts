@@ -5,7 +5,8 @@
  * Invariants
  * - Exactly the views on the screen are mounted: run, timeline, the open lens, and the inspector (also while its
  *   panel is closed, because the keys K, P, X and C press its actions).
- * - Every refusal of the worker becomes a notice in plain words; nothing fails silently.
+ * - Every refusal of the worker becomes a notice in plain words; nothing fails silently. Opening a run dismisses those
+ *   of the run before.
  * - The address bar is written when lens, selection, pause, step or intervention change, never per frame.
  */
 
@@ -28,7 +29,7 @@ import {
   readAddress,
 } from "./session-address.ts";
 import { withLocks } from "./session-locks.ts";
-import { addNotice, type UiState, type UiStore } from "./ui-store.ts";
+import { addNotice, addRunProblem, dismissRunProblems, type UiState, type UiStore } from "./ui-store.ts";
 import type { Address, ParsedAddress } from "./url-state.ts";
 
 export interface SessionOptions {
@@ -79,21 +80,19 @@ export interface Session {
 
 export function createSession(options: SessionOptions): Session {
   const { client, runStore, uiStore } = options;
-  const report = (reply: Reply<unknown>): boolean => {
-    if (!reply.ok) addNotice(uiStore, "problem", reply.error);
-    return reply.ok;
+  const { report, tellProblems } = reportersOf(uiStore);
+  const open = (address: Address, isPlaying?: boolean): Promise<boolean> => {
+    dismissRunProblems(uiStore);
+    return openAddress(options, address, report, isPlaying);
   };
-  const tellProblems = (problems: readonly string[]): void => {
-    for (const problem of problems) addNotice(uiStore, "problem", problem);
-  };
-  const open = (address: Address): Promise<boolean> => openAddress(options, address, report);
   const stopViews = followViews(options);
   const follower = followAddress(options);
 
   const openRunOfBar = async (): Promise<void> => {
     const { address, problems } = readBar(options);
+    const opening = open(address);
     tellProblems(problems);
-    await open(address);
+    await opening;
   };
 
   const session: Session = {
@@ -110,7 +109,7 @@ export function createSession(options: SessionOptions): Session {
       const { lens, selection } = address;
       await follower.catchUp(async () => uiStore.setState({ lens, selection }));
     },
-    openLink: (address, isPlaying) => openAddress(options, address, report, isPlaying),
+    openLink: open,
     async openRun(run) {
       const now = currentAddress(options);
       const fresh = addressOfFreshRun(now, run);
@@ -146,6 +145,17 @@ export function createSession(options: SessionOptions): Session {
     },
   };
   return withLocks(session, uiStore);
+}
+
+function reportersOf(uiStore: UiStore) {
+  const report = (reply: Reply<unknown>): boolean => {
+    if (!reply.ok) addRunProblem(uiStore, reply.error);
+    return reply.ok;
+  };
+  const tellProblems = (problems: readonly string[]): void => {
+    for (const problem of problems) addRunProblem(uiStore, problem);
+  };
+  return { report, tellProblems };
 }
 
 /** What the address bar says, now that the worker has told which scenarios there are. */

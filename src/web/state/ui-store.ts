@@ -26,6 +26,8 @@ export interface Notice {
   readonly text: string;
   /** What the person can do about it; such a notice stays until dismissed. */
   readonly action?: NoticeAction;
+  /** It goes when another run is opened. */
+  readonly isAboutRun?: boolean;
 }
 
 export interface NoticeAction {
@@ -163,6 +165,17 @@ export function addNotice(store: UiStore, tone: Notice["tone"], text: string, ac
   store.setState({
     notices: [...notices, { id, tone, text, ...(action && { action }) }].slice(-NOTICES_MAX),
   });
+}
+
+/** A problem with the current run, or with opening it. */
+export function addRunProblem(store: UiStore, text: string): void {
+  addNotice(store, "problem", text);
+  const { notices } = store.getState();
+  store.setState({ notices: notices.map((one) => (one.text === text ? { ...one, isAboutRun: true } : one)) });
+}
+
+export function dismissRunProblems(store: UiStore): void {
+  store.setState({ notices: store.getState().notices.filter(({ isAboutRun }) => !isAboutRun) });
 }
 
 export function dismissNotice(store: UiStore, id: number): void {
