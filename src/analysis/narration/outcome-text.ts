@@ -9,6 +9,10 @@ export interface OutcomeText {
   readonly pending: boolean;
   /** When the event that the sentence reports happened, if that is not the input itself. */
   readonly eventAtUs?: number;
+  /** It reports harm, and gets a warning sign instead of a tick. */
+  readonly isFailure?: boolean;
+  /** It only repeats the action, and reports no effect. */
+  readonly isAcknowledgement?: boolean;
 }
 
 /** How it is told: in which language, and what processes are called. */

@@ -11,6 +11,7 @@ import type { World } from "../../engine/world/world.ts";
 import { readConfiguration } from "../../platform/foundation/consensus/index.ts";
 import type { Language } from "../lessons/lesson.ts";
 import type { InputNote } from "../run/input-note.ts";
+import { describeInput } from "./action-descriptions.ts";
 import { leaderLost, leadershipText, stoodForElection, stopped } from "./outcome-cluster.ts";
 import { cut } from "./outcome-cut.ts";
 import { electedLost } from "./outcome-election.ts";
@@ -92,8 +93,39 @@ export function outcomeOf(
     case "storage":
       return final(storageText(target, action.state, say));
     default:
-      return final(`${say("done", { action: describeAction(action, world.actions) })}${led}`);
+      return acknowledged(world, note, events, language);
   }
+}
+
+/** For an action without a sentence of its own. The leader is named only where the action could have cost it its place. */
+function acknowledged(
+  world: World,
+  note: InputNote,
+  events: readonly DomainEvent[],
+  language: Language,
+): OutcomeText {
+  const say = sayIn(language);
+  const { action } = note.record;
+  const spec = world.actions.find(action.kind);
+  const done = say("done", { action: describeAction(action, world.actions) });
+  const led = leadershipText(world, note, events, say);
+  if (spec === undefined || (spec.role !== "order" && spec.family !== "load" && spec.target !== "agent"))
+    return final(`${done}${led}`);
+  // "Done" would be wrong for a command that only starts something.
+  const who = isScripted(world, note) ? "script" : "you";
+  const processName = (): string => note.processLabel ?? action.target;
+  const text =
+    spec.narration?.[language] === undefined
+      ? done
+      : `${describeInput(action, world.actions, { who, processName, language })}.`;
+  const hasCostLeader =
+    (spec.family === "node" || spec.family === "network") &&
+    events.some(({ name }) => name === "raft.leader_elected");
+  return { ...final(hasCostLeader ? `${text}${led}` : text), isAcknowledgement: true };
+}
+
+export function isScripted({ scenario }: World, { number }: InputNote): boolean {
+  return number <= (scenario.script?.length ?? 0);
 }
 
 function nodeLost(world: World, note: InputNote, events: readonly DomainEvent[], say: Say): OutcomeText {

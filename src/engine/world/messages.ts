@@ -58,15 +58,15 @@ export interface Messages {
   /** Display text for chart lines, alert rules and metrics whose own name or title is hashed or exported. */
   readonly labels?: Readonly<Record<string, string>>;
   /**
-   * What an input has led to, given the events since; `pending` while the system is still reacting. Return undefined to
-   * get the built-in sentence.
+   * What an input has led to, given the events since; `pending` while the system is still reacting, `isFailure` if
+   * it did harm. Return undefined to get the built-in sentence.
    */
   readonly outcome?: (
     world: World,
     input: InputRecord,
     events: readonly DomainEvent[],
     language: "en" | "de",
-  ) => { readonly text: string; readonly pending: boolean } | undefined;
+  ) => { readonly text: string; readonly pending: boolean; readonly isFailure?: boolean } | undefined;
 }
 
 /** The text to display for a name: its entry in `labels`, or else the name itself. */

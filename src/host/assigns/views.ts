@@ -139,6 +139,8 @@ export interface Outcome {
   readonly eventAtUs?: number;
   /** True while the system is still reacting: the sentence is not final. */
   readonly pending: boolean;
+  /** The sentence reports harm. */
+  readonly isFailure?: boolean;
   /** Whether a person did it, and not the script of the scenario: then it can be taken back. */
   readonly isYours: boolean;
 }

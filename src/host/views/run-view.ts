@@ -2,7 +2,7 @@
 
 import type { Language } from "../../analysis/lessons/lesson.ts";
 import { languageOf } from "../../analysis/narration/language.ts";
-import { outcomeOf } from "../../analysis/narration/outcome.ts";
+import { isScripted, outcomeOf } from "../../analysis/narration/outcome.ts";
 import { type Say, sayIn } from "../../analysis/narration/say-outcome.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
@@ -143,7 +143,12 @@ function outcomeNow(run: Run, language: Language): Outcome | null {
   const note = run.notes.at(-1);
   if (note === undefined) return null;
   const { nameOf } = namesOf(run);
-  const outcome = outcomeOf(run.world, note, run.inputEffects, { nameOf, language });
-  const isYours = note.number > (run.world.scenario.script?.length ?? 0);
+  const { isAcknowledgement, ...outcome } = outcomeOf(run.world, note, run.inputEffects, {
+    nameOf,
+    language,
+  });
+  const isYours = !isScripted(run.world, note);
+  // The scenario's description says more than the echo of a command that the user did not give.
+  if (isAcknowledgement && !isYours) return null;
   return { id: `input ${note.number}`, atUs: note.record.atUs, ...outcome, isYours };
 }

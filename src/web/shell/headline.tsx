@@ -80,8 +80,13 @@ function useIsClipped(section: RefObject<HTMLElement | null>, text: string): boo
 
 function OutcomeSentence({ outcome }: { readonly outcome: Outcome }) {
   return (
-    <p className="headline-outcome" data-pending={outcome.pending} role="status">
-      <Icon name={outcome.pending ? "clock" : "check"} size={18} />
+    <p
+      className="headline-outcome"
+      data-pending={outcome.pending}
+      data-failure={outcome.isFailure}
+      role="status"
+    >
+      <Icon name={outcome.isFailure ? "alert" : outcome.pending ? "clock" : "check"} size={18} />
       <span>
         <span className="headline-time data">{formatTime(outcome.eventAtUs ?? outcome.atUs)}</span>{" "}
         {unbroken(outcome.text)}
