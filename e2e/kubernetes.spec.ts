@@ -11,9 +11,10 @@ const PATIENT = { timeout: 60_000 };
 test("a rollout with a port probe loses the quorum, and the download has that probe", async ({ page }) => {
   await openPage(page, "#/run/kubernetes?speed=2&set=nodes:3");
   const cluster = page.getByRole("list", { name: "Cluster" });
-  await expect(cluster).toContainText("never lost", PATIENT);
-  await page.getByRole("button", { name: "Port is open" }).press("Enter");
-  await expect(cluster).toContainText("lost for", PATIENT);
+  await expect(cluster).toContainText("a quorum needs 2", PATIENT);
+  await page.getByRole("button", { name: "Roll out with port probe" }).press("Enter");
+  await expect(cluster).toContainText(/last rolloutLost/, PATIENT);
+  await expect(page.getByText(/quorum was lost for .* during the rollout/)).toBeVisible();
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download YAML" }).click();
   expect(readFileSync(await (await download).path(), "utf8")).toContain("tcpSocket");

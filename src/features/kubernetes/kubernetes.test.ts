@@ -1,6 +1,7 @@
 // Rollouts and drains against the real Raft members, probes and back-off, and the autoscaler.
 
 import { expect, test } from "vitest";
+import { outcomeOf } from "../../analysis/narration/outcome.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
@@ -40,6 +41,20 @@ function play(plan: string, untilS: number, parameters = {}, defects: string[] =
     because: run.checks.states().find(({ id }) => id === "k8s_quorum_kept").expectedFailure?.because,
   };
 }
+
+test("each rollout has its own outcome, so a safe one is not blamed for an earlier loss", () => {
+  const plan =
+    "at 2 s: update the pods with the port probe\nat 14 s: update the pods with the caught up probe";
+  const { cluster, run } = play(plan, 30, { nodes: 3 });
+  expect(cluster.quorumLostUs).toBeGreaterThan(0);
+  expect(cluster.operations).toMatchObject([
+    { isOver: true, quorumLostUs: cluster.quorumLostUs },
+    { isOver: true, quorumLostUs: 0 },
+  ]);
+  expect(outcomeOf(run.world, run.notes.at(-1), []).text).toBe(
+    "Raft's quorum held during the rollout with the Raft probe.",
+  );
+});
 
 test("a rollout whose readiness probe passes before the member has caught up loses the quorum", () => {
   const { lostMs, cluster, because, run } = play("at 2 s: update the pods with the port probe", 12);

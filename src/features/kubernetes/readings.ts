@@ -80,10 +80,10 @@ export function sampleOf(cluster: Cluster): ClusterSample {
 export function summarizeCluster(nodes: readonly Node[]): object | null {
   const cluster = readCluster(nodes);
   if (cluster === undefined) return null;
-  const { revision, rolloutSinceUs, quorumLostUs, evictions, cordoned, drains } = cluster;
+  const { revision, rolloutSinceUs, quorumLostUs, evictions, cordoned, drains, operations } = cluster;
   return {
     ...sampleOf(cluster),
-    ...{ revision, isRollingOut: rolloutSinceUs !== null, quorumLostUs, evictions, cordoned },
+    ...{ revision, isRollingOut: rolloutSinceUs !== null, quorumLostUs, evictions, cordoned, operations },
     draining: drains.map(({ worker }) => worker),
     pods: readPods(nodes, cluster),
   };

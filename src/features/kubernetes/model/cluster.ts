@@ -35,6 +35,16 @@ export type PodStatus = {
 
 export type Recommendation = { readonly atUs: number; readonly replicas: number };
 
+/** A rollout or a drain. It lasts until none is under way and all voters are back. */
+export type Operation = {
+  readonly kind: "rollout" | "drain";
+  /** The readiness probe or the budget that it ran with, in words. */
+  readonly safeguard: string;
+  readonly startedUs: number;
+  readonly isOver: boolean;
+  readonly quorumLostUs: number;
+};
+
 export type Cluster = {
   /** The probe and the budget follow the user's commands. */
   readonly settings: Settings;
@@ -55,6 +65,8 @@ export type Cluster = {
   /** `unknown` until the first majority has reported. */
   readonly quorum: "unknown" | "held" | "lost";
   readonly quorumLostUs: number;
+  /** The latest few, oldest first. */
+  readonly operations: readonly Operation[];
 };
 
 export function newPod(ordinal: number, revision: number, probe: Probe): Pod {
@@ -79,6 +91,7 @@ export function initialCluster(settings: Settings): Cluster {
     autoscaleAtUs: 0,
     quorum: "unknown",
     quorumLostUs: 0,
+    operations: [],
   };
 }
 

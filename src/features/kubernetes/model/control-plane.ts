@@ -15,6 +15,7 @@ import { type Cluster, initialCluster, type PodStatus, votersUp } from "./cluste
 import { runContainers, takeStatus } from "./containers.ts";
 import { drain } from "./eviction.ts";
 import { CONTROL_PLANE, type Command, KUBECTL } from "./names.ts";
+import { beginOperation, trackOperations } from "./operations.ts";
 import { quorumOf, type Settings } from "./settings.ts";
 import { rollUpdate, scale, schedule } from "./stateful-set.ts";
 
@@ -46,7 +47,13 @@ function obey(ctx: Context, cluster: Cluster, command: Command): Cluster {
   if (command.verb === "roll_out") {
     const revision = cluster.revision + 1;
     const readinessProbe = command.probe ?? settings.readinessProbe;
-    return { ...cluster, revision, rolloutSinceUs: ctx.now(), settings: { ...settings, readinessProbe } };
+    const next = {
+      ...cluster,
+      revision,
+      rolloutSinceUs: ctx.now(),
+      settings: { ...settings, readinessProbe },
+    };
+    return beginOperation(ctx, next, "rollout");
   }
   const { first, last } = command;
   const workers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
@@ -54,7 +61,8 @@ function obey(ctx: Context, cluster: Cluster, command: Command): Cluster {
   const drains = cluster.drains.filter(({ worker }) => !workers.includes(worker));
   if (command.verb === "uncordon") return { ...cluster, cordoned, drains };
   const begun = workers.map((worker) => ({ worker, retryAtUs: 0 }));
-  return { ...cluster, cordoned: [...cordoned, ...workers], drains: [...drains, ...begun] };
+  const next = { ...cluster, cordoned: [...cordoned, ...workers], drains: [...drains, ...begun] };
+  return beginOperation(ctx, next, "drain");
 }
 
 function stored(ctx: Context, cluster: Cluster): Cluster {
@@ -70,7 +78,10 @@ function handle(ctx: Context, message: Term, state: ControlPlane): ControlPlane 
     return { timer, cluster: stored(ctx, obey(ctx, cluster, message[1] as Command)) };
   if (!isTagged(message, "timeout") || message[1] !== timer) return state;
   const reconciled = CONTROLLERS.reduce((now, controller) => controller(ctx, now), cluster);
-  return { cluster: stored(ctx, reconciled), timer: ctx.startTimer(TICK_US, ctx.self, "tick") };
+  return {
+    cluster: stored(ctx, trackOperations(reconciled, TICK_US)),
+    timer: ctx.startTimer(TICK_US, ctx.self, "tick"),
+  };
 }
 
 export const controlPlaneModule: Module = defineServer<ControlPlane>(CONTROL_PLANE, {

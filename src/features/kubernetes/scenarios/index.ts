@@ -15,6 +15,7 @@ import { CONTROL_PLANE, KUBELET, PODS_MAX } from "../model/names.ts";
 import { PARAMETERS, scaledUs, settingsOf } from "../model/settings.ts";
 import { readCluster, sampleOf, summarizeCluster } from "../readings.ts";
 import { en } from "../text/en.ts";
+import { outcome } from "../text/outcome.ts";
 
 const DEFAULT_PODS = 7;
 /** From the deletion of a pod or a failed liveness probe until its next container runs, without a back-off. */
@@ -46,6 +47,7 @@ const base = extendPlatform({
 const kubernetes: Scenario = {
   ...base,
   nodes: DEFAULT_PODS + 1,
+  messages: { ...base.messages, outcome },
   parameters: base.parameters.map((spec) =>
     spec.name === "nodes" ? { ...spec, title: "Pods at the start and at most", min: 3, max: PODS_MAX } : spec,
   ),

@@ -28,18 +28,22 @@ export function Experiments({ data: { settings, cordoned }, act }: Props): React
     act({ kind: "set_config", target, path: "agents.task_interval_ms", value });
   return (
     <Grid columnMinPx={260}>
-      <Card title="Rolling update" hint="Readiness probe">
+      <Card title="Rolling update" hint="A pod is Ready once its port is open, or once Raft has caught up">
         <div className="pods-buttons">
-          <Button onPress={() => act({ kind: "roll_out_pods", target, probe: "port" })}>Port is open</Button>
+          <Button onPress={() => act({ kind: "roll_out_pods", target, probe: "port" })}>
+            Roll out with port probe
+          </Button>
           <Button onPress={() => act({ kind: "roll_out_pods", target, probe: "caught_up" })}>
-            Raft has caught up
+            Roll out with Raft probe
           </Button>
         </div>
       </Card>
-      <Card title={`Drain workers 1 to ${last}`} hint="Disruption budget">
+      <Card title="Node drain" hint={`Workers 1 to ${last}`}>
         <div className="pods-buttons">
-          <Button onPress={() => drain({})}>No budget</Button>
-          <Button onPress={() => drain({ maxUnavailable: settings.maxUnavailable ?? 1 })}>With budget</Button>
+          <Button onPress={() => drain({})}>Drain without budget</Button>
+          <Button onPress={() => drain({ maxUnavailable: settings.maxUnavailable ?? 1 })}>
+            Drain with budget
+          </Button>
           <Button onPress={uncordon} disabled={cordoned.length === 0}>
             Uncordon
           </Button>

@@ -9,8 +9,10 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import { formatDuration } from "../../../web/widgets/format.ts";
+import { formatDuration, formatTime } from "../../../web/widgets/format.ts";
 import { manifestsOf } from "../manifests.ts";
+import type { Operation } from "../model/cluster.ts";
+import { quorumOf } from "../model/settings.ts";
 import type { PodReading } from "../readings.ts";
 import type { PodsData } from "../view/pods-view.ts";
 import { Experiments } from "./experiments.tsx";
@@ -30,14 +32,49 @@ const COLUMNS: readonly Column<PodReading>[] = [
   { title: "Restarts", value: (row) => row.restarts, numeric: true, widthPx: 90 },
 ];
 
+const OPERATION_COLUMNS: readonly Column<Operation>[] = [
+  { title: "Operation", value: ({ kind, safeguard }) => `${kind} with ${safeguard}`, widthPx: 220 },
+  {
+    title: "Raft quorum",
+    value: ({ quorumLostUs }) => quorumLostUs,
+    render: ({ quorumLostUs, isOver }) => (
+      <strong className={quorumLostUs > 0 ? "pods-lost" : undefined}>
+        {quorumLostUs > 0 ? `Lost for ${formatDuration(quorumLostUs)}` : "Held"}
+        {isOver ? "" : " so far"}
+      </strong>
+    ),
+    widthPx: 200,
+  },
+  { title: "Started", value: ({ startedUs }) => startedUs, render: ({ startedUs }) => formatTime(startedUs) },
+];
+
+function operationStat(last: Operation | undefined): Stat {
+  if (last === undefined)
+    return { label: "Quorum in the last rollout", value: "–", detail: "start one below" };
+  const { kind, safeguard, isOver, quorumLostUs } = last;
+  const label = `Quorum in ${isOver ? "the last" : "this"} ${kind}`;
+  if (quorumLostUs > 0)
+    return {
+      label,
+      value: "Lost",
+      detail: `for ${formatDuration(quorumLostUs)}, with ${safeguard}`,
+      tone: "bad",
+    };
+  const detail = `${isOver ? "throughout" : "so far"}, with ${safeguard}`;
+  return { label, value: "Held", detail, tone: isOver ? "good" : undefined };
+}
+
 function statsOf(data: PodsData): readonly Stat[] {
-  const { settings, pods, revision, draining, evictions, quorum, quorumLostUs } = data;
+  const { settings, pods, revision, draining, evictions, quorum } = data;
   const updated = pods.filter((pod) => pod.revision === revision && pod.isReady).length;
   return [
+    operationStat(data.operations.at(-1)),
     {
-      label: "Raft quorum",
-      value: { held: "Held", lost: "Lost", unknown: "Starting" }[quorum],
-      detail: `${data.votersUp} of ${settings.voters} voters; ${quorumLostUs === 0 ? "never lost" : `lost for ${formatDuration(quorumLostUs)}`}`,
+      label: "Raft voters up now",
+      value: `${data.votersUp} of ${settings.voters}`,
+      detail: { held: `a quorum needs ${quorumOf(settings)}`, lost: "no quorum", unknown: "starting" }[
+        quorum
+      ],
       tone: quorum === "lost" ? "bad" : undefined,
     },
     data.isControlPlaneUp
@@ -48,13 +85,13 @@ function statsOf(data: PodsData): readonly Stat[] {
         }
       : { label: "Ready pods", value: "Unknown", detail: "the control plane is down", tone: "bad" },
     {
-      label: "Rollout",
-      value: data.isRollingOut ? `${updated} of ${data.replicas} updated` : `Revision ${revision}`,
+      label: data.isRollingOut ? "Pods updated" : "Revision",
+      value: data.isRollingOut ? `${updated} of ${data.replicas}` : `${revision}`,
       detail: settings.readinessProbe === "port" ? "probe: port is open" : "probe: Raft has caught up",
     },
     {
       label: "Disruption budget",
-      value: settings.maxUnavailable === null ? "None" : `At most ${settings.maxUnavailable} down`,
+      value: settings.maxUnavailable === null ? "None" : `${settings.maxUnavailable} down`,
       detail: `${draining.length > 0 ? `draining ${draining.join(", ")}; ` : ""}${evictions.allowed} evicted, ${evictions.refused} refused`,
     },
   ];
@@ -85,6 +122,18 @@ export function Lens({ assigns, selection, select, act }: LensProps<"pods">): Re
         <>
           <StatCards label="Cluster" stats={statsOf(data)} />
           <Experiments data={data} act={act} />
+          {data.operations.length < 2 ? null : (
+            <Card title="Rollouts and drains" hint="Newest first">
+              <Table
+                label="Rollouts and drains"
+                columns={OPERATION_COLUMNS}
+                rows={data.operations.toReversed()}
+                rowId={({ kind, startedUs }) => `${kind} ${startedUs}`}
+                visibleRowsMax={4}
+                empty="None has started."
+              />
+            </Card>
+          )}
           <Card
             title="StatefulSet mabeam"
             hint={data.cordoned.length === 0 ? "" : `Cordoned workers: ${data.cordoned.join(", ")}`}

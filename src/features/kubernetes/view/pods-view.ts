@@ -20,7 +20,7 @@ type Chart = { readonly timeS: readonly number[]; readonly lines: Lines; readonl
 
 export interface PodsData
   extends ClusterSample,
-    Pick<Cluster, "settings" | "revision" | "cordoned" | "evictions" | "quorum" | "quorumLostUs"> {
+    Pick<Cluster, "settings" | "revision" | "cordoned" | "evictions" | "quorum" | "operations"> {
   readonly isControlPlaneUp: boolean;
   readonly isRollingOut: boolean;
   readonly draining: readonly number[];
@@ -38,14 +38,14 @@ declare module "../../../host/assigns/views.ts" {
 function readPage({ world, samples }: Run): PodsData | null {
   const cluster = readCluster(world.nodes);
   if (cluster === undefined) return null;
-  const { settings, revision, cordoned, evictions, quorum, quorumLostUs } = cluster;
+  const { settings, revision, cordoned, evictions, quorum, operations } = cluster;
   const shown = shownSamples(samples);
   const line = (name: keyof ClusterSample) =>
     shown.map(({ custom }) => (custom as { extension?: ClusterSample }).extension?.[name] ?? null);
   const timeS = timeOf(shown);
   return {
     ...sampleOf(cluster),
-    ...{ settings, revision, cordoned, evictions, quorum, quorumLostUs },
+    ...{ settings, revision, cordoned, evictions, quorum, operations },
     isControlPlaneUp: readLiveCluster(world.nodes) !== undefined,
     isRollingOut: cluster.rolloutSinceUs !== null,
     draining: cluster.drains.map(({ worker }) => worker),
