@@ -53,9 +53,20 @@ interface WorkerCardsProps extends Act, Pick<LensProps<"pools">, "params" | "set
   readonly children: ReactNode;
 }
 
+/** Only a running agent reports its memory. */
+function isRunning({ memoryRows }: WorkerReading): boolean {
+  return memoryRows !== null;
+}
+
 export function WorkerCards({ data, act, params, setParams, children }: WorkerCardsProps): ReactNode {
   const { workers, agents } = data;
-  const chosen = workers.find(({ agent }) => agent === params["agent"]) ?? workers[0];
+  const chosen =
+    workers.find(({ agent }) => agent === params["agent"]) ?? workers.find(isRunning) ?? workers[0];
+  // Selects the agent too, so that the card stays with it when it stops running.
+  const actOnChosen: Act["act"] = (action) => {
+    setParams({ ...params, agent: chosen?.agent });
+    act(action);
+  };
   const query = Object.fromEntries(QUERY_FIELDS.map(({ name }) => [name, String(params[name] ?? ANY)]));
   return (
     <>
@@ -74,7 +85,7 @@ export function WorkerCards({ data, act, params, setParams, children }: WorkerCa
         />
       </Card>
       <Grid columnMinPx={280}>
-        {chosen === undefined ? null : <AgentCard key={chosen.agent} worker={chosen} act={act} />}
+        {chosen === undefined ? null : <AgentCard key={chosen.agent} worker={chosen} act={actOnChosen} />}
         <Card title="Find agents" hint="an agent must have all the capabilities">
           <Form
             label="Find agents"
@@ -91,9 +102,14 @@ export function WorkerCards({ data, act, params, setParams, children }: WorkerCa
 }
 
 function AgentCard({ worker, act }: { readonly worker: WorkerReading } & Act): ReactNode {
-  const { agent: target, node, restartPolicy } = worker;
+  const { agent: target, node, restartPolicy, status, quota, memoryRows } = worker;
+  const isDown = !isRunning(worker);
   return (
     <Card title={target} hint="a leak leads up the quota ladder: warn, throttle, suspend, terminate">
+      <p>
+        Status: <strong>{status}</strong>. Quota: <strong>{quota}</strong>.{" "}
+        {isDown ? "Only a running agent can crash or leak." : `Rows held: ${memoryRows}.`}
+      </p>
       <Form
         label={`Restart policy of ${target}`}
         fields={POLICY_FIELDS}
@@ -104,11 +120,14 @@ function AgentCard({ worker, act }: { readonly worker: WorkerReading } & Act): R
         }
       >
         <Button
+          disabled={isDown}
           onPress={() => act({ kind: "kill_process", target: `n${node + 1}:${target}`, reason: "crash" })}
         >
           Crash
         </Button>
-        <Button onPress={() => act({ kind: "leak_agent_memory", target })}>Leak memory</Button>
+        <Button disabled={isDown} onPress={() => act({ kind: "leak_agent_memory", target })}>
+          Leak memory
+        </Button>
         <Button onPress={() => act({ kind: "start_agent", target })}>Start</Button>
       </Form>
     </Card>
