@@ -28,6 +28,7 @@ export interface StepReading {
 export interface SessionReading {
   readonly id: number;
   readonly kind: Kind;
+  readonly isDemonstration: boolean;
   /** A session is `stalled` if it is past its deadline and no leader has ended it. */
   readonly status: Outcome["status"] | "running" | "stalled";
   readonly error: SessionError | null;
@@ -61,11 +62,12 @@ export function readSessions(nodes: readonly Node[]): readonly SessionReading[] 
     .filter(({ assignments }) => assignments.length > 0)
     .sort((a, b) => b.index - a.index)[0];
   return (sessionsIn(readTeam(nodes))?.sessions ?? []).map((session) => {
-    const { id, kind, outcome, startedUs, endedUs, deadlineUs } = session;
+    const { id, kind, isDemonstration, outcome, startedUs, endedUs, deadlineUs } = session;
     const result = outcome?.status === "completed" ? outcome.result : null;
     return {
       id,
       kind,
+      isDemonstration,
       status: outcome?.status ?? (nowUs > deadlineUs + STALLED_AFTER_US ? "stalled" : "running"),
       error: outcome?.status === "failed" ? outcome.error : null,
       durationUs: Math.max(0, (endedUs ?? nowUs) - startedUs),

@@ -71,7 +71,14 @@ function start(
   const ended = state.sessions.filter(({ outcome }) => outcome !== null);
   if (state.sessions.length - ended.length >= ACTIVE_MAX) return "too_many_active_sessions";
   const forgotten = ended.slice(0, -ENDED_KEPT);
-  const added: Session = { ...session, id: state.started + 1, steps: [], outcome: null, endedUs: null };
+  const added: Session = {
+    ...session,
+    id: state.started + 1,
+    isDemonstration: demonstration !== null,
+    steps: [],
+    outcome: null,
+    endedUs: null,
+  };
   return {
     started: added.id,
     demonstrated: state.demonstrated + Number(demonstration !== null),

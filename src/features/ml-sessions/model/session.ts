@@ -53,6 +53,8 @@ export type Step = {
 export type Session = {
   readonly id: number;
   readonly kind: Kind;
+  /** False if a user started it. */
+  readonly isDemonstration: boolean;
   readonly seed: number;
   readonly startedUs: number;
   readonly deadlineUs: number;

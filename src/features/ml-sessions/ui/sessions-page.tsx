@@ -50,6 +50,7 @@ function Status({ status }: Pick<SessionRow, "status">): ReactNode {
 const SESSION_COLUMNS: readonly Column<SessionRow>[] = [
   { title: "No.", value: ({ id }) => id, numeric: true, widthPx: 56 },
   { title: "Kind", value: ({ kind }) => TEXTS[kind].title, widthPx: 180 },
+  { title: "Started by", value: ({ isDemonstration }) => (isDemonstration ? "demo" : "you"), widthPx: 100 },
   {
     title: "Status",
     value: ({ status }) => status,

@@ -10,7 +10,7 @@ declare module "../../../host/assigns/views.ts" {
     readonly "ml-sessions": {
       /** Newest first. */
       readonly rows: readonly SessionRow[];
-      /** The selected session, or else the newest. */
+      /** The selected session, or else the user's newest, or else the newest. */
       readonly shown: SessionReading | null;
       readonly isRegression: boolean;
     };
@@ -24,7 +24,11 @@ export function createSessionsView(): LiveView<"ml-sessions"> {
       const sessions = readSessions(world.nodes).toReversed();
       return {
         rows: sessions.map(({ steps: _steps, result: _result, question: _question, ...row }) => row),
-        shown: sessions.find(({ id }) => id === params["session"]) ?? sessions[0] ?? null,
+        shown:
+          sessions.find(({ id }) => id === params["session"]) ??
+          sessions.find(({ isDemonstration }) => !isDemonstration) ??
+          sessions[0] ??
+          null,
         isRegression: hasRegressionTask(world.nodes),
       };
     },
