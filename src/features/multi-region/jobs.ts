@@ -18,10 +18,8 @@ export interface PlacementJob {
 }
 
 export const JOB_RUNNER: JobRunner<PlacementJob, Figures> = {
-  run({ seed, parameters, inputs, untilUs }, { resources }) {
-    const scenario = SCENARIOS[0] as Scenario;
-    // A job has only the scenario's own data files.
-    const order = { scenario: scenario.id, seed, parameters: { ...parameters, data: "" }, defects: [] };
+  run({ seed, parameters, inputs, untilUs }, { scenario = SCENARIOS[0] as Scenario, resources }) {
+    const order = { scenario: scenario.id, seed, parameters, defects: [] };
     const options = runOptionsOf(scenario, order, resources);
     assert(options.ok, options.ok ? "" : options.error);
     const layout = readLayout(options.value.parameters);

@@ -31,7 +31,7 @@ function siteOf(zone: string, { prices }: Tables): Site | undefined {
   return region === undefined || !ZONE_SUFFIX.test(zone.slice(region.length)) ? undefined : { region, zone };
 }
 
-/** Nodes are dealt to the zones of `placement` in turn. */
+/** Nodes are assigned to the zones of `placement` round-robin. */
 export function readLayout(parameters: Parameters): Result<Layout> {
   const text = (name: string): string => String(parameters[name] ?? "");
   const tables = readTables(text("latency"), text("prices"));
@@ -96,11 +96,10 @@ export interface Placement {
 }
 
 /** The usual choices around the first node's zone, which they all contain, so that one outage applies to all. */
-export function candidatePlacements({ sites, prices, roundTripMs }: Layout): readonly Placement[] {
+export function candidatePlacements({ sites, prices }: Layout): readonly Placement[] {
   const { region: home, zone } = sites[0] as Site;
-  const others = [...prices.keys()]
-    .filter((region) => region !== home)
-    .sort((a, b) => roundTripMs(home, a) - roundTripMs(home, b));
+  // In the order of the price table, so that editing a latency leaves the placements as they were.
+  const others = [...prices.keys()].filter((region) => region !== home);
   const siblings = ["b", "c", "a"].map((letter) => `${home}_${letter}`).filter((name) => name !== zone);
   const abroad = (count: number): readonly string[] => others.slice(0, count).map((region) => `${region}_a`);
   const choices: readonly (readonly [string, readonly string[]])[] = [

@@ -30,6 +30,11 @@ const [ONE_ZONE, THREE_ZONES, TWO_REGIONS, THREE_REGIONS] = candidatePlacements(
   readLayout(DEFAULTS).value,
 ).map(({ zones }) => zones);
 
+test("editing a latency does not change the placements that are compared", () => {
+  const latency = DEFAULT_LATENCY.replace("virginia/ohio/12", "virginia/ohio/100");
+  expect(candidatePlacements(readLayout({ ...DEFAULTS, latency }).value).at(-1).zones).toBe(THREE_REGIONS);
+});
+
 test("only three regions survive the outage of a region, and pay for it in latency and transfer", () => {
   const plan = "at 4 s: take down region virginia for 5 s";
   const [zones, two, three] = [THREE_ZONES, TWO_REGIONS, THREE_REGIONS].map((one) => measure(one, plan));

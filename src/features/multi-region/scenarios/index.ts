@@ -24,7 +24,7 @@ const CLIENT_SUPERVISOR = "client_sup";
 const PARAMETERS: readonly ParameterSpec[] = [
   {
     name: "placement",
-    title: "Zones, dealt to the nodes in turn",
+    title: "Zones of n1, n2, … (a shorter list repeats)",
     initial: "virginia_a/virginia_b/virginia_c",
   },
   { name: "clientRegion", title: "Region of the client", initial: "virginia" },

@@ -79,7 +79,7 @@ export function ComparisonCard({
   return (
     <Card
       title="Compare placements"
-      hint={`Seed ${seed}, ${formatDuration(untilUs)} each, on the digits. Select a row to run it live.`}
+      hint={`Seed ${seed}, ${formatDuration(untilUs)} each, with this run's data. Select a row to run it live.`}
     >
       <div className="regions-controls">
         <select aria-label="Faults" value={choice} onChange={({ target }) => setChoice(Number(target.value))}>

@@ -32,7 +32,13 @@ export async function compare(jobs: readonly PlacementJob[]): Promise<void> {
   comparisonStore.setState({ pool, problem: null });
   await Promise.all(
     jobs.map(async (job) => {
-      const reply = await pool.run({ kind: "job", feature: manifest.id, scenario: manifest.id, job });
+      const reply = await pool.run({
+        kind: "job",
+        feature: manifest.id,
+        scenario: manifest.id,
+        parameters: job.parameters,
+        job,
+      });
       if (!isCurrent()) return;
       if (!reply.ok) return comparisonStore.setState({ problem: `A run failed: ${reply.error}` });
       const figures = (reply.value as JobOutcome).result as Figures;

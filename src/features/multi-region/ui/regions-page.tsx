@@ -50,7 +50,7 @@ function statsOf(data: RegionsData): readonly Stat[] {
     {
       label: "Cost per hour",
       value: formatCost(cost.total),
-      detail: `nodes ${formatCost(cost.nodes)}, transfer ${formatCost(cost.transfer)}`,
+      detail: `nodes ${formatCost(cost.nodes)}, transfer ${formatCost(cost.transfer)}, on-demand agents ${formatCost(cost.onDemand)}`,
     },
     {
       label: "Raft leader",

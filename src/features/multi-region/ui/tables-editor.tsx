@@ -10,10 +10,10 @@ import { compact, LATENCY_COLUMNS, PRICE_COLUMNS, rowsOf } from "../tables.ts";
 import "../../../web/parts/form.css";
 
 const FIELDS = [
-  { name: "placement", label: "Zones, dealt to the nodes in turn", rows: 1 },
+  { name: "placement", label: "Zones of n1, n2, … (a shorter list repeats)", rows: 1 },
   { name: "clientRegion", label: "Region of the client", rows: 1 },
   { name: "latency", label: `Latency: ${LATENCY_COLUMNS}`, rows: 10 },
-  { name: "prices", label: `Prices: ${PRICE_COLUMNS}`, rows: 10 },
+  { name: "prices", label: `Prices in $: ${PRICE_COLUMNS}`, rows: 10 },
 ] as const;
 
 function asLines(text: string): string {
