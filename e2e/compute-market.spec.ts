@@ -15,6 +15,7 @@ test("an overbidder loses, the cheat is penalised, and all nine properties hold"
   await bid.fill("400", SLOW);
   await bid.press("Enter");
   await expect(page.getByRole("row", { name: /agent_01.*400%.*−\d/ })).toBeVisible(SLOW);
+  await expect(page.getByText("Mean of the truthful bidders:")).toBeVisible();
   expect(await axeFindings(page, "main")).toEqual([]);
 
   await platformPage("Marketplace").open(page);

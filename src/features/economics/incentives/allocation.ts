@@ -32,10 +32,9 @@ export const vcg: IncentiveMechanism = {
         holds: false,
         evidence: `${agent} gains ${gain} credits by bidding ${percent}% of its value.`,
       };
-    const lost = -Math.min(...tried.map((one) => one.gain));
     return {
       holds: true,
-      evidence: `None of ${tried.length} misreports gains; the worst loses ${lost} credits.`,
+      evidence: `None of ${tried.length} misreports does better than a truthful bid.`,
     };
   },
 };

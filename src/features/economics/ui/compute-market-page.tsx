@@ -30,7 +30,7 @@ function demandColumn(title: string, field: "values" | "bids"): Column<TraderRea
 
 function traderColumns(score: Column<TraderReading>): readonly Column<TraderReading>[] {
   return [
-    { title: "Agent", value: ({ agent }) => agent },
+    { title: "Agent", value: ({ agent }) => agent, widthPx: 100 },
     numberColumn(
       "Bids at",
       84,
@@ -43,8 +43,9 @@ function traderColumns(score: Column<TraderReading>): readonly Column<TraderRead
     numberColumn("Paid", 72, ({ last }) => last?.paid ?? null),
     numberColumn("Total slots", 100, (row) => row.slots),
     score,
+    numberColumn("Balance", 88, (row) => row.balance),
     numberColumn("Surplus", 88, (row) => row.surplus),
-    numberColumn("Gain from misreporting", 196, (row) => row.misreportGain),
+    numberColumn("Misreport gain", 140, (row) => row.misreportGain),
   ];
 }
 
@@ -93,6 +94,42 @@ function OverbidButton({ trader: { agent, bidPercent }, act }: Omit<RulesProps, 
       onPress={() => act({ kind: "set_bid", target: agent, percent: next })}
     >{`Let ${agent} bid ${next}%`}</Button>
   );
+}
+
+/** Each agent that misreports, beside the mean of those that do not. */
+function Comparison({
+  agents,
+  isRegression,
+}: {
+  readonly agents: readonly TraderReading[];
+  readonly isRegression: boolean;
+}): ReactNode {
+  const truthful = agents.filter(({ bidPercent }) => bidPercent === 100);
+  const others = agents.filter(({ bidPercent }) => bidPercent !== 100);
+  if (truthful.length === 0 || others.length === 0) return null;
+  const figures = (group: readonly TraderReading[]): string => {
+    const scores = group.flatMap(({ accuracy }) => accuracy ?? []);
+    const score = scores.length === 0 ? "–" : (isRegression ? twoDigits : percent)(mean(scores));
+    const count = (field: "slots" | "balance"): string =>
+      formatCount(Math.round(mean(group.map((one) => one[field]))));
+    return `${isRegression ? "R²" : "accuracy"} ${score}, ${count("slots")} slots, balance ${count("balance")}`;
+  };
+  return (
+    <div>
+      {others.map((one) => (
+        <p key={one.agent}>
+          <strong>{`${one.agent}, bidding ${one.bidPercent}%:`}</strong> {figures([one])}
+        </p>
+      ))}
+      <p>
+        <strong>Mean of the truthful bidders:</strong> {figures(truthful)}
+      </p>
+    </div>
+  );
+}
+
+function mean(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
 function RulesForm({ rules, trader: { agent, bidPercent }, act }: RulesProps): ReactNode {
@@ -147,6 +184,7 @@ export function Lens({ assigns: { data }, act, params, setParams }: LensProps<"c
         action={trader && <OverbidButton {...{ trader, act }} />}
         hint="surplus is value won less credits paid; the gain compares it with truthful bids against the same rivals"
       >
+        <Comparison {...{ agents, isRegression }} />
         <Table
           label="Bidders"
           columns={isRegression ? REGRESSION_COLUMNS : CLASSIFIER_COLUMNS}

@@ -7,12 +7,17 @@ import type { IncentivesData, MechanismRow } from "../view/assigns.ts";
 import { NoEconomy, progressStat } from "./page-elements.tsx";
 import "./incentives.css";
 
-function statsOf({ progress, mechanisms }: IncentivesData): readonly Stat[] {
+function statsOf({ progress, tested, mechanisms }: IncentivesData): readonly Stat[] {
   const records = mechanisms.flatMap(({ record }) => record ?? []);
   const holding = records.filter(({ holds }) => holds).length;
   const refuted = records.filter(({ counterExample }) => counterExample !== null).length;
   return [
     progressStat(progress),
+    {
+      label: "Agents in the tests",
+      value: `${tested} of ${progress.bidders}`,
+      detail: "those that value more training",
+    },
     {
       label: "Properties that hold",
       value: `${holding} of ${mechanisms.length}`,

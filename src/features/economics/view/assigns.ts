@@ -52,6 +52,8 @@ export interface MechanismRow extends Omit<IncentiveMechanism, "check"> {
 
 export interface IncentivesData {
   readonly progress: Progress;
+  /** How many of the last round's bidders the mechanisms are tested on. */
+  readonly tested: number;
   readonly mechanisms: readonly MechanismRow[];
 }
 

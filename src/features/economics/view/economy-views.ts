@@ -4,6 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import { readMetric } from "../../platform/index.ts";
+import { AGENTS_MAX } from "../incentives/instance.ts";
 import { MECHANISMS } from "../incentives/mechanisms.ts";
 import { STALLED_ROUNDS } from "../model/market-data.ts";
 import { readEconomy } from "../readings/economy.ts";
@@ -117,6 +118,7 @@ export function createMarketplaceView(): LiveView<"marketplace"> {
 export function createIncentivesView(): LiveView<"incentives"> {
   const render = createRender(({ economy, progress }) => ({
     progress,
+    tested: Math.min(AGENTS_MAX, economy.auction.results.filter(({ values }) => values.length > 0).length),
     mechanisms: MECHANISMS.map(({ check: _check, ...mechanism }) => {
       return { ...mechanism, record: economy.incentives.find(({ id }) => id === mechanism.id) ?? null };
     }),
