@@ -110,9 +110,9 @@ function Comparison({
   const figures = (group: readonly TraderReading[]): string => {
     const scores = group.flatMap(({ accuracy }) => accuracy ?? []);
     const score = scores.length === 0 ? "–" : (isRegression ? twoDigits : percent)(mean(scores));
-    const count = (field: "slots" | "balance"): string =>
+    const count = (field: "slots" | "surplus"): string =>
       formatCount(Math.round(mean(group.map((one) => one[field]))));
-    return `${isRegression ? "R²" : "accuracy"} ${score}, ${count("slots")} slots, balance ${count("balance")}`;
+    return `${isRegression ? "R²" : "accuracy"} ${score}, ${count("slots")} slots, surplus ${count("surplus")}`;
   };
   return (
     <div>
@@ -182,7 +182,7 @@ export function Lens({ assigns: { data }, act, params, setParams }: LensProps<"c
       <Card
         title="Bidders"
         action={trader && <OverbidButton {...{ trader, act }} />}
-        hint="surplus is value won less credits paid; the gain compares it with truthful bids against the same rivals"
+        hint="surplus is value won less credits paid; the gain compares it with truthful bids against the same rivals; the balance includes all other trade"
       >
         <Comparison {...{ agents, isRegression }} />
         <Table
