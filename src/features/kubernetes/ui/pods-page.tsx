@@ -91,7 +91,7 @@ function statsOf(data: PodsData): readonly Stat[] {
     },
     {
       label: "Disruption budget",
-      value: settings.maxUnavailable === null ? "None" : `${settings.maxUnavailable} down`,
+      value: settings.maxUnavailable === null ? "None" : `Max ${settings.maxUnavailable} down`,
       detail: `${draining.length > 0 ? `draining ${draining.join(", ")}; ` : ""}${evictions.allowed} evicted, ${evictions.refused} refused`,
     },
   ];
