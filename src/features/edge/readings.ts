@@ -53,10 +53,13 @@ export function readDevices(nodes: readonly Node[]): readonly DeviceReading[] {
 }
 
 /** By agent. */
-export type EdgeSample = Readonly<Record<string, Pick<DeviceReading, "battery" | "accuracy">>>;
+export type EdgeSample = Readonly<Record<string, Pick<DeviceReading, "battery" | "accuracy" | "catchUps">>>;
 
 export function takeEdgeSample(nodes: readonly Node[]): EdgeSample {
   return Object.fromEntries(
-    readDevices(nodes).map(({ agent, battery, accuracy }) => [agent, { battery, accuracy }]),
+    readDevices(nodes).map(({ agent, battery, accuracy, catchUps }) => [
+      agent,
+      { battery, accuracy, catchUps },
+    ]),
   );
 }

@@ -32,16 +32,28 @@ const BUDGETS = [
 const lacks = (budget: DeviceRow["trainingLacks"]): string => (budget === null ? "yes" : `low ${budget}`);
 
 const COLUMNS: readonly Column<DeviceRow>[] = [
-  { title: "Device", value: (row) => `${row.agent} (${row.size})`, widthPx: 165 },
-  { title: "Link", value: (row) => row.link },
-  { title: "Can train", value: (row) => lacks(row.trainingLacks) },
-  { title: "Can vote", value: (row) => lacks(row.votingLacks) },
+  { title: "Device", value: (row) => row.agent, widthPx: 92 },
+  { title: "Link", value: (row) => row.link, widthPx: 104 },
+  { title: "Can train", value: (row) => lacks(row.trainingLacks), widthPx: 100 },
+  {
+    title: "Can vote",
+    value: (row) =>
+      row.link === "offline" || row.link === "reconnecting" ? "no link" : lacks(row.votingLacks),
+    widthPx: 100,
+  },
   {
     title: "Battery",
     value: (row) => row.battery,
     render: (row) => `${Math.round(row.battery * 100)}%`,
     numeric: true,
     widthPx: 80,
+  },
+  {
+    title: "Last catch-up",
+    value: (row) => row.caughtUpAtS,
+    render: ({ caughtUpAtS, lastCatchUpUs }) =>
+      lastCatchUpUs === null ? "none yet" : `at ${caughtUpAtS} s, took ${formatDuration(lastCatchUpUs)}`,
+    widthPx: 170,
   },
   {
     title: "Memory (kB)",
@@ -54,7 +66,7 @@ const COLUMNS: readonly Column<DeviceRow>[] = [
     value: (row) => row.linkBytes,
     render: (row) => formatNumber(row.linkBytes, "B"),
     numeric: true,
-    widthPx: 90,
+    widthPx: 84,
   },
   { title: "Tasks", value: (row) => row.tasks, numeric: true, widthPx: 70 },
   { title: "Versions behind", value: (row) => row.versionsBehind, numeric: true, widthPx: 145 },
@@ -101,7 +113,7 @@ function DeviceControls({
   const setBattery = (percent: number) => () => act({ kind: "set_battery", target: row.agent, percent });
   return (
     <fieldset className="devices-controls" aria-label={row.agent}>
-      <span>{`${row.agent} on ${row.node}`}</span>
+      <span>{`${row.agent} on ${row.node} (${row.size})`}</span>
       <Button
         onPress={() => act({ kind: row.isCut ? "regain_coverage" : "lose_coverage", target: row.node })}
       >
@@ -153,7 +165,7 @@ function Devices({ data, selection, select, act }: DevicesProps): ReactNode {
   return (
     <Page label="Devices" lead={LEAD}>
       <StatCards label="Summary" stats={statsOf(devices)} />
-      <Card title="Agents on devices">
+      <Card title="Agents on devices" hint="Scheduled outages go on, whatever you press">
         <Table
           label="Devices and their budgets"
           columns={COLUMNS}
@@ -163,21 +175,17 @@ function Devices({ data, selection, select, act }: DevicesProps): ReactNode {
           onSelect={(row) => select(row.node)}
           empty="No agent is running on a device."
         />
+        {devices.map((row) => (
+          <DeviceControls key={row.agent} row={row} act={act} />
+        ))}
       </Card>
       <Grid>
         <TimeSeries title={title} unit={unit} timeS={timeS} lines={accuracy} baselines={team} />
         <TimeSeries title="Battery" unit="%" timeS={timeS} lines={battery} />
       </Grid>
-      <Grid>
-        <Card title="Links and batteries" hint="The scheduled outages go on">
-          {devices.map((row) => (
-            <DeviceControls key={row.agent} row={row} act={act} />
-          ))}
-        </Card>
-        <Card title="Budgets" hint="Of a large device; a medium one has 75%, a small one 50%">
-          <BudgetsForm />
-        </Card>
-      </Grid>
+      <Card title="Budgets" hint="Of a large device; a medium one has 75%, a small one 50%">
+        <BudgetsForm />
+      </Card>
     </Page>
   );
 }

@@ -9,7 +9,11 @@ import { type DeviceReading, type EdgeSample, readDevices } from "../readings.ts
 
 type Lines = Readonly<Record<string, readonly (number | null)[]>>;
 
-export interface DeviceRow extends DeviceReading {
+export interface DeviceRow extends Omit<DeviceReading, "link"> {
+  /** Follows the network, because the agent notices a change only some time later. */
+  readonly link: DeviceReading["link"] | "reconnecting";
+  /** The second in which its last catch-up ended. */
+  readonly caughtUpAtS: number | null;
   /** What its links have carried, both ways, the platform's own traffic included. */
   readonly linkBytes: number;
   readonly isCut: boolean;
@@ -33,13 +37,24 @@ declare module "../../../host/assigns/views.ts" {
 
 type Custom = { readonly extension?: EdgeSample; readonly accuracy?: { readonly mean: number } | null };
 
-function readPage({ world: { nodes, network }, samples }: Run): DevicesData {
-  const devices = readDevices(nodes).map((device) => {
+function caughtUpAtS(samples: Run["samples"], { agent, catchUps }: DeviceReading): number | null {
+  if (catchUps === 0) return null;
+  const before = samples.findLast(
+    ({ custom }) => ((custom as Custom).extension?.[agent]?.catchUps ?? catchUps) < catchUps,
+  );
+  return (before?.atUs ?? 0) / 1_000_000;
+}
+
+function readPage({ world: { nodes, network, parameters }, samples }: Run): DevicesData {
+  const cloud = nodes.slice(0, Number(parameters["cloudNodes"]));
+  const devices = readDevices(nodes).map((device): DeviceRow => {
     const own = nodes.findIndex(({ name }) => name === device.node);
     const bytesWith = (other: number): number =>
       network.peek(own, other).bytes + network.peek(other, own).bytes;
     const linkBytes = nodes.reduce((sum, { index }) => sum + bytesWith(index), 0);
-    return { ...device, linkBytes, isCut: network.isCut(own, 0) };
+    const isCut = cloud.every(({ index }) => network.isCut(own, index));
+    const link = isCut ? "offline" : device.link === "offline" ? "reconnecting" : device.link;
+    return { ...device, linkBytes, isCut, link, caughtUpAtS: caughtUpAtS(samples, device) };
   });
   const shown = shownSamples(samples);
   const isRegression = readMetric(nodes) === "r2";
