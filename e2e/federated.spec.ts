@@ -17,6 +17,8 @@ test("a live attack collapses the mean, and Multi-Krum learns under the same att
   await expect(accuracy).toHaveText(/^[12]?\d\.\d%$/, { timeout: 60_000 });
   await page.getByRole("button", { name: "2 poisoned, Multi-Krum" }).press("Enter");
   await expect(accuracy).toHaveText(/^[89]\d\.\d%$/, { timeout: 60_000 });
-  await expect(page.getByText("Previous run: 2 poisoned, mean").first()).toBeVisible();
+  await expect(
+    page.getByText(/Previous run: 0 poisoned, mean \(from \d+ s: 2 poisoned, mean\)/).first(),
+  ).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });

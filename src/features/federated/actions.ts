@@ -9,6 +9,7 @@ import {
   numberField,
 } from "../../engine/world/faults/action-spec.ts";
 import { AGENTS_MAX, AGGREGATORS, FEDERATION } from "./model/names.ts";
+import { whyTooMany } from "./model/team-size.ts";
 
 declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {
@@ -41,6 +42,19 @@ const toCoordinator = {
 
 const agentsField = numberField("agents", "Agents", [0, 2, AGENTS_MAX], { whole: true });
 
+/** For the actions that set a number of agents. */
+function settingCount(name: "poisoned" | "stragglers") {
+  type Count = { readonly agents: number };
+  return {
+    whySkipped: (world: Affected, { agents }: Count) =>
+      whyTooMany(name, agents, world.parameters) ?? toCoordinator.whySkipped(world),
+    apply(world: Affected, { agents }: Count, inputSeq: number): void {
+      if (whyTooMany(name, agents, world.parameters) === undefined)
+        configure(world, { [name]: agents }, inputSeq);
+    },
+  };
+}
+
 export const ACTIONS: readonly ActionSpec[] = [
   defineAction({
     ...toCoordinator,
@@ -59,7 +73,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     what: "The first so many agents send scaled, sign-flipped updates; 0 ends the attack.",
     fields: [agentsField],
     phrases: [{ words: "poison the updates of {agents} agents" }],
-    apply: (world, { agents }, inputSeq) => configure(world, { poisoned: agents }, inputSeq),
+    ...settingCount("poisoned"),
     narration: { en: ({ agents }, who) => `${who} set the number of poisoned agents to ${agents}` },
   }),
   defineAction({
@@ -69,7 +83,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     what: "The last so many agents become stragglers, and miss most deadlines.",
     fields: [agentsField],
     phrases: [{ words: "delay the updates of {agents} agents" }],
-    apply: (world, { agents }, inputSeq) => configure(world, { stragglers: agents }, inputSeq),
+    ...settingCount("stragglers"),
     narration: { en: ({ agents }, who) => `${who} set the number of stragglers to ${agents}` },
   }),
   defineAction({

@@ -60,6 +60,14 @@ test("the coordinator survives its own crash and that of its node", () => {
   expect(third.accuracy).toBeGreaterThan(second.accuracy);
 });
 
+test("more poisoned agents than there are agents are refused", () => {
+  const { scenario, parameters, resources } = optionsFor("federated", 1);
+  expect(scenario.checkFiles({ ...parameters, poisoned: 50 }, resources)).toMatch(
+    /^poisoned must be at most \d, the number of agents; got 50$/,
+  );
+  expect(at(open({}, "at 1 s: poison the updates of 50 agents"), 2).poisoned).toBe(0);
+});
+
 test("the control keeps the initial hyperparameters", () => {
   const run = open({ learningRate: 0.3 }, "at 1.5 s: propose weight_decay = 0.1");
   at(run, 5);

@@ -11,7 +11,16 @@ import type { Action, ActionKind, ActionOf } from "./action.ts";
 /** What an effect may use: the part that a world and a shard have in common. */
 export type Affected = Pick<
   World,
-  "scenario" | "nodes" | "network" | "controls" | "nowUs" | "bootNode" | "syncUs" | "taker" | "unclog"
+  | "scenario"
+  | "parameters"
+  | "nodes"
+  | "network"
+  | "controls"
+  | "nowUs"
+  | "bootNode"
+  | "syncUs"
+  | "taker"
+  | "unclog"
 >;
 
 export type FaultFamily = "network" | "node" | "process" | "storage" | "load";

@@ -40,6 +40,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 
 export class Shard {
   readonly scenario: WorldOptions["scenario"];
+  readonly parameters: WorldOptions["parameters"];
   readonly range: NodeRange;
   readonly nodes: readonly Node[];
   readonly network: Network;
@@ -64,6 +65,7 @@ export class Shard {
     const { seed, parameters, resources, shard, shards } = options;
     const scenario = settled(options.scenario, seed, parameters);
     this.scenario = scenario;
+    this.parameters = parameters;
     this.#options = options;
     this.range = rangeOf(shard, shards, scenario.nodes);
     this.network = new Network(scenario.nodes, seed, scenario.link, scenario.linkBetween);

@@ -14,6 +14,7 @@ import type { FederatedParameters } from "../model/federation.ts";
 import { AGENTS_MAX, AGGREGATORS, FEDERATION } from "../model/names.ts";
 import { dirichletShards } from "../model/partition.ts";
 import { federatedProtocol } from "../model/server.ts";
+import { whyTooMany } from "../model/team-size.ts";
 import { readGlobalModel, summarizeFederation } from "../readings.ts";
 import { en } from "../text/en.ts";
 
@@ -64,26 +65,34 @@ function cluster({ parameters: given, task }: PlatformSetup): ClusterExtension {
   };
 }
 
+const extended = extendPlatform({
+  summary: summaryIn(manifest, "federated"),
+  parameters: PARAMETERS,
+  defaults: { learningRate: 0.1, batchSize: 16, trialEveryTasks: 0 },
+  campaignParameters: {
+    nodes: 3,
+    trialEveryTasks: 0,
+    aggregator: "median",
+    poisoned: 1,
+    localSteps: 2,
+    roundMs: 300,
+    roundDeadlineMs: 500,
+  },
+  cluster,
+  checkers: CHECKERS,
+  actions: ACTIONS,
+  messages: en,
+  trainedModel: readGlobalModel,
+  sample: summarizeFederation,
+  summarize: (nodes) => ({ federated: summarizeFederation(nodes) }),
+});
+
 export const SCENARIOS: readonly Scenario[] = [
-  extendPlatform({
-    summary: summaryIn(manifest, "federated"),
-    parameters: PARAMETERS,
-    defaults: { learningRate: 0.1, batchSize: 16, trialEveryTasks: 0 },
-    campaignParameters: {
-      nodes: 3,
-      trialEveryTasks: 0,
-      aggregator: "median",
-      poisoned: 1,
-      localSteps: 2,
-      roundMs: 300,
-      roundDeadlineMs: 500,
-    },
-    cluster,
-    checkers: CHECKERS,
-    actions: ACTIONS,
-    messages: en,
-    trainedModel: readGlobalModel,
-    sample: summarizeFederation,
-    summarize: (nodes) => ({ federated: summarizeFederation(nodes) }),
-  }),
+  {
+    ...extended,
+    checkFiles: (parameters, resources) =>
+      whyTooMany("poisoned", Number(parameters["poisoned"]), parameters) ??
+      whyTooMany("stragglers", Number(parameters["stragglers"]), parameters) ??
+      extended.checkFiles?.(parameters, resources),
+  },
 ];

@@ -12,8 +12,13 @@ import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { useRerun } from "../../../web/parts/use-rerun.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import { AGENTS_MAX, AGGREGATORS } from "../model/names.ts";
+import { AGGREGATORS } from "../model/names.ts";
 import type { ClientRow, FederatedData } from "../view/federated-view.ts";
+
+function formatNorm(norm: number): string {
+  if (norm === 0) return "0";
+  return norm < 0.01 || norm >= 1_000 ? norm.toExponential(1) : norm.toFixed(2);
+}
 
 const COLUMNS: readonly Column<ClientRow>[] = [
   { title: "Agent", value: (row) => row.agent, widthPx: 100 },
@@ -23,7 +28,7 @@ const COLUMNS: readonly Column<ClientRow>[] = [
   {
     title: "Update norm",
     value: (row) => row.norm,
-    render: ({ norm }) => (norm === null ? "missed" : norm.toFixed(norm < 100 ? 2 : 0)),
+    render: ({ norm }) => (norm === null ? "missed" : formatNorm(norm)),
     numeric: true,
     widthPx: 120,
   },
@@ -36,10 +41,10 @@ const COLUMNS: readonly Column<ClientRow>[] = [
   },
 ];
 
-const FIELDS: readonly Field[] = [
+const fieldsFor = (teamSize: number): readonly Field[] => [
   { name: "aggregator", label: "Aggregation rule", type: "choice", choices: AGGREGATORS },
-  { name: "poisoned", label: "Poisoned agents", type: "integer", min: 0, max: AGENTS_MAX },
-  { name: "stragglers", label: "Stragglers", type: "integer", min: 0, max: AGENTS_MAX },
+  { name: "poisoned", label: "Poisoned agents", type: "integer", min: 0, max: teamSize },
+  { name: "stragglers", label: "Stragglers", type: "integer", min: 0, max: teamSize },
   { name: "dropoutPercent", label: "Dropout (%)", type: "number", min: 0, max: 100 },
 ];
 
@@ -103,9 +108,8 @@ function Federation({
   readonly data: FederatedData;
   readonly act: (action: Action) => void;
 }): ReactNode {
-  const { timeS, accuracy, isRegression } = data;
+  const { timeS, accuracy, isRegression, label } = data;
   const { aggregator, poisoned, stragglers, dropoutPercent } = data.summary;
-  const label = `${poisoned} poisoned, ${aggregator}`;
   const { rerun, baseline } = useRerun({ label, timeS, curves: { accuracy } });
   return (
     <Page
@@ -134,7 +138,7 @@ function Federation({
         <Card title="Change this run" hint="A collapsed model may never recover">
           <Form
             label="Federation settings"
-            fields={FIELDS}
+            fields={fieldsFor(data.teamSize)}
             values={{ aggregator, poisoned, stragglers, dropoutPercent }}
             submitLabel="Apply"
             onSubmit={(_all, changed) => Object.entries(changed).map(actionFor).forEach(act)}
@@ -149,6 +153,10 @@ function Federation({
           rowId={(row) => row.agent}
           empty="No agent has started yet."
         />
+        <p className="part-hint">
+          Update norm: how far an agent's update moves the weights (L2). Once the model has collapsed, it
+          explodes with the weights, or falls to 0 where no gradient is left.
+        </p>
       </Card>
     </Page>
   );

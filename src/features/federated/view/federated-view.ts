@@ -9,6 +9,7 @@ import { type AgentState, readServerState, readTeam } from "../../platform/index
 import { shardName } from "../model/client.ts";
 import { type Behaviour, behaviourOf } from "../model/federation.ts";
 import type { Shard } from "../model/partition.ts";
+import { teamSizeOf } from "../model/team-size.ts";
 import { type FederationSummary, readFederation, summarizeFederation } from "../readings.ts";
 
 export interface ClientRow {
@@ -26,6 +27,9 @@ export interface ClientRow {
 export interface FederatedData {
   readonly summary: FederationSummary;
   readonly isRegression: boolean;
+  readonly teamSize: number;
+  /** The settings behind the curves: the first, and the last if they were changed. */
+  readonly label: string;
   readonly clients: readonly ClientRow[];
   readonly timeS: readonly number[];
   /** In percent, or R². */
@@ -47,27 +51,35 @@ export function createFederatedView(): LiveView<"federated"> {
   return { name: "federated", render: (run) => ({ data: readPage(run) }) };
 }
 
-function readPage({ world: { nodes }, samples }: Run): FederatedData | null {
+function readPage({ world: { nodes, parameters }, samples }: Run): FederatedData | null {
   const summary = summarizeFederation(nodes);
   if (summary === null) return null;
   const isRegression = getDataset(nodes[0] as Node, shardName(0)).targets !== undefined;
   const shown = shownSamples(samples);
   const timeS = timeOf(shown);
   const history = shown.map(({ custom }) => (custom as { extension: FederationSummary | null }).extension);
+  const markers = history.flatMap((one, i) => {
+    const before = history[i - 1];
+    if (!one || !before || labelOf(one) === labelOf(before)) return [];
+    return { atS: timeS[i] as number, label: labelOf(one) };
+  });
+  const first = labelOf(history.find((one) => one !== null) ?? summary);
+  const last = markers.at(-1);
   return {
     summary,
     isRegression,
+    teamSize: teamSizeOf(parameters),
+    label: last === undefined ? first : `${first} (from ${last.atS} s: ${last.label})`,
     clients: readClients(nodes),
     timeS,
     accuracy: history.map((one) => one && Math.round(one.accuracy * 1_000) / (isRegression ? 1_000 : 10)),
     updates: history.map((one) => one?.updates ?? null),
-    markers: history.flatMap((one, i) => {
-      const before = history[i - 1];
-      if (!one || !before || (one.aggregator === before.aggregator && one.poisoned === before.poisoned))
-        return [];
-      return { atS: timeS[i] as number, label: `${one.aggregator}, ${one.poisoned} poisoned` };
-    }),
+    markers,
   };
+}
+
+function labelOf({ poisoned, aggregator }: FederationSummary): string {
+  return `${poisoned} poisoned, ${aggregator}`;
 }
 
 function readClients(nodes: readonly Node[]): readonly ClientRow[] {
