@@ -23,4 +23,5 @@ test("a memory is exported and imported, and a bad file leaves the run alone", a
 
   await page.getByRole("button", { name: "Restart without memory" }).press("Enter");
   await expect(page.getByText("Previous run: with imported memory").first()).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(/by \d+ s: \d+ trials here, \d+ with imported memory/)).toBeVisible();
 });

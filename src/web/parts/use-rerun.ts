@@ -15,11 +15,21 @@ export interface RunCurves {
   readonly curves: Readonly<Record<string, Values>>;
 }
 
+/** Both runs at the latest time that both have reached. */
+export interface Comparison {
+  readonly atS: number;
+  readonly current: number;
+  readonly previous: number;
+  readonly previousLabel: string;
+}
+
 export interface Rerun {
   /** Keeps the seed and the other parameters. */
   readonly rerun: (changes: Parameters) => void;
   /** A curve of the previous run on this run's time axis, as `baselines` of a `TimeSeries`. */
   readonly baseline: (curve: string) => Readonly<Record<string, Values>>;
+  /** Undefined without a previous run. */
+  readonly compare: (curve: string) => Comparison | undefined;
 }
 
 /** Outside the component, which is unmounted while a run opens. `successor` is the only run that it is shown in. */
@@ -27,6 +37,15 @@ const usePrevious = create<{ readonly run?: RunCurves; readonly successor?: stri
 
 function keyOf(seed: unknown, parameters: Parameters | undefined): string {
   return JSON.stringify([seed, Object.entries(parameters ?? {}).sort()]);
+}
+
+/** Long runs are thinned, so two runs need not have the same samples. */
+function valueAt({ curves, timeS }: RunCurves, curve: string, atS: number): number | null {
+  return curves[curve]?.[timeS.findIndex((s) => s >= atS)] ?? null;
+}
+
+function endOf({ timeS }: RunCurves): number {
+  return timeS.at(-1) ?? 0;
 }
 
 export function useRerun(current: RunCurves): Rerun {
@@ -41,9 +60,19 @@ export function useRerun(current: RunCurves): Rerun {
     },
     baseline(curve) {
       if (previous === undefined || !isSuccessor) return {};
-      // Long runs are thinned, so the two axes need not have the same samples.
-      const valueAt = (atS: number) => previous.curves[curve]?.[previous.timeS.findIndex((s) => s >= atS)];
-      return { [`Previous run: ${previous.label}`]: current.timeS.map((atS) => valueAt(atS) ?? null) };
+      const endS = endOf(previous);
+      const last = valueAt(previous, curve, endS);
+      // Past its end the legend has no value to show for it.
+      const ending = endOf(current) > endS && last !== null ? `, ended at ${endS} s with ${last}` : "";
+      const values = current.timeS.map((atS) => valueAt(previous, curve, atS));
+      return { [`Previous run: ${previous.label}${ending}`]: values };
+    },
+    compare(curve) {
+      if (previous === undefined || !isSuccessor) return undefined;
+      const atS = Math.min(endOf(previous), endOf(current));
+      const [now, before] = [valueAt(current, curve, atS), valueAt(previous, curve, atS)];
+      if (now === null || before === null) return undefined;
+      return { atS, current: now, previous: before, previousLabel: previous.label };
     },
   };
 }

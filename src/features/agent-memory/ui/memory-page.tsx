@@ -7,7 +7,7 @@ import type { LensProps } from "../../../web/lens.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
-import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
+import { type Comparison, type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -17,10 +17,27 @@ import type { MemoryData } from "../view/memory-view.ts";
 import { Retrievals } from "./retrievals.tsx";
 import "../../../web/parts/form.css";
 
-function statsOf({ summary, imported }: MemoryData): readonly Stat[] {
+function differenceOf(trials: Comparison | undefined): Stat {
+  const label = "Against the previous run";
+  if (trials === undefined) return { label, value: "–", detail: "restart below to measure the saving" };
+  const { atS, current, previous, previousLabel } = trials;
+  const count = Math.abs(current - previous);
+  return {
+    label,
+    value: count === 0 ? "Same" : `${count} ${current < previous ? "fewer" : "more"}`,
+    detail: `by ${atS} s: ${current} trials here, ${previous} ${previousLabel}`,
+  };
+}
+
+function statsOf({ summary, imported }: MemoryData, trials: Comparison | undefined): readonly Stat[] {
   return [
     { label: "Trials run", value: String(summary.trialsRun), detail: "by all agents" },
-    { label: "Trials skipped", value: String(summary.trialsSkipped), detail: "similar ones had failed" },
+    differenceOf(trials),
+    {
+      label: "Trials skipped",
+      value: String(summary.trialsSkipped),
+      detail: "not the saving: skips change the search's path",
+    },
     { label: "Votes changed", value: String(summary.votesChanged), detail: "by retrieved trials" },
     {
       label: "Entries",
@@ -43,14 +60,14 @@ export function Lens({ assigns: { data } }: LensProps<"agent-memory">): ReactNod
 function Memory({ data }: { readonly data: MemoryData }): ReactNode {
   const { timeS, trials, accuracy, usesMemory, imported, isRegression } = data;
   const label = usesMemory ? `with ${imported === "" ? "" : "imported "}memory` : "without memory";
-  const { rerun, baseline } = useRerun({ label, timeS, curves: { trials, accuracy } });
+  const { rerun, baseline, compare } = useRerun({ label, timeS, curves: { trials, accuracy } });
   const line = `This run: ${label}`;
   return (
     <Page
       label="Memory"
       lead="An agent skips a trial when similar ones have failed, and pools its own measurement with similar ones in a vote."
     >
-      <StatCards label="Summary" stats={statsOf(data)} />
+      <StatCards label="Summary" stats={statsOf(data, compare("trials"))} />
       <Controls rerun={rerun} usesMemory={usesMemory} />
       <Grid>
         <TimeSeries

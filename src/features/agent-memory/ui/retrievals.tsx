@@ -88,7 +88,10 @@ export function Retrievals({
   const shown = chosen ?? rows.find(isChangedVote) ?? rows[0];
   return (
     <Grid>
-      <Card title="Retrievals" hint="Before votes, then before trials">
+      <Card
+        title="Retrievals"
+        hint="An agent searches its memory before each vote and trial. Votes are listed first"
+      >
         <Table
           label="Retrievals"
           columns={COLUMNS}
