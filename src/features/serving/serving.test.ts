@@ -192,6 +192,9 @@ describe("requests", () => {
       expect(ask(run, { ...row, island: "Atlantis" }).body.parameters.warning).toBe(
         'training never saw "Atlantis" in "island"',
       );
+      expect(ask(run, { ...row, bill_length_mm: -99_999 }).body.parameters.warning).toMatch(
+        /^"bill_length_mm" is far outside the training data/,
+      );
     },
   );
 });

@@ -60,7 +60,7 @@ export function judgeCanary({ stable, canary }: Tallies, requestsNeeded: number)
     // p(1 − p) bounds the variance of any values between 0 and 1.
     const variance = (base * (1 - base)) / countOf(stable) + (own * (1 - own)) / countOf(canary);
     const margin = isComplete ? 0 : STANDARD_ERRORS * Math.sqrt(variance);
-    const reason = `${title} ${Math.round(100 * own)}% against ${Math.round(100 * base)}%`;
+    const reason = `${title} ${Math.round(100 * own)}% (canary) against ${Math.round(100 * base)}% (stable)`;
     if (own - base > TOLERANCE + margin) return { isPromoted: false, reason };
     findings.push(reason);
   }

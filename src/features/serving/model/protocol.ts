@@ -150,12 +150,23 @@ function encodeColumns(tensors: readonly Tensor[], preprocessing: Preprocessing)
     return err(`input ${quoted(uneven.name)} needs shape [${count}]: one value for each row`);
   const [rows, warnings]: [Float32Array[], string[]] = [[], []];
   for (let row = 0; row < count; row++) {
-    const encoded = preprocessing.encodeRow(tensors.map(({ data }) => data[row] ?? null));
+    const values = tensors.map(({ data }) => data[row] ?? null);
+    const encoded = preprocessing.encodeRow(values);
     if (!encoded.ok) return encoded;
     rows.push(encoded.value.features);
-    warnings.push(...encoded.value.warnings);
+    warnings.push(...encoded.value.warnings, ...outliersIn(values, preprocessing));
   }
   return ok({ rows, warnings: [...new Set(warnings)] });
+}
+
+/** Such a number is clipped, so the model answers with a confidence that it has no basis for. */
+function outliersIn(values: readonly unknown[], { columns, clip }: Preprocessing): string[] {
+  return columns.flatMap((column, index) => {
+    const value = values[index];
+    if (column.kind !== "number" || typeof value !== "number") return [];
+    if (Math.abs(value - column.mean) <= clip * column.deviation) return [];
+    return `${quoted(column.name)} is far outside the training data, over ${clip} standard deviations from its mean`;
+  });
 }
 
 export function errorResponse(status: number, error: string): Response {

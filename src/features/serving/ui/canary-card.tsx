@@ -67,6 +67,9 @@ export function CanaryCard({ assigns, act }: Pick<ServingProps, "assigns" | "act
           </Button>
         ))}
       </div>
+      {analysis === null || analysis.record.status === "canary" ? null : (
+        <p className="part-hint">{`No canary is running. Final figures of the last one, v${analysis.record.version}:`}</p>
+      )}
       <Table
         label="Canary against stable"
         columns={COLUMNS}

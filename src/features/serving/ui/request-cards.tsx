@@ -65,7 +65,7 @@ function Prediction({
         </div>
       ))}
       <p className="part-hint">{`From ${servedBy} in ${formatUs(latencyUs)}`}</p>
-      {warning === null ? null : <p className="part-hint">{`Warning: ${warning}.`}</p>}
+      {warning === null ? null : <p className="serving-error">{`Warning: ${warning}.`}</p>}
       {paused}
     </>
   );

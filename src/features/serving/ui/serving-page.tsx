@@ -28,7 +28,7 @@ const VERSION_COLUMNS: readonly Column<VersionRow>[] = [
     widthPx: 140,
   },
   { title: "Status", value: (row) => row.status.replace("_", " "), widthPx: 110 },
-  { title: "Verdict (canary against stable)", value: (row) => row.reason },
+  { title: "Verdict", value: (row) => row.reason },
 ];
 
 const REPLICA_COLUMNS: readonly Column<ReplicaRow>[] = [
@@ -78,7 +78,7 @@ function statsOf({
     {
       label: "Canary",
       value: canary ? `v${canary.version}` : "none",
-      detail: `${settings.canaryPercent}% of requests; ${rollbacks} rolled back`,
+      detail: `${canary ? `${settings.canaryPercent}% of requests` : "stable takes all requests"}; ${rollbacks} rolled back`,
     },
     {
       label: "Predictions",
