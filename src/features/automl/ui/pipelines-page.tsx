@@ -32,30 +32,44 @@ function scoreColumn<R>(title: string, value: (row: R) => number | null, metric:
   return { title, value, render: (row) => formatScore(value(row), metric), numeric: true, widthPx: 104 };
 }
 
-/** The tooltip has the whole text where the column is too narrow. */
-function pipelineColumn<R>(title: string, value: (row: R) => string): Column<R> {
-  return { title, value, render: (row) => <span title={value(row)}>{value(row)}</span> };
+/** Wide enough for the longest name: on a narrow screen the table scrolls, and no name is cut. */
+function widthPxOf(candidates: readonly CandidateReading[]): number {
+  return 32 + 7 * Math.max(18, ...candidates.map(({ pipeline }) => pipeline.length));
 }
 
-function roundColumns(metric: Metric): readonly Column<RoundReading>[] {
+function selectedIn({ candidates }: RoundReading): CandidateReading | undefined {
+  return candidates.find((one) => one.isSelected);
+}
+
+function roundColumns(
+  metric: Metric,
+  bestRound: number | undefined,
+  widthPx: number,
+): readonly Column<RoundReading>[] {
   return [
-    { title: "Round", value: (row) => row.round, numeric: true, widthPx: 76 },
-    pipelineColumn(
-      "Selected pipeline",
-      (row) => row.candidates.find((one) => one.isSelected)?.pipeline ?? "voting…",
-    ),
+    {
+      title: "Round",
+      value: (row) => row.round,
+      render: ({ round }) => (round === bestRound ? `${round} (best)` : round),
+      widthPx: 84,
+    },
     scoreColumn("Validation", (row) => row.validationScore, metric),
+    { title: "Selected pipeline", value: (row) => selectedIn(row)?.pipeline ?? "voting…", widthPx },
   ];
 }
 
-function candidateColumns(metric: Metric, isAuction: boolean): readonly Column<CandidateReading>[] {
+function candidateColumns(
+  metric: Metric,
+  isAuction: boolean,
+  widthPx: number,
+): readonly Column<CandidateReading>[] {
   return [
     { title: "Agent", value: (row) => row.agent, widthPx: 100 },
-    pipelineColumn("Pipeline", (row) => row.pipeline),
+    { title: "Pipeline", value: (row) => row.pipeline, widthPx },
     {
       title: "Origin",
-      value: ({ parentRound }) => (parentRound === null ? "new" : `varies round ${parentRound}`),
-      widthPx: 130,
+      value: ({ parentRound }) => (parentRound === null ? "new" : `variant of round ${parentRound}'s pick`),
+      widthPx: 180,
     },
     scoreColumn("Estimate", (row) => row.estimate, metric),
     { title: isAuction ? "Bid" : "Borda points", value: (row) => row.support, numeric: true, widthPx: 120 },
@@ -71,7 +85,7 @@ function statsOf(search: SearchSummary): readonly Stat[] {
     {
       label: `Test ${name}`,
       value: formatScore(search.testScore, metric),
-      detail: `${rows.test} rows, ${phase === "done" ? "read at the end, by no agent" : "unread until the last round"}`,
+      detail: `${rows.test} held-out rows, ${phase === "done" ? "never seen in the search" : "scored after the last round"}`,
     },
     {
       label: `Best validation ${name}`,
@@ -106,16 +120,21 @@ export function Lens({ assigns: { data } }: LensProps<"pipelines">): ReactNode {
 function Pipelines({ data: { search, timeS, error } }: { readonly data: PipelinesData }): ReactNode {
   const { metric, rounds, testScore } = search;
   const [chosen, setChosen] = useState<number | null>(null);
-  const shown = rounds.find(({ round }) => round === chosen) ?? rounds.at(-1);
-  const isAuction = shown?.selection === "auction";
-  const ofRounds = useMemo(() => roundColumns(metric), [metric]);
-  const ofCandidates = useMemo(() => candidateColumns(metric, isAuction), [metric, isAuction]);
+  const bestRound = search.best?.round;
+  const wanted = chosen ?? (search.phase === "done" ? bestRound : undefined);
+  const shown = rounds.find(({ round }) => round === wanted) ?? rounds.at(-1);
+  const selected = shown && selectedIn(shown);
+  const roundsPx = widthPxOf(rounds.flatMap((round) => selectedIn(round) ?? []));
+  const ofRounds = useMemo(() => roundColumns(metric, bestRound, roundsPx), [metric, bestRound, roundsPx]);
   const label = `${search.settings.selection}${testScore === null ? "" : `, test ${formatScore(testScore, metric)}`}`;
   const { rerun, baseline } = useRerun({ label, timeS, curves: { error } });
   return (
     <Page label="Pipelines">
       <StatCards label="Summary" stats={statsOf(search)} />
-      <Card title={`Best pipeline: ${search.best?.pipeline ?? "none yet"}`}>
+      <Card
+        title={`Best pipeline: ${search.best?.pipeline ?? "none yet"}`}
+        hint="A percentage after PCA or best features is the share of dimensions kept"
+      >
         <div className="part-form-buttons">
           {SELECTIONS.map((selection) => (
             <Button
@@ -140,6 +159,7 @@ function Pipelines({ data: { search, timeS, error } }: { readonly data: Pipeline
             visibleRowsMax={6}
             empty="The first proposals are being measured."
           />
+          {selected && <p className="part-hint">{`Round ${shown.round}: ${selected.pipeline}`}</p>}
         </Card>
         <TimeSeries
           title={metric === "r2" ? "Best validation 1 − R²" : "Best validation error"}
@@ -149,22 +169,40 @@ function Pipelines({ data: { search, timeS, error } }: { readonly data: Pipeline
           baselines={baseline("error")}
         />
       </Grid>
-      <Card
-        title={`Proposals of round ${shown?.round ?? 1}`}
-        hint={
-          isAuction
-            ? `Second-price auction, sold for ${shown.price}`
-            : "Every agent refits and ranks the three best estimates"
-        }
-      >
-        <Table
-          label="Proposals"
-          columns={ofCandidates}
-          rows={shown?.candidates ?? []}
-          rowId={(row) => row.agent}
-          empty="None yet."
-        />
-      </Card>
+      <Proposals shown={shown} metric={metric} />
     </Page>
+  );
+}
+
+function Proposals({
+  shown,
+  metric,
+}: {
+  readonly shown: RoundReading | undefined;
+  readonly metric: Metric;
+}): ReactNode {
+  const candidatesPx = widthPxOf(shown?.candidates ?? []);
+  const isAuction = shown?.selection === "auction";
+  const ofCandidates = useMemo(
+    () => candidateColumns(metric, isAuction, candidatesPx),
+    [metric, isAuction, candidatesPx],
+  );
+  return (
+    <Card
+      title={`Proposals of round ${shown?.round ?? 1}`}
+      hint={
+        isAuction
+          ? `Second-price auction, sold for ${shown.price}`
+          : "Every agent refits and ranks the three best estimates"
+      }
+    >
+      <Table
+        label="Proposals"
+        columns={ofCandidates}
+        rows={shown?.candidates ?? []}
+        rowId={(row) => row.agent}
+        empty="None yet."
+      />
+    </Card>
   );
 }

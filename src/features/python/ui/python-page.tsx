@@ -22,11 +22,17 @@ const COLUMNS: readonly Column<CallRow>[] = [
     title: "Result",
     value: (row) => row.result,
     render: (row) => <span className={row.isFailure ? "python-failure" : undefined}>{row.result}</span>,
+    widthPx: 320,
   },
   { title: "New state", value: (row) => row.stateAfter ?? "process exited" },
 ];
 
-const STEPS: Column<CallRow> = { title: "Steps", value: (row) => row.steps, numeric: true, widthPx: 90 };
+const STEPS: Column<CallRow> = {
+  title: "Steps (lines run)",
+  value: (row) => row.steps,
+  numeric: true,
+  widthPx: 150,
+};
 const PYTHON_COLUMNS = [...COLUMNS, STEPS];
 
 const LEADS = {
@@ -53,7 +59,7 @@ export function Lens({ assigns: { python } }: LensProps<"python">): ReactNode {
           <pre className="python-text data">{withFileName(failure.traceback, fileName ?? "")}</pre>
         </Card>
       )}
-      <Card title="Latest calls" hint="Select one to see its input">
+      <Card title="Latest calls" hint="Select one to see its input and whole result">
         <Table
           label="Latest calls"
           columns={python.stepBudget === null ? COLUMNS : PYTHON_COLUMNS}
@@ -98,7 +104,7 @@ function statsOf(python: PythonAssigns, fileName: string | undefined): readonly 
     {
       label: "Most steps in a call",
       value: count(stepsMax),
-      detail: `budget ${count(stepBudget)}`,
+      detail: `lines run; budget ${count(stepBudget)}`,
       hint: "Lines of Python executed, those of the standard library included",
     },
   ];
