@@ -11,10 +11,11 @@ const SLOW = { timeout: 60_000 };
 
 test("forged votes count only with signatures off, and an edited audit log is detected", async ({ page }) => {
   await openPage(page, "#/run/security?seed=1&speed=2&set=agentsPerNode:1;trialEveryTasks:0");
-  await expect(page.getByText("0 counted, 3 denied")).toBeVisible(SLOW);
+  await expect(page.getByText("0 counted, 3 denied", { exact: true })).toBeVisible(SLOW);
   await page.getByRole("button", { name: "Switch signatures off" }).press("Enter");
   await page.getByRole("button", { name: "Forge votes", exact: true }).press("Enter");
   await expect(page.getByText("accepted by forgery")).toBeVisible(SLOW);
+  await expect(page.locator(".headline-outcome")).toHaveAttribute("data-failure", "true");
 
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download", exact: true }).press("Enter");

@@ -35,7 +35,7 @@ function after(seconds, parameters = {}, plan = "", defects = []) {
 test("with signatures on, forged votes are denied and audited, and the agents reject the proposal", () => {
   const { run, state, denials, reading, broken } = after(6);
   expect(outcome(run.world, run.notes.at(-1).record).text).toBe(
-    "0 forged votes were counted and 3 denied. The proposal learning_rate = 0.00001 is rejected.",
+    "Forged votes: 0 counted, 3 denied. The proposal learning_rate = 0.00001 is rejected.",
   );
   expect(broken).toBeUndefined();
   expect(reading.forgeries).toMatchObject([

@@ -33,6 +33,8 @@ function forgeryOutcome(nodes: readonly Node[], id: string): ReturnType<typeof f
   if (forgery === undefined)
     return final("The forger's proposal was not opened: its role or the value does not permit it.");
   const { change, forgedCounted, forgedDenied, outcome: state } = forgery;
-  const text = `${forgedCounted} forged votes were counted and ${forgedDenied} denied. The proposal ${change} is ${state}.`;
+  const text = `Forged votes: ${forgedCounted} counted, ${forgedDenied} denied. The proposal ${change} is ${state}.`;
+  if (forgedCounted > 0 && state === "accepted")
+    return { ...final(`The forgery succeeded. ${text}`), isFailure: true };
   return state === "open" ? waiting(text) : final(text);
 }

@@ -38,7 +38,7 @@ export function RolesCard({ principals }: Pick<SecurityData, "principals">): Rea
     principals.filter((one) => one.role === role).map(({ name }) => name);
   const rows = ROLES.map((role) => ({ role, members: namesIn(role).join(", ") }));
   return (
-    <Card title="Roles" hint={`the other pages act as ${ADMIN}`}>
+    <Card title="Roles" hint={`on the other pages you are the admin, whose user name is “${ADMIN}”`}>
       <Table
         label="Roles"
         columns={COLUMNS}

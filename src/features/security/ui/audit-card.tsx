@@ -16,20 +16,16 @@ import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 
 const COLUMNS: readonly Column<AuditEntry>[] = [
-  { title: "Entry", value: (entry) => entry.number, numeric: true, widthPx: 70 },
-  { title: "Principal", value: (entry) => entry.principal, widthPx: 100 },
-  {
-    title: "Request",
-    value: describeRequest,
-    widthPx: 290,
-  },
   {
     title: "Outcome",
     value: (entry) => entry.outcome,
     render: ({ outcome }) => (outcome === "denied" ? <span className="security-bad">denied</span> : outcome),
     widthPx: 90,
   },
+  { title: "Principal", value: (entry) => entry.principal, widthPx: 90 },
+  { title: "Request", value: describeRequest, widthPx: 290 },
   { title: "Reason", value: (entry) => entry.reason, widthPx: 240 },
+  { title: "Entry", value: (entry) => entry.number, numeric: true, widthPx: 70 },
   { title: "Hash", value: (entry) => entry.hash.slice(0, 8) },
 ];
 

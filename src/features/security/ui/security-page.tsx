@@ -17,16 +17,25 @@ import "./security-page.css";
 /** So low that training stops. The second is for when the first is in force already. */
 const HARMFUL_RATES = [0.000_01, 0.000_02] as const;
 
+function harmfulRate(values: SecurityData["values"]): number {
+  return HARMFUL_RATES[values["learning_rate"] === String(HARMFUL_RATES[0]) ? 1 : 0];
+}
+
 const COLUMNS: readonly Column<ForgeryReading>[] = [
-  { title: "Proposal", value: (row) => `${row.proposal}: ${row.change}`, widthPx: 230 },
-  { title: "Forged votes", value: (row) => `${row.forgedCounted} counted, ${row.forgedDenied} denied` },
-  { title: "Real votes", value: (row) => `${row.realFor} for, ${row.realAgainst} against` },
   {
     title: "Outcome",
     value: (row) => row.outcome,
     render: ({ outcome, forgedCounted }) =>
       forgedCounted > 0 ? <span className="security-bad">{outcome} by forgery</span> : outcome,
+    widthPx: 172,
   },
+  {
+    title: "Forged votes",
+    value: (row) => `${row.forgedCounted} counted, ${row.forgedDenied} denied`,
+    widthPx: 160,
+  },
+  { title: "Real votes", value: (row) => `${row.realFor} for, ${row.realAgainst} against`, widthPx: 140 },
+  { title: "Proposal", value: (row) => `${row.proposal}: ${row.change}`, widthPx: 230 },
 ];
 
 function statsOf({
@@ -48,7 +57,11 @@ function statsOf({
     },
     { label: "Requests allowed", value: `${allowed}`, detail: `${unverified} without verification` },
     { label: "Requests denied", value: `${denied}`, detail: "by signature or role" },
-    { label: "Learning rate", value: values["learning_rate"] ?? "–", detail: "the forger's target" },
+    {
+      label: "Learning rate",
+      value: values["learning_rate"] ?? "–",
+      detail: `in force; the forger wants ${harmfulRate(values)}`,
+    },
     {
       label: "Audit entries",
       value: `${auditEntries}`,
@@ -67,7 +80,7 @@ export function Lens({ assigns: { data }, act }: LensProps<"security">): ReactNo
       />
     );
   const state = data.signatures === "on" ? "off" : "on";
-  const value = HARMFUL_RATES[data.values["learning_rate"] === String(HARMFUL_RATES[0]) ? 1 : 0];
+  const value = harmfulRate(data.values);
   return (
     <Page
       label="Security"
@@ -97,6 +110,11 @@ export function Lens({ assigns: { data }, act }: LensProps<"security">): ReactNo
           visibleRowsMax={4}
           empty="No vote has been forged yet."
         />
+        {data.forgeries.some(({ forgedCounted }) => forgedCounted > 0) ? (
+          <p className="part-hint">
+            Counting stops at a majority, so the remaining forged votes are not needed.
+          </p>
+        ) : null}
       </Card>
       <AuditCard audit={data.audit} />
       <RolesCard principals={data.principals} />
