@@ -58,8 +58,7 @@ test("a row of a table is predicted, and a wrong cell is named and kept", async 
   await openPage(page, "#/run/serving?speed=2&lens=data");
   await page.getByRole("button", { name: "Load the penguins sample" }).click();
   await page.getByRole("button", { name: "Train on this data" }).click();
-  await expect(page.getByRole("region", { name: "Predictions" })).toContainText("Adelie");
-  await page.getByRole("navigation").getByText("Serving", { exact: true }).click();
+  await expect(page.getByRole("region", { name: "Predict species" })).toBeVisible();
   await waitForRun(page, (run) => run.nowUs > 4_000_000);
   const prediction = page.getByRole("status", { name: "Prediction" });
   await page.getByLabel("body_mass_g", { exact: true }).fill("heavy");
