@@ -6,9 +6,9 @@ import { createTypeService } from "./type-service.ts";
 
 it("the editor offers every template, finds no type error in any, and knows the API", async () => {
   const service = createTypeService(await typeServiceFiles());
-  const names = readdirSync("examples").filter((name) => name.endsWith(".ts"));
+  const names = readdirSync("examples").filter((name) => /\.(ts|py)$/.test(name));
   expect(Object.keys(TEMPLATE_TITLES).sort()).toEqual(names.sort());
-  for (const name of names)
+  for (const name of names.filter((one) => one.endsWith(".ts")))
     expect(service.problems(readFileSync(`examples/${name}`, "utf8")), name).toEqual([]);
   const text = 'import type { Context } from "mabeam-live";\n(ctx: Context) => [ctx.spend("x"), fetch];';
   expect(service.problems(text).map(({ from, to }) => text.slice(from, to))).toEqual(['"x"', "fetch"]);
