@@ -68,6 +68,10 @@ const base = extendPlatform({
 
 const edge: Scenario = {
   ...base,
+  // Other protocols have agents measure values outside a vote, where the role cannot hold them to their budgets.
+  parameters: base.parameters.map((spec) =>
+    spec.name === "protocol" ? { ...spec, choices: ["majority"] } : spec,
+  ),
   code(parameters, resources) {
     const [, , [root]] = base.boot(0, parameters);
     const cloudNodes = Number(parameters["cloudNodes"]);
