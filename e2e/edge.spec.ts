@@ -13,7 +13,7 @@ test("a device catches up after an outage, and cannot train with too little memo
   await page.getByRole("button", { name: "Take offline" }).press("Enter");
   await expect(row).toContainText(/offline.*no link/, PATIENT);
   // The agent has to notice the outage, or there is nothing to catch up on.
-  await expect(page.getByRole("list", { name: "Summary" })).toContainText(/[1-9]\d* not yet shared/, PATIENT);
+  await expect(page.getByText(/^[1-9]\d* not yet shared$/)).toBeVisible(PATIENT);
   await page.getByRole("button", { name: "Bring online" }).press("Enter");
   await expect(page.getByRole("list", { name: "Summary" })).toContainText("slowest of the latest", PATIENT);
   await expect(row).toContainText(/at \d+\ss, took/);
