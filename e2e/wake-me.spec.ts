@@ -24,5 +24,5 @@ test("an alert says why it called, and its rule is changed while the run goes on
   await expect(alerts.getByRole("listitem").filter({ hasText: "light since" })).toHaveCount(0);
   await expect(alerts.getByRole("button", { name: "Silenced : fair" })).toBeDisabled();
   // What was done is part of the link.
-  expect(decodeURIComponent(page.url())).toContain("set_threshold");
+  await expect.poll(() => decodeURIComponent(page.url())).toContain("set_threshold");
 });

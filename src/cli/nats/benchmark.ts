@@ -8,13 +8,14 @@ import { VERSION } from "./job.ts";
 import type { NatsServer } from "./options.ts";
 import { startWorker } from "./take-jobs.ts";
 
-const ROUNDS = 3;
-const JOBS_PER_THREAD = 8;
-/** Each takes a second or more. */
+/** Even, because the two sides take turns in going first. */
+const ROUNDS = 4;
+const JOBS_PER_THREAD = 6;
+/** Each takes a second or more, and all about equally long: one slow job at the end would decide the ratio. */
 const JOB: Omit<Block, "first"> = {
-  scenario: "platform",
+  scenario: "consensus-five",
   defects: [],
-  count: 2,
+  count: 25,
   faultsUs: 8_000_000,
   healthyUs: 4_000_000,
   until: null,
@@ -32,8 +33,9 @@ export async function benchmark(server: NatsServer, threads: number, asJson: boo
   const jobMs: number[] = [];
   const hear = ({ ms }: BlockReport): boolean => jobMs.push(ms) > 0;
   for (let round = 0; round < ROUNDS; round++) {
+    const remoteFirstMs = round % 2 === 1 ? await throughServer(server, threads, blocks) : undefined;
     const localMs = await timed(() => employ({ threads, nats: undefined, parameters: {} }, blocks, hear));
-    ratios.push(localMs / (await throughServer(server, threads, blocks)));
+    ratios.push(localMs / (remoteFirstMs ?? (await throughServer(server, threads, blocks))));
   }
   const empty = Array.from({ length: EMPTY_JOBS }, (_, first) => ({
     ...JOB,

@@ -37,6 +37,8 @@ export interface Work<J, R> {
 const RECONNECT_FOR_MS = 60_000;
 /** Results normally arrive by subscription. The sweep finds those that an outage hid, and resubmits lost jobs. */
 const SWEEP_EVERY_MS = 2_000;
+/** While the connection holds, a job is looked up again only this often. */
+const RECHECK_AFTER_MS = 20_000;
 const FAILED_SWEEPS_MAX = 5;
 
 export async function handOut<J, R>(server: NatsServer, work: Work<J, R>): Promise<void> {
@@ -52,6 +54,8 @@ interface Entry<J> {
   readonly job: J;
   readonly message: JobMessage;
   result?: Result<unknown>;
+  /** When, and on which connection, it was last known to be queued. */
+  checked?: { readonly atMs: number; readonly link: string };
 }
 
 class Dispatcher<J, R> {
@@ -148,12 +152,25 @@ class Dispatcher<J, R> {
   }
 
   /** True if the result was there. */
-  private async findOrSubmit({ message }: Entry<J>): Promise<boolean> {
+  private async findOrSubmit(entry: Entry<J>): Promise<boolean> {
+    const { message } = entry;
+    const checked = { atMs: performance.now(), link: this.link() };
     const result = await load(this.connection, dataSubject(this.runId, message.id));
     if (result === undefined)
       await submit(this.connection, `${this.queue}.${this.runId}.${message.id}`, message);
     else this.settle(message.id, result);
+    entry.checked = checked;
     return result !== undefined;
+  }
+
+  /** Changes with every reconnection. */
+  private link(): string {
+    const { info } = this.connection.nats;
+    return `${info?.server_id} ${info?.client_id}`;
+  }
+
+  private isDue({ checked }: Entry<J>): boolean {
+    return checked?.link !== this.link() || performance.now() - checked.atMs > RECHECK_AFTER_MS;
   }
 
   private settle(id: string, result: unknown): void {
@@ -179,7 +196,8 @@ class Dispatcher<J, R> {
     try {
       this.workers.ask(this.connection.nats, inbox);
       await this.prepare();
-      await Promise.all(this.open().map((entry) => this.findOrSubmit(entry)));
+      const due = this.open().filter((entry) => this.isDue(entry));
+      await Promise.all(due.map((entry) => this.findOrSubmit(entry)));
       this.failedSweeps = 0;
     } catch (error) {
       // No answer means an outage, which the connection rides out. A refusal, such as a full disk, will not pass.
