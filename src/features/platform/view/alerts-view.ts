@@ -70,7 +70,8 @@ function rowsOf(evaluator: RuleEvaluator): readonly RuleRow[] {
     .statuses()
     .map(({ rule: { name, expr, kind }, pending, firing, error, missingMetrics }) => {
       const idle = kind === "record" ? "recording" : "inactive";
-      const missing = missingMetrics.length === 0 ? "" : `no series of ${missingMetrics.join(", ")} so far; see Metrics`;
+      const missing =
+        missingMetrics.length === 0 ? "" : `no series of ${missingMetrics.join(", ")} so far; see Metrics`;
       const state = firing > 0 ? "firing" : pending > 0 ? "pending" : error === null ? idle : "failed";
       return { name, expr, state, count: firing || pending, note: error ?? missing };
     });
