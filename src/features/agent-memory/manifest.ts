@@ -17,7 +17,7 @@ export const manifest = {
       position: 24,
       defaultSpeed: 4,
       opensWith: "agent-memory",
-      pages: ["overview", "agents", "data", "consensus"],
+      pages: ["overview", "agents", "data", "consensus", "variables", "cluster"],
     },
   ],
   pages: [

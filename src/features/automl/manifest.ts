@@ -17,7 +17,7 @@ export const manifest = {
       position: 23,
       defaultSpeed: 2,
       opensWith: "pipelines",
-      pages: ["overview", "agents", "data", "consensus"],
+      pages: ["overview", "agents", "data", "consensus", "variables", "cluster"],
     },
   ],
   pages: [

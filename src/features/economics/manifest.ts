@@ -17,7 +17,7 @@ export const manifest = {
       position: 175,
       defaultSpeed: 1,
       opensWith: "compute-market",
-      pages: ["overview", "agents", "data", "bottlenecks", "consensus"],
+      pages: ["overview", "agents", "data", "bottlenecks", "consensus", "variables", "cluster"],
     },
   ],
   pages: [

@@ -17,7 +17,7 @@ export const manifest = {
       position: 94,
       defaultSpeed: 1,
       opensWith: "devices",
-      pages: ["overview", "agents", "data"],
+      pages: ["overview", "agents", "data", "variables", "consensus", "cluster"],
     },
   ],
   pages: [

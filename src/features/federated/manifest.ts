@@ -17,7 +17,7 @@ export const manifest = {
       position: 21,
       defaultSpeed: 2,
       opensWith: "federated",
-      pages: ["overview", "agents", "data", "consensus"],
+      pages: ["overview", "agents", "data", "consensus", "variables", "cluster"],
     },
   ],
   pages: [

@@ -17,7 +17,7 @@ export const manifest = {
       position: 92,
       defaultSpeed: 1,
       opensWith: "pods",
-      pages: ["agents", "data", "consensus"],
+      pages: ["agents", "data", "consensus", "variables", "cluster"],
     },
   ],
   pages: [

@@ -17,7 +17,7 @@ export const manifest = {
       position: 17,
       defaultSpeed: 1,
       opensWith: "ml-sessions",
-      pages: ["overview", "agents", "data", "consensus"],
+      pages: ["overview", "agents", "data", "consensus", "variables", "cluster"],
     },
   ],
   pages: [

@@ -16,7 +16,7 @@ export const manifest = {
       position: 93,
       defaultSpeed: 1,
       opensWith: "regions",
-      pages: ["agents", "data", "consensus"],
+      pages: ["agents", "data", "consensus", "variables", "cluster"],
     },
   ],
   pages: [

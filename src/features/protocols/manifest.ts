@@ -6,7 +6,7 @@ const shared = {
   group: "Agent coordination",
   defaultSpeed: 1,
   opensWith: "coordination",
-  pages: ["overview", "agents", "data", "bottlenecks", "variables", "consensus"],
+  pages: ["overview", "agents", "data", "bottlenecks", "variables", "consensus", "cluster"],
 } as const;
 
 export const manifest = {

@@ -16,7 +16,7 @@ export const manifest = {
       position: 186,
       defaultSpeed: 1,
       opensWith: "python",
-      pages: ["overview", "agents", "data", "variables"],
+      pages: ["overview", "agents", "data", "variables", "consensus", "cluster"],
     },
     {
       id: "python-objective",

@@ -17,7 +17,7 @@ export const manifest = {
       position: 96,
       defaultSpeed: 1,
       opensWith: "security",
-      pages: ["overview", "agents", "data", "variables"],
+      pages: ["overview", "agents", "data", "variables", "consensus", "cluster"],
     },
   ],
   pages: [

@@ -17,7 +17,7 @@ export const manifest = {
       position: 22,
       defaultSpeed: 1,
       opensWith: "serving",
-      pages: ["overview", "agents", "data"],
+      pages: ["overview", "agents", "data", "variables", "consensus", "cluster"],
     },
   ],
   pages: [

@@ -17,7 +17,7 @@ export const manifest = {
       position: 16,
       defaultSpeed: 1,
       opensWith: "pools",
-      pages: ["overview", "agents", "data", "bottlenecks"],
+      pages: ["overview", "agents", "data", "bottlenecks", "variables", "consensus", "cluster"],
     },
   ],
   pages: [
