@@ -16,11 +16,12 @@ export function reportOf(
     events: world.events,
     inputs: asked.inputs.length,
     skipped: skipped.map(({ atUs, action, reason }) => ({ atUs, action, reason })),
-    invariants: checks.states().map(({ id, checked, violation, expectedFailure }) => ({
+    invariants: checks.states().map(({ id, checked, violation, expectedFailure, isApplicable }) => ({
       id,
       checked,
       violation: violation?.text ?? null,
       ...(expectedFailure && { expectedFailure: describeExpectedFailure(expectedFailure) }),
+      ...(!isApplicable && { applicable: false as const }),
     })),
     hash: world.hash(),
   };

@@ -60,6 +60,8 @@ export interface RunReport {
     readonly violation: string | null;
     /** A violation that the parameters ask for, such as an early stage of `platform`. `violation` is then null. */
     readonly expectedFailure?: string;
+    /** Present, and false, if the run gave the invariant nothing to compare: it neither held nor failed. */
+    readonly applicable?: false;
   }[];
   /** A digest of the final state. Equal settings give an equal hash, within one engine version. */
   readonly hash: string;

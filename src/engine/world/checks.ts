@@ -12,6 +12,8 @@ export interface CheckState {
   readonly title: string;
   readonly source: string;
   readonly checked: number;
+  /** False while the run has given it nothing to compare, so that it neither holds nor fails. */
+  readonly isApplicable: boolean;
   readonly violation: Violation | undefined;
   /** A violation that the scenario is configured to show. It takes the place of `violation`, and stops nothing. */
   readonly expectedFailure?: ExpectedFailure;
@@ -96,8 +98,9 @@ class SideBySide implements Checks {
     return this.running.map(({ checked, violation }, i) => {
       const { id, title, source } = this.checkers[i] as Checker;
       const because = Object.hasOwn(this.expected, id) ? this.expected[id] : undefined;
-      if (violation === undefined || because === undefined) return { id, title, source, checked, violation };
-      return { id, title, source, checked, violation: undefined, expectedFailure: { ...violation, because } };
+      const state = { id, title, source, checked, isApplicable: checked > 0 || violation !== undefined };
+      if (violation === undefined || because === undefined) return { ...state, violation };
+      return { ...state, violation: undefined, expectedFailure: { ...violation, because } };
     });
   }
 
