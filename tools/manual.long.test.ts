@@ -14,7 +14,7 @@ const PAGES = [
     .filter((name) => name.endsWith(".md"))
     .map((name) => `docs/${name}`),
 ];
-const COMMAND = /^(?:npm run -s cli --|npx mabeam|mabeam) ([^#>|]*)(.*)$/;
+const COMMAND = /^(?:npx mabeam|mabeam) ([^#>|]*)(.*)$/;
 const OPTIONS_ONLY = ["bench", "speed", "travel", "workers", "engines", "experiments", "serve", "roadmap"];
 const SHORTER: Record<string, Record<string, string>> = {
   run: { "--until": "2s" },

@@ -118,7 +118,7 @@ describe.each([
   );
 
   it("names the binary in its help, and runs the shipped example", async () => {
-    expect(await mabeam("run", "--help")).toMatch(/^usage: npx mabeam run/);
+    expect(await mabeam("run", "--help")).toMatch(/^usage: mabeam run/);
     expect(await sh(app, "node", join(home, "examples/counter.mjs"))).toBe(
       "null\nthe count fell from 20 to 0\n",
     );

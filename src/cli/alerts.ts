@@ -14,7 +14,7 @@ import { startProgress } from "./progress.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, type RunPlan } from "./run-plan.ts";
 import { fail, note, parseOptions, type Subcommand } from "./subcommand.ts";
 
-const USAGE = `usage: npm run -s cli -- alerts [SCENARIO] [options]
+const USAGE = `usage: mabeam alerts [SCENARIO] [options]
 
   --rules FILE      a Prometheus rules file (default: the platform's rules); docs/alert-rules.md has the supported subset
   --skip-refused    evaluate the other rules when some are outside that subset

@@ -13,8 +13,8 @@ import { outputPath, readBytes } from "./files.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, runPlan } from "./run-plan.ts";
 import { fail, note, parseOptions, type Subcommand } from "./subcommand.ts";
 
-const USAGE = `usage: npm run -s cli -- audit export security [options]
-       npm run -s cli -- audit verify FILE [--head HASH] [--json]
+const USAGE = `usage: mabeam audit export security [options]
+       mabeam audit verify FILE [--head HASH] [--json]
 
 export runs the scenario and writes its audit log as JSON Lines.
 

@@ -5,7 +5,7 @@ import { answerLine } from "./conformance.ts";
 import { readLines } from "./files.ts";
 import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
-const USAGE = `usage: npm run -s cli -- conformance < scenarios.jsonl
+const USAGE = `usage: mabeam conformance < scenarios.jsonl
 
 Reads one JSON object per line, {"id","suite","scenario"}, and writes {"id","trace"} for each as soon as it has run, in the
 order of the lines, or {"id","error"} for one that could not be run. Every scenario starts on a fresh node. The format of

@@ -17,7 +17,7 @@ const FORMATS = [...ALL_EXPORTS, ...MODEL_FORMATS]
   .map(({ id, opensIn }) => `  ${id.padEnd(24)}${opensIn}`)
   .join("\n");
 
-const USAGE = `usage: npm run -s cli -- export SCENARIO --format FORMAT [options]
+const USAGE = `usage: mabeam export SCENARIO --format FORMAT [options]
 
   --format FORMAT   what to write; see below
   --out FILE        write to this file instead of standard output; for a folder, use the format's default file name

@@ -19,7 +19,7 @@ import { durationOption, fail, note, noteUnused, parseOptions, type Subcommand }
 const SCENARIOS_WITH_CLIENTS = SCENARIOS.filter(({ recordsHistory }) => recordsHistory === true);
 const NAMES = SCENARIOS_WITH_CLIENTS.map(({ id }) => id).join(", ");
 
-const USAGE = `usage: npm run -s cli -- history SCENARIO [options]
+const USAGE = `usage: mabeam history SCENARIO [options]
 
 Writes one JSON object per line: {client, op, key, value, result, call, return}, in the order of calls. Times are µs of
 virtual time. Without "return" the outcome is unknown: the operation may take effect at any time after its call, or

@@ -4,7 +4,7 @@ import type { ScenarioEntry } from "../analysis/catalog.ts";
 import { byTopic, findScenarios, RECOMMENDED } from "../catalog/gallery.ts";
 import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
-const USAGE = `usage: npm run -s cli -- list [TEXT] [options]
+const USAGE = `usage: mabeam list [TEXT] [options]
 
 Prints the scenarios by topic. TEXT searches titles, keywords and descriptions, as the gallery's filter does.
 

@@ -9,7 +9,7 @@ import { alertsCommand } from "./alerts.ts";
 import { auditCommand } from "./audit.ts";
 import { benchCommand } from "./bench/bench.ts";
 import { campaignCommand } from "./campaign/campaign.ts";
-import { CHECKOUT_COMMAND, commandName, NeedsCheckout } from "./checkout.ts";
+import { NeedsCheckout } from "./checkout.ts";
 import { conformanceCommand } from "./conformance-command.ts";
 import { enginesCommand } from "./engines/engines.ts";
 import { experimentsCommand } from "./experiments/experiments.ts";
@@ -69,7 +69,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     return wantsHelp ? 0 : 2;
   }
   if (args.includes("--help") || args.includes("-h")) {
-    process.stdout.write(`${subcommand.usage.replaceAll(CHECKOUT_COMMAND, commandName())}\n`);
+    process.stdout.write(`${subcommand.usage}\n`);
     return 0;
   }
   await loadSimd();
@@ -85,5 +85,5 @@ export async function main(argv: readonly string[]): Promise<number> {
 
 function overview(): string {
   const lines = SUBCOMMANDS.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`);
-  return `usage: ${commandName()} SUBCOMMAND [options]\n\n${lines.join("\n")}\n\nRun a subcommand with --help for its options.\n`;
+  return `usage: mabeam SUBCOMMAND [options]\n\n${lines.join("\n")}\n\nRun a subcommand with --help for its options.\n`;
 }

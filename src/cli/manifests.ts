@@ -6,7 +6,7 @@ import { resolveParameters } from "../engine/world/scenario.ts";
 import { parseSettings } from "./run-plan.ts";
 import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
-const USAGE = `usage: npm run -s cli -- manifests [options]
+const USAGE = `usage: mabeam manifests [options]
 
 Prints a headless Service, a StatefulSet, a PodDisruptionBudget and a HorizontalPodAutoscaler as YAML.
 

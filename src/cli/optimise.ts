@@ -11,7 +11,7 @@ import { holdToGates } from "./optimise-gates.ts";
 import { runSearches, type SearchPlan } from "./optimise-search.ts";
 import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "./subcommand.ts";
 
-const USAGE = `usage: npm run -s cli -- optimise [options]
+const USAGE = `usage: mabeam optimise [options]
 
   --objective F  ${OBJECTIVES.map(({ id }) => id).join(", ")} (default hartmann6),
                  or your own FILE.ts or FILE.py (docs/code.md), which runs with your rights. It also reports values and the best point

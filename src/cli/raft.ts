@@ -5,7 +5,7 @@ import { ScriptRun } from "../dev/raft-scripts/index.ts";
 import { readLines } from "./files.ts";
 import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
-const USAGE = `usage: npm run -s cli -- raft < script.jsonl
+const USAGE = `usage: mabeam raft < script.jsonl
 
 Drives a Raft cluster step by step: only commands advance time or deliver messages. One command per line, in either form:
   {"cmd": "add-nodes", "args": "3 voters=(1, 2, 3) index=10"}

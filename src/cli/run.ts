@@ -18,7 +18,7 @@ import {
 import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
 import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 
-const USAGE = `usage: npm run -s cli -- run SCENARIO [options]
+const USAGE = `usage: mabeam run SCENARIO [options]
 
 SCENARIO is the id of a built-in scenario, or your own FILE.ts or FILE.py (docs/code.md).
 

@@ -5,7 +5,7 @@ import { loadTool } from "./browser/load-tool.ts";
 import { isCheckout } from "./checkout.ts";
 import { fail, messageOf, parseOptions, type Subcommand, wholeNumbers } from "./subcommand.ts";
 
-const USAGE = `usage: npm run -s cli -- serve [options]
+const USAGE = `usage: mabeam serve [options]
 
   --port N      the port; 0 takes any free one (default: the first free one from 4173)
   --host HOST   the address to listen on (default 127.0.0.1, this machine only)

@@ -11,7 +11,7 @@ import { startProgress } from "./progress.ts";
 import { openPlan, planOf } from "./run-plan.ts";
 import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
-const USAGE = `usage: npm run -s cli -- speed SCENARIO [options]
+const USAGE = `usage: mabeam speed SCENARIO [options]
 
   --seed N          whole number from 0 to 4294967295 (default 42)
   --until TIME      virtual time to reach, e.g. 120min (default 60s); choose one that takes some seconds

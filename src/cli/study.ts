@@ -20,7 +20,7 @@ import {
   wholeNumbers,
 } from "./subcommand.ts";
 
-const USAGE = `usage: npm run -s cli -- study [options]
+const USAGE = `usage: mabeam study [options]
 
   --scenario ID  default learning-cluster
   --seeds N      how many seeds (default 20), starting at 1

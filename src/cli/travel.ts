@@ -24,7 +24,7 @@ import {
 } from "./subcommand.ts";
 import { everywhereText, travelEverywhere } from "./travel-everywhere.ts";
 
-const USAGE = `usage: npm run -s cli -- travel SCENARIO [options]
+const USAGE = `usage: mabeam travel SCENARIO [options]
 
   --seed N      default 42
   --until TIME  how far to run first (default 600s)

@@ -58,7 +58,7 @@ ${invariantList(data)}
 <p>This page shows what was recorded; it does not simulate. The journal below defines the whole run: open it
 in MABEAM Live with “Open a journal file”, or replay it with the CLI, and the same run ends with the same hash.</p>
 <p><a class="button" id="journal" download="${escapeText(journalName(data))}" href="#journal">Save the journal</a></p>
-<p><code>npm run -s cli -- run --input ${escapeText(journalName(data))}</code></p>
+<p><code>mabeam run --input ${escapeText(journalName(data))}</code></p>
 </main>
 <script type="application/json" id="run">${jsonForScript(data)}</script>
 <script>${REPLAY_SCRIPT}</script>

@@ -11,7 +11,7 @@ import { isOnPath } from "./programs.ts";
 import { reportOf } from "./report.ts";
 import { runSession, type SessionOutcome } from "./session.ts";
 
-const USAGE = `usage: npm run -s cli -- bench [options]
+const USAGE = `usage: mabeam bench [options]
 
   --shape ID[,ID]   only these benchmark cases
   --engine NAME     node (default), chromium, firefox, both (node and chromium), or all; browsers need the development

@@ -10,7 +10,7 @@ import { failureText, journalText } from "./failure.ts";
 import { OPTIONS, type Plan, planOf } from "./plan.ts";
 import { employ } from "./thread-pool.ts";
 
-const USAGE = `usage: npm run -s cli -- campaign [SCENARIO] [options]
+const USAGE = `usage: mabeam campaign [SCENARIO] [options]
 
   --scenario ID   the same as SCENARIO: a built-in one, or your own FILE.ts or FILE.py, which runs with your rights
                   (default: every one; with --plant: the bug's)

@@ -4,7 +4,6 @@ import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { embeddedFiles, JOURNAL_VERSION } from "../../engine/world/journal.ts";
-import { commandName } from "../checkout.ts";
 import { type Block, optionsOf, type SeedReport } from "./block.ts";
 import type { Plan } from "./plan.ts";
 
@@ -29,7 +28,7 @@ export function failureText(
     `  ${violation?.text}`,
     `  ${faults.length} faults, ${left.length} after shrinking:`,
     ...left.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
-    `  reproduce: ${commandName()} campaign --scenario ${file ?? scenario} --first ${seed} --seeds 1${phaseOptions}${planted}`,
+    `  reproduce: mabeam campaign --scenario ${file ?? scenario} --first ${seed} --seeds 1${phaseOptions}${planted}`,
   ].join("\n");
 }
 

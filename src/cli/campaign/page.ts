@@ -4,8 +4,8 @@ import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 
 const HEAD = `# Seeded bugs and the seeds that find them
 
-Written by \`npm run campaign -- --plant all --page docs/planted-defects.md\`; [defects.md](defects.md) explains them.
-To see one: \`npm run -s cli -- campaign --plant DEFECT --first SEED --seeds 1\`. The seeds apply to a campaign's
+Written by \`mabeam campaign --plant all --page docs/planted-defects.md\`; [defects.md](defects.md) explains them.
+To see one: \`mabeam campaign --plant DEFECT --first SEED --seeds 1\`. The seeds apply to a campaign's
 default phases, and change when the simulation does.
 
 | bug | what it does | invariant | checker | scenario | seed |

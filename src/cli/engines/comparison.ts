@@ -114,6 +114,6 @@ function differenceOf(run: EngineRun, outcomes: readonly EngineOutcome[]): reado
         ? `  ${title}: no answer`
         : `  ${title}: hash ${answer.hashes[parting] ?? "none"}, ${answer.events} events at the end`;
     }),
-    `  reproduce: npm run -s cli -- engines --only ${run.number} --engine ${names}`,
+    `  reproduce: mabeam engines --only ${run.number} --engine ${names}`,
   ];
 }

@@ -106,7 +106,7 @@ describe("comparing engines", () => {
     expect(found.differing).toEqual([two[1]]);
     const text = renderComparison(found);
     expect(text).toContain("1 of 2 equal");
-    expect(text).toContain("reproduce: npm run -s cli -- engines --only 2 --engine node,webkit");
+    expect(text).toContain("reproduce: mabeam engines --only 2 --engine node,webkit");
   });
 
   test("calls a run that no engine has answered different", () => {

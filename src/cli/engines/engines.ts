@@ -8,7 +8,7 @@ import type { RunAnswer } from "./perform.ts";
 import { ENGINE_NAMES, type EngineName, findPlace, type Place } from "./places.ts";
 import { type EngineRun, RUNS, runList } from "./run-list.ts";
 
-const USAGE = `usage: npm run -s cli -- engines [options]
+const USAGE = `usage: mabeam engines [options]
 
   --runs N         the first N runs of the list (default ${RUNS}); the list is unbounded
   --only N,N       only the runs with these numbers

@@ -21,7 +21,7 @@ import { measurePool, type PoolPlan, type PoolRound, type PoolSpeed, type Taken 
 import { INPUTS_MAX, type ShrunkBug, shrinkSeededBugs } from "./shrink-seeded-bugs.ts";
 import { startExperimentThread, watchProcess } from "./threads.ts";
 
-const USAGE = `usage: npm run -s cli -- experiments [options]
+const USAGE = `usage: mabeam experiments [options]
 
   --scenario ID  the scenario (default learning-cluster)
   --seeds N      seeds per experiment (default 30)

@@ -6,7 +6,7 @@ import { fail, note, parseOptions, type Subcommand, wholeNumbers } from "../subc
 import { type JobMessage, type RemoteJob, VERSION } from "./job.ts";
 import { NATS_OPTIONS, natsServerOf } from "./options.ts";
 
-const USAGE = `usage: npm run -s cli -- worker --nats URL [options]
+const USAGE = `usage: mabeam worker --nats URL [options]
 
   --nats URL         nats://HOST:4222, or tls://HOST:4222 to insist on TLS. The server needs JetStream (nats-server -js)
   --threads N        jobs at a time (default: one per CPU core)

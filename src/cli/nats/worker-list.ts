@@ -1,7 +1,6 @@
 /** The workers that a command knows of. It tells the user about those that it refuses, and when there is none. */
 
 import type { Msg, NatsConnection } from "@nats-io/nats-core";
-import { commandName } from "../checkout.ts";
 import { note } from "../subcommand.ts";
 import { WORKERS_SUBJECT, type WorkerInfo } from "./queue.ts";
 
@@ -33,7 +32,7 @@ export class WorkerList {
     const isWaiting = this.asked++ > 0 && this.threads + this.threadsBefore === 0;
     if (isWaiting && !this.isWaiting)
       note(
-        `waiting for a worker; start one with: ${commandName()} worker --nats URL${this.needsCode ? " --allow-code" : ""}`,
+        `waiting for a worker; start one with: mabeam worker --nats URL${this.needsCode ? " --allow-code" : ""}`,
       );
     this.isWaiting = isWaiting;
     [this.threadsBefore, this.threads] = [this.threads, 0];

@@ -8,7 +8,7 @@ import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from ".
 import { reportJson, reportTable } from "./report.ts";
 import { runJobs } from "./run-jobs.ts";
 
-const USAGE = `usage: npm run -s cli -- roadmap [options]
+const USAGE = `usage: mabeam roadmap [options]
 
   --stage N      0 (all debt) to ${LAST_STAGE} (the default)
   --seeds N      samples for each criterion, on seeds 1 to N (default 2)

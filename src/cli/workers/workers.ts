@@ -31,7 +31,7 @@ import {
   type SpeedPlan,
 } from "./speed.ts";
 
-const USAGE = `usage: npm run -s cli -- workers [options]
+const USAGE = `usage: mabeam workers [options]
 
   --seeds N         compare hashes on 1, 2, 4 and 8 shards with one worker's, under random faults: N seeds of each
                     scenario (default 20)

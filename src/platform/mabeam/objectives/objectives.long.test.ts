@@ -103,7 +103,7 @@ test.each(["sphere5", "branin2"])("gp is ahead of tpe on %s with a third of the 
   expect(median(regretsOf("gp", on, 5, 33))).toBeLessThan(median(regretsOf("tpe", on, 5)));
 });
 
-// The whole of it takes minutes: `npm run -s cli -- optimise --gates`.
+// The whole of it takes minutes: `mabeam optimise --gates`.
 test.each([
   ["tpe", "branin2"],
   ["tpe", "mixed7"],
