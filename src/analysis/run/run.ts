@@ -27,6 +27,7 @@ import {
 } from "../../platform/foundation/telemetry/index.ts";
 import { InputEffects } from "./input-effects.ts";
 import { type InputNote, noteInput, type SkippedInput } from "./input-note.ts";
+import { type Report, Reports } from "./reports.ts";
 import { type Sample, takeSample } from "./samples.ts";
 import { Scoreboard, type ScoreboardCapture } from "./scoreboard.ts";
 import { traceTailsOf } from "./trace-tails.ts";
@@ -58,6 +59,7 @@ export interface RunCapture {
   readonly samples: readonly Sample[];
   readonly notes: readonly InputNote[];
   readonly skipped: readonly SkippedInput[];
+  readonly reports: readonly Report[];
   readonly hash: string;
   readonly hashAtUs: number;
   readonly sampleDueUs: number;
@@ -73,6 +75,8 @@ export class Run {
   onDomainEvent: ((event: DomainEvent) => void) | undefined = undefined;
   readonly #inputEffects = new InputEffects();
   readonly scoreboard = new Scoreboard();
+  /** What processes have reported about users' requests; `outcomesOf` gives the outcome of every input. */
+  readonly reports = new Reports();
   readonly checks: Checks;
   hash: string;
   hashAtUs = 0;
@@ -98,6 +102,7 @@ export class Run {
     if (options.checks !== false) world.observer = (node) => this.checks.afterEvent(node);
     for (const node of world.nodes) {
       node.onEmit = (name, data, seq) => this.#hear({ atUs: world.nowUs, node: node.index, seq, name, data });
+      node.onOutcome = (number, refusal) => this.reports.add({ number, atUs: world.nowUs, refusal });
     }
     world.onInput = (record, number) => this.#noteInput(record, number);
     for (const input of inOrderOfTime(options.inputs ?? [])) world.schedule(input);
@@ -224,6 +229,7 @@ export class Run {
       samples: this.#samples,
       notes: this.#notes.capture(),
       skipped: this.#skipped.capture(),
+      reports: this.reports.capture(),
       hash: this.hash,
       hashAtUs: this.hashAtUs,
       sampleDueUs: this.#sampleDueUs,
@@ -242,6 +248,7 @@ export class Run {
     this.#samples = capture.samples;
     this.#notes.restore(capture.notes);
     this.#skipped.restore(capture.skipped);
+    this.reports.restore(capture.reports);
     this.hash = capture.hash;
     this.hashAtUs = capture.hashAtUs;
     this.#sampleDueUs = capture.sampleDueUs;

@@ -123,6 +123,8 @@ export interface Context {
 
   /** A domain event for observers: recorded in the trace with its cause, never visible to other processes. */
   emit(event: string, data: Term): void;
+  /** Tells observers that a user's action was carried out, or why not. It is neither traced nor hashed. */
+  reportOutcome(inputSeq: number, refusal?: string): void;
   /** Nodes this node is connected to right now, and a subscription to `["nodeup" | "nodedown", name]` messages. */
   connectedNodes(): readonly number[];
   monitorNodes(on: boolean): void;

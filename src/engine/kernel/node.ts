@@ -57,6 +57,8 @@ export class Node {
   readonly context: NodeContext;
   /** Told of every domain event; an observer, it must not touch the node. */
   onEmit: ((event: string, data: Term, seq: number) => void) | undefined = undefined;
+  /** Told of every `ctx.reportOutcome`; also an observer. */
+  onOutcome: ((inputSeq: number, refusal: string | undefined) => void) | undefined = undefined;
 
   nowUs = 0;
   up = false;

@@ -268,6 +268,9 @@ export class NodeContext implements Context {
     node.record(EVENT_KIND.emitted, this.home.running, undefined, node.index, node.currentSeq, [event, data]);
     node.onEmit?.(event, data, node.trace.seq);
   }
+  reportOutcome(inputSeq: number, refusal?: string): void {
+    if (!isReplaying(this.home)) this.home.onOutcome?.(inputSeq, refusal);
+  }
   connectedNodes(): readonly number[] {
     const node = this.home;
     return isReplaying(node) ? replay(node) : answer(node, peersOf(node));

@@ -1,5 +1,5 @@
 /**
- * The definition of one kind of action. Parsing, plan phrases, the Break panel, the nemesis, the effect and the
+ * The definition of one kind of action. Parsing, plan phrases, the Inject fault panel, the nemesis, the effect and the
  * narration all read this one object.
  */
 
@@ -56,7 +56,7 @@ type Sentence<A> = (action: A, who: string, target: string) => string;
 export interface ActionSpec<A = Action> {
   readonly kind: ActionKind;
   readonly family: FaultFamily;
-  /** Only faults are listed in the Break panel and drawn by the nemesis. A cure ends a fault; an order is a command. */
+  /** Only faults are listed in the Inject fault panel and drawn by the nemesis. A cure ends a fault; an order is a command. */
   readonly role: "fault" | "cure" | "order";
   readonly title: string;
   /** What happens, in one sentence. */
@@ -87,6 +87,11 @@ export interface ActionSpec<A = Action> {
 
   /** The effect. Called in every shard and regardless of `whySkipped`, so it must tolerate a missing target. */
   readonly apply: (world: Affected, action: A, inputSeq: number) => void;
+  /**
+   * True when `apply` only hands a request to a process. The action is then pending until a process calls `reportDone` or
+   * `reportRefused` with its `inputSeq`. Any other action is done once it is applied.
+   */
+  readonly reportsOutcome?: boolean;
   /** Required if `apply` calls `world.taker`, with the same predicate: shards must agree on that node beforehand. */
   readonly canTake?: (node: Node) => boolean;
   /** Required if `apply` can stop a node or send a signal to another node at once: shards then synchronise. */

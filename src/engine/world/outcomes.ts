@@ -1,0 +1,17 @@
+/**
+ * How a process answers a user's action whose definition sets `reportsOutcome`.
+ *
+ * Any process may report, at no virtual time. The first report for an input counts, so every replica of a state machine
+ * may make it. `inputSeq` is the third argument of the action's `apply`.
+ */
+
+import type { Context } from "../kernel/index.ts";
+
+export function reportDone(ctx: Context, inputSeq: number): void {
+  ctx.reportOutcome(inputSeq);
+}
+
+/** `reason` completes "refused, because …". Report a refusal only once the request can no longer take effect. */
+export function reportRefused(ctx: Context, inputSeq: number, reason: string): void {
+  ctx.reportOutcome(inputSeq, reason);
+}
