@@ -2,7 +2,11 @@
 
 import type { Node } from "../engine/kernel/index.ts";
 import { serverStateOf, statemStateOf } from "../engine/otp/index.ts";
-import type { Checker as EngineChecker } from "../engine/world/checkers/checker.ts";
+import type {
+  Checker as EngineChecker,
+  RunningChecker,
+  WorldView,
+} from "../engine/world/checkers/checker.ts";
 import { Cell } from "../engine/world/checkers/memory/memory.ts";
 import { watch } from "../engine/world/checkers/watch.ts";
 import { refuseUnknown } from "./arguments.ts";
@@ -17,7 +21,7 @@ import type { Term } from "./processes.ts";
  * (await measureScenario(scenario, { seeds: 1, metrics: { total } })).metrics["total"]?.median; // => 6
  */
 export interface Cluster {
-  /** Virtual time in microseconds. */
+  /** Virtual time in microseconds. It never decreases, and no pause or clock fault of a node affects it. */
   readonly nowUs: number;
   /**
    * The state of the server registered under `name` on each node, n1 first; undefined where it is not running.
@@ -48,7 +52,8 @@ interface CheckerDefinition<Memory> {
 
 /**
  * Defines an invariant that is checked after every event. The first violation stops the run.
- * A check that finds none of the servers it asks for is not counted, so a misspelt name shows as `checked: 0`.
+ * A check that finds none of the servers it asks for is not counted. So a misspelt name shows as `applicable: false` in a
+ * run's report, and `findFailingSeed` and `mabeam campaign` fail on it.
  *
  * @example
  * const monotonic = defineChecker({
@@ -70,42 +75,57 @@ export function defineChecker<Memory = undefined>(definition: CheckerDefinition<
   const { id, title = id, check } = definition;
   if (typeof id !== "string" || typeof check !== "function")
     throw new Error("defineChecker needs an id and a check function");
-  return {
-    id,
-    title,
-    source: "defineChecker",
-    create({ nodes }) {
-      const memory = new Cell(definition.memory as Memory);
-      return watch({
-        memory: [memory],
-        look({ nowUs }, compared) {
-          let hasFound: boolean | undefined;
-          const cluster = clusterOf(nodes, nowUs, (isRunning) => {
-            hasFound ||= isRunning;
-          });
-          const problem = check(cluster, memory);
-          if (hasFound !== false) compared();
-          if (problem === undefined || typeof problem === "string") return problem;
-          throw new Error(`the checker ${id} must return a message or undefined; got ${String(problem)}`);
-        },
-      });
-    },
-  };
+  return { id, title, source: "defineChecker", create: (world) => watchCluster(world, definition) };
 }
 
-export function clusterOf(
-  nodes: readonly Node[],
-  nowUs: number,
-  onRead?: (isRunning: boolean) => void,
-): Cluster {
-  return {
-    nowUs,
-    statesOf<State extends Term>(name: string) {
-      const states = nodes.map((node) => stateOf(node, name) as State | undefined);
-      onRead?.(states.some((state) => state !== undefined));
-      return states;
+/** Enough to show a misspelling, however many names a check makes up. */
+const ABSENT_NAMES_MAX = 5;
+
+function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Memory>): RunningChecker {
+  const { id, check } = definition;
+  const memory = new Cell(definition.memory as Memory);
+  const hasReadClock = new Cell(false);
+  const hasFoundServer = new Cell(false);
+  const absent = new Cell<readonly string[]>([]);
+  return watch({
+    memory: [memory, hasReadClock, hasFoundServer, absent],
+    whyIdle() {
+      if (hasFoundServer.value) return undefined;
+      const names = absent.value.map((name) => JSON.stringify(name)).join(" or ");
+      if (names !== "") return `no node ran a server named ${names}`;
+      // The clock alone is enough only for a check that has never asked for a server.
+      return hasReadClock.value ? undefined : "its check read neither statesOf nor nowUs";
     },
-  };
+    look(_node, compared) {
+      let hasFound: boolean | undefined;
+      const cluster: Cluster = {
+        get nowUs() {
+          hasReadClock.value = true;
+          return world.nowUs;
+        },
+        statesOf<State extends Term>(name: string) {
+          const states = statesOf<State>(world.nodes, name);
+          hasFound ||= states.some((state) => state !== undefined);
+          if (hasFound) hasFoundServer.value = true;
+          else if (absent.value.length < ABSENT_NAMES_MAX && !absent.value.includes(name))
+            absent.value = [...absent.value, name];
+          return states;
+        },
+      };
+      const problem = check(cluster, memory);
+      if (hasFound !== false) compared();
+      if (problem === undefined || typeof problem === "string") return problem;
+      throw new Error(`the checker ${id} must return a message or undefined; got ${String(problem)}`);
+    },
+  });
+}
+
+export function clusterOf({ nodes, nowUs }: WorldView): Cluster {
+  return { nowUs, statesOf: (name) => statesOf(nodes, name) };
+}
+
+function statesOf<State extends Term>(nodes: readonly Node[], name: string): readonly (State | undefined)[] {
+  return nodes.map((node) => stateOf(node, name) as State | undefined);
 }
 
 function stateOf(node: Node, name: string): Term {

@@ -47,7 +47,7 @@ export interface FailingSeed {
 
 /**
  * Runs seed after seed, each with 8 virtual seconds of random faults and 4 of recovery, and resolves to the first that
- * fails, or to null.
+ * fails, or to null. It rejects if no seed fails and one of your invariants compared nothing in any of them.
  *
  * @example
  * const running = defineChecker({
@@ -72,7 +72,9 @@ export async function findFailingSeed(
   const order = { scenario: opened.id, parameters: options.parameters ?? {}, defects };
   orThrow(resolveParameters(opened, order.parameters));
   const resources = readResources(opened, order.parameters);
-  const { found } = searchSerially(opened, { ...order, first, count, checker: null }, resources);
+  const plan = { ...order, first, count, checker: null };
+  const { found, whyInconclusive } = searchSerially(opened, plan, resources);
+  if (whyInconclusive !== undefined) throw new Error(whyInconclusive);
   if (found === null) return null;
   const original = ensure(found.violation, "a failing seed has a violation");
   const shrunk = original.isOfCampaign ? undefined : shrinkSerially(opened, order, found, resources);

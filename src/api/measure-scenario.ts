@@ -88,7 +88,7 @@ export async function measureScenario(
 }
 
 function ownMetrics({ world }: Run, { metrics = {} }: MeasureOptions): Record<string, number | null> {
-  const cluster = clusterOf(world.nodes, world.nowUs);
+  const cluster = clusterOf(world);
   return Object.fromEntries(
     Object.entries(metrics).map(([name, read]) => {
       const value = read(cluster) ?? null;

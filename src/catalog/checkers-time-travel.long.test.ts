@@ -62,6 +62,9 @@ describe.each(SCENARIOS.map(({ id }) => id))("the checkers of %s", (id) => {
     const checks = createChecks(options.scenario.checkers, {
       nodes,
       network: { peek: (from, to) => watched.network.peek(from, to) },
+      get nowUs() {
+        return watched.nowUs;
+      },
       get inputs() {
         return watched.inputs;
       },

@@ -50,6 +50,36 @@ it("a file that does not load is a wrong command", async () => {
   });
 });
 
+it("a campaign fails by name an invariant that compared nothing", async () => {
+  const source = readFileSync("examples/protocol-bug.ts", "utf8").replace(
+    /(statesOf(?:<\w+>)?\(")/g,
+    "$1no_",
+  );
+  const args = ["campaign", fileOf("blind.ts", source), "--seeds", "2", "--threads", "1"];
+  const { code, out } = await cli(...args);
+  expect(code).toBe(1);
+  expect(out).toMatch(/^FAILED: the invariant charged_once compared nothing in any seed: .* named "no_/m);
+  const json = await cli(...args, "--json");
+  expect(json.code).toBe(1);
+  expect(JSON.parse(json.out.trim().split("\n").at(-1) ?? "")).toMatchObject({
+    failures: 0,
+    comparedNothing: [{ id: "charged_once" }],
+  });
+});
+
+it("a campaign's failure report has the time, the text and the faults of the journal that it saves", async () => {
+  const journal = join(folder, "shrunk.json");
+  const file = "examples/protocol-bug.ts";
+  const { out } = await cli("campaign", file, "--seeds", "5", "--threads", "1", "--save", journal);
+  const [, seconds, text, faults] = /at t (\S+) s\n {2}(.*)\n.* (\d+) after shrinking/.exec(out) ?? [];
+  const replayed = JSON.parse((await cli("run", file, "--input", journal, "--json")).out);
+  expect([replayed.virtualUs, replayed.invariants[0].violation, replayed.inputs]).toEqual([
+    Math.round(Number(seconds) * 1e6),
+    text,
+    Number(faults),
+  ]);
+});
+
 it("a campaign's journal holds the code, which runs only with --allow-code", async () => {
   const source = readFileSync("examples/protocol-bug.ts", "utf8");
   const file = fileOf("bug.ts", `${source}\nconsole.log("loaded");`);

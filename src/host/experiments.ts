@@ -81,6 +81,8 @@ export interface SeedSearchProgress {
   /** Seeds that broke another invariant than the wanted one. */
   readonly others: number;
   readonly found: SeedResult | null;
+  /** Only at the end: why finding nothing proves nothing. */
+  readonly whyInconclusive?: string | undefined;
 }
 
 /** Looks at seeds until one breaks the wanted invariant or all are looked at. */
@@ -110,7 +112,8 @@ export async function searchSeeds(
   await new Promise<void>((settled) => {
     for (let i = 0; i < pool.size; i++) void lookOn(settled);
   });
-  return problem === null ? { ok: true, value: facts() } : { ok: false, error: problem };
+  if (problem !== null) return { ok: false, error: problem };
+  return { ok: true, value: { ...facts(), whyInconclusive: hunt.whyInconclusive } };
 }
 
 export interface ShrinkProgress {

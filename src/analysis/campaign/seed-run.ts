@@ -9,6 +9,7 @@ import { Run } from "../run/run.ts";
 import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
 import { failoverFault } from "./failover-fault.ts";
 import { healingActions } from "./heal.ts";
+import { type IdleChecker, idleCheckersOf } from "./idle-checkers.ts";
 import { carryOut } from "./injection.ts";
 import { membershipFault } from "./membership-fault.ts";
 import { Nemesis } from "./nemesis.ts";
@@ -36,6 +37,8 @@ export interface SeedOutcome {
   readonly violation: FirstViolation | undefined;
   /** Ids of the checkers that failed as the parameters meant them to; absent if none did. */
   readonly expectedFailures?: readonly string[];
+  /** The user's checkers that compared nothing. */
+  readonly idle: readonly IdleChecker[];
   readonly hash: string;
 }
 
@@ -90,6 +93,7 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
     inputs: world.givenInputs(),
     untilUs,
     violation,
+    idle: idleCheckersOf(run.checks.states()),
     hash: world.hash(),
   };
   const expectedFailures = [

@@ -115,7 +115,7 @@ describe("a summary", () => {
 
 function resultOf(seed: number, checker: string | null): SeedResult {
   const violation = checker === null ? null : { checker, atUs: 7, text: "", isOfCampaign: false };
-  const rest = { parameters: {}, faults: [], inputs: [], before: null };
+  const rest = { parameters: {}, faults: [], inputs: [], idle: [], before: null };
   return { kind: "seed", seed, events: seed, violation, ...rest };
 }
 

@@ -7,6 +7,7 @@
 import type { FirstViolation } from "../../engine/world/checks.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
+import type { IdleChecker } from "../campaign/idle-checkers.ts";
 import type { Measured } from "../lessons/lesson.ts";
 import type { Figures } from "./metric-list.ts";
 
@@ -96,6 +97,8 @@ export interface SeedResult {
   /** The faults and the healing inputs: what a journal needs. Empty when nothing broke. */
   readonly inputs: readonly InputRecord[];
   readonly violation: FoundViolation | null;
+  /** The user's checkers that compared nothing. */
+  readonly idle: readonly IdleChecker[];
   /** The moment before the violation, and the hash there; null when nothing broke. */
   readonly before: Moment | null;
 }

@@ -26,6 +26,7 @@ export interface SeedSearchResult {
   /** Seeds looked at, with the one found. */
   readonly seeds: number;
   readonly found: SeedResult | null;
+  readonly whyInconclusive: string | undefined;
 }
 
 export function searchSerially(
@@ -40,7 +41,7 @@ export function searchSerially(
     assert(result.ok, `the seed search cannot start: ${result.ok ? "" : result.error}`);
     hunt.take(result.value);
   }
-  return { seeds: hunt.seeds, found: hunt.found };
+  return { seeds: hunt.seeds, found: hunt.found, whyInconclusive: hunt.whyInconclusive };
 }
 
 /** The run with as few inputs as still break the same invariant, resting where it breaks. */

@@ -6,6 +6,7 @@
  */
 
 import { assert } from "../../engine/base/index.ts";
+import { describeIdle, IdleCheckers } from "../campaign/idle-checkers.ts";
 import type { SeedResult } from "./order.ts";
 
 export interface SeedSearchPlan {
@@ -18,6 +19,7 @@ export interface SeedSearchPlan {
 export class SeedSearch {
   readonly #plan: SeedSearchPlan;
   readonly #early = new Map<number, SeedResult>();
+  readonly #idle = new IdleCheckers();
   #next: number;
   #settled: number;
   /** Lowest failing seed that has come back so far; no seed above it is worth looking at. */
@@ -49,6 +51,7 @@ export class SeedSearch {
       this.#early.delete(this.#settled);
       this.#settled++;
       this.#events += due.events;
+      this.#idle.add(due.idle, due.violation !== null);
       if (this.#isWanted(due)) {
         this.#found = due;
         return;
@@ -64,6 +67,12 @@ export class SeedSearch {
   /** The answer, once every seed below it has come back sound. */
   get found(): SeedResult | null {
     return this.#found;
+  }
+
+  /** Why a search that has found nothing proves nothing: a wanted invariant of the user's never compared anything. */
+  get whyInconclusive(): string | undefined {
+    const idle = this.#idle.always.filter(({ id }) => (this.#plan.checker ?? id) === id);
+    return this.#found !== null || idle.length === 0 ? undefined : idle.map(describeIdle).join("; ");
   }
 
   get isOver(): boolean {

@@ -23,11 +23,11 @@ export function searchSeed(base: Scenario, order: SeedOrder, resources: Resource
   const options: SeedOptions = { scenario, parameters, resources, seed, defects, ...PHASES, meanGapUs };
   const given = order.faults ?? (strikes === "none" ? [] : undefined);
   const outcome = given === undefined ? runSeed(options) : replaySeed(options, given);
-  const { events, faults } = outcome;
+  const { events, faults, idle } = outcome;
   const violation = foundOf(outcome.violation);
   const inputs = violation === null ? [] : outcome.inputs;
   const before = violation === null ? null : momentBefore(options, inputs, violation.atUs);
-  return ok({ kind: "seed", seed, parameters: chosen, events, faults, inputs, violation, before });
+  return ok({ kind: "seed", seed, parameters: chosen, events, faults, inputs, violation, idle, before });
 }
 
 /** The last microsecond before the instant in which it broke, as a run with these inputs has it. */

@@ -36,6 +36,7 @@ export interface ReplayData {
   readonly momentsLeftOut: number;
   readonly sampleTimesUs: readonly number[];
   readonly curves: readonly ReplayCurve[];
+  /** Without those that had nothing to check. */
   readonly invariants: readonly { readonly title: string; readonly broken: string | null }[];
   readonly journal: Journal;
 }
@@ -52,10 +53,13 @@ export function replayData(run: Run): ReplayData {
     momentsLeftOut: Math.max(0, moments.length - MOMENTS_MAX),
     sampleTimesUs: run.samples.map(({ atUs }) => atUs),
     curves: curvesOf(run),
-    invariants: run.checks.states().map(({ title: name, violation, expectedFailure }) => ({
-      title: name,
-      broken: expectedFailure ? describeExpectedFailure(expectedFailure) : (violation?.text ?? null),
-    })),
+    invariants: run.checks
+      .states()
+      .filter(({ isApplicable }) => isApplicable)
+      .map(({ title: name, violation, expectedFailure }) => ({
+        title: name,
+        broken: expectedFailure ? describeExpectedFailure(expectedFailure) : (violation?.text ?? null),
+      })),
     journal: journalOf(world),
   };
 }

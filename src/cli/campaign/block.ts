@@ -41,7 +41,7 @@ export interface BlockReport {
 const MEAN_GAP_US = 250_000;
 
 /** Scenarios of this thread that have run, with their code made. */
-const prepared = new Map<string, Scenario>();
+const prepared = new WeakMap<Scenario, Scenario>();
 
 export function carryOut(block: Block): BlockReport {
   const options = optionsOf(block);
@@ -66,8 +66,8 @@ export function carryOut(block: Block): BlockReport {
 export function optionsOf(block: Block): Result<SeedOptions> {
   const found = findScenario(block.scenario);
   if (!found.ok) return found;
-  const scenario = prepared.get(block.scenario) ?? withSharedCode(found.value);
-  prepared.set(block.scenario, scenario);
+  const scenario = prepared.get(found.value) ?? withSharedCode(found.value);
+  prepared.set(found.value, scenario);
   const parameters = resolveParameters(scenario, { ...scenario.campaignParameters, ...block.parameters });
   if (!parameters.ok) return err(parameters.error);
   const { defects, faultsUs, healthyUs, first: seed } = block;

@@ -1,6 +1,7 @@
 /** `campaign`: seeds × random faults with every checker on; a failure prints how to see it again. */
 
 import { writeFileSync } from "node:fs";
+import { describeIdle, IdleCheckers } from "../../analysis/campaign/idle-checkers.ts";
 import { natsUsage } from "../nats/options.ts";
 import { startProgress } from "../progress.ts";
 import { fail, noteUnused, parseOptions, type Subcommand } from "../subcommand.ts";
@@ -30,8 +31,8 @@ ${natsUsage(18)}
   --save FILE     write the journal of the first failure, shrunk
   --json          one JSON object per seed (with --plant all: per bug) and a final one with the totals
 
-Exit code 0 when no seed failed (with --plant: when the bug's own checker found it; with --plant all: when 95 % of
-them and the canary were found), 1 otherwise.`;
+Exit code 0 when no seed failed and each invariant of yours compared something (with --plant: when the bug's own
+checker found it; with --plant all: when 95 % of them and the canary were found), 1 otherwise.`;
 
 /** Failures told in full: shrinking one takes up to a hundred runs. */
 const REPORTS_MAX = 5;
@@ -61,6 +62,7 @@ async function campaign(plan: Plan): Promise<number> {
   let failures = 0;
   let isFound = false;
   const expected = new Map<string, number>();
+  const idleCheckers = new IdleCheckers();
   const progress = startProgress(plan.count * plan.scenarios.length, "seeds");
   await employ(plan, blocksOf(plan), (report, block) => {
     progress.clear();
@@ -70,6 +72,7 @@ async function campaign(plan: Plan): Promise<number> {
       events += seed.outcome.events;
       if (isJson) process.stdout.write(`${JSON.stringify(lineOf(seed))}\n`);
       for (const id of seed.outcome.expectedFailures ?? []) expected.set(id, (expected.get(id) ?? 0) + 1);
+      idleCheckers.add(seed.outcome.idle, violation !== undefined);
       if (violation === undefined) continue;
       failures++;
       isFound = violation.checker === plant?.checker;
@@ -82,14 +85,25 @@ async function campaign(plan: Plan): Promise<number> {
   progress.clear();
   const perMinute = Math.round((seeds * 60_000) / (performance.now() - startedMs));
   const found = plant === undefined ? {} : { plant: plant.id, found: isFound };
-  if (isJson) process.stdout.write(`${JSON.stringify({ seeds, failures, events, perMinute, ...found })}\n`);
+  const idle = idleCheckers.always;
+  const totals = {
+    seeds,
+    failures,
+    events,
+    perMinute,
+    ...found,
+    ...(idle.length > 0 && { comparedNothing: idle }),
+  };
+  if (isJson) process.stdout.write(`${JSON.stringify(totals)}\n`);
   else {
     for (const [id, count] of expected)
       process.stdout.write(`expected failure: ${id} on ${count} of ${seeds} seeds\n`);
-    const verdict = verdictOf(plan, failures, isFound);
+    for (const checker of idle) process.stdout.write(`FAILED: ${describeIdle(checker)}\n`);
+    const unproven = idle.length === 0 ? "" : `, but ${idle.map(({ id }) => id).join(", ")} compared nothing`;
+    const verdict = verdictOf(plan, failures, isFound) + unproven;
     process.stdout.write(`${seeds} seeds, ${perMinute} a minute, ${events} events: ${verdict}\n`);
   }
-  return (plant === undefined ? failures === 0 : isFound) ? 0 : 1;
+  return (plant === undefined ? failures === 0 && idle.length === 0 : isFound) ? 0 : 1;
 }
 
 /**

@@ -18,16 +18,18 @@ export function journalText(block: Block, { outcome, small }: SeedReport): strin
 }
 
 export function failureText(
-  { scenario, outcome: { violation, faults, seed }, small }: SeedReport,
+  { scenario, outcome, small }: SeedReport,
   { plant, phaseOptions, file }: Plan,
 ): string {
   const planted = plant === undefined ? "" : ` --plant ${plant.id}`;
-  const left = small?.faults ?? faults;
+  // Time, text and faults are all those of the run that `journalText` saves.
+  const { violation, faults, seed } = small?.outcome ?? outcome;
+  const shrinking = small === undefined ? "" : `, ${faults.length} after shrinking`;
   return [
     `FAILED ${scenario} seed ${seed}: ${violation?.checker} at t ${secondsOf(violation?.atUs ?? 0)} s`,
     `  ${violation?.text}`,
-    `  ${faults.length} faults, ${left.length} after shrinking:`,
-    ...left.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
+    `  ${outcome.faults.length} faults${shrinking}:`,
+    ...faults.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
     `  reproduce: mabeam campaign --scenario ${file ?? scenario} --first ${seed} --seeds 1${phaseOptions}${planted}`,
   ].join("\n");
 }

@@ -14,6 +14,8 @@ export interface CheckState {
   readonly checked: number;
   /** False while the run has given it nothing to compare, so that it neither holds nor fails. */
   readonly isApplicable: boolean;
+  /** Why a checker that must compare something, as a user's must, is not applicable. */
+  readonly whyIdle?: string | undefined;
   readonly violation: Violation | undefined;
   /** A violation that the scenario is configured to show. It takes the place of `violation`, and stops nothing. */
   readonly expectedFailure?: ExpectedFailure;
@@ -50,15 +52,19 @@ export interface Checks {
   restore(captured: ChecksCapture): void;
 }
 
+/** Nodes that are stepped without a world have no common clock; the one that is furthest ahead tells the time. */
 export function createChecks(
   checkers: readonly Checker[],
-  world: WorldView,
+  world: Omit<WorldView, "nowUs"> & { readonly nowUs?: number },
   whyExpected?: Scenario["whyExpected"],
 ): Checks {
   // A view of their own: checkers share their readers with all who have the same.
   const view: WorldView = {
     nodes: world.nodes,
     network: world.network,
+    get nowUs() {
+      return world.nowUs ?? Math.max(...world.nodes.map(({ nowUs }) => nowUs));
+    },
     // A restore replaces the list.
     get inputs() {
       return world.inputs;
@@ -71,6 +77,7 @@ class SideBySide implements Checks {
   firstViolation: FirstViolation | undefined = undefined;
   private expected: Reasons = {};
   private readonly whyExpected: (id: string) => string | undefined;
+  private readonly world: WorldView;
   private readonly checkers: readonly Checker[];
   private readonly running: readonly RunningChecker[];
   private readonly subscriptions: Subscriptions;
@@ -81,6 +88,7 @@ class SideBySide implements Checks {
     whyExpected: (id: string) => string | undefined,
   ) {
     this.whyExpected = whyExpected;
+    this.world = world;
     this.checkers = checkers;
     this.running = checkers.map((checker) => checker.create(world));
     this.subscriptions = new Subscriptions(
@@ -95,10 +103,11 @@ class SideBySide implements Checks {
   }
 
   states(): readonly CheckState[] {
-    return this.running.map(({ checked, violation }, i) => {
+    return this.running.map(({ checked, isApplicable, violation, whyIdle }, i) => {
       const { id, title, source } = this.checkers[i] as Checker;
       const because = Object.hasOwn(this.expected, id) ? this.expected[id] : undefined;
-      const state = { id, title, source, checked, isApplicable: checked > 0 || violation !== undefined };
+      const state = { id, title, source, checked, isApplicable };
+      if (!isApplicable && whyIdle !== undefined) return { ...state, violation, whyIdle: whyIdle() };
       if (violation === undefined || because === undefined) return { ...state, violation };
       return { ...state, violation: undefined, expectedFailure: { ...violation, because } };
     });
@@ -126,7 +135,7 @@ class SideBySide implements Checks {
   private tell(place: number, node: Node): void {
     const check = this.running[place] as RunningChecker;
     if (check.violation !== undefined) return;
-    check.afterEvent(node);
+    check.afterEvent(node, this.world.nowUs);
     if (check.violation !== undefined) this.note(this.checkers[place] as Checker, check.violation);
   }
 

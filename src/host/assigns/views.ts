@@ -120,6 +120,10 @@ export interface NarrationLine {
 export interface InvariantLight {
   readonly title: string;
   readonly checked: number;
+  /** Present while the run has given it nothing to compare. */
+  readonly applicable?: false;
+  /** Why an invariant of the user's has compared nothing so far. */
+  readonly whyIdle?: string;
   readonly violation: { readonly atUs: number; readonly text: string; readonly event: string | null } | null;
   /** A violation that the run's configuration is meant to show; `violation` is then null. */
   readonly expectedFailure?: NonNullable<InvariantLight["violation"]>;

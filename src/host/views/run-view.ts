@@ -53,10 +53,25 @@ function render(
 
 function lightsOf(run: Run): Record<string, InvariantLight> {
   const lights: Record<string, InvariantLight> = {};
-  for (const { id, title, checked, violation, expectedFailure } of run.checks.states()) {
+  for (const {
+    id,
+    title,
+    checked,
+    isApplicable,
+    violation,
+    expectedFailure,
+    whyIdle,
+  } of run.checks.states()) {
     const expected = expectedFailure && shown(expectedFailure, describeExpectedFailure(expectedFailure));
     const found = violation === undefined ? null : shown(violation, violation.text);
-    lights[id] = { title, checked, violation: found, ...(expected && { expectedFailure: expected }) };
+    lights[id] = {
+      title,
+      checked,
+      violation: found,
+      ...(expected && { expectedFailure: expected }),
+      ...(!isApplicable && { applicable: false }),
+      ...(whyIdle !== undefined && { whyIdle }),
+    };
   }
   return lights;
 }

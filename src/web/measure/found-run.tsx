@@ -60,6 +60,9 @@ function Shrinking({ shrink }: { readonly shrink: ShrinkRun }) {
               </li>
             ))}
           </ol>
+          <p>
+            The shrunk run fails at {formatTime(result.violation.atUs)}: {result.violation.text}.
+          </p>
           <div className="measure-buttons">
             <Button variant="primary" onPress={() => open("shrunk")}>
               Open the shrunk run

@@ -18,8 +18,9 @@ export function SeedSearchTab() {
 
 function SeedSearchOutcome({ hunt }: { readonly hunt: SeedSearchRun }) {
   const { status, request, progress } = hunt;
-  const { seeds, events, others, found } = progress;
-  const verdict = found === null ? "no violation" : `seed ${found.seed} fails`;
+  const { seeds, events, others, found, whyInconclusive } = progress;
+  const nothingFound = whyInconclusive === undefined ? "no violation" : "search failed";
+  const verdict = found === null ? nothingFound : `seed ${found.seed} fails`;
   const elsewhere = others === 0 ? "" : `, a different invariant was violated in ${formatCount(others)}`;
   const ending = status === "stopped" ? ", stopped" : "";
   const text = `${formatCount(seeds)} ${seeds === 1 ? "seed" : "seeds"}, ${formatNumber(events, "events")}, ${verdict}${elsewhere}${ending}`;
@@ -27,6 +28,11 @@ function SeedSearchOutcome({ hunt }: { readonly hunt: SeedSearchRun }) {
   return (
     <>
       <ProgressRow label="Seed search" share={share} text={text} isRunning={status === "running"} />
+      {whyInconclusive === undefined ? null : (
+        <p className="measure-problem" role="alert">
+          These seeds prove nothing, because {whyInconclusive}.
+        </p>
+      )}
       {found === null ? null : <FoundRun found={found} defect={request.defect} />}
     </>
   );

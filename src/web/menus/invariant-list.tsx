@@ -9,7 +9,13 @@ import { Icon } from "../widgets/icon.tsx";
 import "./invariant-list.css";
 
 /** Violations come first. */
-const URGENCY: Readonly<Record<Light, number>> = { violated: 0, expected: 1, unchecked: 2, holding: 3 };
+const URGENCY: Readonly<Record<Light, number>> = {
+  violated: 0,
+  expected: 1,
+  unchecked: 2,
+  holding: 3,
+  inapplicable: 4,
+};
 
 export function InvariantList({ close }: { readonly close: () => void }): ReactNode {
   const lights = useRun((run) => run.invariants) ?? {};
@@ -43,7 +49,8 @@ function InvariantRow({
         <span className="invariants-detail">
           {violation !== null ? `${formatTime(violation.atUs)}: ${violation.text} ` : null}
           {state === "holding" ? `checked ${formatCount(light.checked)} times` : null}
-          {state === "unchecked" ? "not checked yet" : null}
+          {state === "unchecked" ? `not checked yet: ${light.whyIdle}` : null}
+          {state === "inapplicable" ? "not applicable: nothing to check so far" : null}
           {violation?.event ? <EventLink event={violation.event} onShown={close} /> : null}
         </span>
       </span>

@@ -1,6 +1,8 @@
 /** The sheet: what ran, what it looked like, what was done in it, what came of it, and the way back. */
+
 import type { ReactNode } from "react";
 import type { RunAssigns } from "../../host/assigns/views.ts";
+import { countOf } from "../shell/invariant-state.ts";
 import type { Address } from "../state/url-state.ts";
 import { writeSeconds } from "../state/virtual-time.ts";
 import { QrCode } from "../teach/qr-code.tsx";
@@ -48,7 +50,7 @@ export function SummarySheet({ run, address, figures, picture, link }: Props) {
                 {value}
               </Fact>
             ))}
-            <Fact name="invariants that held">{`${lights.length - broken.length} of ${lights.length}`}</Fact>
+            <Fact name="invariants that held">{`${countOf(lights, "holding")} of ${lights.length - countOf(lights, "inapplicable")}`}</Fact>
           </dl>
           {broken.slice(0, 2).map((text) => (
             <p key={text}>{text}</p>

@@ -2,7 +2,7 @@
 import type { InvariantLight } from "../../host/assigns/views.ts";
 import { useRun } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
-import { LIGHT_ICONS, type Light, lightOf } from "./invariant-state.ts";
+import { countOf, LIGHT_ICONS, type Light, lightOf } from "./invariant-state.ts";
 import { PopoverButton } from "./popover-button.tsx";
 import "./invariant-lights.css";
 
@@ -24,24 +24,26 @@ export function InvariantLights() {
 }
 
 /** The worst of all lights. */
-export function overallLight(lights: readonly InvariantLight[]): Light {
+function overallLight(lights: readonly InvariantLight[]): Light {
   const states = lights.map(lightOf);
   if (states.includes("violated")) return "violated";
   if (states.includes("expected")) return "expected";
-  return states.length === 0 || states.includes("unchecked") ? "unchecked" : "holding";
+  return !states.includes("holding") || states.includes("unchecked") ? "unchecked" : "holding";
 }
 
-/** "6/6 hold", "5/6 hold, 1 unchecked" or "1 violated". */
+/** "6/6 hold", "5/6 hold, 1 unchecked", "4/4 hold, 2 not applicable" or "1 violated". */
 function summary(lights: readonly InvariantLight[]): string {
   const violated = countOf(lights, "violated");
   if (violated > 0) return `${violated} violated`;
-  const unchecked = countOf(lights, "unchecked");
-  const holding = `${countOf(lights, "holding")}/${lights.length} hold`;
+  const inapplicable = countOf(lights, "inapplicable");
   const expected = countOf(lights, "expected");
-  const failures = expected === 0 ? "" : `, ${expected} expected failure${expected === 1 ? "" : "s"}`;
-  return `${holding}${failures}${unchecked === 0 ? "" : `, ${unchecked} unchecked`}`;
-}
-
-function countOf(lights: readonly InvariantLight[], wanted: Light): number {
-  return lights.filter((light) => lightOf(light) === wanted).length;
+  const others: readonly (readonly [count: number, words: string])[] = [
+    [expected, expected === 1 ? "expected failure" : "expected failures"],
+    [countOf(lights, "unchecked"), "unchecked"],
+    [inapplicable, "not applicable"],
+  ];
+  return [
+    `${countOf(lights, "holding")}/${lights.length - inapplicable} hold`,
+    ...others.filter(([count]) => count > 0).map((part) => part.join(" ")),
+  ].join(", ");
 }

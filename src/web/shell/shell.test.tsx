@@ -159,6 +159,19 @@ describe("invariants", () => {
     expect(uiStore.getState()).toMatchObject({ lens: "events", selection: "n1#2077" });
   });
 
+  test("an invariant with nothing to check is not counted as holding, and a user's says why", async () => {
+    const light = { title: "A rule", checked: 78, violation: null };
+    const idle = { ...light, applicable: false } as const;
+    show({
+      invariants: { a: light, b: idle, c: { ...idle, whyIdle: 'no node ran a server named "stocks"' } },
+    });
+    const text = plain(
+      (await openPopover("Invariants: 1/2 hold, 1 unchecked, 1 not applicable")).textContent,
+    );
+    expect(text).toContain("not applicable: nothing to check so far");
+    expect(text).toContain('not checked yet: no node ran a server named "stocks"');
+  });
+
   test("escape closes the list and leaves the selection alone", async () => {
     show();
     uiStore.setState({ selection: "n1" });

@@ -68,7 +68,7 @@ export function runFixture(nowUs: number = FIXTURE_NOW_US): RunAssigns {
       versionsDense: { title: "Variable versions without gaps", checked: 1_204, violation: null },
       noOrphans: { title: "No process without a living supervisor", checked: 41_280, violation: null },
       logMatching: { title: "Equal index and term, equal log prefix", checked: 8_014, violation: null },
-      notYetChecked: { title: "Credits are conserved", checked: 0, violation: null },
+      notYetChecked: { title: "Credits are conserved", checked: 0, applicable: false, violation: null },
     },
     inputs: [{ id: "i1", atUs: CRASH_AT_US, text: "crash n3" }],
     invitation: { target: LEADER, label: "Kill the leader", action: { kind: "crash_node", target: LEADER } },

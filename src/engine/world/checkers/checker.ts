@@ -28,6 +28,8 @@ export interface Violation {
 /** What a checker may look at. */
 export interface WorldView {
   readonly nodes: readonly Node[];
+  /** The time of the event. It never decreases, whereas a node's own `nowUs` stands still while the node is paused or down. */
+  readonly nowUs: number;
   /** Liveness is promised only under conditions that these two tell; without them it is not judged. */
   readonly network?: Pick<Network, "peek"> | undefined;
   readonly inputs?: readonly InputRecord[] | undefined;
@@ -36,11 +38,15 @@ export interface WorldView {
 /** A checker instance in one world. Its whole state can be captured and restored. */
 export interface RunningChecker extends Memory {
   /** To be called after every event, and after a node was crashed, started or acted on from outside. */
-  afterEvent(node: Node): void;
+  afterEvent(node: Node, nowUs: number): void;
   /** If present, `createChecks` calls the checker only when one of these matches. */
   readonly subscriptions?: readonly Subscription[] | undefined;
   /** How often it has compared something. */
   readonly checked: number;
+  /** False until the run has given it what its invariant is about, however often it has looked. */
+  readonly isApplicable: boolean;
+  /** Present on a checker that must compare something, as a user's must: why it has not, or undefined if it has. */
+  readonly whyIdle?: (() => string | undefined) | undefined;
   /** The first one; a checker that has found one looks no further. */
   readonly violation: Violation | undefined;
 }

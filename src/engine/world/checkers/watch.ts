@@ -14,6 +14,9 @@ export interface WatchOptions {
   readonly look: (node: Node, compared: () => void) => string | undefined;
   /** Instead of `compared`: a reader that compares for it, and tells it of few changes only. */
   readonly comparer?: { readonly count: number } | undefined;
+  /** Whether this look met what the invariant is about. The checker is not applicable until one has. Default: any counted look. */
+  readonly appliesTo?: ((node: Node) => boolean) | undefined;
+  readonly whyIdle?: RunningChecker["whyIdle"];
   /** Everything `look` remembers. */
   readonly memory: readonly Memory[];
   /** Sequence of the event to blame; the newest one in the trace unless told. */
@@ -24,12 +27,14 @@ export interface WatchOptions {
 
 interface CapturedWatch {
   readonly checked: number;
+  readonly hasApplied: boolean;
   readonly violation: Violation | undefined;
   readonly memory: readonly Captured[];
 }
 
 /** The same for one that looks at the changes of one reader, which `look` is given. */
-export interface ChangeWatchOptions<C> extends Omit<WatchOptions, "look"> {
+export interface ChangeWatchOptions<C> extends Omit<WatchOptions, "look" | "appliesTo"> {
+  readonly appliesTo?: ((change: C) => boolean) | undefined;
   readonly look: (change: C, compared: () => void) => string | undefined;
 }
 
@@ -58,7 +63,10 @@ export function watchChanges<C>(
 class Watch<C> implements RunningChecker {
   violation: Violation | undefined = undefined;
   readonly subscriptions: readonly Subscription[] | undefined;
+  readonly whyIdle: RunningChecker["whyIdle"];
   private count = 0;
+  private hasApplied: boolean;
+  private readonly appliesTo: ChangeWatchOptions<C>["appliesTo"];
   private readonly comparer: WatchOptions["comparer"];
   private readonly reader: ChangeDetector | undefined;
   private readonly look: ChangeWatchOptions<C>["look"];
@@ -69,13 +77,24 @@ class Watch<C> implements RunningChecker {
   };
 
   constructor(
-    { look, comparer, memory, blame = (node) => node.trace.seq, subscriptions }: ChangeWatchOptions<C>,
+    {
+      look,
+      comparer,
+      appliesTo,
+      whyIdle,
+      memory,
+      blame = (node) => node.trace.seq,
+      subscriptions,
+    }: ChangeWatchOptions<C>,
     reader: ChangeDetector | undefined,
   ) {
     this.reader = reader;
     this.subscriptions = subscriptions;
     this.look = look;
     this.comparer = comparer;
+    this.appliesTo = appliesTo;
+    this.hasApplied = appliesTo === undefined;
+    this.whyIdle = whyIdle;
     this.memory = memory;
     this.blame = blame;
   }
@@ -84,19 +103,30 @@ class Watch<C> implements RunningChecker {
     return this.comparer?.count ?? this.count;
   }
 
-  afterEvent(node: Node): void {
+  get isApplicable(): boolean {
+    if (this.violation !== undefined) return true;
+    return (
+      this.hasApplied && (this.appliesTo !== undefined || this.checked > 0) && this.whyIdle?.() === undefined
+    );
+  }
+
+  afterEvent(node: Node, nowUs: number): void {
     if (this.violation !== undefined) return;
-    const text = this.look((this.reader === undefined ? node : this.reader.change) as C, this.compared);
+    const seen = (this.reader === undefined ? node : this.reader.change) as C;
+    const text = this.look(seen, this.compared);
+    if (!this.hasApplied) this.hasApplied = this.appliesTo?.(seen) === true;
     if (text === undefined) return;
-    this.violation = { atUs: node.nowUs, text, event: { node: node.index, seq: this.blame(node) } };
+    this.violation = { atUs: nowUs, text, event: { node: node.index, seq: this.blame(node) } };
   }
 
   capture(): CapturedWatch {
-    return { checked: this.count, violation: this.violation, memory: captureAll(this.memory) };
+    const { count: checked, hasApplied, violation } = this;
+    return { checked, hasApplied, violation, memory: captureAll(this.memory) };
   }
 
-  restore({ checked, violation, memory }: CapturedWatch): void {
+  restore({ checked, hasApplied, violation, memory }: CapturedWatch): void {
     this.count = checked;
+    this.hasApplied = hasApplied;
     this.violation = violation;
     restoreAll(this.memory, memory);
   }

@@ -123,12 +123,12 @@ test("the checker finds one who lives without any keeper's knowledge", () => {
   advance(run, 6_000_000);
   const node = nodeOf(run);
   const checking = nobodyLost.create(run.world);
-  checking.afterEvent(node);
+  checking.afterEvent(node, node.nowUs);
   expect(checking.violation).toBeUndefined();
   const crowded = Object.create(node, {
     processCount: { value: node.processCount + 1 },
     nowUs: { value: node.nowUs + 1_000_000 },
   }) as typeof node;
-  checking.afterEvent(crowded);
+  checking.afterEvent(crowded, crowded.nowUs);
   expect(checking.violation?.text).toMatch(/1023 processes are alive on n1, but the keepers count 1022/);
 });

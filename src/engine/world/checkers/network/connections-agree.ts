@@ -31,7 +31,8 @@ interface Look {
 
 const NEVER: Look = { atUs: -LOOK_EVERY_US, other: -1, sinceUs: 0 };
 
-function createConnectionChecking({ nodes }: WorldView): RunningChecker {
+function createConnectionChecking(world: WorldView): RunningChecker {
+  const { nodes } = world;
   const looks = nodes.map(() => new Cell(NEVER));
   const dueUs = ({ index }: Node): number => (looks[index] as Cell<Look>).value.atUs + LOOK_EVERY_US;
   const detector: ChangeDetector = {
@@ -44,7 +45,7 @@ function createConnectionChecking({ nodes }: WorldView): RunningChecker {
     subscriptions: [{ detector, changeBits: 1 }],
     look(node, compared) {
       const cell = looks[node.index] as Cell<Look>;
-      const { nowUs } = node;
+      const { nowUs } = world;
       const last = cell.value;
       compared();
       const other = oneSided(node, nodes);

@@ -70,7 +70,8 @@ export const oneLeaderAtATime = serviceChecker(
     source: "Leader election, E4",
   },
   elections,
-  ({ nodes }) => {
+  (world) => {
+    const { nodes } = world;
     const views = new SmallMap<number, ElectionView | undefined>();
     const isAtWork = (node: Node, nowUs: number): boolean =>
       node.up && !node.paused && (views.get(node.index)?.dueUs ?? 0) > localTimeAt(node, nowUs);
@@ -79,7 +80,7 @@ export const oneLeaderAtATime = serviceChecker(
       inspect({ after, node }) {
         views.set(node.index, after);
         if (after?.isLeader !== true || nodes.some(({ clock }) => clock !== undefined)) return undefined;
-        const working = nodes.filter((other) => isAtWork(other, node.nowUs));
+        const working = nodes.filter((other) => isAtWork(other, world.nowUs));
         return leadershipViolationOf(viewsOf(working, ({ index }) => views.get(index)));
       },
     };

@@ -43,16 +43,17 @@ const oneHolder = serviceChecker(
     source: "Leases (Gray and Cheriton 1989)",
   },
   servers,
-  ({ nodes }) => {
+  (world) => {
+    const { nodes } = world;
     const views = new SmallMap<number, PrimitivesView | undefined>();
     return {
       memory: [views],
-      inspect({ after, node: { index, nowUs } }) {
+      inspect({ after, node: { index } }) {
         views.set(index, after);
         if (after === undefined || nodes.some(({ clock }) => clock !== undefined)) return undefined;
         const running = viewsOf(nodes, (node) => {
           const view = node.up && !node.paused ? views.get(node.index) : undefined;
-          return view && { view, nowUs: localTimeAt(node, nowUs) };
+          return view && { view, nowUs: localTimeAt(node, world.nowUs) };
         });
         return holderViolationOf(running);
       },

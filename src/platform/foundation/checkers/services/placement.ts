@@ -37,7 +37,8 @@ export const oneCopy = serviceChecker(
     source: "Distributed supervision, P2",
   },
   supervisors,
-  ({ nodes }) => {
+  (world) => {
+    const { nodes } = world;
     const views = new SmallMap<number, SupervisionView | undefined>();
     const viewOf = (node: Node, nowUs: number): SupervisionView | undefined => {
       const view = node.up && !node.paused ? views.get(node.index) : undefined;
@@ -48,7 +49,7 @@ export const oneCopy = serviceChecker(
       inspect({ after, node }) {
         views.set(node.index, after);
         if (after === undefined || nodes.some(({ clock }) => clock !== undefined)) return undefined;
-        return copyViolationOf(viewsOf(nodes, (other) => viewOf(other, node.nowUs)));
+        return copyViolationOf(viewsOf(nodes, (other) => viewOf(other, world.nowUs)));
       },
     };
   },
