@@ -8,11 +8,20 @@ import { join, relative } from "node:path";
 import { pathToFileURL } from "node:url";
 import { root } from "./project.mjs";
 
-// A reader that has seen enough (`| head`) closes the pipe: that is a normal end, not a crash.
-process.stdout.on("error", (error) => {
-  if ("code" in error && error.code === "EPIPE") process.exit(0);
-  throw error;
+const CLOSED_PIPE_GRACE_MS = 3_000;
+const EXIT_SIGPIPE = 141;
+
+// A reader that has seen enough (`| head`) closes the pipe. A command that is about to end keeps its own exit code. One
+// with work left is stopped with the code of SIGPIPE, because 0 would claim a result that nobody has.
+process.stdout.on("error", throwUnlessClosedPipe).once("error", () => {
+  setTimeout(() => process.exit(process.exitCode ?? EXIT_SIGPIPE), CLOSED_PIPE_GRACE_MS).unref();
 });
+process.stderr.on("error", throwUnlessClosedPipe);
+
+/** @param {NodeJS.ErrnoException} error */
+function throwUnlessClosedPipe(error) {
+  if (error.code !== "EPIPE") throw error;
+}
 
 // File arguments are relative to the folder that the command was typed in. `npm run` has already left it and records it
 // in INIT_CWD, which other programs merely inherit. The project's own files are found from its top folder.

@@ -1,6 +1,6 @@
 /** `export SCENARIO --format F`: a run, or a replayed journal, as a file for another program. */
 
-import { existsSync, mkdirSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { ALL_EXPORTS, FORMAT_IDS, findExport } from "../analysis/exports/exports.ts";
 import { isModelFormat, MODEL_FORMATS } from "../analysis/exports/formats.ts";
@@ -9,7 +9,7 @@ import type { Run } from "../analysis/run/run.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { exportOf } from "../host/run-export.ts";
 import { FILE_OPTIONS } from "./file-parameters.ts";
-import { userPath } from "./files.ts";
+import { isFolder, namesFolder, outputFolder, outputPath, userPath } from "./files.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, runPlan } from "./run-plan.ts";
 import { fail, messageOf, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
 
@@ -20,15 +20,15 @@ const FORMATS = [...ALL_EXPORTS, ...MODEL_FORMATS]
 const USAGE = `usage: mabeam export SCENARIO --format FORMAT [options]
 
   --format FORMAT   what to write; see below
-  --out FILE        write to this file instead of standard output; for a folder, use the format's default file name
-                    (mlflow writes a folder, or a zip if FILE ends in .zip)
+  --out FILE        write to this file instead of standard output; a folder, or a name that ends in /, gets a file with
+                    the format's default name (mlflow writes a folder, or a zip if FILE ends in .zip)
 ${PLAN_USAGE}
 
 Formats:
 ${FORMATS}
 
 The same run gives the same bytes. Traces contain the newest events and state how many older ones were omitted.
-Exit code 0 when written, 1 when the file cannot be written, 2 for a usage error.`;
+Exit code 0 when written, 1 when writing failed, 2 for a usage error, such as an --out that cannot be written.`;
 
 const OPTIONS = {
   values: ["format", "out", "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
@@ -46,9 +46,12 @@ export const exportCommand: Subcommand = {
     if (!parsed.ok) return fail(parsed.error);
     const [id, out] = [parsed.value.values.get("format"), parsed.value.values.get("out")];
     if (id === undefined) return fail(`--format is missing; known: ${FORMAT_IDS.join(", ")}`);
+    const isFolderWanted = id === "mlflow" && !/\.zip$/i.test(out ?? "");
+    const isIntoFolder = isFolderWanted || (out !== undefined && namesFolder(out));
+    const checked = isIntoFolder ? outputFolder("out", out ?? ".") : outputPath("out", out);
+    if (!checked.ok) return fail(checked.error);
     const run = openAndRun(parsed.value, id);
     if (!run.ok) return fail(run.error);
-    const isFolderWanted = id === "mlflow" && !/\.zip$/i.test(out ?? "");
     return isFolderWanted ? deliverFolder(run.value, out) : deliverFile(run.value, id, out);
   },
 };
@@ -76,8 +79,11 @@ function deliverFile(run: Run, id: string, out: string | undefined): number {
     return 0;
   }
   const given = userPath(out ?? ".");
-  const path = isFolder(given) ? join(given, fileName) : given;
-  return writeTo(path, () => writeFileSync(path, bytes ?? text));
+  const path = namesFolder(out ?? ".") ? join(given, fileName) : given;
+  return writeTo(path, () => {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, bytes ?? text);
+  });
 }
 
 function deliverFolder(run: Run, out: string | undefined): number {
@@ -103,8 +109,4 @@ function writeTo(path: string, write: () => void): number {
   }
   process.stderr.write(`wrote ${path}\n`);
   return 0;
-}
-
-function isFolder(path: string): boolean {
-  return existsSync(path) && statSync(path).isDirectory();
 }

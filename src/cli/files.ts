@@ -1,7 +1,18 @@
 /** The files and the standard input that a user hands to a subcommand. */
 
-import { closeSync, existsSync, fstatSync, openSync, readSync, statSync } from "node:fs";
-import { dirname, resolve } from "node:path";
+import {
+  accessSync,
+  closeSync,
+  constants,
+  existsSync,
+  fstatSync,
+  openSync,
+  readSync,
+  realpathSync,
+  statSync,
+  unlinkSync,
+} from "node:fs";
+import { dirname, join, resolve, sep } from "node:path";
 import { TextDecoder } from "node:util";
 import { decodeBytes, err, ok, type Result, tooManyBytes, utf16Of } from "../engine/base/index.ts";
 import { messageOf } from "./subcommand.ts";
@@ -16,9 +27,45 @@ export function userPath(file: string): string {
 /** The path of an output option, checked before the work starts so that no result is lost to a typing error. */
 export function outputPath(option: string, file: string | undefined): Result<string | undefined> {
   if (file === undefined) return ok(undefined);
+  if (file === "") return err(`--${option} needs a file name`);
+  if (namesFolder(file)) return err(`--${option}: ${file} is a folder; name a file`);
   const path = userPath(file);
-  if (existsSync(path) && statSync(path).isDirectory()) return err(`--${option}: ${path} is a folder`);
-  return existsSync(dirname(path)) ? ok(path) : err(`--${option}: there is no folder ${dirname(path)}`);
+  if (!isFolder(dirname(path))) return err(`--${option}: there is no folder ${dirname(path)}`);
+  const problem = whyUnwritable(path);
+  return problem === undefined ? ok(path) : err(`--${option}: cannot write ${path}: ${problem}`);
+}
+
+/** As `outputPath`, for a folder. It need not exist yet, and the check does not create it. */
+export function outputFolder(option: string, folder: string): Result<string> {
+  if (folder === "") return err(`--${option} needs a folder name`);
+  const path = userPath(folder);
+  let [existing, firstNew] = [path, join(path, `.mabeam-${process.pid}`)];
+  while (!existsSync(existing) && existing !== firstNew) [existing, firstNew] = [dirname(existing), existing];
+  const problem = isFolder(existing) ? whyUnwritable(firstNew) : `${existing} is not a folder`;
+  return problem === undefined ? ok(path) : err(`--${option}: cannot write to ${path}: ${problem}`);
+}
+
+/** Whether the user means a folder: one that exists, or any name with a trailing slash. */
+export function namesFolder(file: string): boolean {
+  return file.endsWith("/") || file.endsWith(sep) || isFolder(userPath(file));
+}
+
+export function isFolder(path: string): boolean {
+  return existsSync(path) && statSync(path).isDirectory();
+}
+
+/** An existing file is not opened. A new one is created and removed, since permissions are only one of many causes. */
+function whyUnwritable(path: string): string | undefined {
+  try {
+    if (existsSync(path)) accessSync(path, constants.W_OK);
+    else {
+      closeSync(openSync(path, "a"));
+      unlinkSync(realpathSync(path));
+    }
+    return undefined;
+  } catch (error) {
+    return messageOf(error).replace(/, \w+ '.*$/s, "");
+  }
 }
 
 /** The bytes of a file. A pipe has no size in advance, so it is read only until it passes the limit. */

@@ -4,6 +4,7 @@
  */
 
 import { nearestName } from "../engine/base/index.ts";
+import { ENGINE_VERSION } from "../engine/world/engine.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import { alertsCommand } from "./alerts.ts";
 import { auditCommand } from "./audit.ts";
@@ -17,6 +18,7 @@ import { exportCommand } from "./export.ts";
 import { historyCommand } from "./history.ts";
 import { listCommand } from "./list.ts";
 import { manifestsCommand } from "./manifests.ts";
+import { VERSION } from "./nats/job.ts";
 import { workerCommand } from "./nats/worker-command.ts";
 import { optimiseCommand } from "./optimise.ts";
 import { raftCommand } from "./raft.ts";
@@ -29,20 +31,23 @@ import { fail, messageOf, type Subcommand } from "./subcommand.ts";
 import { travelCommand } from "./travel.ts";
 import { workersCommand } from "./workers/workers.ts";
 
-export const SUBCOMMANDS: readonly Subcommand[] = [
+const FOR_USERS: readonly Subcommand[] = [
   listCommand,
   runCommand,
   serveCommand,
+  exportCommand,
   campaignCommand,
   roadmapCommand,
   studyCommand,
   optimiseCommand,
   workerCommand,
-  exportCommand,
   alertsCommand,
   manifestsCommand,
   historyCommand,
   auditCommand,
+];
+
+const FOR_CONTRIBUTORS: readonly Subcommand[] = [
   conformanceCommand,
   raftCommand,
   benchCommand,
@@ -53,8 +58,17 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   travelCommand,
 ];
 
+export const SUBCOMMANDS: readonly Subcommand[] = [...FOR_USERS, ...FOR_CONTRIBUTORS];
+
+/** For a subcommand that was waiting to write when its reader left. */
+const EXIT_SIGPIPE = 141;
+
 export async function main(argv: readonly string[]): Promise<number> {
   const [name, ...args] = argv;
+  if (name === "--version" || name === "-V") {
+    process.stdout.write(`mabeam ${VERSION} (engine ${ENGINE_VERSION})\n`);
+    return 0;
+  }
   const subcommand = SUBCOMMANDS.find((candidate) => candidate.name === name);
   if (subcommand === undefined) {
     const wantsHelp = name === undefined || ["--help", "-h", "help"].includes(name);
@@ -77,6 +91,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     return await subcommand.run(args);
   } catch (error) {
     if (error instanceof NeedsCheckout) return fail(`${name}: ${error.message}`);
+    if ((error as NodeJS.ErrnoException | undefined)?.code === "EPIPE") return EXIT_SIGPIPE;
     if (process.env["MABEAM_DEBUG"] !== undefined) throw error;
     process.stderr.write(`${name} failed: ${messageOf(error)}\n(set MABEAM_DEBUG=1 for the stack trace)\n`);
     return 1;
@@ -84,6 +99,17 @@ export async function main(argv: readonly string[]): Promise<number> {
 }
 
 function overview(): string {
-  const lines = SUBCOMMANDS.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`);
-  return `usage: mabeam SUBCOMMAND [options]\n\n${lines.join("\n")}\n\nRun a subcommand with --help for its options.\n`;
+  const table = (subcommands: readonly Subcommand[]): string =>
+    subcommands.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join("\n");
+  return `usage: mabeam SUBCOMMAND [options]
+       mabeam --version
+
+Subcommands:
+${table(FOR_USERS)}
+
+For working on the simulator:
+${table(FOR_CONTRIBUTORS)}
+
+Run a subcommand with --help for its options.
+`;
 }

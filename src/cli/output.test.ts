@@ -1,0 +1,102 @@
+/** Output files are checked before the work starts, and the top-level options. */
+
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { Run } from "../analysis/run/run.ts";
+import { ENGINE_VERSION } from "../engine/world/engine.ts";
+import { main } from "./main.ts";
+
+const EXPORT = "export bottleneck --until 10ms --format journal";
+let folder = "";
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "mabeam-output-"));
+  vi.stubEnv("MABEAM_CALLER_DIR", folder);
+  writeFileSync(join(folder, "file"), "kept");
+  mkdirSync(join(folder, "folder"));
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true });
+});
+
+async function cli(command: string) {
+  const printed = { stdout: "", stderr: "" };
+  for (const name of ["stdout", "stderr"] as const)
+    vi.spyOn(process[name], "write").mockImplementation((text) => {
+      printed[name] += String(text);
+      return true;
+    });
+  return { code: await main(command.split(" ")), ...printed };
+}
+
+const FILE_ONLY = [
+  "audit export security --until 10ms --out",
+  "optimise --objective branin2 --sampler random --seeds 1 --trials 2 --csv",
+  "campaign bottleneck --seeds 1 --save",
+  "campaign --plant all --seeds 1 --page",
+];
+const BAD_FILES = [
+  ["no/such/f.json", "there is no folder"],
+  ["file/f.json", "there is no folder"],
+  ["x".repeat(300), "name too long"],
+  ["", "needs a"],
+];
+
+it.each([
+  ...[...FILE_ONLY, `${EXPORT} --out`].flatMap((command) => BAD_FILES.map((bad) => [command, ...bad])),
+  ...FILE_ONLY.flatMap((command) => ["new/", "folder"].map((name) => [command, name, "name a file"])),
+  [`${EXPORT} --out`, "file/", "is not a folder"],
+  ["export platform --until 10ms --format mlflow --out", "file", "is not a folder"],
+  ["export platform --until 10ms --format mlflow --out", "file/a/model", "is not a folder"],
+])("%s refuses a bad path before the run (%#)", async (command, path, words) => {
+  const advance = vi.spyOn(Run.prototype, "advance");
+  expect(await cli(`${command} ${path}`)).toEqual({
+    code: 2,
+    stdout: "",
+    stderr: expect.stringContaining(words),
+  });
+  expect(advance).not.toHaveBeenCalled();
+  expect(readdirSync(folder).sort()).toEqual(["file", "folder"]);
+});
+
+it.each(["new/", "new/deeper/", "folder"])("export --out %s writes into that folder", async (out) => {
+  const advance = vi.spyOn(Run.prototype, "advance");
+  expect((await cli(`${EXPORT} --out ${out}`)).code).toBe(0);
+  expect(advance).toHaveBeenCalled();
+  expect(readdirSync(join(folder, out))).toEqual([expect.stringMatching(/\.json$/)]);
+});
+
+it("leaves no trace of the check when the command is refused later", async () => {
+  for (const out of ["file", "new.json", "new/"])
+    expect((await cli(`${EXPORT} --seed x --out ${out}`)).code).toBe(2);
+  expect(readFileSync(join(folder, "file"), "utf8")).toBe("kept");
+  expect(["new.json", "new"].filter((name) => existsSync(join(folder, name)))).toEqual([]);
+});
+
+it("prints the version", async () => {
+  expect(await cli("--version")).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining(`(engine ${ENGINE_VERSION})`),
+  });
+});
+
+it("lists users' subcommands apart from those for working on the simulator", async () => {
+  const [users, contributors] = (await cli("--help")).stdout.split("For working on the simulator:");
+  expect([/^ {2}run /m.test(users), /^ {2}bench /m.test(users), /^ {2}bench /m.test(contributors)]).toEqual([
+    true,
+    false,
+    true,
+  ]);
+});
