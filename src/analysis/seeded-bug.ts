@@ -16,6 +16,11 @@ export interface SeededBug {
   readonly checker: string;
   /** Id of the scenario in which it is found. */
   readonly scenario: string;
+  /**
+   * Lines of a plan that a campaign runs beside its random faults, where only a particular request reaches the
+   * faulty code. Without the bug they violate nothing.
+   */
+  readonly plan?: readonly string[];
   /** The seed at which a search begins. */
   readonly seed?: number;
 }

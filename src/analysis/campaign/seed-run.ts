@@ -21,6 +21,8 @@ export interface SeedOptions {
   readonly resources: Resources;
   readonly seed: number;
   readonly defects: readonly string[];
+  /** Given beside the random faults, and shrunk with them. */
+  readonly planned?: readonly InputRecord[];
   readonly faultsUs: number;
   readonly healthyUs: number;
   readonly meanGapUs: number;
@@ -47,7 +49,7 @@ const SECOND_HEAL_US = 500_000;
 
 /** The faulty phase under a nemesis, then the healthy phase. */
 export function runSeed(options: SeedOptions): SeedOutcome {
-  const run = createRun(options, []);
+  const run = createRun(options, options.planned ?? []);
   const { world } = run;
   const { seed, faultsUs, meanGapUs } = options;
   const nemesis = new Nemesis(

@@ -7,6 +7,7 @@ import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
 import { type Shrunk, shrink } from "../../analysis/campaign/shrink.ts";
 import { readResources } from "../../api/resources.ts";
 import { findScenario } from "../../catalog/scenarios.ts";
+import { plannedInputs } from "../../catalog/seeded-bug-plans.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../../engine/world/scenario.ts";
 
@@ -73,5 +74,6 @@ export function optionsOf(block: Block): Result<SeedOptions> {
   const { defects, faultsUs, healthyUs, first: seed } = block;
   const resources = readResources(scenario, parameters.value);
   const phases = { faultsUs, healthyUs, meanGapUs: MEAN_GAP_US };
-  return ok({ scenario, parameters: parameters.value, resources, seed, defects, ...phases });
+  const planned = plannedInputs(scenario, defects);
+  return ok({ scenario, parameters: parameters.value, resources, seed, defects, planned, ...phases });
 }

@@ -1,7 +1,7 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { COUNTS_TERMINATING, ROLLOUT_DOES_NOT_WAIT } from "./model/names.ts";
+import { APPLIES_RAW_RECOMMENDATION, COUNTS_TERMINATING, ROLLOUT_DOES_NOT_WAIT } from "./model/names.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
   {
@@ -18,6 +18,15 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A rolling update deletes the next pod before the last one is Ready.",
     invariant: "Rollout order",
     checker: "k8s_rollout_in_order",
+    scenario: "kubernetes",
+  },
+  {
+    id: APPLIES_RAW_RECOMMENDATION,
+    component: "control_plane",
+    description:
+      "The autoscaler scales down to its raw recommendation, without the stabilization window and the minimum.",
+    invariant: "Stabilized scaling",
+    checker: "k8s_scaling_stabilized",
     scenario: "kubernetes",
   },
 ];

@@ -206,4 +206,12 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "raft_liveness",
     scenario: "joint-consensus",
   },
+  {
+    id: "raft_pre_vote_elects",
+    component: "consensus",
+    description: "A server that wins the PreVote leads at once, without an election in a new term.",
+    invariant: "R1",
+    checker: "raft_election_safety",
+    scenario: "learning-cluster",
+  },
 ];

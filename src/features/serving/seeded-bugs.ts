@@ -1,7 +1,13 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { CACHES_ROUTE, MIXES_UP_BATCH } from "./model/names.ts";
+import {
+  CACHES_ROUTE,
+  IGNORES_VERDICT,
+  KEEPS_ONE_REQUEST,
+  MIXES_UP_BATCH,
+  OVERWRITES_VERSION,
+} from "./model/names.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
   {
@@ -20,5 +26,32 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Live versions only",
     checker: "serving_routes_to_live_version",
     scenario: "serving",
+  },
+  {
+    id: KEEPS_ONE_REQUEST,
+    component: "inference gateway",
+    description:
+      "The gateway remembers only its newest request, so one that is still in flight is never answered.",
+    invariant: "Every request is answered",
+    checker: "serving_answers_every_request",
+    scenario: "serving",
+  },
+  {
+    id: OVERWRITES_VERSION,
+    component: "model registry",
+    description:
+      "A model is stored under the version number of the last one from the same source, like a mutable tag.",
+    invariant: "Immutable versions",
+    checker: "serving_versions_immutable",
+    scenario: "serving",
+  },
+  {
+    id: IGNORES_VERDICT,
+    component: "model registry",
+    description: "A canary is promoted when its analysis ends, whatever the verdict.",
+    invariant: "Measured promotion",
+    checker: "serving_promotion_measured",
+    scenario: "serving",
+    plan: ["at 2 s: deploy a bad model", "at 6 s: deploy a bad model"],
   },
 ];

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { outcomeOf } from "../../analysis/narration/outcome.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
+import { plannedInputs } from "../../catalog/seeded-bug-plans.ts";
 import { columnFeeds, expectClose, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
@@ -200,7 +201,8 @@ describe("requests", () => {
 });
 
 test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker }) => {
-  const run = new Run({ ...optionsFor("serving", 1), defects: [id] });
+  const options = optionsFor("serving", 1);
+  const run = new Run({ ...options, defects: [id], inputs: plannedInputs(options.scenario, [id]) });
   run.advance(6 * SECOND, Number.POSITIVE_INFINITY);
   expect(run.checks.firstViolation?.checker).toBe(checker);
 });

@@ -5,8 +5,9 @@
 
 import { readFileSync } from "node:fs";
 import { runSeed, type SeedOptions, type SeedOutcome } from "../../../analysis/campaign/seed-run.ts";
+import { plannedInputs } from "../../../catalog/seeded-bug-plans.ts";
 import { findSeededBug } from "../../../catalog/seeded-bugs.ts";
-import { optionsFor } from "./open-run.ts";
+import { optionsFor, scenarioNamed } from "./open-run.ts";
 
 const PAGE = new URL("../../../../docs/planted-defects.md", import.meta.url);
 const TRIES_MAX = 60;
@@ -26,8 +27,9 @@ export function runThatFinds(id: string, from?: number): FoundDefect {
   if (!defect.ok) throw new Error(defect.error);
   const { scenario, checker, seed: hint = 1 } = defect.value;
   const first = from ?? seedOnPage(id) ?? hint;
+  const planned = plannedInputs(scenarioNamed(scenario), [id]);
   for (let seed = first; seed < first + TRIES_MAX; seed++) {
-    const options = { ...optionsFor(scenario, seed), defects: [id], ...PHASES };
+    const options = { ...optionsFor(scenario, seed), defects: [id], planned, ...PHASES };
     const outcome = runSeed(options);
     if (outcome.violation?.checker === checker) return { options, outcome };
   }

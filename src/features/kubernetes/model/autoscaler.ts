@@ -2,6 +2,7 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { type Cluster, isAvailable } from "./cluster.ts";
+import { APPLIES_RAW_RECOMMENDATION } from "./names.ts";
 import { scaledUs } from "./settings.ts";
 
 const SYNC_SECONDS = 15;
@@ -48,7 +49,8 @@ export function autoscale(ctx: Context, cluster: Cluster): Cluster {
   const highest = Math.max(...recommendations.map(({ replicas }) => replicas));
   const limited =
     wanted > from ? Math.min(wanted, Math.max(2 * from, from + SCALE_UP_PODS)) : Math.min(from, highest);
-  const replicas = Math.max(settings.voters, Math.min(settings.maxReplicas, limited));
+  const isRaw = wanted < from && ctx.hasDefect(APPLIES_RAW_RECOMMENDATION);
+  const replicas = isRaw ? wanted : Math.max(settings.voters, Math.min(settings.maxReplicas, limited));
   if (replicas !== from) ctx.emit("k8s.scaled", { before: from, replicas });
   return { ...cluster, replicas, recommendations, autoscaleAtUs: nowUs + scaledUs(SYNC_SECONDS) };
 }

@@ -21,6 +21,7 @@ export type Command =
 /** The seeded bugs. */
 export const COUNTS_TERMINATING = "k8s_budget_counts_terminating";
 export const ROLLOUT_DOES_NOT_WAIT = "k8s_rollout_does_not_wait";
+export const APPLIES_RAW_RECOMMENDATION = "k8s_applies_raw_recommendation";
 
 export function podName(ordinal: number): string {
   return `mabeam-${ordinal}`;

@@ -7,7 +7,7 @@
 
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
-import { ML_SESSIONS } from "./names.ts";
+import { ENDS_AGAIN, ML_SESSIONS } from "./names.ts";
 import type { Outcome, Session, SessionsState, Step } from "./session.ts";
 
 export const ACTIVE_MAX = 8;
@@ -38,18 +38,18 @@ export const SESSIONS_MACHINE: StateMachine<Term> = {
   initial: INITIAL,
   apply(state, entry) {
     const command = (entry.command as readonly Term[])[1] as Command;
-    const next = perform(state as SessionsState, command);
+    const next = perform(state as SessionsState, command, entry.hasDefect?.(ENDS_AGAIN) === true);
     if (typeof next === "string") return { state, answer: ["refused", next], notices: [] };
     return { state: next, answer: ["ok", command.verb === "start" ? next.started : command.id], notices: [] };
   },
 };
 
-function perform(state: SessionsState, command: Command): SessionsState | Refusal {
+function perform(state: SessionsState, command: Command, mayEndAgain: boolean): SessionsState | Refusal {
   if (command?.verb === "start") return start(state, command);
   if (command?.verb !== "step" && command?.verb !== "end") return "unknown_command";
   const session = state.sessions.find(({ id }) => id === command.id);
   if (session === undefined) return command.id <= state.started ? "already_ended" : "not_found";
-  if (session.outcome !== null) return "already_ended";
+  if (session.outcome !== null && !mayEndAgain) return "already_ended";
   const revised = (fields: Partial<Session>): SessionsState => ({
     ...state,
     sessions: state.sessions.map((one) => (one === session ? { ...one, ...fields } : one)),

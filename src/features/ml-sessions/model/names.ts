@@ -21,6 +21,7 @@ export const DEADLINE_MS = [100, 15_000, 600_000] as const;
 export const IGNORES_DEADLINE = "session_ignores_deadline";
 export const WAITS_FOR_LOST_AGENT = "session_waits_for_lost_agent";
 export const SKIPS_DEPENDENCY = "session_skips_dependency";
+export const ENDS_AGAIN = "session_ends_again";
 
 /** `tool_workflow` as `tool workflow`. */
 export function inWords(name: string): string {

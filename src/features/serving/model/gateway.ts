@@ -16,7 +16,7 @@ import {
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import type { LearningTask } from "../../platform/index.ts";
 import { errorOf, type Outcome, talliesOf } from "./measurement.ts";
-import { CACHES_ROUTE, GATEWAY } from "./names.ts";
+import { CACHES_ROUTE, GATEWAY, KEEPS_ONE_REQUEST } from "./names.ts";
 import { errorResponse, inferenceResponse, parseRequest, type Response } from "./protocol.ts";
 import { localRegistry, submitCommand } from "./registry-server.ts";
 import { type Inference, type Rows, VERSION_NOT_LOADED } from "./replica.ts";
@@ -124,7 +124,8 @@ function dispatch(ctx: Context, state: Gateway, origin: Origin, rows: Rows): Gat
   const route = ctx.hasDefect(CACHES_ROUTE) && canary === null ? (state.lastRoute ?? current) : current;
   const handler = ctx.spawn([REQUEST_HANDLER, "handle", [ctx.self, route, rows]], { link: true });
   const request = { handler, origin, rows, route, canary: canary?.version ?? null, sinceUs: ctx.now() };
-  return { ...state, received: state.received + 1, inFlight: [...state.inFlight, request], lastRoute: route };
+  const inFlight = ctx.hasDefect(KEEPS_ONE_REQUEST) ? [request] : [...state.inFlight, request];
+  return { ...state, received: state.received + 1, inFlight, lastRoute: route };
 }
 
 function reject(ctx: Context, state: Gateway, origin: Origin, response: Response): Gateway {

@@ -20,3 +20,6 @@ export const REQUESTS_PER_SECOND_MAX = 2_000;
 /** The seeded bugs. */
 export const MIXES_UP_BATCH = "serving_mixes_up_batch";
 export const CACHES_ROUTE = "serving_caches_route";
+export const KEEPS_ONE_REQUEST = "serving_keeps_one_request";
+export const OVERWRITES_VERSION = "serving_overwrites_version";
+export const IGNORES_VERDICT = "serving_ignores_verdict";

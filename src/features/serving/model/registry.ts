@@ -4,11 +4,11 @@
  */
 
 import { isTagged, type Term } from "../../../engine/kernel/index.ts";
-import type { Applied, StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import { areWeightsOf, type ModelShape, weightCount } from "../../../platform/mabeam/learning/index.ts";
 import { addTally, judgeCanary, NO_TALLIES, type Tallies } from "./canary-analysis.ts";
 import type { SERVING_EVENTS } from "./events.ts";
-import { MODEL_REGISTRY } from "./names.ts";
+import { IGNORES_VERDICT, MODEL_REGISTRY, OVERWRITES_VERSION } from "./names.ts";
 
 export type Candidate = {
   /** An agent's name, or a description of a user's version. */
@@ -58,6 +58,8 @@ export interface RegistryConfig {
   readonly canaryRequests: number;
 }
 
+type Rules = RegistryConfig & { readonly hasDefect: AppliedEntry["hasDefect"] };
+
 const HISTORY_MAX = 50;
 /** Less than this is not worth a release. */
 const SCORE_GAIN_MIN = 0.005;
@@ -81,10 +83,10 @@ export function createRegistryMachine(config: RegistryConfig): StateMachine<Term
   return {
     name: MODEL_REGISTRY,
     initial,
-    apply(state, { command }): Applied<Term> {
+    apply(state, { command, hasDefect }): Applied<Term> {
       const own = isTagged(command, MODEL_REGISTRY) ? command[1] : undefined;
       const step = Array.isArray(own)
-        ? perform(state as Registry, own as Term as Command, config)
+        ? perform(state as Registry, own as Term as Command, { ...config, hasDefect })
         : "malformed command";
       if (typeof step === "string") return { state, answer: ["refused", step], notices: [] };
       return {
@@ -105,16 +107,16 @@ export function versionIn({ stable, canary, previous }: Registry, version: numbe
   return [stable, canary, previous].find((one) => one?.version === version) ?? undefined;
 }
 
-function perform(registry: Registry, command: Command, config: RegistryConfig): Step {
+function perform(registry: Registry, command: Command, config: Rules): Step {
   switch (command[0]) {
     case "publish":
       if (!wantsScore(registry, command[1].score ?? 0))
         return "a canary is running, or the score is no better";
-      return register(registry, command[1], config.shape);
+      return register(registry, command[1], config);
     case "deploy":
-      return register(registry, command[1], config.shape);
+      return register(registry, command[1], config);
     case "report":
-      return addReport(registry, command[1], command[2], config.canaryRequests);
+      return addReport(registry, command[1], command[2], config);
     case "promote":
       return promote(registry, BY_USER, null);
     case "roll_back":
@@ -126,12 +128,15 @@ function perform(registry: Registry, command: Command, config: RegistryConfig): 
   }
 }
 
-function register(before: Registry, candidate: Candidate, shape: ModelShape): Step {
+function register(before: Registry, candidate: Candidate, { shape, hasDefect }: Rules): Step {
   const { source, score, weights } = candidate;
   if (weights.length !== weightCount(shape))
     return `the model has ${weights.length} weights, but this network needs ${weightCount(shape)}`;
   if (!areWeightsOf(shape, weights)) return "the model has weights that are too large or not numbers";
-  const version = (before.history.at(-1)?.version ?? 0) + 1;
+  const reused = hasDefect?.(OVERWRITES_VERSION)
+    ? before.history.findLast((one) => one.source === source)
+    : undefined;
+  const version = reused?.version ?? (before.history.at(-1)?.version ?? 0) + 1;
   const status = before.stable === null ? "stable" : "canary";
   const record: VersionRecord = { version, source, score, status, reason: null, measured: null };
   const marked = withStatus(before, before.canary, { status: "replaced" });
@@ -148,16 +153,17 @@ function register(before: Registry, candidate: Candidate, shape: ModelShape): St
   };
 }
 
-function addReport(before: Registry, version: number, report: Tallies, requestsNeeded: number): Step {
+function addReport(before: Registry, version: number, report: Tallies, config: Rules): Step {
   if (before.canary?.version !== version) return "that canary has ended";
   const tallies = {
     stable: addTally(before.tallies.stable, report.stable),
     canary: addTally(before.tallies.canary, report.canary),
   };
   const registry = { ...before, tallies };
-  const verdict = judgeCanary(tallies, requestsNeeded);
+  const verdict = judgeCanary(tallies, config.canaryRequests);
   if (verdict === undefined) return { registry, events: [] };
-  return (verdict.isPromoted ? promote : dropCanary)(registry, verdict.reason, tallies);
+  const isPromoted = verdict.isPromoted || config.hasDefect?.(IGNORES_VERDICT) === true;
+  return (isPromoted ? promote : dropCanary)(registry, verdict.reason, tallies);
 }
 
 function promote(before: Registry, reason: string, measured: Tallies | null): Step {

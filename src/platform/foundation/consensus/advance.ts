@@ -83,9 +83,9 @@ function report(ctx: Context, { changes, committed }: Effects): void {
 
 function applyAll(ctx: Context, server: Draft<ConsensusState>, entries: readonly LogEntry[]): void {
   const machine = machineOf(ctx, server.machine);
-  const isSessionless = hasDefect(server.raft.config, "raft_double_apply_on_retry");
+  const isSeeded = (name: string): boolean => ctx.hasDefect(name);
   for (const entry of entries) {
-    const applied = applyEntry(machine, server.replicated, entry, isSessionless);
+    const applied = applyEntry(machine, server.replicated, entry, isSeeded);
     server.replicated = applied.replicated;
     record(ctx, "raft.entry_applied", { index: entry.index, term: entry.term });
     const { outcome } = applied;

@@ -156,7 +156,8 @@ function count(turn: Turn, from: number, granted: boolean): void {
 function win(turn: Turn, role: Role, votes: number): void {
   switch (role.kind) {
     case "pre_candidate":
-      becomeCandidate(turn, role.startedUs);
+      if (hasDefect(turn.next.config, "raft_pre_vote_elects")) becomeLeader(turn, votes);
+      else becomeCandidate(turn, role.startedUs);
       return;
     case "candidate":
       becomeLeader(turn, votes);

@@ -27,6 +27,7 @@ export const RAFT_DEFECTS = [
   "raft_changes_before_own_entry",
   "raft_no_pre_vote",
   "raft_leaving_server_never_campaigns",
+  "raft_pre_vote_elects",
 ] as const;
 
 export type RaftDefect = (typeof RAFT_DEFECTS)[number];

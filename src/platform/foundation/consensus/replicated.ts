@@ -47,22 +47,23 @@ export function outcomeOf(
   return known === "expired" ? ["error", "session_expired"] : ["ok", known.answer, known.index];
 }
 
-/** Applies the next entry. `isSessionless` performs every copy of a command: the defect `raft_double_apply_on_retry`. */
+/** Applies the next entry, with the seeded bugs that are on. */
 export function applyEntry(
   machine: StateMachine<Term>,
   before: Replicated,
   entry: LogEntry,
-  isSessionless: boolean,
+  hasDefect: (name: string) => boolean,
 ): AppliedStep {
   const { index, term } = entry;
   if (entry.kind !== "command") return { replicated: { ...before, index }, outcome: undefined, notices: [] };
   const { session, sequence, command } = entry;
   const timeUs = Math.max(before.timeUs, entry.timeUs);
+  const isSessionless = hasDefect("raft_double_apply_on_retry");
   const known = isSessionless ? undefined : outcomeOf(before, entry, timeUs);
   const kept = swept(before.sessions, before.timeUs, timeUs);
   if (known !== undefined)
     return { replicated: { ...before, index, timeUs, sessions: kept }, outcome: known, notices: [] };
-  const { state, answer, notices } = machine.apply(before.machineState, { index, term, command });
+  const { state, answer, notices } = machine.apply(before.machineState, { index, term, command, hasDefect });
   const sessions = isSessionless ? kept : remember(kept, session, { sequence, index, answer }, timeUs);
   const replicated = { index, machineState: state, sessions, timeUs, performed: before.performed + 1 };
   return { replicated, outcome: ["ok", answer, index], notices };

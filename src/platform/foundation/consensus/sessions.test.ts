@@ -24,7 +24,7 @@ function run(
       issuedUs,
       timeUs,
     };
-    const applied = applyEntry(LIST_MACHINE as never, state, entry, isSessionless);
+    const applied = applyEntry(LIST_MACHINE as never, state, entry, () => isSessionless);
     state = applied.replicated;
     return applied.outcome;
   });
@@ -84,7 +84,7 @@ describe("sessions", () => {
       LIST_MACHINE as never,
       before,
       { kind: "noop", index: 1, term: 1 },
-      false,
+      () => false,
     );
     expect(outcome).toBeUndefined();
     expect(replicated).toEqual({ ...before, index: 1 });

@@ -14,6 +14,8 @@ export interface AppliedEntry {
   readonly index: number;
   readonly term: number;
   readonly command: Term;
+  /** Whether a seeded bug is on. It answers alike on every server and throughout a run. */
+  readonly hasDefect?: (name: string) => boolean;
 }
 
 export interface Applied<S extends Term> {

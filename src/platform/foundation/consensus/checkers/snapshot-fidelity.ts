@@ -59,8 +59,7 @@ function replay(node: Node, { machine }: ConsensusState, before: RaftState, { in
   while (replicated.index < index) {
     const entry = entryAt(log, replicated.index + 1);
     if (entry === undefined) return undefined;
-    const isSessionless = before.config.defects.includes("raft_double_apply_on_retry");
-    replicated = applyEntry(code, replicated, entry, isSessionless).replicated;
+    replicated = applyEntry(code, replicated, entry, (name) => node.defects.has(name)).replicated;
   }
   return replicated;
 }
