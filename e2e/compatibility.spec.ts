@@ -1,9 +1,10 @@
-/** Links, result codes and local storage of the released version still open whole. See the README of the fixtures. */
+/** Links, result codes and local storage of the released versions still open whole. See the README of the fixtures. */
 
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { expect, type Page, test } from "playwright/test";
-import { ENGINE_VERSION } from "../src/engine/world/engine.ts";
-import { openPage } from "./page.ts";
+import { chooseFromMenu } from "./frame.ts";
+import { openPage, waitForRun } from "./page.ts";
 
 interface ReleasedLink {
   readonly name: string;
@@ -15,6 +16,9 @@ interface ReleasedLink {
     readonly texts: readonly string[];
   };
   readonly engine4Only: object;
+  /** The button that lets the run start, and the file that it asks for. */
+  readonly firstPress?: string;
+  readonly file?: string;
 }
 
 /** Today's wording of a text in the fixtures. Add a row when a text is reworded; the fixtures never change. */
@@ -29,9 +33,9 @@ const LATER_WORDING: Readonly<Record<string, string>> = {
 
 const worded = (released: string): string => LATER_WORDING[released] ?? released;
 
-function readReleased<T>(file: string): T {
-  return JSON.parse(readFileSync(new URL(`../fixtures/released/0e92253/${file}`, import.meta.url), "utf8"));
-}
+const pathOf = (file: string): string =>
+  fileURLToPath(new URL(`../fixtures/released/${file}`, import.meta.url));
+const readReleased = <T>(file: string): T => JSON.parse(readFileSync(pathOf(file), "utf8"));
 
 /** What the page shows, in the shape of `mustShow`. Sentences are only counted, because they may be reworded. */
 function readShown(page: Page): Promise<object> {
@@ -46,38 +50,60 @@ function readShown(page: Page): Promise<object> {
         action,
       })),
       hasOutcome: run?.outcome !== null,
-      noticeCount: notices?.length,
+      problemCount: notices?.filter(({ tone }) => tone === "problem").length,
     };
   });
 }
 
-for (const { name, link, mustShow, engine4Only } of readReleased<ReleasedLink[]>("links.json")) {
-  test(`a released link opens: ${name}`, async ({ page }) => {
-    const { outcome, lensRailVisible, notices, texts, ...state } = mustShow;
-    const linkEngine = /[?&]v=(\d+)/.exec(link)?.[1] ?? ENGINE_VERSION;
-    await openPage(page, link);
-    await expect
-      .poll(() => readShown(page), { timeout: 45_000 })
-      .toMatchObject({
-        ...state,
-        ...(ENGINE_VERSION === "4" ? engine4Only : {}),
-        hasOutcome: outcome !== null,
-        // The only notice allowed is the one about another engine version.
-        noticeCount: linkEngine === ENGINE_VERSION ? notices.length : 1,
-      });
-    await expect(page.getByRole("navigation", { name: worded("Lenses") })).toBeVisible({
-      visible: lensRailVisible,
-    });
-    for (const text of texts) await expect(page.getByText(worded(text)).first()).toBeVisible();
-  });
+async function openAfterPress(page: Page, link: string, button: string, file?: string): Promise<void> {
+  await page.goto(`./${link}`);
+  const press = page.getByRole("button", { name: worded(button) });
+  await expect(press).toBeVisible();
+  await expect(page.locator("iframe")).toHaveCount(0);
+  const chooser = file === undefined ? undefined : page.waitForEvent("filechooser");
+  await press.click();
+  await (await chooser)?.setFiles(pathOf(`504deaa5/${file}`));
 }
+
+for (const release of ["0e92253", "504deaa5"])
+  for (const released of readReleased<ReleasedLink[]>(`${release}/links.json`)) {
+    const { name, link, mustShow, engine4Only, firstPress, file } = released;
+    test(`a link of ${release} opens: ${name}`, async ({ page }) => {
+      const { outcome, lensRailVisible, notices, texts, ...state } = mustShow;
+      await (firstPress === undefined ? openPage(page, link) : openAfterPress(page, link, firstPress, file));
+      await expect
+        .poll(() => readShown(page), { timeout: 45_000 })
+        .toMatchObject({
+          ...state,
+          // The scenarios of the first release have kept their hashes.
+          ...(release === "0e92253" ? engine4Only : {}),
+          hasOutcome: outcome !== null,
+          problemCount: notices.length,
+        });
+      await expect(page.getByRole("navigation", { name: worded("Lenses") })).toBeVisible({
+        visible: lensRailVisible,
+      });
+      for (const text of texts) await expect(page.getByText(worded(text)).first()).toBeVisible();
+    });
+  }
+
+test("a link and a journal of engine 4 open with a quiet note", async ({ page }) => {
+  await page.goto("./#/run/platform?v=4&t=0.1");
+  await expect(page.locator(".notice-info")).toContainText("made with engine version 4");
+  const chooser = page.waitForEvent("filechooser");
+  await chooseFromMenu(page, "Share", "Open a journal file");
+  await (await chooser).setFiles(pathOf("504deaa5/journals/02-platform-lifecycle.journal.json"));
+  await expect(page.locator(".notice-info").last()).toContainText("made by engine 4");
+  await waitForRun(page, (run) => run.hashAtUs === 12_000_000 && !run.playing);
+  await expect(page.locator(".notice-problem")).toHaveCount(0);
+});
 
 const codes = readReleased<{
   classLink: string;
   codes: { line: string }[];
   teacherSees: string;
   copyForASpreadsheet: string;
-}>("result-codes.json");
+}>("0e92253/result-codes.json");
 
 const PAUSED_RUN = "#/run/partition-3-2?t=0.1";
 
@@ -99,12 +125,19 @@ test("released result codes give the same answers", async ({ page, context }) =>
     .toBe(codes.copyForASpreadsheet);
 });
 
-test("released local storage is read", async ({ page }) => {
-  await page.emulateMedia({ colorScheme: "dark" });
-  await page.addInitScript((stored) => {
-    for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, value);
-  }, readReleased<Record<string, string>>("local-storage.json"));
+async function openWithStorage(page: Page, release: string): Promise<void> {
+  await page.addInitScript(
+    (stored) => {
+      for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, value);
+    },
+    readReleased<Record<string, string>>(`${release}/local-storage.json`),
+  );
   await openPage(page, PAUSED_RUN);
+}
+
+test("local storage of 0e92253 is read", async ({ page }) => {
+  await page.emulateMedia({ colorScheme: "dark" });
+  await openWithStorage(page, "0e92253");
   await expect(page.locator("html")).toHaveAttribute("data-theme", "light");
   await page.keyboard.press("e");
   await page.getByRole("tab", { name: worded("Answers") }).click();
@@ -112,4 +145,21 @@ test("released local storage is read", async ({ page }) => {
   await page.keyboard.press("Escape");
   await page.keyboard.press("l");
   await expect(page.getByRole("button", { name: worded("Go on: Two halves of a cluster") })).toBeVisible();
+});
+
+test("local storage of 504deaa5 is read", async ({ page }) => {
+  await openWithStorage(page, "504deaa5");
+  await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+  await page.keyboard.press("l");
+  await expect(
+    page.getByRole("button", { name: worded("Continue: Restart strategies and restart intensity") }),
+  ).toBeVisible();
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: worded("Edit code") }).click();
+  await expect(page.locator(".cm-content")).toContainText('return "accept", state');
+  const files = page.getByRole("combobox", { name: worded("Template or draft") });
+  await expect(files).toHaveValue("my_policy.py");
+  await files.selectOption("gen-server.ts");
+  await page.locator(".cm-content").press("Control+End");
+  await expect(page.locator(".cm-content")).toContainText("my note: Grüße");
 });

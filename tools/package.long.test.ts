@@ -117,6 +117,12 @@ describe.each([
     },
   );
 
+  it("runs a program that was written against release 504deaa5", async () => {
+    const released = "fixtures/released/504deaa5";
+    writeFileSync(join(app, "counter.mjs"), readFileSync(`${released}/examples/counter.mjs`));
+    expect(await sh(app, "node", "counter.mjs")).toBe(readFileSync(`${released}/counter.out.txt`, "utf8"));
+  });
+
   it("names the binary in its help, and runs the shipped example", async () => {
     expect(await mabeam("run", "--help")).toMatch(/^usage: mabeam run/);
     expect(await sh(app, "node", join(home, "examples/counter.mjs"))).toBe(

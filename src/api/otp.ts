@@ -5,6 +5,8 @@ import * as otp from "../engine/otp/index.ts";
 import type { Module, Term } from "./processes.ts";
 import { type ChildOptions, type ChildSpec, childOf } from "./supervisors.ts";
 
+export type { ChildOptions, ChildSpec };
+
 /**
  * Waits for the first message that matches, or for any. Other messages stay in the mailbox.
  *

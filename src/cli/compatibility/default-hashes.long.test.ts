@@ -1,24 +1,30 @@
 /**
- * Every released scenario still gives its recorded hash at its default parameters and seed.
+ * Every released scenario still gives its recorded run at its default parameters and seed.
  *
- * A change to default-hashes.json changes what users' links and journals replay to, so it needs a new engine version.
+ * default-hashes.json belongs to the current engine version: changing it after a release needs a new one.
+ * default-moments.json was recorded with release 504deaa5 and outlasts engine versions.
  */
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { readReleased, runCli } from "../../dev/testkit/released.ts";
+import { defaultRunOf } from "../../dev/testkit/moments.ts";
+import { RELEASES, readReleased } from "../../dev/testkit/released.ts";
 
-const pinned = JSON.parse(readFileSync(new URL("./default-hashes.json", import.meta.url), "utf8")) as Record<
-  string,
-  { until: string; events: number; hash: string }
->;
+const read = (file: string) => JSON.parse(readFileSync(new URL(file, import.meta.url), "utf8"));
+const hashes: Record<string, { until: string; events: number; hash: string }> = read("./default-hashes.json");
+const moments: Record<string, Record<string, string>> = read("./default-moments.json");
+
+const scenariosOf = (release) =>
+  Object.keys(readReleased<{ scenarios: object }>(release, "surface.json").scenarios);
 
 it("pins every released scenario", () => {
-  const { scenarios } = readReleased<{ scenarios: object }>("surface.json");
-  expect(Object.keys(pinned)).toEqual(expect.arrayContaining(Object.keys(scenarios)));
+  expect(Object.keys(hashes)).toEqual(expect.arrayContaining(RELEASES.flatMap(scenariosOf)));
+  const newer = scenariosOf("504deaa5").filter((id) => !scenariosOf("0e92253").includes(id));
+  expect(Object.keys(moments)).toEqual(newer);
 });
 
-it.each(Object.entries(pinned))("%s has its pinned hash", async (id, { until, events, hash }) => {
-  const { stdout } = await runCli("run", id, "--until", until, "--no-checks", "--json");
-  expect(JSON.parse(stdout)).toMatchObject({ events, hash });
+it.each(Object.entries(hashes))("%s has its pinned moments and hash", async (id, { until, events, hash }) => {
+  const run = await defaultRunOf(id, until);
+  expect(run.moments).toMatchObject(moments[id] ?? {});
+  expect(run).toMatchObject({ events, hash });
 });

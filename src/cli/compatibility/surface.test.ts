@@ -1,11 +1,17 @@
-/** No name that the released version offered has vanished: commands, flags, ids, parameters, phrases and link keys. */
+/** No name that a released version offered has vanished: commands, flags, ids, parameters, phrases and link keys. */
 
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
+import {
+  EXPORT_FORMATS,
+  MEMORY_FORMAT,
+  MODEL_FORMATS,
+  TRIALS_FORMAT,
+} from "../../analysis/exports/formats.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
-import { readReleased, runCli } from "../../dev/testkit/released.ts";
+import { RELEASES, readReleased, runCli } from "../../dev/testkit/released.ts";
 import { LENS_IDS } from "../../web/pages/index.ts";
 import { VERBS } from "../../web/state/input-codec.ts";
 import { type Address, parseAddress } from "../../web/state/url-state.ts";
@@ -24,13 +30,13 @@ interface Surface extends Record<NameList | "linkKeys" | "linkVerbsInPackedOrder
   readonly scenarios: Record<string, { inPage: boolean; parameters: Record<string, Parameter> }>;
 }
 
-const surface = readReleased<Surface>("surface.json");
-
 function missing(released: readonly string[], present: readonly string[]): string[] {
   return released.filter((name) => !present.includes(name));
 }
 
-describe("the released surface", () => {
+describe.each(RELEASES)("the surface of release %s", (release) => {
+  const surface = readReleased<Surface>(release, "surface.json");
+
   it.each(Object.entries(surface.subcommands))(
     "keeps the subcommand %s and its flags",
     async (name, flags) => {
@@ -58,7 +64,10 @@ describe("the released surface", () => {
   });
 
   it.each<[NameList, readonly string[]]>([
-    ["exportFormats", EXPORT_FORMATS.map(({ id }) => id)],
+    [
+      "exportFormats",
+      [...EXPORT_FORMATS, TRIALS_FORMAT, MEMORY_FORMAT, ...MODEL_FORMATS].map(({ id }) => id),
+    ],
     ["defects", SEEDED_BUGS.map(({ id }) => id)],
     ["actionKinds", ALL_ACTIONS.specs.map(({ kind }) => kind)],
     ["planPhrases", ALL_ACTIONS.specs.flatMap(({ phrases }) => phrases.map(({ words }) => words))],
@@ -89,4 +98,22 @@ describe("the released surface", () => {
     const isUnknown = (key: string): boolean => problemsOf(key).includes(unknown.replace("nosuchkey", key));
     expect(surface.linkKeys.filter(isUnknown)).toEqual([]);
   });
+});
+
+const ENTRY_POINTS: Record<string, string> = {
+  "mabeam-live": "index.ts",
+  "mabeam-live/otp": "api/otp.ts",
+  "mabeam-live/platform": "api/platform.ts",
+};
+const { packageExports } = readReleased<{
+  packageExports: Record<string, { values: string[]; types: string[] }>;
+}>("504deaa5", "surface.json");
+
+it.each(Object.entries(packageExports))("%s keeps its exports", async (name, { values, types }) => {
+  const file = `src/${ENTRY_POINTS[name]}`;
+  expect(missing(values, Object.keys(await import(`../../../${file}`)))).toEqual([]);
+  const statements = readFileSync(file, "utf8").match(
+    /^export (?:(?:type )?\{[^}]*|(?:type|interface) \w+)/gm,
+  );
+  expect(missing(types, statements?.join(" ").match(/\w+/g) ?? [])).toEqual([]);
 });

@@ -5,7 +5,7 @@
 
 import { err, INPUT_LIMITS, type InputLimits, ok, type Result, tooManyBytes } from "../base/index.ts";
 import { type Attachments, attachmentsOf, isReference } from "./attachments.ts";
-import { ENGINE_VERSION } from "./engine.ts";
+import { ENGINE_VERSION, ENGINES_WITH_SAME_MOMENTS } from "./engine.ts";
 import type { ActionSet } from "./faults/action-set.ts";
 import { type InputRecord, parseAction } from "./input.ts";
 import type { Parameters, ParameterValue } from "./scenario.ts";
@@ -134,7 +134,10 @@ export function parseJournal(
 /** What to tell the user when another engine version made the journal. */
 export function otherEngineNote({ engine }: Pick<Journal, "engine">): string | undefined {
   if (engine === "" || engine === ENGINE_VERSION) return undefined;
-  return `the journal was made by engine ${engine}, this is ${ENGINE_VERSION}: its inputs are replayed, but the events and the hash may differ`;
+  const difference = ENGINES_WITH_SAME_MOMENTS.includes(engine)
+    ? "it shows the same run, apart from results that have been corrected, but the hash may differ"
+    : "its inputs are replayed, but the events and the hash may differ";
+  return `the journal was made by engine ${engine}, this is ${ENGINE_VERSION}: ${difference}`;
 }
 
 export function parseInputs(value: unknown, actions: ActionSet): Result<readonly InputRecord[]> {

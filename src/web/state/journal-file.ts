@@ -12,7 +12,7 @@ export interface JournalRun extends RunSettings {
   readonly scenario: string;
   readonly seed: number;
   readonly inputs: readonly TimedAction[];
-  /** Where the run was when it was written down, and its hash there. */
+  /** Where the run was when it was written down, and its hash there; empty if it has none of this engine. */
   readonly untilUs: number;
   readonly hash: string;
 }
@@ -21,7 +21,8 @@ export interface JournalRun extends RunSettings {
 export function parseJournal(text: string): Parsed<JournalRun> {
   const journal = format.parseJournal(text);
   if (!journal.ok) return { ok: false, error: refusal(journal.error) };
-  const { scenario, seed, inputs, untilUs, hash, parameters, defects } = journal.value;
+  const { scenario, seed, inputs, untilUs, parameters, defects } = journal.value;
+  const hash = format.otherEngineNote(journal.value) === undefined ? journal.value.hash : "";
   for (const [reference, embedded] of Object.entries(journal.value.attachments ?? {}))
     attach(fileNameOf(reference), embedded);
   const settings: RunSettings = {

@@ -148,9 +148,9 @@ export function resolveLink(
   engineVersion?: string,
 ): ParsedAddress {
   const fallback = defaultAddress(/^#\/?\?./.test(hash) ? [IMPLIED_SCENARIO] : scenarios);
-  const { address, problems } = parseAddress(hash, scenarios, fallback, engineVersion);
+  const { address, ...remarks } = parseAddress(hash, scenarios, fallback, engineVersion);
   const lens = /[?&]lens=/.test(hash) ? address.lens : firstPageOf(address.scenario);
-  return { address: { ...address, lens }, problems };
+  return { address: { ...address, lens }, ...remarks };
 }
 
 /** The link to this very moment, also of a run that plays. */

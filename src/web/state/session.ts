@@ -80,7 +80,7 @@ export interface Session {
 
 export function createSession(options: SessionOptions): Session {
   const { client, runStore, uiStore } = options;
-  const { report, tellProblems } = reportersOf(uiStore);
+  const { report, tellAboutLink } = reportersOf(uiStore);
   const open = (address: Address, isPlaying?: boolean): Promise<boolean> => {
     dismissRunProblems(uiStore);
     return openAddress(options, address, report, isPlaying);
@@ -89,14 +89,14 @@ export function createSession(options: SessionOptions): Session {
   const follower = followAddress(options);
 
   const openRunOfBar = async (): Promise<void> => {
-    const { address, problems } = readBar(options);
-    const opening = open(address);
-    tellProblems(problems);
+    const link = readBar(options);
+    const opening = open(link.address);
+    tellAboutLink(link);
     await opening;
   };
 
   const session: Session = {
-    begin: () => begin(options, { open, openRunOfBar, tellProblems }),
+    begin: () => begin(options, { open, openRunOfBar, tellAboutLink }),
     async openAddressBar() {
       uiStore.setState(standing(readBar(options).address));
       await follower.catchUp(openRunOfBar);
@@ -152,10 +152,11 @@ function reportersOf(uiStore: UiStore) {
     if (!reply.ok) addRunProblem(uiStore, reply.error);
     return reply.ok;
   };
-  const tellProblems = (problems: readonly string[]): void => {
+  const tellAboutLink = ({ problems, note }: ParsedAddress): void => {
     for (const problem of problems) addRunProblem(uiStore, problem);
+    if (note !== undefined) addNotice(uiStore, "info", note);
   };
-  return { report, tellProblems };
+  return { report, tellAboutLink };
 }
 
 /** What the address bar says, now that the worker has told which scenarios there are. */
@@ -170,12 +171,12 @@ function readBar(options: SessionOptions): ParsedAddress {
 interface Beginning {
   readonly open: (address: Address) => Promise<boolean>;
   readonly openRunOfBar: () => Promise<void>;
-  readonly tellProblems: (problems: readonly string[]) => void;
+  readonly tellAboutLink: (link: ParsedAddress) => void;
 }
 
 async function begin(
   options: SessionOptions,
-  { open, openRunOfBar, tellProblems }: Beginning,
+  { open, openRunOfBar, tellAboutLink }: Beginning,
 ): Promise<void> {
   const { client, runStore, uiStore } = options;
   // What the link says of the page itself holds from the first frame on: nothing is drawn only to be replaced.
@@ -189,7 +190,7 @@ async function begin(
   const { scenarios, engineVersion } = hello.value;
   runStore.setState({ scenarios, engineVersion });
   if (opening === undefined) return openRunOfBar();
-  tellProblems(readAddress(options, CATALOG_IDS).problems);
+  tellAboutLink(readAddress(options, CATALOG_IDS));
   await opening;
 }
 

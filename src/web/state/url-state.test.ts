@@ -317,6 +317,13 @@ describe("links of another engine", () => {
     expect(problems).toEqual([expect.stringContaining("engine version 1 and this is version 2")]);
     expect(parseAddress(hash, SCENARIOS, FALLBACK, "1").problems).toEqual([]);
   });
+
+  test("are no problem when that engine's runs are the same", () => {
+    expect(parseAddress(writeAddress(FALLBACK, "4"), SCENARIOS, FALLBACK, "5")).toMatchObject({
+      problems: [],
+      note: expect.stringContaining("engine version 4"),
+    });
+  });
 });
 
 test.each(["body mass (g)", "a~_b ~0020", "one\ntwo\tthree\u00a0four"])(

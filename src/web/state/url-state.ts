@@ -14,6 +14,7 @@
  */
 
 import { INPUT_LIMITS } from "../../engine/base/index.ts";
+import { ENGINES_WITH_SAME_MOMENTS } from "../../engine/world/engine.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import { LENS_IDS, type LensId } from "../pages/index.ts";
 import { CARRIED_KEYS, type Carried, NOTHING_CARRIED, parseCarried, writeCarried } from "./carried.ts";
@@ -65,6 +66,8 @@ export interface ParsedAddress {
   readonly address: Address;
   /** One sentence for each part that could not be used. */
   readonly problems: readonly string[];
+  /** Something to know about a link that opens whole. */
+  readonly note?: string;
 }
 
 export const SEED_MAX = 4_294_967_295;
@@ -153,12 +156,22 @@ export function parseAddress(
     problems.push(`“${fields.get("step")}” is not a step of a lesson; there are ${LESSON_STEPS.join(", ")}.`);
   if (problems.length > 0 && endsInError(fields, lastKey, scenarios.includes(path.slice("/run/".length))))
     problems.push(`${problems.pop()} The link may have been cut off.`);
-  const version = decode(fields.get("v") ?? "");
-  if (version !== "" && engineVersion !== undefined && version !== engineVersion)
-    problems.push(
-      `This link was made with engine version ${version} and this is version ${engineVersion}: the run may differ from the original.`,
-    );
-  return { address: lesson === undefined ? address : { ...address, lesson }, problems };
+  const note = readVersion(decode(fields.get("v") ?? "") ?? "?", engineVersion, problems);
+  return {
+    address: lesson === undefined ? address : { ...address, lesson },
+    problems,
+    ...(note && { note }),
+  };
+}
+
+/** Another engine is a problem, unless its runs are known to be the same; then the result is a note. */
+function readVersion(version: string, current: string | undefined, problems: string[]): string | undefined {
+  if (version === "" || current === undefined || version === current) return undefined;
+  const made = `This link was made with engine version ${version} and this is version ${current}`;
+  if (ENGINES_WITH_SAME_MOMENTS.includes(version))
+    return `${made}. It shows the same run, apart from results that have been corrected.`;
+  problems.push(`${made}: the run may differ from the original.`);
+  return undefined;
 }
 
 /** The seed a person typed, or a sentence that says what is allowed. */
