@@ -14,13 +14,13 @@ type PointIn<S extends Space> = { readonly [P in S[number] as P["name"]]: ValueO
 interface ObjectiveDefinition<S extends Space> {
   /** Its name in reports. */
   readonly id: string;
-  /** The parameters. One with `when` exists only where the earlier parameters that it names have one of those values. */
+  /** Up to 1,000 parameters. One with `when` exists only where the earlier parameters that it names have one of those values. */
   readonly space: S;
   /** Default "minimize". */
   readonly direction?: "minimize" | "maximize";
   /** The best possible value, if known. With it, `mabeam optimise --json` also reports regret. */
   readonly optimum?: number;
-  /** Evaluates one point. It must be a pure function. */
+  /** Evaluates one point. It must be a pure function. NaN or an infinity fails the trial, and the search goes on. */
   readonly value: (point: PointIn<S>) => number;
 }
 
@@ -56,8 +56,8 @@ export function defineObjective<const S extends Space>(
   checkSpace(space);
   const value = (point: Point): number => {
     const result = definition.value(point as PointIn<S>);
-    if (Number.isFinite(result)) return result;
-    throw new Error(`${id} must return a finite number; got ${String(result)} for ${JSON.stringify(point)}`);
+    if (typeof result === "number") return result;
+    throw new Error(`${id} must return a number; got ${String(result)} for ${JSON.stringify(point)}`);
   };
   const problem = { id, space, direction, optimum, value };
   return { ...studyOf(problem), title: `Optimising ${id}`, problem };

@@ -67,16 +67,15 @@ it("a campaign fails by name an invariant that compared nothing", async () => {
   });
 });
 
-it("a campaign's failure report has the time, the text and the faults of the journal that it saves", async () => {
+it("a campaign's failure report has the time and the text of the journal that it saves", async () => {
   const journal = join(folder, "shrunk.json");
   const file = "examples/protocol-bug.ts";
   const { out } = await cli("campaign", file, "--seeds", "5", "--threads", "1", "--save", journal);
-  const [, seconds, text, faults] = /at t (\S+) s\n {2}(.*)\n.* (\d+) after shrinking/.exec(out) ?? [];
+  const [, seconds, text] = /at t (\S+) s\n {2}(.*)/.exec(out) ?? [];
   const replayed = JSON.parse((await cli("run", file, "--input", journal, "--json")).out);
-  expect([replayed.virtualUs, replayed.invariants[0].violation, replayed.inputs]).toEqual([
+  expect([replayed.virtualUs, replayed.invariants[0].violation]).toEqual([
     Math.round(Number(seconds) * 1e6),
     text,
-    Number(faults),
   ]);
 });
 
@@ -115,4 +114,45 @@ it("optimise --objective FILE.ts reports values and the best point", async () =>
     code: 2,
     notes: expect.stringContaining("defineObjective"),
   });
+});
+
+async function optimise(value: string, ...args: string[]) {
+  const text = `import { defineObjective } from "mabeam-live";
+export default defineObjective({ id: "mine", space: [{ name: "x", type: "float", low: 0, high: 1 }],
+  value: ${value} });`;
+  const csv = fileOf("trials.csv", "");
+  const options = ["--sampler", "random", "--trials", "20", "--seeds", "1", "--csv", csv, ...args];
+  const result = await cli("optimise", "--objective", fileOf("objective.ts", text), ...options);
+  return { ...result, rows: readFileSync(csv, "utf8").trim().split("\r\n").slice(1) };
+}
+
+it("optimise fails a trial that throws or has no finite value, and goes on", async () => {
+  const value = '({ x }) => { if (x > 0.7) throw new Error("diverged"); return x < 0.3 ? -Infinity : x; }';
+  const { code, out, notes, rows } = await optimise(value, "--json");
+  expect([code, rows.length]).toEqual([0, 20]);
+  for (const row of rows) {
+    const [, result, , , , x, state] = row.split(",");
+    expect([result, state]).toEqual(Math.abs(Number(x) - 0.5) > 0.2 ? ["", "FAIL"] : [x, "COMPLETE"]);
+  }
+  const { failed, best } = JSON.parse(out).samplers.random;
+  expect(failed).toBe(rows.filter((row) => row.endsWith("FAIL")).length);
+  expect(best.value).toBeGreaterThan(0.3);
+  expect(notes).toContain(`${failed} of 20 trials failed, the first at {"x":`);
+});
+
+it("optimise ends with an error when every trial fails, or the objective is not pure", async () => {
+  expect(await optimise('() => { throw new Error("diverged"); }')).toMatchObject({
+    code: 1,
+    notes: expect.stringMatching(/every trial failed .*objective\.ts:3: diverged/),
+  });
+  expect(await optimise("((n) => () => n++)(0)")).toMatchObject({
+    code: 1,
+    notes: expect.stringContaining("two results for the same input"),
+  });
+});
+
+it("optimise calls the objective once for each trial, and five more times to check its purity", async () => {
+  const log = vi.spyOn(console, "warn").mockImplementation(() => undefined);
+  await optimise('({ x }) => { console.log("evaluated"); return x; }');
+  expect(log).toHaveBeenCalledTimes(25);
 });

@@ -5,19 +5,15 @@ import { err, ok, type Result } from "../engine/base/index.ts";
 import { quantiles } from "../engine/numeric/index.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { isPython } from "../host/user-code.ts";
-import type { Found, Objective, Point, Sampler } from "../platform/mabeam/objectives/index.ts";
+import type { Objective, Point } from "../platform/mabeam/objectives/index.ts";
 import { scenarioOfFile } from "./code-file.ts";
+import type { SamplerResult, SearchResult } from "./optimise-search.ts";
+import { note } from "./subcommand.ts";
 
 /** The problem as a minimisation with the optimum 0, so that the regret of a search is its best value. */
 export interface OwnObjective extends Objective {
   readonly problem: ObjectiveScenario["problem"];
   readonly sign: 1 | -1;
-}
-
-export interface SamplerResult {
-  readonly sampler: Sampler;
-  /** By seed. */
-  readonly searches: readonly Found[];
 }
 
 interface Plan {
@@ -27,12 +23,17 @@ interface Plan {
   readonly seeds: number;
 }
 
+/** After each trial, [q25, median, q75] over the seeds that have a complete trial by then; nulls while none has. */
+type Curve = readonly (readonly (number | null)[])[];
+
 interface Outcome {
-  /** The best value after each trial, as [q25, median, q75] over the seeds. */
-  readonly value: readonly (readonly number[])[];
+  /** The best value so far. */
+  readonly value: Curve;
   /** The same as the distance to the optimum, where that is known. */
-  readonly regret?: readonly (readonly number[])[];
+  readonly regret?: Curve;
   readonly best: { readonly value: number; readonly point: Point; readonly seed: number };
+  /** The number of failed trials in all its searches. */
+  readonly failed: number;
 }
 
 export function ownObjective(path: string): Result<OwnObjective> {
@@ -53,7 +54,25 @@ export function objectiveOfScenario(scenario: Scenario): OwnObjective | undefine
   return { id: problem.id, space: problem.space, optimum: 0, value, problem, sign };
 }
 
+/** Says on standard error how many trials failed. False if all those of one search did. */
+function reportFailures({ results, trials }: Plan): boolean {
+  const all = results.flatMap(({ sampler, searches }) =>
+    searches.map((search, seed) => ({ ...search, sampler, seed })),
+  );
+  const empty = all.find(({ failed }) => failed === trials);
+  if (empty !== undefined) {
+    const { sampler, seed, firstFailure } = empty;
+    process.stderr.write(`every trial failed (${sampler.id}, seed ${seed}), the first ${firstFailure}\n`);
+    return false;
+  }
+  const failed = all.reduce((sum, search) => sum + search.failed, 0);
+  const first = all.find((search) => search.failed > 0)?.firstFailure;
+  if (failed > 0) note(`${failed} of ${all.length * trials} trials failed, the first ${first}`);
+  return true;
+}
+
 export function reportOwn(plan: Plan, asJson: boolean): number {
+  if (!reportFailures(plan)) return 1;
   const { objective, trials, seeds } = plan;
   const { id, direction, optimum = null } = objective.problem;
   const outcomes = plan.results.map(
@@ -69,7 +88,7 @@ export function reportOwn(plan: Plan, asJson: boolean): number {
     `${id} (${direction}): best value after ${trials} trials, median of ${seeds} seeds (quartiles)`,
   ];
   for (const [sampler, { value }] of outcomes) {
-    const [low, middle, high] = (value.at(-1) ?? []).map((one) => one.toPrecision(4));
+    const [low, middle, high] = (value.at(-1) ?? []).map((one) => one?.toPrecision(4));
     lines.push(`  ${sampler.padEnd(12)}${middle} (${low} to ${high})`);
   }
   for (const [sampler, { best }] of outcomes
@@ -80,7 +99,7 @@ export function reportOwn(plan: Plan, asJson: boolean): number {
   return 0;
 }
 
-function outcomeOf({ objective, trials }: Plan, found: readonly Found[]): Outcome {
+function outcomeOf({ objective, trials }: Plan, found: readonly SearchResult[]): Outcome {
   const { sign, problem } = objective;
   const searches = found.map(({ regret: least, best: point }, seed) => {
     return {
@@ -90,18 +109,17 @@ function outcomeOf({ objective, trials }: Plan, found: readonly Found[]): Outcom
       seed,
     };
   });
-  const curve = (measure: (value: number) => number): readonly (readonly number[])[] =>
-    Array.from({ length: trials }, (_, trial) => [
-      ...quantiles(
-        searches.map(({ values }) => measure(values[trial] as number)),
-        [0.25, 0.5, 0.75],
-      ),
-    ]);
+  const curve = (measure: (value: number) => number): Curve =>
+    Array.from({ length: trials }, (_, trial) => {
+      const known = searches.map(({ values }) => values[trial] as number).filter(Number.isFinite);
+      return known.length === 0 ? [null, null, null] : quantiles(known.map(measure), [0.25, 0.5, 0.75]);
+    });
   const { values: _curve, ...best } = searches.reduce((a, b) => (sign * b.value < sign * a.value ? b : a));
   const { optimum } = problem;
   return {
     value: curve((value) => value),
     ...(optimum !== undefined && { regret: curve((value) => sign * (value - optimum)) }),
     best,
+    failed: found.reduce((sum, { failed }) => sum + failed, 0),
   };
 }

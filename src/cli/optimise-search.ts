@@ -1,18 +1,20 @@
 /** The searches of `optimise`, one for each sampler and seed: in this thread, or on workers. */
 
+import { FatalCodeError } from "../code/code-error.ts";
 import { ensure } from "../engine/base/index.ts";
 import {
   type Found,
   OBJECTIVES,
   type Objective,
+  type Point,
   SAMPLERS,
   type Sampler,
   search,
 } from "../platform/mabeam/objectives/index.ts";
 import type { NatsServer } from "./nats/options.ts";
 import { runOnWorkers } from "./nats/remote.ts";
-import type { SamplerResult } from "./optimise-file.ts";
 import { startProgress } from "./progress.ts";
+import { messageOf } from "./subcommand.ts";
 
 export interface SearchJob {
   readonly objective: string;
@@ -31,19 +33,48 @@ export interface SearchPlan {
   readonly nats: NatsServer | undefined;
 }
 
-/** `given` takes the place of the built-in objective that the job names. */
-export function runSearch(job: SearchJob, given?: Objective): Found {
-  const objective = given ?? OBJECTIVES.find(({ id }) => id === job.objective);
-  const sampler = SAMPLERS.find(({ id }) => id === job.sampler);
-  const found = search(
-    ensure(objective, "unknown objective"),
-    ensure(sampler, "unknown sampler"),
-    job.trials,
-    job.seed,
-  );
-  return job.keepsTrials ? found : { ...found, trials: [] };
+export interface SearchResult extends Found {
+  /** The number of failed trials, and the point and cause of the first. */
+  readonly failed: number;
+  readonly firstFailure: string | null;
 }
 
+export interface SamplerResult {
+  readonly sampler: Sampler;
+  /** By seed. */
+  readonly searches: readonly SearchResult[];
+}
+
+/** `given` takes the place of the built-in objective that the job names. An exception in it fails only its trial. */
+export function runSearch(job: SearchJob, given?: Objective): SearchResult {
+  const objective = ensure(given ?? OBJECTIVES.find(({ id }) => id === job.objective), "unknown objective");
+  const sampler = ensure(
+    SAMPLERS.find(({ id }) => id === job.sampler),
+    "unknown sampler",
+  );
+  let failed = 0;
+  let firstFailure: string | null = null;
+  const fail = (point: Point, cause: string): number => {
+    failed++;
+    firstFailure ??= `at ${JSON.stringify(point)}: ${cause}`;
+    return Number.NaN;
+  };
+  const value = (point: Point): number => {
+    try {
+      const result = objective.value(point);
+      return Number.isFinite(result)
+        ? result
+        : fail(point, `the value is ${Number.isNaN(result) ? "NaN" : "infinite"}`);
+    } catch (error) {
+      if (error instanceof FatalCodeError) throw error;
+      return fail(point, messageOf(error));
+    }
+  };
+  const found = search({ ...objective, value }, sampler, job.trials, job.seed);
+  return { ...found, ...(!job.keepsTrials && { trials: [] }), failed, firstFailure };
+}
+
+/** Ends early after a search in which every trial failed. */
 export async function runSearches(plan: SearchPlan, keepsTrials: boolean): Promise<readonly SamplerResult[]> {
   const { objective, samplers, trials, seeds, nats } = plan;
   const jobs = samplers.flatMap(({ id }) =>
@@ -53,13 +84,13 @@ export async function runSearches(plan: SearchPlan, keepsTrials: boolean): Promi
     ),
   );
   const progress = startProgress(jobs.length, "searches");
-  const all: Found[] = [];
-  const hear = (found: Found): boolean => {
+  const all: SearchResult[] = [];
+  const hear = (found: SearchResult): boolean => {
     progress.update(all.push(found));
-    return true;
+    return found.failed < trials;
   };
   try {
-    if (nats === undefined) for (const job of jobs) hear(runSearch(job, objective));
+    if (nats === undefined) jobs.every((job) => hear(runSearch(job, objective)));
     else await runOnWorkers(nats, { jobs, toRemote: (job) => ({ kind: "search", search: job }), hear });
   } finally {
     progress.clear();

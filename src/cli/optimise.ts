@@ -25,7 +25,8 @@ const USAGE = `usage: mabeam optimise [options]
 ${natsUsage(17)}
   --json         one JSON object: for each sampler the regret after each trial as [q25, median, q75]
 
-Regret is the best value found minus the optimum. Exit code 0, 1 when a gate is missed, or 2 for a usage error.`;
+Regret is the best value found minus the optimum. A trial fails when the objective throws or gives NaN or an infinity,
+and the search goes on. Exit code 0, 1 when a gate is missed or every trial of a search fails, or 2 for a usage error.`;
 
 const OPTIONS = {
   values: ["objective", "sampler", "trials", "seeds", "csv", ...NATS_OPTIONS],

@@ -5,3 +5,6 @@ export class CodeError extends Error {
     super(`${fileName}${line === undefined ? "" : `:${line}`}: ${message}`);
   }
 }
+
+/** After this, no later call of the file's functions can be trusted, so a search must not go on with its next trial. */
+export class FatalCodeError extends CodeError {}

@@ -6,7 +6,7 @@
  */
 
 import { type Blocking, type Context, isBlocking, Steps } from "../engine/kernel/index.ts";
-import { CodeError } from "./code-error.ts";
+import { CodeError, FatalCodeError } from "./code-error.ts";
 import { freezeTerm } from "./freeze.ts";
 
 /** The name of the user's script in stack traces. */
@@ -47,6 +47,11 @@ export class Guard {
     this.#changedVariable = () => names[read().findIndex((value, i) => !Object.is(value, initial[i]))];
   }
 
+  /** The error for code that keeps state where it must not. */
+  impure(message: string): CodeError {
+    return new FatalCodeError(this.#fileName, undefined, message);
+  }
+
   /** Anything but a function is left for the API's own argument checks. */
   wrap<F>(callback: F, iterationsMax = ITERATIONS_MAX): F {
     if (typeof callback !== "function") return callback;
@@ -71,7 +76,7 @@ export class Guard {
       if (this.#iterations > iterationsMax) throw new Error(this.#endlessLoop());
       const changed = this.#changedVariable();
       if (changed === undefined) return result;
-      throw new Error(
+      throw this.impure(
         `a callback changed the top-level variable "${changed}". Time travel and replay cannot restore it: keep it in a process's state`,
       );
     } catch (error) {

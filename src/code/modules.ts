@@ -60,7 +60,7 @@ function rootFor(guard: Guard): Exports {
     defineChecker: (definition: Parameters<typeof defineChecker>[0]) =>
       Object.freeze(defineChecker({ ...definition, check: guard.wrap(definition?.check) })),
     defineObjective: (definition: Parameters<typeof defineObjective>[0]) => {
-      const value = guard.wrap(checkedForPurity("value", definition?.value), OBJECTIVE_ITERATIONS_MAX);
+      const value = guard.wrap(checkedForPurity(guard, "value", definition?.value), OBJECTIVE_ITERATIONS_MAX);
       return Object.freeze(defineObjective({ ...definition, value }));
     },
     defineScenario: (definition: Parameters<typeof defineScenario>[0]) => {
@@ -76,7 +76,7 @@ function platformFor(guard: Guard): Exports {
   return {
     ...platform,
     definePlatform: (definition: Parameters<typeof platform.definePlatform>[0]) => {
-      const vote = guard.wrap(checkedForPurity("vote", definition?.vote));
+      const vote = guard.wrap(checkedForPurity(guard, "vote", definition?.vote));
       return Object.freeze(platform.definePlatform({ ...definition, vote }));
     },
   };
@@ -95,12 +95,12 @@ function guardModule(guard: Guard, module: Module): Module {
   return wrapAll(module) as Module;
 }
 
-function checkedForPurity<A, R>(name: string, pure: (argument: A) => R): (argument: A) => R {
+function checkedForPurity<A, R>(guard: Guard, name: string, pure: (argument: A) => R): (argument: A) => R {
   if (typeof pure !== "function") return pure;
   let calls = 0;
   return (argument) => {
     const result = pure(argument);
     if (calls++ >= REPEATED_CALLS || JSON.stringify(pure(argument)) === JSON.stringify(result)) return result;
-    throw new Error(`${name} gave two results for the same input. It must not keep state between calls`);
+    throw guard.impure(`${name} gave two results for the same input. It must not keep state between calls`);
   };
 }

@@ -23,13 +23,15 @@ export function failureText(
 ): string {
   const planted = plant === undefined ? "" : ` --plant ${plant.id}`;
   // Time, text and faults are all those of the run that `journalText` saves.
-  const { violation, faults, seed } = small?.outcome ?? outcome;
+  const { violation, faults, inputs, seed } = small?.outcome ?? outcome;
   const shrinking = small === undefined ? "" : `, ${faults.length} after shrinking`;
+  const healing = inputs[faults.length];
   return [
     `FAILED ${scenario} seed ${seed}: ${violation?.checker} at t ${secondsOf(violation?.atUs ?? 0)} s`,
     `  ${violation?.text}`,
     `  ${outcome.faults.length} faults${shrinking}:`,
     ...faults.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
+    ...(healing === undefined ? [] : [`    t ${secondsOf(healing.atUs)} s  heal all faults`]),
     `  reproduce: mabeam campaign --scenario ${file ?? scenario} --first ${seed} --seeds 1${phaseOptions}${planted}`,
   ].join("\n");
 }

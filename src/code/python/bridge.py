@@ -32,6 +32,7 @@ STATE_LENGTH_MAX = 100_000
 TEXT_LENGTH_MAX = 4_000
 LINE_LENGTH_MAX = 300
 
+NOT_FINITE = {"nan": "NaN", "inf": "Infinity", "-inf": "-Infinity"}
 DECISIONS = ("accept", "reject", "abstain")
 SIGNATURES = "vote(ballot, state) or objective(point, state)"
 HOST_MODULES = ("js", "pyodide", "pyodide_js", "_pyodide", "_pyodide_core", "ctypes", "_ctypes", "asyncio")
@@ -140,9 +141,11 @@ def vote_of(result):
 
 
 def value_of(result):
-    if isinstance(result, bool) or not hasattr(result, "__float__") or not math.isfinite(result):
-        raise ValueError(f"must give a finite number as its result; got {result!r}")
-    return float(result)
+    if isinstance(result, bool) or not hasattr(result, "__float__"):
+        raise ValueError(f"must give a number as its result; got {result!r}")
+    value = float(result)
+    # JSON has no NaN or infinity, so they cross as the text that JavaScript's Number() reads.
+    return value if math.isfinite(value) else NOT_FINITE[repr(value)]
 
 
 def text_of_state(state):

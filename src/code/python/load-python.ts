@@ -15,7 +15,7 @@ import {
 } from "../../features/python/index.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import type { Point } from "../../platform/mabeam/objectives/index.ts";
-import { CodeError } from "../code-error.ts";
+import { CodeError, FatalCodeError } from "../code-error.ts";
 import type { Interpreter } from "./protocol.ts";
 
 /** What `load` in bridge.py returns. */
@@ -41,7 +41,7 @@ export function loadPython({ fileName, text }: UserCode, interpreter: Interprete
   const { name, budget, problem } = resultOf(run()) as Definition;
   const python = { name, stepBudget: budget, call: reportingFailures(fileName, run) };
   if (problem === null) return policyScenario(python);
-  const value = outsideProcess((call) => resultOf(run(call)) as number);
+  const value = outsideProcess((call) => Number(resultOf(run(call))));
   const checked = ask(fileName, () => defineObjective({ ...{ id: "objective" }, ...problem, value })).problem;
   const scenario: ObjectiveScenario = { ...objectiveScenario(checked, python), problem: checked };
   return scenario;
@@ -51,7 +51,7 @@ function ask<T>(fileName: string, question: () => T): T {
   try {
     return question();
   } catch (error) {
-    throw new CodeError(fileName, undefined, error instanceof Error ? error.message : String(error));
+    throw new FatalCodeError(fileName, undefined, error instanceof Error ? error.message : String(error));
   }
 }
 
@@ -76,13 +76,10 @@ function reportingFailures(fileName: string, run: PythonFunction["call"]): Pytho
   };
 }
 
-/** For `optimise`, which has no process to keep a state. It asks for its best point again after every trial. */
+/** For `optimise`, which has no process to keep a state. */
 function outsideProcess(evaluate: (call: Call) => number): (point: Point) => number {
-  const values = new WeakMap<Point, number>();
   return (point) => {
     const seed = createPrng("python", JSON.stringify(point)).nextUint32();
-    const value = values.get(point) ?? evaluate({ input: point, state: NO_STATE, seed, timeUs: 0 });
-    values.set(point, value);
-    return value;
+    return evaluate({ input: point, state: NO_STATE, seed, timeUs: 0 });
   };
 }

@@ -98,8 +98,7 @@ describe("a call", () => {
     ["import threading; threading.Thread(target=print).start()", 3, "RuntimeError"],
     ["input()", 3, "EOFError"],
     ["return 1", 2, "objective must return a pair, (result, state); got 1"],
-    ["return float('nan'), None", 2, "finite number as its result; got nan"],
-    ["return '1', None", 2, "finite number as its result; got '1'"],
+    ["return '1', None", 2, "a number as its result; got '1'"],
     ["return 1, [object()]", 2, "returned a value of type object in its state"],
     ["a = []; a.append(a); return 1, a", 2, "contains itself"],
     ["return 1, 'x' * 10**6", 2, "the limit is 100,000"],
@@ -156,6 +155,15 @@ describe("a run", () => {
       summaryAt(other, 3);
       expect([run.world.hash(), other.world.hash()]).toEqual([hash, hash]);
     }
+  });
+
+  it("fails a trial without a finite value, and keeps its worker", () => {
+    const body =
+      'x = point["x"]\nreturn (float("nan") if x > 0.8 else -float("inf") if x < 0.2 else x), None';
+    const { best, complete, python: calls } = summaryAt(open(objective(body), { sampler: "random" }), 20);
+    expect([calls.calls, calls.failures]).toEqual([100, 0]);
+    expect(complete).toBeLessThan(80);
+    expect(best.value).toBeGreaterThan(0.2);
   });
 
   it("optimises the example objective", () => {

@@ -1,4 +1,5 @@
 /** A distributed study of any objective function. */
 
+export { type Evaluation, evaluationOf, reportOf } from "./model/evaluation.ts";
 export type { Problem } from "./model/problem.ts";
 export { studyOf } from "./scenarios/study.ts";

@@ -4,6 +4,7 @@ import { ensure } from "../../../engine/base/index.ts";
 import type { Module } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started, tryCall } from "../../../engine/otp/index.ts";
 import { type Assignment, STUDY } from "../../studies/index.ts";
+import { type Evaluation, evaluationOf, reportOf } from "./evaluation.ts";
 import { problemIn, signOf } from "./problem.ts";
 
 export const STUDY_NODE = 0;
@@ -16,7 +17,7 @@ const EVALUATION_US = [200_000, 600_000] as const;
 type State = {
   readonly name: string;
   /** Reported until the study answers. */
-  readonly result: { readonly trial: number; readonly value: number } | null;
+  readonly result: Evaluation | null;
 };
 
 export const evaluatorModule: Module = defineServer<State>("evaluator", {
@@ -27,7 +28,7 @@ export const evaluatorModule: Module = defineServer<State>("evaluator", {
   *handleInfo(ctx, message, state) {
     if (message !== "next") return noreply(state);
     const { name, result } = state;
-    const request = result === null ? ["ask", name] : ["report", result.trial, [result.value], true];
+    const request = result === null ? ["ask", name] : reportOf(result);
     const answer = yield* tryCall(ctx, SERVER, request, TIMEOUT_US);
     if (!answer.ok) {
       ctx.sendAfter(RETRY_US, ctx.self, "next");
@@ -42,6 +43,6 @@ export const evaluatorModule: Module = defineServer<State>("evaluator", {
     const problem = ensure(problemIn(ctx.code), "the scenario has a problem module");
     const value = signOf(problem) * problem.value(assignment.point);
     ctx.sendAfter(ctx.drawBetween("evaluation", ...EVALUATION_US), ctx.self, "next");
-    return noreply({ name, result: { trial: assignment.trial, value } });
+    return noreply({ name, result: evaluationOf(assignment.trial, value) });
   },
 });

@@ -15,6 +15,12 @@ export const OBJECTIVE_EVENTS = {
     measurements: ["trial", "value"],
     metadata: ["worker"],
   },
+  "objective.infeasible": {
+    description: "a trial failed because the objective gave NaN or an infinity",
+    importance: 1,
+    measurements: ["trial"],
+    metadata: ["worker"],
+  },
   "objective.trial_failed": {
     description: "the worker of a trial is gone; its point is tried once more",
     importance: 2,

@@ -6,7 +6,7 @@ import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../eng
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
-import { SAMPLERS } from "../../../platform/mabeam/objectives/index.ts";
+import { pointAt, SAMPLERS } from "../../../platform/mabeam/objectives/index.ts";
 import {
   bestTrial,
   readStudy,
@@ -42,11 +42,24 @@ const supervisor = defineSupervisor("objective_sup", (ctx, parameters: Parameter
   [{ strategy: "one_for_one", intensity: 10, period: 10 }, childrenOf(ctx.node, parameters)],
 ]);
 
+/** A single lost worker is not the objective's fault; an infeasible point, or one that fails twice, is. */
+function requireResult(problem: Problem, before: TrialLog, failed: StudyTrial, trialsMax: number): void {
+  const trials = before.with(failed.number, failed);
+  if (trials.length < trialsMax || trials.some(({ state }) => state !== "fail")) return;
+  const blamed = trials.find(({ isInfeasible, retryOf }) => isInfeasible === true || retryOf !== null);
+  if (blamed === undefined) return;
+  const cause = blamed.isInfeasible ? "it gave NaN or an infinite value" : "two workers exited";
+  const point = JSON.stringify(pointAt(problem.space, blamed.place));
+  throw new Error(`every trial of ${problem.id} failed; at ${point} ${cause}`);
+}
+
 export function studyOf(problem: Problem): Scenario {
-  const announce = (ctx: Context, before: TrialLog, { number, agent, value }: StudyTrial): void => {
+  const announce = (ctx: Context, before: TrialLog, ended: StudyTrial, trialsMax: number): void => {
+    const { number, agent, value, isInfeasible } = ended;
     const trial = { trial: number, worker: agent };
     if (value === null) {
-      ctx.emit("objective.trial_failed", trial);
+      ctx.emit(isInfeasible ? "objective.infeasible" : "objective.trial_failed", trial);
+      requireResult(problem, before, ended, trialsMax);
       return;
     }
     const isBest = value < (bestTrial(before)?.value ?? Number.POSITIVE_INFINITY);

@@ -2,6 +2,7 @@
 
 import type { Module } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started, tryCall } from "../../../engine/otp/index.ts";
+import { type Evaluation, evaluationOf, reportOf } from "../../black-box/index.ts";
 import { type Assignment, STUDY } from "../../studies/index.ts";
 import { callPython } from "./call.ts";
 import { NO_STATE } from "./contract.ts";
@@ -23,7 +24,7 @@ type State = WorkerOptions & {
   readonly python: string;
   readonly assignment: Exclude<Assignment, "rest"> | null;
   /** Reported until the study answers. */
-  readonly result: { readonly trial: number; readonly value: number } | null;
+  readonly result: Evaluation | null;
 };
 
 export const workerModule: Module = defineServer<State>("python_worker", {
@@ -37,11 +38,11 @@ export const workerModule: Module = defineServer<State>("python_worker", {
     // The call comes at the end of the evaluation's time, so that a failing objective does not spin.
     if (assignment !== null) {
       const answer = callPython(ctx, name, assignment.point, state.python);
-      const evaluated = { trial: assignment.trial, value: sign * Number(answer.result) };
+      const evaluated = evaluationOf(assignment.trial, sign * Number(answer.result));
       ctx.send(ctx.self, "next");
       return noreply({ ...state, python: answer.state, assignment: null, result: evaluated });
     }
-    const request = result === null ? ["ask", name] : ["report", result.trial, [result.value], true];
+    const request = result === null ? ["ask", name] : reportOf(result);
     const answer = yield* tryCall(ctx, SERVER, request, TIMEOUT_US);
     if (!answer.ok || result !== null) {
       ctx.sendAfter(answer.ok ? 0 : RETRY_US, ctx.self, "next");

@@ -68,8 +68,12 @@ export type StudyState = StudyPlan & {
 
 type Watch = { readonly trial: number; readonly ref: Ref };
 
-/** What an agent says: it wants something to try, or this is how its trial goes, for the last time or not. */
-export type StudyRequest = readonly ["ask", agent: string] | Report | typeof RESULT;
+/** What an agent says: it wants something to try, how its trial goes, or that the objective has no value at its point. */
+export type StudyRequest =
+  | readonly ["ask", agent: string]
+  | Report
+  | readonly ["infeasible", trial: number]
+  | typeof RESULT;
 type Report = readonly ["report", trial: number, reports: readonly number[], isLast: boolean];
 type EndState = Exclude<TrialState, "running">;
 
@@ -89,7 +93,7 @@ const SUGGESTION_US = 2_000;
 /** What a study searches, and how it tells observers of a trial's end. */
 interface Subject {
   readonly spaceOf: (parameters?: readonly string[]) => Space;
-  readonly announce: (ctx: Context, before: TrialLog, ended: StudyTrial) => void;
+  readonly announce: (ctx: Context, before: TrialLog, ended: StudyTrial, trialsMax: number) => void;
 }
 
 const DIGITS: Subject = { spaceOf, announce: tellOfEnd };
@@ -115,6 +119,7 @@ export const studyModule = defineServer<StudyState>(STUDY, {
   handleCall(ctx, request: StudyRequest, [caller], state) {
     if (request === RESULT) return reply(resultOf(state, ctx.hasDefect(PROPOSES_NEWEST)), state);
     if (request[0] === "ask") return ask(ctx, state, request[1], caller);
+    if (request[0] === "infeasible") return reply("over", infeasible(ctx, state, request[1]));
     return hear(ctx, state, request);
   },
   handleInfo(ctx, message, state) {
@@ -177,6 +182,11 @@ function hear(ctx: Context, state: StudyState, [, number, reports, isLast]: Repo
   return reply("go_on", changed(state, withTrial(state.trials, next), state.watches));
 }
 
+function infeasible(ctx: Context, state: StudyState, number: number): StudyState {
+  const trial = state.trials[number];
+  return trial?.state === "running" ? ended(ctx, state, { ...trial, isInfeasible: true }, "fail") : state;
+}
+
 function failed(ctx: Context, state: StudyState, number: number): StudyState {
   return ended(ctx, state, state.trials[number] as StudyTrial, "fail");
 }
@@ -186,7 +196,7 @@ function ended(ctx: Context, state: StudyState, trial: StudyTrial, how: EndState
   const end = reported(trial, trial.reports, how, ctx.now());
   const watch = state.watches.find((one) => one.trial === trial.number);
   if (watch !== undefined) ctx.demonitor(watch.ref, { flush: true });
-  subjectOf(ctx).announce(ctx, state.trials, end);
+  subjectOf(ctx).announce(ctx, state.trials, end, state.trialsMax);
   const watches = state.watches.filter((one) => one !== watch);
   return kept(ctx, state, end, watches);
 }

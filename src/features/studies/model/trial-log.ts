@@ -39,8 +39,11 @@ export function runningTrialOf(log: TrialLog, agent: string): StudyTrial | undef
 /** A trial that failed and has not been tried again; a second failure is the fault of its place. */
 export function abandonedTrial(log: TrialLog): StudyTrial | undefined {
   return log.find(
-    ({ state, retryOf, number }) =>
-      state === "fail" && retryOf === null && !log.some((other) => other.retryOf === number),
+    ({ state, retryOf, number, isInfeasible }) =>
+      state === "fail" &&
+      isInfeasible !== true &&
+      retryOf === null &&
+      !log.some((other) => other.retryOf === number),
   );
 }
 
@@ -64,6 +67,7 @@ export function reported(
     beganUs: trial.beganUs,
     endedUs: hasEnded ? nowUs : null,
     retryOf: trial.retryOf,
+    ...(trial.isInfeasible && { isInfeasible: true }),
   };
 }
 

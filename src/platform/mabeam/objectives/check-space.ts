@@ -1,7 +1,11 @@
 /** Validation of a search space, so that a mistake in it is reported by name and never becomes a NaN in a trial. */
 
 import { mistake } from "../../../engine/base/index.ts";
+import { gridSize, onGrid } from "./grid.ts";
 import type { Parameter, Space, Value } from "./parameter.ts";
+
+/** CMA-ES keeps a matrix of this size squared, and factors it for every generation. */
+const PARAMETERS_MAX = 1_000;
 
 /** Spaces are immutable and are used for every point, so each is checked once. */
 const valid = new WeakSet<Space>();
@@ -9,6 +13,8 @@ const valid = new WeakSet<Space>();
 /** Throws an error that names the first invalid parameter and its problem. */
 export function checkSpace(space: Space): void {
   if (valid.has(space)) return;
+  if (space.length > PARAMETERS_MAX)
+    mistake(`invalid search space: it has ${space.length} parameters; the limit is ${PARAMETERS_MAX}`);
   const earlier = new Map<string, Parameter>();
   for (const parameter of space) {
     const problem =
@@ -39,6 +45,8 @@ function rangeProblem(parameter: Parameter): string | undefined {
   if (low > high) return `needs low <= high, ${got}`;
   if (type === "int" && !(Number.isInteger(low) && Number.isInteger(high)))
     return `needs integer bounds, ${got}`;
+  if (step !== undefined && !Number.isSafeInteger(gridSize(parameter)))
+    return `has a step too small for its range, ${step}`;
   return log && low <= 0 ? `needs low > 0 on a log scale, ${got}` : undefined;
 }
 
@@ -56,8 +64,7 @@ function conditionProblem({ when = {} }: Parameter, earlier: Earlier): string | 
 
 function canTake(parameter: Parameter, value: Value): boolean {
   if (parameter.type === "choice") return parameter.choices.includes(value);
-  if (typeof value !== "number" || value < parameter.low || value > parameter.high) return false;
-  const steps = parameter.step === undefined ? 0 : (value - parameter.low) / parameter.step;
-  if (Math.abs(steps - Math.round(steps)) > 1e-9) return false;
-  return parameter.type === "float" || Number.isInteger(value);
+  if (typeof value !== "number" || (parameter.type === "int" && !Number.isInteger(value))) return false;
+  if (parameter.step !== undefined) return onGrid(parameter, value) !== undefined;
+  return value >= parameter.low && value <= parameter.high;
 }

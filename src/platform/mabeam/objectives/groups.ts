@@ -26,11 +26,11 @@ export function suggestByGroups(
   for (const axes of groupsOf(space)) {
     const parameters = axes.map((axis) => space[axis] as Parameter);
     const leader = parameters[0] as Parameter;
-    if (!appliesAt(leader, pointAt(space, place))) continue;
+    if (!appliesAt(space, leader, pointAt(space, place))) continue;
     const known =
       leader.when === undefined
         ? trials
-        : trials.filter((trial) => appliesAt(leader, pointAt(space, trial.place)));
+        : trials.filter((trial) => appliesAt(space, leader, pointAt(space, trial.place)));
     const found = suggest({ axes, parameters, trials: known });
     for (const [i, axis] of axes.entries()) place[axis] = found[i] ?? (place[axis] as number);
   }

@@ -35,7 +35,7 @@ function divergence(
   if (parameter === undefined) return 0;
   const cells = parameter.type === "choice" ? parameter.choices.length : 0;
   const densityOf = (trials: readonly ToldTrial[]) => {
-    const having = trials.filter(({ place }) => appliesAt(parameter, pointAt(space, place)));
+    const having = trials.filter(({ place }) => appliesAt(space, parameter, pointAt(space, place)));
     const column = Float64Array.from(having, ({ place }) => settledAt(parameter, place[axis] as number));
     return parzenOf([column], [cells]);
   };

@@ -7,6 +7,7 @@ export interface Objective {
   readonly space: Space;
   /** The least value there is. */
   readonly optimum: number;
+  /** NaN or an infinity fails the trial. */
   readonly value: (point: Point) => number;
   /** Standard deviation of what is added to the value each time it is measured; none by default. */
   readonly noise?: number;

@@ -9,29 +9,33 @@ import { type Point, pointAt } from "./space.ts";
 import type { Place, Trial } from "./trial.ts";
 
 export interface Found {
-  /** True value of the place that looked best so far minus the optimum, after each trial. */
+  /** True value of the place that looked best so far minus the optimum, after each trial; Infinity until one is complete. */
   readonly regret: readonly number[];
   readonly best: Point;
   readonly trials: readonly Trial[];
 }
 
-/** The same sampler, objective, seed and number of trials always find the same. Each trial has a stream of its own. */
+/**
+ * The same sampler, objective, seed and number of trials always find the same. Each trial has a stream of its own, and
+ * evaluates the objective once.
+ */
 export function search(objective: Objective, sampler: Sampler, trials: number, seed: number): Found {
   const { space, optimum, value, id, noise = 0 } = objective;
   const log: Trial[] = [];
   const regret: number[] = [];
   let least = Number.POSITIVE_INFINITY;
   let best: Point = {};
+  let bestValue = Number.POSITIVE_INFINITY;
   for (let trial = 0; trial < trials; trial++) {
     const place = sampler.suggest(space, log, createPrng("search", id, sampler.id, seed, trial), trials);
     const point = pointAt(space, place);
-    const result = value(point) + (noise === 0 ? 0 : noise * noiseOf(seed, trial));
-    log.push({ place, state: "complete", value: result });
-    if (result < least) {
-      least = result;
-      best = point;
-    }
-    regret.push(value(best) - optimum);
+    const exact = value(point);
+    const result = exact + (noise === 0 ? 0 : noise * noiseOf(seed, trial));
+    if (Number.isFinite(result)) {
+      log.push({ place, state: "complete", value: result });
+      if (result < least) [least, best, bestValue] = [result, point, exact];
+    } else log.push({ place, state: "fail", value: null, isInfeasible: true });
+    regret.push(bestValue - optimum);
   }
   return { regret, best, trials: log };
 }

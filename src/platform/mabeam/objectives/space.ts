@@ -9,6 +9,7 @@
 
 import { exp, ln } from "../../../engine/numeric/index.ts";
 import { checkSpace } from "./check-space.ts";
+import { gridSize, gridValue, onGrid } from "./grid.ts";
 import type { NumberParameter, Parameter, Point, Space, Value } from "./parameter.ts";
 import type { Place } from "./trial.ts";
 
@@ -19,16 +20,21 @@ export function pointAt(space: Space, place: Place): Point {
   checkSpace(space);
   const point: Record<string, Value> = {};
   for (const [i, parameter] of space.entries())
-    if (appliesAt(parameter, point)) point[parameter.name] = valueAt(parameter, place[i] ?? 0);
+    if (appliesAt(space, parameter, point)) point[parameter.name] = valueAt(parameter, place[i] ?? 0);
   return point;
 }
 
 /** True when the parameters it depends on, which `point` has already, let it exist. */
-export function appliesAt({ when }: Parameter, point: Point): boolean {
+export function appliesAt(space: Space, { when }: Parameter, point: Point): boolean {
   if (when === undefined) return true;
   return Object.entries(when).every(([name, allowed]) => {
     const value = point[name];
-    return value !== undefined && allowed.includes(value);
+    if (value === undefined) return false;
+    if (allowed.includes(value)) return true;
+    // A condition may spell a value of a grid differently, as 0.1 + 0.2 spells 0.3.
+    const parent = space.find((one) => one.name === name);
+    if (parent?.type !== "float" || parent.step === undefined) return false;
+    return allowed.some((one) => onGrid(parent, one as number) === value);
   });
 }
 
@@ -45,8 +51,7 @@ export function isContinuous(parameter: Parameter): boolean {
 export function countOf(parameter: Parameter): number {
   if (parameter.type === "choice") return parameter.choices.length;
   if (isContinuous(parameter)) return Number.POSITIVE_INFINITY;
-  // The tolerance keeps the last value where the division falls just short, as 0.3 / 0.1 does.
-  return Math.floor((parameter.high - parameter.low) / (parameter.step ?? 1) + 1e-9) + 1;
+  return gridSize(parameter);
 }
 
 function valueAt(parameter: Parameter, coordinate: number): Value {
@@ -55,8 +60,7 @@ function valueAt(parameter: Parameter, coordinate: number): Value {
     const { choices } = parameter;
     return choices[cellOf(share, choices.length)] as Value;
   }
-  if (parameter.step !== undefined)
-    return Number((parameter.low + parameter.step * cellOf(share, countOf(parameter))).toPrecision(15));
+  if (parameter.step !== undefined) return gridValue(parameter, cellOf(share, gridSize(parameter)));
   const [low, high] = endsOf(parameter);
   const value = parameter.log ? exp(ln(low) + share * (ln(high) - ln(low))) : low + share * (high - low);
   const exact = parameter.type === "int" ? Math.round(value) : value;

@@ -2,7 +2,8 @@
  * `tpe`: the tree-structured Parzen estimator (Bergstra et al. 2011). It draws candidates from the density of good trials and
  * picks the one with the best ratio to the density of the rest. Parameters are modelled jointly, as in Optuna 5.
  *
- * Running trials count as bad ("constant liar"), so parallel workers get different points.
+ * Running trials count as bad ("constant liar"), so parallel workers get different points. So do infeasible ones:
+ * without them, a region where the objective has no value would look unexplored and draw every later trial.
  */
 
 import type { UniformSource } from "../../../engine/numeric/index.ts";
@@ -42,7 +43,9 @@ function suggestTogether({ axes, parameters, trials }: Group, source: UniformSou
     return parzenOf(columns, cells);
   };
   const ofGood = densityOf(trials.filter((trial) => good.has(trial)));
-  const ofOthers = densityOf(trials.filter((trial) => trial.state !== "fail" && !good.has(trial)));
+  const isOther = (trial: Trial): boolean =>
+    trial.isInfeasible ?? (trial.state !== "fail" && !good.has(trial));
+  const ofOthers = densityOf(trials.filter(isOther));
   let best: Place = [];
   let most = Number.NEGATIVE_INFINITY;
   for (let i = 0; i < CANDIDATES; i++) {

@@ -16,6 +16,8 @@ export type Trial = {
   readonly state: TrialState;
   /** Less is better. */
   readonly value: number | null;
+  /** It failed because the objective has no finite value at its point, so another try would fail too. */
+  readonly isInfeasible?: true;
 };
 
 /** A trial that has told something. */
@@ -36,7 +38,10 @@ export function byMerit(a: ToldTrial, b: ToldTrial): number {
 export function unresolvedFailures(trials: readonly Trial[]): readonly Trial[] {
   const isRetryOf = (failed: Trial, other: Trial): boolean =>
     other.state !== "fail" && other.place.every((coordinate, axis) => coordinate === failed.place[axis]);
-  return trials.filter((trial) => trial.state === "fail" && !trials.some((other) => isRetryOf(trial, other)));
+  return trials.filter(
+    (trial) =>
+      trial.isInfeasible ?? (trial.state === "fail" && !trials.some((other) => isRetryOf(trial, other))),
+  );
 }
 
 /** Trials whose points a sampler should not suggest again. */
