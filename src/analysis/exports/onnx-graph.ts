@@ -6,20 +6,18 @@ export const TYPE = { float: 1, int64: 7, string: 8, double: 11 } as const;
 export type ElementType = (typeof TYPE)[keyof typeof TYPE];
 export type NumberType = Exclude<ElementType, typeof TYPE.string>;
 
-type Attribute = number | readonly number[] | readonly string[];
+type Attribute = number | string;
 type Attributes = Readonly<Record<string, Attribute>>;
 
-const IR_VERSION = 8;
-const OPSET = 13;
-const ML_DOMAIN = "ai.onnx.ml";
-const ML_OPSET = 2;
-const ATTRIBUTE_TYPE = { int: 2, ints: 7, strings: 8 } as const;
+/** The older opset runs in more runtimes; `RegexFullMatch` needs the newer one. The other operators are the same in both. */
+const VERSIONS = { plain: { ir: 8, opset: 13 }, withRegex: { ir: 9, opset: 20 } } as const;
+const ATTRIBUTE_TYPE = { int: 2, string: 3 } as const;
 
 /** Every method that adds a value returns its name. Inputs come first, so that they keep the names they ask for. */
 export class OnnxGraph {
   readonly #names = new Set<string>();
   readonly #fields: Bytes[] = [];
-  #usesMlDomain = false;
+  #usesRegex = false;
 
   /** `dimensions` follow the batch dimension. */
   input(name: string, type: ElementType, dimensions: readonly number[] = []): string {
@@ -60,15 +58,13 @@ export class OnnxGraph {
   }
 
   toModel(description: string, metadata: Readonly<Record<string, string>>): Bytes {
-    const opset = (domain: string, version: number): Bytes =>
-      bytesField(8, textField(1, domain), integerField(2, version));
+    const { ir, opset } = this.#usesRegex ? VERSIONS.withRegex : VERSIONS.plain;
     return concat([
-      integerField(1, IR_VERSION),
+      integerField(1, ir),
       textField(2, "mabeam"),
       textField(6, description),
       bytesField(7, textField(2, "model"), concat(this.#fields)),
-      opset("", OPSET),
-      ...(this.#usesMlDomain ? [opset(ML_DOMAIN, ML_OPSET)] : []),
+      bytesField(8, textField(1, ""), integerField(2, opset)),
       ...Object.entries(metadata).map(([key, value]) =>
         bytesField(14, textField(1, key), textField(2, value)),
       ),
@@ -95,8 +91,7 @@ export class OnnxGraph {
     outputs: readonly string[],
     attributes: Attributes,
   ): void {
-    const isMl = operator === "LabelEncoder";
-    this.#usesMlDomain ||= isMl;
+    this.#usesRegex ||= operator === "RegexFullMatch";
     const node = [
       ...inputs.map((input) => textField(1, input)),
       ...outputs.map((output) => textField(2, output)),
@@ -104,7 +99,6 @@ export class OnnxGraph {
       ...Object.entries(attributes).map(([name, value]) =>
         bytesField(5, textField(1, name), attribute(value)),
       ),
-      ...(isMl ? [textField(7, ML_DOMAIN)] : []),
     ];
     this.#fields.push(bytesField(1, concat(node)));
   }
@@ -113,11 +107,7 @@ export class OnnxGraph {
 function attribute(value: Attribute): Bytes {
   if (typeof value === "number")
     return concat([integerField(3, value), integerField(20, ATTRIBUTE_TYPE.int)]);
-  const items = value.map((item) => (typeof item === "string" ? textField(9, item) : integerField(8, item)));
-  return concat([
-    ...items,
-    integerField(20, ATTRIBUTE_TYPE[typeof value[0] === "string" ? "strings" : "ints"]),
-  ]);
+  return concat([textField(4, value), integerField(20, ATTRIBUTE_TYPE.string)]);
 }
 
 function valueInfo(name: string, type: ElementType, dimensions: readonly number[]): Bytes {

@@ -4,6 +4,7 @@ import {
   type CategoryColumn,
   DIGITS_SHAPE,
   type InputColumn,
+  MAGNITUDE_MAX,
   type NumberColumn,
   PIXEL_MAX,
   type Preprocessing,
@@ -29,6 +30,7 @@ export function writeOnnx(model: TrainedModel, metadata: Readonly<Record<string,
   return graph.toModel(`Predicts ${target?.name ?? "a handwritten digit"}. From ${model.source}.`, {
     ...metadata,
     ...(classes && { classes: JSON.stringify(classes) }),
+    ...(preprocessing && { columns: columnRules(preprocessing) }),
   });
 }
 
@@ -64,7 +66,7 @@ function pixelFeatures(graph: OnnxGraph): string {
 /** Computed in double precision and then rounded, as the training rows were. */
 function tableFeatures(graph: OnnxGraph, { columns, clip, scale }: Preprocessing): string {
   const isText = (column: InputColumn): boolean =>
-    column.kind === "category" && column.spellings !== undefined;
+    column.kind === "category" && column.patterns !== undefined;
   const inputs = columns.map((column) =>
     graph.input(column.name, isText(column) ? TYPE.string : TYPE.double),
   );
@@ -79,7 +81,7 @@ function tableFeatures(graph: OnnxGraph, { columns, clip, scale }: Preprocessing
 }
 
 function standardise(graph: OnnxGraph, values: string, column: NumberColumn, clip: number): string[] {
-  const isMissing = graph.node("IsNaN", [values]);
+  const isMissing = graph.node("Not", [isPresent(graph, values)]);
   const mean = scalar(graph, column.mean);
   const centred = graph.node("Sub", [graph.node("Where", [isMissing, mean, values]), mean]);
   const score = graph.node("Div", [centred, scalar(graph, column.deviation)]);
@@ -93,20 +95,32 @@ function oneHot(graph: OnnxGraph, values: string, column: CategoryColumn): strin
   return [hits, graph.node("Sub", [scalar(graph, 1), graph.node("ReduceSum", [hits, secondAxis(graph)])])];
 }
 
-function matchCategories(
-  graph: OnnxGraph,
-  values: string,
-  { categories, spellings }: CategoryColumn,
-): string {
-  if (spellings === undefined) {
-    const key = graph.node("Where", [graph.node("IsNaN", [values]), scalar(graph, MISSING_KEY), values]);
-    const keys = categories.map((category) => (category === null ? MISSING_KEY : Number(category)));
-    return graph.node("Equal", [key, graph.numbers(TYPE.double, keys)]);
+function matchCategories(graph: OnnxGraph, values: string, { categories, patterns }: CategoryColumn): string {
+  if (patterns !== undefined) {
+    const hits = patterns.map(({ pattern, longTexts }) =>
+      longTexts.reduce(
+        (hit, text) => graph.node("Or", [hit, graph.node("Equal", [values, graph.texts([text])])]),
+        graph.node("RegexFullMatch", [values], { pattern }),
+      ),
+    );
+    return graph.node("Concat", hits, { axis: 1 });
   }
-  const index = graph.node("LabelEncoder", [values], {
-    keys_strings: spellings.map(([text]) => text),
-    values_int64s: spellings.map(([, category]) => category),
-    default_int64: -1,
+  const key = graph.node("Where", [isPresent(graph, values), values, scalar(graph, MISSING_KEY)]);
+  const keys = categories.map((category) => (category === null ? MISSING_KEY : Number(category)));
+  return graph.node("Equal", [key, graph.numbers(TYPE.double, keys)]);
+}
+
+/** False for NaN and the infinities, which training read as missing. */
+function isPresent(graph: OnnxGraph, values: string): string {
+  return graph.node("LessOrEqual", [graph.node("Abs", [values]), scalar(graph, MAGNITUDE_MAX)]);
+}
+
+/** What a caller needs to turn the text of a file into the inputs, by input name. The MLflow loader reads it. */
+function columnRules({ columns }: Preprocessing): string {
+  const rules = columns.map((column) => {
+    const { name, decimal, textIsMissing, hasOnlyThousandsPoints } = column;
+    const known = column.kind === "category" && { categories: column.categories, hasOther: column.hasOther };
+    return [name, { decimal, textIsMissing, hasOnlyThousandsPoints, ...known }];
   });
-  return graph.node("Equal", [index, graph.numbers(TYPE.int64, [...categories.keys()])]);
+  return JSON.stringify(Object.fromEntries(rules));
 }

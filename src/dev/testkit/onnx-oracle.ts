@@ -29,7 +29,7 @@ export function columnFeeds(
   const feeds = columns.map((column, index) => {
     const values = rows.map((row) => row[index]);
     const tensor =
-      column.kind === "category" && column.spellings !== undefined
+      column.kind === "category" && column.patterns !== undefined
         ? new Tensor(
             "string",
             values.map((value) => String(value ?? "")),

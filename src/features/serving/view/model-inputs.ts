@@ -28,7 +28,7 @@ export function describeInputs({ name, heldOut, preprocessing }: LearningTask): 
   const classes = target === undefined ? digits : target.kind === "classification" ? target.classes : [];
   const fields = preprocessing?.columns.map((column) => ({
     name: column.name,
-    isNumber: column.kind === "number" || column.spellings === undefined,
+    isNumber: column.kind === "number" || column.patterns === undefined,
     choices:
       column.kind === "number" || column.hasOther
         ? null

@@ -27,7 +27,16 @@ export {
   WEIGHT_MAX,
   weightCount,
 } from "./model.ts";
-export type { CategoryColumn, InputColumn, NumberColumn, Preprocessing, RawValue } from "./preprocessing.ts";
+export type {
+  CategoryColumn,
+  CategoryPattern,
+  ColumnFormat,
+  InputColumn,
+  NumberColumn,
+  Preprocessing,
+  RawValue,
+} from "./preprocessing.ts";
+export { MAGNITUDE_MAX } from "./preprocessing.ts";
 export { sparseRowsOf } from "./sparse-rows.ts";
 export type { Metric, TableSettings, TableTask, TaskDescription } from "./table-reader.ts";
 export { describeTask, metricOf, provideTableReader, tableTaskOf } from "./table-reader.ts";

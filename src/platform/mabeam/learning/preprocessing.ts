@@ -5,25 +5,43 @@ import type { Result } from "../../../engine/base/index.ts";
 /** A cell: a number, text as it would stand in the file, or null for a missing value. */
 export type RawValue = number | string | null;
 
-/** One input, `(value − mean) / deviation`, which is 0 for a missing value. */
-export interface NumberColumn {
-  readonly kind: "number";
+/** A larger number is not a value: its square would overflow in the variance. */
+export const MAGNITUDE_MAX = 1e100;
+
+/** How the training file writes a column. */
+export interface ColumnFormat {
   readonly name: string;
+  /** What `1.234` and `1,234` mean. */
+  readonly decimal: "point" | "comma";
+  /** A column of numbers that had text, which the user chose to read as missing. */
+  readonly textIsMissing: boolean;
+  /** Whole numbers such as `1.234`, which other readers take for fractions. */
+  readonly hasOnlyThousandsPoints: boolean;
+}
+
+/** One input, `(value − mean) / deviation`, which is 0 for a missing value. */
+export interface NumberColumn extends ColumnFormat {
+  readonly kind: "number";
   readonly mean: number;
   readonly deviation: number;
   /** Whether a second input is set for a missing value. */
   readonly hasIndicator: boolean;
 }
 
+/** The cells that mean a category: those that match the RE2 pattern as a whole, and those that equal one of the texts. */
+export interface CategoryPattern {
+  readonly pattern: string;
+  readonly longTexts: readonly string[];
+}
+
 /** One input for each category. */
-export interface CategoryColumn {
+export interface CategoryColumn extends ColumnFormat {
   readonly kind: "category";
-  readonly name: string;
   readonly categories: readonly RawValue[];
   /** Whether a last input is set for every other value. */
   readonly hasOther: boolean;
-  /** Texts that mean a category, each with its index. Undefined for a column without text. */
-  readonly spellings: readonly (readonly [text: string, index: number])[] | undefined;
+  /** One for each category. Undefined for a column without text. */
+  readonly patterns: readonly CategoryPattern[] | undefined;
 }
 
 export type InputColumn = NumberColumn | CategoryColumn;
@@ -37,7 +55,7 @@ export interface Preprocessing {
   readonly scale: number;
   /** Takes one value for each of `columns`. A warning names a category that training never saw. */
   encodeRow(
-    values: readonly RawValue[],
+    values: readonly (RawValue | boolean)[],
   ): Result<{ readonly features: Float32Array; readonly warnings: readonly string[] }>;
   /** The values of `columns` in a row of the validation set. */
   validationRow(row: number): readonly RawValue[];

@@ -1,5 +1,7 @@
 /** Reads one cell as a number, a missing value or text, however a person or spreadsheet wrote it. */
 
+import { MAGNITUDE_MAX } from "../learning/index.ts";
+
 export const CELL = {
   missing: 0,
   /** The word "none": a missing value, except that it can be a class of the target. */
@@ -25,15 +27,14 @@ const MISSING: Cell = { kind: CELL.missing, value: 0 };
 const NONE: Cell = { kind: CELL.none, value: 0 };
 const TEXT: Cell = { kind: CELL.text, value: 0 };
 
-const MISSING_WORD =
-  /^(|n\.?\/?a\.?|<na>|nan|nat|null|nil|missing|\\n|[?.]|[-–—]+|[+-]?inf(inity)?|#(n\/a|nv|div\/0!|value!|ref!|num!|null!))$/i;
+/** Includes every word that pandas reads as missing. It is also RE2 syntax. */
+export const MISSING_WORDS = String.raw`n\.?/?a\.?|<na>|-?nan|nat|null|nil|missing|\\n|[?.]|[-–—]+|[+-]?inf(?:inity)?|#(?:n/a(?: n/a)?|na|nv|div/0!|value!|ref!|num!|null!)|-?1\.#(?:ind|qnan)`;
+const MISSING_WORD = new RegExp(`^(?:|${MISSING_WORDS})$`, "i");
 const SIGNED = /^([+-]?)[$€£¥]?\s?([+-]?)([\d.,][\d.,\s'’]*?)(e[+-]?\d+)?\s?[$€£¥%]?$/i;
 const AMBIGUOUS = /^[1-9]\d{0,2}[.,]\d{3}$/;
 const WITH_POINT = /^(\d*|[1-9]\d{0,2}([,\s'’]\d{2,3})*[,\s'’]\d{3})(\.\d*)?$/;
 const WITH_COMMA = /^(\d*|[1-9]\d{0,2}([.\s'’]\d{3})+)(,\d*)?$/;
 const NUMBER_LENGTH_MAX = 64;
-/** Squares of larger numbers would overflow in the variance. */
-const MAGNITUDE_MAX = 1e100;
 
 /** Without padding, and without the quotes that follow a space or keep a spreadsheet from converting a value. */
 export function cleanCell(raw: string): string {

@@ -1,11 +1,12 @@
 /** Turns columns into the network's inputs. Invariant: everything is fitted on the training rows only. */
 
 import { ok } from "../../../engine/base/index.ts";
-import type { InputColumn, Preprocessing } from "../learning/index.ts";
-import { nameKey, quoted } from "./cells.ts";
+import type { ColumnFormat, InputColumn, Preprocessing } from "../learning/index.ts";
+import { patternsOf } from "./category-patterns.ts";
+import { CELL, nameKey, quoted } from "./cells.ts";
 import type { TypedColumn } from "./column-types.ts";
-import { readValue, spellingsOf } from "./raw-values.ts";
-import { type Category, categoryReader, numberReader } from "./values.ts";
+import { readValue } from "./raw-values.ts";
+import { type Category, categoryReader, numberReader, UNLISTED_WORD } from "./values.ts";
 
 /** Two inputs for each of the most columns a table may have. */
 const INPUTS_MAX = 1_000;
@@ -65,7 +66,7 @@ export function fitEncoding(columns: readonly TypedColumn[], train: Uint32Array)
 
 function encodeRow(
   encoders: readonly Encoder[],
-  values: readonly Category[],
+  values: readonly (Category | boolean)[],
   features: Float32Array,
 ): ReturnType<Preprocessing["encodeRow"]> {
   const warnings: string[] = [];
@@ -95,6 +96,20 @@ export function momentsOf(numberAt: (row: number) => number, rows: Uint32Array) 
   return { count, mean, deviation: Math.sqrt(squares / count) || 1 };
 }
 
+function formatOf({ column, decimal, type }: TypedColumn): ColumnFormat {
+  const hasComma = column.count(CELL.decimalComma) + column.count(CELL.ambiguousComma) > 0;
+  return {
+    name: column.name,
+    decimal,
+    textIsMissing: type === "number" && column.words.length > 0,
+    hasOnlyThousandsPoints:
+      decimal === "comma" &&
+      column.count(CELL.ambiguousPoint) > 0 &&
+      column.count(CELL.decimalPoint) === 0 &&
+      !hasComma,
+  };
+}
+
 /** Standardised. A missing value becomes the mean, and sets a second input if training saw any. */
 function fitNumber(typed: TypedColumn, train: Uint32Array, scale: number): Encoder {
   const { column, decimal } = typed;
@@ -104,7 +119,7 @@ function fitNumber(typed: TypedColumn, train: Uint32Array, scale: number): Encod
   return {
     width: hasGaps ? 2 : 1,
     typed,
-    describe: () => ({ kind: "number", name: column.name, mean, deviation, hasIndicator: hasGaps }),
+    describe: () => ({ kind: "number", ...formatOf(typed), mean, deviation, hasIndicator: hasGaps }),
     valueAt(row) {
       const value = numberAt(row);
       return Number.isNaN(value) ? null : value;
@@ -128,7 +143,9 @@ function fitOneHot(typed: TypedColumn, train: Uint32Array, scale: number, widthM
     counts.set(category, (counts.get(category) ?? 0) + 1);
   }
   const isCapped = counts.size > widthMax;
-  const frequent = [...counts].sort((a, b) => b[1] - a[1]).slice(0, isCapped ? widthMax - 1 : widthMax);
+  // No single cell means the words that the column had no room for, so they are among the rare ones.
+  const named = [...counts].filter(([one]) => !(isCapped && column.hasTooManyWords && one === UNLISTED_WORD));
+  const frequent = named.sort((a, b) => b[1] - a[1]).slice(0, isCapped ? widthMax - 1 : widthMax);
   const inputs = new Map(frequent.map(([category], input) => [category, input]));
   const note = `${column.name} has ${counts.size} categories; all but the ${inputs.size} most frequent are merged.`;
   return {
@@ -137,10 +154,10 @@ function fitOneHot(typed: TypedColumn, train: Uint32Array, scale: number, widthM
     typed,
     describe: () => ({
       kind: "category",
-      name: column.name,
+      ...formatOf(typed),
       categories: [...inputs.keys()],
       hasOther: isCapped,
-      spellings: column.words.length === 0 ? undefined : spellingsOf(typed, inputs),
+      patterns: column.words.length === 0 ? undefined : patternsOf(typed, [...inputs.keys()]),
     }),
     valueAt: categoryAt,
     write(value, features, at) {

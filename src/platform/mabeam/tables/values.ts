@@ -48,13 +48,16 @@ export function numberOfCell(kind: number, value: number, decimal: Decimal): num
 /** A number, a text in its first spelling, or null for a missing value. */
 export type Category = number | string | null;
 
+/** Stands for the texts that a column had no room to list. */
+export const UNLISTED_WORD = "(other)";
+
 export function categoryReader(column: Column, decimal: Decimal): (row: number) => Category {
   const { kinds, values, words } = column;
   const numberAt = numberReader(column, decimal);
   return (row) => {
     const kind = kinds[row] as number;
     if (isNumber(kind)) return numberAt(row);
-    return kind === CELL.text ? (words[values[row] as number] ?? "(other)") : null;
+    return kind === CELL.text ? (words[values[row] as number] ?? UNLISTED_WORD) : null;
   };
 }
 

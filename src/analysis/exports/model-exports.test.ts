@@ -1,0 +1,159 @@
+// An exported model must encode each row of a file as training did: in ONNX Runtime, and through the loader's Python.
+
+import { readFileSync } from "node:fs";
+import fc from "fast-check";
+import { InferenceSession, Tensor } from "onnxruntime-web";
+import { loadPyodide } from "pyodide";
+import { beforeAll, describe, expect, test } from "vitest";
+import { type MessyTable, messyTables, type Probe, probeOf } from "../../dev/testkit/messy-tables.ts";
+import { runOnnx } from "../../dev/testkit/onnx-oracle.ts";
+import { type Frame, frameJson, readCsv } from "../../dev/testkit/pandas-frame.ts";
+import { CELLS } from "./mlflow-loader.ts";
+
+const CALL = `
+import json
+def call(text):
+    rules, frame = json.loads(text)
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always")
+        inputs, not_data = read_inputs(rules, frame["names"], frame["columns"])
+    inputs = {name: [None if one != one else one for one in values] for name, values in inputs.items()}
+    return json.dumps({"inputs": inputs, "notData": not_data, "warnings": [str(one.message) for one in caught]})
+call`;
+
+let callPython: (text: string) => string;
+beforeAll(async () => {
+  callPython = (await loadPyodide()).runPython(CELLS + CALL);
+});
+
+interface Loaded {
+  readonly inputs: Record<string, (string | number | null)[]>;
+  readonly notData: number[];
+  readonly warnings: string[];
+}
+
+/** What `Model._feeds` does, without pandas and NumPy. */
+async function load({ onnx }: Probe, frame: Frame): Promise<Loaded> {
+  const session = await InferenceSession.create(onnx);
+  const types = session.inputMetadata;
+  await session.release();
+  // ONNX Runtime's JavaScript API does not give the metadata. This entry is the end of the file.
+  const text = new TextDecoder().decode(onnx);
+  const columns = JSON.parse(text.slice(text.indexOf('{"', text.lastIndexOf("\n\x07columns\x12") + 11)));
+  const rules = types.map((one) => [
+    one.name,
+    { ...columns[one.name], isText: one.isTensor && one.type === "string" },
+  ]);
+  return JSON.parse(callPython(frameJson([Object.fromEntries(rules), frame])));
+}
+
+async function encode({ onnx }: Probe, inputs: Loaded["inputs"]): Promise<unknown> {
+  const feeds = Object.entries(inputs).map(([name, values]) => [
+    name,
+    typeof values[0] === "string"
+      ? new Tensor("string", values as string[])
+      : new Tensor(
+          "float64",
+          Float64Array.from(values, (one) => Number(one ?? Number.NaN)),
+        ),
+  ]);
+  // Adding 0 turns −0 into 0.
+  return (await runOnnx(onnx, Object.fromEntries(feeds)))["probabilities"]?.map((one) => Number(one) + 0);
+}
+
+/** Columns that pandas gives in the input's own type go in unchanged, as `str` writes them; the others as loaded. */
+function unloaded({ inputs }: Loaded, { columns }: Frame, { types }: MessyTable): Loaded["inputs"] {
+  const names = types.split(",").map((entry) => entry.slice(0, entry.lastIndexOf(":")));
+  const feeds = Object.entries(inputs).map(([name, loaded]) => {
+    const cells = columns[names.indexOf(name)] ?? [];
+    if (typeof loaded[0] === "string") return [name, cells.map((cell) => String(cell ?? "nan"))];
+    return [name, cells.some((cell) => typeof cell === "string") ? loaded : cells];
+  });
+  return Object.fromEntries(feeds);
+}
+
+test("generated tables are encoded as in training, by the loader and by the graph alone", async () => {
+  const property = fc.asyncProperty(messyTables, async (table) => {
+    const probe = probeOf(table);
+    fc.pre(probe !== undefined);
+    const frame = readCsv(table.csv, table.delimiter);
+    const loaded = await load(probe, frame);
+    expect(await encode(probe, loaded.inputs)).toEqual(probe.features);
+    expect(await encode(probe, unloaded(loaded, frame, table))).toEqual(probe.features);
+  });
+  // Each run compiles the model three times, so it gets a share of the usual number.
+  const numRuns = Math.ceil((fc.readConfigureGlobal().numRuns ?? 100) / 4);
+  await fc.assert(property, { numRuns, maxSkipsPerRun: 1 });
+});
+
+test("the stand-in for pandas gives the frame that pandas gave", () => {
+  const read = (name: string): string => readFileSync(new URL(`recorded/${name}`, import.meta.url), "utf8");
+  expect(readCsv(read("messy.csv"))).toEqual(JSON.parse(read("messy.frame.txt")));
+});
+
+describe("rows that training did not have", () => {
+  const lines = Array.from(
+    { length: 24 },
+    (_, row) => `${row % 5},${["gold", "New York", ""][row % 3]},${row}`,
+  );
+  const probe = probeOf({
+    csv: ["age,plan,row", ...lines].join("\n"),
+    delimiter: ",",
+    types: "",
+    decimal: "auto",
+  }) as Probe;
+  const loadCsv = (csv: string): Promise<Loaded> => load(probe, readCsv(csv));
+
+  test("the graph reads other padding, letter case and missing values", async () => {
+    const plan = ["\t gOLD  ", "new\u00a0 york.", ' "Gold"', " ?", "nan", "golden"];
+    const age = [1, 2, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, 1e200, 3];
+    const usual = { plan: ["gold", "New York", "gold", "", "", "unseen"], age: [1, 2, null, null, null, 3] };
+    expect(await encode(probe, { plan, age })).toEqual(await encode(probe, usual));
+  });
+
+  test("the loader takes columns in any order and case, and warns of unseen categories", async () => {
+    expect(await loadCsv(" PLAN ,Age\nsilver,22.5%\nGold,?")).toEqual({
+      inputs: { age: [22.5, null], plan: ["silver", "gold"] },
+      notData: [],
+      warnings: ["training never saw ['silver'] in column 'plan'"],
+    });
+  });
+
+  test("the loader marks repeated headers, totals and footnotes", async () => {
+    const { notData } = await loadCsv("age,plan,row\n1,gold,0\nage,plan,row\nTotal,,9\nSource: a survey,,");
+    expect(notData).toEqual([1, 2, 3]);
+  });
+
+  test.each([
+    ["age,plan\n1,gold\nold,gold", "column 'age' needs numbers; row 1 has 'old'"],
+    ["age,plan\nold,", "column 'age' needs numbers; row 0 has 'old'"],
+    ["age;plan\n1;gold", "the data lacks the columns ['age', 'plan']; it has ['age;plan']"],
+  ])("the loader refuses %j", async (csv, error) => {
+    await expect(loadCsv(csv)).rejects.toThrow(error);
+  });
+});
+
+test("thousands that pandas took for fractions are refused, and read from text", async () => {
+  const lines = Array.from({ length: 24 }, (_, row) => `1.${200 + row};${row}`);
+  const csv = ["price;row", ...lines].join("\n");
+  const probe = probeOf({ csv, delimiter: ";", types: "", decimal: "comma" }) as Probe;
+  await expect(load(probe, readCsv(csv, ";"))).rejects.toThrow("a point separates thousands");
+  expect((await load(probe, { names: ["price"], columns: [["1.200"]] })).inputs).toEqual({ price: [1200] });
+});
+
+test("a column with more words than the reader lists, more numbers than it keeps spellings of, and a long text", async () => {
+  const cellOf = (row: number): string => {
+    if (row % 4_000 === 1) return "long text ".repeat(3_000);
+    return row < 300 ? `${row}` : row > 10_400 && row % 2 === 0 ? "0777" : `word ${row}`;
+  };
+  const lines = Array.from({ length: 12_100 }, (_, row) => `${cellOf(row)},${row}`);
+  const table = {
+    csv: ["code,row", ...lines].join("\n"),
+    delimiter: ",",
+    types: "code:category",
+    decimal: "auto",
+  };
+  const probe = probeOf(table) as Probe;
+  const features = (await encode(probe, { code: readCsv(table.csv).columns[0] as string[] })) as number[];
+  expect(features.findIndex((one, i) => one !== probe.features[i])).toBe(-1);
+});
