@@ -17,7 +17,7 @@ import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import type { LearningTask } from "../../platform/index.ts";
 import { errorOf, type Outcome, talliesOf } from "./measurement.ts";
 import { CACHES_ROUTE, GATEWAY, KEEPS_ONE_REQUEST } from "./names.ts";
-import { errorResponse, inferenceResponse, parseRequest, type Response } from "./protocol.ts";
+import { type Asked, errorResponse, inferenceResponse, parseRequest, type Response } from "./protocol.ts";
 import { localRegistry, submitCommand } from "./registry-server.ts";
 import { type Inference, type Rows, VERSION_NOT_LOADED } from "./replica.ts";
 import { type Attempt, HANDLER_DEADLINE_US, REQUEST_HANDLER, type Route } from "./request-handler.ts";
@@ -25,14 +25,7 @@ import { type Attempt, HANDLER_DEADLINE_US, REQUEST_HANDLER, type Route } from "
 export const WINDOW_US = 1_000_000;
 
 /** A user's request, or a row of the validation set from the load generator. */
-type Origin =
-  | {
-      readonly client: Pid;
-      readonly exchange: number;
-      readonly id: string | null;
-      readonly warnings: readonly string[];
-    }
-  | { readonly row: number };
+type Origin = ({ readonly client: Pid; readonly exchange: number } & Asked) | { readonly row: number };
 
 type InFlight = {
   readonly handler: Pid;
@@ -99,8 +92,8 @@ function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConf
         { client, exchange, id: null, warnings: [] },
         errorResponse(400, request.error),
       );
-    const { id, warnings, rows } = request.value;
-    return dispatch(ctx, state, { client, exchange, id, warnings }, rows);
+    const { id, warnings, outputs, rows } = request.value;
+    return dispatch(ctx, state, { client, exchange, id, warnings, ...(outputs && { outputs }) }, rows);
   }
   if (isTagged(message, "timeout") && message[1] === state.timer) return closeWindow(ctx, state, config);
   if (!isTagged(message, "handled") && !isTagged(message, "EXIT")) return state;

@@ -3,19 +3,19 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { quoted } from "../../../engine/world/faults/tokens.ts";
 import {
+  MAGNITUDE_MAX,
   PIXEL_MAX,
   type Preprocessing,
-  type RawValue,
   softmax,
 } from "../../../platform/mabeam/learning/index.ts";
 import type { LearningTask } from "../../platform/index.ts";
+import { type Element, isElement, isSupported, whyNotOfType } from "./datatypes.ts";
 import { largestOf } from "./measurement.ts";
 import type { Inference, Rows } from "./replica.ts";
 
 const PIXELS = "pixels";
 const ROWS_MAX = 16;
 const NAMES_LISTED = 20;
-const DATATYPES = /^(BYTES|FP(16|32|64)|U?INT(8|16|32|64))$/;
 
 export type Response = {
   readonly status: number;
@@ -28,10 +28,18 @@ export type Response = {
 interface Tensor {
   readonly name: string;
   readonly shape: readonly number[];
-  readonly data: readonly RawValue[];
+  readonly data: readonly Element[];
 }
 
 type Encoded = { readonly rows: Rows; readonly warnings: readonly string[] };
+
+/** What a request says about its response. */
+export type Asked = {
+  readonly id: string | null;
+  readonly warnings: readonly string[];
+  /** The names of the outputs to return, in order. Absent for all. */
+  readonly outputs?: readonly string[];
+};
 
 /** Undefined for invalid JSON. The parser's own message differs between JavaScript engines, so it must not enter a run. */
 function parseJson(text: string): unknown {
@@ -46,33 +54,29 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-function isRawValue(value: unknown): value is RawValue {
-  return value === null || typeof value === "string" || Number.isFinite(value);
-}
-
 /** Expands the two short forms, an array of pixels and an object of columns. Any other text is sent as it is. */
 export function requestBody(text: string, id: string): string {
   const given = parseJson(text);
-  if (Array.isArray(given) && given.every(isRawValue))
+  if (Array.isArray(given) && given.every(isElement))
     return JSON.stringify({
       id,
       inputs: [{ name: PIXELS, shape: [1, given.length], datatype: "FP32", data: given }],
     });
-  if (!isRecord(given) || !Object.values(given).every(isRawValue)) return text;
+  if (!isRecord(given) || !Object.values(given).every(isElement)) return text;
   const inputs = Object.entries(given).map(([name, value]) => {
-    return { name, shape: [1], datatype: typeof value === "string" ? "BYTES" : "FP64", data: [value] };
+    const datatype = typeof value === "string" ? "BYTES" : typeof value === "boolean" ? "BOOL" : "FP64";
+    return { name, shape: [1], datatype, data: [value] };
   });
   return JSON.stringify({ id, inputs });
 }
 
-export function parseRequest(
-  body: string,
-  task: LearningTask,
-): Result<Encoded & { readonly id: string | null }> {
+export function parseRequest(body: string, task: LearningTask): Result<Encoded & Asked> {
   const request = parseJson(body);
   if (request === undefined) return err("the request is not valid JSON");
   if (!isRecord(request) || !Array.isArray(request["inputs"]))
-    return err('the request needs "inputs", an array of tensors');
+    return err(
+      'the request needs "inputs", an array of tensors, or a number, text, boolean or null for each column',
+    );
   const names = task.preprocessing?.columns.map(({ name }) => name) ?? [PIXELS];
   const tensors = new Map<string, Tensor>();
   for (const input of request["inputs"]) {
@@ -90,9 +94,24 @@ export function parseRequest(
   const encoded = task.preprocessing
     ? encodeColumns(ordered, task.preprocessing)
     : encodePixels(ordered[0] as Tensor, task.heldOut.featureCount);
-  return encoded.ok
-    ? ok({ ...encoded.value, id: typeof request["id"] === "string" ? request["id"] : null })
-    : encoded;
+  if (!encoded.ok) return encoded;
+  const outputs = parseOutputs(request["outputs"] ?? [], task);
+  if (!outputs.ok) return outputs;
+  const id = typeof request["id"] === "string" ? request["id"] : null;
+  return ok({ ...encoded.value, id, ...(outputs.value.length > 0 && { outputs: outputs.value }) });
+}
+
+function parseOutputs(given: unknown, { heldOut }: LearningTask): Result<readonly string[]> {
+  const names = Array.isArray(given)
+    ? given.map((one) => (isRecord(one) ? one["name"] : undefined))
+    : [given];
+  if (!Array.isArray(given) || !names.every((name) => typeof name === "string"))
+    return err('"outputs" must be an array of objects with a "name"');
+  const known = heldOut.target?.kind === "regression" ? ["value"] : ["label", "probabilities"];
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    return err(`the model has no output ${quoted(unknown)}; it gives ${listed(known)}`);
+  return ok([...new Set(names)]);
 }
 
 function parseTensor(input: unknown, names: readonly string[]): Result<Tensor> {
@@ -106,16 +125,17 @@ function parseTensor(input: unknown, names: readonly string[]): Result<Tensor> {
     return err('each input needs "name", "shape", "datatype" and "data"');
   const label = `input ${quoted(name)}`;
   if (!names.includes(name)) return err(`the model has no ${label}; it takes ${listed(names)}`);
-  if (!DATATYPES.test(datatype)) return err(`${label} has the unsupported datatype ${quoted(datatype)}`);
+  if (!isSupported(datatype)) return err(`${label} has the unsupported datatype ${quoted(datatype)}`);
   if (shape.length < 1 || shape.length > 2 || !shape.every((size) => Number.isSafeInteger(size) && size > 0))
     return err(`${label} needs a shape of one or two positive whole numbers`);
   const values: unknown[] = data.flat();
   if (values.length !== shape[0] * (shape[1] ?? 1))
     return err(`${label} has shape [${shape.join(", ")}] but ${values.length} values`);
-  const isValid = (value: unknown): boolean =>
-    isRawValue(value) && (typeof value !== "string" || datatype === "BYTES");
-  if (!values.every(isValid)) return err(`${label} has a value that is not of type ${datatype}`);
-  return ok({ name, shape, data: values as RawValue[] });
+  for (const value of values) {
+    const problem = whyNotOfType(value, datatype);
+    if (problem !== undefined) return err(`${label} has a value that is not of type ${datatype}: ${problem}`);
+  }
+  return ok({ name, shape, data: values as Element[] });
 }
 
 function listed(names: readonly string[]): string {
@@ -164,7 +184,8 @@ function outliersIn(values: readonly unknown[], { columns, clip }: Preprocessing
   return columns.flatMap((column, index) => {
     const value = values[index];
     if (column.kind !== "number" || typeof value !== "number") return [];
-    if (Math.abs(value - column.mean) <= clip * column.deviation) return [];
+    if (Math.abs(value - column.mean) <= clip * column.deviation || Math.abs(value) > MAGNITUDE_MAX)
+      return [];
     return `${quoted(column.name)} is far outside the training data, over ${clip} standard deviations from its mean`;
   });
 }
@@ -176,11 +197,11 @@ export function errorResponse(status: number, error: string): Response {
 export function inferenceResponse(
   { name, heldOut: { target, classCount } }: LearningTask,
   { version, outputs: rows }: Inference,
-  { id, warnings }: { readonly id: string | null; readonly warnings: readonly string[] },
+  { id, warnings, outputs: wanted }: Asked,
 ): Response {
   const shape = [rows.length];
   const rounded = (value: number): number => Number(value.toPrecision(7));
-  const outputs =
+  const all =
     target?.kind === "regression"
       ? [
           {
@@ -204,7 +225,8 @@ export function inferenceResponse(
             data: rows.flatMap(softmax).map(rounded),
           },
         ];
+  const outputs = wanted?.flatMap((one) => all.filter((output) => output.name === one)) ?? all;
   const parameters = warnings.length === 0 ? undefined : { warning: warnings.join("; ") };
   const body = { model_name: name, model_version: String(version), id: id ?? undefined, parameters, outputs };
-  return { status: 200, body: JSON.stringify(body), result: String(outputs[0]?.data[0]) };
+  return { status: 200, body: JSON.stringify(body), result: String(all[0]?.data[0]) };
 }
