@@ -1,13 +1,16 @@
 /** Builds the result of a run, as `runScenario` returns it and `mabeam run --json` prints it. */
 
+import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { describeExpectedFailure } from "../engine/world/checks.ts";
 import type { RunReport } from "./run-scenario.ts";
 
 export function reportOf(
-  { world, checks, skipped }: Run,
+  run: Run,
   asked: { readonly untilUs: number; readonly inputs: readonly unknown[] },
 ): RunReport {
+  const { world, checks, skipped } = run;
+  const outcomes = outcomesOf(run);
   return {
     scenario: world.scenario.id,
     seed: world.seed,
@@ -16,6 +19,10 @@ export function reportOf(
     events: world.events,
     inputs: asked.inputs.length,
     skipped: skipped.map(({ atUs, action, reason }) => ({ atUs, action, reason })),
+    refused: outcomes.flatMap((one) =>
+      one.status === "refused" ? { atUs: one.atUs, action: one.action, reason: one.reason } : [],
+    ),
+    pending: outcomes.flatMap(({ atUs, action, status }) => (status === "pending" ? { atUs, action } : [])),
     invariants: checks.states().map(({ id, checked, violation, expectedFailure, isApplicable }) => ({
       id,
       checked,

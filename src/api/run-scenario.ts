@@ -53,6 +53,10 @@ export interface RunReport {
     readonly action: { readonly kind: string; readonly target: string };
     readonly reason: string;
   }[];
+  /** Inputs that reached the system, which declined them. */
+  readonly refused: RunReport["skipped"];
+  /** Inputs that the system had not answered when the run ended, for example for lack of a quorum. All others are done. */
+  readonly pending: readonly Omit<RunReport["skipped"][number], "reason">[];
   /** For each checker, how often it checked and what it found. */
   readonly invariants: readonly {
     readonly id: string;

@@ -5,6 +5,7 @@ import { scrape } from "../analysis/exports/scrape.ts";
 import { type FiredAlert, RuleEvaluator } from "../analysis/promql/evaluator.ts";
 import { formatLabels } from "../analysis/promql/labels.ts";
 import type { RefusedRule, RulesFile } from "../analysis/promql/rules-file.ts";
+import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { SECOND_US } from "../analysis/run/run.ts";
 import { PROMETHEUS_RULES } from "../catalog/prometheus.ts";
 import { decodeText, err, type Result } from "../engine/base/index.ts";
@@ -96,7 +97,7 @@ function evaluateOn(plan: RunPlan, evaluator: RuleEvaluator): void {
     progress.update(atUs / 1e6);
   }
   progress.clear();
-  for (const text of notesOf(plan, run.skipped)) note(text);
+  for (const text of notesOf(plan, outcomesOf(run))) note(text);
 }
 
 function refusalOf({ group, name, reason }: RefusedRule): string {

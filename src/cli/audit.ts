@@ -1,6 +1,7 @@
 /** `audit export` and `audit verify`: the audit log of a run as a file, and the check that such a file is untouched. */
 
 import { writeFileSync } from "node:fs";
+import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { decodeBytes } from "../engine/base/index.ts";
 import {
   AUDIT_FILE_BYTES_MAX,
@@ -60,7 +61,7 @@ function exportLog(args: readonly string[]): number {
   if (id !== "security") return fail(`the scenario ${id} keeps no audit log; security does`);
   const run = openPlan(plan.value, { checks: true, isLean: true });
   runPlan(run, plan.value);
-  for (const text of notesOf(plan.value, run.skipped)) note(text);
+  for (const text of notesOf(plan.value, outcomesOf(run))) note(text);
   const log = readAuditLog(run.world.nodes);
   if (log === undefined)
     return fail("no Raft server is running at the end of the run, so the audit log cannot be read");

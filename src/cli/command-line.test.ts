@@ -32,6 +32,37 @@ const json = async (command: string) => JSON.parse((await cli(`${command} --json
 const save = (name: string, content: string | Uint8Array): void => writeFileSync(join(folder, name), content);
 const refusal = (words: string) => ({ code: 2, stdout: "", stderr: expect.stringContaining(words) });
 
+describe("the text of run", () => {
+  it("starts with the verdict, and has one line for the invariants unless --verbose lists them", async () => {
+    const { invariants } = await json(SHORT);
+    const brief = (await cli(SHORT)).stdout.split("\n");
+    expect(brief[0]).toBe("consensus-five, seed 42: passed");
+    expect(brief.filter((line) => /hold/.test(line))).toEqual([
+      expect.stringMatching(/^invariants: \d+ hold/),
+    ]);
+    const { stdout } = await cli(`${SHORT} --verbose`);
+    for (const { id, applicable } of invariants)
+      expect(stdout).toContain(`  ${applicable === false ? "not applicable" : "holds"}  ${id}`);
+  });
+
+  it("names a violation in its first line", async () => {
+    const { code, stdout } = await cli("run two-halves --seed 9 --defect raft_small_quorum --until 3s");
+    expect(code).toBe(1);
+    expect(stdout).toMatch(/^two-halves, seed 9: FAILED, (raft_\w+) violated at [\d.]+ s\n {2}BROKEN {2}\1/);
+  });
+
+  it("does not say that a run without checks passed", async () => {
+    expect((await cli(`${SHORT} --no-checks`)).stdout).toMatch(/^.*: finished, no invariants checked\n/);
+  });
+
+  it("writes the summary as text, before the invariants", async () => {
+    const { stdout } = await cli("run platform --set nodes=1 --until 1s --summary");
+    expect(stdout).toMatch(
+      /\nbaseline accuracy: 0\.\d{1,4}\n.*\n +learning_rate +0\.01 +1\n.*\ninvariants: /s,
+    );
+  });
+});
+
 describe("options", { timeout: 60_000 }, () => {
   it.each([
     ["run consensus-five --until 500 ms", "without a space: 500ms"],

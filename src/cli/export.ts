@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { ALL_EXPORTS, FORMAT_IDS, findExport } from "../analysis/exports/exports.ts";
 import { isModelFormat, MODEL_FORMATS } from "../analysis/exports/formats.ts";
 import { exportMlflow, whyNoModel } from "../analysis/exports/model-exports.ts";
+import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { exportOf } from "../host/run-export.ts";
@@ -65,7 +66,7 @@ function openAndRun(options: ParsedOptions, id: string): Result<Run> {
   const problem = isModelFormat(id) ? whyNoModel(run.world.scenario) : undefined;
   if (problem !== undefined) return err(problem);
   runPlan(run, plan.value);
-  for (const text of notesOf(plan.value, run.skipped)) note(text);
+  for (const text of notesOf(plan.value, outcomesOf(run))) note(text);
   return ok(run);
 }
 

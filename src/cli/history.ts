@@ -7,6 +7,7 @@ import { judgeHistory, LAG_US } from "../analysis/linearizability/judge.ts";
 import { writeHistory } from "../analysis/linearizability/operation-lines.ts";
 import { recordHistory } from "../analysis/linearizability/recorded-run.ts";
 import { verdictText } from "../analysis/linearizability/verdict.ts";
+import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { SCENARIOS } from "../catalog/scenarios.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
@@ -62,7 +63,7 @@ export const historyCommand: Subcommand = {
     run.onDomainEvent = ({ atUs }) => progress.update(atUs / 1e6);
     const history = recordHistory(run, plan.value.untilUs);
     progress.clear();
-    for (const text of notesOf(plan.value, run.skipped)) note(text);
+    for (const text of notesOf(plan.value, outcomesOf(run))) note(text);
     if (!flags.has("check")) {
       noteUnused(parsed.value, ["lag", "browser"], "without --check");
       process.stdout.write(writeHistory(history));

@@ -1,5 +1,6 @@
 /** Which run a command means: scenario, seed, parameters and inputs from its options or from a journal. */
 
+import type { Outcome } from "../analysis/run/input-outcomes.ts";
 import { Run, type RunOptions } from "../analysis/run/run.ts";
 import { readResources } from "../api/resources.ts";
 import {
@@ -68,7 +69,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
 
 /** Virtual time between two progress updates. */
 const SLICE_US = 100_000;
-const SKIPPED_SHOWN = 20;
+const OUTCOMES_SHOWN = 20;
 
 /** Reads SCENARIO and the options of `PLAN_USAGE`; every refusal names the option or file that is wrong. */
 export function planOf(
@@ -160,6 +161,7 @@ export function runPlan(run: Run, { untilUs, events }: RunPlan): void {
 }
 
 export interface Skipped extends InputRecord {
+  readonly status: "skipped";
   readonly reason: string;
 }
 
@@ -168,20 +170,25 @@ export function impossibleInputs(plan: RunPlan): readonly Skipped[] {
   const check = targetCheck(plan);
   return plan.inputs.flatMap(({ atUs, action }) => {
     const reason = atUs <= plan.untilUs ? check(action) : undefined;
-    return reason === undefined ? [] : [{ atUs, action, reason }];
+    return reason === undefined ? [] : [{ atUs, action, status: "skipped", reason }];
   });
 }
 
 /** The ways in which a finished run differs from what its files asked for. */
 export function notesOf(
   { engineNote, inputs, untilUs }: RunPlan,
-  skipped: readonly Skipped[],
+  outcomes: readonly (InputRecord & Outcome)[],
 ): readonly string[] {
   const notes = engineNote === undefined ? [] : [engineNote];
-  for (const input of skipped.slice(0, SKIPPED_SHOWN))
-    notes.push(`skipped ${inputText(input)}: ${input.reason}`);
-  if (skipped.length > SKIPPED_SHOWN)
-    notes.push(`${skipped.length - SKIPPED_SHOWN} more were skipped; run --json lists all`);
+  const others = outcomes.filter(({ status }) => status !== "done");
+  for (const input of others.slice(0, OUTCOMES_SHOWN)) {
+    const reason = "reason" in input ? input.reason : "it had no answer yet when the run ended";
+    notes.push(`${input.status} ${inputText(input)}: ${reason}`);
+  }
+  if (others.length > OUTCOMES_SHOWN)
+    notes.push(
+      `${others.length - OUTCOMES_SHOWN} more were skipped, refused or pending; run --json lists all`,
+    );
   const late = inputs.filter(({ atUs }) => atUs > untilUs);
   if (late[0] !== undefined) {
     const which =

@@ -1,8 +1,8 @@
-/** `run SCENARIO`: one run at full speed; prints events, virtual time, invariants and the hash. */
+/** `run SCENARIO`: one run at full speed; prints its result, as text or JSON. */
 
+import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { readResources } from "../api/resources.ts";
 import { reportOf } from "../api/run-report.ts";
-import type { RunReport } from "../api/run-scenario.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { FILE_OPTIONS } from "./file-parameters.ts";
 import { withElapsedTime } from "./progress.ts";
@@ -15,6 +15,7 @@ import {
   type RunPlan,
   runPlan,
 } from "./run-plan.ts";
+import { runText } from "./run-text.ts";
 import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
 import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 
@@ -27,6 +28,7 @@ ${PLAN_USAGE}
   --workers K       shard the cluster across K threads (default 1), or "auto" to choose from a short trial run.
                     The hash does not depend on it. Checks need one worker: with more, no invariant is checked
   --summary         add the scenario's own results, where it has any (platform: health, accuracy, variables, alerts …)
+  --verbose         list every invariant
   --json            print one JSON object
 
 Exit code 0 when every invariant held (and the hash equals the journal's, if this engine made it), 1 when not, 2 for a usage error.`;
@@ -34,7 +36,7 @@ Exit code 0 when every invariant held (and the hash equals the journal's, if thi
 const OPTIONS = {
   values: ["seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS), "workers"],
   lists: ["set", "defect"],
-  flags: ["json", "summary", "no-checks", "no-limits", "allow-code"],
+  flags: ["json", "summary", "verbose", "no-checks", "no-limits", "allow-code"],
   takesScenario: true,
 };
 
@@ -91,10 +93,20 @@ function execute(plan: Plan, flags: ReadonlySet<string>): number {
   const summary = flags.has("summary")
     ? run.world.scenario.summarize?.(run.world.nodes, run.world)
     : undefined;
-  const summaryText = summary === undefined ? "" : `summary ${JSON.stringify(summary, null, 2)}\n`;
-  const output = flags.has("json") ? { ...report, summary } : asText(report, wallMs) + summaryText;
-  print(output, notesOf(plan, run.skipped));
-  return violation === undefined && !isHashWrong(plan, hashMatches) ? 0 : 1;
+  const outcomes = outcomesOf(run);
+  const scripted = run.world.scenario.script?.length ?? 0;
+  const text = {
+    ...{
+      report,
+      wallMs,
+      summary,
+      isHashWrong: isHashWrong(plan, hashMatches),
+      isVerbose: flags.has("verbose"),
+    },
+    statuses: outcomes.filter(({ number }) => number > scripted).map(({ status }) => status),
+  };
+  print(flags.has("json") ? { ...report, summary } : runText(text), notesOf(plan, outcomes));
+  return violation === undefined && !text.isHashWrong ? 0 : 1;
 }
 
 /** Hashes are comparable only within one engine version. */
@@ -127,6 +139,7 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
   // A journal may end within an instant; several workers only stop between instants.
   const isComparable = plan.expectedHash !== undefined && plan.events === events;
   const hashMatches = isComparable ? plan.expectedHash === hash : undefined;
+  const skipped = impossibleInputs(plan);
   const report = {
     scenario: scenario.id,
     seed,
@@ -134,7 +147,9 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
     virtualUs: untilUs,
     events,
     inputs: inputs.length,
-    skipped: impossibleInputs(plan),
+    skipped: skipped.map(({ atUs, action, reason }) => ({ atUs, action, reason })),
+    refused: [],
+    pending: [],
     invariants: [],
     workers: choice.shards,
     ...(choice.why === undefined ? {} : { choice: choice.why }),
@@ -142,45 +157,14 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
     hash,
     ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }),
   };
-  const notes = [...notesOf(plan, report.skipped)];
+  const notes = [...notesOf(plan, skipped)];
   if (inputs.length > 0)
-    notes.push("with --workers, an action whose target was absent at its time is not reported as skipped");
-  if (flags.has("json")) print(report, notes);
-  else {
-    const mode = `  ${choice.shards} worker${choice.shards === 1 ? "" : "s"}, ${rounds} windows, no invariants checked${choice.why === undefined ? "" : `\n  ${choice.why}`}`;
-    print(asText(report, wallMs).replace("\n", `\n${mode}\n`), notes);
-  }
-  return isHashWrong(plan, hashMatches) ? 1 : 0;
-}
-
-function invariantLine({ id, checked, violation, expectedFailure }: RunReport["invariants"][number]): string {
-  const name = `${id} (${checked} checks)`;
-  if (violation !== null) return `  BROKEN  ${name}: ${violation}`;
-  return expectedFailure === undefined
-    ? `  holds  ${name}`
-    : `  expected failure  ${name}: ${expectedFailure}`;
-}
-
-function asText(
-  report: {
-    readonly scenario: string;
-    readonly seed: number;
-    readonly virtualUs: number;
-    readonly events: number;
-    readonly invariants: RunReport["invariants"];
-    readonly hash: string;
-    readonly hashMatchesJournal?: boolean;
-  },
-  wallMs: number,
-): string {
-  const lines = [
-    `${report.scenario}, seed ${report.seed}: ${report.events} events in ${report.virtualUs / 1e6} virtual s (${Math.round(wallMs)} ms of wall time)`,
-    ...report.invariants.map(invariantLine),
-    `hash ${report.hash}`,
-  ];
-  if (report.hashMatchesJournal !== undefined)
-    lines.push(
-      report.hashMatchesJournal ? "equal to the journal's hash" : "DIFFERENT from the journal's hash",
+    notes.push(
+      "with --workers, only impossible actions are reported; use one worker to see how the others ended",
     );
-  return `${lines.join("\n")}\n`;
+  const workers = `${choice.shards} worker${choice.shards === 1 ? "" : "s"}, ${rounds} windows`;
+  const details = choice.why === undefined ? [workers] : [workers, choice.why];
+  const text = { report, wallMs, details, isHashWrong: isHashWrong(plan, hashMatches) };
+  print(flags.has("json") ? report : runText(text), notes);
+  return text.isHashWrong ? 1 : 0;
 }

@@ -1,17 +1,20 @@
-/** Run data for the fault panel: skipped inputs, and the variables that can be proposed. */
+/** Run data for the fault panel: how inputs ended, and the variables that can be proposed. */
 
+import { type InputOutcome, outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { actionsOf } from "../engine/world/faults/core-actions.ts";
 import { describeAction } from "../engine/world/input.ts";
 
-/** The page lists this many past inputs, so it needs no more skipped ones. */
-const SKIPPED_MAX = 100;
+/** The page lists this many past inputs, so it needs no more of any kind. */
+const ROWS_MAX = 100;
 
-export interface SkippedRow {
+/** An input that is not done. */
+export interface InputRow {
   /** Index among the user's inputs. */
   readonly index: number;
   readonly atUs: number;
   readonly text: string;
+  /** Empty for a pending one. */
   readonly reason: string;
 }
 
@@ -23,24 +26,37 @@ export interface VariableSuggestion {
 /** Absent from the first render of a visit, which takes no inputs. */
 export interface InputFacts {
   /** The newest of the user's inputs that had no effect, oldest first. */
-  readonly skipped?: readonly SkippedRow[];
+  readonly skipped?: readonly InputRow[];
   readonly skippedCount?: number;
+  /** Likewise, those that the system declined, and those that it has not answered yet. */
+  readonly refused?: readonly InputRow[];
+  readonly refusedCount?: number;
+  readonly pending?: readonly InputRow[];
   /** The actions that the scenario supports. */
   readonly actionKinds?: readonly string[];
   readonly variables?: readonly VariableSuggestion[];
 }
 
-export function inputFacts({ world: { scenario, actions }, skipped }: Run): InputFacts {
+export function inputFacts(run: Run): InputFacts {
+  const { scenario, actions } = run.world;
   const scripted = scenario.script?.length ?? 0;
-  const own = skipped.filter(({ number }) => number > scripted);
+  const own = outcomesOf(run).filter(({ number }) => number > scripted);
+  const [skipped = [], refused = [], pending = []] = ["skipped", "refused", "pending"].map((wanted) =>
+    own.filter(({ status }) => status === wanted),
+  );
+  const rowsOf = (outcomes: readonly InputOutcome[]): InputRow[] =>
+    outcomes.slice(-ROWS_MAX).map((one) => ({
+      index: one.number - scripted - 1,
+      atUs: one.atUs,
+      text: describeAction(one.action, actions),
+      reason: "reason" in one ? one.reason : "",
+    }));
   return {
-    skipped: own.slice(-SKIPPED_MAX).map(({ number, atUs, action, reason }) => ({
-      index: number - scripted - 1,
-      atUs,
-      text: describeAction(action, actions),
-      reason,
-    })),
-    skippedCount: own.length,
+    skipped: rowsOf(skipped),
+    skippedCount: skipped.length,
+    refused: rowsOf(refused),
+    refusedCount: refused.length,
+    pending: rowsOf(pending),
     actionKinds: actionsOf(scenario).kinds,
     variables: (scenario.variables ?? []).map(({ name, example }) => ({ name, example })),
   };

@@ -6,6 +6,7 @@ import { describeAction } from "../../engine/world/input.ts";
 import { type Journal, journalOf } from "../../engine/world/journal.ts";
 import { narrate } from "../narration/narrate.ts";
 import { eventIdText } from "../narration/why.ts";
+import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 import { nodePhases, type PhaseStart } from "./node-phases.ts";
 import { processNames } from "./trace-window.ts";
@@ -68,9 +69,15 @@ function momentsOf(run: Run): Moment[] {
   const { world } = run;
   const names = processNames(world, []);
   const nameOf = (pid: Pid): string => names(pid.node, pid.serial);
-  const moments: Moment[] = run.notes.flatMap(({ number, record: { atUs, action } }) => {
+  const moments: Moment[] = run.notes.flatMap((note) => {
+    const {
+      number,
+      record: { atUs, action },
+    } = note;
+    const outcome = statusOf(run, note);
+    const refusal = outcome.status === "refused" ? ` Refused, because ${outcome.reason}.` : "";
     const isScripted = number <= (world.scenario.script?.length ?? 0);
-    const text = `${isScripted ? "The script" : "Input"}: ${describeAction(action, world.actions)}.`;
+    const text = `${isScripted ? "The script" : "Input"}: ${describeAction(action, world.actions)}.${refusal}`;
     return [{ atUs, kind: "input", importance: 3, text, id: `input ${number}` }];
   });
   for (const { number, atUs, action, reason } of run.skipped) {

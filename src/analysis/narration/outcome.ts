@@ -11,6 +11,7 @@ import type { World } from "../../engine/world/world.ts";
 import { readConfiguration } from "../../platform/foundation/consensus/index.ts";
 import type { Language } from "../lessons/lesson.ts";
 import type { InputNote } from "../run/input-note.ts";
+import type { Outcome } from "../run/input-outcomes.ts";
 import { describeInput } from "./action-descriptions.ts";
 import { leaderLost, leadershipText, stoodForElection, stopped } from "./outcome-cluster.ts";
 import { cut } from "./outcome-cut.ts";
@@ -19,7 +20,7 @@ import { caughtUp, written } from "./outcome-log.ts";
 import { majorityText } from "./outcome-majority.ts";
 import { reunited } from "./outcome-names.ts";
 import { processKilled } from "./outcome-process.ts";
-import { final, type OutcomeText } from "./outcome-text.ts";
+import { final, type OutcomeText, waiting } from "./outcome-text.ts";
 import { ordered, proposed, proposedMany } from "./outcome-variables.ts";
 import { hasVariablesServer } from "./request-tracking.ts";
 import { type Say, sayIn } from "./say-outcome.ts";
@@ -29,6 +30,8 @@ export interface OutcomeOptions {
   /** Names a process that may be dead by now. */
   readonly nameOf?: NameOf;
   readonly language?: Language;
+  /** What the system has answered so far. */
+  readonly outcome?: Outcome;
 }
 
 /** `events` are the domain events after the input. */
@@ -36,7 +39,29 @@ export function outcomeOf(
   world: World,
   note: InputNote,
   events: readonly DomainEvent[],
-  { nameOf = (pid) => pid.toString(), language = "en" }: OutcomeOptions = {},
+  options: OutcomeOptions = {},
+): OutcomeText {
+  const { outcome, language = "en" } = options;
+  const effect = effectOf(world, note, events, options);
+  const action = describeAction(note.record.action, world.actions);
+  const say = sayIn(language);
+  if (outcome?.status === "refused")
+    return { ...final(say("refused", { action, reason: outcome.reason })), isFailure: true };
+  // A sentence that is itself waiting, or reports harm, says more.
+  if (outcome?.status === "pending" && !effect.pending && effect.isFailure !== true)
+    return { ...waiting(say("request_pending", { action })), isAcknowledgement: true };
+  const isAnswered =
+    world.actions.find(note.record.action.kind)?.reportsOutcome === true && outcome?.status === "done";
+  return isAnswered && effect.isAcknowledgement === true
+    ? { ...effect, text: say("done", { action }) }
+    : effect;
+}
+
+function effectOf(
+  world: World,
+  note: InputNote,
+  events: readonly DomainEvent[],
+  { nameOf = (pid) => pid.toString(), language = "en" }: OutcomeOptions,
 ): OutcomeText {
   const own = world.scenario.messages?.outcome?.(world, note.record, events, language);
   if (own !== undefined) return own;

@@ -28,7 +28,7 @@ import {
 import { InputEffects } from "./input-effects.ts";
 import { type InputNote, noteInput, type SkippedInput } from "./input-note.ts";
 import { type Report, Reports } from "./reports.ts";
-import { type Sample, takeSample } from "./samples.ts";
+import { processesOf, type Sample, takeSample } from "./samples.ts";
 import { Scoreboard, type ScoreboardCapture } from "./scoreboard.ts";
 import { traceTailsOf } from "./trace-tails.ts";
 
@@ -297,10 +297,4 @@ export class Run {
 /** The order in which they take effect; the journal numbers them so. */
 function inOrderOfTime(inputs: readonly InputRecord[]): readonly InputRecord[] {
   return inputs.slice().sort((a, b) => a.atUs - b.atUs);
-}
-
-function processesOf(world: World): number {
-  let count = 0;
-  for (const node of world.nodes) count += node.processCount;
-  return count;
 }

@@ -62,3 +62,9 @@ function metricTotals({ nodes }: World): Sample["metrics"] {
   if (measuring.length === 0) return undefined;
   return Object.fromEntries(totalsOf(measuring.flatMap(readMetrics)).map(({ id, value }) => [id, value]));
 }
+
+export function processesOf(world: World): number {
+  let count = 0;
+  for (const node of world.nodes) count += node.processCount;
+  return count;
+}

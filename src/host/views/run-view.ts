@@ -5,6 +5,7 @@ import { languageOf } from "../../analysis/narration/language.ts";
 import { isScripted, outcomeOf } from "../../analysis/narration/outcome.ts";
 import { type Say, sayIn } from "../../analysis/narration/say-outcome.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
+import { statusOf } from "../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Violation } from "../../engine/world/checkers/checker.ts";
 import { describeExpectedFailure } from "../../engine/world/checks.ts";
@@ -161,6 +162,7 @@ function outcomeNow(run: Run, language: Language): Outcome | null {
   const { isAcknowledgement, ...outcome } = outcomeOf(run.world, note, run.inputEffects, {
     nameOf,
     language,
+    outcome: statusOf(run, note),
   });
   const isYours = !isScripted(run.world, note);
   // The scenario's description says more than the echo of a command that the user did not give.

@@ -94,19 +94,18 @@ function useInputs() {
   return { inputs, pastCount: firstComing === -1 ? inputs.length : firstComing };
 }
 
-/** The past inputs of this branch, done or skipped; each line leads to the moment before it. */
+/** The past inputs of this branch, each with its outcome; each line leads to the moment before it. */
 function DoneList({ facade }: { readonly facade: FaultFacade }) {
   const session = useSession();
   const { inputs, pastCount } = useInputs();
-  const skipped = useRun((run) => run.skipped) ?? [];
+  const outcomes = useOutcomes();
   if (pastCount === 0) return <p className="break-hint">No interventions in this run yet.</p>;
   const first = Math.max(0, pastCount - DONE_SHOWN_MAX);
-  const reasons = new Map(skipped.map(({ index, reason }) => [index, reason]));
   const rows = inputs.slice(first, pastCount).map((input, i) => ({ input, index: first + i }));
   return (
     <>
       <h3 className="break-label">
-        Applied so far{first > 0 ? ` (the last ${DONE_SHOWN_MAX} of ${pastCount})` : ""}
+        So far{first > 0 ? ` (the last ${DONE_SHOWN_MAX} of ${pastCount})` : ""}
       </h3>
       <ol className="break-done">
         {rows.map(({ input, index }) => (
@@ -117,15 +116,29 @@ function DoneList({ facade }: { readonly facade: FaultFacade }) {
               onClick={() => void session.transport({ kind: "seek", us: input.atUs - 1 })}
             >
               {facade.sentence(input)}
-              {reasons.has(index) ? (
-                <span className="break-skipped"> Skipped: {reasons.get(index)}</span>
-              ) : null}
+              <span className="break-outcome" data-status={outcomes.get(index)?.status ?? "done"}>
+                {` ${outcomes.get(index)?.text ?? "Done"}`}
+              </span>
             </button>
           </li>
         ))}
       </ol>
     </>
   );
+}
+
+/** By index, the past inputs that are not done. */
+function useOutcomes(): ReadonlyMap<number, { readonly status: string; readonly text: string }> {
+  const skipped = useRun((run) => run.skipped) ?? [];
+  const refused = useRun((run) => run.refused) ?? [];
+  const pending = useRun((run) => run.pending) ?? [];
+  const outcomes = new Map<number, { status: string; text: string }>();
+  for (const { index, reason } of skipped)
+    outcomes.set(index, { status: "skipped", text: `Skipped: ${reason}` });
+  for (const { index, reason } of refused)
+    outcomes.set(index, { status: "refused", text: `Refused: ${reason}` });
+  for (const { index } of pending) outcomes.set(index, { status: "pending", text: "Pending: no answer yet" });
+  return outcomes;
 }
 
 function LoadButton({ onFile }: { readonly onFile: (file: File) => void }) {

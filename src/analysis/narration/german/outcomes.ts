@@ -78,6 +78,8 @@ export const GERMAN_OUTCOMES: OutcomeMessages = {
     "Die Festplatte von {node} ist langsam: Was {node} nach dem Schreiben schickt, geht erst ab, wenn das Geschriebene dauerhaft ist.",
   disk_sound: "Die Festplatte von {node} ist wieder in Ordnung.",
   done: "Ausgeführt: {action}.",
+  refused: "Abgelehnt: {action} ({reason}).",
+  request_pending: "Die Antwort des Clusters steht noch aus: {action} …",
   proposal_refused: "Der Vorschlag wurde abgewiesen: {reason}.",
   proposal_on_its_way: "Der Vorschlag für {variable} ist auf dem Weg zum Leader…",
   proposal_stuck:

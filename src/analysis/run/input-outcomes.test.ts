@@ -1,0 +1,78 @@
+import { expect, it } from "vitest";
+import { reportOf } from "../../api/run-report.ts";
+import { sendFromOutside } from "../../engine/kernel/index.ts";
+import { reportDone, reportRefused } from "../../engine/world/outcomes.ts";
+import { inputFacts } from "../../host/input-facts.ts";
+import { defineScenario, defineServer, noreply, serverChild, started } from "../../index.ts";
+import { outcomeOf } from "../narration/outcome.ts";
+import { outcomesOf, statusOf } from "./input-outcomes.ts";
+import { Run } from "./run.ts";
+
+/** Answers a request after 100 ms, and then again with the opposite, which must not count. */
+const desk = defineServer("desk", {
+  init: () => started(null),
+  handleInfo(ctx, [stage, wish, inputSeq], state) {
+    if (stage === "new") ctx.sendAfter(100_000, ctx.self, ["due", wish, inputSeq]);
+    else {
+      if (wish === "pony") reportRefused(ctx, inputSeq, "there are no ponies");
+      reportDone(ctx, inputSeq);
+      reportRefused(ctx, inputSeq, "it is too late");
+    }
+    return noreply(state);
+  },
+});
+
+const ask = {
+  ...{ kind: "ask", family: "load", role: "order", title: "Ask", what: "Asks.", target: "agent", fields: [] },
+  phrases: [{ words: "ask for {target}" }],
+  reportsOutcome: true,
+  whySkipped: (_world, { target }) => (target === "nothing" ? "nothing was asked for" : undefined),
+  apply: ({ nodes }, { target }, inputSeq) =>
+    sendFromOutside(nodes[0], "desk", ["new", target, inputSeq], inputSeq),
+};
+
+function open() {
+  const base = defineScenario({ id: "desk", modules: [desk], children: () => [serverChild(desk)] });
+  const inputs = [
+    { atUs: 100_000, action: { kind: "ask", target: "tea" } },
+    { atUs: 200_000, action: { kind: "ask", target: "nothing" } },
+    { atUs: 300_000, action: { kind: "slow_node", target: "n1", factor: 2 } },
+    { atUs: 400_000, action: { kind: "ask", target: "pony" } },
+  ];
+  return new Run({ scenario: { ...base, actions: [ask] }, seed: 1, parameters: {}, resources: {}, inputs });
+}
+
+const statuses = (run) => outcomesOf(run).map(({ status }) => status);
+const headline = (run) =>
+  outcomeOf(run.world, run.notes.at(-1), [], { outcome: statusOf(run, run.notes.at(-1)) });
+
+it("an action is pending until its first report, also after a rewind", () => {
+  const run = open();
+  run.advance(450_000, Infinity);
+  const capture = run.capture();
+  expect(statuses(run)).toEqual(["done", "skipped", "done", "pending"]);
+  run.advance(600_000, Infinity);
+  expect(statuses(run)).toEqual(["done", "skipped", "done", "refused"]);
+  run.restore(capture);
+  expect(statuses(run)).toEqual(["done", "skipped", "done", "pending"]);
+});
+
+it("the report, the fault panel and the headline tell the same", () => {
+  const run = open();
+  const report = () => reportOf(run, { untilUs: 0, inputs: [] });
+  const pony = { atUs: 400_000, action: { kind: "ask", target: "pony" } };
+  run.advance(450_000, Infinity);
+  expect(report()).toMatchObject({ pending: [pony], refused: [], skipped: [{ atUs: 200_000 }] });
+  expect(inputFacts(run)).toMatchObject({ pending: [{ index: 3 }], refused: [] });
+  expect(headline(run)).toMatchObject({ pending: true });
+  run.advance(600_000, Infinity);
+  expect(report()).toMatchObject({ pending: [], refused: [{ ...pony, reason: "there are no ponies" }] });
+  expect(inputFacts(run)).toMatchObject({
+    pending: [],
+    refused: [{ index: 3, reason: "there are no ponies" }],
+  });
+  expect(headline(run)).toMatchObject({
+    isFailure: true,
+    text: "Refused: ask for pony, because there are no ponies.",
+  });
+});

@@ -1,0 +1,77 @@
+/** The text that `run` prints: the verdict, the scenario's results, then actions, invariants and the hash. */
+
+import type { RunReport } from "../api/run-scenario.ts";
+import { summaryLines } from "./summary-text.ts";
+
+type Invariant = RunReport["invariants"][number];
+
+export interface RunText {
+  readonly report: RunReport & { readonly hashMatchesJournal?: boolean };
+  readonly wallMs: number;
+  /** The journal is of this engine version and has another hash. */
+  readonly isHashWrong: boolean;
+  readonly summary?: unknown;
+  /** Lists the invariants that hold or do not apply. */
+  readonly isVerbose?: boolean;
+  /** How each of the user's inputs ended; absent when that is not known. */
+  readonly statuses?: readonly string[];
+  /** Lines about how the run was computed. */
+  readonly details?: readonly string[];
+}
+
+export function runText(text: RunText): string {
+  const { report, summary, statuses = [], details = [] } = text;
+  const { scenario, seed, invariants, events, virtualUs, hash } = report;
+  const lines = [
+    `${scenario}, seed ${seed}: ${verdictOf(text)}`,
+    ...invariants.filter(isFinding).map(invariantLine),
+    ...(summary === undefined ? [] : ["", ...summaryLines(summary), ""]),
+    ...(statuses.length === 0
+      ? []
+      : [`actions: ${counted(statuses, ["done", "refused", "skipped", "pending"])}`]),
+    ...invariantLines(invariants, text.isVerbose === true),
+    `${events} events in ${virtualUs / 1e6} virtual s (${Math.round(text.wallMs)} ms of wall time)`,
+    ...details,
+    `hash ${hash}`,
+    ...(report.hashMatchesJournal === true ? ["equal to the journal's hash"] : []),
+    ...(text.isHashWrong ? ["DIFFERENT from the journal's hash"] : []),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+function verdictOf({ report: { invariants, virtualUs }, isHashWrong }: RunText): string {
+  const broken = invariants.filter(({ violation }) => violation !== null).map(({ id }) => id);
+  if (broken.length > 0) return `FAILED, ${broken.join(", ")} violated at ${virtualUs / 1e6} s`;
+  if (isHashWrong) return "FAILED, the run differs from the journal's";
+  return invariants.some((one) => stateOf(one) === "hold") ? "passed" : "finished, no invariants checked";
+}
+
+function invariantLines(invariants: readonly Invariant[], isVerbose: boolean): string[] {
+  if (invariants.length === 0) return [];
+  const counts = counted(invariants.map(stateOf), ["hold", "not applicable", "failed as expected", "broken"]);
+  if (!isVerbose) return [`invariants: ${counts} (--verbose lists them)`];
+  return [`invariants: ${counts}`, ...invariants.filter((one) => !isFinding(one)).map(invariantLine)];
+}
+
+function stateOf({ violation, expectedFailure, applicable }: Invariant): string {
+  if (violation !== null) return "broken";
+  if (expectedFailure !== undefined) return "failed as expected";
+  return applicable === false ? "not applicable" : "hold";
+}
+
+function isFinding({ violation, expectedFailure }: Invariant): boolean {
+  return violation !== null || expectedFailure !== undefined;
+}
+
+function invariantLine({ id, checked, violation, expectedFailure, applicable }: Invariant): string {
+  const name = `${id} (${checked} checks)`;
+  if (violation !== null) return `  BROKEN  ${name}: ${violation}`;
+  if (expectedFailure !== undefined) return `  expected failure  ${name}: ${expectedFailure}`;
+  return applicable === false ? `  not applicable  ${id}` : `  holds  ${name}`;
+}
+
+/** "2 done, 1 refused", in the given order. */
+function counted(items: readonly string[], order: readonly string[]): string {
+  const counts = order.map((kind) => [items.filter((item) => item === kind).length, kind] as const);
+  return counts.flatMap(([count, kind]) => (count === 0 ? [] : `${count} ${kind}`)).join(", ");
+}

@@ -1,0 +1,42 @@
+import { expect, it } from "vitest";
+import { summaryLines } from "./summary-text.ts";
+
+it("writes facts, times, lists and tables", () => {
+  const summary = {
+    isRunning: true,
+    accuracy: 0.956789,
+    events: 1_234_567,
+    running: ["Blog.Repo", "agent_01"],
+    notes: [],
+    alerts: [
+      { rule: "node_down", firedAtUs: 1_309_102, resolvedAtUs: null },
+      { rule: "slow", firedAtUs: 2_000_000, resolvedAtUs: 12_500_000 },
+    ],
+    impacts: [{ id: "Cache", by: { "Blog.Repo": 2 } }],
+  };
+  expect(summaryLines(summary)).toEqual([
+    "is running: yes",
+    "accuracy: 0.9568",
+    "events: 1234567",
+    "running: Blog.Repo, agent_01",
+    "notes: none",
+    "alerts:",
+    "  rule       fired at    resolved at",
+    "  node_down  1.309102 s  none",
+    "  slow       2 s         12.5 s",
+    "impacts:",
+    "  - id: Cache",
+    "    by:",
+    "      Blog.Repo: 2",
+  ]);
+});
+
+it("says how much of a long list it leaves out", () => {
+  const lines = summaryLines({ rows: Array.from({ length: 25 }, (_, i) => ({ i })) });
+  expect(lines).toHaveLength(23);
+  expect(lines.at(-1)).toContain("5 more");
+});
+
+it("keeps control characters out of the terminal", () => {
+  expect(summaryLines({ "a\nb": "\u001b[2J" })).toEqual(["a\\u000ab: \\u001b[2J"]);
+});

@@ -1,0 +1,104 @@
+/** Writes a scenario's summary for people: one fact a line, lists of records as tables, times in seconds. */
+
+const ROWS_MAX = 20;
+const INDENT = "  ";
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export function summaryLines(summary: unknown): string[] {
+  // What JSON leaves out or converts is left out or converted here too.
+  const plain: unknown = JSON.parse(JSON.stringify(summary) ?? "null");
+  return isRecord(plain) ? recordLines(plain) : entryLines("summary", plain);
+}
+
+function recordLines(record: Fields): string[] {
+  return Object.entries(record).flatMap(([key, value]) => entryLines(key, value));
+}
+
+function entryLines(key: string, value: unknown): string[] {
+  const label = labelOf(key);
+  if (isInline(value)) return [`${label}: ${inline(key, value)}`];
+  const lines = Array.isArray(value) ? listLines(key, value) : nestedLines(value as Fields);
+  return [`${label}:`, ...lines.map((line) => INDENT + line)];
+}
+
+/** Rows by name, such as the variables, are a table too. */
+function nestedLines(record: Fields): string[] {
+  const rows = Object.entries(record);
+  const shapes = new Set(rows.map(([, row]) => (isRow(row) ? Object.keys(row).join() : undefined)));
+  if (rows.length < 2 || shapes.size > 1 || shapes.has(undefined)) return recordLines(record);
+  return tableLines(rows.map(([name, row]) => ({ "": name, ...(row as Fields) })));
+}
+
+function isRow(value: unknown): value is Fields {
+  return isRecord(value) && Object.values(value).every(isInline);
+}
+
+function listLines(key: string, items: readonly unknown[]): string[] {
+  const shown = items.slice(0, ROWS_MAX);
+  const lines = shown.every(isRow) ? tableLines(shown) : shown.flatMap((item) => itemLines(key, item));
+  return items.length > ROWS_MAX ? [...lines, moreText(items.length)] : lines;
+}
+
+function itemLines(key: string, item: unknown): string[] {
+  if (isInline(item)) return [`- ${inline(key, item)}`];
+  const lines = Array.isArray(item) ? listLines(key, item) : recordLines(item as Fields);
+  return lines.map((line, i) => (i === 0 ? "- " : INDENT) + line);
+}
+
+function tableLines(records: readonly Fields[]): string[] {
+  const keys = [...new Set(records.flatMap(Object.keys))];
+  const cells = records.map((record) => keys.map((key) => inline(key, record[key])));
+  const rows = [keys.map(labelOf), ...cells];
+  const widths = keys.map((_, i) => Math.max(...rows.map((row) => row[i]?.length ?? 0)));
+  const lineOf = (row: readonly string[]): string =>
+    row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join("  ");
+  return rows.map((row) => lineOf(row).trimEnd());
+}
+
+/** A scalar, an empty record, or a list of scalars none of which is a sentence. */
+function isInline(value: unknown): boolean {
+  if (!Array.isArray(value)) return !isRecord(value) || Object.keys(value).length === 0;
+  return value.every((item) =>
+    typeof item === "string" ? item.length < 40 : item === null || typeof item !== "object",
+  );
+}
+
+function inline(key: string, value: unknown): string {
+  if (Array.isArray(value) && value.length > 0) {
+    const texts = value.slice(0, ROWS_MAX).map((item) => inline(key, item));
+    return [...texts, ...(value.length > ROWS_MAX ? [moreText(value.length)] : [])].join(", ");
+  }
+  if (typeof value === "string" && value !== "") return printable(value);
+  if (typeof value === "boolean") return value ? "yes" : "no";
+  if (typeof value !== "number") return "none";
+  return isMicroseconds(key) ? `${rounded(value / 1e6, 7)} s` : rounded(value, 4);
+}
+
+function rounded(value: number, digits: number): string {
+  return String(Math.abs(value) >= 10 ** digits ? Math.round(value) : Number(value.toPrecision(digits)));
+}
+
+/** `firedAtUs` becomes "fired at". Keys in any other style are names, and stay as they are. */
+function labelOf(key: string): string {
+  if (!/^[a-z][a-z\d]*(?:[A-Z][a-z\d]+)+$/.test(key)) return printable(key);
+  const name = isMicroseconds(key) ? key.slice(0, -2) : key;
+  return name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+}
+
+/** Control characters in a user's text must not reach the terminal. */
+function printable(text: string): string {
+  return text.replace(/\p{Cc}/gu, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
+}
+
+function moreText(count: number): string {
+  return `… and ${count - ROWS_MAX} more (--json lists all)`;
+}
+
+function isMicroseconds(key: string): boolean {
+  return /^[a-z][A-Za-z\d]*[a-z\d]Us$/.test(key);
+}
+
+function isRecord(value: unknown): value is Fields {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
