@@ -3,11 +3,12 @@
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 
 /** The exit code when nobody reads either output. */
 async function intoClosedPipe(command: string, input?: string): Promise<number> {
   const child = spawn(process.execPath, ["tools/cli.mjs", ...command.split(" ")]);
+  onTestFinished(() => void child.kill());
   child.stdout.destroy();
   child.stderr.destroy();
   if (input !== undefined) child.stdin.write(input);

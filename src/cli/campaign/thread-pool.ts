@@ -5,6 +5,7 @@
  * a time limit differs.
  */
 
+import { setImmediate } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 import { runOnWorkers } from "../nats/remote.ts";
 import { type Block, type BlockReport, carryOut } from "./block.ts";
@@ -34,7 +35,11 @@ export async function employ(
     await employThreads(threads, blocks, hear);
     return;
   }
-  for (const block of blocks) if (!hear(carryOut(block), block)) return;
+  for (const block of blocks) {
+    if (!hear(carryOut(block), block)) return;
+    // Lets the process notice a closed pipe.
+    await setImmediate();
+  }
 }
 
 async function employThreads(threads: number, blocks: Iterable<Block>, hear: Hear): Promise<void> {
