@@ -5,7 +5,7 @@ import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
 import { err, type InputLimits, nearestName, ok, type Result } from "../engine/base/index.ts";
 import { compilePlan } from "../engine/world/faults/plan.ts";
 import { readPlan } from "../engine/world/faults/plan-text.ts";
-import { whyImpossible } from "../engine/world/impossible-action.ts";
+import { resolveTarget, whyImpossible } from "../engine/world/impossible-action.ts";
 import type { Action, InputRecord } from "../engine/world/input.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
 import { World } from "../engine/world/world.ts";
@@ -36,18 +36,26 @@ export function inputsOfPlan(
   setup: RunSetup,
   limits: InputLimits,
 ): Result<readonly InputRecord[]> {
-  const plan = readPlan(text, ALL_ACTIONS, { limits, check: targetCheck(setup) });
+  const world = lazyWorld(setup);
+  const resolve = (typed: Action): Result<Action> => {
+    const action = resolveTarget(world(), typed);
+    const problem = action.ok ? whyImpossible(world(), action.value) : undefined;
+    return problem === undefined ? action : err(problem);
+  };
+  const plan = readPlan(text, ALL_ACTIONS, { limits, resolve });
   return plan.ok ? ok(compilePlan(plan.value, ALL_ACTIONS)) : plan;
 }
 
-/** Why an action's target can never exist. The world that answers is built on first use, since a large one is costly. */
-export function targetCheck({
-  scenario,
-  seed,
-  parameters,
-}: RunSetup): (action: Action) => string | undefined {
+/** Why an action's target can never exist. */
+export function targetCheck(setup: RunSetup): (action: Action) => string | undefined {
+  const world = lazyWorld(setup);
+  return (action) => whyImpossible(world(), action);
+}
+
+/** Built on first use, since a large world is costly. */
+function lazyWorld({ scenario, seed, parameters }: RunSetup): () => World {
   let world: World | undefined;
-  return (action) => {
+  return () => {
     world ??= new World({
       scenario,
       seed,
@@ -55,7 +63,7 @@ export function targetCheck({
       resources: readResources(scenario, parameters),
       isLean: true,
     });
-    return whyImpossible(world, action);
+    return world;
   };
 }
 

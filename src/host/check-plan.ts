@@ -1,9 +1,10 @@
 /** The worker's check of the inputs that the page wants to schedule: only the worker knows the scenario's names. */
 
-import { INPUT_LIMITS } from "../engine/base/index.ts";
-import { whyImpossible } from "../engine/world/impossible-action.ts";
+import { err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
+import { resolveTarget, whyImpossible } from "../engine/world/impossible-action.ts";
 import { describeAction, type InputRecord } from "../engine/world/input.ts";
 import { unsupported } from "../engine/world/invalid-action.ts";
+import { parseInputs } from "../engine/world/journal.ts";
 import type { World } from "../engine/world/world.ts";
 
 /** An input with the line of the plan that it came from, if it came from one. */
@@ -11,8 +12,22 @@ export interface PlannedInput extends InputRecord {
   readonly line?: number;
 }
 
-/** Why these inputs are refused; undefined when they can replace those that are still to come. */
-export function checkPlan(world: World, coming: readonly PlannedInput[]): string | undefined {
+/** The inputs that replace those still to come, with typed names as the scenario spells them, or why they are refused. */
+export function acceptPlan(world: World, coming: readonly PlannedInput[]): Result<readonly InputRecord[]> {
+  const parsed = parseInputs(coming, world.actions);
+  if (!parsed.ok) return err(checkSupported(world, coming) ?? parsed.error);
+  const resolved: PlannedInput[] = [];
+  for (const [i, { atUs, action: typed }] of parsed.value.entries()) {
+    const line = coming[i]?.line;
+    const action = line === undefined ? ok(typed) : resolveTarget(world, typed);
+    if (!action.ok) return err(`line ${line}: ${action.error}`);
+    resolved.push({ atUs, action: action.value, ...(line !== undefined && { line }) });
+  }
+  const problem = checkPlan(world, resolved);
+  return problem === undefined ? ok(resolved.map(({ atUs, action }) => ({ atUs, action }))) : err(problem);
+}
+
+function checkPlan(world: World, coming: readonly PlannedInput[]): string | undefined {
   const given = world.givenInputs();
   const past = given.filter(({ atUs }) => atUs <= world.nowUs).length;
   // Otherwise the run's journal could not be opened again.
@@ -32,10 +47,7 @@ export function checkPlan(world: World, coming: readonly PlannedInput[]): string
 }
 
 /** The page parses plans with every action of the catalog, so a plan may name one that this world cannot even parse. */
-export function checkSupported(
-  { scenario, actions }: World,
-  coming: readonly PlannedInput[],
-): string | undefined {
+function checkSupported({ scenario, actions }: World, coming: readonly PlannedInput[]): string | undefined {
   const input = coming.find(
     ({ line, action }) => line !== undefined && actions.find(action.kind) === undefined,
   );

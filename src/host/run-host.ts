@@ -11,9 +11,9 @@
 
 import type { Run } from "../analysis/run/run.ts";
 import { parseAction } from "../engine/world/input.ts";
-import { journalOf, parseInputs } from "../engine/world/journal.ts";
+import { journalOf } from "../engine/world/journal.ts";
 import type { ViewName } from "./assigns/views.ts";
-import { checkPlan, checkSupported, type PlannedInput } from "./check-plan.ts";
+import { acceptPlan, type PlannedInput } from "./check-plan.ts";
 import { Driver } from "./driver.ts";
 import { createFrames, type Frames } from "./frames.ts";
 import { greet } from "./hello.ts";
@@ -110,11 +110,8 @@ export class RunHost implements WorkerApi {
 
   async plan(coming: readonly PlannedInput[]): Promise<Reply> {
     return this.#withDriver((driver) => {
-      const { world } = driver.run;
-      const parsed = parseInputs(coming, world.actions);
-      if (!parsed.ok) return refuse(checkSupported(world, coming) ?? parsed.error);
-      const problem = checkPlan(world, coming);
-      return problem === undefined ? driver.plan(parsed.value) : refuse(problem);
+      const accepted = acceptPlan(driver.run.world, coming);
+      return accepted.ok ? driver.plan(accepted.value) : refuse(accepted.error);
     });
   }
 

@@ -14,6 +14,7 @@ export { KeyHeap } from "./key-heap.ts";
 export type { Lanes } from "./lanes.ts";
 export { createLanes, lanesToHex, mix, mixNumber, mixString } from "./lanes.ts";
 export { nearestName } from "./nearest-name.ts";
+export { parseJson } from "./parse-json.ts";
 export type { Prng } from "./prng.ts";
 export { createPrng, resumePrng } from "./prng.ts";
 export type { Result } from "./result.ts";

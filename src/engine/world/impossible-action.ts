@@ -5,6 +5,7 @@
  * together with the scenario's `laterProcesses`. In doubt a name is accepted: if it is absent at its time, the run skips it.
  */
 
+import { err, ok, type Result } from "../base/index.ts";
 import { checkAction } from "./check-action.ts";
 import type { Action } from "./faults/action.ts";
 import { parseModule, parseRegistered } from "./faults/targets.ts";
@@ -19,8 +20,10 @@ const BOOT_EVENTS_MAX = 200_000;
 
 interface Booted {
   readonly world: World;
-  /** Of all nodes together, because processes move; undefined when booting took too long to tell. */
-  readonly names: ReadonlySet<string> | undefined;
+  /** Of all nodes together, because processes move. */
+  readonly names: ReadonlySet<string>;
+  /** False when booting took too long, so that there may be more names. */
+  readonly isComplete: boolean;
 }
 
 const BOOTED = new WeakMap<World, Booted>();
@@ -37,13 +40,49 @@ export function whyImpossible(world: World, action: Action): string | undefined 
   if (registered === undefined)
     return parseModule(action.target) === undefined ? undefined : checkAction(world, action);
   const booted = bootedCopy(world);
-  if (booted.names?.has(registered.name) === false && findProcess(world, action.target) === undefined)
+  if (
+    booted.isComplete &&
+    !booted.names.has(registered.name) &&
+    findProcess(world, action.target) === undefined
+  )
     return unknownName("process", action.target, targetsOf(booted, registered.node));
   // Which orders a process takes and which callbacks it has depend on its module, not on the moment.
   const isAboutModule = role === "order" || kind === "module";
   return isAboutModule && findProcess(booted.world, action.target) !== undefined
     ? checkAction(booted.world, action)
     : undefined;
+}
+
+/**
+ * A typed action with its target as the scenario spells it: the exact name, or else the only one that matches in any
+ * letter case. An unknown name is left to `whyImpossible`.
+ */
+export function resolveTarget(world: World, action: Action): Result<Action> {
+  const named = namesFor(world, action);
+  if (named === undefined || named.known.includes(named.name)) return ok(action);
+  const prefix = action.target.slice(0, -named.name.length);
+  const fold = (name: string): string => name.toUpperCase().toLowerCase().normalize();
+  const wanted = fold(named.name);
+  const matches = [...new Set(named.known)].flatMap((name) => (fold(name) === wanted ? prefix + name : []));
+  if (matches.length < 2) return ok({ ...action, target: matches[0] ?? action.target } as Action);
+  return err(`"${action.target}" could mean "${matches.join('" or "')}"; write the name in its exact case`);
+}
+
+/** The name at the end of the target, and all that it could mean. */
+function namesFor(
+  world: World,
+  { kind, target }: Action,
+): { name: string; known: readonly string[] } | undefined {
+  const targetKind = world.actions.find(kind)?.target;
+  if (targetKind === "variable")
+    return { name: target, known: world.scenario.variables?.map(({ name }) => name) ?? [] };
+  if (targetKind !== "process" && targetKind !== "module") return undefined;
+  const module = parseModule(target)?.module;
+  if (module !== undefined) return { name: module, known: [...world.code.keys()] };
+  const registered = parseRegistered(target);
+  if (registered === undefined) return undefined;
+  const live = world.nodes[registered.node]?.names.keys() ?? [];
+  return { name: registered.name, known: [...bootedCopy(world).names, ...live] };
 }
 
 function bootedCopy(original: World): Booted {
@@ -59,14 +98,14 @@ function bootedCopy(original: World): Booted {
     ...world.nodes.flatMap((node) => [...node.names.keys()]),
     ...(typeof later === "function" ? later(parameters, original.resources) : later),
   ];
-  const booted = { world, names: isBooted ? new Set(names) : undefined };
+  const booted = { world, names: new Set(names), isComplete: isBooted };
   BOOTED.set(original, booted);
   return booted;
 }
 
 /** Each name on the wanted node, or else on the node where it runs. */
 function targetsOf({ world, names }: Booted, wanted: number): readonly string[] {
-  return [...(names ?? [])].map((name) => {
+  return [...names].map((name) => {
     const home = [world.nodes[wanted], ...world.nodes].find((node) => node?.names.has(name));
     return `n${(home?.index ?? wanted) + 1}:${name}`;
   });

@@ -3,7 +3,15 @@
  * line replays to the same hash.
  */
 
-import { err, INPUT_LIMITS, type InputLimits, ok, type Result, tooManyBytes } from "../base/index.ts";
+import {
+  err,
+  INPUT_LIMITS,
+  type InputLimits,
+  ok,
+  parseJson,
+  type Result,
+  tooManyBytes,
+} from "../base/index.ts";
 import { type Attachments, attachmentsOf, isReference } from "./attachments.ts";
 import { ENGINE_VERSION, ENGINES_WITH_SAME_MOMENTS } from "./engine.ts";
 import type { ActionSet } from "./faults/action-set.ts";
@@ -78,14 +86,12 @@ export function parseJournal(
   limits: InputLimits = INPUT_LIMITS,
 ): Result<Journal> {
   if (text.length > limits.bytes) return err(tooManyBytes(limits.bytes));
-  let value: unknown;
-  try {
-    value = JSON.parse(text.replace(/^\uFEFF/, ""));
-  } catch {
+  const json = parseJson(text.replace(/^\uFEFF/, ""));
+  if (!json.ok)
     return err(
-      "this is not a journal: the file is not JSON. Export one with Share → Journal and use it unchanged",
+      `this is not a journal: the file is not JSON (${json.error}). Export one with Share → Journal`,
     );
-  }
+  const { value } = json;
   if (typeof value !== "object" || value === null) return err("this is not a journal: expected an object");
   const fields = value as Record<string, unknown>;
   const version = fields["journal"];

@@ -1,6 +1,6 @@
 /** The memory as a JSON file. The README describes the format. */
 
-import { decodeBytes, err, ok, type Result } from "../../engine/base/index.ts";
+import { decodeBytes, err, ok, parseJson, type Result } from "../../engine/base/index.ts";
 import { CAPACITY, type Entry, embed, GAIN_MAX, type Setting } from "./model/vector-store.ts";
 
 const FORMAT = "mabeam-agent-memory";
@@ -34,7 +34,7 @@ export function whyTooLarge(bytes: number): string | undefined {
 export function parseMemory(bytes: Uint8Array): Result<readonly Entry[]> {
   const tooLarge = whyTooLarge(bytes.length);
   if (tooLarge !== undefined) return err(tooLarge);
-  const document = parseJson(decodeBytes(bytes).trim());
+  const document = readJson(decodeBytes(bytes).trim());
   if (!document.ok) return document;
   const [format, version, entries] = ["format", "version", "entries"].map((key) =>
     valueAt(document.value, key),
@@ -71,13 +71,10 @@ function cleanEntry({ from, to, loss, gain, margin }: Entry, index: number): Ent
   };
 }
 
-function parseJson(text: string): Result<unknown> {
+function readJson(text: string): Result<unknown> {
   if (text === "") return err("the file is empty");
-  try {
-    return ok(JSON.parse(text));
-  } catch (error) {
-    return err(`the file is not valid JSON (${(error as Error).message})`);
-  }
+  const json = parseJson(text);
+  return json.ok ? json : err(`the file is not valid JSON (${json.error})`);
 }
 
 function valueAt(root: unknown, path: string): unknown {

@@ -61,6 +61,10 @@ test("a worker crashes at its rate", () => {
 
 test.each([
   ["{", "not valid JSON"],
+  ['{\n"children": [\n{"id": "a"},\n]}', "not valid JSON: line 4, column 1"],
+  ['{"id":{"toString":1},"children":[]}', 'the "id" of the root'],
+  [`{"id":${"[".repeat(5_000)}${"]".repeat(5_000)},"children":[]}`, 'the "id" of the root'],
+  ['{"children":[{"id":"缓存"},{"id":"a","dependsOn":["数据库"]}]}', "a depends on 数据库, which is not"],
   ["[]", "not a supervision tree"],
   ['{"children":[{"id":"a","startms":1}]}', 'a: a worker has no field "startms"; did you mean startMs?'],
   ['{"children":[{"id":"a","dependsOn":["b"]}]}', "a depends on b, which is not in the tree"],

@@ -18,7 +18,9 @@ const link = fc
   .map(([a, b, way]) => `${a}${way}${b}`);
 const process = fc.oneof(
   fc.tuple(node, fc.integer({ min: 1, max: 99 })).map(([n, serial]) => `<${n}.${serial}>`),
-  node.map((n) => `${n}:consensus`),
+  fc
+    .tuple(node, fc.constantFrom("consensus", "Blog.Repo", "Größe", "数据库"))
+    .map((parts) => parts.join(":")),
 );
 
 /** What actions are aimed at, by the kind of their target. */

@@ -8,6 +8,8 @@ const WORD = /^[a-z_][a-z0-9_]*$/;
 /** `n1 > n2`, `n1 - n2`; a name that is not a word in quotes. */
 export function writeTarget(target: string, kind: TargetKind): string {
   if (kind === "link") return writeLink(target);
+  // A closing full stop is not read as part of a name.
+  if (target.endsWith(".")) return JSON.stringify(target);
   return kind === "variable" && !WORD.test(target) ? JSON.stringify(target) : target;
 }
 

@@ -58,7 +58,15 @@ const TYPED: Readonly<Record<string, readonly string[]>> = {
   "at 1 s: propose a = 5 together with b = 0.9 and c = 7": ["at 1 s: propose a=05 together with b=0,9, c=07"],
   "at 1 s: cut off n1, n2": ["at 1 s: cut n1 and n2 off from the rest", "at 1 s: partition n1,n2"],
   "at 1 s: kill <n3.17>": ["at 1 s: kill n3.17.", "at 1 s: Kill process <N3.17>"],
-  "at 1 s: flood n1:consensus with 1000 messages": ["at 1 s: flood N1:Consensus with 1,000 messages."],
+  "at 1 s: flood n1:consensus with 1000 messages": ["at 1 s: flood N1:consensus with 1,000 messages."],
+  "at 1 s: kill n1:Blog.Repo": [
+    "at 1 s: Kill N01 : Blog.Repo.",
+    'at 1 s: kill "n1:Blog.Repo"',
+    "at 1 s: kill n1:“Blog.Repo”",
+  ],
+  "at 1 s: suspend n1:数据库 for 1 s": ["at 1 s: suspend n1：数据库 for 1 s"],
+  'at 1 s: kill "n1:etc."': ["at 1 s: kill n1:'etc.'"],
+  "at 1 s: fail init of Blog.Größe 3 times": ['at 1 s: fail init of "Blog.Größe" 3 times'],
   "at 1 s: disk of n2 is read only": ["at 1 s: disk of n2 is Read-Only", "at 1 s: disk of n2 is read_only"],
   "at 1 s: disturb n1 - n2, delay 1100 ms, loss 2.5 % for 2 s": [
     "at 1 s: disturb n1-n2 for 2s with loss 2,5%,delay 1.1 s",

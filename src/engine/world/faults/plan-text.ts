@@ -15,8 +15,8 @@ import { Cursor, type Token, tokenise } from "./tokens.ts";
 
 export interface ReadPlanOptions {
   readonly limits?: InputLimits;
-  /** Says why an action is refused, or undefined to accept it. */
-  readonly check?: (action: Action) => string | undefined;
+  /** Gives the action with the scenario's spelling of its target, or the reason to refuse it. */
+  readonly resolve?: (action: Action) => Result<Action>;
 }
 
 export interface PlanLine {
@@ -48,7 +48,7 @@ export function readPlan(text: string, actions: ActionSet, options: ReadPlanOpti
 export function readPlanLines(
   text: string,
   actions: ActionSet,
-  { limits = INPUT_LIMITS, check }: ReadPlanOptions = {},
+  { limits = INPUT_LIMITS, resolve = ok }: ReadPlanOptions = {},
 ): Result<readonly PlanLine[]> {
   if (text.length > limits.bytes || utf8Length(text) > limits.bytes) return err(planTooLarge(limits));
   const lines: PlanLine[] = [];
@@ -62,9 +62,10 @@ export function readPlanLines(
     lines.push({ line: i + 1, fault: fault.value });
   }
   // Checks may be costly, so a plan over the limit is refused before any of them runs.
-  for (const { line, fault } of lines) {
-    const problem = check?.(fault.action);
-    if (problem !== undefined) return err(`line ${line}: ${problem}`);
+  for (const [i, { line, fault }] of lines.entries()) {
+    const action = resolve(fault.action);
+    if (!action.ok) return err(`line ${line}: ${action.error}`);
+    lines[i] = { line, fault: { ...fault, action: action.value } };
   }
   return ok(lines);
 }

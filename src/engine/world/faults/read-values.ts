@@ -4,6 +4,7 @@ import type { ProposalValue } from "./action.ts";
 import type { FieldSpec, FieldType, TargetKind } from "./action-spec.ts";
 import { readNumber, readUnit, UNITS_US } from "./quantities.ts";
 import { writeSetting } from "./settings.ts";
+import { parseRegistered } from "./targets.ts";
 import type { Cursor } from "./tokens.ts";
 
 /** The longest choice, `a-b-c`, in tokens. */
@@ -25,15 +26,27 @@ export function readTarget(cursor: Cursor, kind: Exclude<TargetKind, "world">): 
     case "link":
       return readLink(cursor);
     case "process":
-      return cursor.take("process") ?? cursor.fail("a process (n3:consensus)");
+      return readProcess(cursor) ?? cursor.fail("a process (n3:consensus)");
     case "module":
-      return (
-        cursor.take("process") ??
-        cursor.take("module") ??
-        cursor.take("word") ??
-        cursor.fail("a process or a module")
-      );
+      return readProcess(cursor) ?? readModule(cursor) ?? cursor.fail("a process or a module");
   }
+}
+
+/** Quotes may enclose the whole target or only its name. */
+function readProcess(cursor: Cursor): string | undefined {
+  const start = cursor.at;
+  const node = cursor.take("node");
+  const prefix = node !== undefined && cursor.skip(":") ? `${node}:` : node;
+  const text = cursor.take("text");
+  if (text !== undefined && parseRegistered((prefix ?? "") + text) !== undefined)
+    return (prefix ?? "") + text;
+  cursor.at = start;
+  return cursor.take("process");
+}
+
+function readModule(cursor: Cursor): string | undefined {
+  const raw = cursor.peek()?.raw;
+  return cursor.take("module") ?? cursor.take("text") ?? (cursor.take("word") && raw);
 }
 
 export function readField(cursor: Cursor, { type, unit }: FieldSpec): unknown {

@@ -1,5 +1,12 @@
 /** How nodes, links, processes and modules are named in actions, and which ones a name means. */
 
+/** The inside of a character class: letters, digits and pictographs of any script, and `_`. */
+export const NAME_LETTERS: string = String.raw`\p{L}\p{M}\p{N}\p{So}\p{Emoji_Modifier}_`;
+
+const FIRST_LETTER = String.raw`(?!\d)[${NAME_LETTERS}]`;
+const REGISTERED = new RegExp(String.raw`^n([1-9]\d*):(${FIRST_LETTER}[${NAME_LETTERS}.@/-]*)$`, "u");
+const MODULE = new RegExp(String.raw`^(?:n([1-9]\d*)/)?(${FIRST_LETTER}[${NAME_LETTERS}.]*)$`, "u");
+
 /** Node index of "n3"; undefined when it is not a node name of a world with `count` nodes. */
 export function nodeIndexOf(name: string, count: number): number | undefined {
   const match = /^n([1-9]\d*)$/.exec(name);
@@ -15,7 +22,7 @@ export function parsePid(text: string): { readonly node: number; readonly serial
 
 /** Node index and registered name of "n3:consensus". */
 export function parseRegistered(text: string): { readonly node: number; readonly name: string } | undefined {
-  const match = /^n([1-9]\d*):([A-Za-z_][\w.@/-]*)$/.exec(text);
+  const match = REGISTERED.exec(text);
   return match === null ? undefined : { node: Number(match[1]) - 1, name: match[2] as string };
 }
 
@@ -23,7 +30,7 @@ export function parseRegistered(text: string): { readonly node: number; readonly
 export function parseModule(
   text: string,
 ): { readonly node: number | undefined; readonly module: string } | undefined {
-  const match = /^(?:n([1-9]\d*)\/)?([a-z_][\w.]*)$/.exec(text);
+  const match = MODULE.exec(text);
   if (match === null) return undefined;
   return { node: match[1] === undefined ? undefined : Number(match[1]) - 1, module: match[2] as string };
 }

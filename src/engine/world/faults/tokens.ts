@@ -1,9 +1,11 @@
 /**
  * Splits one line of a plan into tokens, and reads them in order. Letter case, spacing, the style of quotes and arrows,
- * comments and closing punctuation end here: the readers above see one spelling.
+ * comments and closing punctuation end here: the readers above see one spelling. Only the name of a process or module keeps its
+ * case, which `resolveTarget` matches against the scenario.
  */
 
 import { err, ok, type Result } from "../../base/index.ts";
+import { NAME_LETTERS } from "./targets.ts";
 
 export type TokenKind = "text" | "process" | "module" | "node" | "number" | "word" | "symbol";
 
@@ -20,10 +22,14 @@ const QUOTED_LENGTH_MAX = 40;
 
 /** White space, and the invisible characters that come along when text is pasted. */
 const BLANKS = /[\s\u00ad\u200b-\u200f\u2060]*/y;
-const NAME = String.raw`[a-z_](?:[\w.@/-]*[\w@/-])?`;
+const NAME = String.raw`(?!\d)[${NAME_LETTERS}](?:[${NAME_LETTERS}.@/-]*[${NAME_LETTERS}@/-])?`;
 const lower = (raw: string): string => raw.toLowerCase();
-/** `N01 : Consensus` is `n1:consensus`. */
-const nameOf = (raw: string): string => lower(raw.replace(/[\s<>]/g, "")).replace(/^n0+(?=\d)/, "n");
+/** `N01 : Blog.Repo` is `n1:Blog.Repo`. */
+const nameOf = (raw: string): string =>
+  raw
+    .replace(/[\s<>]/g, "")
+    .replace("：", ":")
+    .replace(/^n0*(?=\d)/i, "n");
 
 type Rule = readonly [kind: TokenKind, pattern: RegExp, canonical: (raw: string) => string];
 
@@ -33,11 +39,11 @@ const RULES: readonly Rule[] = [
   ["text", /["“”„][^"“”]*["“”]|['‘’‚][^'‘’]*['‘’]|[«»][^«»]*[«»]|`[^`]*`/y, (raw) => raw.slice(1, -1)],
   ["symbol", /["“”„'‘’‚«»`].*/y, lower],
   ["process", /<\s*n\d+\.\d+\s*>|n\d+\.\d+/iy, (raw) => `<${nameOf(raw)}>`],
-  ["process", new RegExp(String.raw`n\d+\s*:\s*${NAME}`, "iy"), nameOf],
-  ["module", new RegExp(String.raw`n\d+\s*/\s*${NAME}`, "iy"), nameOf],
+  ["process", new RegExp(String.raw`[nN]\d+\s*[:：]\s*${NAME}`, "uy"), nameOf],
+  ["module", new RegExp(String.raw`[nN]\d+\s*/\s*${NAME}`, "uy"), nameOf],
   ["node", /n\d+\b/iy, nameOf],
   ["number", /[-+−]?(?:\d+(?:[.,]\d+)*|\.\d+)(?:e[-+]?\d+)?/iy, (raw) => lower(raw).replace("−", "-")],
-  ["word", /[\p{L}_][\p{L}\d_@]*(?:\.[a-z_]\w*)*/iuy, lower],
+  ["word", /[\p{L}_][\p{L}\p{M}\d_@]*(?:\.[\p{L}_][\p{L}\p{M}\d_]*)*/uy, lower],
   ["symbol", /<-+>|[↔⇄]/y, () => "-"],
   ["symbol", /(?:--?|[–—=])?>|[→⇒]/y, () => ">"],
   ["symbol", /[-‐‑–—−]/y, () => "-"],

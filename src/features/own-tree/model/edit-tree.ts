@@ -1,8 +1,9 @@
 /** The editor's changes to a tree. Each result is read again, so it is valid or says why not. */
 
 import { err, type Result } from "../../../engine/base/index.ts";
-import { nameOf, readTree, unusedName } from "./read-tree.ts";
+import { readTree } from "./read-tree.ts";
 import { type ProcessSpec, processesOf, type SupervisorSpec, type Tree } from "./tree.ts";
+import { nameOf, unusedName } from "./tree-names.ts";
 
 /** A new id is also put into the dependencies on it. */
 export function updateProcess(

@@ -1,6 +1,6 @@
 /** Reads a tree from JSON, as the dump script, the Elixir importer and the editor write it. Every refusal names the process. */
 
-import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
+import { err, nearestName, ok, parseJson, type Result } from "../../../engine/base/index.ts";
 import type { Shutdown } from "../../../engine/otp/index.ts";
 import {
   AUTO_SHUTDOWNS,
@@ -10,7 +10,6 @@ import {
   PERIOD_MAX_S,
   PROCESSES_MAX,
   type ProcessSpec,
-  processesOf,
   RESTART_TYPES,
   START_MAX_MS,
   STRATEGIES,
@@ -18,18 +17,18 @@ import {
   type Tree,
   type WorkerSpec,
 } from "./tree.ts";
+import { TreeNames } from "./tree-names.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
 interface Reading {
-  readonly ids: Set<string>;
+  readonly names: TreeNames;
   readonly assumptions: string[];
 }
 
 class Refusal extends Error {}
 
 const TEXT_LENGTH_MAX = 5_000_000;
-const ID_LENGTH_MAX = 80;
 /** Further children of a dynamic supervisor behave like the first ones. */
 const DYNAMIC_CHILDREN_MAX = 20;
 const CHILD_KEYS = ["id", "type", "restart", "shutdown", "significant", "assumptions", "modules", "alive"];
@@ -38,46 +37,30 @@ const SUPERVISOR_KEYS = [...CHILD_KEYS, "strategy", "intensity", "period", "auto
 
 export function readTreeText(text: string): Result<Tree> {
   if (text.length > TEXT_LENGTH_MAX) return err(`a tree may have at most ${TEXT_LENGTH_MAX / 1e6} MB`);
-  try {
-    return readTree(JSON.parse(text));
-  } catch (error) {
-    if (error instanceof SyntaxError) return err(`the tree is not valid JSON: ${error.message}`);
-    throw error;
-  }
+  const json = parseJson(text);
+  return json.ok ? readTree(json.value) : err(`the tree is not valid JSON: ${json.error}`);
 }
 
 export function readTree(value: unknown): Result<Tree> {
   if (!isFields(value) || !("children" in value))
     return err('this is not a supervision tree: expected an object with "strategy" and "children"');
+  if (value["id"] instanceof Object) return err('the "id" of the root must be text or a number');
   const given = Array.isArray(value["assumptions"]) ? value["assumptions"] : [];
-  const reading: Reading = { ids: new Set(), assumptions: given.filter((line) => typeof line === "string") };
+  const names = new TreeNames();
+  const reading: Reading = { names, assumptions: given.filter((line) => typeof line === "string") };
   try {
-    const root = readProcess({ id: "Application", ...value }, 0, reading) as SupervisorSpec;
-    checkDependencies(root, reading.ids);
-    return ok({ ...root, assumptions: reading.assumptions });
+    const root = resolveDependencies(readProcess({ id: "Application", ...value }, 0, reading), names);
+    return ok({ ...(root as SupervisorSpec), assumptions: [...reading.assumptions, ...names.renamings()] });
   } catch (error) {
     if (error instanceof Refusal) return err(error.message);
     throw error;
   }
 }
 
-/** An id such as `:cache` or `{Worker, 1}` as a name that plans can use. */
-export function nameOf(id: string): string {
-  const name = id.replace(/[^\w.@/-]+/g, "_").replace(/^_|_$/g, "");
-  return (/^[A-Za-z_]/.test(name) && name !== "undefined" ? name : `child_${name}`).slice(0, ID_LENGTH_MAX);
-}
-
-export function unusedName(name: string, taken: ReadonlySet<string>): string {
-  let candidate = name;
-  for (let i = 2; taken.has(candidate); i++) candidate = `${name}_${i}`;
-  return candidate;
-}
-
 function readProcess(fields: Fields, depth: number, reading: Reading): ProcessSpec {
-  if (reading.ids.size >= PROCESSES_MAX) refuse(`the tree has more than ${PROCESSES_MAX} processes`);
+  if (reading.names.taken.size >= PROCESSES_MAX) refuse(`the tree has more than ${PROCESSES_MAX} processes`);
   if (depth > DEPTH_MAX) refuse(`the tree is more than ${DEPTH_MAX} levels deep`);
-  const id = unusedName(nameOf(String(fields["id"])), reading.ids);
-  reading.ids.add(id);
+  const id = reading.names.add(String(fields["id"]));
   const isSupervisor = "children" in fields || "strategy" in fields;
   const known = isSupervisor ? SUPERVISOR_KEYS : WORKER_KEYS;
   const unknown = Object.keys(fields).find((key) => !known.includes(key));
@@ -112,7 +95,7 @@ function workerFields(id: string, fields: Fields): Own<WorkerSpec> {
     type: "worker",
     crashesPerMinute: number(id, fields, "crashesPerMinute", [0, 0, CRASHES_PER_MINUTE_MAX]),
     startMs: number(id, fields, "startMs", [0, 0, START_MAX_MS]),
-    dependsOn: [...new Set(dependsOn.map(nameOf))],
+    dependsOn: [...new Set<string>(dependsOn)],
   };
 }
 
@@ -145,16 +128,21 @@ function supervisorFields(id: string, fields: Fields, depth: number, reading: Re
   };
 }
 
-function checkDependencies(root: SupervisorSpec, ids: ReadonlySet<string>): void {
-  for (const { spec } of processesOf(root)) {
-    for (const name of spec.type === "worker" ? spec.dependsOn : []) {
-      if (name === spec.id) refuse(`${spec.id} depends on itself`);
-      if (!ids.has(name))
-        refuse(
-          `${spec.id} depends on ${name}, which is not in the tree; did you mean ${nearestName(name, [...ids])}?`,
-        );
-    }
-  }
+/** A dependency is written as an id, and may come before its process, so it is looked up once all are named. */
+function resolveDependencies(spec: ProcessSpec, names: TreeNames): ProcessSpec {
+  if (spec.type === "supervisor")
+    return { ...spec, children: spec.children.map((child) => resolveDependencies(child, names)) };
+  const dependsOn = spec.dependsOn.map((id) => {
+    const name = names.find(id);
+    if (name === spec.id) refuse(`${spec.id} depends on itself`);
+    return (
+      name ??
+      refuse(
+        `${spec.id} depends on ${id.slice(0, 80)}, which is not in the tree; did you mean ${nearestName(id, names.taken)}?`,
+      )
+    );
+  });
+  return { ...spec, dependsOn: [...new Set(dependsOn)] };
 }
 
 /** The first word is the default. Atoms may keep their colon. */

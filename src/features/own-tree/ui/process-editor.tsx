@@ -7,7 +7,6 @@ import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { addChild, moveProcess, newChildId, removeProcess, updateProcess } from "../model/edit-tree.ts";
-import { nameOf } from "../model/read-tree.ts";
 import {
   CRASHES_PER_MINUTE_MAX,
   INTENSITY_MAX,
@@ -19,6 +18,7 @@ import {
   STRATEGIES,
   type Tree,
 } from "../model/tree.ts";
+import { nameOf } from "../model/tree-names.ts";
 
 /** Restarts the run with the changed tree and selects a process in it, or returns why the change is refused. */
 export type ApplyTree = (changed: Result<Tree>, chosenId?: string) => string | undefined;

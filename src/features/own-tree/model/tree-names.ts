@@ -1,0 +1,55 @@
+/** From the ids that a user wrote to the names that the processes are registered under. */
+
+import { NAME_LETTERS } from "../../../engine/world/faults/targets.ts";
+
+const ID_LENGTH_MAX = 80;
+const NOT_IN_NAMES = new RegExp(`[^${NAME_LETTERS}.@/-]+`, "gu");
+
+/** An id such as `:cache` or `{Worker, 1}` as a name that plans can use. Letters of any script stay. */
+export function nameOf(id: string): string {
+  const name = id.replace(NOT_IN_NAMES, "_").replace(/^_|_$/g, "");
+  const whole = /^[^\d.@/-]/.test(name) && name !== "undefined" ? name : `child_${name}`;
+  return [...whole.slice(0, 2 * ID_LENGTH_MAX)].slice(0, ID_LENGTH_MAX).join("");
+}
+
+export function unusedName(name: string, taken: ReadonlySet<string>): string {
+  let candidate = name;
+  for (let i = 2; taken.has(candidate); i++) candidate = `${name}_${i}`;
+  return candidate;
+}
+
+/** The names of one tree. */
+export class TreeNames {
+  readonly taken: Set<string> = new Set();
+  private readonly byId = new Map<string, string[]>();
+  private readonly byPlainId = new Map<string, string>();
+
+  add(id: string): string {
+    const name = unusedName(nameOf(id), this.taken);
+    this.taken.add(name);
+    this.byId.set(id, [...(this.byId.get(id) ?? []), name]);
+    if (!this.byPlainId.has(plain(id))) this.byPlainId.set(plain(id), name);
+    return name;
+  }
+
+  /** The first process with this id as written. Failing that, another spelling of the id, or a process's name. */
+  find(id: string): string | undefined {
+    const written = this.byId.get(id)?.[0] ?? this.byPlainId.get(plain(id));
+    return written ?? [id, nameOf(id)].find((name) => this.taken.has(name));
+  }
+
+  /** One sentence for each id that is not its process's name. */
+  renamings(): readonly string[] {
+    return [...this.byId].flatMap(([id, names]) => {
+      const shown = JSON.stringify(id.length > ID_LENGTH_MAX ? `${id.slice(0, ID_LENGTH_MAX)}…` : id);
+      if (names.length > 1)
+        return `${names.length} processes have the id ${shown}; they are named ${names.join(", ")}.`;
+      return plain(id) === names[0]?.normalize() ? [] : `The id ${shown} is named ${names[0]} here.`;
+    });
+  }
+}
+
+/** Without an atom's colon, and with accents composed. */
+function plain(id: string): string {
+  return id.replace(/^:/, "").normalize();
+}
