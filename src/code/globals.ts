@@ -2,7 +2,7 @@
 
 import type { Context } from "../engine/kernel/index.ts";
 import type { Guard } from "./guard.ts";
-import { POW, TICK } from "./instrument.ts";
+import { POW, RELEASE, TICK, WATCH } from "./instrument.ts";
 import { PORTABLE_MATH, pow } from "./math.ts";
 
 const USE_TIMERS = "use ctx.sendAfter";
@@ -54,6 +54,8 @@ export function globalsFor(guard: Guard): Readonly<Record<string, unknown>> {
     // Standard output belongs to the command's own report.
     console: { ...console, log: console.warn, info: console.warn, debug: console.warn },
     [TICK]: guard.tick,
+    [WATCH]: guard.watchCall,
+    [RELEASE]: guard.releaseCall,
     [POW]: (...operands: number[]) => operands.reduceRight((exponent, base) => pow(base, exponent)),
   };
 }

@@ -1,11 +1,12 @@
 /**
  * The boundary between the engine and a user's functions. It stops endless loops, freezes state and messages, notices
- * state outside a process, and gives errors the user's line.
+ * state outside a process and blocking calls that never run, and gives errors the user's line.
  *
  * These checks keep honest code deterministic. They are no security boundary: that is the sandbox.
  */
 
 import { type Blocking, type Context, isBlocking, Steps } from "../engine/kernel/index.ts";
+import { BlockingCalls } from "./blocking-calls.ts";
 import { CodeError, FatalCodeError } from "./code-error.ts";
 import { freezeTerm } from "./freeze.ts";
 
@@ -30,6 +31,7 @@ export class Guard {
   readonly #fileName: string;
   #iterationsMax = ITERATIONS_MAX;
   #iterations = 0;
+  #calls: BlockingCalls | undefined;
   #changedVariable: () => string | undefined = () => undefined;
 
   constructor(fileName: string) {
@@ -40,6 +42,12 @@ export class Guard {
   readonly tick = (): void => {
     if (++this.#iterations > this.#iterationsMax) throw new Error(this.#endlessLoop());
   };
+
+  /** Called with the result of a call that must run, if it is blocking, before its callback next waits or returns. */
+  readonly watchCall = (result: unknown, line: number, name: string): unknown =>
+    typeof result !== "object" || this.#calls === undefined ? result : this.#calls.watch(result, line, name);
+
+  readonly releaseCall = <T>(result: T): T => this.#calls?.release(result) ?? result;
 
   /** From now on, a callback that assigns to one of these top-level variables is an error. */
   watch(names: readonly string[], read: () => readonly unknown[]): void {
@@ -59,7 +67,8 @@ export class Guard {
     return function (this: unknown, ...args: unknown[]) {
       const context = isContext(args[0]) ? args[0] : undefined;
       for (const argument of args) if (argument !== context) freezeTerm(argument);
-      const result = guard.run(() => (callback as AnyFunction).apply(this, args), context, iterationsMax);
+      const work = (): unknown => guard.releaseCall((callback as AnyFunction).apply(this, args));
+      const result = guard.run(work, context, iterationsMax);
       const isGenerator = isBlocking(result) && !(result instanceof Steps);
       return isGenerator ? guard.#drive(result, context) : freezeTerm(result);
     } as F;
@@ -67,11 +76,15 @@ export class Guard {
 
   run<T>(work: () => T, context?: Context, iterationsMax = ITERATIONS_MAX): T {
     const outer = this.context;
+    const outerCalls = this.#calls;
+    const calls = new BlockingCalls();
+    this.#calls = calls;
     this.context = context;
     this.#iterationsMax = iterationsMax;
     this.#iterations = 0;
     try {
       const result = work();
+      this.#requireStarted(calls);
       // The user's own `catch` may have swallowed the error.
       if (this.#iterations > iterationsMax) throw new Error(this.#endlessLoop());
       const changed = this.#changedVariable();
@@ -80,9 +93,12 @@ export class Guard {
         `a callback changed the top-level variable "${changed}". Time travel and replay cannot restore it: keep it in a process's state`,
       );
     } catch (error) {
+      // A result that is missing usually causes another error, further on.
+      this.#requireStarted(calls);
       throw this.#locate(error);
     } finally {
       this.context = outer;
+      this.#calls = outerCalls;
       this.#iterations = 0;
     }
   }
@@ -94,6 +110,12 @@ export class Guard {
       step = this.run(() => generator.next(answer), context);
     }
     return freezeTerm(step.value);
+  }
+
+  #requireStarted({ firstWaiting: site }: BlockingCalls): void {
+    if (site === undefined) return;
+    const message = `${site.name}(…) does nothing without yield*. Put yield* before the call, in a generator such as *handleInfo(…) or function* helper(…)`;
+    throw new CodeError(this.#fileName, site.line, message);
   }
 
   #endlessLoop(): string {

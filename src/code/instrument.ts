@@ -1,18 +1,21 @@
 /**
  * Turns a user's TypeScript into JavaScript for `load.ts`: imports become `require`, every loop counts its iterations,
- * and `**` calls our own `pow`.
+ * `**` calls our own `pow`, and the results of calls pass the check for a missing `yield*`.
  *
  * Invariant: every statement stays on its line, so the line in a stack trace is the user's.
  */
 
-import type { SyntaxNode } from "@lezer/common";
+import type { SyntaxNode, Tree } from "@lezer/common";
 import { parser } from "@lezer/javascript";
 import { transform } from "sucrase";
+import { CallSites } from "./call-sites.ts";
 import { CodeError } from "./code-error.ts";
 
 /** The functions that instrumented code expects in its scope. */
 export const TICK = "__mabeamTick";
 export const POW = "__mabeamPow";
+export const WATCH = "__mabeamWatch";
+export const RELEASE = "__mabeamRelease";
 
 export interface Instrumented {
   readonly script: string;
@@ -26,6 +29,7 @@ interface Edit {
   readonly text: string;
 }
 
+const CALLEE_LENGTH_MAX = 100;
 const NO_ASYNC =
   "simulated code cannot use async, await or import(). To wait, write a generator and use yield*";
 
@@ -43,6 +47,7 @@ export function instrument(fileName: string, source: string): Instrumented {
   // `a ** b ** c` becomes one call, whichever way the parser groups it.
   const startsPower = (node: SyntaxNode): boolean => isPower(node) && !isPower(node.parent);
   const tree = parser.parse(script);
+  const callEdits = editsOfCalls(script, tree);
   tree.iterate({
     enter({ node }) {
       if (["async", "await", "DynamicImport"].includes(node.name)) refuse(node, NO_ASYNC);
@@ -50,16 +55,40 @@ export function instrument(fileName: string, source: string): Instrumented {
         refuse(node, "write x = x ** y instead of x **= y");
       if (isLoopBody(node)) insert(node.from, `{${TICK}();`);
       if (startsPower(node)) insert(node.from, ` ${POW}(`);
+      if (node.name === "CallExpression") insert(node.from, callEdits.before(node));
       if (node.name === "ArithOp" && isPower(node.parent))
         edits.push({ from: node.from, to: node.to, text: "," });
     },
     leave({ node }) {
+      if (node.name === "CallExpression") insert(node.to, callEdits.after());
       if (startsPower(node)) insert(node.to, ")");
       if (isLoopBody(node)) insert(node.to, "}");
     },
   });
   const variables = tree.topNode.getChildren("VariableDeclaration").flatMap(definitionsIn).map(textOf);
   return { script: applyEdits(script, edits), variables };
+}
+
+/** The text to put around each call. `before` and `after` are asked in the order of the script. */
+function editsOfCalls(script: string, tree: Tree): { before(call: SyntaxNode): string; after(): string } {
+  const sites = new CallSites(script, tree);
+  const endings: string[] = [];
+  let line = 1;
+  let counted = 0;
+  return {
+    before(call) {
+      for (; counted < call.from; counted++) if (script[counted] === "\n") line++;
+      // Where the parser has lost its way, the call's end is not known.
+      const isWhole = call.lastChild?.lastChild?.name === ")" && call.lastChild.getChild("⚠") === null;
+      const kind = isWhole ? sites.kindOf(call) : "unchecked";
+      const callee = script.slice(call.from, call.firstChild?.to).slice(-CALLEE_LENGTH_MAX);
+      // Sucrase calls an import `f` as `_module.f.call(void 0, …)`.
+      const name = /([\w$]+)(\.call)?$/.exec(callee)?.[1] ?? "this call";
+      endings.push({ immediate: `,${line},"${name}")`, stored: ")", unchecked: "" }[kind]);
+      return { immediate: ` ${WATCH}(`, stored: ` ${RELEASE}(`, unchecked: "" }[kind];
+    },
+    after: () => endings.pop() ?? "",
+  };
 }
 
 function stripTypes(fileName: string, source: string): string {

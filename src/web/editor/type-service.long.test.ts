@@ -14,4 +14,8 @@ it("the editor offers every template, finds no type error in any, and knows the 
   expect(service.problems(text).map(({ from, to }) => text.slice(from, to))).toEqual(['"x"', "fetch"]);
   expect(service.completions(text, text.indexOf("spend")).map(({ label }) => label)).toContain("sendAfter");
   expect(service.describe(text, text.indexOf("spend"))?.message).toContain("spend(us: number)");
+  const dropped = 'import { work } from "mabeam-live/otp";\nfunction* busy() { work(1); yield* work(2); }';
+  expect(
+    service.problems(dropped).map(({ from, to, message }) => [dropped.slice(from, to), message]),
+  ).toEqual([["work(1)", "work(…) does nothing without yield*."]]);
 });

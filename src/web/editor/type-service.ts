@@ -61,14 +61,16 @@ export function createTypeService(declarations: Readonly<Record<string, string>>
     return service;
   };
   return {
-    problems: (text) =>
-      [...serviceFor(text).getSyntacticDiagnostics(FILE), ...service.getSemanticDiagnostics(FILE)].map(
+    problems: (text) => [
+      ...[...serviceFor(text).getSyntacticDiagnostics(FILE), ...service.getSemanticDiagnostics(FILE)].map(
         ({ start = 0, length = 0, messageText }) => ({
           from: start,
           to: start + length,
           message: ts.flattenDiagnosticMessageText(messageText, "\n"),
         }),
       ),
+      ...droppedCalls(service.getProgram()),
+    ],
     completions: (text, at) =>
       (serviceFor(text).getCompletionsAtPosition(FILE, at, {})?.entries ?? []).map(
         ({ name, kind, sortText }) => ({
@@ -88,4 +90,24 @@ export function createTypeService(declarations: Readonly<Record<string, string>>
       return { from: start, to: start + length, message: parts.filter((part) => part !== "").join("\n\n") };
     },
   };
+}
+
+/** Statements that make blocking code and drop it. To TypeScript they are fine. */
+function droppedCalls(program: ts.Program | undefined): readonly Problem[] {
+  const file = program?.getSourceFile(FILE);
+  if (program === undefined || file === undefined) return [];
+  const checker = program.getTypeChecker();
+  const problems: Problem[] = [];
+  const visit = (node: ts.Node): void => {
+    if (ts.isExpressionStatement(node) && ts.isCallExpression(node.expression)) {
+      const call = node.expression;
+      if (checker.getTypeAtLocation(call).getSymbol()?.name === "Generator") {
+        const message = `${call.expression.getText()}(…) does nothing without yield*.`;
+        problems.push({ from: call.getStart(), to: call.getEnd(), message });
+      }
+    }
+    ts.forEachChild(node, visit);
+  };
+  visit(file);
+  return problems;
 }
