@@ -178,6 +178,7 @@ test.each([
 test.each([
   ["registry_stale_cache", STORM, "registry_one_source_of_truth"],
   ["registry_cuts_over_early", "at 0.5 s: set the registry backend to table", "registry_loses_no_entry"],
+  ["registry_migration_drops_metadata", "at 0.5 s: apply stage 0", "registry_keeps_metadata"],
   ["registry_abandons_healthy_backend", STORM, "registry_fails_over_when_sick"],
 ])("the seeded bug %s is caught", (bug, plan, checker) => {
   expect(play(3.5, plan, {}, [bug]).violated).toContain(checker);

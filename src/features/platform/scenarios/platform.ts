@@ -9,6 +9,7 @@ import type { Scenario } from "../../../engine/world/scenario.ts";
 import { ALERT_ACTIONS } from "../../../platform/foundation/alerts/index.ts";
 import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
 import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
+import { keepsMetadata } from "../../../platform/foundation/managed-registry/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
 import { PROTOCOL_CHECKERS } from "../../../platform/mabeam/protocols/index.ts";
 import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
@@ -78,5 +79,6 @@ export const platform: Scenario = {
     ...SUPERVISION_CHECKERS,
     ...NETWORK_CHECKERS,
     ...PROTOCOL_CHECKERS,
+    keepsMetadata,
   ],
 };

@@ -2,7 +2,7 @@
 
 export type { ServicesReading } from "./read-services.ts";
 export { readElectionOn, readServices } from "./read-services.ts";
-export { REGISTRY_CHECKERS, SHARED_NAME_CHECKERS } from "./registry/index.ts";
+export { REGISTRY_CHECKERS, registryChanges, SHARED_NAME_CHECKERS } from "./registry/index.ts";
 export {
   FENCED_PLACEMENT_CHECKERS,
   LOCK_CHECKERS,

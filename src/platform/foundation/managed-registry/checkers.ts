@@ -1,26 +1,20 @@
 /** The invariants of a managed registry, checked whenever its server's state changes and when the server starts or ends. */
 
 import type { Node, Pid } from "../../../engine/kernel/index.ts";
-import { sameTerm, serverStateOf } from "../../../engine/otp/index.ts";
+import { sameTerm } from "../../../engine/otp/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
-import { serviceChanges, serviceChecker } from "../checkers/index.ts";
+import { registryChanges, serviceChecker } from "../checkers/index.ts";
 import {
   backendNamed,
   isHeld,
   type MetadataValue,
-  PROCESS_REGISTRY,
   type RegistryEntry,
   type RegistryState,
   readRegistry,
 } from "../process-registry/index.ts";
 import { observerOf } from "./observer.ts";
 import { ROUTE_TABLE, readLastRemoval, readRoute } from "./route.ts";
-
-const changes = serviceChanges(
-  PROCESS_REGISTRY,
-  (process) => serverStateOf(process)?.state as RegistryState | undefined,
-);
 
 function nameOn({ name }: Node, { namespace, key }: RegistryEntry): string {
   return `${namespace}/${key} on ${name}`;
@@ -55,7 +49,7 @@ export const oneSourceOfTruth: Checker = serviceChecker(
     title: "The registry's lookups, lists and searches agree, and none finds an unregistered name.",
     source: "Registry backend contract",
   },
-  changes,
+  registryChanges,
   () => ({ memory: [], inspect: ({ node, after }) => after && disagreement(node, after) }),
 );
 
@@ -67,7 +61,7 @@ export const losesNoEntry: Checker = serviceChecker(
     title: "A living process keeps its name until it is unregistered, also across a switch of the backend.",
     source: "Registry backend contract",
   },
-  changes,
+  registryChanges,
   () => {
     const seen = new SmallMap<number, Seen>();
     return {
@@ -90,13 +84,45 @@ export const losesNoEntry: Checker = serviceChecker(
   },
 );
 
+export const keepsMetadata: Checker = serviceChecker(
+  {
+    id: "registry_keeps_metadata",
+    title: "An entry keeps its metadata when another backend takes over.",
+    source: "Registry backend contract",
+  },
+  registryChanges,
+  () => {
+    const seen = new SmallMap<number, Seen & { readonly active: string | undefined }>();
+    return {
+      memory: [seen],
+      inspect({ node }) {
+        const before = seen.get(node.index);
+        const { active, migration = null } = readRoute(node) ?? {};
+        // The active backend changes only during a migration, or with its end.
+        if (migration === null && (before?.entries.length ?? 0) === 0) return undefined;
+        const owner = node.tables.get(ROUTE_TABLE)?.owner;
+        const entries = readRegistry(node)?.entries ?? [];
+        seen.set(node.index, { owner, active, entries: migration === null ? [] : entries });
+        if (before === undefined || before.owner !== owner || before.active === active) return undefined;
+        const changed = entries.find(({ serial, metadata }) => {
+          const earlier = before.entries.find((entry) => entry.serial === serial)?.metadata ?? {};
+          return Object.entries(earlier).some(([field, value]) => !sameTerm(value, metadata[field]));
+        });
+        return (
+          changed && `${nameOn(node, changed)} lost metadata when ${active} took over from ${before.active}`
+        );
+      },
+    };
+  },
+);
+
 export const failsOverOnlyWhenSick: Checker = serviceChecker(
   {
     id: "registry_fails_over_when_sick",
     title: "The backend monitor fails over only from a backend that is sick.",
     source: "Backend monitor",
   },
-  changes,
+  registryChanges,
   () => {
     const judgedUs = new SmallMap<number, number>();
     return {

@@ -1,7 +1,7 @@
 /** A process registry whose backend is monitored and can be switched under load, and the backends to switch between. */
 
 export { BACKEND_MONITOR, orderMessage } from "./backend-monitor.ts";
-export { failsOverOnlyWhenSick, losesNoEntry, oneSourceOfTruth } from "./checkers.ts";
+export { failsOverOnlyWhenSick, keepsMetadata, losesNoEntry, oneSourceOfTruth } from "./checkers.ts";
 export type { Order } from "./commands.ts";
 export { MANAGED_REGISTRY_EVENTS } from "./events.ts";
 export { backupOwner } from "./legacy-backend.ts";

@@ -7,12 +7,15 @@
  * - `find` prefers the native store and `list` the backup table. `insert` checks only the backup table.
  * - Callers check and write by themselves, in two steps.
  * - The metadata index is never cleared.
+ *
+ * A migration is spared the loss of metadata: what it writes here keeps it, and `restoreMetadata` brings back what was dropped.
  */
 
 import { type Blocking, type Context, type Pid, receiveWithin } from "../../../engine/kernel/index.ts";
 import {
   hasMetadata,
   isHeld,
+  type Metadata,
   type Place,
   type RegistryBackend,
   type RegistryEntry,
@@ -20,6 +23,10 @@ import {
 import { SERVICE_NAMES } from "../service-registry/index.ts";
 import { observerOf } from "./observer.ts";
 import { bySerial, createPartitionedBackend, namespacesOf } from "./partitioned-backend.ts";
+import { getRoute } from "./route.ts";
+
+/** Seeded bug: a migration writes to the native store as a registration does. */
+const MIGRATION_DROPS_METADATA = "registry_migration_drops_metadata";
 
 const NATIVE = "registry_legacy/native";
 const BACKUP = "registry_legacy/backup";
@@ -28,6 +35,13 @@ const OWNER = "registry_legacy/owner";
 
 /** Between a caller's check and its write. */
 const GAP_US = 20;
+
+/** `dropped` is what the service had asked for. Only `restoreMetadata` reads it. */
+type NativeEntry = RegistryEntry & { readonly dropped?: Metadata };
+
+function isShadow(ctx: Context): boolean {
+  return getRoute(ctx)?.active !== "legacy";
+}
 
 function touchBackup(ctx: Context): void {
   if (ctx.tableNew(BACKUP, { access: "public" })) ctx.tablePut(OWNER, BACKUP, ctx.self);
@@ -61,13 +75,25 @@ function merged(ctx: Context): RegistryEntry[] {
 
 function write(ctx: Context, entry: RegistryEntry): void {
   const place: Place = [entry.namespace, entry.key];
-  if (entry.namespace === SERVICE_NAMES && ctx.whereis(entry.key) === entry.pid) {
-    ctx.tablePut(NATIVE, place, { ...entry, metadata: {} });
-    return;
-  }
-  touchBackup(ctx);
-  ctx.tablePut(BACKUP, place, entry);
-  ctx.tablePut(INDEX, place, entry);
+  if (entry.namespace !== SERVICE_NAMES || ctx.whereis(entry.key) !== entry.pid) {
+    touchBackup(ctx);
+    ctx.tablePut(BACKUP, place, entry);
+    ctx.tablePut(INDEX, place, entry);
+  } else if (isShadow(ctx) && !ctx.hasDefect(MIGRATION_DROPS_METADATA)) writeNativeWhole(ctx, entry);
+  else ctx.tablePut(NATIVE, place, { ...entry, metadata: {}, dropped: entry.metadata });
+}
+
+function writeNativeWhole(ctx: Context, entry: RegistryEntry): void {
+  for (const table of [NATIVE, INDEX]) ctx.tablePut(table, [entry.namespace, entry.key], entry);
+}
+
+/** Gives the native entries the metadata that they were registered with; those that had lost it. */
+export function restoreMetadata(ctx: Context): readonly RegistryEntry[] {
+  const restored = rows(ctx, NATIVE).flatMap(({ dropped, ...entry }: NativeEntry) =>
+    dropped === undefined ? [] : [{ ...entry, metadata: dropped }],
+  );
+  for (const entry of restored) writeNativeWhole(ctx, entry);
+  return restored;
 }
 
 /** Check, then write: whoever checks during the gap also finds the name free. False if the tables ended meanwhile. */
@@ -104,7 +130,9 @@ export const legacyBackend: RegistryBackend<null> = {
   },
   replaceMetadata(ctx, state, place, metadata) {
     const found = get(ctx, BACKUP, place);
+    const native = isShadow(ctx) ? get(ctx, NATIVE, place) : undefined;
     if (found !== undefined) ctx.tablePut(BACKUP, place, { ...found, metadata });
+    if (native !== undefined) writeNativeWhole(ctx, { ...native, metadata });
     return [state, found];
   },
   entriesIn: (node) => merged(observerOf(node)),

@@ -9,6 +9,7 @@ import type { Context } from "../../../engine/kernel/index.ts";
 import { type BackendName, backendNamed, isHeld, type RegistryEntry } from "../process-registry/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { MANAGED_REGISTRY_EVENTS } from "./events.ts";
+import { restoreMetadata } from "./legacy-backend.ts";
 import {
   COUNTERS_TABLE,
   getCounter,
@@ -147,8 +148,19 @@ function areEqual(ctx: Context, route: Route, { from, to }: Migration, states: S
   );
 }
 
-function cutOver(ctx: Context, route: Route, migration: Migration, states: States): States {
+/** Services that registered with the legacy backend get their metadata with the next one. */
+function withRestoredMetadata(ctx: Context, states: States, to: BackendName): States {
+  const backend = backendNamed(ctx.code, to);
+  const copies = new Set(allEntries(ctx, states, to).map(({ serial }) => serial));
+  let state = states[to];
+  for (const { namespace, key, metadata, serial } of restoreMetadata(ctx))
+    if (copies.has(serial)) [state] = backend.replaceMetadata(ctx, state, [namespace, key], metadata);
+  return { ...states, [to]: state };
+}
+
+function cutOver(ctx: Context, route: Route, migration: Migration, copied: States): States {
   const { from, to, cause, copied: entries, startedUs } = migration;
+  const states = from === "legacy" ? withRestoredMetadata(ctx, copied, to) : copied;
   const [compared, durationUs] = [getCounter(ctx, "compared"), ctx.now() - startedUs];
   record(ctx, "registry.cut_over", { from, to, cause, entries, compared, durationUs });
   // A sick backend would miss new entries, so there is no going back to it.

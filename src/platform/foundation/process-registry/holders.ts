@@ -11,10 +11,14 @@ import type { Place } from "./backend.ts";
 /** Name of the table: pid → its monitor and its names. */
 export const HOLDERS_TABLE = "registry_holders";
 
+/** Seeded bug: the server monitors no holder. */
+const FORGETS_MONITOR = "registry_forgets_monitor";
+
 export type HolderRow = { readonly monitor: Ref; readonly places: readonly Place[] };
 
 /** Notes that `pid` holds the name, and watches it from its first name on. Idempotent. */
 export function addPlace(ctx: Context, pid: Pid, place: Place): void {
+  if (ctx.hasDefect(FORGETS_MONITOR)) return;
   const row = ctx.tableGet(HOLDERS_TABLE, pid) as HolderRow | undefined;
   if (row?.places.some(([namespace, key]) => namespace === place[0] && key === place[1])) return;
   const monitor = row?.monitor ?? ctx.monitor(pid);

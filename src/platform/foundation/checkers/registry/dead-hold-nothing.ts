@@ -3,18 +3,30 @@
  *
  * The DOWN message queues like any other, so the entry need only be gone when the node is idle at that instant. A busy, suspended
  * or dead server is checked again later. Remote holders are left to the failure detector.
+ *
+ * A caller that inserts its own entry can die before its request for a monitor reaches the server. Only such an entry may stay,
+ * until the next sweep.
  */
 
 import type { Node, Pid, Process } from "../../../../engine/kernel/index.ts";
 import { censusReaders, NOT_YET } from "../../../../engine/world/checkers/census-reader.ts";
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { type Finding, findings, slotsOf } from "../../../../engine/world/checkers/findings.ts";
+import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
 import { watch } from "../../../../engine/world/checkers/watch.ts";
-import { HOLDERS_TABLE, PROCESS_REGISTRY, readRegistry } from "../../process-registry/index.ts";
+import {
+  HOLDERS_TABLE,
+  PROCESS_REGISTRY,
+  type RegistryEntry,
+  type RegistryState,
+  readRegistry,
+} from "../../process-registry/index.ts";
+import type { ServiceChange } from "../services/service-checker.ts";
+import { registryChanges } from "./registry-changes.ts";
 
 const joinDeadHolders = censusReaders({ after: "rest", hasBirths: false }, () => {
-  const deadHolder = findings(findDeadHolder);
-  return (node) => (hasServerHeard(node) ? deadHolder(node) : NOT_YET);
+  const deadEntries = findings(findDeadEntries);
+  return (node) => (hasServerHeard(node) ? deadEntries(node) : NOT_YET);
 });
 
 export const deadHoldNothing: Checker = {
@@ -23,11 +35,23 @@ export const deadHoldNothing: Checker = {
   source: "Naming invariant N2",
   create(world) {
     const dead = joinDeadHolders(world);
+    const server = registryChanges(world);
+    const overlooked = new SmallMap<Pid, true>();
+    const isKnownToServer = (node: Node, { pid }: RegistryEntry): boolean =>
+      readRegistry(node)?.backend !== "switchable" || isMonitored(node, pid) || overlooked.get(pid) === true;
     return watch({
-      memory: [dead],
-      subscriptions: [dead.subscription],
+      memory: [dead, server, overlooked],
+      subscriptions: [dead.subscription, { detector: server, changeBits: 1 }],
       comparer: dead,
-      look: () => dead.change,
+      look(node) {
+        const holder = server.change && overlookedHolder(server.change);
+        if (holder !== undefined) overlooked.set(holder, true);
+        const stale = dead.change?.find((entry) => isKnownToServer(node, entry));
+        return (
+          stale &&
+          `${stale.namespace}/${stale.key} on ${node.name} is still held by ${stale.pid.toString()}, which is dead`
+        );
+      },
     });
   },
 };
@@ -45,20 +69,37 @@ function serverOf(node: Node): Process | undefined {
   return pid === undefined ? undefined : node.find(pid);
 }
 
-/** The server counts its registrations: while its state is the same, there is no new entry. */
-function findDeadHolder(node: Node): Finding<string | undefined> {
+function isMonitored(node: Node, pid: Pid): boolean {
+  return node.tables.get(HOLDERS_TABLE)?.rows.has(pid) === true;
+}
+
+/** The holder whose registration the server has just handled without monitoring it. */
+function overlookedHolder({
+  node,
+  before,
+  after,
+  isSameServer,
+}: ServiceChange<RegistryState>): Pid | undefined {
+  if (!isSameServer || after?.backend !== "switchable" || after.registrations === before?.registrations)
+    return undefined;
+  const entries = readRegistry(node)?.entries ?? [];
+  const sender = node.trace.read(node.currentSeq)?.peer;
+  // The server has either inserted the newest entry, or taken a caller's request for a monitor.
+  const entry =
+    after.data === before?.data
+      ? entries.find(({ pid }) => pid.serial === sender && node.find(pid)?.busy === false)
+      : entries.toSorted((a, b) => a.serial - b.serial).at(-1);
+  return entry === undefined || isMonitored(node, entry.pid) ? undefined : entry.pid;
+}
+
+/** The server counts its registrations: while its state is the same, it knows of no new entry. */
+function findDeadEntries(node: Node): Finding<readonly RegistryEntry[] | undefined> {
   const server = serverOf(node) as Process;
   const { state } = server;
-  const view = readRegistry(node);
-  // A caller that inserts its own entry can die before it asks for a monitor. The next sweep removes that entry.
-  const isMonitored = (pid: Pid) =>
-    view?.backend !== "switchable" || node.tables.get(HOLDERS_TABLE)?.rows.has(pid);
-  const entries = (view?.entries ?? []).filter(({ pid }) => pid.node === node.index && isMonitored(pid));
-  const dead = entries.find(({ pid }) => node.find(pid) === undefined);
+  const entries = (readRegistry(node)?.entries ?? []).filter(({ pid }) => pid.node === node.index);
+  const dead = entries.filter(({ pid }) => node.find(pid) === undefined);
   return {
-    value:
-      dead &&
-      `${dead.namespace}/${dead.key} on ${node.name} is still held by ${dead.pid.toString()}, which is dead`,
+    value: dead.length === 0 ? undefined : dead,
     slots: slotsOf([server, ...entries].map(({ pid }) => pid)),
     isChangedBy: () => false,
     holds: () => server.state === state,

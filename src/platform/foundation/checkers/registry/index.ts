@@ -7,6 +7,7 @@ import { oneHolder } from "./one-holder.ts";
 export { deadHoldNothing } from "./dead-hold-nothing.ts";
 export { oneHolder } from "./one-holder.ts";
 
+export { registryChanges } from "./registry-changes.ts";
 export { SHARED_NAME_CHECKERS } from "./shared-names.ts";
 
 export const REGISTRY_CHECKERS: readonly Checker[] = [oneHolder, deadHoldNothing];
