@@ -3,6 +3,8 @@
  * file formats call it a defect.
  */
 
+import type { Parameters } from "../engine/world/scenario.ts";
+
 export interface SeededBug {
   /** The name that code asks for with `ctx.hasDefect`. */
   readonly id: string;
@@ -21,6 +23,8 @@ export interface SeededBug {
    * faulty code. Without the bug they violate nothing.
    */
   readonly plan?: readonly string[];
+  /** In place of the scenario's campaign parameters, where those leave the faulty code too little to do. */
+  readonly parameters?: Parameters;
   /** The seed at which a search begins. */
   readonly seed?: number;
 }

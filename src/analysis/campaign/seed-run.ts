@@ -74,7 +74,8 @@ export function replaySeed(options: SeedOptions, faults: readonly InputRecord[])
 /** Up to the end of the faulty phase, then the healthy one. Healing belongs to the phase, not to the faults. */
 function finish(run: Run, options: SeedOptions): SeedOutcome {
   const { world } = run;
-  const { seed, healthyUs } = options;
+  const { seed } = options;
+  const healthyUs = options.healthyUs + (world.scenario.extraHealthyUs ?? 0);
   const calmUs = Math.max(options.faultsUs, endOfScriptUs(world.scenario.script ?? []));
   let isPassing = passTime(run, calmUs);
   const faults = world.givenInputs();

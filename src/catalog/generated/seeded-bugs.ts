@@ -19,6 +19,7 @@ import { SEEDED_BUGS as of_protocols } from "../../features/protocols/seeded-bug
 import { SEEDED_BUGS as of_python } from "../../features/python/seeded-bugs.ts";
 import { SEEDED_BUGS as of_raft } from "../../features/raft/seeded-bugs.ts";
 import { SEEDED_BUGS as of_rate_limiting } from "../../features/rate-limiting/seeded-bugs.ts";
+import { SEEDED_BUGS as of_scale } from "../../features/scale/seeded-bugs.ts";
 import { SEEDED_BUGS as of_security } from "../../features/security/seeded-bugs.ts";
 import { SEEDED_BUGS as of_serving } from "../../features/serving/seeded-bugs.ts";
 import { SEEDED_BUGS as of_studies } from "../../features/studies/seeded-bugs.ts";
@@ -45,6 +46,7 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_python,
   of_raft,
   of_rate_limiting,
+  of_scale,
   of_security,
   of_serving,
   of_studies,

@@ -7,7 +7,7 @@ import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
 import { type Shrunk, shrink } from "../../analysis/campaign/shrink.ts";
 import { readResources } from "../../api/resources.ts";
 import { findScenario } from "../../catalog/scenarios.ts";
-import { plannedInputs } from "../../catalog/seeded-bug-plans.ts";
+import { campaignSetup } from "../../catalog/seeded-bug-setup.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../../engine/world/scenario.ts";
 
@@ -69,11 +69,11 @@ export function optionsOf(block: Block): Result<SeedOptions> {
   if (!found.ok) return found;
   const scenario = prepared.get(found.value) ?? withSharedCode(found.value);
   prepared.set(found.value, scenario);
-  const parameters = resolveParameters(scenario, { ...scenario.campaignParameters, ...block.parameters });
+  const { planned, ...setup } = campaignSetup(scenario, block.defects);
+  const parameters = resolveParameters(scenario, { ...setup.parameters, ...block.parameters });
   if (!parameters.ok) return err(parameters.error);
   const { defects, faultsUs, healthyUs, first: seed } = block;
   const resources = readResources(scenario, parameters.value);
   const phases = { faultsUs, healthyUs, meanGapUs: MEAN_GAP_US };
-  const planned = plannedInputs(scenario, defects);
   return ok({ scenario, parameters: parameters.value, resources, seed, defects, planned, ...phases });
 }

@@ -139,6 +139,8 @@ export interface Scenario extends ScenarioSummary {
   readonly checkFiles?: (parameters: Parameters, resources: Resources) => string | undefined;
   /** How long its processes take to start, where the user sets that; campaigns allow restarts so much longer. */
   readonly startUpUs?: (parameters: Parameters, resources: Resources) => number;
+  /** Added to the healthy phase of a campaign, where a liveness invariant allows more time than that phase has. */
+  readonly extraHealthyUs?: number;
   /** Whether clients emit `client.invoked` and `client.returned`, so that a history can be checked for linearizability. */
   readonly recordsHistory?: boolean;
   /** Whether members join and leave during a run; campaigns then interrupt such changes on purpose. */

@@ -1,7 +1,13 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { IGNORES_BATTERY, IGNORES_MEMORY, SYNC_NEVER_RETRIED } from "./model/names.ts";
+import {
+  COUNTS_OLD_SYNC,
+  IGNORES_BATTERY,
+  IGNORES_MEMORY,
+  SYNC_NEVER_RETRIED,
+  SYNCS_EVERY_TICK,
+} from "./model/names.ts";
 
 const inAgent = { component: "agent", scenario: "edge" } as const;
 
@@ -26,5 +32,19 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A device waits for ever for the answer to a sync that an outage has lost.",
     invariant: "Catch-up",
     checker: "edge_catches_up",
+  },
+  {
+    ...inAgent,
+    id: SYNCS_EVERY_TICK,
+    description: "A device syncs at every tick, without waiting for the answer or the pause.",
+    invariant: "Bandwidth budget",
+    checker: "edge_bandwidth_budget",
+  },
+  {
+    ...inAgent,
+    id: COUNTS_OLD_SYNC,
+    description: "A catch-up counts a sync from before the outage, so it exchanges no model.",
+    invariant: "Current after catch-up",
+    checker: "edge_caught_up_is_current",
   },
 ];

@@ -1,7 +1,12 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { APPLIES_RAW_RECOMMENDATION, COUNTS_TERMINATING, ROLLOUT_DOES_NOT_WAIT } from "./model/names.ts";
+import {
+  APPLIES_RAW_RECOMMENDATION,
+  COUNTS_TERMINATING,
+  OUTDATED_IS_SURPLUS,
+  ROLLOUT_DOES_NOT_WAIT,
+} from "./model/names.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
   {
@@ -27,6 +32,15 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
       "The autoscaler scales down to its raw recommendation, without the stabilization window and the minimum.",
     invariant: "Stabilized scaling",
     checker: "k8s_scaling_stabilized",
+    scenario: "kubernetes",
+  },
+  {
+    id: OUTDATED_IS_SURPLUS,
+    component: "control_plane",
+    description:
+      "The controller takes the pods of an old revision for surplus, and deletes them all at once.",
+    invariant: "Quorum kept",
+    checker: "k8s_quorum_kept",
     scenario: "kubernetes",
   },
 ];

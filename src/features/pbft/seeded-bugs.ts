@@ -28,4 +28,20 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "View change",
     checker: "pbft_view_change_keeps_decisions",
   },
+  {
+    ...IN_PBFT,
+    id: PBFT_DEFECTS.trustsProposals,
+    description:
+      "A backup checks the primary's tag on a pre-prepare, but not the client's on the request inside.",
+    invariant: "Validity",
+    checker: "pbft_validity",
+    plan: ["at 10 ms: turn replica n1 forging"],
+  },
+  {
+    ...IN_PBFT,
+    id: PBFT_DEFECTS.noViewTimer,
+    description: "A backup starts no timer for a pending request, so a faulty primary is never replaced.",
+    invariant: "Liveness",
+    checker: "pbft_liveness",
+  },
 ];

@@ -1,7 +1,7 @@
-/** A mistake that can be switched on, to show that the checker finds it. */
+/** Mistakes that can be switched on, to show that the checkers find them. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { STATE_DROPPED } from "./model/names.ts";
+import { NULL_FOR_NONE, STATE_DROPPED } from "./model/names.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
   {
@@ -10,6 +10,14 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A process forgets the state that its Python call returned.",
     invariant: "State carried over",
     checker: "python_state_carried_over",
+    scenario: "python-objective",
+  },
+  {
+    id: NULL_FOR_NONE,
+    component: "Python bridge",
+    description: "The first state is passed as JSON's null instead of Python's None, so every call raises.",
+    invariant: "Calls succeed",
+    checker: "python_calls_succeed",
     scenario: "python-objective",
   },
 ];

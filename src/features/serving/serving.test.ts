@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { outcomeOf } from "../../analysis/narration/outcome.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { plannedInputs } from "../../catalog/seeded-bug-plans.ts";
+import { campaignSetup } from "../../catalog/seeded-bug-setup.ts";
 import { columnFeeds, expectClose, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
@@ -202,7 +202,7 @@ describe("requests", () => {
 
 test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker }) => {
   const options = optionsFor("serving", 1);
-  const run = new Run({ ...options, defects: [id], inputs: plannedInputs(options.scenario, [id]) });
+  const run = new Run({ ...options, defects: [id], inputs: campaignSetup(options.scenario, [id]).planned });
   run.advance(6 * SECOND, Number.POSITIVE_INFINITY);
   expect(run.checks.firstViolation?.checker).toBe(checker);
 });

@@ -5,11 +5,11 @@
 
 import { readFileSync } from "node:fs";
 import { runSeed, type SeedOptions, type SeedOutcome } from "../../../analysis/campaign/seed-run.ts";
-import { plannedInputs } from "../../../catalog/seeded-bug-plans.ts";
+import { campaignSetup } from "../../../catalog/seeded-bug-setup.ts";
 import { findSeededBug } from "../../../catalog/seeded-bugs.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
-const PAGE = new URL("../../../../docs/planted-defects.md", import.meta.url);
+export const PAGE: URL = new URL("../../../../docs/planted-defects.md", import.meta.url);
 const TRIES_MAX = 60;
 const SECOND = 1_000_000;
 
@@ -27,9 +27,9 @@ export function runThatFinds(id: string, from?: number): FoundDefect {
   if (!defect.ok) throw new Error(defect.error);
   const { scenario, checker, seed: hint = 1 } = defect.value;
   const first = from ?? seedOnPage(id) ?? hint;
-  const planned = plannedInputs(scenarioNamed(scenario), [id]);
+  const { parameters, planned } = campaignSetup(scenarioNamed(scenario), [id]);
   for (let seed = first; seed < first + TRIES_MAX; seed++) {
-    const options = { ...optionsFor(scenario, seed), defects: [id], planned, ...PHASES };
+    const options = { ...optionsFor(scenario, seed, parameters), defects: [id], planned, ...PHASES };
     const outcome = runSeed(options);
     if (outcome.violation?.checker === checker) return { options, outcome };
   }
@@ -37,7 +37,7 @@ export function runThatFinds(id: string, from?: number): FoundDefect {
 }
 
 /** Undefined for a defect that is new. */
-function seedOnPage(id: string): number | undefined {
+export function seedOnPage(id: string): number | undefined {
   const row = readFileSync(PAGE, "utf8")
     .split("\n")
     .find((line) => line.startsWith(`| \`${id}\``));

@@ -16,11 +16,14 @@ export const pressIsFenced: Checker = serviceChecker(
     const newest = new Cell(0);
     return {
       memory: [newest],
-      inspect({ after }) {
+      inspect({ after, isSameServer }) {
         if (after === undefined) return undefined;
         const before = newest.value;
         newest.value = Math.max(before, after.token);
-        return after.token < before ? `the press accepted token ${after.token} after ${before}` : undefined;
+        if (after.token >= before) return undefined;
+        return isSameServer
+          ? `the press accepted token ${after.token} after ${before}`
+          : `the restarted press takes any token from ${after.token} on, although it has accepted ${before}`;
       },
     };
   },

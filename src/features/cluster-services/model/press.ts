@@ -45,6 +45,9 @@ const DISK_KEY = "press/token";
 /** Seeded bug: the press prints for any token. */
 export const PRESS_TAKES_ANY_TOKEN = "press_takes_any_token";
 
+/** Seeded bug: a restarted press does not read the newest token from its disk. */
+const PRESS_FORGETS_FENCE = "press_forgets_fence";
+
 export const PRESS_EVENTS = {
   "press.refused": {
     description: "The press rejected a printer with a stale fencing token.",
@@ -60,7 +63,7 @@ export type PressState = { readonly token: number; readonly sheets: number };
 
 const press = defineServer<PressState>(PRESS, {
   init(ctx) {
-    const token = getDoubleWritten(ctx, DISK_KEY);
+    const token = ctx.hasDefect(PRESS_FORGETS_FENCE) ? undefined : getDoubleWritten(ctx, DISK_KEY);
     return started({ token: typeof token === "number" ? token : OPEN_FENCE.token, sheets: 0 });
   },
   handleCall(ctx: Context, request: Term, [printer], state) {

@@ -13,7 +13,7 @@ import { agentsUp, type VariablesState, variablesOf } from "../../../platform/ma
 import type { AgentState } from "../../platform/index.ts";
 import { type Budget, SYNC_SHARE, syncBytesOf, syncUsOf } from "./budgets.ts";
 import { type Device, meterOf, shortageOf, spend, withDevice, withMeter } from "./device.ts";
-import { SYNC_NEVER_RETRIED } from "./names.ts";
+import { COUNTS_OLD_SYNC, SYNC_NEVER_RETRIED, SYNCS_EVERY_TICK } from "./names.ts";
 
 /** `[SYNC, weights, sentUs, pid]` is answered with `[SYNCED, weights, sentUs]`. */
 export const SYNC = "edge_sync";
@@ -87,6 +87,7 @@ export function syncTimeoutUs(agent: AgentState, budget: Budget): number {
 
 function isSyncDue(ctx: Context, agent: AgentState, device: Device): boolean {
   const { budget, sentUs, answeredUs, catchUp } = device;
+  if (ctx.hasDefect(SYNCS_EVERY_TICK)) return shortageOf(agent, budget, "sync") === undefined;
   const ageUs = sentUs < 0 ? Number.POSITIVE_INFINITY : ctx.now() - sentUs;
   const isOpen = answeredUs < sentUs;
   if (isOpen && (ageUs < syncTimeoutUs(agent, budget) || ctx.hasDefect(SYNC_NEVER_RETRIED))) return false;
@@ -119,9 +120,10 @@ export function followLink(ctx: Context, agent: AgentState, device: Device): Age
   const isOnline = ctx.connectedNodes().some((node) => node < device.cloudNodes);
   if (!isOnline && device.isOnline) ctx.emit("edge.offline", { agent: id });
   if (!isOnline) return withDevice(agent, { isOnline, catchUp: null });
+  const returnedUs = ctx.hasDefect(COUNTS_OLD_SYNC) ? device.answeredUs : ctx.now();
   const catchUp = device.isOnline
     ? device.catchUp
-    : { sinceUs: ctx.now(), versions: null, appliedBefore: appliedSum(agent) };
+    : { sinceUs: returnedUs, versions: null, appliedBefore: appliedSum(agent) };
   if (catchUp === null) return agent;
   const { sinceUs, versions } = catchUp;
   if (versions === null)

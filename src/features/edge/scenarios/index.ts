@@ -55,7 +55,7 @@ const base = extendPlatform({
   parameters: PARAMETERS,
   defaults: { nodes: 6, agentsPerNode: 1 },
   campaignParameters: {
-    ...{ nodes: 4, memoryKilobytes: 80, bandwidthKbps: 8_000, batteryMillijoules: 160, chargeMilliwatts: 10 },
+    ...{ nodes: 4, memoryKilobytes: 80, bandwidthKbps: 4_000, batteryMillijoules: 160, chargeMilliwatts: 10 },
     ...{ onlineS: 4, offlineS: 2.5, outages: 1 },
   },
   cluster: ({ parameters }) => ({ role: edgeRole(parameters) }),

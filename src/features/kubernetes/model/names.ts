@@ -22,6 +22,7 @@ export type Command =
 export const COUNTS_TERMINATING = "k8s_budget_counts_terminating";
 export const ROLLOUT_DOES_NOT_WAIT = "k8s_rollout_does_not_wait";
 export const APPLIES_RAW_RECOMMENDATION = "k8s_applies_raw_recommendation";
+export const OUTDATED_IS_SURPLUS = "k8s_outdated_is_surplus";
 
 export function podName(ordinal: number): string {
   return `mabeam-${ordinal}`;

@@ -10,7 +10,7 @@ import {
   podOf,
   withPod,
 } from "./cluster.ts";
-import { podName, ROLLOUT_DOES_NOT_WAIT } from "./names.ts";
+import { OUTDATED_IS_SURPLUS, podName, ROLLOUT_DOES_NOT_WAIT } from "./names.ts";
 import { scaledUs, TERMINATION_GRACE_SECONDS } from "./settings.ts";
 
 export function deletePod(ctx: Context, cluster: Cluster, pod: Pod, cause: DeletionCause): Cluster {
@@ -26,7 +26,9 @@ export function scale(ctx: Context, cluster: Cluster): Cluster {
     if (podOf(next, ordinal) === undefined)
       next = withPod(next, newPod(ordinal, cluster.revision, cluster.settings.readinessProbe));
   }
-  const surplus = cluster.pods.filter((pod) => pod.ordinal >= cluster.replicas && pod.deletion === null);
+  const isSurplus = ({ ordinal, revision }: Pod): boolean =>
+    ordinal >= cluster.replicas || (revision !== cluster.revision && ctx.hasDefect(OUTDATED_IS_SURPLUS));
+  const surplus = cluster.pods.filter((pod) => isSurplus(pod) && pod.deletion === null);
   return surplus.reduceRight((now, pod) => deletePod(ctx, now, pod, "scale_down"), next);
 }
 

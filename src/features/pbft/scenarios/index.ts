@@ -43,6 +43,8 @@ const pbft: Scenario = {
     { name: "behaviour", title: "Behaviour", initial: "equivocating", choices: [...BEHAVIOURS, "mixed"] },
   ],
   campaignParameters: { faulty: 2, behaviour: "mixed" },
+  // With two faulty replicas, liveness allows 5.5 s after the last fault.
+  extraHealthyUs: 3_000_000,
   checkFiles: ({ replicas, faulty }) =>
     Number(faulty) < Number(replicas)
       ? undefined

@@ -4,7 +4,7 @@ import { ensure } from "../../../engine/base/index.ts";
 import { type Code, type Context, exit, type Module, type Term } from "../../../engine/kernel/index.ts";
 import { logCall } from "./call-log.ts";
 import { NO_STATE, type PythonFunction } from "./contract.ts";
-import { STATE_DROPPED } from "./names.ts";
+import { NULL_FOR_NONE, STATE_DROPPED } from "./names.ts";
 
 export const PYTHON_EVENTS = {
   "python.call_failed": {
@@ -34,7 +34,8 @@ export function callPython(
   state: string,
 ): { readonly result: Term; readonly state: string } {
   const python = ensure(functionIn(ctx.code), "the scenario has a Python function");
-  const outcome = python.call({ input, state, seed: ctx.draw("python"), timeUs: ctx.now() });
+  const literal = state === NO_STATE && ctx.hasDefect(NULL_FOR_NONE) ? "null" : state;
+  const outcome = python.call({ input, state: literal, seed: ctx.draw("python"), timeUs: ctx.now() });
   logCall(ctx, { caller, pid: ctx.self, atUs: ctx.now(), input, state, outcome });
   if (outcome.ok)
     return { result: outcome.result, state: ctx.hasDefect(STATE_DROPPED) ? NO_STATE : outcome.state };

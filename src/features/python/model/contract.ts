@@ -33,17 +33,18 @@ export interface PythonFunction {
   readonly call: (call: Call) => Outcome;
 }
 
-/** Lets a scenario run without an interpreter. Its state counts its calls. */
+/** Lets a scenario run without an interpreter. Its state counts its calls; any other state fails, as it would in Python. */
 export function standIn<Input>(name: PythonFunction["name"], rule: (input: Input) => Term): PythonFunction {
   return {
     name,
     stepBudget: null,
-    call: ({ input, state }) => ({
-      ok: true,
-      result: rule(input as Input),
-      state: String((state === NO_STATE ? 0 : Number(state)) + 1),
-      steps: 0,
-    }),
+    call({ input, state }) {
+      const calls = state === NO_STATE ? 0 : Number(state);
+      if (!Number.isNaN(calls))
+        return { ok: true, result: rule(input as Input), state: String(calls + 1), steps: 0 };
+      const error = `NameError: name '${state}' is not defined`;
+      return { ok: false, error, line: null, traceback: error, steps: 0 };
+    },
   };
 }
 

@@ -2,3 +2,4 @@
 
 export const CALL_LOG = "python_log";
 export const STATE_DROPPED = "python_state_dropped";
+export const NULL_FOR_NONE = "python_null_for_none";

@@ -64,6 +64,9 @@ export const TOWN_EVENTS = {
 const RESIDENT = ["resident", "start", []] as const;
 const BIRTH = { link: true, label: "resident" } as const;
 
+/** Seeded bug: a keeper spawns its residents without a link. */
+const SPAWNS_UNLINKED = "keeper_spawns_unlinked";
+
 export function keeperName(district: number): string {
   return `district ${district}`;
 }
@@ -101,7 +104,8 @@ function fill(ctx: Context, state: KeeperState): KeeperState {
 }
 
 function giveBirth(ctx: Context, { plan, district: number }: KeeperState, seat: number): void {
-  ctx.tablePut(HOUSES, houseAt(plan, number, seat), ctx.spawn(RESIDENT, BIRTH));
+  const options = ctx.hasDefect(SPAWNS_UNLINKED) ? { ...BIRTH, link: false } : BIRTH;
+  ctx.tablePut(HOUSES, houseAt(plan, number, seat), ctx.spawn(RESIDENT, options));
 }
 
 /** Once a second the lot falls on some residents: they leave, or crash of bad news. */

@@ -20,6 +20,10 @@ import type { Applied, AppliedEntry, StateMachine } from "../consensus/index.ts"
 
 export const LOCK = "lock";
 
+/** Seeded bugs: a waiter inherits the token of the holder before it; the next tick ends every lease. */
+const TOKEN_INHERITED = "lock_token_inherited";
+const EXPIRES_EARLY = "lock_expires_early";
+
 type Claimant = { readonly id: string; readonly ticks: number };
 
 export type Lock = {
@@ -37,6 +41,7 @@ interface Turn {
   state: LockState;
   readonly index: number;
   readonly notices: Term[];
+  readonly hasDefect: AppliedEntry["hasDefect"];
 }
 
 type Answer = readonly ["ok" | "error", Term];
@@ -44,8 +49,8 @@ type Answer = readonly ["ok" | "error", Term];
 export const LOCK_MACHINE: StateMachine<LockState> = {
   name: LOCK,
   initial: { tick: 0, locks: [] },
-  apply(state, { index, command }: AppliedEntry): Applied<LockState> {
-    const turn: Turn = { state, index, notices: [] };
+  apply(state, { index, command, hasDefect }: AppliedEntry): Applied<LockState> {
+    const turn: Turn = { state, index, notices: [], hasDefect };
     const answer: Answer = isTagged(command, LOCK) ? perform(turn, command) : ["error", "bad_command"];
     return { state: turn.state, answer, notices: turn.notices };
   },
@@ -60,6 +65,7 @@ function perform(turn: Turn, [, verb, subject, id, ticks, isPatient]: readonly T
   }
   if (verb === "renew") {
     if (lock === undefined || lock.holder !== id) return ["error", "not_holder"];
+
     put(turn, lock.name, { ...lock, untilTick: turn.state.tick + Number(ticks) + 1 });
     return ["ok", lock.token];
   }
@@ -93,8 +99,12 @@ function grant(turn: Turn, name: string, [next, ...waiting]: readonly Claimant[]
     return;
   }
   const untilTick = turn.state.tick + next.ticks + 1;
-  put(turn, name, { name, holder: next.id, token: turn.index, untilTick, waiting });
-  turn.notices.push([LOCK, "granted", name, next.id, turn.index]);
+  const last = turn.hasDefect?.(TOKEN_INHERITED)
+    ? turn.state.locks.find((lock) => lock.name === name)
+    : undefined;
+  const token = last?.token ?? turn.index;
+  put(turn, name, { name, holder: next.id, token, untilTick, waiting });
+  turn.notices.push([LOCK, "granted", name, next.id, token]);
 }
 
 function end(turn: Turn, lock: Lock | undefined, id: Term): Answer {
@@ -113,7 +123,7 @@ function tick(turn: Turn, expected: Term): Answer {
   turn.state = { ...turn.state, tick: turn.state.tick + 1 };
   turn.notices.push([LOCK, "tick", turn.state.tick]);
   for (const { name, token, untilTick, waiting } of turn.state.locks) {
-    if (untilTick > turn.state.tick) continue;
+    if (untilTick > turn.state.tick && !turn.hasDefect?.(EXPIRES_EARLY)) continue;
     turn.notices.push([LOCK, "freed", name, token, "expired"]);
     grant(turn, name, waiting);
   }

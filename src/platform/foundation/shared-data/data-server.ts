@@ -32,7 +32,11 @@ export const SHARED_DATA = "shared_data";
 const DISK_KEY = "shared_data/own";
 
 /** Seeded bugs of this module, to show that the checkers find them. */
-export const SHARED_DATA_DEFECTS = ["counter_merges_by_adding", "counter_forgets_on_restart"] as const;
+export const SHARED_DATA_DEFECTS = [
+  "counter_merges_by_adding",
+  "counter_forgets_on_restart",
+  "counter_takes_last_heard",
+] as const;
 
 /** `nodes`: indexes of all that share the data, the own one among them. */
 export type SharedDataConfig = { readonly nodes: readonly number[]; readonly gossipUs: number };
@@ -102,6 +106,8 @@ function handleCast(ctx: Context, request: Term, state: SharedDataState): Norepl
 }
 
 function mergedItems(ctx: Context, items: readonly Item[], heard: readonly Item[]): readonly Item[] {
+  if (ctx.hasDefect("counter_takes_last_heard"))
+    return mergeItems(items, heard, (_kind, _own, theirs) => theirs);
   if (!ctx.hasDefect("counter_merges_by_adding")) return mergeItems(items, heard);
   return mergeItems(items, heard, (kind, a, b) => {
     if (kind !== "counter") return kindNamed(kind).merge(a, b);

@@ -16,6 +16,9 @@ export type Group = {
   /** False only under a seeded bug, like `carriesCertificates`. */
   readonly checksTags: boolean;
   readonly carriesCertificates: boolean;
+  /** Present only under a seeded bug, like `lacksViewTimer`. */
+  readonly trustsProposals?: true;
+  readonly lacksViewTimer?: true;
 };
 
 export interface GroupOptions {
@@ -48,6 +51,8 @@ export function createGroup(options: GroupOptions): Group {
     checkpointInterval,
     checksTags: !hasDefect?.(PBFT_DEFECTS.noAuthentication),
     carriesCertificates: !hasDefect?.(PBFT_DEFECTS.noCertificates),
+    ...(hasDefect?.(PBFT_DEFECTS.trustsProposals) && { trustsProposals: true }),
+    ...(hasDefect?.(PBFT_DEFECTS.noViewTimer) && { lacksViewTimer: true }),
   };
 }
 

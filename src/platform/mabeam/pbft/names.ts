@@ -7,4 +7,6 @@ export const PBFT_DEFECTS = {
   smallQuorum: "pbft_quorum_f_plus_one",
   noAuthentication: "pbft_tags_unchecked",
   noCertificates: "pbft_view_change_drops_certificates",
+  trustsProposals: "pbft_trusts_proposed_request",
+  noViewTimer: "pbft_view_timer_never_starts",
 } as const;

@@ -6,6 +6,7 @@ const DOUBLINGS_MAX = 4;
 
 /** Watching the oldest request keeps a primary from starving one client while it serves the others. */
 function viewTimerKey({ group, view, isChangingView, pending, viewChanges }: Replica): string | null {
+  if (group.lacksViewTimer) return null;
   if (!isChangingView) return pending[0] === undefined ? null : `${view}/${pending[0].tag}`;
   // Without a quorum behind it, a replica that is cut off would run through views on its own.
   return viewChanges.filter((one) => one.view >= view).length >= group.quorum ? `${view}` : null;

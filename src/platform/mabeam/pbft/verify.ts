@@ -26,6 +26,7 @@ function verifiesAlike(a: Group, b: Group): boolean {
     a.size === b.size &&
     a.quorum === b.quorum &&
     a.checksTags === b.checksTags &&
+    a.trustsProposals === b.trustsProposals &&
     a.checkpointInterval === b.checkpointInterval
   );
 }
@@ -80,7 +81,8 @@ function matchesRequest(
   group: Group,
   { request, digest }: Pick<CommitCertificate, "request" | "digest">,
 ): boolean {
-  return (request === null || isValidRequest(group, request)) && digest === digestOf(request);
+  const isAuthentic = request === null || group.trustsProposals === true || isValidRequest(group, request);
+  return isAuthentic && digest === digestOf(request);
 }
 
 /** Counts senders, not messages: a replica that repeats itself is still one replica. */

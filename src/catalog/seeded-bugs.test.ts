@@ -1,0 +1,31 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { scenarioNamed } from "../dev/testkit/sim/open-run.ts";
+import { resolveParameters } from "../engine/world/scenario.ts";
+import { SCENARIO_LISTS } from "./generated/scenarios.ts";
+import { campaignSetup } from "./seeded-bug-setup.ts";
+import { SEEDED_BUGS } from "./seeded-bugs.ts";
+
+const CHECKERS = [...new Set(SCENARIO_LISTS.flat().flatMap(({ checkers }) => checkers.map(({ id }) => id)))];
+
+test("every checker is the target of a seeded bug", () => {
+  expect(CHECKERS.filter((id) => !SEEDED_BUGS.some(({ checker }) => checker === id))).toEqual([]);
+});
+
+test("the plan and the parameters of each bug fit its scenario", () => {
+  for (const { id, plan = [], ...bug } of SEEDED_BUGS) {
+    const scenario = scenarioNamed(bug.scenario);
+    const { parameters, planned } = campaignSetup(scenario, [id]);
+    expect(planned.length, id).toBeGreaterThanOrEqual(plan.length);
+    expect(resolveParameters(scenario, parameters), id).toMatchObject({ ok: true });
+  }
+});
+
+test("docs/invariants.md names every checker together with one of its seeded bugs", () => {
+  const lines = readFileSync("docs/invariants.md", "utf8").split("\n");
+  const isDocumented = (checker: string): boolean =>
+    SEEDED_BUGS.filter((bug) => bug.checker === checker).some(({ id }) =>
+      lines.some((line) => line.includes(`\`${checker}\``) && line.includes(`\`${id}\``)),
+    );
+  expect(CHECKERS.filter((checker) => !isDocumented(checker))).toEqual([]);
+});
