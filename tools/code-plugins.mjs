@@ -24,6 +24,25 @@ export function virtualModule(id, generate) {
   };
 }
 
+/** By file, the list of loaders that it exports. */
+const builtInLoaders = new Map([
+  ["scenario-loaders.ts", "SCENARIO_LOADERS"],
+  ["lesson-measures.ts", "MEASURE_LOADERS"],
+]);
+
+/**
+ * A sandbox runs only the scenario of the user's file, so the built-in scenarios and lessons stay out of its script.
+ *
+ * @type {import("vite").Plugin}
+ */
+const withoutBuiltInScenarios = {
+  name: "without-built-in-scenarios",
+  load(id) {
+    const name = builtInLoaders.get(id.split("/src/catalog/generated/")[1] ?? "");
+    return name && `export const ${name} = {};`;
+  },
+};
+
 /**
  * The engine and the loader as one string: a sandbox can fetch nothing, so the page posts it its program.
  *
@@ -37,7 +56,7 @@ export function sandboxScript(rolldownOptions) {
       root,
       configFile: false,
       logLevel: "warn",
-      plugins: [assembled()],
+      plugins: [assembled(), withoutBuiltInScenarios],
       build: {
         write: false,
         target: "es2022",
