@@ -2,7 +2,9 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { EMPTY_HISTOGRAM, histogramOf } from "../../engine/numeric/index.ts";
+import { EMPTY_HISTOGRAM } from "../../engine/numeric/index.ts";
+import { mergeMetrics } from "../../platform/foundation/telemetry/index.ts";
+import { fedSeries } from "../../platform/foundation/telemetry/series.ts";
 import { bucketsOf } from "./histogram-buckets.ts";
 
 const onOrNearEdge = fc
@@ -14,13 +16,28 @@ const value = fc.oneof(
   fc.nat().map((us) => us / 1_000),
 );
 
+/** The values recorded on two nodes in turn, and merged. */
+function recorded(values: number[]) {
+  const nodes = [undefined, undefined];
+  for (const [i, one] of values.entries())
+    nodes[i % 2] = fedSeries({ id: "m", kind: "histogram" }, {}, nodes[i % 2], [one, 0]);
+  return mergeMetrics(nodes.map((series) => (series ? [{ ...series, id: "m" }] : [])))[0];
+}
+
+test("a value on a bound belongs to that bound's bucket, and the next double does not", () => {
+  const { histogram, powersOfTwo } = recorded([256, 256, 256, 256.00000000000006]);
+  const { bounds, counts } = bucketsOf(histogram, powersOfTwo, 1_000);
+  expect([0.128, 0.256, 0.512].map((bound) => counts[bounds.indexOf(bound)])).toEqual([0, 3, 1]);
+});
+
 test.each([1, 1_000])(
   "with divisor %i, the bounds are fixed and each counts exactly the values <= it",
   (divisor) => {
     fc.assert(
-      fc.property(fc.array(value, { maxLength: 40 }), (values) => {
-        const { bounds, counts } = bucketsOf(histogramOf(values), divisor);
-        expect(bounds).toEqual(bucketsOf(EMPTY_HISTOGRAM, divisor).bounds);
+      fc.property(fc.array(value, { minLength: 1, maxLength: 40 }), (values) => {
+        const { histogram, powersOfTwo } = recorded(values);
+        const { bounds, counts } = bucketsOf(histogram, powersOfTwo, divisor);
+        expect(bounds).toEqual(bucketsOf(EMPTY_HISTOGRAM, undefined, divisor).bounds);
         const cumulative = counts.map((_, i) => counts.slice(0, i + 1).reduce((sum, count) => sum + count));
         const expected = bounds.map((bound) => values.filter((one) => one / divisor <= bound).length);
         expect(cumulative).toEqual([...expected, values.length]);

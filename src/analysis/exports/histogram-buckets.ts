@@ -4,14 +4,17 @@
  * The bounds are fixed, so series of different nodes, times and runs can be summed by bound.
  *
  * Both formats count a value that equals a bound in that bound's bucket. A recorded bar is [low, high) and cannot tell 512 from
- * 513, so no exact count exists for `le="512"`. Each bound is therefore the largest double below a power of two
- * (511.99999999999994), for which the count is exact.
+ * 513, so a series also counts the values that are exactly a power of two, and these are moved to the bucket below.
  */
 
 import { barsOf, type Histogram } from "../../engine/numeric/index.ts";
+import type { MetricReading } from "../../platform/foundation/telemetry/index.ts";
 
 /** Powers of two from 1/1024 to 1,048,576. In milliseconds that is about 1 µs to 17 minutes. */
 const EDGES: readonly number[] = Array.from({ length: 31 }, (_, i) => (1 << i) / 1024);
+
+/** What the exports divide bounds by: none, per cent, milliseconds, microseconds. */
+const DIVISORS = [1, 100, 1_000, 1_000_000];
 
 /** Multiplying a positive normal double by this gives the next smaller double. */
 const JUST_BELOW = 1 - Number.EPSILON / 2;
@@ -24,12 +27,27 @@ export interface Buckets {
 }
 
 /** `divisor` converts the bounds to another unit, such as 1000 for milliseconds to seconds. */
-export function bucketsOf(histogram: Histogram, divisor = 1): Buckets {
+export function bucketsOf(
+  histogram: Histogram,
+  powersOfTwo: MetricReading["powersOfTwo"],
+  divisor = 1,
+): Buckets {
   const counts = new Array<number>(EDGES.length + 1).fill(0);
   let bucket = 0;
   for (const { low, count } of barsOf(histogram)) {
     while (low >= (EDGES[bucket] ?? Number.POSITIVE_INFINITY)) bucket++;
     counts[bucket] = (counts[bucket] as number) + count;
   }
-  return { bounds: EDGES.map((edge) => (edge / divisor) * JUST_BELOW), counts };
+  for (const [i, edge] of EDGES.entries()) {
+    const onEdge = powersOfTwo?.[edge] ?? 0;
+    counts[i] = (counts[i] as number) + onEdge;
+    counts[i + 1] = (counts[i + 1] as number) - onEdge;
+  }
+  return { bounds: EDGES.map((edge) => edge / divisor), counts };
+}
+
+/** The largest double below an exported bound, which rules may use as its label. Undefined for other numbers. */
+export function justBelowBound(bound: number): number | undefined {
+  const isBound = DIVISORS.some((divisor) => EDGES.some((edge) => edge / divisor === bound));
+  return isBound ? bound * JUST_BELOW : undefined;
 }

@@ -35,8 +35,9 @@ test("base units rescale the sum and the bounds of a duration, and keep its coun
   expect(samples(seconds, "mabeam_raft_leaderless_seconds_bucket")).toEqual(
     samples(ms, "mabeam_raft_leaderless_ms_bucket"),
   );
-  expect(ms).toContain('le="511.99999999999994"');
-  expect(seconds).toContain('le="0.5119999999999999"');
+  expect(ms).toContain('le="512"');
+  expect(seconds).toContain('le="0.512"');
+  expect(ms + seconds).not.toMatch(/le="[^"]*(999|0000000)/);
   expect(seconds).not.toMatch(/^mabeam_\w*_ms[_{ ]/m);
 });
 

@@ -57,14 +57,14 @@ function metricsOf(rows: readonly MetricRow[], nowUs: number): unknown[] {
   });
 }
 
-function pointOf({ labels, histogram, value, kind }: MetricRow, nowUs: number): unknown {
+function pointOf({ labels, histogram, powersOfTwo, value, kind }: MetricRow, nowUs: number): unknown {
   const attributes = Object.entries(labels).map(([name, text]) => attribute(name, text));
   const times = {
     timeUnixNano: nanosText(nowUs),
     ...(kind === "gauge" ? {} : { startTimeUnixNano: nanosText(0) }),
   };
   if (histogram === undefined) return { attributes, ...times, asDouble: value };
-  const { bounds, counts } = bucketsOf(histogram);
+  const { bounds, counts } = bucketsOf(histogram, powersOfTwo);
   const { count, sum, min, max } = histogram;
   return {
     attributes,

@@ -151,7 +151,7 @@ function readingOf(row: MetricRow, naming: Naming): Reading {
   };
   const { histogram } = row;
   if (histogram === undefined) return [metric, row.value / divisor];
-  const { bounds, counts } = bucketsOf(histogram, divisor);
+  const { bounds, counts } = bucketsOf(histogram, row.powersOfTwo, divisor);
   let total = 0;
   const cumulated = bounds.map((_, i) => {
     total += counts[i] as number;

@@ -113,6 +113,12 @@ export function barsOf(histogram: Histogram): { low: number; high: number; count
   return bars;
 }
 
+/** Whether the value is 2ⁿ for a whole n, and so the lowest of its octave. */
+export function isPowerOfTwo(value: number): boolean {
+  const bucket = bucketOf(value);
+  return value > 0 && bucket % BUCKETS_PER_OCTAVE === 0 && lowerEdgeOf(bucket) === value;
+}
+
 function withOneMore(octaves: readonly Octave[], exponent: number, index: number): readonly Octave[] {
   const found = octaves.findIndex((octave) => octave.exponent >= exponent);
   const at = found < 0 ? octaves.length : found;

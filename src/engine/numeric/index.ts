@@ -20,6 +20,7 @@ export {
   barsOf,
   EMPTY_HISTOGRAM,
   histogramOf,
+  isPowerOfTwo,
   meanOfHistogram,
   mergeHistograms,
   quantileOfHistogram,

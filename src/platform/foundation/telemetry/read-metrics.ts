@@ -10,7 +10,7 @@ import { readSupervisor } from "../../../engine/otp/index.ts";
 import { type MetricDefinition, type MetricKind, RETENTION_US } from "./metric.ts";
 import { METRIC_ROW, METRICS_TABLE, SERIES_ROW } from "./metric-table.ts";
 import { withDisplayText } from "./metric-text.ts";
-import { type Labels, type Series, seriesKey } from "./series.ts";
+import { addCounts, type Labels, type Series, seriesKey, type ValueCounts } from "./series.ts";
 
 /** One series as it stands. `value` is the sum of a counter, the last value of a gauge, the p50 of a histogram. */
 export interface MetricReading {
@@ -25,6 +25,8 @@ export interface MetricReading {
   readonly count: number;
   /** Only of a histogram. */
   readonly histogram: Histogram | undefined;
+  /** The histogram's values that are exactly a power of two. */
+  readonly powersOfTwo?: ValueCounts | undefined;
   /** Virtual time at which it was last fed. */
   readonly updatedUs: number;
 }
@@ -68,9 +70,9 @@ function isOutOfDate({ labels, updatedUs }: Series, nowUs: number): boolean {
 }
 
 function readingOf({ id, title, hint, unit, kind }: MetricDefinition, series: Series): MetricReading {
-  const { labels, count, histogram, updatedUs } = series;
+  const { labels, count, histogram, powersOfTwo, updatedUs } = series;
   const value = histogram === undefined ? series.value : quantileOfHistogram(histogram, 0.5);
-  return { id, title, hint, unit, kind, labels, value, count, histogram, updatedUs };
+  return { id, title, hint, unit, kind, labels, value, count, histogram, powersOfTwo, updatedUs };
 }
 
 function restartsOf(node: Node): MetricReading[] {
@@ -123,7 +125,8 @@ function mergeTwo(a: MetricReading, b: MetricReading): MetricReading {
   const updatedUs = Math.max(a.updatedUs, b.updatedUs);
   if (a.histogram !== undefined && b.histogram !== undefined) {
     const histogram = mergeHistograms(a.histogram, b.histogram);
-    return { ...a, value: quantileOfHistogram(histogram, 0.5), count, histogram, updatedUs };
+    const powersOfTwo = addCounts(a.powersOfTwo, b.powersOfTwo);
+    return { ...a, value: quantileOfHistogram(histogram, 0.5), count, histogram, powersOfTwo, updatedUs };
   }
   if (a.kind === "counter") return { ...a, value: a.value + b.value, count, updatedUs };
   return { ...(b.updatedUs >= a.updatedUs ? b : a), count, updatedUs };

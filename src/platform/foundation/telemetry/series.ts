@@ -4,11 +4,14 @@
  * Pure: the row before and a value give the row after. Rows are plain immutable data and live in the node's table.
  */
 
-import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../engine/numeric/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram, isPowerOfTwo, recordValue } from "../../../engine/numeric/index.ts";
 import type { MetricDefinition } from "./metric.ts";
 
 /** Label values by name. */
 export type Labels = { readonly [name: string]: string };
+
+/** How often each value occurred. */
+export type ValueCounts = { readonly [value: number]: number };
 
 /** What is kept of a series. `value` is the sum of a counter, the last value of a gauge, 0 for a histogram. */
 export type Series = {
@@ -18,6 +21,8 @@ export type Series = {
   /** Events that fed it. */
   readonly count: number;
   readonly histogram: Histogram | undefined;
+  /** The histogram's values that lie exactly on a bound of the exports. Absent until there is one, because rows are hashed. */
+  readonly powersOfTwo?: ValueCounts;
   /** Virtual time of the last event. */
   readonly updatedUs: number;
 };
@@ -38,10 +43,19 @@ export function fedSeries(
   const { id: metric, kind } = definition;
   if (kind === "histogram") {
     const histogram = recordValue(before?.histogram ?? EMPTY_HISTOGRAM, value);
-    return { metric, labels, value: 0, count, histogram, updatedUs: nowUs };
+    const series = { metric, labels, value: 0, count, histogram, updatedUs: nowUs };
+    const powersOfTwo = isPowerOfTwo(value)
+      ? addCounts(before?.powersOfTwo, { [value]: 1 })
+      : before?.powersOfTwo;
+    return powersOfTwo === undefined ? series : { ...series, powersOfTwo };
   }
   const next = kind === "counter" ? (before?.value ?? 0) + value : value;
   return { metric, labels, value: next, count, histogram: undefined, updatedUs: nowUs };
+}
+
+export function addCounts(a: ValueCounts = {}, b: ValueCounts = {}): ValueCounts {
+  const sums = Object.entries(b).map(([value, count]) => [value, count + (a[Number(value)] ?? 0)]);
+  return { ...a, ...Object.fromEntries(sums) };
 }
 
 /** Names a series in the table: the metric's id and its labels in the order of the definition. */
