@@ -8,6 +8,9 @@ const RULES = `groups:\r
   - alert: <b>Early</b>\r
     expr: mabeam_virtual_time_seconds < 3\r
     for: 1s\r
+  - alert: Three\r
+    expr: count_over_time(mabeam_virtual_time_seconds[2s]) == 3\r
+    for: 1h\r
   - alert: Top\r
     expr: topk(1, mabeam_processes)\r
 `;
@@ -27,6 +30,11 @@ test("imported Prometheus rules fire on the run so far, and the platform's are e
     /<b>Early<\/b>\s*1\.00.s\s*3\.00.s/,
   );
   await expect(page.getByText("the aggregation topk is not supported")).toBeVisible();
+  const pending = page.getByRole("region", { name: "Pending alerts" }).first();
+  await expect(pending).toContainText(/Three\s*2\.00.s\s*3602\.00.s/);
+  await page.getByLabel("Prometheus version").selectOption("3");
+  await expect(page.getByText("following Prometheus 3")).toBeVisible();
+  await expect(pending).toContainText("None is pending.");
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export the platform's rules" }).click();
   expect(readFileSync(await (await download).path(), "utf8")).toContain("- alert: NoLeader");

@@ -43,7 +43,7 @@ const architecture: Architecture = {
     mabeam: layer("platform/mabeam/", [...engine, "foundation"]),
     promql: {
       ...layer("analysis/promql/", analysis),
-      npm: ["@lezer/common", "@prometheus-io/lezer-promql", "yaml"],
+      npm: ["@lezer/common", "@prometheus-io/lezer-promql", "re2js", "yaml"],
     },
     analysis: layer("analysis/", platform),
     "feature ui": layer(

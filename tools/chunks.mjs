@@ -17,6 +17,8 @@ export const workerChunks = [
     name: "services",
     test: /\/src\/platform\/(foundation|mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables))\//,
   },
+  // The default scenario scrapes its metrics, and must not load the rule evaluator for that.
+  { name: "scrape", test: /\/src\/analysis\/exports\/scrape\./ },
   { name: "inspector", test: /\/src\/host\/views\/(inspect|why-)/ },
   // Wanted by pool workers only.
   { name: "experiments", test: /\/src\/analysis\/(campaign|experiments|lessons|compare)\// },

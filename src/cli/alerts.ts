@@ -2,9 +2,10 @@
 
 import { inBaseUnit } from "../analysis/exports/prometheus-names.ts";
 import { scrape } from "../analysis/exports/scrape.ts";
-import { type FiredAlert, RuleEvaluator } from "../analysis/promql/evaluator.ts";
+import type { FiredAlert, PendingAlert, RuleEvaluator } from "../analysis/promql/evaluator.ts";
 import { formatLabels } from "../analysis/promql/labels.ts";
 import type { RefusedRule, RulesFile } from "../analysis/promql/rules-file.ts";
+import { DEFAULT_VERSION, PROMETHEUS_VERSIONS, type PrometheusVersion } from "../analysis/promql/version.ts";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { SECOND_US } from "../analysis/run/run.ts";
 import { PROMETHEUS_RULES } from "../catalog/prometheus.ts";
@@ -18,16 +19,18 @@ import { fail, note, parseOptions, type Subcommand } from "./subcommand.ts";
 const USAGE = `usage: mabeam alerts [SCENARIO] [options]
 
   --rules FILE      a Prometheus rules file (default: the platform's rules); docs/alert-rules.md has the supported subset
+  --prometheus 2|3  the version of Prometheus to follow (default ${DEFAULT_VERSION}); 3 leaves out the sample at the start of a range
   --skip-refused    evaluate the other rules when some are outside that subset
   --export          print the platform's rules, and run nothing
-  --json            { alerts: [{ alert, labels, annotations, value, pendingAtS, firedAtS, resolvedAtS }], refused, failed }
+  --json            { alerts: [{ alert, labels, annotations, value, pendingAtS, firedAtS, resolvedAtS }], refused, failed,
+                    pending: [{ alert, labels, annotations, value, pendingAtS, firesAtS }], prometheus }
 ${PLAN_USAGE}
 
 SCENARIO is platform by default. Metrics are scraped at every virtual second, with the names of export --format prometheus-base-units.
 Exit code 0, whether or not alerts fired; 1 when a rule failed to evaluate; 2 for a usage error or a refused rule.`;
 
 const OPTIONS = {
-  values: ["rules", "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
+  values: ["rules", "prometheus", "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
   lists: ["set", "defect"],
   flags: ["skip-refused", "export", "json", "no-limits", "allow-code"],
   takesScenario: true,
@@ -46,7 +49,11 @@ export const alertsCommand: Subcommand = {
       process.stdout.write(PROMETHEUS_RULES);
       return 0;
     }
-    const file = await rulesOf(values.get("rules"));
+    const wanted = values.get("prometheus") ?? String(DEFAULT_VERSION);
+    const version = PROMETHEUS_VERSIONS.find((one) => String(one) === wanted);
+    if (version === undefined)
+      return fail(`--prometheus must be ${PROMETHEUS_VERSIONS.join(" or ")}; got "${wanted}"`);
+    const file = await rulesOf(values.get("rules"), version);
     if (!file.ok) return fail(file.error);
     const { rules, refused } = file.value;
     if (refused.length > 0 && !flags.has("skip-refused"))
@@ -55,7 +62,8 @@ export const alertsCommand: Subcommand = {
     const isNamed = positional.length > 0 || values.has("input") || values.has("tree");
     const plan = await planOf({ ...parsed.value, positional: isNamed ? positional : ["platform"] });
     if (!plan.ok) return fail(plan.error);
-    const evaluator = new RuleEvaluator(rules);
+    const { RuleEvaluator } = await import("../analysis/promql/evaluator.ts");
+    const evaluator = new RuleEvaluator(file.value);
     evaluateOn(plan.value, evaluator);
     const statuses = evaluator.statuses();
     const failed = statuses.flatMap(({ rule, error }) =>
@@ -64,27 +72,29 @@ export const alertsCommand: Subcommand = {
     for (const { name, reason } of failed) note(`rule ${name} failed ${reason}`);
     for (const name of new Set(statuses.flatMap(({ missingMetrics }) => missingMetrics)))
       note(`this run had no series of ${name}`);
-    const alerts = evaluator.history;
+    for (const warning of new Set(statuses.flatMap(({ warnings }) => warnings))) note(warning);
+    const [alerts, pending] = [evaluator.history, evaluator.pending()];
+    const waiting = pending.length === 0 ? "" : ` and ${pending.length} pending`;
     const lines = [
       ...alerts.map(lineOf),
-      `${alerts.length} alerts from ${rules.length} rules in ${plan.value.untilUs / 1e6} s`,
+      ...pending.map(pendingLineOf),
+      `${alerts.length} alerts${waiting} from ${rules.length} rules in ${plan.value.untilUs / 1e6} s, following Prometheus ${version}`,
     ];
-    process.stdout.write(
-      `${flags.has("json") ? JSON.stringify({ alerts, refused, failed }) : lines.join("\n")}\n`,
-    );
+    const report = { alerts, refused, failed, pending, prometheus: version };
+    process.stdout.write(`${flags.has("json") ? JSON.stringify(report) : lines.join("\n")}\n`);
     return failed.length === 0 ? 0 : 1;
   },
 };
 
-async function rulesOf(path: string | undefined): Promise<Result<RulesFile>> {
+async function rulesOf(path: string | undefined, version: PrometheusVersion): Promise<Result<RulesFile>> {
   const { RULES_BYTES_MAX, readRules } = await import("../analysis/promql/rules-file.ts");
-  if (path === undefined) return readRules(PROMETHEUS_RULES);
+  if (path === undefined) return readRules(PROMETHEUS_RULES, version);
   const bytes = readBytes(path, 2 * RULES_BYTES_MAX);
   if (!bytes.ok)
     return err(
       `${path}: ${bytes.error.startsWith("cannot") ? bytes.error : "a rules file may have at most 200 kB"}`,
     );
-  const file = readRules(decodeText(bytes.value));
+  const file = readRules(decodeText(bytes.value), version);
   return file.ok ? file : err(`${path}: ${file.error}`);
 }
 
@@ -102,6 +112,10 @@ function evaluateOn(plan: RunPlan, evaluator: RuleEvaluator): void {
 
 function refusalOf({ group, name, reason }: RefusedRule): string {
   return `rule ${name} of group ${group} is refused: ${reason}`;
+}
+
+function pendingLineOf({ alert, labels, pendingAtS, firesAtS }: PendingAlert): string {
+  return `${"pending".padEnd(18)}${alert}${formatLabels(labels)} since ${pendingAtS} s; would fire at ${firesAtS} s`;
 }
 
 function lineOf({ alert, labels, firedAtS, resolvedAtS }: FiredAlert): string {

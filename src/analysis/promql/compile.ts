@@ -2,9 +2,11 @@
 
 import type { SyntaxNode } from "@lezer/common";
 import { parser } from "@prometheus-io/lezer-promql";
-import { AGGREGATIONS, ELEMENT_FUNCTIONS, histogramQuantile, RANGE_FUNCTIONS } from "./functions.ts";
-import { groupBy, NAME, RuleError, type Vector, without } from "./labels.ts";
-import { numberOf } from "./literals.ts";
+import { call } from "./calls.ts";
+import { type Compiled, type Evaluate, SAMPLES_MAX, scalar, typed, vector } from "./compiled.ts";
+import { AGGREGATIONS } from "./functions.ts";
+import { groupBy, RuleError, type Vector } from "./labels.ts";
+import { numberOf, stringOf } from "./literals.ts";
 import {
   ARITHMETIC,
   applyToNumbers,
@@ -16,38 +18,34 @@ import {
   type Operation,
   SET_OPERATORS,
 } from "./operators.ts";
+import { type BucketMatcher, select } from "./selector.ts";
+import { SCRAPE_MS, type SeriesStore } from "./series-store.ts";
+import { subquery } from "./subquery.ts";
 import {
   childrenOf,
-  type Selector,
+  contains,
+  nameOf,
+  offsetOf,
   type Source,
-  selectorOf,
+  spanOf,
   takeOffsets,
   textOf,
   unsupported,
-} from "./selector.ts";
-import { pointsBetween, type SeriesStore, valueAt } from "./series-store.ts";
-
-type Evaluate<T> = (store: SeriesStore, atMs: number) => T;
-
-type Compiled =
-  | { readonly type: "scalar"; readonly at: Evaluate<number> }
-  | { readonly type: "instant vector"; readonly at: Evaluate<Vector>; readonly selector?: Selector }
-  | { readonly type: "range vector"; readonly selector: Selector };
+} from "./syntax.ts";
+import type { PrometheusVersion } from "./version.ts";
 
 export interface Query {
-  readonly evaluate: Evaluate<Vector>;
+  readonly evaluate: (store: SeriesStore, atMs: number) => Vector;
   /** The names that it selects. */
   readonly metrics: readonly string[];
+  readonly buckets: readonly BucketMatcher[];
 }
 
 const LENGTH_MAX = 4_000;
 const DEPTH_MAX = 100;
 
-const scalar = (at: Evaluate<number>): Compiled => ({ type: "scalar", at });
-const vector = (at: Evaluate<Vector>): Compiled => ({ type: "instant vector", at });
-
 /** Throws a `RuleError`. */
-export function compileQuery(text: string): Query {
+export function compileQuery(text: string, version: PrometheusVersion): Query {
   if (text.length > LENGTH_MAX) throw new RuleError(`the expression has more than ${LENGTH_MAX} characters`);
   const tree = parser.parse(text);
   let depth = 0;
@@ -58,16 +56,23 @@ export function compileQuery(text: string): Query {
     },
     leave: () => void depth--,
   });
-  const source = takeOffsets(text, tree);
+  const source: Source = { ...takeOffsets(text, tree), version, metrics: new Set(), buckets: [] };
   const [top] = childrenOf(parser.parse(source.text).topNode);
   if (top === undefined) throw new RuleError("the expression is empty");
   const compiled = compile(source, top);
-  if (source.offsetsMs.size > 0) throw new RuleError("an offset must directly follow a metric or its range");
-  const evaluate: Evaluate<Vector> =
+  if (source.offsetsMs.size > 0)
+    throw new RuleError("an offset must directly follow a metric, its range or a subquery");
+  const at: Evaluate<Vector> =
     compiled.type === "scalar"
-      ? (store, atMs) => [{ labels: {}, value: compiled.at(store, atMs) }]
+      ? (evaluation, atMs) => [{ labels: {}, value: compiled.at(evaluation, atMs) }]
       : typed(compiled, "instant vector", "a rule").at;
-  return { evaluate, metrics: [...source.metrics] };
+  // Only subqueries multiply the work, and only label_replace lets a recording rule multiply its own series.
+  const samplesLeft = contains(top, "SubqueryExpr", "LabelReplace") ? SAMPLES_MAX : Number.POSITIVE_INFINITY;
+  return {
+    evaluate: (store, atMs) => at({ store, samplesLeft }, atMs),
+    metrics: [...source.metrics],
+    buckets: source.buckets,
+  };
 }
 
 function syntaxError(text: string, at: number): string {
@@ -79,15 +84,6 @@ function syntaxError(text: string, at: number): string {
     : `syntax error at ${JSON.stringify(rest.slice(0, 24))}`;
 }
 
-function typed<T extends Compiled["type"]>(
-  given: Compiled | undefined,
-  type: T,
-  user: string,
-): Compiled & { type: T } {
-  if (given?.type === type) return given as Compiled & { type: T };
-  throw new RuleError(`${user} needs a value of type ${type}; got ${given?.type ?? "none"}`);
-}
-
 function compile(source: Source, node: SyntaxNode): Compiled {
   const children = childrenOf(node);
   const last = children.at(-1) as SyntaxNode;
@@ -96,20 +92,17 @@ function compile(source: Source, node: SyntaxNode): Compiled {
       const value = numberOf(textOf(source, node));
       return scalar(() => value);
     }
+    case "StringLiteral":
+      return { type: "string", text: stringOf(textOf(source, node)) };
     case "ParenExpr":
       return compile(source, last);
-    case "UnaryExpr": {
-      const factor = textOf(source, node).startsWith("-") ? -1 : 1;
-      const times: Operation = { operator: "*", isBool: false, matching: { keeps: false, names: [] } };
-      return operate(
-        times,
-        compile(source, last),
-        scalar(() => factor),
-      );
-    }
+    case "UnaryExpr":
+      return signed(textOf(source, node).startsWith("-"), compile(source, last));
     case "VectorSelector":
     case "MatrixSelector":
-      return select(selectorOf(source, node));
+      return select(source, node);
+    case "SubqueryExpr":
+      return subqueryOf(source, node);
     case "BinaryExpr":
       return operate(
         operationOf(source, node),
@@ -119,30 +112,50 @@ function compile(source: Source, node: SyntaxNode): Compiled {
     case "AggregateExpr":
       return aggregate(source, node);
     case "FunctionCall":
-      return call(textOf(source, children[0] as SyntaxNode), () =>
-        childrenOf(last).map((one) => compile(source, one)),
+      return call(
+        textOf(source, children[0] as SyntaxNode),
+        () => childrenOf(last).map((one) => compile(source, one)),
+        source.version,
       );
     default:
       throw unsupported(source, node);
   }
 }
 
-function select(selector: Selector): Compiled {
-  if (selector.rangeMs !== undefined) return { type: "range vector", selector };
-  const at: Evaluate<Vector> = (store, atMs) =>
-    selector.select(store).flatMap((series) => {
-      const value = valueAt(series, atMs - selector.offsetMs);
-      return value === undefined ? [] : [{ labels: series.labels, value }];
-    });
-  return { type: "instant vector", at, selector };
+function signed(isNegative: boolean, operand: Compiled): Compiled {
+  if (!isNegative)
+    return operand.type === "scalar" ? operand : vector(typed(operand, "instant vector", "+").at);
+  const times: Operation = { operator: "*", isBool: false, matching: { keeps: false, names: [] } };
+  return operate(
+    times,
+    operand,
+    scalar(() => -1),
+  );
+}
+
+function subqueryOf(source: Source, node: SyntaxNode): Compiled {
+  const [inner, range, step] = childrenOf(node) as [SyntaxNode, SyntaxNode, SyntaxNode?];
+  // The grammar reads `a + b[5m:]` as `(a + b)[5m:]`. Prometheus gives the range to `b`, and refuses the sum.
+  if (inner.name === "BinaryExpr" || inner.name === "UnaryExpr")
+    throw new RuleError("a subquery of an operation needs parentheses, as in (a + b)[5m:]");
+  // Before the run there are no series, and only `vector` and `absent` make an element out of nothing.
+  const variesBeforeRun = contains(inner, "Vector", "Absent") && contains(inner, "Time", "SubqueryExpr");
+  const query = {
+    inner: typed(compile(source, inner), "instant vector", "a subquery").at,
+    rangeMs: spanOf(source, range),
+    stepMs: step === undefined ? SCRAPE_MS : spanOf(source, step),
+    offsetMs: offsetOf(source, node),
+    isConstantBeforeRun: !variesBeforeRun,
+  };
+  return subquery(query, source.version);
+}
+
+function namesOf(source: Source, list: SyntaxNode | undefined): readonly string[] {
+  return (list === undefined ? [] : childrenOf(list)).map((name) => nameOf(source, name));
 }
 
 function groupingOf(source: Source, clause: SyntaxNode | null): Grouping {
-  const list = clause?.getChild("GroupingLabels");
-  const names = (list ? childrenOf(list) : []).map((name) => {
-    if (name.name !== "LabelName") throw unsupported(source, name);
-    return textOf(source, name);
-  });
+  const names = namesOf(source, clause?.getChildren("GroupingLabels")[0]);
   return { keeps: ["By", "On"].includes(clause?.firstChild?.name ?? ""), names };
 }
 
@@ -152,14 +165,19 @@ function operationOf(source: Source, node: SyntaxNode): Operation {
   if (!ARITHMETIC.has(operator) && !COMPARISONS.has(operator) && !SET_OPERATORS.includes(operator))
     throw new RuleError(`the operator ${operator} is not supported`);
   const clause = node.getChild("MatchingModifierClause");
-  const other =
-    clause?.getChild("GroupLeft") ??
-    clause?.getChild("GroupRight") ??
-    modifiers.find(({ name }) => !["BoolModifier", "MatchingModifierClause"].includes(name));
+  const other = modifiers.find(({ name }) => !["BoolModifier", "MatchingModifierClause"].includes(name));
   if (other) throw unsupported(source, other);
   const isBool = node.getChild("BoolModifier") !== null;
   if (isBool && !COMPARISONS.has(operator)) throw new RuleError("bool goes only with a comparison");
-  return { operator, isBool, matching: groupingOf(source, clause) };
+  const matching = groupingOf(source, clause);
+  const many = clause?.getChild("GroupLeft") ? "left" : clause?.getChild("GroupRight") ? "right" : undefined;
+  if (many === undefined) return { operator, isBool, matching };
+  if (SET_OPERATORS.includes(operator)) throw new RuleError(`group_${many} does not go with ${operator}`);
+  const copied = namesOf(source, clause?.getChildren("GroupingLabels")[1]);
+  const repeated = copied.find((name) => matching.keeps && matching.names.includes(name));
+  if (repeated !== undefined)
+    throw new RuleError(`the label ${repeated} must not be in both on and group_${many}`);
+  return { operator, isBool, matching, group: { many, copied } };
 }
 
 function operate(operation: Operation, left: Compiled, right: Compiled): Compiled {
@@ -169,17 +187,19 @@ function operate(operation: Operation, left: Compiled, right: Compiled): Compile
   const needsVectors = SET_OPERATORS.includes(operator) || matching.names.length > 0;
   if (left.type === "scalar" && right.type === "scalar" && !needsVectors) {
     if (COMPARISONS.has(operator) && !isBool) throw new RuleError("a comparison of two scalars needs bool");
-    return scalar((store, atMs) => applyToNumbers(operation, left.at(store, atMs), right.at(store, atMs)));
+    return scalar((evaluation, atMs) =>
+      applyToNumbers(operation, left.at(evaluation, atMs), right.at(evaluation, atMs)),
+    );
   }
   const [number, other] = left.type === "scalar" ? [left, right] : [right, left];
   if (number.type === "scalar" && !needsVectors) {
     const elements = of(other);
-    return vector((store, atMs) =>
-      applyWithScalar(operation, elements(store, atMs), number.at(store, atMs), number === left),
+    return vector((evaluation, atMs) =>
+      applyWithScalar(operation, elements(evaluation, atMs), number.at(evaluation, atMs), number === left),
     );
   }
   const [a, b] = [of(left), of(right)];
-  return vector((store, atMs) => applyToVectors(operation, a(store, atMs), b(store, atMs)));
+  return vector((evaluation, atMs) => applyToVectors(operation, a(evaluation, atMs), b(evaluation, atMs)));
 }
 
 function aggregate(source: Source, node: SyntaxNode): Compiled {
@@ -193,68 +213,13 @@ function aggregate(source: Source, node: SyntaxNode): Compiled {
   const { at } = typed(given[0], "instant vector", name);
   const clause = node.getChild("AggregateModifier");
   const grouping = clause === null ? { keeps: true, names: [] } : groupingOf(source, clause);
-  return vector((store, atMs) =>
-    groupBy(at(store, atMs), (labels) => groupLabels(grouping, labels)).map(([labels, group]) => ({
+  return vector((evaluation, atMs) =>
+    groupBy(at(evaluation, atMs), (labels) => groupLabels(grouping, labels)).map(([labels, group]) => ({
       labels,
-      value: reduce(group.map(({ value }) => value)),
+      value: reduce(
+        group.map(({ value }) => value),
+        source.version,
+      ),
     })),
-  );
-}
-
-const OTHER_FUNCTIONS = ["absent", "histogram_quantile", "scalar", "vector", "time"];
-
-export const FUNCTION_NAMES: readonly string[] = [
-  ...RANGE_FUNCTIONS.keys(),
-  ...ELEMENT_FUNCTIONS.keys(),
-  ...OTHER_FUNCTIONS,
-];
-
-function call(name: string, compileArguments: () => readonly Compiled[]): Compiled {
-  if (!FUNCTION_NAMES.includes(name)) throw new RuleError(`the function ${name} is not supported`);
-  const given = compileArguments();
-  const count = name === "time" ? 0 : /^clamp|^histogram/.test(name) ? 2 : 1;
-  if (given.length !== count)
-    throw new RuleError(`${name} takes ${count} argument${count === 1 ? "" : "s"}; got ${given.length}`);
-  const [first, second] = given;
-  if (name === "time") return scalar((_store, atMs) => atMs / 1_000);
-  if (RANGE_FUNCTIONS.has(name)) return overRange(name, typed(first, "range vector", name).selector);
-  if (name === "vector") {
-    const { at } = typed(first, "scalar", name);
-    return vector((store, atMs) => [{ labels: {}, value: at(store, atMs) }]);
-  }
-  if (name === "histogram_quantile") {
-    const [share, buckets] = [typed(first, "scalar", name), typed(second, "instant vector", name)];
-    return vector((store, atMs) => histogramQuantile(share.at(store, atMs), buckets.at(store, atMs)));
-  }
-  const { at, selector } = typed(first, "instant vector", name);
-  if (name === "absent")
-    return vector((store, atMs) =>
-      at(store, atMs).length > 0 ? [] : [{ labels: selector?.fixedLabels ?? {}, value: 1 }],
-    );
-  if (name === "scalar")
-    return scalar((store, atMs) => {
-      const [one, another] = at(store, atMs);
-      return one === undefined || another !== undefined ? Number.NaN : one.value;
-    });
-  const apply = ELEMENT_FUNCTIONS.get(name) as (value: number, limit: number) => number;
-  const limit = second && typed(second, "scalar", name).at;
-  return vector((store, atMs) => {
-    const bound = limit?.(store, atMs) ?? 0;
-    return at(store, atMs).map(({ labels, value }) => ({
-      labels: without(labels, NAME),
-      value: apply(value, bound),
-    }));
-  });
-}
-
-function overRange(name: string, { select: seriesOf, offsetMs, rangeMs = 0 }: Selector): Compiled {
-  return vector((store, atMs) =>
-    seriesOf(store).flatMap((series) => {
-      const [startMs, endMs] = [atMs - offsetMs - rangeMs, atMs - offsetMs];
-      const points = pointsBetween(series, startMs, endMs);
-      const value = points.length === 0 ? undefined : RANGE_FUNCTIONS.get(name)?.({ points, startMs, endMs });
-      const labels = name === "last_over_time" ? series.labels : without(series.labels, NAME);
-      return value === undefined ? [] : [{ labels, value }];
-    }),
   );
 }

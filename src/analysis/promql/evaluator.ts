@@ -1,10 +1,11 @@
 /** Evaluates rules over a run's scrapes, second by second, and keeps the history of their alerts. */
 
-import { type Scrape, seriesOf } from "../exports/scrape.ts";
+import { type LabelPair, type Scrape, seriesOf } from "../exports/scrape.ts";
 import {
   type Element,
   keyOf,
   type Labels,
+  LimitError,
   labelOf,
   NAME,
   RuleError,
@@ -12,16 +13,28 @@ import {
   withLabels,
   without,
 } from "./labels.ts";
-import { type Rule, TEMPLATE } from "./rules-file.ts";
+import { formatFloat } from "./literals.ts";
+import { type Rule, type RulesFile, TEMPLATE } from "./rules-file.ts";
+import { missingBucketOf } from "./selector.ts";
 import { SeriesStore } from "./series-store.ts";
+import type { PrometheusVersion } from "./version.ts";
 
-export interface FiredAlert {
+interface Alert {
   readonly alert: string;
   readonly labels: Labels;
-  /** These and the value are of the moment at which it fired. */
+  /** These and the value are of the moment at which it fired, or of the latest evaluation while it is pending. */
   readonly annotations: Labels;
   readonly value: number;
   readonly pendingAtS: number;
+}
+
+/** Its expression holds, but not yet for as long as `for` asks. */
+export interface PendingAlert extends Alert {
+  /** If the expression goes on holding. */
+  readonly firesAtS: number;
+}
+
+export interface FiredAlert extends Alert {
   readonly firedAtS: number;
   resolvedAtS: number | null;
 }
@@ -34,10 +47,12 @@ export interface RuleStatus {
   readonly error: string | null;
   /** Selected names that have had no series so far. */
   readonly missingMetrics: readonly string[];
+  readonly warnings: readonly string[];
 }
 
 interface Active {
   readonly sinceMs: number;
+  latest: Labelled;
   fired?: FiredAlert;
   goneSinceMs?: number | undefined;
 }
@@ -50,11 +65,14 @@ export class RuleEvaluator {
     readonly rule: Rule;
     readonly active: Map<string, Active>;
     error: string | null;
+    isStopped: boolean;
   }[];
+  private readonly version: PrometheusVersion;
   private readonly selected: ReadonlySet<string>;
 
-  constructor(rules: readonly Rule[]) {
-    this.states = rules.map((rule) => ({ rule, active: new Map(), error: null }));
+  constructor({ rules, version }: RulesFile) {
+    this.version = version;
+    this.states = rules.map((rule) => ({ rule, active: new Map(), error: null, isStopped: false }));
     this.selected = new Set(rules.flatMap(({ query }) => query.metrics));
   }
 
@@ -64,21 +82,27 @@ export class RuleEvaluator {
     this.store.append(
       "scrape",
       atMs,
-      scraped.map(({ name, labels, value }) => ({
-        labels: withLabels({ [NAME]: name }, Object.fromEntries(labels)),
+      scraped.map(({ metric, name, labels, value }) => ({
+        labels: withLabels(
+          { [NAME]: name },
+          Object.fromEntries(
+            this.version === 3 && metric.bounds !== undefined ? labels.map(normalised) : labels,
+          ),
+        ),
         value,
       })),
     );
     for (const state of this.states) {
       const { rule, active } = state;
-      if (atMs % rule.intervalMs !== 0) continue;
+      if (state.isStopped || atMs % rule.intervalMs !== 0) continue;
       try {
         const result = labelled(rule, rule.query.evaluate(this.store, atMs));
         if (rule.kind === "record") this.store.append(rule, atMs, [...result.values()]);
         else this.updateAlerts(rule, active, atMs, result);
       } catch (error) {
         if (!(error instanceof RuleError)) throw error;
-        state.error = `at ${atMs / 1_000} s: ${error.message}`;
+        state.isStopped = error instanceof LimitError;
+        state.error = `at ${atMs / 1_000} s${state.isStopped ? " and was stopped" : ""}: ${error.message}`;
       }
     }
   }
@@ -87,8 +111,21 @@ export class RuleEvaluator {
     return this.states.map(({ rule, active, error }) => {
       const firing = [...active.values()].filter(({ fired }) => fired !== undefined).length;
       const missingMetrics = rule.query.metrics.filter((name) => this.store.named(name).length === 0);
-      return { rule, pending: active.size - firing, firing, error, missingMetrics };
+      const missingBuckets = rule.query.buckets.flatMap((one) => missingBucketOf(one, this.store) ?? []);
+      const warnings = [...rule.warnings, ...missingBuckets];
+      return { rule, pending: active.size - firing, firing, error, missingMetrics, warnings };
     });
+  }
+
+  /** The alerts that are pending now, oldest first. */
+  pending(): readonly PendingAlert[] {
+    const all = this.states.flatMap(({ rule, active }) => {
+      const waitMs = Math.ceil(rule.forMs / rule.intervalMs) * rule.intervalMs;
+      return [...active.values()]
+        .filter(({ fired }) => fired === undefined)
+        .map((one) => ({ ...alertOf(rule, one), firesAtS: (one.sinceMs + waitMs) / 1_000 }));
+    });
+    return all.sort((a, b) => a.pendingAtS - b.pendingAtS);
   }
 
   private updateAlerts(
@@ -104,21 +141,32 @@ export class RuleEvaluator {
       if (alert.fired !== undefined) alert.fired.resolvedAtS = atMs / 1_000;
       active.delete(key);
     }
-    for (const [key, { labels, value, source }] of result) {
-      const alert = active.get(key) ?? { sinceMs: atMs };
+    for (const [key, latest] of result) {
+      const alert = active.get(key) ?? { sinceMs: atMs, latest };
+      alert.latest = latest;
       active.set(key, alert);
       if (alert.fired !== undefined || atMs - alert.sinceMs < rule.forMs) continue;
-      const times = { pendingAtS: alert.sinceMs / 1_000, firedAtS: atMs / 1_000, resolvedAtS: null };
-      alert.fired = {
-        alert: rule.name,
-        labels,
-        annotations: expand(rule.annotations, source),
-        value,
-        ...times,
-      };
+      alert.fired = { ...alertOf(rule, alert), firedAtS: atMs / 1_000, resolvedAtS: null };
       this.history.push(alert.fired);
     }
   }
+}
+
+function alertOf({ name, annotations }: Rule, { sinceMs, latest }: Active): Alert {
+  const { labels, value, source } = latest;
+  return {
+    alert: name,
+    labels,
+    annotations: expand(annotations, source),
+    value,
+    pendingAtS: sinceMs / 1_000,
+  };
+}
+
+/** Prometheus 3 stores a bucket's bound as a float, however the target wrote it: `le="1"` becomes `le="1.0"`. */
+function normalised([name, text]: LabelPair): LabelPair {
+  if (name !== "le" || text === "+Inf") return [name, text];
+  return [name, formatFloat(Number(text)).replace(/^\d+$/, "$&.0")];
 }
 
 interface Labelled extends Element {
@@ -141,7 +189,7 @@ function labelled(rule: Rule, vector: Vector): ReadonlyMap<string, Labelled> {
 function expand(templates: Labels, { labels, value }: Element): Labels {
   const fill = (text: string): string =>
     text.replace(TEMPLATE, (_all, name?: string) =>
-      name === undefined ? String(value) : labelOf(labels, name),
+      name === undefined ? formatFloat(value) : labelOf(labels, name),
     );
   return Object.fromEntries(Object.entries(templates).map(([name, text]) => [name, fill(text)]));
 }

@@ -1,31 +1,41 @@
 /** The supported functions and aggregations of PromQL. */
 
-import { groupBy, labelOf, NAME, type Vector, without } from "./labels.ts";
 import type { Point } from "./series-store.ts";
+import { compensatedSum, meanOfSeries, meanOverTime, sumOfSeries } from "./sums.ts";
+import type { PrometheusVersion } from "./version.ts";
 
 export interface Range {
   /** At least one. */
   readonly points: readonly Point[];
   readonly startMs: number;
   readonly endMs: number;
+  /** Of the evaluation; later than the end if the range has an offset. */
+  readonly atMs: number;
+  readonly version: PrometheusVersion;
 }
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /** NaN counts only where there is nothing else. */
 function extreme(values: readonly number[], beats: (a: number, b: number) => boolean): number {
   return values.reduce((best, value) => (beats(value, best) || Number.isNaN(best) ? value : best));
 }
 
-export const AGGREGATIONS: ReadonlyMap<string, (values: readonly number[]) => number> = new Map([
-  ["sum", sum],
-  ["avg", (values) => sum(values) / values.length],
+type Aggregate = (values: readonly number[], version: PrometheusVersion) => number;
+
+export const AGGREGATIONS: ReadonlyMap<string, Aggregate> = new Map<string, Aggregate>([
+  ["sum", sumOfSeries],
+  ["avg", meanOfSeries],
   ["min", (values) => extreme(values, (a, b) => a < b)],
   ["max", (values) => extreme(values, (a, b) => a > b)],
   ["count", (values) => values.length],
 ]);
 
-type RangeFunction = (range: Range) => number | undefined;
+const OVER_TIME = new Map<string, Aggregate>([
+  ...AGGREGATIONS,
+  ["sum", compensatedSum],
+  ["avg", meanOverTime],
+]);
+
+type RangeFunction = (range: Range, aheadS: number) => number | undefined;
 
 function countSteps({ points }: Range, counts: (before: number, after: number) => boolean): number {
   return points.filter(({ value }, i) => i > 0 && counts((points[i - 1] as Point).value, value)).length;
@@ -37,12 +47,18 @@ export const RANGE_FUNCTIONS: ReadonlyMap<string, RangeFunction> = new Map<strin
   ["increase", (range) => extrapolate(range, true, 1)],
   ["delta", (range) => extrapolate(range, false, 1)],
   ["irate", instantRate],
+  ["deriv", ({ points }) => regression(points, (points[0] as Point).atMs)?.slope],
+  ["predict_linear", predictLinear],
   ["changes", (range) => countSteps(range, (before, after) => before !== after && !Object.is(before, after))],
   ["resets", (range) => countSteps(range, (before, after) => after < before)],
   ["last_over_time", ({ points }) => points.at(-1)?.value],
-  ...[...AGGREGATIONS].map(([name, aggregate]): [string, RangeFunction] => [
+  ...[...OVER_TIME].map(([name, aggregate]): [string, RangeFunction] => [
     `${name}_over_time`,
-    ({ points }) => aggregate(points.map(({ value }) => value)),
+    ({ points, version }) =>
+      aggregate(
+        points.map(({ value }) => value),
+        version,
+      ),
   ]),
 ]);
 
@@ -60,7 +76,7 @@ export const ELEMENT_FUNCTIONS: ReadonlyMap<string, (value: number, limit: numbe
  * and otherwise by half an interval; a counter is never extended below zero.
  */
 function extrapolate(
-  { points, startMs, endMs }: Range,
+  { points, startMs, endMs, version }: Range,
   isCounter: boolean,
   divisor: number,
 ): number | undefined {
@@ -73,11 +89,14 @@ function extrapolate(
   }
   const sampledS = (last.atMs - first.atMs) / 1_000;
   const intervalS = sampledS / (points.length - 1);
-  let toStartS = (first.atMs - startMs) / 1_000;
-  if (isCounter && change > 0 && first.value >= 0)
-    toStartS = Math.min(toStartS, sampledS * (first.value / change));
   const extended = (gapS: number): number => (gapS < intervalS * 1.1 ? gapS : intervalS / 2);
-  const coveredS = sampledS + extended(toStartS) + extended((endMs - last.atMs) / 1_000);
+  const toStartS = (first.atMs - startMs) / 1_000;
+  const toZeroS =
+    isCounter && change > 0 && first.value >= 0 ? sampledS * (first.value / change) : Number.NaN;
+  const notBelowZero = (gapS: number): number => (toZeroS < gapS ? toZeroS : gapS);
+  // The order matters for a counter that starts within the range.
+  const beforeS = version === 2 ? extended(notBelowZero(toStartS)) : notBelowZero(extended(toStartS));
+  const coveredS = sampledS + beforeS + extended((endMs - last.atMs) / 1_000);
   return change * (coveredS / sampledS / divisor);
 }
 
@@ -88,43 +107,23 @@ function instantRate({ points }: Range): number | undefined {
   return change / ((last.atMs - before.atMs) / 1_000);
 }
 
-export function histogramQuantile(share: number, vector: Vector): Vector {
-  const withBound = vector.filter(({ labels }) => !Number.isNaN(boundOf(labelOf(labels, "le"))));
-  return groupBy(withBound, (labels) => without(labels, NAME, "le")).map(([labels, elements]) => {
-    const buckets = elements.map((one) => ({ bound: boundOf(labelOf(one.labels, "le")), count: one.value }));
-    return {
-      labels,
-      value: quantileOf(
-        share,
-        buckets.sort((a, b) => a.bound - b.bound),
-      ),
-    };
-  });
+function predictLinear({ points, atMs }: Range, aheadS: number): number | undefined {
+  const line = regression(points, atMs);
+  return line && line.slope * aheadS + line.intercept;
 }
 
-function boundOf(text: string): number {
-  return text === "+Inf" ? Number.POSITIVE_INFINITY : Number.parseFloat(text);
-}
-
-/** Linear within the bucket that holds the rank. */
-function quantileOf(
-  share: number,
-  buckets: readonly { readonly bound: number; readonly count: number }[],
-): number {
-  if (share < 0 || share > 1) return share * Number.POSITIVE_INFINITY;
-  let total = 0;
-  // Rates of cumulative counts can dip by rounding.
-  const counts = buckets.map(({ count }) => {
-    total = Math.max(total, count);
-    return total;
-  });
-  const isWhole = buckets.length >= 2 && buckets.at(-1)?.bound === Number.POSITIVE_INFINITY;
-  if (!isWhole || !(total > 0) || Number.isNaN(share)) return Number.NaN;
-  const rank = share * total;
-  const index = counts.findIndex((count) => count >= rank);
-  const [low, high] = [buckets[index - 1]?.bound ?? 0, buckets[index]?.bound as number];
-  if (index === buckets.length - 1) return low;
-  if (index === 0 && high <= 0) return high;
-  const below = counts[index - 1] ?? 0;
-  return low + (high - low) * ((rank - below) / ((counts[index] as number) - below));
+/** The least-squares line: its change per second, and its value at `originMs`. */
+function regression(
+  points: readonly Point[],
+  originMs: number,
+): { readonly slope: number; readonly intercept: number } | undefined {
+  if (points.length < 2) return undefined;
+  const ys = points.map(({ value }) => value);
+  const [count, first] = [ys.length, ys[0] as number];
+  if (Number.isFinite(first) && ys.every((y) => y === first)) return { slope: 0, intercept: first };
+  const xs = points.map(({ atMs }) => (atMs - originMs) / 1_000);
+  const [sumX, sumY] = [compensatedSum(xs), compensatedSum(ys)];
+  const covariance = compensatedSum(xs.map((x, i) => x * (ys[i] as number))) - (sumX * sumY) / count;
+  const slope = covariance / (compensatedSum(xs.map((x) => x * x)) - (sumX * sumX) / count);
+  return { slope, intercept: sumY / count - (slope * sumX) / count };
 }

@@ -15,6 +15,9 @@ export type Vector = readonly Element[];
 /** A rule that Prometheus would refuse or fail to evaluate, or that is outside the supported subset. */
 export class RuleError extends Error {}
 
+/** A rule that needs too much time or memory. It is not evaluated again. */
+export class LimitError extends RuleError {}
+
 export function labelOf(labels: Labels, name: string): string {
   return Object.hasOwn(labels, name) ? (labels[name] as string) : "";
 }
@@ -33,6 +36,24 @@ export function without(labels: Labels, ...names: readonly string[]): Labels {
 
 export function withLabels(labels: Labels, added: Labels): Labels {
   return Object.fromEntries(Object.entries({ ...labels, ...added }).filter(([, value]) => value !== ""));
+}
+
+/** Prometheus fails an expression as soon as two of its series have the same labels. */
+export function distinct(vector: Vector): Vector {
+  const keys = new Set<string>();
+  for (const { labels } of vector) {
+    const key = keyOf(labels);
+    if (keys.has(key)) throw new RuleError(`several series have the same labels ${formatLabels(labels)}`);
+    keys.add(key);
+  }
+  return vector;
+}
+
+/** For values that are no longer those of the metric. */
+export function withoutNames(vector: Vector): Vector {
+  const result = vector.map(({ labels, value }) => ({ labels: without(labels, NAME), value }));
+  const hasOneName = vector.every(({ labels }) => labels[NAME] === vector[0]?.labels[NAME]);
+  return hasOneName ? result : distinct(result);
 }
 
 export function groupBy(

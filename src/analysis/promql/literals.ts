@@ -1,4 +1,4 @@
-/** PromQL's durations, numbers, strings and regular expressions. */
+/** PromQL's durations, numbers and strings. */
 
 import { RuleError } from "./labels.ts";
 
@@ -43,15 +43,10 @@ export function stringOf(text: string): string {
   });
 }
 
-/** Refuses what RE2 and JavaScript read differently, and nested repetition, which can take JavaScript exponential time. */
-export function regexOf(text: string): RegExp {
-  const ignoresCase = text.startsWith("(?i)");
-  const source = ignoresCase ? text.slice(4) : text;
-  const unsupported = /\(\?[^:]|\[:|\\[1-9pPQACzk]|[*+}][^()]*\)[*+{]/.exec(source.replaceAll("\\\\", ""));
-  if (unsupported !== null) throw new RuleError(`${unsupported[0]} in a regular expression is not supported`);
-  try {
-    return new RegExp(`^(?:${new RegExp(source).source})$`, ignoresCase ? "i" : "");
-  } catch {
-    throw new RuleError(`${JSON.stringify(text)} is not a valid regular expression`);
-  }
+/** As Go prints a float: `0.256`, `6.25e-05`, `1.048576e+06`, `+Inf`. */
+export function formatFloat(value: number): string {
+  if (!Number.isFinite(value)) return Number.isNaN(value) ? "NaN" : value > 0 ? "+Inf" : "-Inf";
+  const [digits, exponent] = value.toExponential().split("e") as [string, string];
+  if (Number(exponent) >= -4 && Number(exponent) < 6) return String(value);
+  return `${digits}e${exponent[0]}${exponent.slice(1).padStart(2, "0")}`;
 }

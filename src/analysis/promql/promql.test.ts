@@ -1,22 +1,29 @@
 import { describe, expect, it } from "vitest";
+import { EMPTY_HISTOGRAM } from "../../engine/numeric/index.ts";
+import { bucketsOf } from "../exports/histogram-buckets.ts";
 import { RuleEvaluator } from "./evaluator.ts";
-import { readRules } from "./rules-file.ts";
+import { readRules as readRulesFor } from "./rules-file.ts";
 
+const readRules = (text, version = 2) => readRulesFor(text, version);
 const fileOf = (...rules) => JSON.stringify({ groups: [{ name: "g", rules }] });
 
 describe("a rules file", () => {
   it.each([
     ["topk(3, x)", "the aggregation topk is not supported"],
-    ["predict_linear(x[1m], 60) < 0", "the function predict_linear is not supported"],
+    ["sqrt(x) < 0", "the function sqrt is not supported"],
     ["nonsense(x)", "there is no function nonsense"],
-    ["max_over_time(rate(x[1m])[5m:])", "a subquery is not supported"],
+    ["max_over_time(x + y[5m:])", "needs parentheses"],
     ["x @ 10", "the @ modifier is not supported"],
-    ["x * on (a) group_left y", "group_left is not supported"],
+    ["x * on (a) group_left (a) y", "the label a must not be in both on and group_left"],
+    ["x or on (a) group_right y", "group_right does not go with or"],
+    ['label_replace(x, "a-b", "", "", "")', "not a label name in Prometheus 2"],
+    ['{"x"}', "needs Prometheus 3"],
     ["sum(x) offset 1m", "an offset must directly follow"],
     ["x ^ 2", "the operator ^ is not supported"],
     ["x offset -1m", "the duration -1m is not supported"],
     ['{job="a"}', "a selector without a metric name"],
-    ['x{a=~"(a+)+b"}', "in a regular expression is not supported"],
+    ['x{a=~"(?=a)b"}', "not a valid regular expression: invalid or unsupported Perl syntax"],
+    [`x{a=~"${"a{1000}".repeat(11)}"}`, "at most 10000 instructions"],
     ['x{a=~"a)|(b"}', "not a valid regular expression"],
     ["rate(x)", "rate needs a value of type range vector; got instant vector"],
     ["x[1m]", "a rule needs a value of type instant vector"],
@@ -60,8 +67,8 @@ describe("a rules file", () => {
 });
 
 describe("the evaluator", () => {
-  function evaluate(text: string, values: number[][]) {
-    const evaluator = new RuleEvaluator(readRules(text).value.rules);
+  function evaluate(text: string, values: number[][], version = 2) {
+    const evaluator = new RuleEvaluator(readRules(text, version).value);
     for (const [second, row] of values.entries()) {
       const metrics = row.map((_, i) => ({
         name: "x",
@@ -101,6 +108,76 @@ describe("the evaluator", () => {
     ]);
   });
 
+  it("reports what is pending at the end, and the evaluation at which it would fire", () => {
+    const rule = { alert: "A", expr: "x > 1", for: "7s", annotations: { summary: "{{ $value }}" } };
+    const text = JSON.stringify({ groups: [{ name: "g", interval: "2s", rules: [rule] }] });
+    const evaluator = evaluate(text, [
+      [2, 0],
+      [2, 0],
+      [2, 2],
+      [0, 3],
+      [0, 4e6],
+    ]);
+    expect(evaluator.history).toEqual([]);
+    expect(evaluator.pending()).toEqual([
+      {
+        alert: "A",
+        labels: { node: "n2" },
+        annotations: { summary: "4e+06" },
+        value: 4e6,
+        pendingAtS: 2,
+        firesAtS: 10,
+      },
+    ]);
+    expect(evaluate(fileOf({ ...rule, for: "1s" }), [[2], [2]]).pending()).toEqual([]);
+  });
+
+  it("applies a group's labels in both versions, and warns that Prometheus 2 would not", () => {
+    const text = JSON.stringify({
+      groups: [{ name: "g", labels: { team: "a" }, rules: [{ alert: "A", expr: "x" }] }],
+    });
+    const [two, three] = [evaluate(text, [[1]], 2), evaluate(text, [[1]], 3)];
+    expect([...two.history, ...three.history].map(({ labels }) => labels.team)).toEqual(["a", "a"]);
+    expect(two.statuses()[0].warnings).toEqual([expect.stringContaining("only Prometheus 3")]);
+    expect(three.statuses()[0].warnings).toEqual([]);
+  });
+
+  it.each([".*".repeat(40), "(a+)+", "(a|aa)*"])("matches %s without backtracking", (pattern) => {
+    const text = fileOf(
+      { record: "probe", expr: "1", labels: { path: "a".repeat(200) } },
+      { alert: "No", expr: `probe{path=~"${pattern}!"}` },
+      { alert: "Yes", expr: `label_replace(probe{path=~"${pattern}"}, "path", "", "path", "${pattern}!")` },
+    );
+    expect(evaluate(text, [[]]).history).toMatchObject([{ alert: "Yes", labels: { path: "a".repeat(200) } }]);
+  });
+
+  it("lets a subquery see what a later rule recorded at an earlier step", () => {
+    const text = fileOf({ alert: "A", expr: "sum_over_time(r[2s:]) == 21" }, { record: "r", expr: "x" });
+    expect(evaluate(text, [[1], [10], [100]]).history).toMatchObject([{ firedAtS: 2 }]);
+  });
+
+  it("computes each step of a long subquery once", () => {
+    const text = fileOf({ alert: "A", expr: "count_over_time(count(avg_over_time(x[1h]))[30d:]) == 1200" });
+    const evaluator = evaluate(text, Array(1_200).fill([1, 2, 3]));
+    expect(evaluator.history).toMatchObject([{ firedAtS: 1_199 }]);
+  });
+
+  const grown = (text: string) => `label_replace(r, "a", "${text}", "a", "(.*)")`;
+  it.each([
+    ["count_over_time(vector(1)[1y:1ms])", "more than 1000000 samples"],
+    ["count_over_time(count_over_time(vector(time())[1h:])[1h:])", "more than 1000000 samples"],
+    [`${grown("$1$1$1$1")} or label_replace(x, "a", "a", "", "")`, "more than 4000 characters"],
+    [
+      `${[..."abcdefgh"].map((letter) => grown(`${letter}$1`)).join(" or ")} or x`,
+      "more than 1000000 samples",
+    ],
+  ])("stops rule %#, which would work without end, and goes on with the others", (expr, cause) => {
+    const text = fileOf({ record: "r", expr }, { alert: "B", expr: "x and on () vector(time()) == 11" });
+    const evaluator = evaluate(text, Array(12).fill([1]));
+    expect(evaluator.statuses()[0].error).toMatch(new RegExp(`^at \\d s and was stopped: .*${cause}`));
+    expect(evaluator.history).toMatchObject([{ alert: "B", firedAtS: 11 }]);
+  });
+
   it("reports an ambiguous match and a metric that never appears", () => {
     const statuses = evaluate(fileOf({ alert: "A", expr: "x + on () x" }, { alert: "B", expr: "y" }), [
       [1, 2],
@@ -109,5 +186,49 @@ describe("the evaluator", () => {
       { error: expect.stringContaining("several series") },
       { missingMetrics: ["y"] },
     ]);
+  });
+});
+
+describe("a matcher of buckets", () => {
+  const { bounds } = bucketsOf(EMPTY_HISTOGRAM, undefined, 1_000);
+
+  function select(matcher: string, version: number, ownBounds = bounds) {
+    const evaluator = new RuleEvaluator(
+      readRules(fileOf({ alert: "A", expr: `h_bucket{${matcher}}` }), version).value,
+    );
+    const metrics = [{ name: "h", help: "", type: "histogram", labels: [], bounds: ownBounds }];
+    evaluator.step(0, { metrics, values: new Float64Array(ownBounds.length + 2) });
+    return {
+      les: evaluator.history.map(({ labels }) => labels.le),
+      warnings: evaluator.statuses()[0].warnings,
+    };
+  }
+
+  it.each([
+    ["", "0.256", ["0.256"]],
+    ["", "0.25599999999999995", ["0.256"]],
+    ["~", "0.25599999999999995|0.512|.Inf", ["0.256", "0.512", "+Inf"]],
+    ["~", "0.2559.*", ["0.256"]],
+    ["~", ".*7", ["9.765625e-7"]],
+  ])("le=%s%j selects %j, and its negation the others", (tilde, value, les) => {
+    expect(select(`le=${tilde}"${value}"`, 2)).toEqual({ les, warnings: [] });
+    const others = select("", 2).les.filter((le) => !les.includes(le));
+    expect(select(`le!${tilde || "="}"${value}"`, 2).les).toEqual(others);
+  });
+
+  it.each([2, 3])("finds every bucket by the double below its bound in Prometheus %i", (version) => {
+    const found = bounds.map((bound) => select(`le="${bound * (1 - 2 ** -53)}"`, version).les.map(Number));
+    expect(found).toEqual(bounds.map((bound) => [bound]));
+  });
+
+  it("sees bounds as Prometheus 3 normalises them, and names the nearest if none matches", () => {
+    const own = [0.0000625, 0.5, 1, 1_048_576];
+    expect(select("", 2, own).les).toEqual(["0.0000625", "0.5", "1", "1048576", "+Inf"]);
+    expect(select("", 3, own).les).toEqual(["6.25e-05", "0.5", "1.0", "1.048576e+06", "+Inf"]);
+    expect(select('le="1"', 3, own)).toEqual({
+      les: [],
+      warnings: ['h_bucket has no bucket le="1"; the nearest: le="1.0"'],
+    });
+    expect(select('le="0.25"', 2).warnings).toEqual([expect.stringContaining('le="0.128" and le="0.256"')]);
   });
 });

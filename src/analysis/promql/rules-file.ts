@@ -5,11 +5,11 @@ import { err, ok, type Result } from "../../engine/base/index.ts";
 import { compileQuery, type Query } from "./compile.ts";
 import { type Labels, RuleError } from "./labels.ts";
 import { durationMs } from "./literals.ts";
+import { SCRAPE_MS } from "./series-store.ts";
+import type { PrometheusVersion } from "./version.ts";
 
 export const RULES_BYTES_MAX = 200_000;
 const RULES_MAX = 500;
-/** Metrics are scraped at every whole virtual second. */
-const SCRAPE_MS = 1_000;
 
 interface Heading {
   readonly group: string;
@@ -26,6 +26,8 @@ export interface Rule extends Heading {
   readonly keepFiringForMs: number;
   readonly labels: Labels;
   readonly annotations: Labels;
+  /** What is accepted here, although the chosen version of Prometheus would refuse it. */
+  readonly warnings: readonly string[];
 }
 
 export interface RefusedRule extends Heading {
@@ -33,6 +35,7 @@ export interface RefusedRule extends Heading {
 }
 
 export interface RulesFile {
+  readonly version: PrometheusVersion;
   readonly rules: readonly Rule[];
   readonly refused: readonly RefusedRule[];
 }
@@ -43,7 +46,7 @@ function fieldsOf(value: unknown): Fields | undefined {
   return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as Fields) : undefined;
 }
 
-export function readRules(text: string): Result<RulesFile> {
+export function readRules(text: string, version: PrometheusVersion): Result<RulesFile> {
   if (text.length > RULES_BYTES_MAX)
     return err(`a rules file may have at most ${RULES_BYTES_MAX / 1_000} kB`);
   const groups = groupsOf(text);
@@ -58,23 +61,25 @@ export function readRules(text: string): Result<RulesFile> {
     const name = textOf(rule["alert"] ?? rule["record"]) || `rule ${index + 1}`;
     const heading = { group: textOf(group["name"]), name, expr: textOf(rule["expr"]).trim() };
     try {
-      rules.push(ruleOf(heading, group, rule));
+      rules.push(ruleOf(heading, group, rule, version));
     } catch (error) {
       if (!(error instanceof RuleError)) throw error;
       refused.push({ ...heading, reason: error.message });
     }
   }
-  return ok(withoutDependents({ rules, refused }));
+  return ok(withoutDependents({ version, rules, refused }));
 }
 
 /** A rule that reads what a refused rule records would never fire, and so look healthy. */
-function withoutDependents({ rules, refused }: RulesFile): RulesFile {
+function withoutDependents(file: RulesFile): RulesFile {
+  const { version, rules, refused } = file;
   const isMissing = (metric: string): boolean => refused.some(({ name }) => name === metric);
   const dependent = rules.find(({ query }) => query.metrics.some(isMissing));
-  if (dependent === undefined) return { rules, refused };
+  if (dependent === undefined) return file;
   const { group, name, expr, query } = dependent;
   const reason = `it reads ${query.metrics.find(isMissing)}, whose rule is refused`;
   return withoutDependents({
+    version,
     rules: rules.filter((rule) => rule !== dependent),
     refused: [...refused, { group, name, expr, reason }],
   });
@@ -118,10 +123,12 @@ const FIELDS = {
   record: ["record", "expr", "labels"],
 };
 
-function ruleOf(heading: Heading, group: Fields, rule: Fields): Rule {
+const METRIC_NAME = { 2: /^[a-zA-Z_:][\w:]*$/, 3: /^[^{}]+$/ };
+
+function ruleOf(heading: Heading, group: Fields, rule: Fields, version: PrometheusVersion): Rule {
   const kind = "record" in rule ? "record" : "alert";
   if (textOf(rule[kind]) === "") throw new RuleError('a rule needs "alert" or "record" with a name');
-  if (kind === "record" && !/^[a-zA-Z_:][\w:]*$/.test(heading.name))
+  if (kind === "record" && !METRIC_NAME[version].test(heading.name))
     throw new RuleError("that is not a metric name");
   for (const [what, fields] of [
     ["group", group],
@@ -147,10 +154,14 @@ function ruleOf(heading: Heading, group: Fields, rule: Fields): Rule {
   return {
     ...heading,
     kind,
-    query: compileQuery(heading.expr),
+    query: compileQuery(heading.expr, version),
     ...times,
     labels,
     annotations: labelsIn(rule, "annotations"),
+    warnings:
+      version === 2 && "labels" in group
+        ? [`the labels of group ${heading.group} are applied, but only Prometheus 3 accepts them`]
+        : [],
   };
 }
 

@@ -1,118 +1,148 @@
-/** Reads a series selector, with its range and offset, from the syntax tree. */
+/** Compiles a series selector, with its range and offset. */
 
-import type { SyntaxNode, Tree } from "@lezer/common";
+import type { SyntaxNode } from "@lezer/common";
+import { justBelowBound } from "../exports/histogram-buckets.ts";
+import { type Compiled, type Evaluation, spend, vector } from "./compiled.ts";
+import { boundOf } from "./histogram-quantile.ts";
 import { type Labels, labelOf, NAME, RuleError, withLabels, without } from "./labels.ts";
-import { durationMs, regexOf, stringOf } from "./literals.ts";
-import type { Series, SeriesStore } from "./series-store.ts";
+import { stringOf } from "./literals.ts";
+import { regexOf } from "./regex.ts";
+import { pointsBetween, type Series, type SeriesStore, valueAt } from "./series-store.ts";
+import { childrenOf, nameOf, offsetOf, type Source, spanOf, textOf } from "./syntax.ts";
+import { firstIncludedMs, type PrometheusVersion } from "./version.ts";
 
-export interface Source {
-  readonly text: string;
-  /** Collects the names that are selected. */
-  readonly metrics: Set<string>;
-  /** By the end of what each follows. A selector takes its own out. */
-  readonly offsetsMs: Map<number, number>;
-}
-
-export interface Selector {
-  readonly select: (store: SeriesStore) => readonly Series[];
-  /** Those that it requires to have one value. */
-  readonly fixedLabels: Labels;
-  readonly offsetMs: number;
-  readonly rangeMs?: number;
-}
-
-export function childrenOf(node: SyntaxNode): SyntaxNode[] {
-  const children: SyntaxNode[] = [];
-  for (let child = node.firstChild; child !== null; child = child.nextSibling) children.push(child);
-  return children.filter(({ name }) => name !== "LineComment");
-}
-
-export function textOf({ text }: Source, { from, to }: SyntaxNode): string {
-  return text.slice(from, to);
-}
-
-const SYNTAX_NAMES: Readonly<Record<string, string>> = {
-  SubqueryExpr: "a subquery",
-  StepInvariantExpr: "the @ modifier",
-  AnchoredExpr: "the modifier anchored",
-  SmoothedExpr: "the modifier smoothed",
-  StringLiteral: "a string as a value",
-  QuotedLabelName: "a quoted name",
-  QuotedLabelMatcher: "a quoted name",
-};
-
-export function unsupported(source: Source, node: SyntaxNode): RuleError {
-  return new RuleError(`${SYNTAX_NAMES[node.name] ?? textOf(source, node)} is not supported`);
-}
-
-/**
- * Reads the offsets, and blanks them out of the text for a second parse: the grammar binds `a - b offset 1m` as
- * `(a - b) offset 1m`, but Prometheus gives the offset to `b`.
- */
-export function takeOffsets(text: string, tree: Tree): Source {
-  const offsetsMs = new Map<number, number>();
-  let blanked = text;
-  tree.iterate({
-    enter({ name, node }) {
-      if (name !== "OffsetExpr") return;
-      const children = childrenOf(node);
-      const [{ to }, duration] = [children[0], children.at(-1)] as [SyntaxNode, SyntaxNode];
-      offsetsMs.set(to, durationOf(text.slice(duration.from, duration.to)));
-      blanked = blanked.slice(0, to) + " ".repeat(node.to - to) + blanked.slice(node.to);
-    },
-  });
-  return { text: blanked, metrics: new Set(), offsetsMs };
-}
-
-function durationOf(text: string): number {
-  const ms = /^\d+$/.test(text) ? Number(text) * 1_000 : durationMs(text);
-  if (ms === undefined)
-    throw new RuleError(`the duration ${text} is not supported; write one such as 30s or 1h30m`);
-  return ms;
-}
-
-export function selectorOf(source: Source, node: SyntaxNode): Selector {
-  const offsetMs = source.offsetsMs.get(node.to) ?? 0;
-  source.offsetsMs.delete(node.to);
-  if (node.name === "VectorSelector") return { ...plainSelector(source, node), offsetMs };
-  const [inner, duration] = childrenOf(node) as [SyntaxNode, SyntaxNode];
-  const rangeMs = durationOf(textOf(source, duration));
-  if (inner.name !== "VectorSelector" || rangeMs === 0)
-    throw new RuleError("a range must be above 0 and directly follow a metric");
-  return { ...plainSelector(source, inner), offsetMs, rangeMs };
-}
+const LOOKBACK_MS = 300_000;
 
 interface Matcher {
   readonly label: string;
   readonly operator: string;
   readonly value: string;
-  readonly accepts: (value: string) => boolean;
+  /** Without the negation of `!=` and `!~`. */
+  readonly matches: (text: string) => boolean;
 }
 
-function plainSelector(source: Source, node: SyntaxNode): Omit<Selector, "offsetMs"> {
-  const [identifier, list] = [node.getChild("Identifier"), node.getChild("LabelMatchers")];
-  const matchers = (list === null ? [] : childrenOf(list)).map((one) => matcherOf(source, one));
-  const fixed = Object.fromEntries(
-    matchers.filter(({ operator }) => operator === "=").map(({ label, value }) => [label, value]),
-  );
-  const name = identifier === null ? fixed[NAME] : textOf(source, identifier);
-  if (name === undefined) throw new RuleError("a selector without a metric name is not supported");
-  source.metrics.add(name);
+/** `le="…"` or `le=~"…"` on a metric. */
+export interface BucketMatcher extends Matcher {
+  readonly metric: string;
+}
+
+export function select(source: Source, node: SyntaxNode): Compiled {
+  const { version } = source;
+  const offsetMs = offsetOf(source, node);
+  if (node.name === "VectorSelector") {
+    const { seriesOf, fixedLabels } = selectorOf(source, node);
+    const compiled = vector((evaluation, atMs) => {
+      const endMs = atMs - offsetMs;
+      return seriesOf(evaluation).flatMap((series) => {
+        const value = valueAt(series, firstIncludedMs(version, endMs - LOOKBACK_MS), endMs);
+        return value === undefined ? [] : [{ labels: series.labels, value }];
+      });
+    });
+    return { ...compiled, fixedLabels };
+  }
+  const [inner, duration] = childrenOf(node) as [SyntaxNode, SyntaxNode];
+  if (inner.name !== "VectorSelector")
+    throw new RuleError("a range must directly follow a metric; a subquery has a colon, as in [5m:]");
+  const [rangeMs, { seriesOf }] = [spanOf(source, duration), selectorOf(source, inner)];
   return {
-    select: (store) =>
-      store
-        .named(name)
-        .filter(({ labels }) => matchers.every(({ label, accepts }) => accepts(labelOf(labels, label)))),
-    fixedLabels: withLabels({}, without(fixed, NAME)),
+    type: "range vector",
+    at(evaluation, atMs) {
+      const [startMs, endMs] = [atMs - offsetMs - rangeMs, atMs - offsetMs];
+      const series = seriesOf(evaluation).flatMap((one) => {
+        const points = pointsBetween(one, firstIncludedMs(version, startMs), endMs);
+        return points.length === 0 ? [] : [{ labels: one.labels, points }];
+      });
+      return { series, startMs, endMs };
+    },
   };
 }
 
+function selectorOf(
+  source: Source,
+  node: SyntaxNode,
+): { readonly seriesOf: (evaluation: Evaluation) => readonly Series[]; readonly fixedLabels: Labels } {
+  const [identifier, list] = [node.getChild("Identifier"), node.getChild("LabelMatchers")];
+  const matchers = (list === null ? [] : childrenOf(list)).map((one) => matcherOf(source, one));
+  if (identifier !== null && matchers.some(({ label }) => label === NAME))
+    throw new RuleError("a selector must not name its metric twice");
+  const metric =
+    identifier === null
+      ? matchers.find(({ label, operator }) => label === NAME && operator === "=")?.value
+      : textOf(source, identifier);
+  if (metric === undefined) throw new RuleError("a selector without a metric name is not supported");
+  source.metrics.add(metric);
+  for (const matcher of matchers)
+    if (matcher.label === "le" && !isNegated(matcher)) source.buckets.push({ ...matcher, metric });
+  // A metric only gains series, so the selection holds while their number does.
+  const known = new WeakMap<SeriesStore, { readonly count: number; readonly selected: readonly Series[] }>();
+  const seriesOf = (evaluation: Evaluation): readonly Series[] => {
+    const all = evaluation.store.named(metric);
+    let selection = known.get(evaluation.store);
+    if (selection?.count !== all.length) {
+      const tests = matchers.map((matcher) => testOf(matcher, all));
+      selection = { count: all.length, selected: all.filter((one) => tests.every((test) => test(one))) };
+      known.set(evaluation.store, selection);
+    }
+    spend(evaluation, selection.selected.length);
+    return selection.selected;
+  };
+  return { seriesOf, fixedLabels: fixedLabelsOf(matchers, source.version) };
+}
+
 function matcherOf(source: Source, node: SyntaxNode): Matcher {
-  if (node.name !== "UnquotedLabelMatcher") throw unsupported(source, node);
-  const [label = "", operator = "", literal = ""] = childrenOf(node).map((one) => textOf(source, one));
-  const value = stringOf(literal);
-  const regex = operator.endsWith("~") ? regexOf(value) : undefined;
-  const accepts = (text: string): boolean =>
-    (regex?.test(text) ?? text === value) !== operator.startsWith("!");
-  return { label, operator, value, accepts };
+  const [name, sign, literal] = childrenOf(node) as [SyntaxNode, SyntaxNode, SyntaxNode];
+  const [label, operator, value] =
+    node.name === "QuotedLabelName"
+      ? [NAME, "=", nameOf(source, node)]
+      : [nameOf(source, name), textOf(source, sign), stringOf(textOf(source, literal))];
+  const regex = operator.endsWith("~") ? regexOf(value, source.version) : undefined;
+  return { label, operator, value, matches: (text) => regex?.testExact(text) ?? text === value };
+}
+
+function isNegated({ operator }: Matcher): boolean {
+  return operator.startsWith("!");
+}
+
+/**
+ * A bucket also answers to the largest double below its bound, such as `le="0.25599999999999995"`. A pattern is tried on
+ * that spelling only if it is evidently meant: `le=~"1.*"` selects 1 and 16, and must not select 2 as 1.999….
+ */
+function testOf(matcher: Matcher, all: readonly Series[]): (series: Series) => boolean {
+  const { label, value, matches } = matcher;
+  const matchesRoundBound = ({ labels }: Series): boolean =>
+    Number.isFinite(boundOf(labelOf(labels, label))) && matches(labelOf(labels, label));
+  const triesJustBelow = label === "le" && (value.includes("999") || !all.some(matchesRoundBound));
+  return ({ labels }) => {
+    const text = labelOf(labels, label);
+    const other = triesJustBelow ? justBelowBound(boundOf(text)) : undefined;
+    return (matches(text) || (other !== undefined && matches(String(other)))) !== isNegated(matcher);
+  };
+}
+
+/** Says so if the metric has buckets and the matcher selects none of them, since such a rule looks healthy. */
+export function missingBucketOf(matcher: BucketMatcher, store: SeriesStore): string | undefined {
+  const { metric, operator, value } = matcher;
+  const all = store.named(metric);
+  const texts = [...new Set(all.map(({ labels }) => labelOf(labels, "le")))];
+  const bounds = texts.filter((text) => !Number.isNaN(boundOf(text))).sort((a, b) => boundOf(a) - boundOf(b));
+  if (bounds.length === 0 || all.some(testOf(matcher, all))) return undefined;
+  const below = bounds.findLast((text) => boundOf(text) <= boundOf(value));
+  const above = bounds.find((text) => boundOf(text) >= boundOf(value));
+  const nearest = [...new Set([below, above])].flatMap((text) => (text === undefined ? [] : `le="${text}"`));
+  const hint = nearest.length === 0 ? "" : `; the nearest: ${nearest.join(" and ")}`;
+  return `${metric} has no bucket le${operator}${JSON.stringify(value)}${hint}`;
+}
+
+/**
+ * A label counts if one matcher gives it a value and no other is about it. Prometheus overlooks other kinds of matcher that
+ * come earlier; version 3 first moves those to the end that accept a missing label.
+ */
+function fixedLabelsOf(matchers: readonly Matcher[], version: PrometheusVersion): Labels {
+  const isMoved = (one: Matcher): boolean => version === 3 && one.matches("") !== isNegated(one);
+  const fixed = matchers.filter((matcher, index) => {
+    const cancels = (other: Matcher, i: number): boolean =>
+      other.label === matcher.label && i !== index && (i > index || other.operator === "=" || isMoved(other));
+    return matcher.operator === "=" && !matchers.some(cancels);
+  });
+  return without(withLabels({}, Object.fromEntries(fixed.map(({ label, value }) => [label, value]))), NAME);
 }

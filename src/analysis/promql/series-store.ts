@@ -14,21 +14,22 @@ export interface Series {
   readonly staleAtMs: number[];
 }
 
-const LOOKBACK_MS = 300_000;
+/** Metrics are scraped at every whole virtual second. This is also the default interval of groups and step of subqueries. */
+export const SCRAPE_MS = 1_000;
 
 export class SeriesStore {
-  private readonly byName = new Map<string, Map<string, Series>>();
+  /** Of the last `append`. Samples before this time are complete. */
+  latestMs = 0;
+  private readonly byKey = new Map<string, Series>();
+  private readonly byName = new Map<string, Series[]>();
   private readonly lastOfSource = new Map<unknown, ReadonlySet<Series>>();
 
   /** All that one source, a scrape or a recording rule, has at this time. What it had before and now lacks becomes stale. */
   append(source: unknown, atMs: number, vector: Vector): void {
+    this.latestMs = atMs;
     const present = new Set<Series>();
     for (const { labels, value } of vector) {
-      const name = labels[NAME] as string;
-      const family = this.byName.get(name) ?? new Map<string, Series>();
-      const key = keyOf(labels);
-      const series = family.get(key) ?? { labels, points: [], staleAtMs: [] };
-      this.byName.set(name, family.set(key, series));
+      const series = this.seriesWith(labels);
       series.points.push({ atMs, value });
       present.add(series);
     }
@@ -38,19 +39,42 @@ export class SeriesStore {
   }
 
   named(name: string): readonly Series[] {
-    return [...(this.byName.get(name)?.values() ?? [])];
+    return this.byName.get(name) ?? [];
+  }
+
+  private seriesWith(labels: Labels): Series {
+    const [key, name] = [keyOf(labels), labels[NAME] as string];
+    const known = this.byKey.get(key);
+    if (known !== undefined) return known;
+    const series = { labels, points: [], staleAtMs: [] };
+    const family = this.byName.get(name) ?? [];
+    family.push(series);
+    this.byName.set(name, family);
+    this.byKey.set(key, series);
+    return series;
   }
 }
 
-export function valueAt({ points, staleAtMs }: Series, atMs: number): number | undefined {
-  const point = points.findLast((one) => one.atMs <= atMs);
-  if (point === undefined || point.atMs < atMs - LOOKBACK_MS) return undefined;
-  const staleMs = staleAtMs.findLast((one) => one <= atMs) ?? -1;
+/** How many of the points are not later than `atMs`. */
+export function countUpTo(points: readonly Point[], atMs: number): number {
+  let [low, high] = [0, points.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((points[middle] as Point).atMs <= atMs) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** The last value from `firstMs` to `lastMs`, unless the series has gone stale since. */
+export function valueAt({ points, staleAtMs }: Series, firstMs: number, lastMs: number): number | undefined {
+  const point = points[countUpTo(points, lastMs) - 1];
+  if (point === undefined || point.atMs < firstMs) return undefined;
+  const staleMs = staleAtMs.findLast((one) => one <= lastMs) ?? -1;
   return staleMs > point.atMs ? undefined : point.value;
 }
 
-/** Both ends belong to the range, as in Prometheus 2. */
-export function pointsBetween({ points }: Series, startMs: number, endMs: number): readonly Point[] {
-  const end = points.findLastIndex(({ atMs }) => atMs <= endMs) + 1;
-  return points.slice(points.findLastIndex(({ atMs }) => atMs < startMs) + 1, end);
+/** Both times are included. */
+export function pointsBetween({ points }: Series, firstMs: number, lastMs: number): readonly Point[] {
+  return points.slice(countUpTo(points, firstMs - 1), countUpTo(points, lastMs));
 }

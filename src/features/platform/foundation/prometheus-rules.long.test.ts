@@ -1,15 +1,13 @@
 // Prometheus's own engine, given the same scrapes, computes the same values and fires the same alerts. Needs `promtool` on PATH.
 
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { seriesOf } from "../../../analysis/exports/scrape.ts";
-import { compileQuery, FUNCTION_NAMES } from "../../../analysis/promql/compile.ts";
+import { FUNCTION_NAMES } from "../../../analysis/promql/calls.ts";
+import { compileQuery } from "../../../analysis/promql/compile.ts";
 import { RuleEvaluator } from "../../../analysis/promql/evaluator.ts";
 import { formatLabels } from "../../../analysis/promql/labels.ts";
 import { readRules } from "../../../analysis/promql/rules-file.ts";
+import { promtoolVersion, testRules } from "../../../dev/testkit/promql/answers.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { platform } from "../scenarios/platform.ts";
@@ -25,6 +23,7 @@ at 12 s: crash n2 for 10 s
 at 12 s: crash n3 for 10 s
 at 13 s: propose momentum = 0.7`;
 
+const VERSION = promtoolVersion().major;
 const TASKS = "mabeam_agents_tasks_total";
 const EXPRESSIONS = [
   `rate(${TASKS}[5s]) > 1.1`,
@@ -40,9 +39,13 @@ const EXPRESSIONS = [
   `absent(${TASKS}{node="n2"})`,
   "mabeam_processes - ignoring (x) mabeam_processes offset 3s != 0",
   "-ceil(clamp_min(mabeam_agents_accuracy_ratio * 10, 3)) < -floor(clamp_max(vector(time() / 4), 5)) * 0 or vector(time()) > 25",
-  "0.5 > avg(mabeam_agents_accuracy_ratio) > bool 0.3",
+  "0.5 > avg(mabeam_agents_accuracy_ratio) > bool 0.3003",
   "min(mabeam_processes) < scalar(max(mabeam_processes)) / 2",
   "count(mabeam_node_up == 1) < 2",
+  `${TASKS} * on (node) group_left () mabeam_node_up > 2`,
+  `label_replace(mabeam_node_up, "zone", "z$1", "node", "n(.)") < on (node) group_right (zone) ${TASKS} - 9`,
+  "predict_linear(mabeam_processes[6s], 10) < 20.3 or deriv(mabeam_processes[4s]) > 1.03",
+  "max_over_time(cluster:tasks:rate[9s:2s]) - min_over_time(cluster:tasks:rate[1h:] offset 1s) > 1.03",
   `-mabeam_node_up + mabeam_processes offset 2s * 2 - 3 - 4 / 2 / 2 > 70 or rate(${TASKS}[4s] offset 3s) > 1.4 and ${TASKS} > 9`,
 ];
 
@@ -66,9 +69,10 @@ beforeAll(() => {
 }, 60_000);
 
 function evaluate(text: string) {
-  const { rules, refused } = readRules(text).value;
+  const file = readRules(text, VERSION).value;
+  const { rules, refused } = file;
   expect(refused).toEqual([]);
-  const evaluator = new RuleEvaluator(rules);
+  const evaluator = new RuleEvaluator(file);
   for (const { atUs, scrape } of run.samples) evaluator.step(atUs / 1_000, scrape);
   return { evaluator, rules };
 }
@@ -88,21 +92,11 @@ function inputSeries(names: string[]) {
 }
 
 function promtool(text: string, expressionTests: object[]) {
-  const folder = mkdtempSync(join(tmpdir(), "mabeam-rules-"));
-  const input_series = inputSeries(readRules(text).value.rules.flatMap(({ query }) => query.metrics));
-  const tests = [{ interval: "1s", input_series, promql_expr_test: expressionTests }];
-  writeFileSync(join(folder, "rules.yml"), text);
-  writeFileSync(
-    join(folder, "test.yml"),
-    JSON.stringify({ rule_files: ["rules.yml"], evaluation_interval: "1s", tests }),
+  const input_series = inputSeries(
+    readRules(text, VERSION).value.rules.flatMap(({ query }) => query.metrics),
   );
-  const { error, status, stdout, stderr } = spawnSync("promtool", ["test", "rules", "test.yml"], {
-    cwd: folder,
-    encoding: "utf8",
-  });
-  rmSync(folder, { recursive: true });
-  if (error !== undefined) throw new Error(`cannot run promtool, which must be on PATH: ${error.message}`);
-  return { status, output: (stdout + stderr).slice(0, 3_000) };
+  const { status, output } = testRules(text, { input_series, promql_expr_test: expressionTests });
+  return { status, output: output.slice(0, 3_000) };
 }
 
 /** For every second, exactly the alerts that fire. */
@@ -144,7 +138,7 @@ test("promtool computes the same values", () => {
   const { store } = evaluate(OWN_FILE).evaluator;
   const tests = EXPRESSIONS.flatMap((expr) =>
     run.samples.flatMap(({ atUs }) =>
-      compileQuery(`sum(${expr})`)
+      compileQuery(`sum(${expr})`, VERSION)
         .evaluate(store, atUs / 1_000)
         .map(({ value }) => ({
           expr: `abs(sum(${expr}) - (${value})) < bool 1e-9`,

@@ -2,6 +2,11 @@
 
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { create } from "zustand";
+import {
+  DEFAULT_VERSION,
+  PROMETHEUS_VERSIONS,
+  type PrometheusVersion,
+} from "../../../analysis/promql/version.ts";
 import { decodeText } from "../../../engine/base/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Card, Section } from "../../../web/parts/page.tsx";
@@ -10,7 +15,7 @@ import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../foundation/prometheus-rules.ts";
-import type { AlertRow, MetricRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
+import type { AlertRow, MetricRow, PendingRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
 import { counted, Status, seconds, timeColumn } from "./page-elements.tsx";
 import "./prometheus-rules.css";
 
@@ -29,9 +34,14 @@ const EXAMPLE = `${PROMETHEUS_RULES}      - alert: NodeDown
 `;
 
 /** Outlives the page and the run, so that the rules are there when the user comes back. */
-const useRules = create<{ readonly draft: string; readonly applied: string }>(() => ({
+const useRules = create<{
+  readonly draft: string;
+  readonly applied: string;
+  readonly version: PrometheusVersion;
+}>(() => ({
   draft: "",
   applied: "",
+  version: DEFAULT_VERSION,
 }));
 
 const apply = (text: string): void => useRules.setState({ draft: text, applied: text });
@@ -43,6 +53,7 @@ const RULE_COLUMNS: readonly Column<RuleRow>[] = [
     value: ({ state }) => state,
     render: ({ state, count }) => {
       const text = count > 0 ? `${count} ${state}` : state;
+      if (state === "pending") return <Status tone="warning">{text}</Status>;
       return ["firing", "refused", "failed"].includes(state) ? <Status tone="bad">{text}</Status> : text;
     },
     widthPx: 110,
@@ -66,6 +77,14 @@ const ALERT_COLUMNS: readonly Column<AlertRow>[] = [
   { title: "Summary", value: ({ summary }) => summary },
 ];
 
+const PENDING_COLUMNS: readonly Column<PendingRow>[] = [
+  { title: "Alert", value: ({ alert }) => alert, widthPx: 170 },
+  timeColumn("Since", ({ pendingAtS }) => pendingAtS * 1e6),
+  timeColumn("Fires at", ({ firesAtS }) => firesAtS * 1e6),
+  { title: "Labels", value: ({ labels }) => labels },
+  { title: "Summary", value: ({ summary }) => summary },
+];
+
 const METRIC_COLUMNS: readonly Column<MetricRow>[] = [
   { title: "Name", value: ({ name }) => name, widthPx: 340 },
   { title: "Type", value: ({ type }) => type, widthPx: 96 },
@@ -74,11 +93,11 @@ const METRIC_COLUMNS: readonly Column<MetricRow>[] = [
 ];
 
 export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
-  const { draft, applied } = useRules();
+  const { draft, applied, version } = useRules();
   const [fileError, setFileError] = useState<string | null>(null);
   const input = useRef<HTMLInputElement>(null);
   const push = usePush(props);
-  useEffect(() => push({ rules: applied }), [applied, push]);
+  useEffect(() => push({ rules: applied, prometheus: version }), [applied, version, push]);
   const data = props.assigns.data?.prometheus ?? null;
   const open = async (file: File): Promise<void> => {
     const isTooLarge = file.size > FILE_BYTES_MAX;
@@ -105,6 +124,7 @@ export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
           >
             Export the platform's rules
           </Button>
+          <VersionChoice version={version} />
           <span className="platform-quiet">{data?.error === null ? summaryOf(data) : ""}</span>
         </div>
         <textarea
@@ -139,6 +159,23 @@ export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
   );
 }
 
+function VersionChoice({ version }: { readonly version: PrometheusVersion }): ReactNode {
+  return (
+    <select
+      aria-label="Prometheus version"
+      title="Prometheus 3 leaves out the sample at the start of a range"
+      value={version}
+      onChange={({ target }) => useRules.setState({ version: Number(target.value) as PrometheusVersion })}
+    >
+      {PROMETHEUS_VERSIONS.map((one) => (
+        <option key={one} value={one}>
+          Prometheus {one}
+        </option>
+      ))}
+    </select>
+  );
+}
+
 function Metrics({ metrics }: { readonly metrics: readonly MetricRow[] }): ReactNode {
   return (
     <Card title="Metrics" hint="a histogram has the series _bucket, _sum and _count">
@@ -147,15 +184,16 @@ function Metrics({ metrics }: { readonly metrics: readonly MetricRow[] }): React
   );
 }
 
-function summaryOf({ rules, alerts }: PrometheusData): string {
+function summaryOf({ rules, alerts, pending }: PrometheusData): string {
   const refused = rules.filter(({ state }) => state === "refused").length;
-  return `Below: ${counted(rules.length, "rule")}${refused > 0 ? ` (${refused} refused)` : ""} and ${counted(alerts.length, "alert")}.`;
+  const waiting = pending.length > 0 ? `, and ${pending.length} pending` : "";
+  return `Below: ${counted(rules.length, "rule")}${refused > 0 ? ` (${refused} refused)` : ""} and ${counted(alerts.length, "alert")}${waiting}.`;
 }
 
-function Results({ rules, alerts }: PrometheusData): ReactNode {
+function Results({ version, rules, alerts, pending }: PrometheusData): ReactNode {
   return (
     <>
-      <Card title="Imported rules" hint={counted(rules.length, "rule")}>
+      <Card title="Imported rules" hint={`${counted(rules.length, "rule")}, following Prometheus ${version}`}>
         <Table
           label="Imported rules"
           columns={RULE_COLUMNS}
@@ -171,6 +209,15 @@ function Results({ rules, alerts }: PrometheusData): ReactNode {
           rows={alerts}
           rowId={(alert) => String(alerts.length - alerts.indexOf(alert))}
           empty="None has fired."
+        />
+      </Card>
+      <Card title="Pending alerts" hint="the expression holds, but not yet as long as “for” asks">
+        <Table
+          label="Pending alerts"
+          columns={PENDING_COLUMNS}
+          rows={pending}
+          rowId={(alert) => String(pending.indexOf(alert))}
+          empty="None is pending."
         />
       </Card>
     </>

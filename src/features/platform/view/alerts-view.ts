@@ -1,9 +1,14 @@
-/** The Alerts page: the platform's own alerts, and those of the user's Prometheus rules (parameter `rules`, the file's text). */
+/** The Alerts page: the platform's own alerts, and those of the user's Prometheus rules (parameters `rules`, the file's text, and `prometheus`, the version). */
 
 import type { Scrape } from "../../../analysis/exports/scrape.ts";
-import { RuleEvaluator } from "../../../analysis/promql/evaluator.ts";
+import { type FiredAlert, type PendingAlert, RuleEvaluator } from "../../../analysis/promql/evaluator.ts";
 import { formatLabels } from "../../../analysis/promql/labels.ts";
 import { readRules } from "../../../analysis/promql/rules-file.ts";
+import {
+  DEFAULT_VERSION,
+  PROMETHEUS_VERSIONS,
+  type PrometheusVersion,
+} from "../../../analysis/promql/version.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import { type LiveView, textParam } from "../../../host/live-view.ts";
 import { ALERT_RULES, readAlertHistory } from "../foundation/index.ts";
@@ -14,10 +19,18 @@ const ALERTS_SHOWN = 200;
 
 export function createAlertsView(): LiveView<"alerts"> {
   const rules = ALERT_RULES.map(({ id, title }) => ({ id, title }));
-  let imported: { readonly text: string; readonly read: ReturnType<typeof createRulesReader> } | undefined;
+  let imported:
+    | {
+        readonly text: string;
+        readonly version: PrometheusVersion;
+        readonly read: ReturnType<typeof createRulesReader>;
+      }
+    | undefined;
   const read = createPacedReading(({ world, samples }, params) => {
     const text = textParam(params, "rules");
-    if (imported?.text !== text) imported = { text, read: createRulesReader(text) };
+    const version = PROMETHEUS_VERSIONS.find((one) => one === params["prometheus"]) ?? DEFAULT_VERSION;
+    if (imported?.text !== text || imported.version !== version)
+      imported = { text, version, read: createRulesReader(text, version) };
     return {
       rules,
       history: readAlertHistory(world.nodes).toReversed(),
@@ -40,39 +53,59 @@ function metricsOf(sample: Sample | undefined): readonly MetricRow[] {
 }
 
 /** Goes on from the last sample that it has seen, and starts again after a seek or on another branch. */
-function createRulesReader(text: string): (samples: readonly Sample[]) => PrometheusData | null {
+function createRulesReader(
+  text: string,
+  version: PrometheusVersion,
+): (samples: readonly Sample[]) => PrometheusData | null {
   if (text === "") return () => null;
-  const file = readRules(text);
-  if (!file.ok) return () => ({ error: file.error, rules: [], alerts: [] });
-  let evaluator = new RuleEvaluator(file.value.rules);
+  const file = readRules(text, version);
+  if (!file.ok) return () => ({ version, error: file.error, rules: [], alerts: [], pending: [] });
+  let evaluator = new RuleEvaluator(file.value);
   let last: Sample | undefined;
   const refused = file.value.refused.map(
     ({ name, expr, reason }): RuleRow => ({ name, expr, state: "refused", count: 0, note: reason }),
   );
   return (samples) => {
     const next = last === undefined ? 0 : samples.lastIndexOf(last) + 1;
-    if (next === 0) evaluator = new RuleEvaluator(file.value.rules);
+    if (next === 0) evaluator = new RuleEvaluator(file.value);
     for (const { atUs, scrape } of samples.slice(next))
       if (scrape !== undefined) evaluator.step(atUs / 1_000, scrape as Scrape);
     last = samples.at(-1);
     const alerts = evaluator.history
       .slice(-ALERTS_SHOWN)
-      .map(({ alert, labels, annotations, firedAtS, resolvedAtS }) => {
-        const summary = annotations["summary"] ?? annotations["description"] ?? "";
-        return { alert, labels: formatLabels(labels), summary, firedAtS, resolvedAtS };
-      });
-    return { error: null, rules: [...refused, ...rowsOf(evaluator)], alerts: alerts.toReversed() };
+      .map((one) => ({ ...textsOf(one), firedAtS: one.firedAtS, resolvedAtS: one.resolvedAtS }));
+    const pending = evaluator
+      .pending()
+      .slice(0, ALERTS_SHOWN)
+      .map((one) => ({ ...textsOf(one), pendingAtS: one.pendingAtS, firesAtS: one.firesAtS }));
+    const rules = [...refused, ...rowsOf(evaluator)];
+    return { version, error: null, rules, alerts: alerts.toReversed(), pending };
   };
+}
+
+function textsOf({
+  alert,
+  labels,
+  annotations,
+}: FiredAlert | PendingAlert): Record<"alert" | "labels" | "summary", string> {
+  const summary = annotations["summary"] ?? annotations["description"] ?? "";
+  return { alert, labels: formatLabels(labels), summary };
 }
 
 function rowsOf(evaluator: RuleEvaluator): readonly RuleRow[] {
   return evaluator
     .statuses()
-    .map(({ rule: { name, expr, kind }, pending, firing, error, missingMetrics }) => {
+    .map(({ rule: { name, expr, kind }, pending, firing, error, missingMetrics, warnings }) => {
       const idle = kind === "record" ? "recording" : "inactive";
       const missing =
-        missingMetrics.length === 0 ? "" : `no series of ${missingMetrics.join(", ")} so far; see Metrics`;
+        missingMetrics.length === 0 ? [] : [`no series of ${missingMetrics.join(", ")} so far; see Metrics`];
       const state = firing > 0 ? "firing" : pending > 0 ? "pending" : error === null ? idle : "failed";
-      return { name, expr, state, count: firing || pending, note: error ?? missing };
+      return {
+        name,
+        expr,
+        state,
+        count: firing || pending,
+        note: error ?? [...missing, ...warnings].join(". "),
+      };
     });
 }

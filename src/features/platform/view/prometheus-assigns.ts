@@ -1,5 +1,7 @@
 /** What the Alerts page shows of the user's Prometheus rules. */
 
+import type { PrometheusVersion } from "../../../analysis/promql/version.ts";
+
 export interface RuleRow {
   readonly name: string;
   readonly expr: string;
@@ -9,12 +11,20 @@ export interface RuleRow {
   readonly note: string;
 }
 
-export interface AlertRow {
+interface Alert {
   readonly alert: string;
   readonly labels: string;
   readonly summary: string;
+}
+
+export interface AlertRow extends Alert {
   readonly firedAtS: number;
   readonly resolvedAtS: number | null;
+}
+
+export interface PendingRow extends Alert {
+  readonly pendingAtS: number;
+  readonly firesAtS: number;
 }
 
 export interface MetricRow {
@@ -25,9 +35,12 @@ export interface MetricRow {
 }
 
 export interface PrometheusData {
+  readonly version: PrometheusVersion;
   /** Why the whole file cannot be read. */
   readonly error: string | null;
   readonly rules: readonly RuleRow[];
   /** Newest first. */
   readonly alerts: readonly AlertRow[];
+  /** Oldest first. */
+  readonly pending: readonly PendingRow[];
 }

@@ -1,0 +1,58 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { alertsCommand } from "./alerts.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "mabeam-alerts-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => vi.restoreAllMocks());
+
+async function alerts(rules: object[], args: string) {
+  const file = join(folder, "rules.yml");
+  writeFileSync(file, JSON.stringify({ groups: [{ name: "g", rules }] }));
+  const output = { stdout: "", stderr: "" };
+  for (const name of ["stdout", "stderr"])
+    vi.spyOn(process[name], "write").mockImplementation((text) => {
+      output[name] += text;
+      return true;
+    });
+  const code = await alertsCommand.run([...args.split(" "), "--rules", file]);
+  return { code, ...output };
+}
+
+test("a range has one sample less in Prometheus 3, and the output names the version", async () => {
+  const rules = [{ alert: "Three", expr: "count_over_time(mabeam_virtual_time_seconds[2s]) > 2" }];
+  const run = async (args: string) => (await alerts(rules, `supervision-basics --until 3s${args}`)).stdout;
+  expect(await run("")).toBe(
+    "from 2 s          Three{}\n1 alerts from 1 rules in 3 s, following Prometheus 2\n",
+  );
+  expect(await run(" --prometheus 3")).toBe("0 alerts from 1 rules in 3 s, following Prometheus 3\n");
+  expect(JSON.parse(await run(" --prometheus 3 --json"))).toMatchObject({ alerts: [], prometheus: 3 });
+  expect(await alerts(rules, "--prometheus 4")).toMatchObject({
+    code: 2,
+    stderr: '--prometheus must be 2 or 3; got "4"\n',
+  });
+});
+
+test("an alert that is still pending is reported", async () => {
+  const rules = [{ alert: "Late", expr: "mabeam_virtual_time_seconds >= 2", for: "5m" }];
+  expect((await alerts(rules, "supervision-basics --until 3s")).stdout).toMatch(
+    /^pending +Late\{\} since 2 s; would fire at 302 s\n0 alerts and 1 pending from/,
+  );
+  expect(JSON.parse((await alerts(rules, "supervision-basics --until 3s --json")).stdout)).toMatchObject({
+    alerts: [],
+    pending: [{ alert: "Late", labels: {}, value: 3, pendingAtS: 2, firesAtS: 302 }],
+  });
+});
+
+test("the platform's buckets are selected by either spelling, and a bound that it lacks gets a note", async () => {
+  const rules = ["0.256", "0.25599999999999995", "0.25"].map((le) => ({
+    alert: le,
+    expr: `sum(mabeam_comms_request_duration_seconds_bucket{le="${le}"}) > 0`,
+  }));
+  const { stdout, stderr } = await alerts(rules, "platform --set nodes=3,agentsPerNode=1 --until 1s --json");
+  const [round, below, ...others] = JSON.parse(stdout).alerts;
+  expect([round.firedAtS, below.value, others]).toEqual([1, round.value, []]);
+  expect(stderr).toContain('no bucket le="0.25"; the nearest: le="0.128" and le="0.256"');
+});
