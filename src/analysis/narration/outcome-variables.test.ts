@@ -14,6 +14,7 @@ installGerman(GERMAN);
 const ALL = Number.POSITIVE_INFINITY;
 const target = "learning_rate";
 const PROPOSE: Action = { kind: "propose", target, value: 0.05 };
+const DECIDED = /^Your proposal (learning_rate = 0.05 was (accepted|rejected)|was refused)/;
 const ISOLATE: Action = { kind: "partition", target: "network", group: ["n1"] };
 
 function runWith(...inputs: readonly (readonly [seconds: number, Action])[]): Run {
@@ -31,14 +32,11 @@ function toldAt(run: Run, seconds: number, language: "en" | "de" = "en"): string
   return note === undefined ? "" : outcomeOf(run.world, note, run.inputEffects, { language }).text;
 }
 
-test("a proposal that reaches no leader is pending, then lost, whatever the agents propose meanwhile", () => {
+test("a proposal that reaches no leader is pending, whatever the agents propose, until another node takes it", () => {
   const run = runWith([3, ISOLATE], [5, PROPOSE]);
   expect(toldAt(run, 12)).toMatch(/^n1 has the proposal for learning_rate but cannot reach a majority/);
   expect(run.inputEffects.some(({ name }) => name === "variables.proposal_decided")).toBe(true);
-  expect(toldAt(run, 16)).toBe(
-    "Your proposal learning_rate = 0.05 was lost: no leader answered it, and no vote was held.",
-  );
-  expect(toldAt(run, 16, "de")).toMatch(/^Dein Vorschlag learning_rate = 0.05 ging verloren/);
+  expect(toldAt(run, 17)).toMatch(DECIDED);
 });
 
 test("a proposal on a node that is cut off from the leader alone is not answered by an agent's", () => {
@@ -48,7 +46,7 @@ test("a proposal on a node that is cut off from the leader alone is not answered
     [5, PROPOSE],
   );
   expect(toldAt(run, 6)).toBe("n1 has the proposal for learning_rate but cannot reach the leader n2…");
-  expect(toldAt(run, 16)).toMatch(/^Your proposal learning_rate = 0.05 was lost/);
+  expect(toldAt(run, 17)).toMatch(DECIDED);
 });
 
 test("of two identical proposals the second is the refused one", () => {

@@ -54,15 +54,17 @@ export function replicatedProposal(world: World, note: InputNote) {
   );
 }
 
-/** The node whose variables server holds the request unanswered, in its mailbox or submitted to the log. */
+/** The node that was last given the request, or whose variables server holds it unanswered. */
 export function holderOf(world: World, note: InputNote): World["nodes"][number] | undefined {
+  const holder = world.requests.holderOf(note.number);
+  if (holder !== undefined) return holder;
   const { kind, target } = note.record.action;
   const isOrder = kind === "rollback" || kind === "freeze" || kind === "release";
   const wanted = keyOf(requestedSettings(note));
   const isSubmission = ({ key, command }: CoordinatorState["outstanding"][number]): boolean => {
     if (isOrder) return key.startsWith(`order:${kind}:${target}:`);
-    const open = command as unknown as OpenCommand;
-    return open.kind === "open" && open.proposer === USER && keyOf(open.changes) === wanted;
+    const open = command as unknown as OpenCommand | null;
+    return open?.kind === "open" && open.proposer === USER && keyOf(open.changes) === wanted;
   };
   const isRequest = (body: Term): boolean => isTagged(body, isOrder ? kind : "propose") && body[1] === target;
   return world.nodes.find((node) => {

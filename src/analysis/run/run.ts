@@ -158,9 +158,7 @@ export class Run {
   /** Handles events until one has left a mark in the trace: what a person means by one step. */
   stepEvent(): boolean {
     const before = this.marks();
-    while (this.marks() === before) {
-      if (!this.step()) return false;
-    }
+    while (this.marks() === before) if (!this.step()) return false;
     return true;
   }
 
@@ -175,7 +173,8 @@ export class Run {
   advanceTo(untilUs: number, events: number): void {
     this.advance(untilUs - 1, Number.POSITIVE_INFINITY);
     const { world } = this;
-    while (world.events < events && world.nextTimeUs() <= untilUs && !this.stopped && this.step());
+    const isDue = (): boolean => world.events < events || world.controls.isRetryAt(untilUs);
+    while (isDue() && world.nextTimeUs() <= untilUs && !this.stopped && this.step());
     if (world.nextTimeUs() > untilUs) world.runUntil(untilUs, 1);
   }
 

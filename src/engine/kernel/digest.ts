@@ -24,6 +24,12 @@ const KIND = {
   record: 9,
 } as const;
 
+/**
+ * The field in which a record keeps the numbering of users' requests. It is neither hashed nor counted as bytes on a
+ * link, so a run in which every request arrives in order has the hash and the timing that it has without the numbers.
+ */
+export const ORDER_FIELD = "$order";
+
 const remembered = new WeakMap<object, readonly [number, number]>();
 /** An object with fewer values and letters of keys in it that are not remembered themselves is digested again sooner than it is remembered. */
 const VALUES_MIN = 24;
@@ -100,6 +106,7 @@ function mixRecord(lanes: Lanes, record: { readonly [key: string]: Term }): numb
       `a ${record.constructor?.name ?? "strange object"} cannot be part of a term: use plain records and arrays`,
     );
   const keys = Object.keys(record).sort();
+  if (ORDER_FIELD in record) keys.splice(keys.indexOf(ORDER_FIELD), 1);
   mix(lanes, KIND.record);
   mix(lanes, keys.length);
   let values = 0;

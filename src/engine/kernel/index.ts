@@ -33,7 +33,7 @@ export {
 } from "./code.ts";
 export type { Context, SpawnOptions, TableOptions } from "./context.ts";
 export { DAMAGED, isDamaged } from "./damaged.ts";
-export { mixTerm } from "./digest.ts";
+export { mixTerm, ORDER_FIELD } from "./digest.ts";
 export type { DiskMode, StorageFate } from "./disk.ts";
 export { getDoubleWritten, putDoubleWritten } from "./double-written-record.ts";
 export type { FaultPoint } from "./fault-points.ts";

@@ -14,4 +14,6 @@ export interface NodeOptions {
   readonly traceCapacity?: number;
   readonly defects?: ReadonlySet<string>;
   readonly transmit?: Transmit;
+  /** Tells the sender of an input that a process has reported its outcome. */
+  readonly acknowledge?: (inputSeq: number) => void;
 }

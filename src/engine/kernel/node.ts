@@ -55,6 +55,7 @@ export class Node {
   readonly streams: Streams;
   readonly entries: Entries;
   readonly context: NodeContext;
+  readonly acknowledge: NodeOptions["acknowledge"];
   /** Told of every domain event; an observer, it must not touch the node. */
   onEmit: ((event: string, data: Term, seq: number) => void) | undefined = undefined;
   /** Told of every `ctx.reportOutcome`; also an observer. */
@@ -126,6 +127,7 @@ export class Node {
     this.handlerCostUs = options.handlerCostUs ?? 0;
     this.defects = options.defects ?? new Set();
     this.transmit = options.transmit ?? (() => undefined);
+    this.acknowledge = options.acknowledge;
     this.trace = new Trace(this, options.traceCapacity);
     this.streams = new Streams(options.seed, options.index);
     this.entries = new Entries(options.code);

@@ -269,7 +269,9 @@ export class NodeContext implements Context {
     node.onEmit?.(event, data, node.trace.seq);
   }
   reportOutcome(inputSeq: number, refusal?: string): void {
-    if (!isReplaying(this.home)) this.home.onOutcome?.(inputSeq, refusal);
+    if (isReplaying(this.home)) return;
+    this.home.acknowledge?.(inputSeq);
+    this.home.onOutcome?.(inputSeq, refusal);
   }
   connectedNodes(): readonly number[] {
     const node = this.home;

@@ -11,6 +11,8 @@ export type Control =
   | { readonly kind: "input"; readonly record: InputRecord; readonly inputSeq: number }
   /** A later part of an input that takes its time: a flap, a burst. With `sender`, a power command of that node. */
   | { readonly kind: "effect"; readonly action: Action; readonly inputSeq: number; readonly sender?: number }
+  /** A check of a request that may still be open. */
+  | { readonly kind: "retry"; readonly inputSeq: number }
   /** Both ends notice that the link between `a` and `b` has been silent too long. */
   | { readonly kind: "disconnect"; readonly a: number; readonly b: number; readonly inputSeq: number }
   | { readonly kind: "connect"; readonly a: number; readonly b: number; readonly inputSeq: number };
@@ -33,6 +35,11 @@ export class Controls {
   /** What comes next. */
   get next(): Control | undefined {
     return this.pending[this.first]?.control;
+  }
+
+  /** Whether the check of a request comes next, at this time. It is no event, so a count of events does not cover it. */
+  isRetryAt(atUs: number): boolean {
+    return this.nextUs === atUs && this.next?.kind === "retry";
   }
 
   schedule(atUs: number, control: Control): void {

@@ -1,6 +1,6 @@
 /** Links with a bandwidth: a signal waits behind earlier ones and then takes its size over the rate. A full queue drops it. */
 
-import type { Term } from "../kernel/index.ts";
+import { ORDER_FIELD, type Term } from "../kernel/index.ts";
 
 /** The longest backlog that a link queues. */
 export const QUEUE_MAX_US = 2_000_000;
@@ -39,5 +39,9 @@ export function wireBytes(term: Term): number {
   if (ArrayBuffer.isView(term)) return LENGTH_BYTES + term.byteLength;
   const isContainer = Array.isArray(term) || Object.getPrototypeOf(term) === Object.prototype;
   if (!isContainer) return SCALAR_BYTES;
-  return (Object.values(term) as Term[]).reduce<number>((sum, item) => sum + wireBytes(item), LENGTH_BYTES);
+  const bytes = (Object.values(term) as Term[]).reduce<number>(
+    (sum, item) => sum + wireBytes(item),
+    LENGTH_BYTES,
+  );
+  return ORDER_FIELD in term ? bytes - wireBytes(term[ORDER_FIELD] as Term) : bytes;
 }

@@ -20,14 +20,15 @@ import {
   restoreSnapshot,
   takeSnapshot,
 } from "../kernel/index.ts";
-import { applyInput } from "./apply-input.ts";
-import { connectAll, noticeConnect, noticeDisconnect, takeDown } from "./connections.ts";
-import { type Control, Controls, type ScheduledControl } from "./controls.ts";
+import { applyControl } from "./apply-control.ts";
+import { connectAll, takeDown } from "./connections.ts";
+import { Controls, type ScheduledControl } from "./controls.ts";
 import type { Action, InputRecord } from "./faults/action.ts";
 import type { ActionSet } from "./faults/action-set.ts";
 import { actionsOf } from "./faults/core-actions.ts";
 import { Flights } from "./flights.ts";
 import { Network, type NetworkSnapshot } from "./network.ts";
+import { Requests, type RequestsSnapshot } from "./requests.ts";
 import { type Parameters, type Resources, type Scenario, settled } from "./scenario.ts";
 import { traceCapacityOf } from "./trace-capacity.ts";
 import { LinkTransport } from "./transport.ts";
@@ -56,6 +57,7 @@ export interface WorldSnapshot {
   readonly nodes: readonly NodeSnapshot[];
   readonly network: NetworkSnapshot;
   readonly controls: readonly ScheduledControl[];
+  readonly requests: RequestsSnapshot;
   readonly inputs: readonly InputRecord[];
   readonly crossSeq: readonly number[];
 }
@@ -74,6 +76,7 @@ export class World {
   readonly network: Network;
   readonly flights = new Flights();
   readonly controls = new Controls();
+  readonly requests: Requests = new Requests(this);
   nowUs = 0;
   events = 0;
   /** Events and controls handled so far: with the time, the exact place in the run. */
@@ -102,11 +105,12 @@ export class World {
     this.defects = options.defects ?? [];
     const defects = new Set(this.defects);
     const traceCapacity = traceCapacityOf(scenario.nodes, options.isLean === true);
+    const acknowledge = (inputSeq: number): void => this.requests.reported(inputSeq, this.nowUs);
     this.nodes = Array.from({ length: scenario.nodes }, (_, index) => {
       const transmit = (to: number, signal: RemoteSignal): void => this.transport.transmit(index, to, signal);
       const { schedulers, handlerCostUs } = scenario;
       const nodeOptions = { index, seed, code: this.code, schedulers, handlerCostUs, defects, transmit };
-      const node = new Node({ ...nodeOptions, traceCapacity });
+      const node = new Node({ ...nodeOptions, traceCapacity, acknowledge });
       node.trace.recording = options.isLean !== true;
       return node;
     });
@@ -233,6 +237,7 @@ export class World {
       nodes: this.nodes.map(takeSnapshot),
       network: this.network.snapshot(),
       controls: this.controls.snapshot(),
+      requests: this.requests.snapshot(),
       inputs: this.scheduled.slice(),
       crossSeq: this.transport.crossSeq.slice(),
     };
@@ -250,6 +255,7 @@ export class World {
     }
     this.network.restore(snapshot.network);
     this.controls.restore(snapshot.controls);
+    this.requests.restore(snapshot.requests);
     this.scheduled = snapshot.inputs.slice();
     this.transport.crossSeq = snapshot.crossSeq.slice();
     this.flights.clear();
@@ -264,36 +270,8 @@ export class World {
     const entry = this.controls.take();
     if (entry === undefined) return false;
     this.nowUs = Math.max(this.nowUs, entry.atUs);
-    const { control } = entry;
     this.steps++;
-    const touched = this.touchedBy(control);
-    for (const node of touched) {
-      node.ran = undefined;
-      if (!node.paused) node.idleUntil(this.nowUs);
-    }
-    this.carryOut(control);
-    for (const node of touched) {
-      if (node.halting) takeDown(this, node, 0);
-      this.refresh(node);
-      this.observer?.(node);
-    }
+    applyControl(this, entry.control);
     return true;
-  }
-
-  /** An input may do anything anywhere; a connection concerns its two ends. */
-  private touchedBy(control: Control): readonly Node[] {
-    if (control.kind === "input" || control.kind === "effect") return this.nodes;
-    return [this.nodes[control.a] as Node, this.nodes[control.b] as Node];
-  }
-
-  private carryOut(control: Control): void {
-    const { inputSeq } = control;
-    if (control.kind === "input") {
-      this.onInput?.(control.record, inputSeq);
-      this.applied++;
-      applyInput(this, control.record.action, inputSeq);
-    } else if (control.kind === "effect") applyInput(this, control.action, inputSeq);
-    else if (control.kind === "disconnect") noticeDisconnect(this, control.a, control.b, inputSeq);
-    else noticeConnect(this, control.a, control.b, inputSeq);
   }
 }

@@ -1,6 +1,5 @@
 /** What a user can change in a running search. Parsers load this file for every scenario, so it imports only names. */
 
-import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -8,6 +7,7 @@ import {
   defineAction,
   numberField,
 } from "../../engine/world/faults/action-spec.ts";
+import { requestsTo } from "../../engine/world/faults/request-action.ts";
 import { AUTOML, ROUNDS_MAX, SELECTIONS } from "./model/names.ts";
 
 declare module "../../engine/world/faults/action.ts" {
@@ -17,23 +17,13 @@ declare module "../../engine/world/faults/action.ts" {
   }
 }
 
-function hasCoordinator(node: Node): boolean {
-  return node.up && !node.paused && node.names.has(AUTOML) && node.names.has("consensus");
-}
+const coordinator = requestsTo({ server: AUTOML }, "a search coordinator");
 
 function configure(world: Affected, settings: Record<string, string | number>, inputSeq: number): void {
-  const taker = world.taker(hasCoordinator);
-  if (taker !== undefined) sendFromOutside(taker, AUTOML, [AUTOML, "configure", settings], inputSeq);
+  coordinator.send(world, [AUTOML, "configure", settings], inputSeq);
 }
 
-const toCoordinator = {
-  family: "load",
-  role: "order",
-  target: "world",
-  canTake: hasCoordinator,
-  whySkipped: ({ nodes }: Affected) =>
-    nodes.some(hasCoordinator) ? undefined : "no running node has a search coordinator to take the request",
-} as const;
+const toCoordinator = { family: "load", role: "order", target: "world", ...coordinator.action } as const;
 
 export const ACTIONS: readonly ActionSpec[] = [
   defineAction({

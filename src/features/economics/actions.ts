@@ -1,6 +1,5 @@
 /** What a user can change in the economy. Parsers load this file for every scenario, so it imports only names. */
 
-import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -9,7 +8,16 @@ import {
   numberField,
 } from "../../engine/world/faults/action-spec.ts";
 import { spaced } from "../../engine/world/faults/phrase-words.ts";
-import { AUCTION_MANAGER, BID_PERCENT_MAX, CONDUCTS, type Conduct, RULES, type Venue } from "./names.ts";
+import { requestsTo } from "../../engine/world/faults/request-action.ts";
+import {
+  AUCTION_MANAGER,
+  BID_PERCENT_MAX,
+  CONDUCTS,
+  type Conduct,
+  ECONOMY,
+  RULES,
+  type Venue,
+} from "./names.ts";
 import type { Settings } from "./rules/state.ts";
 
 declare module "../../engine/world/faults/action.ts" {
@@ -22,29 +30,24 @@ declare module "../../engine/world/faults/action.ts" {
   }
 }
 
-function hasManager(node: Node): boolean {
-  return node.up && !node.paused && node.names.has(AUCTION_MANAGER);
-}
+const manager = requestsTo({ server: AUCTION_MANAGER }, "an auction manager");
 
 function configure(world: Affected, changes: Partial<Settings>, inputSeq: number): void {
-  const taker = world.taker(hasManager);
-  if (taker !== undefined) sendFromOutside(taker, AUCTION_MANAGER, ["configure", changes], inputSeq);
-}
-
-function whyNoManager({ nodes }: Affected): string | undefined {
-  return nodes.some(hasManager) ? undefined : "no running node has an auction manager to take the change";
+  manager.send(world, [ECONOMY, { kind: "configure", changes }], inputSeq);
 }
 
 /** A skipped action is still applied, so its effect has to make the same test. */
 function whyNoAgent(world: Affected, { target }: { readonly target: string }): string | undefined {
-  return isAgentName(target) ? whyNoManager(world) : `${target} is not an agent's name, such as agent_01`;
+  return isAgentName(target)
+    ? manager.action.whySkipped(world)
+    : `${target} is not an agent's name, such as agent_01`;
 }
 
 function isAgentName(name: string): boolean {
   return /^agent_(0[1-9]|[1-9]\d{1,2})$/.test(name);
 }
 
-const toManager = { family: "load", role: "order", canTake: hasManager } as const;
+const toManager = { family: "load", role: "order", ...manager.action } as const;
 
 function ruleAction(venue: Venue, title: string, verb: string): ActionSpec {
   return defineAction({
@@ -55,7 +58,6 @@ function ruleAction(venue: Venue, title: string, verb: string): ActionSpec {
     target: "world",
     fields: [choiceField("rule", "Rule", Object.keys(RULES[venue]))],
     phrases: [{ words: `${verb} by {rule}` }],
-    whySkipped: whyNoManager,
     apply: (world, { rule }, inputSeq) => configure(world, { [venue]: rule }, inputSeq),
     narration: { en: ({ rule }, who) => `${who} chose to ${verb} by ${spaced(rule)}` },
   });

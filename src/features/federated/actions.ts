@@ -1,6 +1,5 @@
 /** What a user can change in a running federation. Parsers load this file for every scenario, so it imports only names. */
 
-import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -8,6 +7,7 @@ import {
   defineAction,
   numberField,
 } from "../../engine/world/faults/action-spec.ts";
+import { requestsTo } from "../../engine/world/faults/request-action.ts";
 import { AGENTS_MAX, AGGREGATORS, FEDERATION } from "./model/names.ts";
 import { whyTooMany } from "./model/team-size.ts";
 
@@ -20,25 +20,13 @@ declare module "../../engine/world/faults/action.ts" {
   }
 }
 
-function hasCoordinator(node: Node): boolean {
-  return node.up && !node.paused && node.names.has(FEDERATION) && node.names.has("consensus");
-}
+const coordinator = requestsTo({ server: FEDERATION }, "a federation coordinator");
 
 function configure(world: Affected, settings: Record<string, string | number>, inputSeq: number): void {
-  const taker = world.taker(hasCoordinator);
-  if (taker !== undefined) sendFromOutside(taker, FEDERATION, [FEDERATION, "configure", settings], inputSeq);
+  coordinator.send(world, [FEDERATION, "configure", settings], inputSeq);
 }
 
-const toCoordinator = {
-  family: "load",
-  role: "order",
-  target: "world",
-  canTake: hasCoordinator,
-  whySkipped: ({ nodes }: Affected) =>
-    nodes.some(hasCoordinator)
-      ? undefined
-      : "no running node has a federation coordinator to take the request",
-} as const;
+const toCoordinator = { family: "load", role: "order", target: "world", ...coordinator.action } as const;
 
 const agentsField = numberField("agents", "Agents", [0, 2, AGENTS_MAX], { whole: true });
 

@@ -1,6 +1,5 @@
 /** Starting and cancelling sessions. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -8,7 +7,8 @@ import {
   defineAction,
   numberField,
 } from "../../engine/world/faults/action-spec.ts";
-import { envelope, type Message } from "./model/messages.ts";
+import { requestsTo } from "../../engine/world/faults/request-action.ts";
+import type { Request } from "./model/messages.ts";
 import { DEADLINE_MS, inWords, KINDS, type Kind, SESSION_MANAGER } from "./model/names.ts";
 
 declare module "../../engine/world/faults/action.ts" {
@@ -18,23 +18,13 @@ declare module "../../engine/world/faults/action.ts" {
   }
 }
 
-function hasManager(node: Node): boolean {
-  return node.up && !node.paused && node.names.has(SESSION_MANAGER);
+const manager = requestsTo({ server: SESSION_MANAGER }, "a session manager");
+
+function tell(world: Affected, request: Request, inputSeq: number): void {
+  manager.send(world, request, inputSeq);
 }
 
-function tell(world: Affected, message: Message, inputSeq: number): void {
-  const taker = world.taker(hasManager);
-  if (taker !== undefined) sendFromOutside(taker, SESSION_MANAGER, envelope(message), inputSeq);
-}
-
-const toManager = {
-  family: "load",
-  role: "order",
-  target: "world",
-  canTake: hasManager,
-  whySkipped: ({ nodes }: Affected) =>
-    nodes.some(hasManager) ? undefined : "no running node has a session manager to take the request",
-} as const;
+const toManager = { family: "load", role: "order", target: "world", ...manager.action } as const;
 
 export const ACTIONS: readonly ActionSpec[] = [
   defineAction({

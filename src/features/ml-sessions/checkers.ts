@@ -46,9 +46,9 @@ export const CHECKERS: readonly Checker[] = [
   sessionChecker(
     "ml_sessions_meet_deadlines",
     "The leader ends every session whose deadline has passed.",
-    ({ id, outcome, deadlineUs }, { drivenUs, queue }) => {
+    ({ id, outcome, deadlineUs }, { drivenUs, log }) => {
       const isOverdue = outcome === null && drivenUs !== null && drivenUs >= deadlineUs;
-      return isOverdue && !isQueued(queue, endKey(id)) ? "is still running after its deadline" : undefined;
+      return isOverdue && !isQueued(log, endKey(id)) ? "is still running after its deadline" : undefined;
     },
   ),
   sessionChecker(

@@ -60,7 +60,7 @@ export function readSessions(nodes: readonly Node[]): readonly SessionReading[] 
   const managers = nodes.flatMap((node) => readServerState<Manager>(node, SESSION_MANAGER) ?? []);
   const leader = managers
     .filter(({ assignments }) => assignments.length > 0)
-    .sort((a, b) => b.index - a.index)[0];
+    .sort((a, b) => b.log.index - a.log.index)[0];
   return (sessionsIn(readTeam(nodes))?.sessions ?? []).map((session) => {
     const { id, kind, isDemonstration, outcome, startedUs, endedUs, deadlineUs } = session;
     const result = outcome?.status === "completed" ? outcome.result : null;

@@ -4,7 +4,7 @@
  * They go to the agent manager of the first running node. The cluster validates them, and reports a refusal as an event.
  */
 
-import { type Node, sendFromOutside, type Term } from "../../engine/kernel/index.ts";
+import { sendFromOutside, type Term } from "../../engine/kernel/index.ts";
 import type { Action } from "../../engine/world/faults/action.ts";
 import {
   type ActionSpec,
@@ -12,9 +12,10 @@ import {
   defineAction,
   type FieldSpec,
 } from "../../engine/world/faults/action-spec.ts";
+import { requestsTo } from "../../engine/world/faults/request-action.ts";
 import { nodeIndexOf } from "../../engine/world/faults/targets.ts";
 import { DATA_ACTIONS } from "./calls/actions.ts";
-import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest } from "./model/requests.ts";
+import { AGENT_MANAGER, type LifecycleRequest, ROSTER } from "./model/requests.ts";
 import { PROTOCOL_ACTIONS } from "./protocols/actions.ts";
 import { REGISTRY_ACTIONS } from "./registry/actions.ts";
 import { STAGE_ACTIONS } from "./stages/actions.ts";
@@ -34,26 +35,18 @@ declare module "../../engine/world/faults/action.ts" {
   }
 }
 
-function hasManager(node: Node): boolean {
-  return node.up && !node.paused && node.names.has(AGENT_MANAGER);
-}
+const manager = requestsTo({ server: AGENT_MANAGER }, "an agent manager");
 
 function tell(world: Affected, message: Term, inputSeq: number): void {
-  const taker = world.taker(hasManager);
+  const taker = world.taker(manager.action.canTake);
   if (taker !== undefined) sendFromOutside(taker, AGENT_MANAGER, message, inputSeq);
 }
 
 function request(world: Affected, wanted: LifecycleRequest, inputSeq: number): void {
-  tell(world, [LIFECYCLE, wanted], inputSeq);
+  manager.send(world, [ROSTER, wanted], inputSeq);
 }
 
-const toManager = {
-  family: "process",
-  role: "order",
-  canTake: hasManager,
-  whySkipped: ({ nodes }: Affected) =>
-    nodes.some(hasManager) ? undefined : "no running node has an agent manager to take the request",
-} as const;
+const toManager = { family: "process", role: "order", ...manager.action } as const;
 
 function nodeField(name: string, isOptional: boolean): FieldSpec {
   return { name, title: "Node", unit: "", type: { is: "nodes" }, isOptional, initial: ["n3"] };
@@ -128,6 +121,7 @@ export const ACTIONS: readonly ActionSpec[] = [
   defineAction({
     ...toManager,
     kind: "set_config",
+    reportsOutcome: false,
     title: "Change a setting",
     what: "The config server validates the value and spreads it. While the server is down, the change is queued.",
     target: "world",

@@ -6,10 +6,9 @@ export { readEventTotals, readHealth, readServices, readStoredEvents } from "./f
 export { PROMETHEUS_RULES } from "./foundation/prometheus-rules.ts";
 export type { AgentState } from "./model/agent-state.ts";
 export { AGENT_REPLICAS } from "./model/replicas.ts";
-export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest } from "./model/requests.ts";
+export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./model/requests.ts";
 export { type AgentRole, computeThen } from "./model/role.ts";
 export { agentName, statusOf, type TeamState } from "./model/roster.ts";
-export { ROSTER } from "./model/team-machine.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";

@@ -84,6 +84,14 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "platform",
   },
   {
+    id: "log_ignores_request_order",
+    component: "Raft log",
+    description: "Users' requests take effect in the order in which they reach the log.",
+    invariant: "The last request wins",
+    checker: "last_request_wins",
+    scenario: "platform",
+  },
+  {
     id: "agent_ignores_replicas",
     component: "agents",
     description: "An agent that is restarted on another node ignores its replicas and starts untrained.",

@@ -1,6 +1,5 @@
 /** What named users and the forger can do. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -8,6 +7,7 @@ import {
   defineAction,
   type FieldSpec,
 } from "../../engine/world/faults/action-spec.ts";
+import { requestsTo } from "../../engine/world/faults/request-action.ts";
 import { unknownName } from "../../engine/world/faults/unknown-name.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import {
@@ -19,6 +19,7 @@ import {
   ROLES,
   type Role,
   USERS,
+  WAIT_MAX_US,
 } from "./model/names.ts";
 
 declare module "../../engine/world/faults/action.ts" {
@@ -31,22 +32,17 @@ declare module "../../engine/world/faults/action.ts" {
   }
 }
 
-function hasConsole(node: Node): boolean {
-  return node.up && !node.paused && node.names.has(CONSOLE);
-}
+const NOUN = "a security console";
+const destination = { server: CONSOLE, patienceUs: WAIT_MAX_US + 1_000_000 };
+const ownRequests = requestsTo(destination, NOUN);
+/** In the agent manager's stream, so that they keep their order with the requests that name no user. */
+const agentOrders = requestsTo({ ...destination, stream: "agent_manager" }, NOUN);
 
 function ask(world: Affected, user: string, request: ConsoleRequest, inputSeq: number): void {
-  const taker = world.taker(hasConsole);
-  if (taker !== undefined) sendFromOutside(taker, CONSOLE, [CONSOLE, user, request], inputSeq);
+  ("agent" in request ? agentOrders : ownRequests).send(world, [user, request], inputSeq);
 }
 
-const toConsole = {
-  family: "process",
-  role: "order",
-  canTake: hasConsole,
-  whySkipped: ({ nodes }: Affected) =>
-    nodes.some(hasConsole) ? undefined : "no running node has a security console to take the request",
-} as const;
+const toConsole = { family: "process", role: "order", ...ownRequests.action } as const;
 
 const USER = choiceField("user", "User", USERS);
 const VALUE: FieldSpec = {

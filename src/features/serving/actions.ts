@@ -1,6 +1,6 @@
 /** What a user can do with the served model. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { type Node, sendFromOutside, type Term } from "../../engine/kernel/index.ts";
+import { sendFromOutside, type Term } from "../../engine/kernel/index.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -8,6 +8,7 @@ import {
   defineAction,
   numberField,
 } from "../../engine/world/faults/action-spec.ts";
+import { requestsTo, runsServer } from "../../engine/world/faults/request-action.ts";
 import {
   CANARY_PERCENT,
   CLIENT,
@@ -31,13 +32,17 @@ declare module "../../engine/world/faults/action.ts" {
 
 const REQUEST_LENGTH_MAX = 50_000;
 
-function runs(name: string): (node: Node) => boolean {
-  return (node) => node.up && !node.paused && node.names.has(name);
+const registry = requestsTo({ server: MODEL_REGISTRY }, "a model registry");
+
+function toRegistry<A>(messageOf: (action: A) => Term) {
+  const apply = (world: Affected, action: A, inputSeq: number) =>
+    registry.send(world, messageOf(action), inputSeq);
+  return { family: "load", target: "world", ...registry.action, apply } as const;
 }
 
 /** For an action that goes to the first node that runs this server. */
 function sentTo<A>(name: string, messageOf: (action: A, inputSeq: number) => Term) {
-  const canTake = runs(name);
+  const canTake = runsServer(name);
   return {
     family: "load",
     target: "world",
@@ -79,7 +84,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     narration: { en: (_, who) => `${who} requested a prediction` },
   }),
   defineAction({
-    ...sentTo(MODEL_REGISTRY, ({ flaw }: { readonly flaw: Flaw }) => ["deploy_flawed", flaw]),
+    ...toRegistry(({ flaw }: { readonly flaw: Flaw }) => ["deploy_flawed", flaw]),
     kind: "deploy_model",
     role: "fault",
     title: "Deploy a flawed model",
@@ -90,7 +95,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     narration: { en: ({ flaw }, who) => `${who} deployed a ${flaw} model` },
   }),
   defineAction({
-    ...sentTo(MODEL_REGISTRY, () => ["command", ["promote"]]),
+    ...toRegistry(() => ["promote"]),
     kind: "promote_model",
     role: "order",
     title: "Promote the canary",
@@ -100,7 +105,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     narration: { en: (_, who) => `${who} asked to promote the canary` },
   }),
   defineAction({
-    ...sentTo(MODEL_REGISTRY, () => ["command", ["roll_back"]]),
+    ...toRegistry(() => ["roll_back"]),
     kind: "roll_back_model",
     role: "order",
     title: "Roll back the model",
@@ -110,7 +115,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     narration: { en: (_, who) => `${who} asked to roll back the model` },
   }),
   defineAction({
-    ...sentTo(MODEL_REGISTRY, ({ percent }: { readonly percent: number }) => ["command", ["split", percent]]),
+    ...toRegistry(({ percent }: { readonly percent: number }) => ["split", percent]),
     kind: "set_canary_split",
     role: "order",
     title: "Canary split",
@@ -136,7 +141,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     ],
     phrases: [{ words: "generate {requests} inference requests per second" }],
     apply({ nodes }, { requests }, inputSeq) {
-      for (const node of nodes.filter(runs(CLIENT)))
+      for (const node of nodes.filter(runsServer(CLIENT)))
         sendFromOutside(node, CLIENT, ["set_load", requests], inputSeq);
     },
     narration: {

@@ -1,6 +1,6 @@
 /** What a user can change about the workload. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
+import { sendFromOutside } from "../../engine/kernel/index.ts";
 import type { Action } from "../../engine/world/faults/action.ts";
 import {
   type ActionSpec,
@@ -9,9 +9,9 @@ import {
   defineAction,
   numberField,
 } from "../../engine/world/faults/action-spec.ts";
+import { requestsTo } from "../../engine/world/faults/request-action.ts";
 import { byPool } from "./model/agent-types.ts";
-import type { Command } from "./model/machine.ts";
-import { envelope, type Message } from "./model/messages.ts";
+import { envelope, type Request } from "./model/messages.ts";
 import {
   AUTO,
   inWords,
@@ -39,31 +39,13 @@ declare module "../../engine/world/faults/action.ts" {
   }
 }
 
-function hasManager(node: Node): boolean {
-  return node.up && !node.paused && node.names.has(POOL_MANAGER);
-}
+const manager = requestsTo({ server: POOL_MANAGER }, "a pool manager");
 
-function whyNoManager({ nodes }: Affected): string | undefined {
-  return nodes.some(hasManager) ? undefined : "no running node has a pool manager to take the request";
-}
+const toManager = { family: "load", role: "order", target: "world", ...manager.action } as const;
 
-const toManager = {
-  family: "load",
-  role: "order",
-  target: "world",
-  canTake: hasManager,
-  whySkipped: whyNoManager,
-} as const;
-
-function sending<A>(messageOf: (action: A) => Message) {
-  return (world: Affected, action: A, inputSeq: number): void => {
-    const taker = world.taker(hasManager);
-    if (taker !== undefined) sendFromOutside(taker, POOL_MANAGER, envelope(messageOf(action)), inputSeq);
-  };
-}
-
-function submitting<A>(commandOf: (action: A) => Command) {
-  return sending<A>((action) => ({ is: "submit", command: commandOf(action) }));
+function submitting<A>(requestOf: (action: A) => Request) {
+  return (world: Affected, action: A, inputSeq: number): void =>
+    manager.send(world, requestOf(action), inputSeq);
 }
 
 function whyNotRunning({ nodes }: Affected, { target }: Action): string | undefined {
@@ -181,7 +163,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     what: "Arrivals pause, all agents start, and the same 30 jobs run under each strategy in turn.",
     fields: [],
     phrases: [{ words: "compare the strategies" }],
-    apply: sending(() => ({ is: "compare" })),
+    apply: submitting(() => ({ verb: "compare" })),
     narration: { en: (_, who) => `${who} started a comparison of the strategies` },
   }),
 ];

@@ -16,6 +16,7 @@ export type Affected = Pick<
   | "nodes"
   | "network"
   | "controls"
+  | "requests"
   | "nowUs"
   | "bootNode"
   | "syncUs"

@@ -156,12 +156,13 @@ export class Member {
       this.#letters.push(letter);
       if (letter.arriveUs < nextUs) nextUs = letter.arriveUs;
     });
-    const { commands } = shard;
+    const { commands, answered } = shard;
     const head = {
       nextUs,
       taker: shard.offeredTaker(),
       downs: this.#phase === "again" ? [] : downs,
       commands,
+      answered,
     };
     for (const writer of this.#writers) if (writer !== undefined) writeHead(writer, head);
     // What will be settled again need not be sent now.
@@ -200,7 +201,8 @@ export class Member {
     }
     const shard = this.#shard;
     const commands = [own, ...reports].flatMap((head) => head.commands);
-    shard.finishRound(this.#phase === "again" ? this.#downs : downs, commands);
+    const answered = [own, ...reports].flatMap((head) => head.answered);
+    shard.finishRound(this.#phase === "again" ? this.#downs : downs, commands, answered);
     for (const letter of this.#letters) {
       if (this.#owner[letter.to] === this.#options.shard) shard.deliver(letter);
     }

@@ -9,6 +9,7 @@ import { ByteReader } from "./byte-reader.ts";
 import type { ByteWriter } from "./byte-writer.ts";
 import type { Identities } from "./identities.ts";
 import type { Down, Letter } from "./outbox.ts";
+import type { Answered } from "./shard.ts";
 import { readTerm, writeTerm } from "./term-codec.ts";
 
 /** The part of a report that all receivers get. */
@@ -19,13 +20,14 @@ export interface ReportHead {
   readonly taker: number;
   readonly downs: readonly Down[];
   readonly commands: readonly PowerCommand[];
+  readonly answered: readonly Answered[];
 }
 
 export interface Report extends ReportHead {
   readonly letters: readonly Letter[];
 }
 
-export function writeHead(to: ByteWriter, { nextUs, taker, downs, commands }: ReportHead): void {
+export function writeHead(to: ByteWriter, { nextUs, taker, downs, commands, answered }: ReportHead): void {
   to.double(nextUs);
   to.double(taker);
   to.whole(downs.length);
@@ -40,6 +42,11 @@ export function writeHead(to: ByteWriter, { nextUs, taker, downs, commands }: Re
     to.whole(command.from);
     to.whole(command.to);
     to.byte(command.isOn ? 1 : 0);
+  }
+  to.whole(answered.length);
+  for (const { inputSeq, atUs } of answered) {
+    to.whole(inputSeq);
+    to.double(atUs);
   }
 }
 
@@ -69,7 +76,10 @@ export function readReport(buffer: ArrayBuffer, identities: Identities): Report 
   for (let left = from.whole(); left > 0; left--) {
     commands.push({ sentUs: from.double(), from: from.whole(), to: from.whole(), isOn: from.byte() === 1 });
   }
-  return { nextUs, taker, downs, commands, letters: readLetters(from, identities) };
+  const answered: Answered[] = [];
+  for (let left = from.whole(); left > 0; left--)
+    answered.push({ inputSeq: from.whole(), atUs: from.double() });
+  return { nextUs, taker, downs, commands, answered, letters: readLetters(from, identities) };
 }
 
 function readLetters(from: ByteReader, identities: Identities): Letter[] {

@@ -21,6 +21,7 @@ import { actionsOf } from "../faults/core-actions.ts";
 import type { InputRecord } from "../input.ts";
 import { Network } from "../network.ts";
 import { type PowerCommand, powerCommandOf, schedulePower } from "../power.ts";
+import { Requests } from "../requests.ts";
 import { settled } from "../scenario.ts";
 import type { WorldOptions } from "../world.ts";
 import { compareDowns, type Down, type Letter, Outbox } from "./outbox.ts";
@@ -38,6 +39,9 @@ export interface ShardOptions extends WorldOptions {
 const TRACE_CAPACITY = 1 << 8;
 const NEVER = Number.POSITIVE_INFINITY;
 
+/** A process has reported the outcome of an input. */
+export type Answered = { readonly inputSeq: number; readonly atUs: number };
+
 export class Shard {
   readonly scenario: WorldOptions["scenario"];
   readonly parameters: WorldOptions["parameters"];
@@ -45,6 +49,9 @@ export class Shard {
   readonly nodes: readonly Node[];
   readonly network: Network;
   readonly controls = new Controls();
+  readonly requests: Requests = new Requests(this);
+  /** What own nodes have reported in this round. */
+  answered: Answered[] = [];
   readonly lookAheadUs: number;
   nowUs = 0;
   events = 0;
@@ -75,9 +82,10 @@ export class Shard {
     const code = createCode(scenario.code(parameters, resources));
     const defects = new Set(options.defects ?? []);
     const { schedulers, handlerCostUs } = scenario;
+    const acknowledge = (inputSeq: number) => this.answered.push({ inputSeq, atUs: this.nowUs });
     this.nodes = Array.from({ length: scenario.nodes }, (_, index) => {
       const transmit = (to: number, signal: RemoteSignal): void => this.#transmit(index, to, signal);
-      const node = { index, seed, code, schedulers, handlerCostUs, defects, transmit };
+      const node = { index, seed, code, schedulers, handlerCostUs, defects, transmit, acknowledge };
       return new Node({ ...node, traceCapacity: TRACE_CAPACITY });
     });
     for (const node of this.nodes) node.disk.syncUs = this.syncUs;
@@ -109,9 +117,9 @@ export class Shard {
     return canTake === undefined ? NEVER : (this.#own.find(canTake)?.index ?? NEVER);
   }
 
-  /** The first node of all that can take a proposal, when it lives here. */
+  /** The first node of all that can take a proposal. One that lives elsewhere has no processes here. */
   taker(): Node | undefined {
-    return this.#owns(this.#taker) ? this.nodes[this.#taker] : undefined;
+    return this.nodes[this.#taker];
   }
 
   /**
@@ -140,11 +148,17 @@ export class Shard {
     this.#outbox.settle(downs, post);
   }
 
-  /** Ends the round: all shards learn who stopped by itself, and the power commands. */
-  finishRound(downs: readonly Down[], commands: readonly PowerCommand[]): void {
+  /** Ends the round: all shards learn who stopped by itself, the power commands and the reported outcomes. */
+  finishRound(
+    downs: readonly Down[],
+    commands: readonly PowerCommand[],
+    answered: readonly Answered[],
+  ): void {
     this.#outbox.clear();
     this.#downs = [];
     this.#commands = [];
+    this.answered = [];
+    for (const { inputSeq, atUs } of answered) this.requests.reported(inputSeq, atUs);
     for (const command of commands) schedulePower(this.controls, command);
     for (const { node: index, atUs } of Array.from(downs).sort(compareDowns)) {
       const node = this.nodes[index] as Node;
@@ -228,6 +242,7 @@ export class Shard {
       if (control.kind === "input") this.applied++;
       applyInput(this, action, control.inputSeq);
     } else if (control.kind === "disconnect") noticeDisconnect(this, control.a, control.b, control.inputSeq);
+    else if (control.kind === "retry") this.requests.retry(control.inputSeq);
     else if (control.kind === "connect") noticeConnect(this, control.a, control.b, control.inputSeq);
     for (const node of this.#own) {
       if (node.halting) this.#stop(node, -1);

@@ -4,5 +4,4 @@ export const en = {
   "automl.round_finished":
     "Round {round}: {agent} won the {selection} with {pipeline}, which scores {score} on the validation rows.",
   "automl.tested": "The search has ended: {pipeline} scores {score} on the test rows.",
-  "rounds.settings_not_committed": "{node} could not commit a change of settings ({reason}); try again.",
 };

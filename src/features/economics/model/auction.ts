@@ -9,6 +9,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started, stop } from "../../../engine/otp/index.ts";
+import type { CommandId } from "../../../platform/foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import {
   agentsUp,
@@ -20,7 +21,7 @@ import { instanceOf } from "../incentives/instance.ts";
 import { BUGS, ECONOMY } from "../names.ts";
 import { SLOTS_PER_BID } from "../rules/slot-auction.ts";
 import type { Economy, Resolution, Submission } from "../rules/state.ts";
-import { type CommandId, submitCommand } from "./follow-log.ts";
+import { submitCommand } from "./follow-log.ts";
 import { calculate } from "./pricing-calculator.ts";
 
 export const AUCTION = "auction";

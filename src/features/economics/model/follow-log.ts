@@ -1,32 +1,29 @@
 /** How the economy's servers follow the replicated state, and submit commands to it. */
 
-import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
-import { CONSENSUS, submitAsync, subscribe } from "../../../platform/foundation/consensus/index.ts";
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import {
+  type CommandId,
+  type LogClient,
+  type LogStep,
+  openLog,
+  submitAsync,
+  tickLog,
+} from "../../../platform/foundation/consensus/index.ts";
 import { ECONOMY } from "../names.ts";
 import { type Command, economyIn } from "../rules/machine.ts";
 import type { Economy } from "../rules/state.ts";
 
-const RENEW = "renew_subscription";
-const RENEW_US = 1_000_000;
+const OPTIONS = { topics: [ECONOMY], renewUs: 1_000_000, timeoutUs: 5_000_000, retryUs: 5_000_000 };
 
-/** A restarted consensus server has no subscribers, so the subscription is repeated. */
-export function followLog(ctx: Context): void {
-  subscribe(ctx, [ECONOMY]);
-  ctx.sendAfter(RENEW_US, ctx.self, RENEW);
+export function followEconomy(ctx: Context, server: string): LogClient {
+  return tickLog(ctx, openLog(ctx, server, OPTIONS)).log;
 }
 
-/** Handles the messages of `followLog`. Returns the state that one brings, unless its round is before that of `known`. */
-export function newsIn(ctx: Context, message: Term, known: Economy | null): Economy | undefined {
-  if (message === RENEW) followLog(ctx);
-  if (!isTagged(message, CONSENSUS)) return undefined;
-  const [, kind, , body] = message;
-  const isNotice = kind === "notice" && isTagged(body, ECONOMY);
-  const economy = isNotice ? (body[1] as Economy) : kind === "state" ? economyIn(body) : undefined;
-  // A consensus server that has restarted applies its log again from an earlier state.
-  return economy === undefined || economy.round < (known?.round ?? 0) ? undefined : economy;
+/** The state that a message of the log has brought, if any. */
+export function economyOf({ news }: LogStep): Economy | undefined {
+  if (news?.kind === "notice") return (news.body as readonly Term[])[1] as Economy;
+  return news?.kind === "state" ? economyIn(news.body) : undefined;
 }
-
-export type CommandId = { readonly session: string; readonly sequence: number };
 
 /** The consensus server retries for some seconds. The outcome is seen in the state, so the answer is not read. */
 export function submitCommand(ctx: Context, id: CommandId, command: Command): void {

@@ -2,11 +2,12 @@
 
 import type { Context, Module } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { handleLogMessage, type LogClient } from "../../../platform/foundation/consensus/index.ts";
 import { asService, HEALTHY } from "../../../platform/foundation/service/index.ts";
 import type { Operation } from "../../platform/index.ts";
 import { ECONOMY, MARKET_DATA } from "../names.ts";
 import type { Contract, Economy } from "../rules/state.ts";
-import { followLog, newsIn, readRow } from "./follow-log.ts";
+import { economyOf, followEconomy, readRow } from "./follow-log.ts";
 
 /** After this many rounds' time without a settled one, the market counts as stalled. */
 export const STALLED_ROUNDS = 4;
@@ -16,7 +17,7 @@ export const UPDATED = "market.data.updated";
 /** What an agent is told after a round: its slots so far, and the contracts for which it has to test a model. */
 export type Statement = { readonly slots: number; readonly contracts: readonly Contract[] };
 
-type State = { readonly economy: Economy | null; readonly settledUs: number };
+type State = { readonly log: LogClient; readonly economy: Economy | null; readonly settledUs: number };
 
 const ROW = "economy";
 
@@ -41,17 +42,19 @@ export function marketDataModule(roundUs: number): Module {
   const server = defineServer<State>(MARKET_DATA, {
     init(ctx) {
       ctx.tableNew(MARKET_DATA);
-      followLog(ctx);
-      return started({ economy: null, settledUs: ctx.now() });
+      return started({ log: followEconomy(ctx, MARKET_DATA), economy: null, settledUs: ctx.now() });
     },
     handleCast: (_ctx, _request, state) => noreply(state),
-    handleInfo(ctx, message, state) {
-      const economy = newsIn(ctx, message, state.economy);
+    handleInfo(ctx, message, before) {
+      const step = handleLogMessage(ctx, before.log, message);
+      if (step === undefined) return noreply(before);
+      const state = { ...before, log: step.log };
+      const economy = economyOf(step);
       if (economy === undefined) return noreply(state);
       ctx.tablePut(MARKET_DATA, ROW, economy);
       if (economy.round === state.economy?.round) return noreply({ ...state, economy });
       publish(ctx, economy);
-      return noreply({ economy, settledUs: ctx.now() });
+      return noreply({ ...state, economy, settledUs: ctx.now() });
     },
   });
   return asService<State>(server, {

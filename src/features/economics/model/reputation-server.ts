@@ -2,11 +2,12 @@
 
 import type { Blocking, Context, Module } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { handleLogMessage, type LogClient } from "../../../platform/foundation/consensus/index.ts";
 import { hotCall, type Operation } from "../../platform/index.ts";
 import { REPUTATION } from "../names.ts";
 import { allReputations } from "../rules/reputation.ts";
 import { type ByAgent, type Economy, sum } from "../rules/state.ts";
-import { followLog, newsIn, readRow } from "./follow-log.ts";
+import { economyOf, followEconomy, readRow } from "./follow-log.ts";
 
 const SCAN_US_PER_RATING = 50;
 
@@ -38,18 +39,22 @@ export function* readReputations(ctx: Context, timeoutUs: number): Blocking<Scor
   return result.ok ? result.value : undefined;
 }
 
-export const reputationModule: Module = defineServer<Economy | null>(REPUTATION, {
+/** `round` is the one that the table is of. */
+type State = { readonly log: LogClient; readonly round: number | null };
+
+export const reputationModule: Module = defineServer<State>(REPUTATION, {
   init(ctx) {
     ctx.tableNew(REPUTATION);
-    followLog(ctx);
-    return started(null);
+    return started({ log: followEconomy(ctx, REPUTATION), round: null });
   },
-  handleCast: (_ctx, _request, known) => noreply(known),
-  handleInfo(ctx, message, known) {
-    const economy = newsIn(ctx, message, known);
-    if (economy === undefined || economy.round === known?.round) return noreply(known);
+  handleCast: (_ctx, _request, state) => noreply(state),
+  handleInfo(ctx, message, state) {
+    const step = handleLogMessage(ctx, state.log, message);
+    if (step === undefined) return noreply(state);
+    const economy = economyOf(step);
+    if (economy === undefined || economy.round === state.round) return noreply({ ...state, log: step.log });
     ctx.tablePut(REPUTATION, "history", economy);
     ctx.tablePut(REPUTATION, "scores", scan(ctx, economy));
-    return noreply(economy);
+    return noreply({ log: step.log, round: economy.round });
   },
 });

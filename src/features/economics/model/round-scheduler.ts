@@ -5,24 +5,22 @@
 
 import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
 import { defineServer, type NoreplyResult, noreply, reply, started } from "../../../engine/otp/index.ts";
-import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
+import { handleLogMessage, type LogClient, reserveId } from "../../../platform/foundation/consensus/index.ts";
 import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { agentsUp } from "../../../platform/mabeam/variables/index.ts";
 import { AUCTION_MANAGER } from "../names.ts";
 import { poolOf } from "../rules/predictions.ts";
-import { type Economy, type Settings, sum } from "../rules/state.ts";
+import { type Economy, sum } from "../rules/state.ts";
 import { AUCTION, closeAuction, isDeadlineOf, type OpenAuction, openAuction, withBid } from "./auction.ts";
-import { type CommandId, followLog, newsIn, submitCommand } from "./follow-log.ts";
+import { economyOf, followEconomy } from "./follow-log.ts";
 import { startTask } from "./tasks.ts";
 
 type State = {
   readonly roundUs: number;
   readonly economy: Economy | null;
-  readonly isLeader: boolean;
+  readonly log: LogClient;
   readonly timer: Ref;
-  /** Of its last command. */
-  readonly id: CommandId;
   /** The auction that it runs itself while `async_auctions` is off. */
   readonly open: OpenAuction | null;
 };
@@ -31,19 +29,16 @@ type State = {
 const BIDDING_SHARE = 0.7;
 const IDLE_US = 200_000;
 
-function nextId({ id }: State): CommandId {
-  return { ...id, sequence: id.sequence + 1 };
-}
-
 function tick(ctx: Context, state: State): State {
-  const { economy, isLeader, roundUs } = state;
-  const isDue = isLeader && economy !== null && agentsUp(localView(ctx)).length > 0;
+  const { economy, roundUs } = state;
+  const isDue = state.log.isLeader && economy !== null && agentsUp(localView(ctx)).length > 0;
   const timer = ctx.startTimer(isDue ? roundUs : IDLE_US, ctx.self, "tick");
   if (!isDue) return { ...state, timer };
-  const plan = { economy, id: nextId(state), biddingUs: Math.round(BIDDING_SHARE * roundUs) };
+  const [log, id] = reserveId(state.log);
+  const plan = { economy, id, biddingUs: Math.round(BIDDING_SHARE * roundUs) };
   const isBlocking = isFlagOff(ctx, "async_auctions");
   if (!isBlocking) startTask(ctx, AUCTION, plan);
-  return { ...state, timer, id: plan.id, open: isBlocking ? openAuction(ctx, plan, true) : null };
+  return { ...state, timer, log, open: isBlocking ? openAuction(ctx, plan, true) : null };
 }
 
 function report(ctx: Context, { round, auction, traders, predictions }: Economy): void {
@@ -64,29 +59,21 @@ function report(ctx: Context, { round, auction, traders, predictions }: Economy)
 function handleInfo(ctx: Context, message: Term, state: State): NoreplyResult<State> {
   if (isTagged(message, "timeout") && message[1] === state.timer) return noreply(tick(ctx, state));
   if (state.open !== null && isDeadlineOf(state.open, message)) return noreply(state, { continue: "close" });
-  if (isTagged(message, CONSENSUS) && message[1] === "leader")
-    return noreply({ ...state, isLeader: message[2] === true });
-  if (isTagged(message, "configure")) {
-    const id = nextId(state);
-    submitCommand(ctx, id, { kind: "configure", changes: message[1] as Partial<Settings> });
-    return noreply({ ...state, id });
-  }
-  const economy = newsIn(ctx, message, state.economy);
-  if (economy === undefined) return noreply(state);
-  if (state.isLeader && economy.round !== state.economy?.round) report(ctx, economy);
-  return noreply({ ...state, economy });
+  const step = handleLogMessage(ctx, state.log, message);
+  if (step === undefined) return noreply(state);
+  const { log } = step;
+  const economy = economyOf(step);
+  if (economy === undefined) return noreply({ ...state, log });
+  if (log.isLeader && economy.round !== state.economy?.round) report(ctx, economy);
+  return noreply({ ...state, log, economy });
 }
 
 export function auctionManagerModule(roundUs: number): Module {
   return defineServer<State>(AUCTION_MANAGER, {
     init(ctx) {
-      followLog(ctx);
-      const id = {
-        session: `${AUCTION_MANAGER}/${ctx.nodeIncarnation}/${ctx.self}/${ctx.now()}`,
-        sequence: 0,
-      };
+      const log = followEconomy(ctx, AUCTION_MANAGER);
       const timer = ctx.startTimer(IDLE_US, ctx.self, "tick");
-      return started({ roundUs, economy: null, isLeader: false, timer, id, open: null });
+      return started({ roundUs, economy: null, log, timer, open: null });
     },
     handleCall(ctx, request: Term, _from, state) {
       if (state.open === null) return reply(["error", "no_auction"], state);

@@ -1,7 +1,8 @@
 /** The events of this feature, and which of them a committed command stands for. */
 
 import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
-import { ACTIVE_MAX, type Command, type Refusal } from "./machine.ts";
+import type { Answered } from "../../../platform/foundation/consensus/index.ts";
+import type { Command } from "./machine.ts";
 import { inWords } from "./names.ts";
 
 export const ML_SESSION_EVENTS = {
@@ -24,29 +25,18 @@ export const ML_SESSION_EVENTS = {
     metadata: ["agent"],
   },
   "ml_session.refused": {
-    description: "A user's request was refused or got no answer.",
+    description: "A user's request was refused.",
     importance: 2,
     measurements: [],
     metadata: ["error", "reason"],
   },
 } as const;
 
-const REASONS: Readonly<Partial<Record<Refusal | "no_answer", string>>> = {
-  too_many_active_sessions: `at most ${ACTIVE_MAX} sessions run at once`,
-  not_found: "there is no session with that number",
-  already_ended: "that session has already ended",
-  no_answer: "no answer from the Raft log; the outcome is unknown",
-};
-
-export function emitOutcome(ctx: Context, logged: Term, answer: Term): void {
+export function emitOutcome(ctx: Context, { request, command: logged, answer }: Answered): void {
   const command = (logged as readonly Term[])[1] as Command;
-  const [, said] = answer as readonly Term[];
+  const [, said, reason] = answer as readonly Term[];
   if (isTagged(answer, "refused")) {
-    const isUsers =
-      command.verb === "start"
-        ? command.demonstration === null
-        : command.verb === "end" && command.outcome.status === "cancelled";
-    if (isUsers) ctx.emit("ml_session.refused", { error: said, reason: REASONS[said as Refusal] ?? said });
+    if (request !== null) ctx.emit("ml_session.refused", { error: said, reason });
   } else if (command.verb === "start") {
     ctx.emit("ml_session.started", { id: said, kind: inWords(command.session.kind) });
   } else if (command.verb === "end") {

@@ -30,16 +30,24 @@ export type Refusal =
   | "duplicate"
   | "unknown_command";
 
+const REASONS: Readonly<Record<Refusal, string>> = {
+  too_many_active_sessions: `at most ${ACTIVE_MAX} sessions run at once`,
+  not_found: "there is no session with that number",
+  already_ended: "that session has already ended",
+  duplicate: "the log has it already",
+  unknown_command: "there is no such command",
+};
+
 const INITIAL: SessionsState = { started: 0, demonstrated: 0, sessions: [] };
 
-/** Answers `["ok", id]` or `["refused", Refusal]`. */
+/** Answers `["ok", id]` or `["refused", Refusal, sentence]`. */
 export const SESSIONS_MACHINE: StateMachine<Term> = {
   name: ML_SESSIONS,
   initial: INITIAL,
   apply(state, entry) {
     const command = (entry.command as readonly Term[])[1] as Command;
     const next = perform(state as SessionsState, command, entry.hasDefect?.(ENDS_AGAIN) === true);
-    if (typeof next === "string") return { state, answer: ["refused", next], notices: [] };
+    if (typeof next === "string") return { state, answer: ["refused", next, REASONS[next]], notices: [] };
     return { state: next, answer: ["ok", command.verb === "start" ? next.started : command.id], notices: [] };
   },
 };

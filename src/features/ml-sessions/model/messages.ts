@@ -14,9 +14,6 @@ export type StepResult = {
 export type Message =
   /** Numbered, so that a duplicate cannot start a second chain of timers. */
   | { readonly is: "tick"; readonly serial: number }
-  /** Without a deadline, the scenario's applies. */
-  | { readonly is: "start"; readonly kind: Kind; readonly deadlineMs: number | undefined }
-  | { readonly is: "cancel"; readonly id: number }
   | {
       readonly is: "run";
       readonly key: string;
@@ -26,6 +23,11 @@ export type Message =
     }
   | { readonly is: "computed"; readonly result: StepResult; readonly replyTo: Pid }
   | { readonly is: "result"; readonly result: StepResult };
+
+/** What a user asks of the session manager. Without a deadline, the scenario's applies. */
+export type Request =
+  | { readonly is: "start"; readonly kind: Kind; readonly deadlineMs: number | undefined }
+  | { readonly is: "cancel"; readonly id: number };
 
 export function envelope(message: Message): Term {
   return [ML_SESSIONS, message];

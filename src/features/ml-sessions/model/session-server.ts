@@ -6,13 +6,15 @@
 import type { Blocking, Context, Module, Term } from "../../../engine/kernel/index.ts";
 import { defineServer, type NoreplyResult, noreply, started } from "../../../engine/otp/index.ts";
 import {
-  type CommandQueue,
+  handleLogMessage,
   isQueued,
-  NO_COMMANDS,
-  queueCommand,
-  readLocal,
-  retryCommands,
-  takeAnswer,
+  type LogClient,
+  type LogStep,
+  openLog,
+  type Prepare,
+  pollLog,
+  submitOnce,
+  tickLog,
 } from "../../../platform/foundation/consensus/index.ts";
 import { childOf } from "../../../platform/foundation/distributed-supervision/index.ts";
 import { statusOf, type TeamState } from "../../platform/index.ts";
@@ -21,7 +23,7 @@ import { progressOf, WORKFLOWS } from "../kinds/index.ts";
 import { type Assignment, assignSteps, type DueStep, type Worker } from "./assignments.ts";
 import { emitOutcome } from "./events.ts";
 import type { Command } from "./machine.ts";
-import { envelope, type Message, messageIn } from "./messages.ts";
+import { envelope, messageIn, type Request, type StepResult } from "./messages.ts";
 import {
   IGNORES_DEADLINE,
   KINDS,
@@ -33,6 +35,7 @@ import {
 import type { Session, SessionsState, Step } from "./session.ts";
 
 const TICK_US = 100_000;
+const RETRY_US = 1_000_000;
 const DEMONSTRATION_GAP_US = 1_200_000;
 
 export interface ManagerSetup {
@@ -44,14 +47,12 @@ export interface ManagerSetup {
 
 export type Manager = {
   readonly serial: number;
-  /** Of the newest state seen: a restarted consensus server replays older ones. */
-  readonly index: number;
   readonly sessions: readonly Session[];
   /** When it drove `sessions`; null on a follower, and until it has acted on the latest tick or answer. */
   readonly drivenUs: number | null;
   readonly workers: readonly Worker[];
   readonly assignments: readonly Assignment[];
-  readonly queue: CommandQueue;
+  readonly log: LogClient;
 };
 
 export function sessionsIn(team: TeamState): SessionsState | undefined {
@@ -68,8 +69,8 @@ function workersIn(team: TeamState): readonly Worker[] {
     .map(({ agent, home }) => ({ agent, node: childOf(team.placement, agent)?.node ?? home }));
 }
 
-function submit(ctx: Context, manager: Manager, command: Command, key?: string): Manager {
-  return { ...manager, queue: queueCommand(ctx, manager.queue, [ML_SESSIONS, command], key) };
+function submit(ctx: Context, manager: Manager, command: Command, key: string): Manager {
+  return { ...manager, log: submitOnce(ctx, manager.log, [ML_SESSIONS, command], key) };
 }
 
 function newSession(ctx: Context, { workers }: Manager, kind: Kind, deadlineMs: number) {
@@ -104,7 +105,7 @@ function drive(ctx: Context, before: Manager, data: SessionData): Manager {
   const due: DueStep[] = [];
   for (const session of before.sessions) {
     const { id, kind, outcome, deadlineUs } = session;
-    if (outcome !== null || isQueued(manager.queue, endKey(id))) continue;
+    if (outcome !== null || isQueued(manager.log, endKey(id))) continue;
     const isOverdue = atUs >= deadlineUs && !ctx.hasDefect(IGNORES_DEADLINE);
     const progress = isOverdue
       ? ({ status: "timeout" } as const)
@@ -121,7 +122,7 @@ function drive(ctx: Context, before: Manager, data: SessionData): Manager {
       stage,
       task,
     }));
-    due.push(...steps.filter(({ key }) => !isQueued(before.queue, key)));
+    due.push(...steps.filter(({ key }) => !isQueued(before.log, key)));
   }
   const { assignments, lost } = assignSteps(ctx, manager.assignments, due, manager.workers);
   const skipped = { isSkipped: true, text: "skipped: the agent did not answer", output: null };
@@ -132,14 +133,13 @@ function drive(ctx: Context, before: Manager, data: SessionData): Manager {
 }
 
 function* refresh(ctx: Context, before: Manager, setup: ManagerSetup): Blocking<Manager> {
-  const read = yield* readLocal(ctx);
-  const team = read?.state as TeamState | undefined;
+  const polled = yield* pollLog(ctx, before.log);
+  const team = polled?.read.state as TeamState | undefined;
   const state = team && sessionsIn(team);
   const idle = { ...before, drivenUs: null, assignments: [] };
-  if (read === undefined || team === undefined || state === undefined || read.index < before.index)
-    return idle;
-  const seen = { index: read.index, sessions: state.sessions, workers: workersIn(team) };
-  if (read.role !== "leader") return { ...idle, ...seen };
+  if (polled === undefined || team === undefined || state === undefined) return idle;
+  const seen = { log: polled.log, sessions: state.sessions, workers: workersIn(team) };
+  if (!polled.log.isLeader) return { ...idle, ...seen };
   const manager = drive(ctx, { ...before, ...seen }, setup.data);
   const { demonstrated: demonstration } = state;
   const isDue =
@@ -150,59 +150,60 @@ function* refresh(ctx: Context, before: Manager, setup: ManagerSetup): Blocking<
   return submit(ctx, manager, { verb: "start", session, demonstration }, "demonstration");
 }
 
-function handle(ctx: Context, manager: Manager, message: Message, setup: ManagerSetup): Manager {
-  switch (message.is) {
-    case "start": {
-      const session = newSession(ctx, manager, message.kind, message.deadlineMs ?? setup.deadlineMs);
-      return submit(ctx, manager, { verb: "start", session, demonstration: null });
-    }
-    case "cancel":
-      return submit(ctx, manager, {
-        verb: "end",
-        id: message.id,
-        outcome: { status: "cancelled" },
-        atUs: ctx.now(),
-      });
-    case "result": {
-      const { key, ...fields } = message.result;
-      const assignment = manager.assignments.find((one) => one.key === key);
-      return assignment === undefined
-        ? manager
-        : commitStep(ctx, manager, assignment, { ...fields, isSkipped: false });
-    }
-    default:
-      return manager;
-  }
+function preparing(ctx: Context, manager: Manager, setup: ManagerSetup): Prepare {
+  return ({ message }) => {
+    const request = message as Request;
+    const command: Command =
+      request.is === "start"
+        ? {
+            verb: "start",
+            session: newSession(ctx, manager, request.kind, request.deadlineMs ?? setup.deadlineMs),
+            demonstration: null,
+          }
+        : { verb: "end", id: request.id, outcome: { status: "cancelled" }, atUs: ctx.now() };
+    return { command: [ML_SESSIONS, command] };
+  };
 }
 
-function tick(ctx: Context, manager: Manager): Manager {
-  const serial = manager.serial + 1;
-  ctx.sendAfter(TICK_US, ctx.self, envelope({ is: "tick", serial }));
-  const { queue, abandoned } = retryCommands(ctx, manager.queue);
-  for (const command of abandoned) emitOutcome(ctx, command, ["refused", "no_answer"]);
-  return { ...manager, serial, queue };
+function withResult(ctx: Context, manager: Manager, { key, ...fields }: StepResult): Manager {
+  const assignment = manager.assignments.find((one) => one.key === key);
+  return assignment === undefined
+    ? manager
+    : commitStep(ctx, manager, assignment, { ...fields, isSkipped: false });
+}
+
+function onLog(ctx: Context, manager: Manager, { log, answers }: LogStep): Manager {
+  for (const answered of answers) emitOutcome(ctx, answered);
+  return { ...manager, log };
 }
 
 const REFRESH = { continue: "refresh" };
 
 function handleInfo(ctx: Context, term: Term, manager: Manager, setup: ManagerSetup): NoreplyResult<Manager> {
-  const answered = takeAnswer(manager.queue, term);
-  if (answered !== undefined) {
-    emitOutcome(ctx, answered.command, answered.answer);
-    return noreply({ ...manager, queue: answered.queue, drivenUs: null }, REFRESH);
+  const prepare = preparing(ctx, manager, setup);
+  const step = handleLogMessage(ctx, manager.log, term, prepare);
+  if (step !== undefined) {
+    const next = onLog(ctx, manager, step);
+    return step.answers.length === 0 ? noreply(next) : noreply({ ...next, drivenUs: null }, REFRESH);
   }
   const message = messageIn(term);
-  if (message?.is === "tick" && message.serial === manager.serial)
-    return noreply({ ...tick(ctx, manager), drivenUs: null }, REFRESH);
-  return noreply(message === undefined ? manager : handle(ctx, manager, message, setup));
+  if (message?.is === "result") return noreply(withResult(ctx, manager, message.result));
+  if (message?.is !== "tick" || message.serial !== manager.serial) return noreply(manager);
+  const serial = manager.serial + 1;
+  ctx.sendAfter(TICK_US, ctx.self, envelope({ is: "tick", serial }));
+  return noreply(
+    onLog(ctx, { ...manager, serial, drivenUs: null }, tickLog(ctx, manager.log, prepare)),
+    REFRESH,
+  );
 }
 
 export function createSessionManager(setup: ManagerSetup): Module {
   return defineServer<Manager>(SESSION_MANAGER, {
     init(ctx: Context) {
       ctx.sendAfter(TICK_US, ctx.self, envelope({ is: "tick", serial: 0 }));
-      const empty = { sessions: [], workers: [], assignments: [], queue: NO_COMMANDS };
-      return started({ ...empty, serial: 0, index: 0, drivenUs: null }, REFRESH);
+      const log = openLog(ctx, SESSION_MANAGER, { retryUs: RETRY_US });
+      const empty = { sessions: [], workers: [], assignments: [], log };
+      return started({ ...empty, serial: 0, drivenUs: null }, REFRESH);
     },
     handleCast: (_ctx: Context, _request: Term, manager) => noreply(manager),
     handleInfo: (ctx, term, manager) => handleInfo(ctx, term, manager, setup),

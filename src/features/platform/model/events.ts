@@ -17,7 +17,7 @@ export const PLATFORM_EVENTS = {
     metadata: ["verb", "agent", "home"],
   },
   "roster.request_refused": {
-    description: "A lifecycle request was refused, or got no answer.",
+    description: "A lifecycle request was refused.",
     importance: 3,
     measurements: [],
     metadata: ["verb", "reason"],

@@ -3,7 +3,10 @@
 /** Name of the module, of the registered process and of its table. */
 export const AGENT_MANAGER = "agent_manager";
 
-/** Tag of the message `[LIFECYCLE, LifecycleRequest]`. */
+/** Tag of lifecycle commands, `[ROSTER, LifecycleRequest]`, and of their notices, `[ROSTER, roster]`. */
+export const ROSTER = "roster";
+
+/** Tag of the message `[LIFECYCLE, LifecycleRequest]`, with which another process asks for a change. */
 export const LIFECYCLE = "lifecycle";
 
 /** `add` without a node takes the one with the fewest agents. */

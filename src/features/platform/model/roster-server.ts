@@ -1,8 +1,6 @@
 /**
  * The agent manager of a node. It submits users' lifecycle requests to the Raft log, keeps the roster in a table for the
  * local agents, and on the leader's node writes what happens to the variables into the event store.
- *
- * Invariant: a request keeps its sequence number when it is resubmitted, so it takes effect once.
  */
 
 import { ok } from "../../../engine/base/index.ts";
@@ -11,7 +9,6 @@ import {
   type Context,
   isTagged,
   type Module,
-  type Ref,
   receiveWithin,
   type Term,
 } from "../../../engine/kernel/index.ts";
@@ -28,10 +25,14 @@ import {
   handleConfigMessage,
 } from "../../../platform/foundation/config/index.ts";
 import {
+  type Answered,
   CONSENSUS,
-  SESSION_WINDOW,
-  submitAsync,
-  subscribe,
+  handleLogMessage,
+  type LogClient,
+  type LogStep,
+  openLog,
+  submitInOrder,
+  tickLog,
 } from "../../../platform/foundation/consensus/index.ts";
 import {
   createEventBuffer,
@@ -44,9 +45,8 @@ import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { type Notice, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { hotCall, type Operation, waitUnlessCured } from "../calls/hot-call.ts";
 import { EVENT_BUFFER_CAPACITY, type Publication, publish } from "./publish.ts";
-import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest } from "./requests.ts";
+import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./requests.ts";
 import type { Member, TeamState } from "./roster.ts";
-import { ROSTER } from "./team-machine.ts";
 import { NEEDS_SNAPSHOT, PUBLISHED_NOTICES, publicationsOf, snapshotOf } from "./variable-events.ts";
 
 /** The topic that tells a local agent to look at its row of the table. */
@@ -55,10 +55,7 @@ export function rosterTopic(agent: string): string {
 }
 
 const TICK_US = 1_000_000;
-const GIVE_UP_US = 10_000_000;
 const TIMINGS_KEPT = 200;
-
-type Pending = { readonly sequence: number; readonly request: LifecycleRequest; readonly sinceUs: number };
 
 /** When this node saw a proposal being opened and decided. */
 export type Timing = {
@@ -68,15 +65,9 @@ export type Timing = {
 };
 
 export type ManagerState = {
-  readonly consensus: Ref | null;
-  readonly isLeader: boolean;
-  /** Log index of the newest roster seen: a restarted consensus server may replay older ones. */
-  readonly rosterIndex: number;
+  readonly log: LogClient;
   /** False from a change of leadership, when events may have been missed, until a snapshot is written. */
   readonly hasSnapshot: boolean;
-  readonly sequence: number;
-  /** Oldest first. Only as many are submitted at once as a Raft session remembers. */
-  readonly pending: readonly Pending[];
   readonly timings: readonly Timing[];
   /** Carries users' changes of settings, and queues them while the config server is down. */
   readonly client: ConfigClient;
@@ -97,12 +88,8 @@ export const READ_STATUS: Operation<string, Member["desired"] | undefined> = {
 function init(ctx: Context) {
   ctx.tableNew(AGENT_MANAGER);
   const state: ManagerState = {
-    consensus: null,
-    isLeader: false,
-    rosterIndex: 0,
+    log: openLog(ctx, AGENT_MANAGER, { topics: [ROSTER, ...PUBLISHED_NOTICES] }),
     hasSnapshot: false,
-    sequence: 0,
-    pending: [],
     timings: [],
     client: createConfigClient(),
     events: createEventBuffer(EVENT_BUFFER_CAPACITY),
@@ -111,32 +98,18 @@ function init(ctx: Context) {
 }
 
 function handle(ctx: Context, message: Term, state: ManagerState): ManagerState {
-  if (isTagged(message, CONSENSUS)) return onConsensus(ctx, state, message);
+  const step = handleLogMessage(ctx, state.log, message);
+  if (step !== undefined) return onLog(ctx, state, step);
   const client = handleConfigMessage(ctx, state.client, message);
   if (client !== undefined) return { ...state, client };
   if (isTagged(message, "timeout")) return tick(ctx, state);
-  if (isTagged(message, "DOWN") && message[1] === state.consensus)
-    return { ...state, consensus: null, isLeader: false };
   if (!isTagged(message, LIFECYCLE)) return state;
-  const sequence = state.sequence + 1;
-  const one: Pending = { sequence, request: message[1] as LifecycleRequest, sinceUs: ctx.now() };
-  const pending = [...state.pending, one];
-  submit(ctx, pending, one);
-  return { ...state, sequence, pending };
+  return onLog(ctx, state, submitInOrder(ctx, state.log, [ROSTER, message[1]]));
 }
 
 function tick(ctx: Context, state: ManagerState): ManagerState {
   ctx.startTimer(TICK_US, ctx.self, "tick");
-  let next: ManagerState = { ...state, events: syncEvents(ctx, state.events) };
-  if (next.consensus === null) {
-    subscribe(ctx, [ROSTER, ...PUBLISHED_NOTICES]);
-    next = { ...next, consensus: ctx.monitor(CONSENSUS) };
-  }
-  for (const one of state.pending) {
-    if (ctx.now() - one.sinceUs < GIVE_UP_US) submit(ctx, next.pending, one);
-    else next = conclude(ctx, next, one, ["refused", "no answer from the Raft log; the outcome is unknown"]);
-  }
-  return next;
+  return onLog(ctx, { ...state, events: syncEvents(ctx, state.events) }, tickLog(ctx, state.log));
 }
 
 function* renewSnapshot(ctx: Context, state: ManagerState): Blocking<ManagerState> {
@@ -148,69 +121,44 @@ function* renewSnapshot(ctx: Context, state: ManagerState): Blocking<ManagerStat
 
 function* awaitCommit(ctx: Context, state: ManagerState): Blocking<ManagerState> {
   const isAnswer = (message: Term): boolean =>
-    isTagged(message, CONSENSUS) && message[1] === "answer" && message[2] === state.sequence;
+    isTagged(message, CONSENSUS) && message[1] === "answer" && message[2] === state.log.sequence;
   const answer = yield* waitUnlessCured(ctx, "async_lifecycle", () =>
     receiveWithin(CALL_TIMEOUT_US, isAnswer),
   );
-  return Array.isArray(answer) ? onConsensus(ctx, state, answer) : state;
+  return Array.isArray(answer) ? handle(ctx, answer, state) : state;
 }
 
 /** What may have to wait follows in `handleContinue`. */
 function handleInfo(ctx: Context, message: Term, before: ManagerState): NoreplyResult<ManagerState> {
   const state = handle(ctx, message, before);
-  if (state.sequence > before.sequence) return noreply(state, { continue: "commit" });
-  const isLeadersTick = state.isLeader && isTagged(message, "timeout") && message[2] === "tick";
+  if (state.log.sequence > before.log.sequence) return noreply(state, { continue: "commit" });
+  const isLeadersTick = state.log.isLeader && isTagged(message, "timeout") && message[2] === "tick";
   return isLeadersTick ? noreply(state, { continue: "snapshot" }) : noreply(state);
 }
 
-function submit(ctx: Context, pending: readonly Pending[], { sequence, request }: Pending): void {
-  if (sequence >= (pending[0]?.sequence ?? sequence) + SESSION_WINDOW) return;
-  const session = `${AGENT_MANAGER}${ctx.self.toString()}`;
-  submitAsync(ctx, { session, sequence, command: [ROSTER, request], tag: sequence, timeoutUs: TICK_US });
+function onLog(ctx: Context, before: ManagerState, { log, news, answers }: LogStep): ManagerState {
+  const state = answers.reduce((next, one) => conclude(ctx, next, one), { ...before, log });
+  if (news === undefined) return state;
+  const { kind, body } = news;
+  if (kind === "leader") return { ...state, hasSnapshot: false };
+  if (kind === "state") keepRoster(ctx, (body as TeamState).roster);
+  else if (isTagged(body, ROSTER)) keepRoster(ctx, body[1] as Member[]);
+  else return onVariables(ctx, state, body as Notice);
+  return state;
 }
 
-function onConsensus(
-  ctx: Context,
-  state: ManagerState,
-  [, kind, first, second]: readonly Term[],
-): ManagerState {
-  switch (kind) {
-    case "state":
-      return withRoster(ctx, state, first as number, (second as TeamState).roster);
-    case "leader":
-      return { ...state, isLeader: first === true, hasSnapshot: false };
-    case "notice":
-      if (isTagged(second, ROSTER)) return withRoster(ctx, state, first as number, second[1] as Member[]);
-      return onVariables(ctx, state, second as Notice);
-    case "answer": {
-      const one = state.pending.find(({ sequence }) => sequence === first);
-      if (one === undefined || !isTagged(second, "ok")) return state;
-      return conclude(ctx, state, one, second[1] as readonly Term[]);
-    }
-    default:
-      return state;
-  }
-}
-
-function withRoster(
-  ctx: Context,
-  state: ManagerState,
-  index: number,
-  roster: readonly Member[],
-): ManagerState {
-  if (index < state.rosterIndex) return state;
+function keepRoster(ctx: Context, roster: readonly Member[]): void {
   for (const { agent, desired } of roster) {
     if (desiredStatus(ctx, agent) === desired) continue;
     ctx.tablePut(AGENT_MANAGER, agent, desired);
     publishTo(ctx, rosterTopic(agent));
   }
-  return { ...state, rosterIndex: index };
 }
 
 function onVariables(ctx: Context, state: ManagerState, notice: Notice): ManagerState {
   const timings = timed(state.timings, notice, ctx.now());
   const next = timings === state.timings ? state : { ...state, timings };
-  return state.isLeader ? published(ctx, next, publicationsOf(notice)) : next;
+  return state.log.isLeader ? published(ctx, next, publicationsOf(notice)) : next;
 }
 
 function timed(timings: readonly Timing[], { event, proposal }: Notice, nowUs: number): readonly Timing[] {
@@ -224,19 +172,14 @@ function timed(timings: readonly Timing[], { event, proposal }: Notice, nowUs: n
 }
 
 /** Reports what became of a request. */
-function conclude(
-  ctx: Context,
-  state: ManagerState,
-  one: Pending,
-  [outcome, said, home]: readonly Term[],
-): ManagerState {
-  const { request } = one;
+function conclude(ctx: Context, state: ManagerState, { command, answer }: Answered): ManagerState {
+  const [, request] = command as readonly [string, LifecycleRequest];
+  const [outcome, said, home] = answer as readonly Term[];
   const type = outcome === "ok" ? "roster.changed" : "roster.request_refused";
   const data =
     outcome === "ok" ? { verb: request.verb, agent: said, home } : { verb: request.verb, reason: said };
   record(ctx, type, data);
-  const pending = state.pending.filter((other) => other !== one);
-  return published(ctx, { ...state, pending }, [{ type, source: AGENT_MANAGER, data }]);
+  return published(ctx, state, [{ type, source: AGENT_MANAGER, data }]);
 }
 
 function published(ctx: Context, state: ManagerState, publications: readonly Publication[]): ManagerState {

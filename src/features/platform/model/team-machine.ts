@@ -6,7 +6,12 @@
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
-import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import {
+  type Applied,
+  type AppliedEntry,
+  DEFERRED,
+  type StateMachine,
+} from "../../../platform/foundation/consensus/index.ts";
 import {
   type ClusterChild,
   initialPlacements,
@@ -21,11 +26,8 @@ import {
   type OpenCommand,
   type VariableValue,
 } from "../../../platform/mabeam/variables/index.ts";
-import type { LifecycleRequest } from "./requests.ts";
+import { type LifecycleRequest, ROSTER } from "./requests.ts";
 import { agentName, MEMBERS_MAX, type Member, memberOf, statusOf, type TeamState } from "./roster.ts";
-
-/** Tag of lifecycle commands, `[ROSTER, LifecycleRequest]`, and of their notices, `[ROSTER, roster]`. */
-export const ROSTER = "roster";
 
 export interface TeamLayout {
   readonly nodes: number;
@@ -116,6 +118,7 @@ function applyPlacement(state: TeamState, entry: AppliedEntry): Applied<TeamStat
 /** Answers `["ok", agent, home]` or `["refused", sentence]`. */
 function applyLifecycle(layout: TeamLayout, state: TeamState, entry: AppliedEntry): Applied<TeamState> {
   const request = (entry.command as readonly Term[])[1] as LifecycleRequest;
+  if (entry.canWait === true && isPremature(state, request)) return { state, answer: DEFERRED, notices: [] };
   const planned =
     request.verb === "add" ? planAdd(layout, state, request.node) : plan(layout, state, request);
   if (!planned.ok) return { state, answer: ["refused", planned.error], notices: [] };
@@ -129,6 +132,15 @@ function applyLifecycle(layout: TeamLayout, state: TeamState, entry: AppliedEntr
     notices.push(...applied.notices);
   }
   return { state: next, answer: ["ok", member.agent, `n${member.home + 1}`], notices };
+}
+
+/** The agent is still carrying out an earlier request, and can take this one afterwards. */
+function isPremature(state: TeamState, request: LifecycleRequest): boolean {
+  if (request.verb === "add") return false;
+  const member = memberOf(state.roster, request.agent);
+  if (member === undefined || member.desired === "retired") return false;
+  const status = statusOf(state, member);
+  return (status === "stopping" || status === "migrating") && nextStatus(member.desired, request.verb).ok;
 }
 
 /** The member as it is to be, and the placement commands that make it so. */

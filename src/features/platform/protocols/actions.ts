@@ -1,16 +1,14 @@
 /** Cancelling a session, and making an agent Byzantine. */
 
-import { sendFromOutside } from "../../../engine/kernel/index.ts";
 import { type ActionSpec, choiceField, defineAction } from "../../../engine/world/faults/action-spec.ts";
 import { unknownName } from "../../../engine/world/faults/unknown-name.ts";
 import { deployFlags, takesFlags } from "../../../platform/foundation/feature-flags/index.ts";
-import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import {
   AGENT_BEHAVIOURS,
   type Behaviour,
   behaviourFlags,
 } from "../../../platform/mabeam/protocols/index.ts";
-import { readVariables, takesProposals } from "../../../platform/mabeam/variables/index.ts";
+import { readVariables, variablesService } from "../../../platform/mabeam/variables/index.ts";
 import type { TeamState } from "../model/roster.ts";
 
 declare module "../../../engine/world/faults/action.ts" {
@@ -22,6 +20,7 @@ declare module "../../../engine/world/faults/action.ts" {
 
 export const PROTOCOL_ACTIONS: readonly ActionSpec[] = [
   defineAction({
+    ...variablesService.action,
     kind: "cancel_decision",
     family: "load",
     role: "order",
@@ -34,13 +33,7 @@ export const PROTOCOL_ACTIONS: readonly ActionSpec[] = [
       const names = variables.map(({ name }) => name);
       return names.includes(target) ? undefined : unknownName("variable", target, names);
     },
-    whySkipped: ({ nodes }) =>
-      nodes.some(takesProposals) ? undefined : "no live node runs the variables service",
-    canTake: takesProposals,
-    apply(world, { target }, inputSeq) {
-      const taker = world.taker(takesProposals);
-      if (taker !== undefined) sendFromOutside(taker, VARIABLES, ["cancel", target], inputSeq);
-    },
+    apply: (world, { target }, inputSeq) => variablesService.send(world, ["cancel", target], inputSeq),
     narration: { en: (_, who, target) => `${who} cancelled the session on ${target}` },
   }),
   defineAction({

@@ -19,6 +19,7 @@ import { FOUNDATION_CHECKERS } from "../foundation/index.ts";
 import { manifest } from "../manifest.ts";
 import { resumesFromReplica } from "../model/checkers.ts";
 import { MAX_LEARNING_RATE } from "../model/hyperparameters.ts";
+import { requestsInOrder } from "../model/request-checker.ts";
 import { agentName, MEMBERS_MAX } from "../model/roster.ts";
 import { costsOf, readSessions } from "../protocols/read-sessions.ts";
 import { takePlatformSample } from "../readings/sample.ts";
@@ -80,5 +81,6 @@ export const platform: Scenario = {
     ...NETWORK_CHECKERS,
     ...PROTOCOL_CHECKERS,
     keepsMetadata,
+    requestsInOrder,
   ],
 };

@@ -21,7 +21,10 @@ export type PolicyChange =
 
 export type Change = { readonly variable: string; readonly value: string | number | boolean };
 
-/** The console's messages are `[CONSOLE, user, ConsoleRequest]`. */
+/** How long a proposal waits for its variable to become free. */
+export const WAIT_MAX_US = 15_000_000;
+
+/** The console's requests are `[user, ConsoleRequest]`. */
 export type ConsoleRequest =
   | PolicyChange
   | ({ readonly verb: "propose" | "forge" } & Change)

@@ -7,20 +7,20 @@ import type { Messages } from "../../../engine/world/messages.ts";
 import { findProposal } from "../../../platform/mabeam/variables/index.ts";
 import { readServerState, readTeam } from "../../platform/index.ts";
 import { ACTIONS } from "../actions.ts";
-import { type Console, GIVE_UP_US } from "../model/console.ts";
+import type { Console } from "../model/console.ts";
 import { CONSOLE } from "../model/names.ts";
 import { readSecurity } from "../readings.ts";
 
-export const outcome: NonNullable<Messages["outcome"]> = (world, { action, atUs }) => {
+export const outcome: NonNullable<Messages["outcome"]> = (world, record) => {
+  const { action } = record;
   if (!ACTIONS.some(({ kind }) => kind === action.kind)) return undefined;
   const request = describeAction(action, world.actions);
+  const number = world.inputs.indexOf(record) + 1;
   const result = world.nodes
     .flatMap((node) => readServerState<Console>(node, CONSOLE)?.finished ?? [])
-    .find(({ sinceUs }) => sinceUs >= atUs);
+    .find(({ inputSeq }) => inputSeq === number);
   if (result === undefined)
-    return world.nowUs - atUs <= GIVE_UP_US
-      ? waiting(`Submitted: ${request}.`)
-      : final(`No answer: ${request}.`);
+    return world.requests.isOpen(number) ? waiting(`Submitted: ${request}.`) : undefined;
   if (result.refusal !== null) return final(`Refused: ${request} (${result.refusal}).`);
   return action.kind === "forge_votes"
     ? forgeryOutcome(world.nodes, result.id)

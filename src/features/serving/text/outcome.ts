@@ -1,6 +1,6 @@
 /** The sentence above the page that says what became of a request or a deployment. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import { isTagged, type Node } from "../../../engine/kernel/index.ts";
 import type { Messages } from "../../../engine/world/messages.ts";
 import { sourceOfFlawed } from "../model/flaws.ts";
 import { type Flaw, MODEL_REGISTRY } from "../model/names.ts";
@@ -25,7 +25,10 @@ function ofDeployment(nodes: readonly Node[], flaw: Flaw): Outcome {
   if (server?.refusal != null)
     return { text: `The registry refused the ${flaw} model: ${server.refusal}.`, pending: false };
   const record = readRegistry(nodes)?.history.findLast(({ source }) => source === sourceOfFlawed(flaw));
-  if (record === undefined || server?.pending.some(({ command }) => command[0] === "deploy"))
+  if (
+    record === undefined ||
+    server?.log.requests.held.some(({ message }) => isTagged(message, "deploy_flawed"))
+  )
     return { text: `The ${flaw} model is not in the registry yet.`, pending: true };
   const name = `The ${flaw} model, version ${record.version},`;
   if (record.status === "canary") return { text: `${name} is being measured as the canary.`, pending: true };

@@ -1,6 +1,7 @@
 /** The events of this feature, and which of them a committed command stands for. */
 
-import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { type Answered, refusalIn } from "../../../platform/foundation/consensus/index.ts";
 import type { Command } from "./machine.ts";
 import { inWords } from "./names.ts";
 import type { Step } from "./reconcile.ts";
@@ -32,7 +33,7 @@ export const WORKLOAD_EVENTS = {
     metadata: ["agent", "level", "usage"],
   },
   "pool.request_refused": {
-    description: "A user's request was refused or got no answer.",
+    description: "A user's request was refused.",
     importance: 2,
     measurements: [],
     metadata: ["reason"],
@@ -52,13 +53,15 @@ const PAST = {
   resume: "resumed",
   retire: "retired",
 };
-const USERS_VERBS: readonly string[] = ["configure", "pin", "policy", "compare"];
 
-export function emitOutcome(ctx: Context, logged: Term, answer: Term): void {
+export function emitOutcome(ctx: Context, { request, command: logged, answer }: Answered): void {
+  const refusal = refusalIn(answer);
+  if (refusal !== undefined) {
+    if (request !== null) ctx.emit("pool.request_refused", { reason: refusal });
+    return;
+  }
   const command = (logged as readonly Term[])[1] as Command | Step;
-  if (isTagged(answer, "refused")) {
-    if (USERS_VERBS.includes(command.verb)) ctx.emit("pool.request_refused", { reason: answer[1] });
-  } else if (command.verb === "adapt") {
+  if (command.verb === "adapt") {
     const { variable, value, reason } = command.change;
     ctx.emit("orchestration.changed", { variable: inWords(variable), value: describeValue(value), reason });
   } else if (command.verb === "quota") {

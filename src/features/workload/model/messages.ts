@@ -30,7 +30,12 @@ export type Message =
   | { readonly is: "returned"; readonly ticket: number; readonly report: Report }
   | { readonly is: "poll"; readonly replyTo: Ref }
   | { readonly is: "submit"; readonly command: Command }
-  | { readonly is: "wake" | "leak" | "compare" };
+  | { readonly is: "wake" | "leak" };
+
+/** What a user asks of the pool manager. */
+export type Request =
+  | Extract<Command, { verb: "configure" | "pin" | "policy" }>
+  | { readonly verb: "compare" };
 
 export function envelope(message: Message): Term {
   return [WORKLOAD, message];

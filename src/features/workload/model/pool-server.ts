@@ -14,12 +14,15 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import {
-  type CommandQueue,
-  NO_COMMANDS,
-  queueCommand,
-  readLocal,
-  retryCommands,
-  takeAnswer,
+  handleLogMessage,
+  type LogClient,
+  type LogStep,
+  openLog,
+  type Prepare,
+  pollLog,
+  submitInOrder,
+  submitOnce,
+  tickLog,
 } from "../../../platform/foundation/consensus/index.ts";
 import { childOf } from "../../../platform/foundation/distributed-supervision/index.ts";
 import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
@@ -27,7 +30,7 @@ import { ROSTER, recordHotCall, statusOf, type TeamState } from "../../platform/
 import { typeOfAgent } from "./agent-types.ts";
 import { emitOutcome } from "./events.ts";
 import type { Command } from "./machine.ts";
-import { type Message, messageIn, tell, tellSelfAfter } from "./messages.ts";
+import { type Message, messageIn, type Request, tell, tellSelfAfter } from "./messages.ts";
 import { ORCHESTRATOR, POOL_MANAGER, VARIABLE_IDS, type VariableId, WORKLOAD } from "./names.ts";
 import { ASYNC_ORCHESTRATION } from "./orchestrator.ts";
 import { nextQuotaStep } from "./quota.ts";
@@ -43,6 +46,8 @@ import {
 const TICK_US = 200_000;
 const TICKS_PER_ROUND = 5;
 const COMPARISON_LIMIT_US = 45_000_000;
+const RETRY_US = 1_000_000;
+/** Outlives the manager, so that its successor does not go back to an older state either. */
 const INDEX_ROW = "index";
 
 /** A call to the orchestrator that has not been answered yet. */
@@ -53,7 +58,7 @@ type Call = {
   readonly isBlocking: boolean;
 };
 
-type Manager = { readonly serial: number; readonly queue: CommandQueue; readonly calls: readonly Call[] };
+type Manager = { readonly serial: number; readonly log: LogClient; readonly calls: readonly Call[] };
 
 export function copyOf(team: TeamState): LocalCopy | undefined {
   const state = (team as TeamState & { readonly [WORKLOAD]?: WorkloadState })[WORKLOAD];
@@ -70,25 +75,21 @@ export function copyOf(team: TeamState): LocalCopy | undefined {
 function* tick(ctx: Context, before: Manager): Blocking<Manager> {
   const serial = before.serial + 1;
   tellSelfAfter(ctx, TICK_US, { is: "tick", serial });
-  const { queue, abandoned } = retryCommands(ctx, before.queue);
-  for (const command of abandoned)
-    emitOutcome(ctx, command, ["refused", "no answer from the Raft log; the outcome is unknown"]);
-  const manager = { ...before, serial, queue };
-  const read = yield* readLocal(ctx);
-  const copy = read && copyOf(read.state as TeamState);
-  if (read === undefined || copy === undefined || !ctx.tableExists(WORKLOAD)) return manager;
-  // A restarted consensus server replays older states.
-  if (read.index < Number(ctx.tableGet(WORKLOAD, INDEX_ROW) ?? 0)) return manager;
-  ctx.tablePut(WORKLOAD, INDEX_ROW, read.index);
+  const manager = onLog(ctx, { ...before, serial }, tickLog(ctx, before.log, preparing(ctx)));
+  const polled = yield* pollLog(ctx, manager.log);
+  const copy = polled && copyOf(polled.read.state as TeamState);
+  if (polled === undefined || copy === undefined || !ctx.tableExists(WORKLOAD)) return manager;
+  const { log } = polled;
+  ctx.tablePut(WORKLOAD, INDEX_ROW, log.index);
   ctx.tablePut(WORKLOAD, COPY_ROW, copy);
-  return read.role === "leader" ? lead(ctx, manager, copy) : manager;
+  return log.isLeader ? lead(ctx, { ...manager, log }, copy) : { ...manager, log };
 }
 
 function lead(ctx: Context, before: Manager, copy: LocalCopy): Manager {
   let manager = before;
   for (const step of reconcile(copy, ctx.now())) {
     const command = [step.verb === "hold" ? WORKLOAD : ROSTER, step];
-    manager = { ...manager, queue: queueCommand(ctx, manager.queue, command, step.agent) };
+    manager = { ...manager, log: submitOnce(ctx, manager.log, command, step.agent) };
   }
   const { comparison } = copy.state;
   if (comparison === null) {
@@ -99,8 +100,8 @@ function lead(ctx: Context, before: Manager, copy: LocalCopy): Manager {
   return submit(ctx, manager, { verb: "compared", sinceUs: comparison.sinceUs, results: [] }, "comparison");
 }
 
-function submit(ctx: Context, manager: Manager, command: Command, key?: string): Manager {
-  return { ...manager, queue: queueCommand(ctx, manager.queue, [WORKLOAD, command], key) };
+function submit(ctx: Context, manager: Manager, command: Command, key: string): Manager {
+  return { ...manager, log: submitOnce(ctx, manager.log, [WORKLOAD, command], key) };
 }
 
 /** The calls for different variables are made side by side, so they queue at an orchestrator that blocks. */
@@ -116,14 +117,9 @@ function handle(ctx: Context, manager: Manager, message: Message): Manager {
   switch (message.is) {
     case "submit": {
       const { command } = message;
-      if (command.verb === "policy" && !isMember(ctx, command.agent)) {
-        ctx.emit("pool.request_refused", { reason: `there is no agent ${command.agent}` });
-        return manager;
-      }
-      return submit(ctx, manager, command, command.verb === "adapt" ? command.change.variable : undefined);
+      if (command.verb === "adapt") return submit(ctx, manager, command, command.change.variable);
+      return onLog(ctx, manager, submitInOrder(ctx, manager.log, [WORKLOAD, command], preparing(ctx)));
     }
-    case "compare":
-      return submit(ctx, manager, { verb: "compare", node: ctx.node, sinceUs: ctx.now() });
     case "report": {
       const state = localCopy(ctx)?.state;
       const step = state && nextQuotaStep(ctx, state, message.report);
@@ -134,6 +130,21 @@ function handle(ctx: Context, manager: Manager, message: Message): Manager {
   }
 }
 
+function preparing(ctx: Context): Prepare {
+  return ({ message }) => {
+    const request = message as Request;
+    if (request.verb === "policy" && !isMember(ctx, request.agent))
+      return { refusal: `there is no agent ${request.agent}` };
+    const command = request.verb === "compare" ? { ...request, node: ctx.node, sinceUs: ctx.now() } : request;
+    return { command: [WORKLOAD, command] };
+  };
+}
+
+function onLog(ctx: Context, manager: Manager, { log, answers }: LogStep): Manager {
+  for (const answered of answers) emitOutcome(ctx, answered);
+  return { ...manager, log };
+}
+
 /** True also while this node has not read the roster yet. */
 function isMember(ctx: Context, name: string): boolean {
   const members = localCopy(ctx)?.members ?? [];
@@ -141,11 +152,8 @@ function isMember(ctx: Context, name: string): boolean {
 }
 
 function onAnswer(ctx: Context, manager: Manager, term: Term): Manager {
-  const answered = takeAnswer(manager.queue, term);
-  if (answered !== undefined) {
-    emitOutcome(ctx, answered.command, answered.answer);
-    return { ...manager, queue: answered.queue };
-  }
+  const step = handleLogMessage(ctx, manager.log, term, preparing(ctx));
+  if (step !== undefined) return onLog(ctx, manager, step);
   const call = manager.calls.find(
     ({ ref }) => isTagged(term, ref) || (isTagged(term, "DOWN") && term[1] === ref),
   );
@@ -157,7 +165,9 @@ function onAnswer(ctx: Context, manager: Manager, term: Term): Manager {
 export const poolManagerModule: Module = defineServer<Manager>(POOL_MANAGER, {
   init(ctx: Context) {
     tell(ctx, ctx.self, { is: "tick", serial: 0 });
-    return started({ serial: 0, queue: NO_COMMANDS, calls: [] });
+    const index = ctx.tableExists(WORKLOAD) ? Number(ctx.tableGet(WORKLOAD, INDEX_ROW) ?? 0) : 0;
+    const log = { ...openLog(ctx, POOL_MANAGER, { retryUs: RETRY_US }), index };
+    return started({ serial: 0, log, calls: [] });
   },
   handleCast: (_ctx: Context, _request: Term, manager) => noreply(manager),
   handleInfo(ctx, term, manager) {

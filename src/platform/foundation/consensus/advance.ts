@@ -8,9 +8,11 @@
 import type { Draft } from "../../../engine/base/index.ts";
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";
+import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
 import { record } from "../telemetry/index.ts";
 import { write } from "./durable.ts";
 import type { CommandEntry, LogEntry, Snapshot } from "./entry.ts";
+import type { Report } from "./ordering.ts";
 import { hasDefect, leaderOf } from "./raft-state.ts";
 import { applyEntry, type Outcome, outcomeOf, type Replicated } from "./replicated.ts";
 import { answer, isSameCommand } from "./request.ts";
@@ -86,12 +88,19 @@ function applyAll(ctx: Context, server: Draft<ConsensusState>, entries: readonly
   const isSeeded = (name: string): boolean => ctx.hasDefect(name);
   for (const entry of entries) {
     const applied = applyEntry(machine, server.replicated, entry, isSeeded);
+    if (applied.report !== undefined) tellUser(ctx, applied.report);
     server.replicated = applied.replicated;
     record(ctx, "raft.entry_applied", { index: entry.index, term: entry.term });
     const { outcome } = applied;
     if (entry.kind === "command" && outcome !== undefined) answerAll(ctx, server, entry, outcome);
     for (const notice of applied.notices) notify(ctx, server.subscribers, entry.index, notice);
   }
+}
+
+/** Every replica reports, so the outcome does not depend on the process that submitted the request. */
+function tellUser(ctx: Context, { inputSeq, refusal }: Report): void {
+  if (refusal === undefined) reportDone(ctx, inputSeq);
+  else reportRefused(ctx, inputSeq, refusal);
 }
 
 /** Whoever waits here for this command has its answer. */

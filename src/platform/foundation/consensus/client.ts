@@ -8,7 +8,7 @@
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";
 import { TIME_TABLE } from "./advance.ts";
-import type { Configuration } from "./entry.ts";
+import type { Configuration, Order } from "./entry.ts";
 import type { Role } from "./raft-state.ts";
 import type { ReadBy } from "./reading.ts";
 import { CONSENSUS } from "./server-state.ts";
@@ -84,17 +84,23 @@ export function logTimeUs(ctx: Context): number {
  */
 export function submitAsync(
   ctx: Context,
-  request: Omit<Submit, "timeoutUs"> & { readonly tag: Term; readonly timeoutUs?: number },
+  request: Omit<Submit, "timeoutUs"> & {
+    readonly tag: Term;
+    readonly timeoutUs?: number;
+    readonly order?: Order | undefined;
+  },
 ): void {
   const {
     session,
     sequence,
     command,
     tag,
+    order,
     timeoutUs = ASYNC_TIMEOUT_US,
     issuedUs = logTimeUs(ctx),
   } = request;
-  cast(ctx, CONSENSUS, ["submit_async", session, sequence, command, timeoutUs, issuedUs, ctx.self, tag]);
+  const message = ["submit_async", session, sequence, command, timeoutUs, issuedUs, ctx.self, tag];
+  cast(ctx, CONSENSUS, order === undefined ? message : [...message, order]);
 }
 
 /**

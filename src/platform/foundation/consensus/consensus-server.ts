@@ -23,7 +23,7 @@ import {
 } from "../../../engine/otp/index.ts";
 import { advance, compacted, isLeaderNew, TIME_TABLE, welcome } from "./advance.ts";
 import { admitRead, askLeader, sweepReads } from "./ask-leader.ts";
-import type { Proposal } from "./entry.ts";
+import type { Order, Proposal } from "./entry.ts";
 import { admit, handOn, proposeNew, sweep } from "./hand-on.ts";
 import type { MembershipChange } from "./membership.ts";
 import type { RaftMessage } from "./message.ts";
@@ -52,6 +52,9 @@ type Submission = readonly [
   command: Term,
   timeoutUs: number,
   issuedUs: number,
+  pid?: Pid,
+  tag?: Term,
+  order?: Order,
 ];
 
 function init(ctx: Context, args: ConsensusArgs): InitResult<ConsensusState> {
@@ -199,10 +202,10 @@ function submitted(
   request: readonly Term[],
   client: Client,
 ): ConsensusState {
-  const [, session, sequence, command, timeoutUs, issuedUs] = request as Submission;
+  const [, session, sequence, command, timeoutUs, issuedUs, , , $order] = request as Submission;
   const deadlineUs = ctx.now() + timeoutUs;
   const waiting = { session, sequence, command, issuedUs, client, deadlineUs, handedUs: null };
-  return armed(ctx, admit(ctx, server, waiting));
+  return armed(ctx, admit(ctx, server, $order === undefined ? waiting : { ...waiting, $order }));
 }
 
 function subscribed(

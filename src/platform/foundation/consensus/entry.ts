@@ -19,6 +19,20 @@ export type Configuration = {
 /** First entry of every leader: what lets it commit the entries of earlier terms (§8). */
 export type NoopEntry = { readonly kind: "noop"; readonly index: number; readonly term: number };
 
+/** The place of a command among those that must take effect in order; see `ordering.ts`. */
+export type Order = {
+  /** The user's input that it stands for; 0 for a process's own command. */
+  readonly inputSeq: number;
+  readonly stream: string;
+  readonly serial: number;
+  /** It is deferred until the command with this serial has been applied. */
+  readonly after: number;
+  /** The state machine may defer it too. */
+  readonly canWait: boolean;
+  /** The client has found no command for the request. The entry only refuses it. */
+  readonly refusal: string | null;
+};
+
 /** A client's command; (session, sequence) names it across retries. */
 export type CommandEntry = {
   readonly kind: "command";
@@ -31,6 +45,7 @@ export type CommandEntry = {
   readonly issuedUs: number;
   /** What the leader's clock showed when it took the command. The largest so far is the log's own time. */
   readonly timeUs: number;
+  readonly $order?: Order;
 };
 
 /** The configuration from this entry on; in force as soon as it is in the log (§6). */
@@ -58,4 +73,4 @@ export type Snapshot = ConfigurationAt & {
 };
 
 /** What a client asks to be replicated. */
-export type Proposal = Pick<CommandEntry, "session" | "sequence" | "command" | "issuedUs">;
+export type Proposal = Pick<CommandEntry, "session" | "sequence" | "command" | "issuedUs" | "$order">;

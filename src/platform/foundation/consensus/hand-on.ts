@@ -50,11 +50,12 @@ export function handOn(
   marked.requests = requests;
   marked.requestsDueUs = sweepDueUs(requests, retryUs);
   if (chosen.length === 0) return marked;
-  const proposals = chosen.map(({ session, sequence, command, issuedUs }) => ({
+  const proposals = chosen.map(({ session, sequence, command, issuedUs, $order }) => ({
     session,
     sequence,
     command,
     issuedUs,
+    ...($order && { $order }),
   }));
   if (leader === server.raft.config.id) return proposeNew(ctx, marked, proposals);
   if (leader !== null) cast(ctx, { name: CONSENSUS, node: leader }, ["forward", proposals]);
@@ -62,10 +63,11 @@ export function handOn(
 }
 
 function handed(
-  { session, sequence, command, issuedUs, client, deadlineUs }: ClientRequest,
+  { session, sequence, command, issuedUs, client, deadlineUs, $order }: ClientRequest,
   handedUs: number,
 ): ClientRequest {
-  return { session, sequence, command, issuedUs, client, deadlineUs, handedUs };
+  const request = { session, sequence, command, issuedUs, client, deadlineUs, handedUs };
+  return $order === undefined ? request : { ...request, $order };
 }
 
 /** Proposes those commands that are not in the log already, waiting to be committed. */

@@ -11,10 +11,9 @@ export {
 } from "./blocking-client.ts";
 export { RAFT_CHECKERS } from "./checkers/index.ts";
 export { LIVENESS_TIMEOUTS, livenessOf } from "./checkers/liveness.ts";
+export { lastRequestWins } from "./checkers/request-order.ts";
 export type { CurrentRead, LocalRead, ReadOptions, ReadResult, Submit, SubmitResult } from "./client.ts";
 export { logTimeUs, readCurrentAsync, submitAsync, subscribe } from "./client.ts";
-export type { CommandQueue } from "./command-queue.ts";
-export { isQueued, NO_COMMANDS, queueCommand, retryCommands, takeAnswer } from "./command-queue.ts";
 export { consensusModule } from "./consensus-server.ts";
 export { COMMIT_KEY, entryKey, META_KEY } from "./durable.ts";
 export type {
@@ -24,12 +23,24 @@ export type {
   ConfigurationEntry,
   LogEntry,
   NoopEntry,
+  Order,
   Proposal,
   Snapshot,
 } from "./entry.ts";
 export { RAFT_EVENTS } from "./events.ts";
 export type { RaftLog } from "./log.ts";
 export { EMPTY_LOG, entryAt, firstDifference, lastIndexOf, lastTermOf, termAt, truncateFrom } from "./log.ts";
+export type { Answered, LogClient, LogStep } from "./log-client.ts";
+export {
+  handleLogMessage,
+  isQueued,
+  openLog,
+  pollLog,
+  reserveId,
+  submitInOrder,
+  submitOnce,
+  tickLog,
+} from "./log-client.ts";
 export type { ChangeRefusal, MembershipChange, Transition } from "./membership.ts";
 export { refusalOfChange } from "./membership.ts";
 export type {
@@ -42,6 +53,7 @@ export type {
   VoteReply,
   VoteRequest,
 } from "./message.ts";
+export { DUPLICATE, refusalIn } from "./ordering.ts";
 export { configurationAt, isQuorum, isVoter, quorumIndex } from "./quorum.ts";
 export type { RaftConfig, RaftDefect, RaftOptions } from "./raft-config.ts";
 export { RAFT_DEFAULTS, RAFT_DEFECTS } from "./raft-config.ts";
@@ -63,9 +75,12 @@ export { committedOn, readEntryTerm, readOpenEntries } from "./readings/open-ent
 export { reachedFrom, readQuorum } from "./readings/quorum.ts";
 export type { Replicated } from "./replicated.ts";
 export { applyEntry, initialReplicated } from "./replicated.ts";
+export type { CommandId, Prepare, RequestQueue } from "./request-queue.ts";
+export { hold, NO_REQUESTS, release, settle } from "./request-queue.ts";
 export { CONSENSUS, type ConsensusArgs, type ConsensusState, machineOf } from "./server-state.ts";
 export { SESSION_TTL_US, SESSION_WINDOW } from "./sessions.ts";
 export type { Applied, AppliedEntry, StateMachine } from "./state-machine.ts";
+export { DEFERRED } from "./state-machine.ts";
 export { consensusStateOf } from "./state-of.ts";
 export type { RaftInput } from "./step.ts";
 export { step } from "./step.ts";

@@ -47,7 +47,7 @@ export function propose(turn: Turn, proposals: readonly Proposal[]): number {
   const room = config.uncommittedEntriesMax - (lastIndex - commitIndex);
   const taken = proposals.slice(0, Math.max(0, room));
   const entries = taken.map(
-    ({ session, sequence, command, issuedUs }, at): LogEntry => ({
+    ({ session, sequence, command, issuedUs, $order }, at): LogEntry => ({
       kind: "command",
       index: lastIndex + 1 + at,
       term: durable.term,
@@ -56,6 +56,7 @@ export function propose(turn: Turn, proposals: readonly Proposal[]): number {
       command,
       issuedUs,
       timeUs: turn.moment.nowUs,
+      ...($order && { $order }),
     }),
   );
   appendOwn(turn, entries);

@@ -6,6 +6,7 @@
 
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { LogEntry, Proposal } from "./entry.ts";
+import { applyInOrder, type Report, type Streams } from "./ordering.ts";
 import { lookUp, NO_SESSIONS, remember, type Sessions, swept } from "./sessions.ts";
 import type { StateMachine } from "./state-machine.ts";
 
@@ -17,6 +18,8 @@ export type Replicated = {
   readonly timeUs: number;
   /** Commands the machine has performed; less than those in the log when some were retried. */
   readonly performed: number;
+  /** Absent until the first ordered command. */
+  readonly $order?: Streams;
 };
 
 /** What became of a command; `index` is where it was performed. */
@@ -29,6 +32,7 @@ export type AppliedStep = {
   /** For command entries only. */
   readonly outcome: Outcome | undefined;
   readonly notices: readonly Term[];
+  readonly report?: Report | undefined;
 };
 
 export function initialReplicated(machine: StateMachine<Term>): Replicated {
@@ -63,8 +67,12 @@ export function applyEntry(
   const kept = swept(before.sessions, before.timeUs, timeUs);
   if (known !== undefined)
     return { replicated: { ...before, index, timeUs, sessions: kept }, outcome: known, notices: [] };
-  const { state, answer, notices } = machine.apply(before.machineState, { index, term, command, hasDefect });
+  const applying = { index, term, command, hasDefect };
+  const ordered = entry.$order && applyInOrder(machine, before, applying, entry.$order);
+  const { state, answer, notices } = ordered ?? machine.apply(before.machineState, applying);
   const sessions = isSessionless ? kept : remember(kept, session, { sequence, index, answer }, timeUs);
-  const replicated = { index, machineState: state, sessions, timeUs, performed: before.performed + 1 };
-  return { replicated, outcome: ["ok", answer, index], notices };
+  const next = { index, machineState: state, sessions, timeUs, performed: before.performed + 1 };
+  const $order = ordered?.streams ?? before.$order;
+  const replicated = $order === undefined ? next : { ...next, $order };
+  return { replicated, outcome: ["ok", answer, index], notices, report: ordered?.report };
 }

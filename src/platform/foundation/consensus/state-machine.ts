@@ -16,7 +16,12 @@ export interface AppliedEntry {
   readonly command: Term;
   /** Whether a seeded bug is on. It answers alike on every server and throughout a run. */
   readonly hasDefect?: (name: string) => boolean;
+  /** The machine may answer `DEFERRED` and change nothing, if the command will fit its state shortly. */
+  readonly canWait?: boolean;
 }
+
+/** The answer to a command that has had no effect, and that its client submits again. */
+export const DEFERRED = "$deferred";
 
 export interface Applied<S extends Term> {
   readonly state: S;

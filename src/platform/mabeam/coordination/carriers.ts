@@ -41,12 +41,18 @@ const PROPOSAL_RUNNER = "proposal_runner";
 /** The runner's message to the server. */
 export const DEADLINE = "deadline";
 
-export type Submission = Pick<Outstanding, "key" | "session" | "sequence" | "command" | "issuedUs">;
+export type Submission = Pick<
+  Outstanding,
+  "key" | "session" | "sequence" | "command" | "issuedUs" | "$order"
+>;
 
-export function submit(ctx: Context, { key, session, sequence, command, issuedUs }: Submission): void {
+export function submit(
+  ctx: Context,
+  { key, session, sequence, command, issuedUs, $order }: Submission,
+): void {
   // The consensus server lets go of it a tick before it would be submitted again.
   const timeoutUs = (RESUBMIT_TICKS - 1) * TICK_US;
-  submitAsync(ctx, { session, sequence, command, tag: key, timeoutUs, issuedUs });
+  submitAsync(ctx, { session, sequence, command, tag: key, timeoutUs, issuedUs, order: $order });
 }
 
 /** Whether the log's answer ends a submission; otherwise it has to be repeated. */
@@ -59,13 +65,13 @@ type Carrier = Submission & { readonly owner: Pid; readonly untilUs: number };
 
 /** Hands the command to a carrier, and returns its kind; undefined if the server has to submit it itself. */
 export function startCarrier(ctx: Context, submission: Submission): string | undefined {
-  const { key, session, sequence, command, issuedUs } = submission;
+  const { key, session, sequence, command, issuedUs, $order } = submission;
   const [word = ""] = key.split(":", 1);
   const kind = CARRIERS.get(word);
   if (kind === undefined || (kind === ENROLMENT_CARRIER && !isUnsupervised(ctx, kind))) return undefined;
   const untilUs = word === "open" ? ctx.now() + GIVE_UP_TICKS * TICK_US : Number.MAX_SAFE_INTEGER;
   const carrier: Carrier = { key, session, sequence, command, issuedUs, owner: ctx.self, untilUs };
-  return startHelper(ctx, kind, carrier) ? kind : undefined;
+  return startHelper(ctx, kind, $order === undefined ? carrier : { ...carrier, $order }) ? kind : undefined;
 }
 
 function carry(ctx: Context, message: Term, carrier: Carrier): Carrier | undefined {

@@ -5,6 +5,7 @@
 
 import type { Context, Ref, Term } from "../../../engine/kernel/index.ts";
 import type { From } from "../../../engine/otp/index.ts";
+import { NO_REQUESTS, type Order, type RequestQueue } from "../../foundation/consensus/index.ts";
 import {
   type Guard,
   NO_VARIABLES,
@@ -84,6 +85,8 @@ export type Outstanding = {
   readonly carrier?: string;
   /** Who waits for the answer of a proposal. */
   readonly from: From | null;
+  /** Of a user's request. */
+  readonly $order?: Order;
 };
 
 /** A linearizable read on its way: confirmed by the log's leader, not written into the log. */
@@ -117,6 +120,8 @@ export type CoordinatorState = {
   readonly silentTicks: { readonly [node: string]: number };
   /** Monitor on the local consensus server; null while there is none. */
   readonly consensus: Ref | null;
+  /** Users' requests that the log has not answered. */
+  readonly $order: RequestQueue;
 };
 
 export function initialCoordinator(ctx: Context, args: VariablesArgs): CoordinatorState {
@@ -137,6 +142,7 @@ export function initialCoordinator(ctx: Context, args: VariablesArgs): Coordinat
     openTicks: NO_TICKS,
     silentTicks: NO_TICKS,
     consensus: null,
+    $order: NO_REQUESTS,
   };
 }
 
@@ -161,6 +167,7 @@ export function revised(state: CoordinatorState, change: Partial<CoordinatorStat
     openTicks: state.openTicks,
     silentTicks: state.silentTicks,
     consensus: state.consensus,
+    $order: state.$order,
   };
   return Object.assign(next, change);
 }

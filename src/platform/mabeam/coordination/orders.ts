@@ -2,10 +2,12 @@
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import type { From } from "../../../engine/otp/index.ts";
+import { release } from "../../foundation/consensus/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { changeOf, findProposal, type VariablesCommand, variableOf } from "../variables/index.ts";
-import type { CoordinatorState } from "./coordinator-state.ts";
+import { type CoordinatorState, revised } from "./coordinator-state.ts";
 import { named } from "./duties.ts";
+import { beginProposal, proposalIn } from "./propose.ts";
 import { begin, ORDER } from "./submissions.ts";
 
 export type Order = "rollback" | "freeze" | "release" | "cancel";
@@ -22,21 +24,39 @@ export function beginRollback(
   return begin(ctx, taken, { key: `rollback:${sequence}`, session, sequence, command, from });
 }
 
-/** Puts the order on its way into the log; one that makes no sense is refused here, with a reason. */
-export function beginOrder(
-  ctx: Context,
-  state: CoordinatorState,
-  order: Order,
-  variable: string,
-): CoordinatorState {
-  const command = commandFor(state, order, variable);
-  if (typeof command === "string") {
-    record(ctx, "variables.order_refused", { variable, order, reason: command });
-    return state;
+/**
+ * Submits the users' requests whose turn it is: proposals, and orders as `[order, variable]`. An order that makes no sense
+ * is refused here, with a reason. Call it when the view is complete, not between an answer and the notices of its entry.
+ */
+export function submitRequests(ctx: Context, before: CoordinatorState): CoordinatorState {
+  let state = before;
+  while (state.$order.held.length > 0) {
+    const next = release(ctx, state.$order, ({ message }) => {
+      const [kind, variable] = message as readonly [Order | "propose", string];
+      const command = kind === "propose" ? null : commandFor(before, kind, variable);
+      return typeof command === "string" ? { refusal: command } : { command: command as unknown as Term };
+    });
+    if (next === undefined) break;
+    const message = next.request.message as readonly [Order | "propose", string];
+    const [order, variable] = message;
+    state = revised(state, { $order: next.queue });
+    if ("refusal" in next) record(ctx, "variables.order_refused", { variable, order, reason: next.refusal });
+    else if (order === "propose")
+      state = beginProposal(ctx, state, { ...proposalIn(message), $order: next.order }, null);
+    else {
+      const [session, sequence, taken] = named(state, null);
+      const key = `${ORDER}${order}:${variable}:${sequence}`;
+      state = begin(ctx, taken, {
+        key,
+        session,
+        sequence,
+        command: next.command,
+        from: null,
+        $order: next.order,
+      });
+    }
   }
-  const [session, sequence, taken] = named(state, null);
-  const key = `${ORDER}${order}:${variable}:${sequence}`;
-  return begin(ctx, taken, { key, session, sequence, command: command as unknown as Term, from: null });
+  return state;
 }
 
 /** The command, or what speaks against the order. */

@@ -2,6 +2,7 @@
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import type { From } from "../../../engine/otp/index.ts";
+import type { Order } from "../../foundation/consensus/index.ts";
 import { type OpenCommand, variableOf } from "../variables/index.ts";
 import { type CoordinatorState, DEADLINE_TICKS } from "./coordinator-state.ts";
 import { named } from "./duties.ts";
@@ -22,7 +23,17 @@ export type ProposeRequest = {
   readonly proposer: string;
   /** Name of an earlier attempt whose outcome was unknown, or which may have been made: it is opened at most once. */
   readonly retryOf?: { readonly session: string; readonly sequence: number };
+  readonly $order?: Order;
 };
+
+/** A person's proposal is `["propose", variable, value]`, and maybe a list of [variable, value] to change with it. */
+export function proposalIn([, variable, value, others = []]: readonly Term[]): ProposeRequest {
+  const changes = [[String(variable), value] as const, ...(others as (readonly [string, Term])[])];
+  return {
+    changes: changes.map(([name, wanted]) => ({ variable: name, value: wanted })),
+    proposer: "person",
+  };
+}
 
 export function beginProposal(
   ctx: Context,
@@ -30,7 +41,7 @@ export function beginProposal(
   request: ProposeRequest,
   from: From | null,
 ): CoordinatorState {
-  const { changes, proposer, retryOf } = request;
+  const { changes, proposer, retryOf, $order } = request;
   const isAgent = state.locals.some(({ agent }) => agent === proposer);
   const [session, sequence, taken] =
     retryOf === undefined
@@ -59,5 +70,6 @@ export function beginProposal(
     sequence,
     command: command as unknown as Term,
     from,
+    ...($order && { $order }),
   });
 }

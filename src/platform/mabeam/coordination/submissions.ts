@@ -5,7 +5,7 @@
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { type From, replyTo } from "../../../engine/otp/index.ts";
-import { logTimeUs } from "../../foundation/consensus/index.ts";
+import { DEFERRED, logTimeUs, refusalIn, settle } from "../../foundation/consensus/index.ts";
 import { isUnsupervised } from "../../foundation/spawn-sites/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import type { OpenCommand } from "../variables/index.ts";
@@ -47,10 +47,10 @@ export function begin(
   state: CoordinatorState,
   what: Omit<Outstanding, "sinceTick" | "sentTick" | "sinceUs" | "issuedUs">,
 ): CoordinatorState {
-  const { key, session, sequence, command, from } = what;
+  const { key, session, sequence, command, from, $order } = what;
   const { tick } = state;
   // Written out: of a spread here V8 made shapes for which it compiled `answered` again and again.
-  const outstanding = {
+  const plain = {
     key,
     session,
     sequence,
@@ -61,6 +61,7 @@ export function begin(
     issuedUs: logTimeUs(ctx),
     sentTick: tick,
   };
+  const outstanding = $order === undefined ? plain : { ...plain, $order };
   const carrier = startCarrier(ctx, outstanding);
   if (carrier === undefined) submit(ctx, outstanding);
   const noted = carrier === undefined ? outstanding : { ...outstanding, carrier };
@@ -78,15 +79,17 @@ export function resubmit(ctx: Context, state: CoordinatorState): CoordinatorStat
   };
   if (!state.outstanding.some((one) => isGivenUp(one) || isLate(one))) return state;
   const outstanding: Outstanding[] = [];
+  let { $order } = state;
   for (const one of state.outstanding) {
     if (isGivenUp(one)) {
       tell(ctx, one.from, ["unknown", { session: one.session, sequence: one.sequence }]);
+      if (one.$order !== undefined) $order = settle(ctx, $order, one.$order, DEFERRED);
       continue;
     }
     if (isLate(one)) submit(ctx, one);
     outstanding.push(isLate(one) ? { ...one, sentTick: tick } : one);
   }
-  return revised(state, { outstanding });
+  return revised(state, { outstanding, $order });
 }
 
 /**
@@ -97,10 +100,12 @@ export function answered(ctx: Context, state: CoordinatorState, key: Term, resul
   const one = state.outstanding.find((outstanding) => outstanding.key === key);
   if (one === undefined || !isFinal(result)) return state;
   const [kind, said] = result as readonly Term[];
-  const isRefused = Array.isArray(said) && said[0] === "refused";
-  if (isRefused) tellRefusal(ctx, one, said[2]);
+  const refusal = refusalIn(said);
+  if (refusal !== undefined) tellRefusal(ctx, one, refusal);
   tell(ctx, one.from, kind === "ok" ? said : ["unknown", { session: one.session, sequence: one.sequence }]);
-  return revised(state, { outstanding: state.outstanding.filter((outstanding) => outstanding !== one) });
+  const $order = one.$order && settle(ctx, state.$order, one.$order, kind === "ok" ? said : DEFERRED);
+  const outstanding = state.outstanding.filter((other) => other !== one);
+  return revised(state, { outstanding, $order: $order ?? state.$order });
 }
 
 /** Refusals of what a person or an agent wanted are told; duties that came too late are not. */

@@ -21,7 +21,8 @@ import {
   reply,
   started,
 } from "../../../engine/otp/index.ts";
-import { CONSENSUS, subscribe } from "../../foundation/consensus/index.ts";
+import { userRequestIn } from "../../../engine/world/requests.ts";
+import { CONSENSUS, hold, subscribe } from "../../foundation/consensus/index.ts";
 import { foldNotice, type Notice, type VariablesState } from "../variables/index.ts";
 import { awaitSwitch, holdBack, SWITCH } from "./alignment.ts";
 import { isAtRest } from "./at-rest.ts";
@@ -48,8 +49,8 @@ import {
   withLocal,
 } from "./local-agent.ts";
 import { narrate } from "./narrate.ts";
-import { beginOrder, beginRollback } from "./orders.ts";
-import { beginProposal, type ProposeRequest } from "./propose.ts";
+import { beginRollback, submitRequests } from "./orders.ts";
+import { beginProposal, type ProposeRequest, proposalIn } from "./propose.ts";
 import { beginRead, READ, readAnswered, renewed } from "./reads.ts";
 import { answered, pursue, resubmit } from "./submissions.ts";
 import { forgetDecided, tellAgents } from "./tell-agents.ts";
@@ -109,21 +110,13 @@ function handleInfo(ctx: Context, message: Term, state: CoordinatorState): Norep
       return noreply(act(ctx, pastDeadline(state, String(subject))));
     case "DOWN":
       return noreply(act(ctx, ended(state, subject)));
-    case "propose": {
-      // A person's proposal: ["propose", variable, value], and maybe a list of [variable, value] to change with it.
-      const [value, others = []] = rest as [Term, (readonly [string, Term])[]?];
-      const changes = [[String(subject), value] as const, ...others].map(([variable, wanted]) => {
-        return { variable, value: wanted };
-      });
-      return noreply(beginProposal(ctx, state, { changes, proposer: "person" }, null));
+    case "propose":
+      return noreply(beginProposal(ctx, state, proposalIn(message), null));
+    default: {
+      const request = userRequestIn(message);
+      if (request === undefined) return noreply(state);
+      return noreply(submitRequests(ctx, revised(state, { $order: hold(ctx, state.$order, request) })));
     }
-    case "rollback":
-    case "freeze":
-    case "release":
-    case "cancel":
-      return noreply(beginOrder(ctx, state, tag, String(subject)));
-    default:
-      return noreply(state);
   }
 }
 
@@ -142,7 +135,7 @@ function connected(ctx: Context, state: CoordinatorState): CoordinatorState {
 
 function ticked(ctx: Context, state: CoordinatorState): CoordinatorState {
   const next = withRunners(ctx, state, counted(connected(ctx, state), ctx.node, ctx.connectedNodes()));
-  const after = holdBack(ctx, renewed(ctx, forgetDecided(resubmit(ctx, next))));
+  const after = holdBack(ctx, renewed(ctx, forgetDecided(submitRequests(ctx, resubmit(ctx, next)))));
   return isAtRest(after, ctx.node) ? after : act(ctx, after, true);
 }
 
@@ -176,7 +169,7 @@ function noticed(ctx: Context, state: CoordinatorState, index: number, notice: N
   if (index < state.viewIndex) return state;
   if (state.isLeader) narrate(ctx, notice, index);
   awaitSwitch(ctx, notice);
-  return act(ctx, seen(ctx, state, index, foldNotice(state.view, notice)));
+  return submitRequests(ctx, act(ctx, seen(ctx, state, index, foldNotice(state.view, notice))));
 }
 
 function seen(

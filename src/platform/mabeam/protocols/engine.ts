@@ -23,7 +23,14 @@ import {
   started,
   taskSupervisor,
 } from "../../../engine/otp/index.ts";
-import { CONSENSUS, submitAsync, subscribe } from "../../foundation/consensus/index.ts";
+import {
+  CONSENSUS,
+  handleLogMessage,
+  type LogClient,
+  openLog,
+  submitOnce,
+  tickLog,
+} from "../../foundation/consensus/index.ts";
 import { localView, TICK_US } from "../coordination/index.ts";
 import {
   type ConcludeCommand,
@@ -52,9 +59,7 @@ type Entry = Pick<Proposal, "id" | "number"> & {
 
 type EngineState = {
   readonly settings: ProtocolSettings;
-  readonly consensus: Ref | null;
-  readonly isLeader: boolean;
-  readonly sequence: number;
+  readonly log: LogClient;
   /** One for each open proposal that has had a session here. */
   readonly sessions: readonly Entry[];
 };
@@ -69,15 +74,12 @@ export interface EngineHooks {
 function tick(ctx: Context, state: EngineState): EngineState {
   ctx.sendAfter(TICK_US, ctx.self, "tick");
   const sessions = state.sessions.filter((entry) => stateOf(ctx, entry) === "open");
-  if (state.consensus !== null || ctx.whereis(CONSENSUS) === undefined)
-    return submitDue(ctx, { ...state, sessions });
-  subscribe(ctx, ["opened"]);
-  return { ...state, sessions, consensus: ctx.monitor(CONSENSUS) };
+  return submitDue(ctx, { ...state, sessions, log: tickLog(ctx, state.log).log });
 }
 
-/** Concluding twice is harmless, so each submission takes a new sequence number. */
+/** Concluding twice is harmless. */
 function submitDue(ctx: Context, state: EngineState): EngineState {
-  let { sequence } = state;
+  let { log } = state;
   const sessions = state.sessions.map((entry) => {
     if (entry.result?.status !== "decided" || ctx.now() < entry.submitUs) return entry;
     const { verdict, values, ballots, result } = entry.result.conclusion;
@@ -89,30 +91,22 @@ function submitDue(ctx: Context, state: EngineState): EngineState {
       votes: ballots,
       result,
     };
-    sequence++;
-    submitAsync(ctx, {
-      session: `${PROTOCOL_ENGINE}${ctx.self}`,
-      sequence,
-      command,
-      tag: sequence,
-      timeoutUs: RESUBMIT_US,
-    });
+    log = submitOnce(ctx, log, command);
     return { ...entry, submitUs: ctx.now() + RESUBMIT_US };
   });
-  return { ...state, sequence, sessions };
+  return { ...state, log, sessions };
 }
 
 function handle(ctx: Context, message: Term, state: EngineState): EngineState {
   if (message === "tick") return tick(ctx, state);
-  if (isTagged(message, CONSENSUS) && message[1] === "leader")
-    return { ...state, isLeader: message[2] === true };
+  const step = handleLogMessage(ctx, state.log, message);
+  if (step !== undefined) return { ...state, log: step.log };
   if (isTagged(message, SESSION_RESULT)) {
     const result = message[2] as SessionResult;
     const sessions = state.sessions.map((entry) => (entry.id === message[1] ? { ...entry, result } : entry));
     return submitDue(ctx, { ...state, sessions });
   }
   if (!isTagged(message, "DOWN")) return state;
-  if (message[1] === state.consensus) return { ...state, consensus: null, isLeader: false };
   return {
     ...state,
     sessions: state.sessions.filter(({ monitor, result }) => monitor !== message[1] || result !== null),
@@ -120,12 +114,8 @@ function handle(ctx: Context, message: Term, state: EngineState): EngineState {
 }
 
 /** The notice of a new proposal may arrive before the node's copy of the variables has it. */
-function nextProposal(
-  ctx: Context,
-  message: Term,
-  { isLeader, sessions }: EngineState,
-): Proposal | undefined {
-  if (!isLeader) return undefined;
+function nextProposal(ctx: Context, message: Term, { log, sessions }: EngineState): Proposal | undefined {
+  if (!log.isLeader) return undefined;
   const noticed =
     isTagged(message, CONSENSUS) && message[1] === "notice" ? (message[3] as Notice).proposal : undefined;
   const known = message === "tick" ? localView(ctx).proposals : [];
@@ -198,7 +188,9 @@ export function protocolEngineChild(settings: ProtocolSettings): ChildSpec {
 export function createProtocolModules(hooks: EngineHooks): readonly Module[] {
   const engine = defineServer<EngineState>(PROTOCOL_ENGINE, {
     init: (ctx, settings: ProtocolSettings) =>
-      started(tick(ctx, { settings, consensus: null, isLeader: false, sequence: 0, sessions: [] })),
+      started(
+        tick(ctx, { settings, log: openLog(ctx, PROTOCOL_ENGINE, { topics: ["opened"] }), sessions: [] }),
+      ),
     handleInfo(ctx, message, before) {
       const state = handle(ctx, message, before);
       const proposal = nextProposal(ctx, message, state);

@@ -4,9 +4,16 @@
  * Invariant: a step counts at most one answer of each agent, and only answers to that step.
  */
 
-import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { CONSENSUS, submitAsync, subscribe } from "../../foundation/consensus/index.ts";
+import {
+  handleLogMessage,
+  type LogClient,
+  type LogStep,
+  openLog,
+  submitOnce,
+  tickLog,
+} from "../../foundation/consensus/index.ts";
 import { asService, HEALTHY } from "../../foundation/service/index.ts";
 import { localView } from "../coordination/index.ts";
 import { agentsUp } from "../variables/index.ts";
@@ -28,13 +35,9 @@ export type OpenStep<V extends Term, A extends Term> = {
 };
 
 export type CoordinatorState<V extends Term = Term, A extends Term = Term> = {
-  readonly consensus: Ref | null;
-  readonly isLeader: boolean;
-  /** Log index of `agreed`: a restarted consensus server may replay older states. */
-  readonly index: number;
+  readonly log: LogClient;
   readonly agreed: Agreed<V> | null;
   readonly open: OpenStep<V, A> | null;
-  readonly sequence: number;
   /** When this process started or last saw a step committed. */
   readonly progressUs: number;
   readonly isStalled: boolean;
@@ -46,11 +49,12 @@ export function coordinatorChild(name: string): ChildSpec {
   return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
 }
 
-/** Send it `[name, "configure", settings]` to change some settings. */
+/** A user's request `[name, "configure", settings]` changes some settings. */
 export function coordinatorModule(protocol: Protocol): Module {
   const server = defineServer<CoordinatorState>(protocol.name, {
     init(ctx: Context) {
-      const idle = { consensus: null, isLeader: false, index: 0, agreed: null, open: null, sequence: 0 };
+      const log = openLog(ctx, protocol.name, { topics: [protocol.name], retryUs: COMMIT_TIMEOUT_US });
+      const idle = { log, agreed: null, open: null };
       return started(tick(ctx, protocol, { ...idle, progressUs: ctx.now(), isStalled: false }));
     },
     handleCast: (_ctx, _request, state) => noreply(state),
@@ -63,43 +67,37 @@ export function coordinatorModule(protocol: Protocol): Module {
 }
 
 function handle(ctx: Context, protocol: Protocol, message: Term, state: CoordinatorState): CoordinatorState {
-  const { name } = protocol;
   if (message === "tick") return tick(ctx, protocol, state);
-  if (isTagged(message, CONSENSUS)) return onConsensus(ctx, protocol, message, state);
-  if (isTagged(message, "DOWN") && message[1] === state.consensus)
-    return { ...state, consensus: null, isLeader: false, open: null };
-  if (!isTagged(message, name)) return state;
-  if (message[1] === "answer") return withAnswer(ctx, state, message[2] as Answer<Term>);
-  return message[1] === "configure" ? submit(ctx, state, message) : state;
+  const step = handleLogMessage(ctx, state.log, message);
+  if (step !== undefined) return onLog(ctx, protocol, step, state);
+  const isAnswer = isTagged(message, protocol.name) && message[1] === "answer";
+  return isAnswer ? withAnswer(ctx, state, message[2] as Answer<Term>) : state;
 }
 
 function tick(ctx: Context, protocol: Protocol, state: CoordinatorState): CoordinatorState {
   const isFinished = state.agreed !== null && protocol.isFinished?.(state.agreed.value) === true;
-  ctx.sendAfter(state.isLeader && !isFinished ? TICK_US.active : TICK_US.standby, ctx.self, "tick");
+  ctx.sendAfter(state.log.isLeader && !isFinished ? TICK_US.active : TICK_US.standby, ctx.self, "tick");
   const patienceUs = Math.max(STALL_MIN_US, STALL_DEADLINES * Math.max(protocol.deadlineUs, protocol.minUs));
   const isStalled = !isFinished && ctx.now() - state.progressUs > patienceUs;
-  const next = isStalled === state.isStalled ? state : { ...state, isStalled };
-  if (next.consensus !== null) return next;
-  subscribe(ctx, [protocol.name]);
-  return { ...next, consensus: ctx.monitor(CONSENSUS) };
+  const { log } = tickLog(ctx, state.log);
+  return isStalled === state.isStalled && log === state.log ? state : { ...state, log, isStalled };
 }
 
-function onConsensus(
+function onLog(
   ctx: Context,
   protocol: Protocol,
-  [, kind, first, second]: readonly Term[],
+  { log, news }: LogStep,
   state: CoordinatorState,
 ): CoordinatorState {
-  if (kind === "leader") return { ...state, isLeader: first === true, open: null };
-  if (kind === "answer" && first === "configure" && isTagged(second, "error"))
-    ctx.emit("rounds.settings_not_committed", { reason: second[1] });
-  if ((kind !== "state" && kind !== "notice") || Number(first) < state.index) return state;
+  if (news === undefined) return { ...state, log };
+  const { kind, body } = news;
+  if (kind === "leader") return { ...state, log, open: null };
   const agreed = (
-    kind === "state" ? (second as Record<string, Term>)[protocol.name] : (second as readonly Term[])[1]
+    kind === "state" ? (body as Record<string, Term>)[protocol.name] : (body as readonly Term[])[1]
   ) as Agreed<Term>;
-  const next = { ...state, index: Number(first), agreed };
+  const next = { ...state, log, agreed };
   if (agreed.step === state.agreed?.step) return next;
-  if (kind === "notice" && state.isLeader) protocol.announce(ctx, agreed);
+  if (kind === "notice" && log.isLeader) protocol.announce(ctx, agreed);
   return { ...next, open: null, progressUs: ctx.now(), isStalled: false };
 }
 
@@ -115,12 +113,13 @@ function withAnswer(ctx: Context, state: CoordinatorState, answer: Answer<Term>)
 /** Does whatever the open step needs next: ask, close, or submit its outcome again. */
 function drive(ctx: Context, protocol: Protocol, state: CoordinatorState): CoordinatorState {
   const { agreed } = state;
-  if (!state.isLeader || agreed === null || protocol.isFinished?.(agreed.value)) return state;
+  if (!state.log.isLeader || agreed === null || protocol.isFinished?.(agreed.value)) return state;
   const nowUs = ctx.now();
   const open = state.open ?? { openedUs: nowUs, asked: [], answers: [], outcome: null };
   const commit = (value: Term): CoordinatorState => {
-    const closed = { ...state, open: { ...open, outcome: { value, sentUs: nowUs } } };
-    return submit(ctx, closed, [protocol.name, "advance", agreed.step, value]);
+    // The step number makes a repeated `advance` harmless.
+    const log = submitOnce(ctx, state.log, [protocol.name, "advance", agreed.step, value]);
+    return { ...state, log, open: { ...open, outcome: { value, sentUs: nowUs } } };
   };
   if (open.outcome !== null)
     return nowUs - open.outcome.sentUs > COMMIT_TIMEOUT_US ? commit(open.outcome.value) : state;
@@ -144,14 +143,4 @@ function drive(ctx: Context, protocol: Protocol, state: CoordinatorState): Coord
   }
   if (open === state.open && asked.length === open.asked.length) return state;
   return { ...state, open: { ...open, asked } };
-}
-
-/** Every attempt has its own sequence number: the step number already makes a repeated `advance` harmless. */
-function submit(ctx: Context, state: CoordinatorState, command: readonly Term[]): CoordinatorState {
-  const sequence = state.sequence + 1;
-  const [name, verb] = command;
-  const session = `${String(name)}${ctx.self.toString()}#${ctx.nodeIncarnation}`;
-  const timeout = verb === "advance" && { timeoutUs: COMMIT_TIMEOUT_US };
-  submitAsync(ctx, { session, sequence, command, tag: verb, ...timeout });
-  return { ...state, sequence };
 }

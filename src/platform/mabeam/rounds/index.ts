@@ -1,7 +1,6 @@
 /** A fault-tolerant coordinator for work that agents do in synchronous rounds. */
 
 export { coordinatorChild, coordinatorModule } from "./coordinator.ts";
-export { ROUND_EVENTS } from "./events.ts";
 export { roundMachine } from "./machine.ts";
 export type { Agreed, Answer, Request, RoundProtocol } from "./protocol.ts";
 export { COUNTS_LATE_ANSWERS, heldAnswer, requestIn, sendIfAnswer } from "./protocol.ts";

@@ -32,7 +32,7 @@ export function readRounds<V extends Term, S extends RoundSettings = RoundSettin
     return state === undefined ? [] : [{ ...state, node: node.name }];
   });
   // A deposed leader that has not heard of it yet is behind.
-  const [active] = running.filter(({ isLeader }) => isLeader).sort((a, b) => b.index - a.index);
+  const [active] = running.filter(({ log }) => log.isLeader).sort((a, b) => b.log.index - a.log.index);
   return {
     agreed: (readVariables(nodes) as unknown as Record<string, Agreed<V, S> | undefined>)[name],
     coordinator: active?.node ?? null,

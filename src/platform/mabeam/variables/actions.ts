@@ -5,7 +5,7 @@
  */
 
 import { type Node, sendFromOutside, type Term } from "../../../engine/kernel/index.ts";
-import type { ActionOf, ProposalValue } from "../../../engine/world/faults/action.ts";
+import type { Action, ActionOf, ProposalValue } from "../../../engine/world/faults/action.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -14,6 +14,7 @@ import {
   numberField,
 } from "../../../engine/world/faults/action-spec.ts";
 import { writeField, writeTarget } from "../../../engine/world/faults/phrase-words.ts";
+import { requestsTo } from "../../../engine/world/faults/request-action.ts";
 import { readSetting } from "../../../engine/world/faults/settings.ts";
 import { unknownName } from "../../../engine/world/faults/unknown-name.ts";
 import type { Scenario, VariableAction } from "../../../engine/world/scenario.ts";
@@ -31,6 +32,8 @@ declare module "../../../engine/world/faults/action.ts" {
 }
 
 const TAKER = "variables";
+
+export const variablesService = requestsTo({ server: TAKER }, "a variables server");
 
 const VALUE: FieldSpec = {
   name: "value",
@@ -54,6 +57,13 @@ const countOf = ({ count }: { readonly count: number }): number => count;
 
 const ofLoad = { family: "load", role: "fault", target: "variable", whyInvalid } as const;
 
+const asOrder = {
+  ...variablesService.action,
+  whySkipped: whyNotManaged,
+  apply: (world: Affected, action: Action, inputSeq: number) =>
+    variablesService.send(world, messageOf(action), inputSeq),
+};
+
 export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
   defineAction({
     ...ofLoad,
@@ -72,7 +82,8 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
         .map(([target, value]) => whyInvalid(scenario, { kind: "propose", target, value }))
         .find((problem) => problem !== undefined),
     whySkipped: whyNoTaker,
-    apply: propose,
+    apply: (world, action, inputSeq) => variablesService.send(world, messageOf(action), inputSeq),
+    reportsOutcome: true,
     canTake: takesProposals,
     describe: (action) => `propose ${changeText(action)}`,
     narration: {
@@ -88,9 +99,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     fields: [],
     phrases: [{ words: "roll back {target}" }],
     aliases: [{ words: "rollback {target}" }, { words: "roll {target} back" }],
-    whySkipped: whyNotManaged,
-    apply: tellKind,
-    canTake: takesProposals,
+    ...asOrder,
     narration: {
       en: (_, who, target) => `${who} rolled ${target} back`,
       de: (_, who, target) => `${who} ${target} zurückgerollt`,
@@ -104,9 +113,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     fields: [],
     phrases: [{ words: "freeze {target}" }],
     end: ({ target }) => ({ kind: "release", target }),
-    whySkipped: whyNotManaged,
-    apply: tellKind,
-    canTake: takesProposals,
+    ...asOrder,
     narration: {
       en: (_, who, target) => `${who} froze ${target}`,
       de: (_, who, target) => `${who} ${target} eingefroren`,
@@ -120,9 +127,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     what: "Allows proposals on a frozen variable again.",
     fields: [],
     phrases: [{ words: "release {target}" }],
-    whySkipped: whyNotManaged,
-    apply: tellKind,
-    canTake: takesProposals,
+    ...asOrder,
     narration: {
       en: (_, who, target) => `${who} unfroze ${target}`,
       de: (_, who, target) => `${who} ${target} freigegeben`,
@@ -140,12 +145,13 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     whySkipped: (world, { count, overMs }) => (count > 1 && overMs > 0 ? undefined : whyNoTaker(world)),
     whyRefused: whyNoTaker,
     apply(world, { target, value, count, overMs }, inputSeq) {
-      const action = { kind: "propose", target, value } as const;
+      // They are load, so none is retried.
+      const action = { kind: "burst", target, value, count: 1, overMs: 0 } as const;
       for (let i = 1; i < count; i++) {
         const atUs = world.nowUs + Math.round((i * overMs * 1_000) / count);
         world.controls.schedule(atUs, { kind: "effect", action, inputSeq });
       }
-      propose(world, action, inputSeq);
+      tell(world, ["propose", target, value], inputSeq);
     },
     canTake: takesProposals,
   }),
@@ -166,6 +172,17 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     },
   }),
 ];
+
+/** For a scenario whose "variables" is a server of its own, which gets each request once and reports no outcome. */
+export const BEST_EFFORT_VARIABLE_ACTIONS: readonly ActionSpec[] = VARIABLE_ACTIONS.map((spec) =>
+  spec.reportsOutcome === true
+    ? {
+        ...spec,
+        reportsOutcome: false,
+        apply: (world, action, inputSeq) => tell(world, messageOf(action), inputSeq),
+      }
+    : spec,
+);
 
 export function takesProposals(node: Node): boolean {
   return node.up && !node.paused && node.names.has(TAKER);
@@ -196,18 +213,11 @@ function whyNoTaker({ nodes }: Affected): string | undefined {
     : "no live node runs the variables service, so the proposal cannot be submitted";
 }
 
-function propose(world: Affected, action: ActionOf<"propose">, inputSeq: number): void {
-  const { target, value } = action;
+function messageOf(action: Action): Term {
+  if (action.kind !== "propose") return [action.kind, action.target];
+  const message = ["propose", action.target, action.value];
   const others = settingsOf(action);
-  tell(
-    world,
-    others.length === 0 ? ["propose", target, value] : ["propose", target, value, others],
-    inputSeq,
-  );
-}
-
-function tellKind(world: Affected, { kind, target }: VariableAction, inputSeq: number): void {
-  tell(world, [kind, target], inputSeq);
+  return others.length === 0 ? message : [...message, others];
 }
 
 function tell(world: Affected, message: Term, inputSeq: number): void {

@@ -1,6 +1,11 @@
 /** Universal variables and the state machine by which agents agree on them. */
 
-export { takesProposals, VARIABLE_ACTIONS } from "./actions.ts";
+export {
+  BEST_EFFORT_VARIABLE_ACTIONS,
+  takesProposals,
+  VARIABLE_ACTIONS,
+  variablesService,
+} from "./actions.ts";
 export type {
   AckCommand,
   ActivateCommand,

@@ -1,0 +1,27 @@
+/** The parts that all actions share which ask a server to commit a change. */
+
+import type { Node, Term } from "../../kernel/index.ts";
+import type { Destination } from "../requests.ts";
+import type { Affected } from "./action-spec.ts";
+
+/** Whether a node can take a message for this server now. */
+export function runsServer(server: string): (node: Node) => boolean {
+  return (node) => node.up && !node.paused && node.names.has(server);
+}
+
+/**
+ * Spread `action` into a definition, and call `send` from its `apply`. The request goes to the first node that runs the server,
+ * which gets it as a `UserRequest`. `noun` names the server for the user: "an agent manager".
+ */
+export function requestsTo(to: Destination, noun: string) {
+  const canTake = runsServer(to.server);
+  const whySkipped = ({ nodes }: Affected): string | undefined =>
+    nodes.some(canTake) ? undefined : `no running node has ${noun} to take the request`;
+  return {
+    action: { reportsOutcome: true, canTake, whySkipped },
+    send(world: Affected, message: Term, inputSeq: number): void {
+      const taker = world.taker(canTake);
+      if (taker !== undefined) world.requests.give(taker, to, message, inputSeq);
+    },
+  } as const;
+}
