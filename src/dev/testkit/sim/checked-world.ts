@@ -16,7 +16,7 @@ export class CheckedWorld {
 
   constructor(options: RunOptions) {
     this.world = new World(options);
-    this.checks = createChecks(options.scenario.checkers, this.world);
+    this.checks = createChecks(options.scenario.checkers, this.world, this.world.scenario.whyExpected);
     this.world.observer = (node) => this.checks.afterEvent(node);
     for (const input of options.inputs ?? []) this.world.schedule(input);
   }
