@@ -17,7 +17,7 @@ import {
 import { actionsOf } from "../../../engine/world/faults/core-actions.ts";
 import type { Action, InputRecord } from "../../../engine/world/input.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
-import { BEST_EFFORT_VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
+import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { actionOf, type Targets } from "../sim/any-action.ts";
 
 export const STORM_NODES = 6;
@@ -155,7 +155,8 @@ export const STORM: Scenario = {
   defaultSpeed: 1,
   parameters: [],
   resources: [],
-  actions: BEST_EFFORT_VARIABLE_ACTIONS,
+  variables: [{ name: "rate", example: 1, takesAnyName: true, takesOnlyProposals: true }],
+  actions: VARIABLE_ACTIONS,
   checkers: [],
   code: (parameters: Parameters) => [storm(Number(parameters["haltPerMille"])), TAKER],
   boot: () => ["storm", "start", []],

@@ -27,7 +27,7 @@ import {
   type StateMachine,
   submitAsync,
 } from "../../../platform/foundation/consensus/index.ts";
-import { BEST_EFFORT_VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
+import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 
 const NODES = 5;
 const MACHINE = "register_machine";
@@ -134,7 +134,7 @@ export const consensusFive: Scenario = {
     },
   ],
   resources: [],
-  actions: [...BEST_EFFORT_VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],
+  actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],
   checkers: [...RAFT_CHECKERS, ...SUPERVISION_CHECKERS, ...NETWORK_CHECKERS],
   code: () => [...CORE_MODULES, ROOT, consensusRoot, client, consensusModule, registerMachine],
   boot: (_node, parameters) => ["root", "start", ["consensus_root", parameters]],

@@ -22,7 +22,7 @@ import {
   submitAsync,
   subscribe,
 } from "../../../platform/foundation/consensus/index.ts";
-import { BEST_EFFORT_VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
+import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 
 const NODES = 7;
@@ -213,7 +213,7 @@ export const sevenTrainers: Scenario = {
   parameters: [{ name: "agreed", title: "Use consensus instead of broadcast", initial: true }],
   variables: [{ name: VARIABLE, example: 2 * FIRST_SIZE, takesOnlyProposals: true, check: checkChange }],
   resources: [],
-  actions: [...BEST_EFFORT_VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],
+  actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],
   checkers: [...RAFT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => MODULES,
   boot: (_node, { agreed = true }) => ["root", "start", ["training_root", agreed]],

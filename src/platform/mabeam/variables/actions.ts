@@ -57,12 +57,7 @@ const countOf = ({ count }: { readonly count: number }): number => count;
 
 const ofLoad = { family: "load", role: "fault", target: "variable", whyInvalid } as const;
 
-const asOrder = {
-  ...variablesService.action,
-  whySkipped: whyNotManaged,
-  apply: (world: Affected, action: Action, inputSeq: number) =>
-    variablesService.send(world, messageOf(action), inputSeq),
-};
+const asOrder = { ...variablesService.action, whySkipped: whyNotManaged, apply: request };
 
 export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
   defineAction({
@@ -82,7 +77,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
         .map(([target, value]) => whyInvalid(scenario, { kind: "propose", target, value }))
         .find((problem) => problem !== undefined),
     whySkipped: whyNoTaker,
-    apply: (world, action, inputSeq) => variablesService.send(world, messageOf(action), inputSeq),
+    apply: request,
     reportsOutcome: true,
     canTake: takesProposals,
     describe: (action) => `propose ${changeText(action)}`,
@@ -173,17 +168,6 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
   }),
 ];
 
-/** For a scenario whose "variables" is a server of its own, which gets each request once and reports no outcome. */
-export const BEST_EFFORT_VARIABLE_ACTIONS: readonly ActionSpec[] = VARIABLE_ACTIONS.map((spec) =>
-  spec.reportsOutcome === true
-    ? {
-        ...spec,
-        reportsOutcome: false,
-        apply: (world, action, inputSeq) => tell(world, messageOf(action), inputSeq),
-      }
-    : spec,
-);
-
 export function takesProposals(node: Node): boolean {
   return node.up && !node.paused && node.names.has(TAKER);
 }
@@ -203,14 +187,28 @@ function whyInvalid({ variables }: Scenario, action: VariableAction): string | u
 
 /** The message is still delivered, and ignored there, so that recorded runs keep their hashes. */
 function whyNotManaged(world: Affected): string | undefined {
-  const isUnmanaged = world.scenario.variables?.some(({ takesOnlyProposals }) => takesOnlyProposals === true);
-  return isUnmanaged === true ? "this scenario takes only proposals" : whyNoTaker(world);
+  return isUnmanaged(world) ? "this scenario takes only proposals" : whyNoTaker(world);
+}
+
+/** The scenario's "variables" is a bare Raft client of its own, which may show on purpose how a write is lost. */
+function isUnmanaged({ scenario }: Affected): boolean {
+  return scenario.variables?.some(({ takesOnlyProposals }) => takesOnlyProposals === true) === true;
 }
 
 function whyNoTaker({ nodes }: Affected): string | undefined {
   return nodes.some(takesProposals)
     ? undefined
     : "no live node runs the variables service, so the proposal cannot be submitted";
+}
+
+function request(world: Affected, action: Action, inputSeq: number): void {
+  if (!isUnmanaged(world)) {
+    variablesService.send(world, messageOf(action), inputSeq);
+    return;
+  }
+  tell(world, messageOf(action), inputSeq);
+  // Such a client reports nothing, so the action is done once it is delivered.
+  world.taker(takesProposals)?.onOutcome?.(inputSeq, undefined);
 }
 
 function messageOf(action: Action): Term {

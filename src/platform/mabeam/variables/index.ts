@@ -1,7 +1,6 @@
 /** Universal variables and the state machine by which agents agree on them. */
 
 export {
-  BEST_EFFORT_VARIABLE_ACTIONS,
   takesProposals,
   VARIABLE_ACTIONS,
   variablesService,
