@@ -1,4 +1,4 @@
-/** Ids with capitals and of any script, from the tree to plans, links and exports. */
+/** Ids with capitals and of any script, from the tree to plans and exports. */
 
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
@@ -10,8 +10,6 @@ import { writePlan } from "../../engine/world/faults/plan-text.ts";
 import { acceptPlan } from "../../host/check-plan.ts";
 import { faultFacade } from "../../host/fault-facade.ts";
 import { exportOf } from "../../host/run-export.ts";
-import { defaultAddress } from "../../web/state/session-address.ts";
-import { parseAddress, writeAddress } from "../../web/state/url-state.ts";
 import { readTree } from "./model/read-tree.ts";
 import { ownTree } from "./scenarios/index.ts";
 
@@ -45,16 +43,12 @@ test.each([
   ["kill n1:Blog.Rep", 'line 1: there is no process "n1:Blog.Rep"; the nearest is "n1:Blog.Repo"'],
 ])("%s means %s", (action, target) => expect(targetOf(action)).toBe(target));
 
-test("every id survives a written plan, both forms of a link, the run and its exports", () => {
+test("every id survives a written plan, the run and its exports", () => {
   const inputs = IDS.map((id, i) => ({
     atUs: (i + 1) * 10_000,
     action: { kind: "kill_process", target: `n1:${id}`, reason: "kill" } as const,
   }));
   expect(value(inputsOfPlan(writePlan(inputs, ALL_ACTIONS), setup, INPUT_LIMITS))).toEqual(inputs);
-  for (const some of [inputs, ...inputs.map((input) => [input])]) {
-    const address = { ...defaultAddress(["own-tree"]), inputs: some, selection: some[0].action.target };
-    expect(parseAddress(writeAddress(address), ["own-tree"], address)).toEqual({ address, problems: [] });
-  }
   const run = new Run({ ...setup, resources, inputs });
   run.advance(1_000_000, Number.POSITIVE_INFINITY);
   expect(run.skipped).toEqual([]);

@@ -26,6 +26,7 @@ import { nextTask } from "./next-task.ts";
 import { PageBoundary } from "./page-boundary.tsx";
 import { removePlaceholderWhenLive } from "./placeholder.ts";
 import { followPreferences } from "./preferences.ts";
+import { restoreAfterReload, saveOnLeaving } from "./reload.ts";
 
 /** For the console and the browser tests: `window.mabeam`. */
 interface PageHandle {
@@ -48,6 +49,7 @@ const OFFLINE_AFTER_MS = 10_000;
 export async function startPage(element: HTMLElement | null): Promise<void> {
   const root = ensure(element, "index.html must hold an element with the id root");
   await nextTask();
+  const wasPlaying = restoreAfterReload();
   const bar = createAddressBar(window);
   const { client, session } = createRun(bar);
   window.mabeam = { client, session, runStore, uiStore };
@@ -58,7 +60,8 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   });
   removePlaceholderWhenLive(runStore);
   await nextTask();
-  void session.begin();
+  void session.begin(wasPlaying);
+  saveOnLeaving(session.resumePoint);
   await nextTask();
   // Fetched while the worker starts. `begin` has set the page of the link.
   prefetchLens(uiStore.getState().lens);
@@ -93,7 +96,8 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
         ({ takeSandbox }) => takeSandbox(parameters),
         () => ({ ok: false, error: "The sandbox could not be loaded; reload the page." }),
       ),
-    onOpen: ({ parameters }) => runStore.setState({ code: codeIn(parameters) }),
+    onOpen: ({ scenario, seed, parameters }) =>
+      runStore.setState({ code: codeIn(parameters), opened: { scenario, seed } }),
     afterPaint: (callback) => afterPaintAndPause(() => whenDrawn(callback)),
     onFrame(frame) {
       applyFrame(runStore, frame);

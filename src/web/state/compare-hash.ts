@@ -1,4 +1,4 @@
-/** Compares the state hash after a journal's replay with the recorded one, and reports the result either way. */
+/** Compares the state hash after a journal's replay with the recorded one, if there is one, and reports the result either way. */
 
 import type { RunStore } from "./run-store.ts";
 import { addNotice, addRunProblem, type UiStore } from "./ui-store.ts";
@@ -16,7 +16,8 @@ export function compareHash(
     if (run.hashAtUs !== wanted.untilUs) return;
     stop();
     const where = `replayed to t ${writeSeconds(wanted.untilUs)} s`;
-    if (run.hash === wanted.hash)
+    if (wanted.hash === "") addNotice(uiStore, "info", `Journal ${where}.`);
+    else if (run.hash === wanted.hash)
       addNotice(uiStore, "info", `Journal ${where}: the same state, hash ${run.hash}.`);
     else
       addRunProblem(

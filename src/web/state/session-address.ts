@@ -5,10 +5,13 @@
  * - It is written when lens, selection, pause, step, branch or intervention change, never per frame.
  * - It never says a moment that the run only passes on its way to another.
  * - Another lens, scenario, seed or parameter is a navigation and makes an entry in the browser's history; nothing else does.
+ * - It never mixes two runs: between the opening of a run and its first frame, it is not written.
+ * - It leaves out parameters that have their default value.
  * - Going where the bar leads (Back, Forward, a pasted link) makes no entry, and the bar is not written on the way.
  */
 
 import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
+import { CODE_PARAMETER } from "../../host/user-code.ts";
 import { firstPageOf } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { WHOLE_PAGE } from "./display.ts";
@@ -40,7 +43,15 @@ export function defaultAddress(scenarios: readonly string[]): Address {
   };
 }
 
+/** Where a reload should continue. */
+export interface ResumePoint {
+  readonly hash: string;
+  readonly isPlaying: boolean;
+}
+
 export interface AddressFollower {
+  /** Undefined while the page is on its way to another run or moment, or the run has stopped. */
+  readonly resumePoint: () => ResumePoint | undefined;
   /** Runs `go`, which takes the page to where the address bar already is. */
   readonly catchUp: (go: () => Promise<void>) => Promise<void>;
   readonly isCatchingUp: () => boolean;
@@ -52,12 +63,15 @@ export function followAddress(options: SessionOptions): AddressFollower {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let written: Address | undefined;
   let catchingUp = 0;
+  // While a link's code waits for approval, the address stays that link.
+  const isSettled = (): boolean =>
+    catchingUp === 0 &&
+    showsOpenedRun(options.runStore.getState()) &&
+    options.uiStore.getState().codeOffer === null;
   const write = (): void => {
-    if (catchingUp > 0) return;
     const { assigns, engineVersion } = options.runStore.getState();
-    // While a link's code waits for approval, the address stays that link.
-    if (assigns.run === undefined || options.uiStore.getState().codeOffer !== null) return;
-    if (assigns.run.seekPercent !== null) {
+    if (!isSettled()) return;
+    if (assigns.run?.seekPercent !== null) {
       schedule();
       return;
     }
@@ -68,7 +82,10 @@ export function followAddress(options: SessionOptions): AddressFollower {
     }
     const isNavigation = written !== undefined && isElsewhere(address, written);
     written = address;
-    options.writeHash(writeAddress(address, engineVersion ?? undefined), isNavigation);
+    options.writeHash(
+      writeAddress(withoutDefaults(address, options), engineVersion ?? undefined),
+      isNavigation,
+    );
   };
   const schedule = (): void => {
     clearTimeout(timer);
@@ -80,16 +97,18 @@ export function followAddress(options: SessionOptions): AddressFollower {
     if (!isSame || state.carried !== carried || state.codeOffer !== before.codeOffer) schedule();
   });
   const stopRun = options.runStore.subscribe((state, before) => {
-    if (addressChanged(state, before) || branchChanged(state, before)) schedule();
+    if (state.opened !== before.opened || addressChanged(state, before) || branchChanged(state, before))
+      schedule();
   });
   return {
+    resumePoint: () => (isSettled() ? resumePointOf(options) : undefined),
     async catchUp(go) {
       catchingUp++;
       try {
         await go();
       } finally {
         catchingUp--;
-        written = currentAddress(options);
+        written = { ...currentAddress(options), ...options.runStore.getState().opened };
         schedule();
       }
     },
@@ -100,6 +119,29 @@ export function followAddress(options: SessionOptions): AddressFollower {
       stopRun();
     },
   };
+}
+
+function showsOpenedRun({ assigns: { run }, opened = run }: RunState): boolean {
+  return run !== undefined && run.scenario === opened?.scenario && run.seed === opened.seed;
+}
+
+function resumePointOf(options: SessionOptions): ResumePoint | undefined {
+  const { assigns, connection } = options.runStore.getState();
+  const isLinkable = connection.kind === "live" && options.client.inputs().length <= INPUTS_MAX;
+  if (!isLinkable || assigns.run?.seekPercent !== null) return undefined;
+  return { hash: linkToNow(options), isPlaying: assigns.run.playing };
+}
+
+/** A journal or a lesson lists every parameter. The defaults are known only for the scenario on the screen. */
+export function withoutDefaults(address: Address, { runStore }: SessionOptions): Address {
+  const { run } = runStore.getState().assigns;
+  if (run?.scenario !== address.scenario || !showsOpenedRun(runStore.getState())) return address;
+  const { parameters = {}, ...rest } = address;
+  const changed = Object.entries(parameters).filter(
+    ([name, value]) =>
+      name === CODE_PARAMETER || value !== run.parameterSpecs.find((spec) => spec.name === name)?.initial,
+  );
+  return changed.length === 0 ? rest : { ...rest, parameters: Object.fromEntries(changed) };
 }
 
 /** Another place to look at: what the browser's Back undoes. Time and interventions are undone by other keys. */
@@ -155,7 +197,7 @@ export function resolveLink(
 
 /** The link to this very moment, also of a run that plays. */
 export function linkToNow(options: SessionOptions): string {
-  const address = currentAddress(options);
+  const address = withoutDefaults(currentAddress(options), options);
   const { assigns, engineVersion } = options.runStore.getState();
   const atUs = assigns.run?.nowUs ?? address.atUs;
   return withEndCheck(writeAddress({ ...address, atUs }, engineVersion ?? undefined));

@@ -26,7 +26,9 @@ import {
   followAddress,
   isSameRun,
   linkToNow,
+  type ResumePoint,
   readAddress,
+  withoutDefaults,
 } from "./session-address.ts";
 import { withLocks } from "./session-locks.ts";
 import { addNotice, addRunProblem, dismissRunProblems, type UiState, type UiStore } from "./ui-store.ts";
@@ -46,8 +48,8 @@ export interface SessionOptions {
 type RunChange = Partial<Pick<Address, "scenario" | "seed" | "parameters">>;
 
 export interface Session {
-  /** Starts the worker and opens the run of the address bar. */
-  begin(): Promise<void>;
+  /** Starts the worker and opens the run of the address bar. `isPlaying`: it plays on from the address's moment. */
+  begin(isPlaying?: boolean): Promise<void>;
   /** Opens what the address bar describes; also called when a person edits it or pastes a link. */
   openAddressBar(): Promise<void>;
   /** The browser went to another entry of its history: of the same run only lens and selection change. */
@@ -67,6 +69,7 @@ export interface Session {
   goOn(us: number, isAtOnce: boolean): Promise<void>;
   /** Fragment that leads another person to this very moment. */
   linkHash(): string;
+  resumePoint(): ResumePoint | undefined;
   /** The run as a file of a format of the catalogue; null when the worker refused (a notice says why). */
   exportRun(format: string): Promise<ExportFile | null>;
   importJournal(text: string): Promise<void>;
@@ -96,7 +99,8 @@ export function createSession(options: SessionOptions): Session {
   };
 
   const session: Session = {
-    begin: () => begin(options, { open, openRunOfBar, tellAboutLink }),
+    begin: (isPlaying) =>
+      begin(options, { open: (address) => open(address, isPlaying), openRunOfBar, tellAboutLink }),
     async openAddressBar() {
       uiStore.setState(standing(readBar(options).address));
       await follower.catchUp(openRunOfBar);
@@ -104,8 +108,7 @@ export function createSession(options: SessionOptions): Session {
     async navigate() {
       const { address } = readBar(options);
       // The run on the screen says nothing while another is being opened.
-      if (follower.isCatchingUp() || !isSameRun(address, currentAddress(options)))
-        return session.openAddressBar();
+      if (follower.isCatchingUp() || !isOpen(address, options)) return session.openAddressBar();
       const { lens, selection } = address;
       await follower.catchUp(async () => uiStore.setState({ lens, selection }));
     },
@@ -125,6 +128,7 @@ export function createSession(options: SessionOptions): Session {
       report(await client.transport({ kind: isAtOnce ? "seek" : "run_until", us }));
     },
     linkHash: () => linkToNow(options),
+    resumePoint: follower.resumePoint,
     async exportRun(format) {
       const reply = await client.exportRun(format);
       return report(reply) && reply.ok ? reply.value : null;
@@ -157,6 +161,11 @@ function reportersOf(uiStore: UiStore) {
     if (note !== undefined) addNotice(uiStore, "info", note);
   };
   return { report, tellAboutLink };
+}
+
+function isOpen(address: Address, options: SessionOptions): boolean {
+  const open = { ...currentAddress(options), ...options.runStore.getState().opened };
+  return isSameRun(withoutDefaults(address, options), withoutDefaults(open, options));
 }
 
 /** What the address bar says, now that the worker has told which scenarios there are. */

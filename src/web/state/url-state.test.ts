@@ -333,3 +333,16 @@ test.each(["body mass (g)", "a~_b ~0020", "one\ntwo\tthree\u00a0four"])(
     expect(parseAddress(writeAddress(address), SCENARIOS, FALLBACK)).toMatchObject({ address, problems: [] });
   },
 );
+
+test("process names keep their case and script in both forms of a link", () => {
+  const inputs = ["Blog.Repo", "cache", "Cache", "数据库", "Größe", "कतार", "🚀", "etc."].map(
+    (name, atUs) => ({
+      atUs,
+      action: { kind: "kill_process", target: `n1:${name}`, reason: "kill" } as const,
+    }),
+  );
+  for (const some of [inputs, ...inputs.map((input) => [input])]) {
+    const address = { ...FALLBACK, inputs: some, selection: some[0]?.action.target ?? null };
+    expect(parseAddress(writeAddress(address), SCENARIOS, FALLBACK)).toEqual({ address, problems: [] });
+  }
+});

@@ -4,6 +4,7 @@
  * Invariants
  * - Rubbish in the storage, or none at all, is an empty bench; nothing here throws.
  * - Questions that went out with a link are remembered as they were, so that editing them later loses no answers.
+ * - Only the teacher deletes a draft: one that is replaced is kept.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Lock, Part } from "../state/display.ts";
@@ -28,6 +29,14 @@ export interface DraftQuestion {
   readonly tolerance: string;
 }
 
+export type Draft = Pick<Bench, "title" | "intro" | "questions" | "lock" | "hide">;
+
+export interface EarlierDraft {
+  readonly draft: Draft;
+  /** The link to the run that its questions are about. */
+  readonly hash: string;
+}
+
 export interface Bench {
   readonly tab: BenchTab;
   readonly title: string;
@@ -36,6 +45,8 @@ export interface Bench {
   readonly questions: readonly DraftQuestion[];
   readonly lock: readonly Lock[];
   readonly hide: readonly Part[];
+  /** The newest first. */
+  readonly earlier: readonly EarlierDraft[];
   /** What the students have sent, as it was pasted. */
   readonly pasted: string;
   /** Questions that went out, as they stand in their links, the newest last. */
@@ -51,6 +62,7 @@ export const EMPTY_BENCH: Bench = {
   questions: [],
   lock: ["faults", "seed", "scenario"],
   hide: [],
+  earlier: [],
   pasted: "",
   sent: [],
   talk: [],
@@ -67,6 +79,21 @@ export function remember(ask: string): void {
   const { sent } = benchStore.getState();
   if (sent.at(-1) !== ask)
     benchStore.setState({ sent: [...sent.filter((other) => other !== ask), ask].slice(-SENT_MAX) });
+}
+
+/** Returns the draft that was set aside, unless it was empty or is the same. `hash` links to its run. */
+export function replaceDraft(next: Partial<Draft>, hash: string): Draft | undefined {
+  const { title, intro, questions, lock, hide, earlier } = benchStore.getState();
+  const draft = { title, intro, questions, lock, hide };
+  const isSame = (other: Draft): boolean => JSON.stringify(other) === JSON.stringify(draft);
+  const isKept = (title !== "" || intro !== "" || questions.length > 0) && !isSame({ ...draft, ...next });
+  const kept = isKept ? [{ draft, hash }, ...earlier.filter((one) => !isSame(one.draft))] : earlier;
+  benchStore.setState({ ...next, earlier: kept });
+  return isKept ? draft : undefined;
+}
+
+export function forgetDraft(draft: EarlierDraft): void {
+  benchStore.setState(({ earlier }) => ({ earlier: earlier.filter((other) => other !== draft) }));
 }
 
 export function changeQuestion(place: number, change: Partial<DraftQuestion>): void {

@@ -13,8 +13,9 @@ import { QUESTIONS_MAX, readSheet, wholeSheet } from "../state/teach/sheet.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
-import { benchStore } from "./bench-store.ts";
+import { benchStore, type Draft, replaceDraft } from "./bench-store.ts";
 import { draftOf, homeworkOf, NEW_QUESTION } from "./draft.ts";
+import { EarlierDrafts } from "./earlier-drafts.tsx";
 import { QuestionForm } from "./question-form.tsx";
 
 export function QuestionsTab() {
@@ -65,8 +66,15 @@ export function QuestionsTab() {
       </div>
       <FromLesson />
       <FromLink />
+      <EarlierDrafts />
     </>
   );
+}
+
+function startFrom(next: Partial<Draft>, hashBefore: string): void {
+  const kept = replaceDraft(next, hashBefore);
+  if (kept !== undefined)
+    addNotice(uiStore, "info", `Your draft “${kept.title || "Untitled"}” is kept under Earlier drafts.`);
 }
 
 /** Opens the run of a lesson and takes its questions over. */
@@ -78,6 +86,7 @@ function FromLesson() {
   const [isMeasuring, setIsMeasuring] = useState(false);
   if (typeof facade === "string") return null;
   const take = async (id: string): Promise<void> => {
+    const hashBefore = session.linkHash();
     const lesson = facade.lessons.find((one) => one.id === id);
     if (lesson === undefined || !(await openLessonRun(session, runToPredict(lesson), false))) return;
     let figures: LessonMeasurement["figures"] = null;
@@ -93,7 +102,7 @@ function FromLesson() {
     const { leftOut, ...homework } = homeworkOf(lesson, figures ?? {}, language);
     // Headline and narration describe the run in words, which would answer the questions.
     const hide = [...new Set([...benchStore.getState().hide, "headline", "narration"] as const)];
-    benchStore.setState({ ...homework, hide });
+    startFrom({ ...homework, hide }, hashBefore);
     const note = `Left out, because students cannot draw a curve here: “${leftOut.join("”, “")}”`;
     setStatus(leftOut.length === 0 ? "" : note);
     if (leftOut.length > 0) addNotice(uiStore, "info", note);
@@ -140,10 +149,11 @@ function FromLink() {
       return;
     }
     const { display, lesson: _lesson, carried: _carried, ...run } = address;
+    const hashBefore = session.linkHash();
     if (!(await session.openLink({ ...run, atUs: run.atUs ?? 0 }, false))) return;
     const { title, intro = "", questions } = sheet.value;
     const { lock = [], hide = [] } = display ?? {};
-    benchStore.setState({ title, intro, questions: questions.map(draftOf), lock, hide });
+    startFrom({ title, intro, questions: questions.map(draftOf), lock, hide }, hashBefore);
     setText("");
   };
   return (

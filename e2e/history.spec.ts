@@ -1,0 +1,112 @@
+// What the user must not lose: the moment on a reload, the way back, a draft, and a journal's link.
+
+import { expect, type Page, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { openPage, readRun, waitForRun } from "./page.ts";
+
+const entries = (page: Page) => page.evaluate(() => history.length);
+
+test("a reload of a playing run returns to its moment with its actions, and the same link opened anew does not", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/consensus-five?t=20&speed=0.01&do=11:kill:n2");
+  await waitForRun(page, (run) => run.nowUs === 20_000_000);
+  await page.keyboard.press("Space");
+  await expect(page).not.toHaveURL(/[?&]t=/);
+  const [link, before, count] = [page.url(), await readRun(page), await entries(page)];
+  await page.reload();
+  const after = await waitForRun(page, (run) => run.playing && run.nowUs >= (before?.nowUs ?? Number.NaN));
+  expect(after.nowUs).toBeLessThan(21_000_000);
+  await expect(page).toHaveURL(link);
+  expect(await entries(page)).toBe(count);
+
+  await page.goto("about:blank");
+  await openPage(page, link);
+  expect((await readRun(page))?.nowUs).toBeLessThan(1_000_000);
+});
+
+test("a scenario switch is one history entry, however late its first frame comes", async ({ page }) => {
+  // Frames arrive on a port of their own; replies do not.
+  await page.addInitScript(() => {
+    const { set } = Object.getOwnPropertyDescriptor(MessagePort.prototype, "onmessage") ?? {};
+    Object.defineProperty(MessagePort.prototype, "onmessage", {
+      set(listener: (event: MessageEvent) => void) {
+        set?.call(this, (event: MessageEvent) =>
+          event.data?.kind === "frame" ? setTimeout(listener, 600, event) : listener(event),
+        );
+      },
+    });
+  });
+  await openPage(page, "#/run/own-tree");
+  await expect(page).toHaveURL(/own-tree\?.*lens=/);
+  const [addresses, count] = [[page.url()], await entries(page)];
+  for (const [words, id] of [
+    ["Federated", "federated"],
+    ["Edge", "edge"],
+  ] as const) {
+    await page.getByRole("button", { name: /^Scenario: / }).click();
+    await page.getByRole("searchbox").fill(words);
+    await page
+      .getByRole("dialog")
+      .getByRole("button", { name: new RegExp(`^${words}`) })
+      .first()
+      .click();
+    await expect(page).toHaveURL(new RegExp(`#/run/${id}\\?`), { timeout: 60_000 });
+    addresses.push(page.url());
+  }
+  expect(await entries(page)).toBe(count + 2);
+  for (const id of ["federated", "own-tree"]) {
+    await page.goBack();
+    await expect.poll(() => readRun(page), { timeout: 60_000 }).toMatchObject({ scenario: id });
+  }
+  await expect(page).toHaveURL(addresses[0] ?? "");
+  await page.goForward();
+  await expect.poll(() => readRun(page), { timeout: 60_000 }).toMatchObject({ scenario: "federated" });
+  await expect(page).toHaveURL(addresses[1] ?? "");
+  expect(await entries(page)).toBe(count + 2);
+});
+
+test("a journal without a hash opens without a problem, and its link has only the changed parameters", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/consensus-five?t=0.1");
+  const { parameters } = (await readRun(page)) as unknown as { parameters: object };
+  const journal = { journal: 1, scenario: "consensus-five", seed: 1, inputs: [], untilUs: 1_000_000 };
+  await page.evaluate(
+    (text) =>
+      (
+        window as unknown as { mabeam: { session: { importJournal(text: string): Promise<void> } } }
+      ).mabeam.session.importJournal(text),
+    JSON.stringify({ ...journal, parameters: { ...parameters, heartbeatMs: 41 } }),
+  );
+  await expect(page.getByText(/^Journal replayed to t 1 s\.$/)).toBeVisible();
+  await expect(page).toHaveURL(/&set=heartbeatMs:41(&|$)/);
+});
+
+test("Start from a lesson keeps the draft, also over a reload, and Restore brings back its run", async ({
+  page,
+}) => {
+  test.setTimeout(180_000);
+  await openPage(page, "#/run/partition-3-2?seed=7&t=2");
+  await waitForRun(page, (run) => run.nowUs === 2_000_000);
+  await page.keyboard.press("e");
+  const panel = page.getByRole("complementary", { name: "Teach" });
+  await panel.getByLabel("Title").fill("Mine");
+  await panel.getByRole("button", { name: /^Ask at/ }).click();
+  await panel.getByRole("textbox", { name: "Question 1" }).fill("Who leads?");
+  await panel.getByLabel(/^Start from a lesson/).selectOption({ index: 1 });
+  await expect(panel.getByLabel("Title")).not.toHaveValue("Mine", { timeout: 120_000 });
+  await expect(page.getByText(/Your draft “Mine” is kept/)).toBeVisible();
+  expect(await axeFindings(page)).toEqual([]);
+
+  await page.reload();
+  await expect(page.locator("#still")).toHaveCount(0);
+  await page.keyboard.press("e");
+  await panel
+    .getByRole("group", { name: "Mine (1 question)" })
+    .getByRole("button", { name: "Restore" })
+    .click();
+  await expect(panel.getByRole("textbox", { name: "Question 1" })).toHaveValue("Who leads?");
+  await expect(page).toHaveURL(/partition-3-2\?.*seed=7.*t=2/);
+  await expect(panel.getByRole("region", { name: "Earlier drafts" }).getByRole("group")).toHaveCount(1);
+});
