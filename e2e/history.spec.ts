@@ -9,7 +9,7 @@ const entries = (page: Page) => page.evaluate(() => history.length);
 test("a reload of a playing run returns to its moment with its actions, and the same link opened anew does not", async ({
   page,
 }) => {
-  await openPage(page, "#/run/consensus-five?t=20&speed=0.01&do=11:kill:n2");
+  await openPage(page, "#/run/partition-3-2?t=20&speed=0.01&do=11:kill:n2");
   await waitForRun(page, (run) => run.nowUs === 20_000_000);
   await page.keyboard.press("Space");
   await expect(page).not.toHaveURL(/[?&]t=/);
@@ -69,9 +69,9 @@ test("a scenario switch is one history entry, however late its first frame comes
 test("a journal without a hash opens without a problem, and its link has only the changed parameters", async ({
   page,
 }) => {
-  await openPage(page, "#/run/consensus-five?t=0.1");
+  await openPage(page, "#/run/partition-3-2?t=0.1");
   const { parameters } = (await readRun(page)) as unknown as { parameters: object };
-  const journal = { journal: 1, scenario: "consensus-five", seed: 1, inputs: [], untilUs: 1_000_000 };
+  const journal = { journal: 1, scenario: "partition-3-2", seed: 1, inputs: [], untilUs: 1_000_000 };
   await page.evaluate(
     (text) =>
       (
