@@ -20,6 +20,9 @@ export const REQUEST_RETRY_US = 1_000_000;
 /** After this long without an outcome, the other nodes are tried in turn. */
 const PATIENCE_US = 10_000_000;
 
+/** Of one stream. A further request is refused at once, which bounds the work of every retry. */
+const OPEN_MAX = 128;
+
 export type Ticket = {
   readonly inputSeq: number;
   /** Requests of one stream take effect in the order in which they were given. */
@@ -82,6 +85,10 @@ export class Requests {
   give(node: Node, to: Destination, message: Term, inputSeq: number): void {
     const { server, stream = server, patienceUs = PATIENCE_US } = to;
     const { nowUs, controls } = this.#host;
+    if (this.#openIn(stream).length >= OPEN_MAX) {
+      node.onOutcome?.(inputSeq, `${OPEN_MAX} earlier requests to ${server} are still open`);
+      return;
+    }
     const numbered = {
       inputSeq,
       serial: ++this.#serial,

@@ -119,6 +119,12 @@ test("an order that makes no sense on a second node is refused through the log",
   expect(play(plan, 5).outcomes).toEqual(["refused: momentum is as it began: nothing to take back"]);
 });
 
+test("requests beyond the limit are refused at once", () => {
+  const { outcomes } = play("at 2 s: freeze momentum\n".repeat(130), 2.5);
+  const refused = "refused: 128 earlier requests to variables are still open";
+  expect(outcomes).toEqual([...Array(128).fill("done"), refused, refused]);
+});
+
 test("a cancellation waits for the proposal before it", () => {
   const plan = "at 2 s: propose momentum = 0.8\nat 2 s: cancel the session on momentum";
   const { outcomes, team } = play(plan, 3);
