@@ -1,6 +1,7 @@
 /** The contract between a feature and the catalog: what is known of a feature before its code is loaded. */
 
 import { ensure } from "../engine/base/index.ts";
+import type { Parameters } from "../engine/world/scenario.ts";
 import type { ScenarioGroup, ScenarioSummary } from "../engine/world/scenario-summary.ts";
 
 /** A scenario as menus list it. */
@@ -10,6 +11,8 @@ export interface ScenarioEntry extends ScenarioSummary {
   readonly position: number;
   /** Ids of pages that apply to it, besides the generic ones, those of its own feature and `opensWith`. */
   readonly pages?: readonly string[];
+  /** Parameters that it gets when it is chosen on the page. Links and the command line keep the released defaults. */
+  readonly preset?: Parameters;
 }
 
 /** The groups of the navigation, in order. */

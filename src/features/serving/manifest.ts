@@ -17,6 +17,7 @@ export const manifest = {
       position: 22,
       defaultSpeed: 1,
       opensWith: "serving",
+      preset: { canaryTest: "sequential" },
       pages: ["overview", "agents", "data", "variables", "consensus", "cluster"],
     },
   ],

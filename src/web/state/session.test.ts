@@ -59,6 +59,16 @@ test("opening a run dismisses the refusals of the run before, and keeps the prob
   expect(texts(uiStore)).toEqual([]);
 });
 
+test("a scenario that is chosen on the page gets its preset, and one that a link names does not", async () => {
+  const { session, calls } = setUp("#/run/serving");
+  await session.begin();
+  expect(named(calls, "open").at(-1)).not.toHaveProperty("parameters");
+  const other = setUp("#/run/partition-3-2");
+  await other.session.begin();
+  await other.session.openRun({ scenario: "serving" });
+  expect(named(other.calls, "open").at(-1)).toMatchObject({ parameters: { canaryTest: "sequential" } });
+});
+
 describe("begin", () => {
   test("opens the run of the address bar and mounts what is on the screen", async () => {
     const { session, calls, uiStore } = setUp(

@@ -10,6 +10,7 @@
  * - The address bar is written when lens, selection, pause, step or intervention change, never per frame.
  */
 
+import { SUMMARIES } from "../../catalog/summaries.ts";
 import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
 import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
@@ -224,7 +225,10 @@ function addressOfFreshRun({ parameters, defects, ...now }: Address, run: RunCha
   // A scenario that is named is the built-in one, also where a user's code has built on it.
   const isSame =
     run.scenario === undefined || (run.scenario === now.scenario && codeIn(parameters) === undefined);
-  const kept = isSame ? { ...(parameters && { parameters }), ...(defects && { defects }) } : {};
+  const preset = SUMMARIES.find(({ id }) => id === run.scenario)?.preset;
+  const kept = isSame
+    ? { ...(parameters && { parameters }), ...(defects && { defects }) }
+    : preset && { parameters: preset };
   const selection = isSame ? now.selection : null;
   return { ...now, ...kept, ...run, selection, atUs: null, untilUs: null, speed: null, inputs: [] };
 }

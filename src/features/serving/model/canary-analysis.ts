@@ -1,6 +1,7 @@
 /** Decides on a canary by comparing it with the stable version over the same period, so that a fault that hits both cancels out. */
 
-import type { Track } from "./names.ts";
+import type { CanaryTest, Track } from "./names.ts";
+import { isTruncated, testSequentially } from "./sequential-test.ts";
 
 export type Tally = {
   readonly requests: number;
@@ -40,29 +41,73 @@ export function lateShare({ late, requests }: Tally): number | null {
   return requests === 0 ? null : late / requests;
 }
 
-const MEASURES = [
-  { title: "error", meanOf: errorRate, countOf: ({ scored }: Tally) => scored },
-  { title: "late responses", meanOf: lateShare, countOf: ({ requests }: Tally) => requests },
-] as const;
+interface Measure {
+  readonly title: string;
+  readonly meanOf: (tally: Tally) => number | null;
+  readonly countOf: (tally: Tally) => number;
+}
+
+const ERROR: Measure = { title: "error", meanOf: errorRate, countOf: ({ scored }) => scored };
+const LATENESS: Measure = { title: "late responses", meanOf: lateShare, countOf: ({ requests }) => requests };
 
 export interface Verdict {
   readonly isPromoted: boolean;
   readonly reason: string;
 }
 
-/** Undefined while more requests are needed. A canary that is clearly worse does not get all `requestsNeeded`. */
-export function judgeCanary({ stable, canary }: Tallies, requestsNeeded: number): Verdict | undefined {
-  const isComplete = canary.scored >= requestsNeeded && stable.scored >= SAMPLES_MIN;
-  const findings: string[] = [];
-  for (const { title, meanOf, countOf } of MEASURES) {
-    if (Math.min(countOf(stable), countOf(canary)) < SAMPLES_MIN) continue;
-    const [base, own] = [meanOf(stable) ?? 0, meanOf(canary) ?? 0];
-    // p(1 − p) bounds the variance of any values between 0 and 1.
-    const variance = (base * (1 - base)) / countOf(stable) + (own * (1 - own)) / countOf(canary);
-    const margin = isComplete ? 0 : STANDARD_ERRORS * Math.sqrt(variance);
-    const reason = `${title} ${Math.round(100 * own)}% (canary) against ${Math.round(100 * base)}% (stable)`;
-    if (own - base > TOLERANCE + margin) return { isPromoted: false, reason };
-    findings.push(reason);
-  }
-  return isComplete ? { isPromoted: true, reason: findings.join(", ") } : undefined;
+export interface CanaryRules {
+  readonly canaryTest: CanaryTest;
+  /** No canary is promoted with fewer scored answers. */
+  readonly canaryRequests: number;
+}
+
+/** Undefined while more requests are needed. A canary that is clearly worse does not get all `canaryRequests`. */
+export function judgeCanary(
+  tallies: Tallies,
+  { canaryTest, canaryRequests }: CanaryRules,
+): Verdict | undefined {
+  const { stable, canary } = tallies;
+  const hasEnough = canary.scored >= canaryRequests && stable.scored >= SAMPLES_MIN;
+  if (canaryTest === "sequential") return judgeSequentially(tallies, hasEnough);
+  const findings = [ERROR, LATENESS].flatMap((measure) => compare(tallies, measure) ?? []);
+  const worse = findings.find(({ excess, margin }) => excess > TOLERANCE + (hasEnough ? 0 : margin));
+  if (worse !== undefined) return { isPromoted: false, reason: worse.reason };
+  return hasEnough ? promotion(findings) : undefined;
+}
+
+/** The sequential test decides on the error. The late share has the same tolerance as in the threshold test. */
+function judgeSequentially(tallies: Tallies, hasEnough: boolean): Verdict | undefined {
+  const [error, late] = [compare(tallies, ERROR), compare(tallies, LATENESS)];
+  const isLast = hasEnough && isTruncated(tallies);
+  const decision = error && testSequentially(tallies, isLast);
+  if (error !== undefined && decision === "worse") return { isPromoted: false, reason: error.reason };
+  if (late === undefined) return undefined;
+  if (late.excess > TOLERANCE + (isLast ? 0 : late.margin)) return { isPromoted: false, reason: late.reason };
+  const isPromoted = hasEnough && decision === "no_worse" && late.excess <= TOLERANCE;
+  return isPromoted && error !== undefined ? promotion([error, late]) : undefined;
+}
+
+function promotion(findings: readonly Finding[]): Verdict {
+  return { isPromoted: true, reason: findings.map(({ reason }) => reason).join(", ") };
+}
+
+interface Finding {
+  /** The canary's mean minus the stable version's. */
+  readonly excess: number;
+  /** How much of that may be chance. */
+  readonly margin: number;
+  readonly reason: string;
+}
+
+/** Undefined with too few samples. */
+function compare({ stable, canary }: Tallies, { title, meanOf, countOf }: Measure): Finding | undefined {
+  if (Math.min(countOf(stable), countOf(canary)) < SAMPLES_MIN) return undefined;
+  const [base, own] = [meanOf(stable) ?? 0, meanOf(canary) ?? 0];
+  // p(1 − p) bounds the variance of any values between 0 and 1.
+  const variance = (base * (1 - base)) / countOf(stable) + (own * (1 - own)) / countOf(canary);
+  return {
+    excess: own - base,
+    margin: STANDARD_ERRORS * Math.sqrt(variance),
+    reason: `${title} ${Math.round(100 * own)}% (canary) against ${Math.round(100 * base)}% (stable)`,
+  };
 }

@@ -14,6 +14,9 @@ export const FLAWS = ["bad", "slow", "corrupt"] as const;
 export type Flaw = (typeof FLAWS)[number];
 
 /** The stable version needs traffic too, as the baseline. */
+export const CANARY_TESTS = ["threshold", "sequential"] as const;
+export type CanaryTest = (typeof CANARY_TESTS)[number];
+
 export const CANARY_PERCENT = { min: 1, max: 50 } as const;
 export const REQUESTS_PER_SECOND_MAX = 2_000;
 

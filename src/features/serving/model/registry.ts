@@ -6,7 +6,7 @@
 import { isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import { areWeightsOf, type ModelShape, weightCount } from "../../../platform/mabeam/learning/index.ts";
-import { addTally, judgeCanary, NO_TALLIES, type Tallies } from "./canary-analysis.ts";
+import { addTally, type CanaryRules, judgeCanary, NO_TALLIES, type Tallies } from "./canary-analysis.ts";
 import type { SERVING_EVENTS } from "./events.ts";
 import { IGNORES_VERDICT, MODEL_REGISTRY, OVERWRITES_VERSION } from "./names.ts";
 
@@ -52,10 +52,9 @@ export type Command =
 
 export type RegistryEvent = readonly [name: keyof typeof SERVING_EVENTS, data: Term];
 
-export interface RegistryConfig {
+export interface RegistryConfig extends CanaryRules {
   readonly shape: ModelShape;
   readonly canaryPercent: number;
-  readonly canaryRequests: number;
 }
 
 type Rules = RegistryConfig & { readonly hasDefect: AppliedEntry["hasDefect"] };
@@ -160,7 +159,7 @@ function addReport(before: Registry, version: number, report: Tallies, config: R
     canary: addTally(before.tallies.canary, report.canary),
   };
   const registry = { ...before, tallies };
-  const verdict = judgeCanary(tallies, config.canaryRequests);
+  const verdict = judgeCanary(tallies, config);
   if (verdict === undefined) return { registry, events: [] };
   const isPromoted = verdict.isPromoted || config.hasDefect?.(IGNORES_VERDICT) === true;
   return (isPromoted ? promote : dropCanary)(registry, verdict.reason, tallies);

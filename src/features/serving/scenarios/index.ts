@@ -21,6 +21,8 @@ import { createClient } from "../model/client.ts";
 import { createGateway } from "../model/gateway.ts";
 import {
   CANARY_PERCENT,
+  CANARY_TESTS,
+  type CanaryTest,
   CLIENT,
   GATEWAY,
   MODEL_REGISTRY,
@@ -58,6 +60,7 @@ const PARAMETERS: readonly ParameterSpec[] = [
     max: 10_000,
     isWhole: true,
   },
+  { name: "canaryTest", title: "Test of a canary's error", initial: "threshold", choices: CANARY_TESTS },
   { name: "latencyObjectiveMs", title: "Latency objective (ms)", initial: 150, min: 10, max: 2_000 },
   { name: "maxBatchSize", title: "Largest inference batch", initial: 8, min: 1, max: 32, isWhole: true },
   { name: "batchWaitMs", title: "Longest wait for a batch (ms)", initial: 20, min: 0, max: 200 },
@@ -124,6 +127,7 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
         shape,
         canaryPercent: given("canaryPercent"),
         canaryRequests: given("canaryRequests"),
+        canaryTest: parameters["canaryTest"] as CanaryTest,
       }),
     ],
     role: createPublisher(task.heldOut, given("warmUpTasks")),

@@ -33,9 +33,11 @@ const COLUMNS: readonly Column<TrackRow>[] = [
 /** The two newest canaries, so that a verdict stays on screen when an agent starts the next one at once. */
 function Verdicts({ versions, analysis, rules, settings }: ServingAssigns): ReactNode {
   const waiting = settings.requestsPerSecond === 0 ? " Without load there will be no verdict." : "";
+  const progress = rules.isSequential
+    ? `requests measured; the test ends when the evidence is clear, or at about ${rules.requests}`
+    : `of ${rules.requests} requests measured`;
   const textOf = ({ status, reason }: VersionRow): string => {
-    if (status === "canary")
-      return `is the canary: ${analysis?.scored} of ${rules.requests} requests measured.${waiting}`;
+    if (status === "canary") return `is the canary: ${analysis?.scored} ${progress}.${waiting}`;
     if (status === "replaced") return "was replaced before its verdict.";
     return `was ${status === "rolled_back" ? "rolled back" : "promoted"}: ${reason}.`;
   };
@@ -50,10 +52,15 @@ function Verdicts({ versions, analysis, rules, settings }: ServingAssigns): Reac
 export function CanaryCard({ assigns, act }: Pick<ServingProps, "assigns" | "act">): ReactNode {
   const { analysis, rules, refusal, canRollBack, versions } = assigns;
   const target = "network";
+  const late = `late share (over ${rules.latencyObjectiveMs} ms) is ${100 * rules.tolerance} points higher`;
   return (
     <Card
       title="Canary analysis"
-      hint={`Rolled back if error or late share (over ${rules.latencyObjectiveMs} ms) is ${100 * rules.tolerance} points higher`}
+      hint={
+        rules.isSequential
+          ? `Rolled back if a sequential test finds more error, or ${late}`
+          : `Rolled back if error or ${late}`
+      }
     >
       <div className="part-form-buttons">
         {FLAW_HINTS.map(([flaw, hint]) => (

@@ -14,6 +14,7 @@ import type { Registry, VersionRecord } from "../model/registry.ts";
 import type { RegistryServer } from "../model/registry-server.ts";
 import type { Replica } from "../model/replica.ts";
 import { guardName } from "../model/request-handler.ts";
+import { SCORED_MAX } from "../model/sequential-test.ts";
 import { readAll, readExchanges, readRegistry, type ServingSample } from "../readings.ts";
 import { type ExchangeAssigns, showExchange } from "./exchange.ts";
 import { describeInputs, type ModelInputs } from "./model-inputs.ts";
@@ -52,7 +53,9 @@ export interface ServingAssigns {
     readonly scored: number;
   } | null;
   readonly rules: {
+    /** The scored answers at which a verdict is due; a sequential test mostly needs fewer. */
     readonly requests: number;
+    readonly isSequential: boolean;
     readonly tolerance: number;
     readonly latencyObjectiveMs: number;
   };
@@ -90,13 +93,15 @@ export function createServingView(): LiveView<"serving"> {
       const exchange = readExchanges(nodes).at(-1);
       const versions = registry?.history.map(({ measured: _measured, ...row }) => row).reverse() ?? [];
       const given = (name: string): number => Number(parameters[name]);
+      const isSequential = parameters["canaryTest"] === "sequential";
       const data: ServingAssigns = {
         inputs,
         exchange: exchange === undefined ? null : showExchange(exchange, inputs.classes),
         versions,
         analysis: registry === undefined ? null : analysisOf(registry, versions[0]),
         rules: {
-          requests: given("canaryRequests"),
+          requests: Math.max(given("canaryRequests"), isSequential ? SCORED_MAX.canary : 0),
+          isSequential,
           tolerance: TOLERANCE,
           latencyObjectiveMs: given("latencyObjectiveMs"),
         },
