@@ -33,6 +33,12 @@ const save = (name: string, content: string | Uint8Array): void => writeFileSync
 const refusal = (words: string) => ({ code: 2, stdout: "", stderr: expect.stringContaining(words) });
 
 describe("the text of run", () => {
+  it("ends with the scenario's warnings, which go to standard error beside JSON", async () => {
+    const command = "run federated --set nodes=3,agentsPerNode=1,aggregator=krum --until 1ms";
+    expect((await cli(command)).stdout).toContain("note: Too few clients: Krum needs 7");
+    expect((await cli(`${command} --json`)).stderr).toContain("Too few clients");
+  });
+
   it("starts with the verdict, and has one line for the invariants unless --verbose lists them", async () => {
     const { invariants } = await json(SHORT);
     const brief = (await cli(SHORT)).stdout.split("\n");

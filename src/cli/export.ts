@@ -66,7 +66,7 @@ function openAndRun(options: ParsedOptions, id: string): Result<Run> {
   const problem = isModelFormat(id) ? whyNoModel(run.world.scenario) : undefined;
   if (problem !== undefined) return err(problem);
   runPlan(run, plan.value);
-  for (const text of notesOf(plan.value, outcomesOf(run))) note(text);
+  for (const text of notesOf(plan.value, outcomesOf(run), run.world.nodes)) note(text);
   return ok(run);
 }
 

@@ -174,10 +174,11 @@ export function impossibleInputs(plan: RunPlan): readonly Skipped[] {
   });
 }
 
-/** The ways in which a finished run differs from what its files asked for. */
+/** The ways in which a finished run differs from what its files asked for, and its scenario's warnings. */
 export function notesOf(
-  { engineNote, inputs, untilUs }: RunPlan,
+  { engineNote, inputs, untilUs, scenario, parameters }: RunPlan,
   outcomes: readonly (InputRecord & Outcome)[],
+  nodes: Run["world"]["nodes"] = [],
 ): readonly string[] {
   const notes = engineNote === undefined ? [] : [engineNote];
   const others = outcomes.filter(({ status }) => status !== "done");
@@ -195,7 +196,7 @@ export function notesOf(
       late.length === 1 ? "1 input was not applied" : `${late.length} inputs were not applied; the first`;
     notes.push(`the run ends at ${untilUs / 1e6} s (--until), so ${which}: ${inputText(late[0])}`);
   }
-  return notes;
+  return [...notes, ...(scenario.warnings?.(nodes, parameters) ?? [])];
 }
 
 function inputText({ atUs, action }: InputRecord): string {

@@ -105,7 +105,7 @@ function execute(plan: Plan, flags: ReadonlySet<string>): number {
     },
     statuses: outcomes.filter(({ number }) => number > scripted).map(({ status }) => status),
   };
-  print(flags.has("json") ? { ...report, summary } : runText(text), notesOf(plan, outcomes));
+  print(flags.has("json") ? { ...report, summary } : runText(text), notesOf(plan, outcomes, run.world.nodes));
   return violation === undefined && !text.isHashWrong ? 0 : 1;
 }
 

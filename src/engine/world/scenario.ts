@@ -131,6 +131,8 @@ export interface Scenario extends ScenarioSummary {
     nodes: readonly Node[],
     given: { readonly parameters: Parameters; readonly resources: Resources; readonly network?: Network },
   ) => unknown;
+  /** What makes its results less than they seem, as sentences; without nodes, what the parameters show. Must not touch the nodes. */
+  readonly warnings?: (nodes: readonly Node[], parameters: Parameters) => readonly string[];
   /** The trials of its study, where it has one. Must not touch the nodes. */
   readonly trials?: (nodes: readonly Node[]) => readonly TrialRecord[];
   /** What its agents remember, as JSON data, where they keep a memory. Must not touch the nodes. */

@@ -68,6 +68,35 @@ test("more poisoned agents than there are agents are refused", () => {
   expect(at(open({}, "at 1 s: poison the updates of 50 agents"), 2).poisoned).toBe(0);
 });
 
+test("Krum says when it has too few clients: at set-up, after a change of rule, and in a round", () => {
+  const warningsOf = ({ world }) => world.scenario.warnings(world.nodes, world.parameters);
+  const { scenario, parameters } = optionsFor("federated", 1);
+  const atSetUp = (given) => scenario.warnings([], { ...parameters, nodes: 3, agentsPerNode: 2, ...given });
+  expect(atSetUp({ aggregator: "krum" })).toEqual([
+    "Too few clients: Krum needs 7 clients (2f + 3) against 2 attackers, but the federation has 6, so it tolerates 1 attacker. Add agents, or set assumedAttackers to 1.",
+  ]);
+  expect(atSetUp({ aggregator: "krum", nodes: 7, agentsPerNode: 1 })).toEqual([]);
+  expect(atSetUp({ aggregator: "median" })).toEqual([]);
+
+  const small = { agentsPerNode: 1, localSteps: 1 };
+  const changed = open(small, "at 1 s: aggregate by multi_krum\nat 2 s: aggregate by mean");
+  at(changed, 0.9);
+  expect(warningsOf(changed)).toEqual([]);
+  at(changed, 1.1);
+  expect(warningsOf(changed)[0]).toMatch(/^Too few clients: Multi-Krum needs 7 .* has 3,/);
+  at(changed, 3);
+  expect(warningsOf(changed)).toEqual([expect.stringMatching(/^Too few updates in \d rounds, .*Multi-Krum/)]);
+
+  const late = open(
+    { ...small, aggregator: "krum", assumedAttackers: 0 },
+    "at 2 s: delay the updates of 1 agents",
+  );
+  expect(at(late, 2).round).toBeGreaterThan(0);
+  expect(warningsOf(late)).toEqual([]);
+  at(late, 4);
+  expect(warningsOf(late)).toEqual([expect.stringMatching(/needs 3 clients .* but 2 answered in time/)]);
+});
+
 test("the control keeps the initial hyperparameters", () => {
   const run = open({ learningRate: 0.3 }, "at 1.5 s: propose weight_decay = 0.1");
   at(run, 5);

@@ -28,6 +28,16 @@ export function trimmedCount(rule: Aggregator, count: number, assumed: number): 
   return rule === "trimmed_mean" ? Math.min(assumed, most) : 0;
 }
 
+/** Krum's guarantee needs n ≥ 2f + 3. It is 0 for the other rules. */
+export function updatesNeeded(rule: Aggregator, assumedAttackers: number): number {
+  return rule === "krum" || rule === "multi_krum" ? 2 * assumedAttackers + 3 : 0;
+}
+
+/** The largest f for which so many updates are enough for Krum, or else 0. */
+export function krumTolerance(count: number): number {
+  return Math.max(0, Math.floor((count - 3) / 2));
+}
+
 /** Of at least one vector. */
 export function aggregate(vectors: readonly Float32Array[], options: Aggregation): Aggregate {
   const { rule, rows, assumedAttackers } = options;
@@ -36,7 +46,7 @@ export function aggregate(vectors: readonly Float32Array[], options: Aggregation
     const trimmed = trimmedCount(rule, vectors.length, assumedAttackers);
     return meanOfRanks(vectors, trimmed, vectors.length - (options.keepsLargest ? 0 : trimmed));
   }
-  const attackers = Math.max(0, Math.min(assumedAttackers, Math.floor((vectors.length - 3) / 2)));
+  const attackers = Math.min(assumedAttackers, krumTolerance(vectors.length));
   const chosen = krumOrder(vectors, attackers).slice(0, rule === "krum" ? 1 : vectors.length - attackers);
   return weightedMean(
     vectors,

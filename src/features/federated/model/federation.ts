@@ -59,6 +59,14 @@ export type GlobalModel = Weights & {
   /** Values dropped at each end of a coordinate. */
   readonly trimmed: number;
   readonly contributions: readonly Contribution[];
+  /** Absent until there is one. */
+  readonly shortRounds?: ShortRounds;
+};
+
+/** The rounds so far in which Krum or Multi-Krum had fewer updates than they need. */
+export type ShortRounds = {
+  readonly count: number;
+  readonly last: { readonly round: number; readonly rule: Aggregator; readonly updates: number };
 };
 
 export type Behaviour = "honest" | "poisoned" | "straggler" | "poisoned straggler";

@@ -25,6 +25,13 @@ describe("aggregation of four honest updates and an outlier", () => {
   });
 });
 
+test("Krum scores an update by its n − f − 2 nearest neighbours", () => {
+  // With f = 1, one neighbour would choose 0, two choose 11, and three or four choose 9.
+  const vectors = [0, 1, 9, 11, 13].map((one) => Float32Array.of(one));
+  const options = { rows: [1, 1, 1, 1, 1], assumedAttackers: 1 };
+  expect(aggregate(vectors, { ...options, rule: "krum" }).weights).toEqual(Float32Array.of(11));
+});
+
 describe("the Dirichlet split", () => {
   const rows = 5_000;
   const features = Float32Array.from({ length: rows }, (_, row) => row);

@@ -4,7 +4,7 @@ import { initialModelOf } from "../../../platform/mabeam/agents/index.ts";
 import { type Dataset, emptyPredictions, evaluate } from "../../../platform/mabeam/learning/index.ts";
 import type { RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
 import { MODEL_NAME, shapeFor } from "../../platform/index.ts";
-import { aggregate, squaredDistance, trimmedCount } from "./aggregators.ts";
+import { aggregate, squaredDistance, trimmedCount, updatesNeeded } from "./aggregators.ts";
 import type { FederatedParameters, GlobalModel, Settings, Update, Weights } from "./federation.ts";
 import { FEDERATION, TRIMS_ONE_SIDE } from "./names.ts";
 
@@ -40,7 +40,7 @@ export function federatedProtocol(
     settings: { aggregator, poisoned, stragglers, dropoutPercent },
     minUs: Math.round(parameters.roundMs * 1_000),
     deadlineUs: Math.round(parameters.roundDeadlineMs * 1_000),
-    conclude(ctx, { value, settings }, answers) {
+    conclude(ctx, { step: committed, value, settings }, answers) {
       if (answers.length === 0) return undefined;
       const updates = answers.map(({ payload }) => payload);
       const combine = (pick: (update: Update) => Float32Array) =>
@@ -60,7 +60,16 @@ export function federatedProtocol(
         usedShare: usedShares[i] as number,
       }));
       const trimmed = trimmedCount(settings.aggregator, updates.length, assumedAttackers);
-      return { ...validated({ weights, control }), aggregator: settings.aggregator, trimmed, contributions };
+      const last = { round: committed + 1, rule: settings.aggregator, updates: updates.length };
+      const isShort = last.updates < updatesNeeded(last.rule, assumedAttackers);
+      const shortRounds = isShort ? { count: (value.shortRounds?.count ?? 0) + 1, last } : value.shortRounds;
+      return {
+        ...validated({ weights, control }),
+        aggregator: settings.aggregator,
+        trimmed,
+        contributions,
+        ...(shortRounds && { shortRounds }),
+      };
     },
     announce(ctx, { step: round, value }) {
       const updates = value.contributions.length;

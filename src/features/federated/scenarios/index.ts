@@ -17,6 +17,7 @@ import { federatedProtocol } from "../model/server.ts";
 import { whyTooMany } from "../model/team-size.ts";
 import { readGlobalModel, summarizeFederation } from "../readings.ts";
 import { en } from "../text/en.ts";
+import { krumWarnings } from "../warnings.ts";
 
 const AGENT_COUNT = { min: 0, max: AGENTS_MAX, isWhole: true } as const;
 const DURATION_MS = { min: 100, max: 60_000, group: "Rounds" } as const;
@@ -84,12 +85,16 @@ const extended = extendPlatform({
   messages: en,
   trainedModel: readGlobalModel,
   sample: summarizeFederation,
-  summarize: (nodes) => ({ federated: summarizeFederation(nodes) }),
+  summarize(nodes, parameters) {
+    const summary = summarizeFederation(nodes);
+    return { federated: summary && { ...summary, warnings: krumWarnings(nodes, parameters) } };
+  },
 });
 
 export const SCENARIOS: readonly Scenario[] = [
   {
     ...extended,
+    warnings: krumWarnings,
     checkFiles: (parameters, resources) =>
       whyTooMany("poisoned", Number(parameters["poisoned"]), parameters) ??
       whyTooMany("stragglers", Number(parameters["stragglers"]), parameters) ??

@@ -14,6 +14,7 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { AGGREGATORS } from "../model/names.ts";
 import type { ClientRow, FederatedData } from "../view/federated-view.ts";
+import "./federated.css";
 
 function formatNorm(norm: number): string {
   if (norm === 0) return "0";
@@ -62,7 +63,7 @@ function actionFor([name, value]: readonly [string, FieldValue]): Action {
   return { kind: name === "poisoned" ? "poison_updates" : "delay_updates", target, agents: Number(value) };
 }
 
-function statsOf({ summary, isRegression, clients, updates }: FederatedData): readonly Stat[] {
+function statsOf({ summary, isRegression, clients, updates, isShort }: FederatedData): readonly Stat[] {
   const { accuracy, coordinator, isStalled } = summary;
   return [
     {
@@ -79,7 +80,8 @@ function statsOf({ summary, isRegression, clients, updates }: FederatedData): re
     {
       label: "Updates in time",
       value: `${summary.updates} of ${clients.length}`,
-      detail: "in the last round",
+      detail: isShort ? "too few for Krum in the last round" : "in the last round",
+      tone: isShort ? "warning" : undefined,
       trend: updates.slice(-60),
     },
     {
@@ -117,6 +119,15 @@ function Federation({
       lead="Each agent trains the global model on its own skewed shard, and a coordinator combines their updates. Poisoned agents send scaled, sign-flipped ones."
     >
       <StatCards label="Summary" stats={statsOf(data)} />
+      {data.warnings.length === 0 ? null : (
+        <Card title="Krum's guarantee does not hold">
+          {data.warnings.map((text) => (
+            <p key={text} className="federated-warning">
+              {text}
+            </p>
+          ))}
+        </Card>
+      )}
       <Card title="Compare" hint="Restarts with the same seed; the previous run stays in the chart">
         <div className="part-form-buttons">
           {EXPERIMENTS.map(([title, parameters]) => (

@@ -11,6 +11,7 @@ import { type Behaviour, behaviourOf } from "../model/federation.ts";
 import type { Shard } from "../model/partition.ts";
 import { teamSizeOf } from "../model/team-size.ts";
 import { type FederationSummary, readFederation, summarizeFederation } from "../readings.ts";
+import { krumWarnings } from "../warnings.ts";
 
 export interface ClientRow {
   readonly agent: string;
@@ -28,6 +29,9 @@ export interface FederatedData {
   readonly summary: FederationSummary;
   readonly isRegression: boolean;
   readonly teamSize: number;
+  readonly warnings: readonly string[];
+  /** Whether the last round had fewer updates than its rule needs. */
+  readonly isShort: boolean;
   /** The settings behind the curves: the first, and the last if they were changed. */
   readonly label: string;
   readonly clients: readonly ClientRow[];
@@ -69,6 +73,8 @@ function readPage({ world: { nodes, parameters }, samples }: Run): FederatedData
     summary,
     isRegression,
     teamSize: teamSizeOf(parameters),
+    warnings: krumWarnings(nodes, parameters),
+    isShort: readFederation(nodes).agreed?.value.shortRounds?.last.round === summary.round,
     label: last === undefined ? first : `${first} (from ${last.atS} s: ${last.label})`,
     clients: readClients(nodes),
     timeS,
