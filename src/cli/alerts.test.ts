@@ -54,5 +54,5 @@ test("the platform's buckets are selected by either spelling, and a bound that i
   const { stdout, stderr } = await alerts(rules, "platform --set nodes=3,agentsPerNode=1 --until 1s --json");
   const [round, below, ...others] = JSON.parse(stdout).alerts;
   expect([round.firedAtS, below.value, others]).toEqual([1, round.value, []]);
-  expect(stderr).toContain('no bucket le="0.25"; the nearest: le="0.128" and le="0.256"');
+  expect(stderr).toContain('no bucket le="0.25" (nearest: le="0.128" and le="0.256")');
 });

@@ -227,7 +227,7 @@ describe("a matcher of buckets", () => {
     expect(select("", 3, own).les).toEqual(["6.25e-05", "0.5", "1.0", "1.048576e+06", "+Inf"]);
     expect(select('le="1"', 3, own)).toEqual({
       les: [],
-      warnings: ['h_bucket has no bucket le="1"; the nearest: le="1.0"'],
+      warnings: ['no bucket le="1" (nearest: le="1.0") in h_bucket'],
     });
     expect(select('le="0.25"', 2).warnings).toEqual([expect.stringContaining('le="0.128" and le="0.256"')]);
   });

@@ -129,8 +129,8 @@ export function missingBucketOf(matcher: BucketMatcher, store: SeriesStore): str
   const below = bounds.findLast((text) => boundOf(text) <= boundOf(value));
   const above = bounds.find((text) => boundOf(text) >= boundOf(value));
   const nearest = [...new Set([below, above])].flatMap((text) => (text === undefined ? [] : `le="${text}"`));
-  const hint = nearest.length === 0 ? "" : `; the nearest: ${nearest.join(" and ")}`;
-  return `${metric} has no bucket le${operator}${JSON.stringify(value)}${hint}`;
+  const hint = nearest.length === 0 ? "" : ` (nearest: ${nearest.join(" and ")})`;
+  return `no bucket le${operator}${JSON.stringify(value)}${hint} in ${metric}`;
 }
 
 /**

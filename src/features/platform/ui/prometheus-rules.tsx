@@ -186,7 +186,7 @@ function Metrics({ metrics }: { readonly metrics: readonly MetricRow[] }): React
 
 function summaryOf({ rules, alerts, pending }: PrometheusData): string {
   const refused = rules.filter(({ state }) => state === "refused").length;
-  const waiting = pending.length > 0 ? `, and ${pending.length} pending` : "";
+  const waiting = pending.length > 0 ? `; ${pending.length} pending` : "";
   return `Below: ${counted(rules.length, "rule")}${refused > 0 ? ` (${refused} refused)` : ""} and ${counted(alerts.length, "alert")}${waiting}.`;
 }
 
