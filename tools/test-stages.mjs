@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { build, checkBudget, isBuilt } from "./build.mjs";
 import { runSpecs } from "./e2e.mjs";
 import { ensureElixir } from "./elixir.mjs";
+import { platformModulesOf } from "./feature-modules.mjs";
 import { installed, root, run } from "./project.mjs";
 import { pathWithTestPrograms } from "./test-programs.mjs";
 import { countPlaywright, countStage, countVitest, readReport } from "./test-report.mjs";
@@ -60,7 +61,8 @@ export const longStages = [
 ];
 
 /**
- * A feature's own tests, and the catalog-wide ones for its scenarios. Throws for a name that is no feature.
+ * A feature's own tests, those of the platform modules behind it, and the catalog-wide ones for its scenarios.
+ * Throws for a name that is no feature.
  *
  * @param {string} feature
  * @returns {readonly Stage[]}
@@ -69,7 +71,7 @@ export function featureStages(feature) {
   const features = join(root, "src/features");
   if (!existsSync(join(features, feature, "manifest.ts")))
     throw new Error(`There is no feature "${feature}". Choose one of: ${readdirSync(features).join(", ")}`);
-  const files = [`src/features/${feature}/`, ...perScenarioTests];
+  const files = [`src/features/${feature}/`, ...platformModulesOf(feature), ...perScenarioTests];
   return [[feature, (file) => vitest(file, [...files, ...withoutLong], { MABEAM_FEATURE: feature })]];
 }
 

@@ -22,8 +22,13 @@ const AGENT_TURNS: ChangeDetector = {
   lookAt: (node) => (agentOf(node) === undefined ? 0 : 1),
 };
 
+interface Description extends Pick<Checker, "id" | "title" | "source"> {
+  /** Whether the agent has what the invariant is about; until then it is not applicable. */
+  readonly appliesTo: (agent: AgentState) => boolean;
+}
+
 function agentChecker<Kept>(
-  description: Pick<Checker, "id" | "title" | "source">,
+  { appliesTo, ...description }: Description,
   look: (
     agent: AgentState,
     kept: SmallMap<string, Kept>,
@@ -39,6 +44,10 @@ function agentChecker<Kept>(
         memory: [kept],
         subscriptions: [{ detector: AGENT_TURNS, changeBits: 1 }],
         blame: (node) => node.currentSeq,
+        appliesTo(node) {
+          const agent = agentOf(node);
+          return agent !== undefined && appliesTo(agent);
+        },
         look(node, compared) {
           const agent = agentOf(node);
           return agent && look(agent, kept, node, compared);
@@ -63,6 +72,7 @@ const survivesRestarts = agentChecker<readonly Mark[]>(
     id: "memory_survives_restarts",
     title: "An agent that resumes from a checkpoint remembers all that it had stored by then",
     source: "Agent lifecycle",
+    appliesTo: ({ origin }) => origin !== null,
   },
   ({ spec: { id }, learnt, origin }, kept, { index: node, name }, compared) => {
     const { incarnation, tasks } = learnt;
@@ -85,6 +95,7 @@ const searchIsExact = agentChecker<Retrieval>(
     id: "memory_search_exact",
     title: "A retrieval returns the nearest entries, with ties broken by id",
     source: "Exact nearest-neighbour search",
+    appliesTo: ({ learnt }) => memoryIn(learnt).retrievals.length > 0,
   },
   ({ spec: { id }, learnt }, kept, node, compared) => {
     const { entries, retrievals, stored } = memoryIn(learnt);

@@ -17,6 +17,7 @@ function oneBook(protocol: ProtocolName): Checker {
       id: `${protocol}_one_book`,
       title: `Agreement (${protocol}): no seat is oversold, and all replicas record the same buyers in the same order.`,
       source: "Agreement (Lamport 1978, state machines)",
+      appliesTo: ({ book }) => book.length > 0,
     },
     offices,
     () => {

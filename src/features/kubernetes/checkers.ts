@@ -14,8 +14,17 @@ import { readCluster, readLiveCluster } from "./readings.ts";
 /** `before` is undefined after a restart of the control plane, whose disk may have lost writes. */
 type Rule = (after: Cluster, before: Cluster | undefined) => string | undefined;
 
+interface Description extends Omit<Checker, "create"> {
+  /** Whether the cluster has what the invariant is about; until then it is not applicable. */
+  readonly appliesTo: (cluster: Cluster) => boolean;
+}
+
+function isDeleting({ pods }: Cluster, cause: DeletionCause): boolean {
+  return pods.some(({ deletion }) => deletion?.cause === cause);
+}
+
 function clusterChecker(
-  description: Omit<Checker, "create">,
+  { appliesTo, ...description }: Description,
   open: (nodes: readonly Node[]) => { readonly rule: Rule; readonly memory?: readonly Memory[] },
 ): Checker {
   return {
@@ -29,6 +38,7 @@ function clusterChecker(
       return watch({
         memory: [turns, last, ...memory],
         subscriptions: [turns.subscription],
+        appliesTo: () => last.value !== undefined && appliesTo(last.value.cluster),
         look(node, compared) {
           const cluster = readLiveCluster(world.nodes);
           const pid = node.names.get(CONTROL_PLANE);
@@ -59,6 +69,7 @@ const budgetRespected = clusterChecker(
     id: "k8s_budget_respected",
     title: "No eviction leaves fewer Ready pods than the disruption budget requires.",
     source: "Kubernetes: Disruptions",
+    appliesTo: (cluster) => cluster.settings.maxUnavailable !== null && isDeleting(cluster, "eviction"),
   },
   () => ({
     rule(after, before) {
@@ -81,6 +92,7 @@ const rolloutInOrder = clusterChecker(
     id: "k8s_rollout_in_order",
     title: "A rolling update replaces a pod only when all higher ordinals are updated and Ready.",
     source: "Kubernetes: StatefulSets",
+    appliesTo: (cluster) => isDeleting(cluster, "update"),
   },
   () => ({
     rule(after, before) {
@@ -100,6 +112,7 @@ const scalingStabilized = clusterChecker(
     id: "k8s_scaling_stabilized",
     title: "The autoscaler keeps all voters, and never scales down below a recommendation within its window.",
     source: "Kubernetes: Horizontal Pod Autoscaling",
+    appliesTo: ({ recommendations }) => recommendations.length > 0,
   },
   () => ({
     rule({ replicas, settings, recommendations }, before) {
@@ -123,6 +136,8 @@ const quorumKept = clusterChecker(
     id: QUORUM_KEPT,
     title: "Rollouts and drains never take a majority of the Raft voters away at once.",
     source: "Raft paper §5.6",
+    appliesTo: ({ pods, settings }) =>
+      pods.some(({ ordinal, deletion }) => ordinal < settings.voters && deletion !== null),
   },
   (nodes) => {
     const disrupted = new Cell<readonly number[]>([]);

@@ -15,6 +15,7 @@ function sessionChecker(
   id: string,
   title: string,
   problemWith: (session: Session, manager: Manager, memory: SmallMap<number, string>) => string | undefined,
+  isSubject: (session: Session) => boolean = () => true,
 ): Checker {
   return variablesChecker({ id, title, source: "ML sessions" }, () => {
     const memory = new SmallMap<number, string>();
@@ -27,7 +28,9 @@ function sessionChecker(
         return problem && `session ${session.id} ${problem}`;
       });
     };
-    return { memory: [memory], ofServer: { name: SESSION_MANAGER, look } };
+    const appliesTo = (node: Node): boolean =>
+      readServerState<Manager>(node, SESSION_MANAGER)?.sessions.some(isSubject) === true;
+    return { memory: [memory], ofServer: { name: SESSION_MANAGER, look, appliesTo } };
   });
 }
 
@@ -72,5 +75,6 @@ export const CHECKERS: readonly Checker[] = [
         ? undefined
         : `answered ${result.answer}; the direct computation gives ${result.expected}`;
     },
+    ({ outcome }) => outcome?.status === "completed" && outcome.result.kind === "tool_workflow",
   ),
 ];

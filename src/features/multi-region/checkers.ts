@@ -73,6 +73,7 @@ const billedOnlyWhileRunning: Checker = {
     return watch({
       memory: [dispatcher, livedUs, seen],
       subscriptions: [dispatcher.subscription, { detector, changeBits: 1 }],
+      appliesTo: () => livedUs.value > 0,
       look(node, compared) {
         countLife(node);
         if (node !== world.nodes.at(-1)) return undefined;

@@ -80,6 +80,7 @@ const viewChangeSafety: Checker = {
     watch({
       memory: [],
       subscriptions: [{ detector, changeBits: EXECUTED | LATER_VIEW }],
+      appliesTo: (node) => (readReplica(node)?.replica.view ?? 0) > 0,
       look(node, compared) {
         compared();
         const slot = readReplica(node)?.replica.log.find(isOverruled);

@@ -34,6 +34,7 @@ function watchLog({ check, observe, memory = [] }: Rule): RunningChecker {
   return watch({
     memory: [checkedIndex, ...memory],
     subscriptions: detectors.map((detector) => ({ detector, changeBits: 1 })),
+    appliesTo: (node) => (readSecured([node])?.audit.length ?? 0) > 0,
     look(node, compared) {
       observe?.(node);
       const process = processAt(node, CONSENSUS);

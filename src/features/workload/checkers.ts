@@ -16,7 +16,7 @@ import { policyOf, readLocalCopy, type WorkloadState } from "./model/workload-st
 
 /** Judges what `read` finds on a node, whenever that node's server of this name has run. */
 function serverChecker<S>(
-  description: Omit<Checker, "create">,
+  { appliesTo, ...description }: Omit<Checker, "create"> & { readonly appliesTo: (state: S) => boolean },
   name: string,
   read: (node: Node) => S | undefined,
   problemWith: (state: S) => string | undefined,
@@ -28,7 +28,14 @@ function serverChecker<S>(
     const problem = problemWith(state);
     return problem && `${node.name}: ${problem}`;
   };
-  return variablesChecker(description, () => ({ memory: [], ofServer: { name, look } }));
+  const hasSubject = (node: Node): boolean => {
+    const state = read(node);
+    return state !== undefined && appliesTo(state);
+  };
+  return variablesChecker(description, () => ({
+    memory: [],
+    ofServer: { name, look, appliesTo: hasSubject },
+  }));
 }
 
 const readBalancer = (node: Node): Balancer | undefined => readServerState<Balancer>(node, LOAD_BALANCER);
@@ -39,6 +46,7 @@ const jobsAccounted = serverChecker(
     id: "jobs_accounted_for",
     title: "Every job is completed once, dropped, or still open and within its deadline.",
     source: "Load balancing",
+    appliesTo: ({ book }: Balancer) => book.counts.arrived > 0,
   },
   LOAD_BALANCER,
   readBalancer,
@@ -57,6 +65,7 @@ const jobsFitAgents = serverChecker(
     title:
       "A job goes only to an agent that has all the capabilities it needs, and a balancer overloads no agent.",
     source: "Load balancing",
+    appliesTo: ({ book }: Balancer) => book.counts.arrived > 0,
   },
   LOAD_BALANCER,
   readBalancer,
@@ -74,6 +83,7 @@ const cooldownKept = serverChecker(
     id: "orchestration_cooldown",
     title: "The agents change a variable at most once per cooldown, and never scale a pool to zero.",
     source: "Auto-scaling",
+    appliesTo: ({ changes }: WorkloadState) => changes.length > 0,
   },
   POOL_MANAGER,
   readState,
@@ -97,6 +107,8 @@ const ladderInOrder = serverChecker(
     title:
       "An agent is warned before it is throttled, throttled before it is suspended, and suspended before it is terminated.",
     source: "Resource quotas",
+    appliesTo: ({ agents }: WorkloadState) =>
+      Object.values(agents).some(({ quota }) => quota !== QUOTA_LADDER[0]),
   },
   POOL_MANAGER,
   readState,
@@ -140,7 +152,9 @@ const restartPolicyHonoured = variablesChecker(
         if (before.pid === pid || before.mayRestart || mayRestart) return undefined;
         return `${id} was restarted at once on ${node.name}, although its restart policy is ${policy}`;
       });
-    return { memory: [seen], ofServer: { name: AGENT_DIRECTORY, look } };
+    const appliesTo = (node: Node): boolean =>
+      readDirectory(node).some(({ spec }) => seen.get(`${node.name}:${spec.id}`)?.mayRestart === false);
+    return { memory: [seen], ofServer: { name: AGENT_DIRECTORY, look, appliesTo } };
   },
 );
 

@@ -10,6 +10,7 @@ export const pressIsFenced: Checker = serviceChecker(
     id: "press_fenced",
     title: "Fencing: the press never accepts a token older than the last one it accepted.",
     source: "Naming invariant N4",
+    appliesTo: ({ token }: { readonly token: number }) => token > 0,
   },
   serviceChanges(PRESS, readPress),
   () => {

@@ -29,9 +29,14 @@ function lookAgain(node: Node, last: SeenEconomy | undefined): Seen<SeenEconomy,
 
 export const joinEconomyChanges = sharedReaders(lookAgain, { server: CONSENSUS });
 
+interface Description extends Pick<Checker, "id" | "title" | "source"> {
+  /** Whether the economy has what the invariant is about; until then it is not applicable. */
+  readonly appliesTo?: (economy: Economy) => boolean;
+}
+
 /** `inspect` returns what is wrong, if anything. */
 export function economyChecker(
-  description: Pick<Checker, "id" | "title" | "source">,
+  { appliesTo = () => true, ...description }: Description,
   inspect: (after: Economy, before: Economy | undefined) => string | undefined,
 ): Checker {
   return {
@@ -39,6 +44,7 @@ export function economyChecker(
     create: (world) =>
       watchChanges(joinEconomyChanges(world), 1, {
         memory: [],
+        appliesTo: ({ after }) => appliesTo(after),
         look({ before, after }, compared) {
           compared();
           return inspect(after, before);

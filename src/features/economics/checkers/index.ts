@@ -41,6 +41,7 @@ const payoutsSumToPool = economyChecker(
     id: "payouts_sum_to_pool",
     title: "A resolved prediction market has paid out exactly its pool",
     source: "pari-mutuel betting",
+    appliesTo: ({ predictions }) => predictions.some(({ resolved }) => resolved !== null),
   },
   ({ predictions }) => {
     for (const { proposal, bets, resolved } of predictions) {
@@ -56,6 +57,7 @@ const bestTenderWins = economyChecker(
     id: "best_tender_wins",
     title: "An audit goes to the tender with the best score, for at least its ask",
     source: "Che 1993",
+    appliesTo: ({ procurement }) => procurement !== null,
   },
   ({ round, procurement }) => {
     if (procurement === null) return undefined;
@@ -73,6 +75,7 @@ const listingsAreEligible = economyChecker(
     id: "listings_eligible",
     title: "Every listing is unexpired, and its seller has a stake and passes the reputation gate",
     source: "the marketplace's contract",
+    appliesTo: ({ listings }) => listings.length > 0,
   },
   (economy) => {
     for (const { seller, round } of economy.listings) {
@@ -90,6 +93,7 @@ const penaltiesLast = economyChecker(
     id: "penalties_last",
     title: "No penalty ever leaves an agent's history",
     source: "the reputation system's contract",
+    appliesTo: ({ traders }) => Object.values(traders).some(({ penalties }) => penalties.length > 0),
   },
   (after, before) => {
     for (const [agent, { penalties }] of Object.entries(before?.traders ?? {})) {
@@ -106,6 +110,7 @@ const incentivesHold = economyChecker(
     id: "incentive_properties_hold",
     title: "Each incentive mechanism has its property on the agents' measured values",
     source: "mechanism design",
+    appliesTo: ({ incentives }) => incentives.length > 0,
   },
   ({ incentives }) => {
     const failed = incentives.find(({ holds }) => !holds);

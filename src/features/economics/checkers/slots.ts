@@ -17,6 +17,7 @@ export const auctionIsSound = economyChecker(
     title:
       "An auction sells at most its supply, nobody pays more than its bid, and under VCG no misreport gains",
     source: "Vickrey 1961",
+    appliesTo: ({ auction }) => auction.results.length > 0,
   },
   ({ round, auction: { rule, supply, results } }) => {
     const sold = sum(results.map(({ units }) => units));
@@ -38,6 +39,7 @@ export const resaleClears = economyChecker(
     title:
       "Trades respect both limits, a call market has one price, and no unfilled bid reaches an unfilled ask",
     source: "the definition of a double auction",
+    appliesTo: ({ session }) => session.orders.length > 0,
   },
   ({ round, session: { rule, orders, trades } }) => {
     const unfair = trades.find(

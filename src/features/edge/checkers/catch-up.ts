@@ -19,6 +19,7 @@ const isCurrent = deviceChecker<Returned>(
     title:
       "An agent that has caught up has merged a cloud model, and every version committed before its link returned.",
     source,
+    appliesTo: ({ catchUp }) => catchUp !== null,
   },
   ({ world, agent, before, device, note }) => {
     const { syncs } = meterOf(agent);
@@ -77,6 +78,7 @@ const ends = deviceChecker<number>(
     title:
       "Liveness: a device with a working link and enough charge catches up within one sync retry and 2 s.",
     source,
+    appliesTo: ({ catchUp }) => catchUp !== null,
   },
   (turn) => {
     const { world, node, agent, device, note } = turn;

@@ -34,8 +34,13 @@ const detector: ChangeDetector = {
   lookAt: (node) => (deviceAgentOf(node) === undefined ? 0 : 1),
 };
 
+interface Description extends Omit<Checker, "create"> {
+  /** Whether a device has what the invariant is about; until then it is not applicable. */
+  readonly appliesTo?: (device: Device) => boolean;
+}
+
 export function deviceChecker<Note = never>(
-  description: Omit<Checker, "create">,
+  { appliesTo = () => true, ...description }: Description,
   rule: (turn: Turn<Note>) => Verdict<Note>,
 ): Checker {
   return {
@@ -50,6 +55,11 @@ export function deviceChecker<Note = never>(
       return watch({
         memory: [seen],
         subscriptions: [{ detector, changeBits: 1 }],
+        appliesTo(node) {
+          const agent = deviceAgentOf(node);
+          const device = agent && deviceOf(agent);
+          return device !== undefined && appliesTo(device);
+        },
         look(node, compared) {
           const agent = deviceAgentOf(node);
           const device = agent && deviceOf(agent);

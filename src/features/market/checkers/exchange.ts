@@ -46,7 +46,8 @@ function letterRule(
   description: Pick<Checker, "id" | "title" | "source">,
   problemWith: (before: Clearing, after: Clearing) => string | undefined,
 ): Checker {
-  return serverRule<EngineState>(description, engines, (before, after) =>
+  const appliesTo = ({ clearing }: EngineState): boolean => totalOf(clearing.letters) > 0;
+  return serverRule<EngineState>({ ...description, appliesTo }, engines, (before, after) =>
     before.clearing === after.clearing ? undefined : problemWith(before.clearing, after.clearing),
   );
 }

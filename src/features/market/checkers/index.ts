@@ -52,6 +52,7 @@ const bookedOnce = serverRule<LedgerState>(
     id: "market_booked_once",
     title: "Idempotence: a round is booked once, however often it is sent.",
     source: "Idempotent receiver (Hohpe and Woolf 2003)",
+    appliesTo: ({ book }) => book.postedId > 0,
   },
   ledgers,
   ({ book: before }, { book: after }) =>
@@ -65,7 +66,8 @@ function roundRule(
   description: Pick<Checker, "id" | "title" | "source">,
   problemWith: (round: ClosedRound) => string | undefined,
 ): Checker {
-  return serverRule<AuctioneerState>(description, auctioneers, (before, { closed }) =>
+  const appliesTo = ({ closed }: AuctioneerState): boolean => closed?.voidReason === null;
+  return serverRule<AuctioneerState>({ ...description, appliesTo }, auctioneers, (before, { closed }) =>
     closed === before.closed || closed === null || closed.voidReason !== null
       ? undefined
       : problemWith(closed),

@@ -3,6 +3,7 @@
 import type { Node, Pid } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
 import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
 import { AGENT_DIRECTORY, readDirectory } from "../../../platform/mabeam/agents/index.ts";
 import { firstProblem, variablesChecker } from "../../../platform/mabeam/checkers/index.ts";
@@ -24,6 +25,7 @@ export const resumesFromReplica: Checker = variablesChecker(
   },
   () => {
     const offers = new SmallMap<string, Offered | undefined>();
+    const hasHadReplica = new Cell(false);
     const look = (node: Node, compared: () => void): string | undefined =>
       firstProblem(readDirectory(node), ({ spec: { id }, status, pid }) => {
         const key = `${node.name}:${id}`;
@@ -42,10 +44,12 @@ export const resumesFromReplica: Checker = variablesChecker(
         if (state === undefined || offered.store !== store) return undefined;
         compared();
         if (replica === undefined) return undefined;
+        hasHadReplica.value = true;
         const { origin, learnt } = state;
         if (origin !== null && !isNewer(replica, origin) && learnt.tasks >= origin.tasks) return undefined;
         return `${id} started on ${node.name} from task ${origin?.tasks ?? 0} although the node had a newer replica, of task ${replica.tasks}`;
       });
-    return { memory: [offers], ofServer: { name: AGENT_DIRECTORY, look } };
+    const appliesTo = (): boolean => hasHadReplica.value;
+    return { memory: [offers, hasHadReplica], ofServer: { name: AGENT_DIRECTORY, look, appliesTo } };
   },
 );

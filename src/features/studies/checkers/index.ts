@@ -12,6 +12,7 @@ const endOnce = serverRule<StudyState>(
     id: "study_trials_end_once",
     title: "Finished trials are immutable: a result is reported once and never changes.",
     source: "Optuna: a finished trial cannot be told again",
+    appliesTo: ({ trials }) => trials.some(({ state }) => state !== "running"),
   },
   studies,
   ({ trials: before }, { trials: after }) => {
@@ -29,6 +30,7 @@ const bestStays = serviceChecker<StudyState>(
     id: "study_best_stays",
     title: "Monotonic best value: the best result of a study never gets worse.",
     source: "Durable log",
+    appliesTo: ({ trials }) => bestTrial(trials) !== undefined,
   },
   studies,
   () => {

@@ -11,6 +11,7 @@ export const proposesBest = variablesChecker(
     id: "study_proposes_best",
     title: "Faithful proposal: a study proposes exactly the hyperparameters of its best trial.",
     source: "The agents vote on what was measured",
+    appliesTo: ({ proposals }) => proposals.some(({ proposer }) => proposer === STUDY),
   },
   ({ nodes }) => ({
     memory: [],

@@ -12,6 +12,7 @@ const calledOnce = serverRule<AlertsState>(
     id: "alerts_called_once",
     title: "Alert deduplication: at most one alert is firing per rule and subject.",
     source: "Deduplication (Prometheus Alertmanager)",
+    appliesTo: ({ book }) => book.raised > 0,
   },
   servers,
   (_before, { book }) => {
@@ -26,6 +27,7 @@ const accountedFor = serverRule<AlertsState>(
     id: "alerts_accounted_for",
     title: "Alert lifecycle: every raised alert is still firing or was resolved exactly once.",
     source: "Deduplication (Prometheus Alertmanager)",
+    appliesTo: ({ book }) => book.raised > 0,
   },
   servers,
   (_before, { book: { raised, resolved, open } }) =>

@@ -37,6 +37,7 @@ export const configSurvivesRestart = serviceChecker<ConfigState>(
     title:
       "Config durability: a setting never reverts to an older value, even when the config server restarts.",
     source: "Last-writer-wins registers",
+    appliesTo: ({ overrides }) => Object.keys(overrides).length > 0,
   },
   servers,
   (world) => {

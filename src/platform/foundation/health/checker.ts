@@ -8,6 +8,7 @@ export const silenceIsUnhealthy = serverRule<HealthState>(
     id: "health_notices_silence",
     title: "Health check accuracy: a service whose check has timed out is reported as unhealthy.",
     source: "Liveness probes",
+    appliesTo: ({ report }) => report?.services.some(({ status }) => status === "unhealthy") === true,
   },
   serviceChanges(HEALTH_MONITOR, healthStateOf),
   (before, { report, probes, timeoutUs }) => {

@@ -121,6 +121,7 @@ export const failsOverOnlyWhenSick: Checker = serviceChecker(
     id: "registry_fails_over_when_sick",
     title: "The backend monitor fails over only from a backend that is sick.",
     source: "Backend monitor",
+    appliesTo: (_state, node) => readRoute(node)?.migration?.cause === "failover",
   },
   registryChanges,
   () => {

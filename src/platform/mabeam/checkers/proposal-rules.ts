@@ -13,6 +13,7 @@ export const oneProposal = variablesChecker(
     title:
       "Proposal idempotency: a request opens at most one proposal, with the same content on every server.",
     source: `${SOURCE} V1`,
+    appliesTo: ({ proposals }) => proposals.length > 0,
   },
   () => {
     const known = new AppendMap<string, string>();
@@ -45,6 +46,7 @@ export const terminalIsFinal = variablesChecker(
     title:
       "Proposal finality: a settled, rolled back, rejected, expired, withdrawn or stale proposal never changes.",
     source: `${SOURCE} V4`,
+    appliesTo: ({ proposals }) => proposals.some(({ state }) => isTerminal(state)),
   },
   () => {
     const ends = new AppendMap<string, string>();
@@ -73,6 +75,7 @@ export const electorateIsFrozen = variablesChecker(
     id: "variables_electorate_is_frozen",
     title: "Fixed electorate: a proposal's voters do not change while it is open.",
     source: `${SOURCE} V9`,
+    appliesTo: ({ proposals }) => proposals.length > 0,
   },
   () => {
     const frozen = new AppendMap<string, readonly Elector[]>();

@@ -28,6 +28,7 @@ export const readsAreCurrent = variablesChecker(
       },
       ofServer: {
         name: VARIABLE_CLIENT,
+        appliesTo: ({ index }) => (states.get(index)?.seen ?? 0) > 0,
         look(node, compared) {
           const pid = node.names.get(VARIABLE_CLIENT);
           const process = pid === undefined ? undefined : node.find(pid);

@@ -20,6 +20,11 @@ export const allOrNothing = variablesChecker(
     id: "variables_all_or_nothing",
     title: "Atomic changes: variables changed together are never seen apart, on a server or by an agent.",
     source: `${SOURCE} V11`,
+    appliesTo: ({ proposals }) =>
+      proposals.some(
+        ({ changes, transitions }) =>
+          changes.length > 1 && transitions.some(({ state }) => state === "active"),
+      ),
   },
   () => {
     /** Versions that became active at one log index, by that index. */
@@ -59,6 +64,8 @@ export const rollbackRestores = variablesChecker(
     title:
       "Rollback correctness: a rollback is a new version with exactly the value of the version it restores.",
     source: `${SOURCE} V13`,
+    appliesTo: ({ variables }) =>
+      variables.some(({ history }) => history.some(({ rollback }) => rollback !== null)),
   },
   () => {
     const values = new AppendMap<string, VariableValue>();
@@ -89,6 +96,10 @@ export const guardDecides = variablesChecker(
     title:
       "Rollback guard: a guarded change settles or is rolled back only as its rule and the agents' reports require.",
     source: `${SOURCE} V3, V13`,
+    appliesTo: ({ proposals }) =>
+      proposals.some(
+        ({ guard, state }) => guard !== null && (state === "settled" || state === "rolled_back"),
+      ),
   },
   () => ({
     memory: [],

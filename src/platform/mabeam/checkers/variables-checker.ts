@@ -20,13 +20,21 @@ export interface Inspection {
   readonly ofServer?: {
     readonly name: string;
     readonly look: (node: Node, compared: () => void) => string | undefined;
+    /** As `appliesTo` of the description, for an invariant about this server. */
+    readonly appliesTo?: ((node: Node) => boolean) | undefined;
   };
 }
 
-type Description = Pick<Checker, "id" | "title" | "source">;
+interface Description extends Pick<Checker, "id" | "title" | "source"> {
+  /** Whether a change has what the invariant is about; until then it is not applicable. */
+  readonly appliesTo?: (change: MachineChange) => boolean;
+}
 
 /** A checker from its description and a function that makes its inspection with a memory of its own. */
-export function variablesChecker(description: Description, open: (world: WorldView) => Inspection): Checker {
+export function variablesChecker(
+  { appliesTo, ...description }: Description,
+  open: (world: WorldView) => Inspection,
+): Checker {
   return {
     ...description,
     create(world) {
@@ -39,6 +47,10 @@ export function variablesChecker(description: Description, open: (world: WorldVi
         memory: [...readers, ...memory],
         subscriptions: readers.map(({ subscription }) => subscription),
         blame: (node) => node.currentSeq,
+        appliesTo:
+          appliesTo === undefined
+            ? ofServer?.appliesTo
+            : () => changes.change !== undefined && appliesTo(changes.change),
         look(node, compared) {
           const change = changes.change;
           if (change !== undefined && ofChange !== undefined) {

@@ -5,9 +5,14 @@ import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
 import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
 import { readAgent } from "../agents/index.ts";
 import { changeOf, findProposal, type VariableValue, variableOf } from "../variables/index.ts";
+import type { MachineChange } from "./machine-changes.ts";
 import { firstProblem, variablesChecker } from "./variables-checker.ts";
 
 const SOURCE = "Agreement on variables, invariant";
+
+function hasNewVersion({ variables }: MachineChange): boolean {
+  return variables.some(({ history }) => history.length > 1);
+}
 
 /** V5. */
 export const versionsWithoutGap = variablesChecker(
@@ -16,6 +21,7 @@ export const versionsWithoutGap = variablesChecker(
     title:
       "Version agreement: versions are consecutive, and each has one log index and one value on all servers and agents.",
     source: `${SOURCE} V5`,
+    appliesTo: ({ variables }) => variables.length > 0,
   },
   () => {
     const known = new AppendMap<string, { readonly index: number; readonly value: VariableValue }>();
@@ -56,6 +62,7 @@ export const compareAndSet = variablesChecker(
     id: "variables_compare_and_set",
     title: "Version lineage: version k + 1 was proposed against version k, or rolls it back.",
     source: `${SOURCE} V8`,
+    appliesTo: hasNewVersion,
   },
   () => ({
     memory: [],
@@ -81,6 +88,7 @@ export const agentsFollow = variablesChecker(
     title:
       "Monotonic agent versions: an agent applies versions in order, skips only skippable ones, and uses what it acknowledges.",
     source: `${SOURCE} V6`,
+    appliesTo: hasNewVersion,
   },
   (world) => {
     const last = new SmallMap<string, { readonly incarnation: number; readonly version: number }>();

@@ -11,6 +11,7 @@ export const votesCountOnce = variablesChecker(
     id: "variables_votes_count_once",
     title: "One vote per agent: a vote counts once, and only from the incarnation in the electorate.",
     source: `${SOURCE} V2`,
+    appliesTo: ({ proposals }) => proposals.some(({ votes }) => votes.length > 0),
   },
   () => ({
     memory: [],
@@ -36,6 +37,13 @@ export const decisionFollowsRule = variablesChecker(
     title:
       "Vote tally: a proposal is accepted or rejected exactly as its voting rule and the counted votes require.",
     source: `${SOURCE} V3`,
+    appliesTo: ({ proposals }) =>
+      proposals.some(
+        ({ protocol, votes, transitions }) =>
+          protocol === undefined &&
+          votes.length > 0 &&
+          transitions.some(({ state }) => state === "accepted" || state === "rejected"),
+      ),
   },
   () => ({
     memory: [],

@@ -30,6 +30,7 @@ export const commsAnswersAll: Checker = {
   create: () =>
     watch({
       memory: [],
+      appliesTo: (node) => (hubAfterTurn(node)?.received ?? 0) > 0,
       look(node, compared) {
         const hub = hubAfterTurn(node);
         if (hub === undefined) return undefined;
@@ -49,6 +50,7 @@ export const subscribersAreAlive: Checker = {
     const noticed = new SmallMap<number, { readonly pid: Pid; readonly atUs: number } | undefined>();
     return watch({
       memory: [noticed],
+      appliesTo: (node) => (hubAfterTurn(node)?.subscriptions.length ?? 0) > 0,
       look(node, compared) {
         const hub = hubAfterTurn(node);
         if (hub === undefined) return undefined;

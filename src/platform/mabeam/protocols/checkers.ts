@@ -16,20 +16,27 @@ import { sumOf } from "./weights.ts";
 
 const source = "Coordination protocols";
 
+/** `protocol` is the only one that the invariant is about, if there is one. */
 function resultChecker(
-  id: string,
-  title: string,
+  { id, title, protocol }: Pick<Checker, "id" | "title"> & { readonly protocol?: ProtocolResult["protocol"] },
   problemWith: (result: ProtocolResult, proposal: Proposal) => string | undefined,
 ): Checker {
-  return variablesChecker({ id, title, source }, () => ({
-    memory: [],
-    ofChange: ({ proposals }) =>
-      firstProblem(proposals, (proposal) => {
-        const result = resultOf(proposal);
-        const problem = result && problemWith(result, proposal);
-        return problem && `proposal ${proposal.number}: ${problem}`;
-      }),
-  }));
+  const isSubject = (proposal: Proposal): boolean => {
+    const result = resultOf(proposal);
+    return result !== undefined && (protocol ?? result.protocol) === result.protocol;
+  };
+  return variablesChecker(
+    { id, title, source, appliesTo: ({ proposals }) => proposals.some(isSubject) },
+    () => ({
+      memory: [],
+      ofChange: ({ proposals }) =>
+        firstProblem(proposals, (proposal) => {
+          const result = resultOf(proposal);
+          const problem = result && problemWith(result, proposal);
+          return problem && `proposal ${proposal.number}: ${problem}`;
+        }),
+    }),
+  );
 }
 
 type Voter = { readonly incarnation: number; readonly participant?: Participant };
@@ -44,6 +51,7 @@ const votesWereCast = variablesChecker(
     title:
       "Traceable results: every vote in a session's result is one that its agent cast on the decided values.",
     source,
+    appliesTo: ({ proposals }) => proposals.some(({ result }) => result !== undefined),
   },
   ({ nodes }) => {
     // Agents forget old ballots, so a result is compared with them only when it first appears.
@@ -90,8 +98,10 @@ function verdictByRule(result: ProtocolResult, { electorate, votes }: Proposal):
 }
 
 const verdictFollowsRule = resultChecker(
-  "protocol_verdict_follows_rule",
-  "Protocol verdict: a session accepts or rejects exactly as its protocol and its votes require.",
+  {
+    id: "protocol_verdict_follows_rule",
+    title: "Protocol verdict: a session accepts or rejects exactly as its protocol and its votes require.",
+  },
   (result, proposal) => {
     const [held, due] = [proposal.transitions[1]?.state, verdictByRule(result, proposal)];
     return held === due ? undefined : `it is ${held}, but by ${result.protocol} it is ${due ?? "undecided"}`;
@@ -99,8 +109,12 @@ const verdictFollowsRule = resultChecker(
 );
 
 const capHolds = resultChecker(
-  "weighted_cap_holds",
-  "Fairness cap: no agent has more than the capped share of the total weight, unless all weights are equal.",
+  {
+    id: "weighted_cap_holds",
+    title:
+      "Fairness cap: no agent has more than the capped share of the total weight, unless all weights are equal.",
+    protocol: "weighted",
+  },
   (result) => {
     if (result.protocol !== "weighted") return undefined;
     const weights = result.weights.map(({ weight }) => weight);
@@ -111,8 +125,12 @@ const capHolds = resultChecker(
 );
 
 const stopsByRule = resultChecker(
-  "refinement_stops_by_rule",
-  "Stop rules: refinement ends after the first round in which a stop rule holds, and names that rule.",
+  {
+    id: "refinement_stops_by_rule",
+    title:
+      "Stop rules: refinement ends after the first round in which a stop rule holds, and names that rule.",
+    protocol: "refinement",
+  },
   (result) => {
     if (result.protocol !== "refinement") return undefined;
     const { rounds, settings, stoppedBy } = result;
@@ -126,8 +144,11 @@ const stopsByRule = resultChecker(
 );
 
 const countsOnce = resultChecker(
-  "hierarchy_counts_each_once",
-  "Hierarchy: every elector is in exactly one cluster, so that its vote counts once.",
+  {
+    id: "hierarchy_counts_each_once",
+    title: "Hierarchy: every elector is in exactly one cluster, so that its vote counts once.",
+    protocol: "hierarchical",
+  },
   (result, { electorate }) => {
     if (result.protocol !== "hierarchical") return undefined;
     const members = agentsIn(result.clusters);

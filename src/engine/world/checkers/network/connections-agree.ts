@@ -43,6 +43,7 @@ function createConnectionChecking(world: WorldView): RunningChecker {
   return watch({
     memory: looks,
     subscriptions: [{ detector, changeBits: 1 }],
+    appliesTo: () => nodes.length > 1,
     look(node, compared) {
       const cell = looks[node.index] as Cell<Look>;
       const { nowUs } = world;

@@ -13,6 +13,7 @@ export const permanentChildrenRun = treeChecker({
   id: "permanent_children_run",
   title: "Permanent children: every permanent child of a live supervisor is running.",
   source: "OTP supervisor, restart strategies (S2, S3)",
+  appliesTo: ({ children }) => children.some(({ restart }) => restart === "permanent"),
   problem({ children }, node) {
     for (const { id, pid, restart } of children) {
       if (restart !== "permanent" || (pid instanceof Pid ? node.find(pid) : pid) !== undefined) continue;
@@ -28,6 +29,7 @@ export const intensityKept = treeChecker({
   id: "restart_intensity",
   title: "Restart intensity: a supervisor that exceeds it terminates.",
   source: "OTP supervisor, maximum restart intensity (S5)",
+  appliesTo: ({ restartsUs }) => restartsUs.length > 0,
   problem({ restartsUs, intensity }, node) {
     if (restartsUs.length <= intensity) return undefined;
     return ` on ${node.name} is still alive after ${restartsUs.length} restarts within its period; ${intensity} are allowed`;
@@ -39,6 +41,7 @@ export const groupsRestart = treeChecker({
   id: "restart_group",
   title: "Restart strategy: one_for_all and rest_for_one restart the affected siblings.",
   source: "OTP supervisor, restart strategies (S2)",
+  appliesTo: ({ strategy }) => strategy === "one_for_all" || strategy === "rest_for_one",
   problem({ strategy, children }, node) {
     if (strategy !== "one_for_all" && strategy !== "rest_for_one") return undefined;
     let youngest: SupervisedChild | undefined;
@@ -59,6 +62,7 @@ export const temporaryStayAway = treeChecker({
   id: "temporary_children_stay_away",
   title: "Temporary children: a temporary child is never restarted.",
   source: "OTP supervisor, restart types (S3)",
+  appliesTo: ({ children }) => children.some(({ restart }) => restart === "temporary"),
   problem({ children }, node) {
     const back = children.find(({ restart, restarts }) => restart === "temporary" && restarts > 0);
     return back && `/${formatTerm(back.id, 40)} on ${node.name} is temporary but was restarted`;

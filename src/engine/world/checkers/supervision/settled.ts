@@ -15,6 +15,8 @@ export interface TreeRule {
   readonly id: string;
   readonly title: string;
   readonly source: string;
+  /** Whether a supervisor has what the invariant is about; until then it is not applicable. */
+  readonly appliesTo: (supervisor: SupervisorView) => boolean;
   /** What is wrong with a supervisor, in words that go on after its path; or undefined. */
   readonly problem: (supervisor: SupervisorView, node: Node) => string | undefined;
 }
@@ -33,7 +35,7 @@ export const settledTrees = censusReaders<Supervision>({ after: "rest", hasBirth
   };
 });
 
-export function treeChecker({ id, title, source, problem }: TreeRule): Checker {
+export function treeChecker({ id, title, source, appliesTo, problem }: TreeRule): Checker {
   return {
     id,
     title,
@@ -44,6 +46,7 @@ export function treeChecker({ id, title, source, problem }: TreeRule): Checker {
         memory: [trees],
         subscriptions: [{ detector: trees, changeBits: ANOTHER }],
         comparer: trees,
+        appliesTo: () => trees.change?.views.some(appliesTo) === true,
         look: (node) =>
           trees.change?.views.some((view) => problem(view, node)) ? firstIn(node, problem) : undefined,
       });

@@ -18,6 +18,7 @@ const replicasAgree = serviceChecker(
     id: "registry_replicas_agree",
     title: "Registry convergence: replicas that received the same updates hold the same names.",
     source: "Naming invariant N5",
+    appliesTo: ({ own }) => own.entries.length > 0,
   },
   registries,
   () => {
@@ -38,6 +39,7 @@ const oneGivesWay = serviceChecker(
     id: "registry_one_gives_way",
     title: "Name conflict resolution: after a netsplit, only the earliest registration of a name survives.",
     source: "Naming invariant N6",
+    appliesTo: ({ own }) => own.entries.length > 0,
   },
   registries,
   () => ({

@@ -22,6 +22,7 @@ export const oneLeaderPerTerm = serviceChecker(
     id: "election_one_leader_per_term",
     title: "Election Safety (election service): each term has at most one leader.",
     source: "Leader election, E1",
+    appliesTo: ({ isLeader }) => isLeader,
   },
   elections,
   () => {
@@ -68,6 +69,7 @@ export const oneLeaderAtATime = serviceChecker(
     id: "election_one_leader",
     title: "Leader lease exclusivity: with leases, no two nodes lead at the same time.",
     source: "Leader election, E4",
+    appliesTo: ({ isLeader, protocol }) => isLeader && protocol === "terms",
   },
   elections,
   (world) => {

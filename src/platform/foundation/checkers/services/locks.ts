@@ -23,6 +23,10 @@ function readLocks(process: Process): LockState | undefined {
   return state?.[LOCK] as LockState | undefined;
 }
 
+function holdsLock({ claims }: PrimitivesView): boolean {
+  return claims.some(({ phase }) => phase === "held");
+}
+
 const machines = serviceChanges(CONSENSUS, readLocks);
 const servers = serviceChanges(PRIMITIVES, readPrimitives);
 
@@ -31,6 +35,7 @@ const tokensRise = serverRule(
     id: "lock_tokens_rise",
     title: "Monotonic fencing tokens: each new lock holder gets a larger token.",
     source: "Naming invariant N3",
+    appliesTo: ({ locks }) => locks.length > 0,
   },
   machines,
   tokenViolationOf,
@@ -41,6 +46,7 @@ const oneHolder = serviceChecker(
     id: "lock_one_holder",
     title: "Mutual exclusion: no two processes hold the same lock, given bounded clock drift.",
     source: "Leases (Gray and Cheriton 1989)",
+    appliesTo: holdsLock,
   },
   servers,
   (world) => {
@@ -66,6 +72,7 @@ const nobodyOverstays = serviceChecker(
     id: "lock_lease",
     title: "Lease expiry: no process holds a lock beyond its lease.",
     source: "Leases (Gray and Cheriton 1989)",
+    appliesTo: holdsLock,
   },
   servers,
   () => {

@@ -21,6 +21,7 @@ export const epochsRise = serverRule(
     id: "placement_epochs",
     title: "Failover epochs: a distributed child moves to another node only with a larger epoch.",
     source: "Distributed supervision, P1",
+    appliesTo: ({ children }) => children.length > 0,
   },
   supervisors,
   placementViolationOf,
@@ -35,6 +36,7 @@ export const oneCopy = serviceChecker(
     id: "placement_one_copy",
     title: "Cluster singleton: no distributed child runs on two nodes at once.",
     source: "Distributed supervision, P2",
+    appliesTo: ({ copies }) => copies.length > 0,
   },
   supervisors,
   (world) => {
@@ -60,6 +62,7 @@ export const nothingWithoutLease = serviceChecker(
     id: "placement_lease",
     title: "Self-fencing: a node that has lost its lease runs no distributed child.",
     source: "Distributed supervision, P3",
+    appliesTo: ({ copies }) => copies.length > 0,
   },
   supervisors,
   () => {
@@ -81,6 +84,7 @@ export const noFencedCopy = serviceChecker(
     id: "placement_fenced",
     title: "Fencing after a partition: a node stops its children that were restarted elsewhere.",
     source: "Distributed supervision, P4",
+    appliesTo: ({ copies }) => copies.length > 0,
   },
   supervisors,
   () => ({ memory: [], inspect: ({ after }) => after && fencingViolationOf(after) }),

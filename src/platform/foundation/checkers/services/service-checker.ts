@@ -59,11 +59,14 @@ export interface ServiceInspection<V> {
   readonly inspect: (change: ServiceChange<V>) => string | undefined;
 }
 
-type Description = Pick<Checker, "id" | "title" | "source">;
+interface ServiceDescription<V> extends Pick<Checker, "id" | "title" | "source"> {
+  /** Whether a server has what the invariant is about; until then it is not applicable. Default: any running server. */
+  readonly appliesTo?: (view: V, node: Node) => boolean;
+}
 
 /** A checker from its description and a function that makes its inspection with a memory of its own. */
 export function serviceChecker<V>(
-  description: Description,
+  { appliesTo = () => true, ...description }: ServiceDescription<V>,
   join: JoinChanges<V>,
   open: (world: WorldView) => ServiceInspection<V>,
 ): Checker {
@@ -72,14 +75,19 @@ export function serviceChecker<V>(
     create(world) {
       const changes = join(world);
       const { memory, inspect } = open(world);
-      return watchChanges(changes, 1, { memory, look: inspect, comparer: changes });
+      return watchChanges(changes, 1, {
+        memory,
+        look: inspect,
+        comparer: changes,
+        appliesTo: ({ after, node }) => after !== undefined && appliesTo(after, node),
+      });
     },
   };
 }
 
 /** The invariant of a module about one server, from one look to the next; it remembers nothing. */
 export function serverRule<V>(
-  description: Description,
+  description: ServiceDescription<V>,
   join: JoinChanges<V>,
   violationOf: (before: V, after: V) => string | undefined,
 ): Checker {

@@ -18,6 +18,7 @@ const nothingForgotten = serverRule(
     id: "shared_data_grows",
     title: "CRDT monotonicity: a replica never loses an update that it has merged.",
     source: "State-based CRDTs (N5)",
+    appliesTo: ({ items }) => items.length > 0,
   },
   servers,
   growthViolationOf,
@@ -28,6 +29,7 @@ const countedOnce = serviceChecker(
     id: "shared_data_counted_once",
     title: "CRDT counter validity: no replica has a higher count for an actor than the actor itself.",
     source: "State-based CRDTs (N5)",
+    appliesTo: ({ items }) => items.length > 0,
   },
   servers,
   () => {

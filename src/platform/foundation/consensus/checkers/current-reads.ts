@@ -69,7 +69,11 @@ function currentReads(
   };
   // Whether clocks can be relied on changes at any moment.
   return raftChecker(
-    { ...about, changeBits: CHANGE.reads | CHANGE.decision | (by === "lease" ? CHANGE.clocks : 0) },
+    {
+      ...about,
+      appliesTo: ({ server }) => server.served.some((read) => read.by === by),
+      changeBits: CHANGE.reads | CHANGE.decision | (by === "lease" ? CHANGE.clocks : 0),
+    },
     open,
   );
 

@@ -92,6 +92,7 @@ export const exactlyOnce = raftChecker(
     id: "raft_exactly_once",
     title: "Exactly-once semantics: a command is applied once, however often it is retried.",
     source: "Raft paper §8, dissertation §6.3",
+    appliesTo: ({ server }) => server.replicated.performed > 0,
     changeBits: CHANGE.commit,
   },
   ({ nodes }) => {

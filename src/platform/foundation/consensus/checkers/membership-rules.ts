@@ -11,6 +11,8 @@ export const onePendingConfiguration = raftComparison(
     title:
       "Membership change safety: a leader starts a change only after the previous one and an entry of its own term are committed.",
     source: "Raft paper §6, dissertation §4.1 with the correction of 2015",
+    appliesTo: ({ before, after }) =>
+      before?.role.kind === "leader" && after.configurationIndex > before.configurationIndex,
     changeBits: CHANGE.members,
   },
   ({ node, before, after }) => {
@@ -30,6 +32,8 @@ export const removedLeaderStepsDown = raftComparison(
     title:
       "Removed leader steps down: a leader that is not in the committed configuration steps down at its next step.",
     source: "Raft paper §6",
+    appliesTo: ({ before, after }) =>
+      before?.role.kind === "leader" && !isVoter(after.configuration, after.config.id),
     changeBits: CHANGE.role | CHANGE.members | CHANGE.afterCommit,
   },
   ({ node, before, after }) => {

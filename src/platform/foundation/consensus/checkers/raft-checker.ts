@@ -21,11 +21,13 @@ export interface Remembering {
 interface Description extends Pick<Checker, "id" | "title" | "source"> {
   /** The `CHANGE` that it is told of. */
   readonly changeBits: number;
+  /** Whether a change has what the invariant is about; until then it is not applicable. */
+  readonly appliesTo?: (change: RaftChange) => boolean;
 }
 
 /** A checker of consensus servers, from its description and a function that makes its inspection with a memory of its own. */
 export function raftChecker(
-  { changeBits, ...description }: Description,
+  { changeBits, appliesTo, ...description }: Description,
   open: (world: WorldView) => Remembering,
 ): Checker {
   return {
@@ -36,6 +38,7 @@ export function raftChecker(
       return watchChanges(changes, changeBits, {
         memory,
         look: inspect,
+        appliesTo,
         comparer: countsItself ? undefined : changes,
       });
     },

@@ -23,6 +23,7 @@ export const snapshotFidelity = raftChecker(
     id: "raft_snapshot_fidelity",
     title: "Snapshot correctness: a snapshot equals the result of applying its entries from the start.",
     source: "Raft paper §7",
+    appliesTo: ({ before, after }) => before !== undefined && after.durable.snapshot !== null,
     changeBits: CHANGE.snapshot,
   },
   () => {

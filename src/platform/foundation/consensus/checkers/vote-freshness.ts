@@ -22,6 +22,7 @@ export const voteFreshness = raftChecker(
     title:
       "Election restriction: a server votes only for a candidate whose log is at least as up to date as its own.",
     source: "Raft paper §5.4.1",
+    appliesTo: ({ node, after }) => (after.durable.votedFor ?? node.index) !== node.index,
     changeBits: CHANGE.role,
   },
   () => {

@@ -1,0 +1,15 @@
+import { expect, it } from "vitest";
+import { platformModulesOf } from "./feature-modules.mjs";
+
+it("finds the modules that a feature imports, and no others", () => {
+  const modules = platformModulesOf("rate-limiting");
+  expect(modules).toContain("src/platform/foundation/rate-limiter/");
+  expect(modules).not.toContain("src/platform/mabeam/pbft/");
+  expect(platformModulesOf("pbft")).toContain("src/platform/mabeam/pbft/");
+});
+
+it("follows imports through the features that it is built on", () => {
+  expect(platformModulesOf("security")).toEqual(
+    expect.arrayContaining(["src/platform/security/audit/", "src/platform/foundation/event-store/"]),
+  );
+});
