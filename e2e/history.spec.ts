@@ -77,10 +77,10 @@ test("a journal without a hash opens without a problem, and its link has only th
       (
         window as unknown as { mabeam: { session: { importJournal(text: string): Promise<void> } } }
       ).mabeam.session.importJournal(text),
-    JSON.stringify({ ...journal, parameters: { ...parameters, taskEveryMs: 41 } }),
+    JSON.stringify({ ...journal, parameters: { ...parameters, taskEveryMs: 410 } }),
   );
   await expect(page.getByText(/^Journal replayed to t 1 s\.$/)).toBeVisible();
-  await expect(page).toHaveURL(/&set=taskEveryMs:41(&|$)/);
+  await expect(page).toHaveURL(/&set=taskEveryMs:410(&|$)/);
 });
 
 test("Start from a lesson keeps the draft, also over a reload, and Restore brings back its run", async ({
