@@ -18,7 +18,8 @@ import { type Checks, type ChecksCapture, createChecks } from "../../engine/worl
 import { type DomainEvent, DomainLog, type DomainLogCapture } from "../../engine/world/domain-log.ts";
 import type { FlightsCapture } from "../../engine/world/flights.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
-import { World, type WorldOptions, type WorldSnapshot } from "../../engine/world/world.ts";
+import { World, type WorldOptions } from "../../engine/world/world.ts";
+import type { WorldSnapshot } from "../../engine/world/world-snapshot.ts";
 import {
   type MetricReading,
   mergeMetrics,

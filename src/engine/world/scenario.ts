@@ -12,7 +12,7 @@ import type { ActionSpec } from "./faults/action-spec.ts";
 import type { InputRecord } from "./input.ts";
 import type { LinkBetween } from "./link-state.ts";
 import type { Messages } from "./messages.ts";
-import type { LinkModel, Network } from "./network.ts";
+import type { LinkModel } from "./network.ts";
 import type { ScenarioSummary } from "./scenario-summary.ts";
 import type { World } from "./world.ts";
 
@@ -126,10 +126,15 @@ export interface Scenario extends ScenarioSummary {
   readonly sample?: (nodes: readonly Node[]) => unknown;
   /** Its metrics at each whole second, for Prometheus rules; kept in `Sample.scrape`. Must not touch the world. */
   readonly scrape?: (world: World) => unknown;
+  /**
+   * A measurement over time that no single node can take. It is called after every event and input, so it must be cheap,
+   * and returns the next immutable value of `world.measured`. Must not touch the world.
+   */
+  readonly measure?: (world: World) => unknown;
   /** The results of a run as JSON data, for `run --summary`. Must not touch the nodes. */
   readonly summarize?: (
     nodes: readonly Node[],
-    given: { readonly parameters: Parameters; readonly resources: Resources; readonly network?: Network },
+    given: Pick<World, "parameters" | "resources"> & Partial<Pick<World, "network" | "measured" | "nowUs">>,
   ) => unknown;
   /** What makes its results less than they seem, as sentences; without nodes, what the parameters show. Must not touch the nodes. */
   readonly warnings?: (nodes: readonly Node[], parameters: Parameters) => readonly string[];

@@ -22,16 +22,17 @@ import {
 } from "../kernel/index.ts";
 import { applyControl } from "./apply-control.ts";
 import { connectAll, takeDown } from "./connections.ts";
-import { Controls, type ScheduledControl } from "./controls.ts";
+import { Controls } from "./controls.ts";
 import type { Action, InputRecord } from "./faults/action.ts";
 import type { ActionSet } from "./faults/action-set.ts";
 import { actionsOf } from "./faults/core-actions.ts";
 import { Flights } from "./flights.ts";
-import { Network, type NetworkSnapshot } from "./network.ts";
-import { Requests, type RequestsSnapshot } from "./requests.ts";
+import { Network } from "./network.ts";
+import { Requests } from "./requests.ts";
 import { type Parameters, type Resources, type Scenario, settled } from "./scenario.ts";
 import { traceCapacityOf } from "./trace-capacity.ts";
 import { LinkTransport } from "./transport.ts";
+import type { WorldSnapshot } from "./world-snapshot.ts";
 
 export interface WorldOptions {
   readonly scenario: Scenario;
@@ -48,19 +49,6 @@ export interface WorldOptions {
 
 /** Called after each event. It must not change the world. */
 export type Observer = (node: Node) => void;
-
-export interface WorldSnapshot {
-  readonly nowUs: number;
-  readonly events: number;
-  readonly steps: number;
-  readonly applied: number;
-  readonly nodes: readonly NodeSnapshot[];
-  readonly network: NetworkSnapshot;
-  readonly controls: readonly ScheduledControl[];
-  readonly requests: RequestsSnapshot;
-  readonly inputs: readonly InputRecord[];
-  readonly crossSeq: readonly number[];
-}
 
 export class World {
   readonly scenario: Scenario;
@@ -83,6 +71,8 @@ export class World {
   steps = 0;
   /** Inputs that have taken effect. */
   applied = 0;
+  /** What `Scenario.measure` returned last. Snapshots keep it; the hash leaves it out. */
+  measured: unknown = undefined;
   observer: Observer | undefined = undefined;
   /** Called just before an input takes effect; `number` is its place in the journal, from 1. */
   onInput: ((record: InputRecord, number: number) => void) | undefined = undefined;
@@ -148,6 +138,7 @@ export class World {
     this.steps++;
     if (node.halting) takeDown(this, node, 0);
     this.refresh(node);
+    if (this.scenario.measure !== undefined) this.measured = this.scenario.measure(this);
     this.observer?.(node);
     return true;
   }
@@ -240,6 +231,7 @@ export class World {
       requests: this.requests.snapshot(),
       inputs: this.scheduled.slice(),
       crossSeq: this.transport.crossSeq.slice(),
+      measured: this.measured,
     };
   }
 
@@ -258,6 +250,7 @@ export class World {
     this.requests.restore(snapshot.requests);
     this.scheduled = snapshot.inputs.slice();
     this.transport.crossSeq = snapshot.crossSeq.slice();
+    this.measured = snapshot.measured;
     this.flights.clear();
   }
 
@@ -272,6 +265,7 @@ export class World {
     this.nowUs = Math.max(this.nowUs, entry.atUs);
     this.steps++;
     applyControl(this, entry.control);
+    if (this.scenario.measure !== undefined) this.measured = this.scenario.measure(this);
     return true;
   }
 }

@@ -2,7 +2,8 @@
 
 import type { RunOptions } from "../../../analysis/run/run.ts";
 import { type Checks, type ChecksCapture, createChecks } from "../../../engine/world/checks.ts";
-import { World, type WorldSnapshot } from "../../../engine/world/world.ts";
+import { World } from "../../../engine/world/world.ts";
+import type { WorldSnapshot } from "../../../engine/world/world-snapshot.ts";
 
 /** A world and its checkers as they were between two events. */
 export interface Moment {
