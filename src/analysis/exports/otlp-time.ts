@@ -1,12 +1,11 @@
 /**
  * Times, names and values as the JSON mapping of OTLP (opentelemetry-proto 1.x) wants them.
  *
- * Invariants
- * - 64-bit numbers are decimal strings, ids are lower-case hexadecimal, field names are lowerCamelCase.
- * - Ids are made of what the event is called (run, node, sequence): the same run has the same ids everywhere.
+ * Invariant: 64-bit numbers are decimal strings, and field names are lowerCamelCase.
  */
 
 import type { Run } from "../run/run.ts";
+import { runIdOf } from "./otlp-ids.ts";
 
 /**
  * Where virtual time 0 lies on the calendar: 2020-01-01T00:00:00Z, in ns. Any fixed moment would do; a real one is
@@ -17,20 +16,6 @@ const VIRTUAL_EPOCH_NS = 1_577_836_800_000_000_000n;
 /** A virtual time as a decimal string of nanoseconds. */
 export function nanosText(us: number): string {
   return String(VIRTUAL_EPOCH_NS + BigInt(us) * 1_000n);
-}
-
-/** 8 bytes: node from 1, then the sequence. Never 0, which OTLP forbids. */
-export function spanId(node: number, seq: number): string {
-  return hex(node + 1, 4) + hex(seq, 12);
-}
-
-/** 16 bytes: the seed, four bytes that say "mabe", and the span it began with. */
-export function traceId(seed: number, rootSpanId: string): string {
-  return `${hex(seed, 8)}6d616265${rootSpanId}`;
-}
-
-function hex(value: number, digits: number): string {
-  return value.toString(16).padStart(digits, "0");
 }
 
 export interface KeyValue {
@@ -59,6 +44,7 @@ export function resourceOf({ world }: Run, node: string): { readonly attributes:
       attribute("service.instance.id", node),
       attribute("mabeam.scenario", world.scenario.id),
       attribute("mabeam.seed", world.seed),
+      attribute("mabeam.run", runIdOf(world)),
       attribute("mabeam.virtual_epoch", "2020-01-01T00:00:00Z"),
     ],
   };

@@ -14,7 +14,8 @@ import { describeRecord } from "../narration/describe-record.ts";
 import { eventIdText } from "../narration/why.ts";
 import type { Run } from "../run/run.ts";
 import { eventName } from "./event-name.ts";
-import { attribute, nanosText, resourceOf, spanId, traceId } from "./otlp-time.ts";
+import { runIdOf, spanId, traceId } from "./otlp-ids.ts";
+import { attribute, nanosText, resourceOf } from "./otlp-time.ts";
 import { eventKey, type ProcessNames, payloadText, processNames, readWindow } from "./trace-window.ts";
 import { isTurn, turnTimes } from "./turn-time.ts";
 
@@ -32,15 +33,17 @@ export function writeOtlpTraces(run: Run): string {
   const { records, leftOut } = readWindow(world, RECORDS_MAX);
   const names = processNames(world, records);
   const timeOf = turnTimes(world, records);
-  const traces = new Map<number, string>();
+  const runId = runIdOf(world);
+  const written = new Map<number, SpanContext>();
   const spans = world.nodes.map((): unknown[] => []);
   for (const record of records) {
     const durationUs = isTurn(record) ? timeOf(record) : 0;
-    const parent = parentOf(record, traces);
-    const own = spanId(record.node, record.seq);
-    const trace = parent?.trace ?? traceId(world.seed, own);
-    traces.set(eventKey(record.node, record.seq), trace);
-    const origin = parent === undefined ? linksOf(record, traces) : { parentSpanId: parent.span };
+    const cause = record.cause && written.get(eventKey(record.cause.node, record.cause.seq));
+    const parent = record.kind === EVENT_KIND.timer_fired ? undefined : cause;
+    const own = spanId(runId, record.node, record.seq);
+    const trace = parent?.traceId ?? traceId(runId, own);
+    written.set(eventKey(record.node, record.seq), { traceId: trace, spanId: own });
+    const origin = parent === undefined ? cause && { links: [cause] } : { parentSpanId: parent.spanId };
     (spans[record.node] as unknown[]).push({
       traceId: trace,
       spanId: own,
@@ -62,22 +65,9 @@ export function writeOtlpTraces(run: Run): string {
   return `${JSON.stringify({ resourceSpans })}\n`;
 }
 
-interface Parent {
-  readonly trace: string;
-  readonly span: string;
-}
-
-function parentOf({ kind, cause }: TraceRecord, traces: ReadonlyMap<number, string>): Parent | undefined {
-  if (cause === undefined || cause.node === INPUT_NODE || kind === EVENT_KIND.timer_fired) return undefined;
-  const trace = traces.get(eventKey(cause.node, cause.seq));
-  return trace === undefined ? undefined : { trace, span: spanId(cause.node, cause.seq) };
-}
-
-/** What an event without a parent came from, where that is an event of the window. */
-function linksOf({ cause }: TraceRecord, traces: ReadonlyMap<number, string>): { readonly links?: unknown } {
-  const linked = cause === undefined ? undefined : traces.get(eventKey(cause.node, cause.seq));
-  if (cause === undefined || linked === undefined) return {};
-  return { links: [{ traceId: linked, spanId: spanId(cause.node, cause.seq) }] };
+interface SpanContext {
+  readonly traceId: string;
+  readonly spanId: string;
 }
 
 function spanKindOf({ kind, node, cause }: TraceRecord): number {
