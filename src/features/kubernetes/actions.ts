@@ -24,13 +24,14 @@ declare module "../../engine/world/faults/action.ts" {
 
 function kubectl({ nodes }: Affected, command: Command, inputSeq: number): void {
   const node = nodes.at(-1);
-  if (node?.up === true) sendFromOutside(node, CONTROL_PLANE, [KUBECTL, command], inputSeq);
+  if (node?.up === true) sendFromOutside(node, CONTROL_PLANE, [KUBECTL, command, inputSeq], inputSeq);
 }
 
 const toControlPlane = {
   family: "node",
   role: "order",
   target: "world",
+  reportsOutcome: true,
   whySkipped: ({ nodes }: Affected) =>
     nodes.at(-1)?.names.has(CONTROL_PLANE) === true ? undefined : "the control plane is not running",
 } as const;

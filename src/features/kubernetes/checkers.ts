@@ -9,7 +9,7 @@ import { readServer } from "../../platform/foundation/consensus/index.ts";
 import { type Cluster, type DeletionCause, isAvailable, type Pod, podOf } from "./model/cluster.ts";
 import { CONTROL_PLANE, podName } from "./model/names.ts";
 import { quorumOf, scaledUs } from "./model/settings.ts";
-import { readCluster, readLiveCluster } from "./readings.ts";
+import { isMemberRunning, readCluster, readLiveCluster } from "./readings.ts";
 
 /** `before` is undefined after a restart of the control plane, whose disk may have lost writes. */
 type Rule = (after: Cluster, before: Cluster | undefined) => string | undefined;
@@ -59,9 +59,11 @@ function newlyDeleted(after: Cluster, before: Cluster | undefined, cause: Deleti
   return after.pods.filter((pod) => pod.deletion?.cause === cause && wasThere(pod));
 }
 
-/** The pods that were available before a step and that the step has not deleted. */
+/** The pods that were available before a step and that it has left alone. A rolling update acts after the evictions. */
 function keptAvailable(after: Cluster, before: Cluster): number {
-  return before.pods.filter((pod) => isAvailable(pod) && podOf(after, pod.ordinal)?.deletion === null).length;
+  const isKept = (pod: Pod | undefined): boolean =>
+    pod?.deletion === null || pod?.deletion.cause === "update";
+  return before.pods.filter((pod) => isAvailable(pod) && isKept(podOf(after, pod.ordinal))).length;
 }
 
 const budgetRespected = clusterChecker(
@@ -130,7 +132,10 @@ const scalingStabilized = clusterChecker(
 
 const QUORUM_KEPT = "k8s_quorum_kept";
 
-/** Judged by the real Raft processes, not by what the probes say. Crashes are not the control plane's doing and do not count. */
+/**
+ * Judged by the real Raft processes, not by what the probes say. A crash is not the control plane's doing, so it counts only
+ * when a further voter is deleted although the crashed one is known not to be Ready.
+ */
 const quorumKept = clusterChecker(
   {
     id: QUORUM_KEPT,
@@ -151,8 +156,20 @@ const quorumKept = clusterChecker(
         .slice(0, voters)
         .filter(isAway)
         .map(({ index }) => index);
-      if (voters - disrupted.value.length >= quorumOf(after.settings)) return undefined;
-      return `${disrupted.value.map(podName).join(", ")} are being replaced at once, of ${voters} voters`;
+      const spare = voters - quorumOf(after.settings);
+      const replaced = disrupted.value.map(podName).join(", ");
+      if (disrupted.value.length > spare)
+        return `${replaced} are being replaced at once, of ${voters} voters`;
+      const isRunningVoter = ({ ordinal }: Pod): boolean =>
+        ordinal < voters && isMemberRunning(nodes[ordinal] as Node);
+      const deleted = [...newlyDeleted(after, before, "update"), ...newlyDeleted(after, before, "eviction")];
+      if (!deleted.some(isRunningVoter)) return undefined;
+      const down = after.pods
+        .filter((pod) => pod.ordinal < voters && !isAvailable(pod) && !isRunningVoter(pod))
+        .filter(({ ordinal }) => !disrupted.value.includes(ordinal))
+        .map(({ ordinal }) => podName(ordinal));
+      if (disrupted.value.length + down.length <= spare) return undefined;
+      return `replacing ${replaced} with ${down.join(", ")} down leaves no majority of the ${voters} voters`;
     };
     return { rule, memory: [disrupted] };
   },
@@ -166,6 +183,11 @@ function hasRejoined(cluster: Cluster, node: Node): boolean {
 
 export const CHECKERS: readonly Checker[] = [budgetRespected, rolloutInOrder, scalingStabilized, quorumKept];
 
+function updatesPastUnreadyPod({ pods, settings }: Cluster): boolean {
+  const updated = pods.findLast((pod) => pod.ordinal < settings.voters && pod.deletion?.cause === "update");
+  return pods.some((pod) => pod.ordinal < (updated?.ordinal ?? 0) && !isAvailable(pod));
+}
+
 /** The settings that are known to be unsafe, and pods that are down by design. */
 export function whyExpected(checker: string, nodes: readonly Node[]): string | undefined {
   const cluster = readCluster(nodes);
@@ -178,6 +200,8 @@ export function whyExpected(checker: string, nodes: readonly Node[]): string | u
   }
   if (checker !== QUORUM_KEPT) return undefined;
   if (pods.some(({ probe }) => probe === "port")) return "the readiness probe checks only the port";
+  if (!settings.hasMaxUnavailableGate && updatesPastUnreadyPod(cluster))
+    return "without the feature gate MaxUnavailableStatefulSet, a rolling update does not wait for pods of a lower ordinal";
   if (settings.maxUnavailable === null) return "there is no disruption budget";
   const spare = settings.voters - quorumOf(settings);
   return settings.maxUnavailable > spare ? "the disruption budget is larger than a minority" : undefined;

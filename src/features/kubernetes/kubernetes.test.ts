@@ -2,13 +2,13 @@
 
 import { expect, test } from "vitest";
 import { outcomeOf } from "../../analysis/narration/outcome.ts";
+import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { runShardsInProcess } from "../../engine/world/shards/in-process.ts";
 import { readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
 import { readAgents } from "../platform/index.ts";
-import { recommend } from "./model/autoscaler.ts";
 import { backOffSeconds } from "./model/containers.ts";
 import { readCluster } from "./readings.ts";
 
@@ -37,6 +37,7 @@ function play(plan: string, untilS: number, parameters = {}, defects: string[] =
     run,
     lostMs,
     cluster: readCluster(nodes),
+    summary: options.scenario.summarize(nodes, run.world).kubernetes,
     named: (name: string) => events.filter((event) => event.name === `k8s.${name}`),
     because: run.checks.states().find(({ id }) => id === "k8s_quorum_kept").expectedFailure?.because,
   };
@@ -45,10 +46,10 @@ function play(plan: string, untilS: number, parameters = {}, defects: string[] =
 test("each rollout has its own outcome, so a safe one is not blamed for an earlier loss", () => {
   const plan =
     "at 2 s: update the pods with the port probe\nat 14 s: update the pods with the caught up probe";
-  const { cluster, run } = play(plan, 30, { nodes: 3 });
-  expect(cluster.quorumLostUs).toBeGreaterThan(0);
-  expect(cluster.operations).toMatchObject([
-    { isOver: true, quorumLostUs: cluster.quorumLostUs },
+  const { summary, run } = play(plan, 30, { nodes: 3 });
+  expect(summary.quorumLostUs).toBeGreaterThan(0);
+  expect(summary.operations).toMatchObject([
+    { isOver: true, quorumLostUs: summary.quorumLostUs },
     { isOver: true, quorumLostUs: 0 },
   ]);
   expect(outcomeOf(run.world, run.notes.at(-1), []).text).toBe(
@@ -57,18 +58,67 @@ test("each rollout has its own outcome, so a safe one is not blamed for an earli
 });
 
 test("a rollout whose readiness probe passes before the member has caught up loses the quorum", () => {
-  const { lostMs, cluster, because, run } = play("at 2 s: update the pods with the port probe", 12);
+  const { lostMs, summary, because, run } = play("at 2 s: update the pods with the port probe", 12);
   expect(lostMs).toBeGreaterThan(1_500);
-  expect(Math.abs(cluster.quorumLostUs / 1_000 - lostMs)).toBeLessThan(1_000);
+  expect(Math.abs(summary.quorumLostUs / 1_000 - lostMs)).toBeLessThan(100);
   expect(because).toBe("the readiness probe checks only the port");
   expect(readLeader(run.world.nodes)).toBeDefined();
 });
 
 test("a probe that waits for the member keeps it, and the pods are replaced from the highest ordinal", () => {
-  const { lostMs, cluster, because, named } = play("at 2 s: update the pods with the caught up probe", 24);
-  expect([lostMs, cluster.quorumLostUs, because]).toEqual([0, 0, undefined]);
+  const { lostMs, summary, because, named } = play("at 2 s: update the pods with the caught up probe", 24);
+  expect([lostMs, summary.quorumLostUs, because]).toEqual([0, 0, undefined]);
   expect(named("pod_deleted").map(({ data }) => data.pod.at(-1))).toEqual(["4", "3", "2", "1", "0"]);
   expect(named("rollout_finished")).toHaveLength(1);
+});
+
+test.each([
+  [3, "at 1 s: crash n1\nat 2 s: update the pods", "mabeam-2", 2],
+  [5, "at 1 s: crash n1\nat 1 s: crash n2\nat 2.5 s: update the pods", "mabeam-4", 2.5],
+])(
+  "of %i pods, only the feature gate keeps a rollout from taking the last spare voter",
+  (nodes, plan, pod, atS) => {
+    const plain = play(plan, 4, { nodes });
+    expect(plain.named("pod_deleted")).toMatchObject([{ data: { pod } }]);
+    expect(plain.named("pod_deleted")[0].atUs / 1e6).toBeCloseTo(atS);
+    expect(plain.summary.operations[0].quorumLostUs).toBeGreaterThan(1_000_000);
+    expect(plain.because).toContain("without the feature gate MaxUnavailableStatefulSet");
+    const gated = play(plan, 4, { nodes, maxUnavailableStatefulSet: true });
+    expect([gated.named("pod_deleted"), gated.summary.quorumLostUs, gated.because]).toEqual([
+      [],
+      0,
+      undefined,
+    ]);
+  },
+);
+
+test("a long probe period loses neither the quorum nor a pod's readiness", () => {
+  const { summary, named } = play("", 13, { nodes: 3, probePeriodSeconds: 60 });
+  expect([summary.quorumLostUs, named("quorum_lost"), named("pod_ready").length]).toEqual([0, [], 3]);
+});
+
+test.each([
+  ["the control plane is cut off", "at 1 s: cut off n4 for 2 s", 0],
+  ["the voters are cut off from each other", "at 1 s: cut off n1 for 2 s\nat 1 s: cut n2 - n3 for 2 s", 2],
+  ["two members are suspended", "at 1 s: suspend n1:consensus for 1 s\nat 1 s: pause n2 for 1 s", 1],
+  ["the control plane is down too", "at 1 s: crash n4\nat 2 s: crash n1\nat 2 s: crash n2", 2],
+])("the time without a quorum is Raft's own when %s", (_, plan, lostS) => {
+  expect(play(plan, 4, { nodes: 3 }).summary.quorumLostUs / 1e6).toBeCloseTo(lostS, 1);
+});
+
+test("the time without a quorum follows a rewind", () => {
+  const { run, summary } = play("at 1 s: crash n1\nat 1 s: crash n2", 2, { nodes: 3 });
+  const capture = run.capture();
+  run.advance(3_000_000, Number.POSITIVE_INFINITY);
+  run.restore(capture);
+  expect(run.world.scenario.summarize(run.world.nodes, run.world).kubernetes).toEqual(summary);
+});
+
+test("a command is done once the control plane has stored it, and skipped while that is down", () => {
+  const plan =
+    "at 1 s: update the pods\nat 1 s: drain worker 1 for 0.2 s\nat 1.5 s: crash n4\nat 2 s: update the pods";
+  const statuses = outcomesOf(play(plan, 3, { nodes: 3 }).run).map(({ status }) => status);
+  expect(statuses).toEqual(["done", "done", "done", "done", "skipped"]);
 });
 
 test("draining three of five workers without a budget loses the quorum", () => {
@@ -104,18 +154,6 @@ test("a liveness delay shorter than the start-up ends in a crash loop with a dou
     1, 2, 4,
   ]);
   expect([0, 1, 2, 5, 6, 99].map(backOffSeconds)).toEqual([0, 10, 20, 160, 300, 300]);
-});
-
-test.each([
-  ["twice the target doubles", [200, 200], 0, 0, 4],
-  ["half the target halves", [50, 50, 50, 50], 0, 0, 2],
-  ["within the tolerance nothing changes", [109, 109, 109, 109], 0, 0, 4],
-  ["beyond it the result is rounded up", [111, 111, 111, 111], 0, 0, 5],
-  ["a missing metric counts as the target when scaling down", [10, 10], 2, 0, 3],
-  ["a pod that is not Ready counts as idle when scaling up", [200, 200], 0, 2, 4],
-  ["a reversed direction changes nothing", [120], 3, 0, 4],
-])("replica formula: %s", (_, values, missing, notReady, replicas) => {
-  expect(recommend(values.length + missing + notReady, 100, { values, missing, notReady })).toBe(replicas);
 });
 
 test("the autoscaler waits for its window to scale down, and scales up when the agents work harder", () => {

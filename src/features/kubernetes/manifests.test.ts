@@ -82,4 +82,6 @@ test("they follow the settings", () => {
   });
   expect(textFor({ disruptionBudget: false })).not.toContain("PodDisruptionBudget");
   expect(textFor({ readinessProbe: "port" })).toContain("tcpSocket");
+  expect(textFor()).toContain("# Assumes that the feature gate MaxUnavailableStatefulSet is off");
+  expect(textFor({ maxUnavailableStatefulSet: true })).toContain("MaxUnavailableStatefulSet=true");
 });

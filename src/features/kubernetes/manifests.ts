@@ -10,6 +10,15 @@ const PORTS = { http: 4000, epmd: 4369, distribution: 9100 };
 
 export const PLACEHOLDER_IMAGE = "registry.example.com/mabeam:1.0.0";
 
+const WITHOUT_GATE = [
+  "Assumes that the feature gate MaxUnavailableStatefulSet is off. A rolling update then replaces a pod even while",
+  "pods of a lower ordinal are down, whatever the disruption budget says, and can lose Raft's quorum.",
+];
+const WITH_GATE = [
+  "Needs --feature-gates=MaxUnavailableStatefulSet=true on kube-apiserver and kube-controller-manager. Without it, a",
+  "rolling update replaces a pod even while pods of a lower ordinal are down, and can lose Raft's quorum.",
+];
+
 function object(apiVersion: string, kind: string, spec: Yaml): Yaml {
   return { apiVersion, kind, metadata: { name: NAME, labels: LABELS }, spec };
 }
@@ -39,7 +48,8 @@ function statefulSetOf(settings: Settings, image: string): Yaml {
     serviceName: NAME,
     // With OrderedReady, the first pod would wait for a quorum that needs the second.
     podManagementPolicy: "Parallel",
-    updateStrategy: { type: "RollingUpdate" },
+    // Without a partition, a pod that is evicted during a rollout comes back at the old revision.
+    updateStrategy: { type: "RollingUpdate", rollingUpdate: { partition: 0 } },
     selector: SELECTOR,
     template: {
       metadata: { labels: LABELS },
@@ -83,7 +93,9 @@ export function manifestsOf(settings: Settings, image = PLACEHOLDER_IMAGE): stri
       : [object("policy/v1", "PodDisruptionBudget", { maxUnavailable, selector: SELECTOR })]),
     autoscalerOf(settings),
   ];
-  const header =
-    "# Exported by MABEAM Live. The image, its ports, /readyz, /livez and the metric are yours to provide.";
-  return `${header}\n${objects.map(toYaml).join("---\n")}`;
+  const header = [
+    "Exported by MABEAM Live. The image, its ports, /readyz, /livez and the metric are yours to provide.",
+    ...(settings.hasMaxUnavailableGate ? WITH_GATE : WITHOUT_GATE),
+  ];
+  return `${header.map((line) => `# ${line}\n`).join("")}${objects.map(toYaml).join("---\n")}`;
 }

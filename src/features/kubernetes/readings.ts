@@ -4,7 +4,7 @@ import { isDamaged, type Node } from "../../engine/kernel/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import { readServerState } from "../platform/index.ts";
 import { usageOf } from "./model/autoscaler.ts";
-import { type Cluster, isAvailable, type Pod, votersUp } from "./model/cluster.ts";
+import { type Cluster, isAvailable, type Operation, type Pod } from "./model/cluster.ts";
 import { type ControlPlane, STORE_KEY } from "./model/control-plane.ts";
 import { CONTROL_PLANE, type Probe, podName } from "./model/names.ts";
 
@@ -17,6 +17,20 @@ export function readLiveCluster(nodes: readonly Node[]): Cluster | undefined {
 export function readCluster(nodes: readonly Node[]): Cluster | undefined {
   const stored = nodes.at(-1)?.disk.get(STORE_KEY);
   return readLiveCluster(nodes) ?? (isDamaged(stored) ? undefined : (stored as Cluster | undefined));
+}
+
+/** Whether the node's Raft member exists and takes messages. */
+export function isMemberRunning(node: Node): boolean {
+  return !node.paused && readServer(node)?.process.suspensions === 0;
+}
+
+export type OperationReading = Operation & { readonly quorumLostUs: number };
+
+export interface QuorumReading {
+  /** `unknown` until the members have first formed one. */
+  readonly state: "unknown" | "held" | "lost";
+  readonly lostUs: number;
+  readonly operations: readonly OperationReading[];
 }
 
 export interface PodReading {
@@ -67,22 +81,23 @@ export interface ClusterSample {
   readonly tasksPerSecond: number | null;
 }
 
-export function sampleOf(cluster: Cluster): ClusterSample {
+export function sampleOf(nodes: readonly Node[], cluster: Cluster): ClusterSample {
   const { values } = usageOf(cluster);
   return {
     replicas: cluster.replicas,
     ready: cluster.pods.filter(isAvailable).length,
-    votersUp: votersUp(cluster),
+    votersUp: nodes.slice(0, cluster.settings.voters).filter(isMemberRunning).length,
     tasksPerSecond: values.length === 0 ? null : values.reduce((sum, value) => sum + value) / values.length,
   };
 }
 
-export function summarizeCluster(nodes: readonly Node[]): object | null {
+export function summarizeCluster(nodes: readonly Node[], quorum: QuorumReading): object | null {
   const cluster = readCluster(nodes);
   if (cluster === undefined) return null;
-  const { revision, rolloutSinceUs, quorumLostUs, evictions, cordoned, drains, operations } = cluster;
+  const { revision, rolloutSinceUs, evictions, cordoned, drains } = cluster;
+  const [quorumLostUs, operations] = [quorum.lostUs, quorum.operations];
   return {
-    ...sampleOf(cluster),
+    ...sampleOf(nodes, cluster),
     ...{ revision, isRollingOut: rolloutSinceUs !== null, quorumLostUs, evictions, cordoned, operations },
     draining: drains.map(({ worker }) => worker),
     pods: readPods(nodes, cluster),

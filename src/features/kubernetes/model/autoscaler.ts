@@ -1,7 +1,7 @@
 /** The HorizontalPodAutoscaler, on a per-pod metric with a target average value, and with the default `behavior`. */
 
 import type { Context } from "../../../engine/kernel/index.ts";
-import { type Cluster, isAvailable } from "./cluster.ts";
+import type { Cluster } from "./cluster.ts";
 import { APPLIES_RAW_RECOMMENDATION } from "./names.ts";
 import { scaledUs } from "./settings.ts";
 
@@ -9,31 +9,41 @@ const SYNC_SECONDS = 15;
 const TOLERANCE = 0.1;
 const SCALE_UP_PODS = 4;
 
+/** Readiness plays no part: Kubernetes sets unready pods aside only for CPU. Terminating pods are left out. */
 export interface Usage {
-  /** Of the Ready pods that have the metric. */
+  /** Of the running pods that have the metric. */
   readonly values: readonly number[];
+  /** Running pods without it. */
   readonly missing: number;
-  readonly notReady: number;
+  /** Pods whose first container has not started. */
+  readonly pending: number;
 }
 
-/** ceil(pods × mean ÷ target), where pods without a usable value count in the way that damps the change. */
-export function recommend(current: number, target: number, { values, missing, notReady }: Usage): number {
+/** Mean ÷ target. Kubernetes computes in whole thousandths. */
+function usageRatio(values: readonly number[], target: number): number {
+  const sum = values.reduce((total, value) => total + Math.round(value * 1_000), 0);
+  return Math.floor(sum / values.length) / Math.round(target * 1_000);
+}
+
+/** ceil(pods × mean ÷ target), where pods without a value count in the way that damps the change. */
+function recommend(current: number, target: number, { values, missing, pending }: Usage): number {
   if (values.length === 0) return current;
-  const sum = values.reduce((total, value) => total + value, 0);
-  const isUp = sum > target * values.length;
-  const pods = values.length + missing + (isUp ? notReady : 0);
-  const needed = sum / target + (isUp ? 0 : missing);
-  const ratio = needed / pods;
+  const measured = usageRatio(values, target);
+  const isUp = measured > 1;
+  const assumed = isUp ? Array<number>(missing + pending).fill(0) : Array<number>(missing).fill(target);
+  const ratio = usageRatio([...values, ...assumed], target);
   if (ratio >= 1 - TOLERANCE && ratio <= 1 + TOLERANCE) return current;
-  if (ratio > 1 !== isUp) return current;
-  return (isUp ? Math.max : Math.min)(current, Math.ceil(needed));
+  const replicas = Math.ceil(ratio * (values.length + assumed.length));
+  if (assumed.length === 0) return replicas;
+  // Assumed values may damp a change, but never reverse it.
+  return ratio > 1 === isUp ? (isUp ? Math.max : Math.min)(current, replicas) : current;
 }
 
 export function usageOf({ pods }: Cluster): Usage {
-  const ready = pods.filter(isAvailable);
-  const values = ready.flatMap(({ status }) => status?.tasksPerSecond ?? []);
-  const notReady = pods.filter(({ deletion }) => deletion === null).length - ready.length;
-  return { values, missing: ready.length - values.length, notReady };
+  const kept = pods.filter(({ deletion }) => deletion === null);
+  const running = kept.filter(({ container }) => container !== null);
+  const values = running.flatMap(({ status }) => status?.tasksPerSecond ?? []);
+  return { values, missing: running.length - values.length, pending: kept.length - running.length };
 }
 
 export function autoscale(ctx: Context, cluster: Cluster): Cluster {

@@ -42,7 +42,6 @@ export type Operation = {
   readonly safeguard: string;
   readonly startedUs: number;
   readonly isOver: boolean;
-  readonly quorumLostUs: number;
 };
 
 export type Cluster = {
@@ -62,9 +61,8 @@ export type Cluster = {
   /** Those within the stabilization window, oldest first. */
   readonly recommendations: readonly Recommendation[];
   readonly autoscaleAtUs: number;
-  /** `unknown` until the first majority has reported. */
-  readonly quorum: "unknown" | "held" | "lost";
-  readonly quorumLostUs: number;
+  /** Whether a majority of the voters reports; null until the first one has. Raft's quorum does not depend on it. */
+  readonly hearsMajority: boolean | null;
   /** The latest few, oldest first. */
   readonly operations: readonly Operation[];
 };
@@ -89,8 +87,7 @@ export function initialCluster(settings: Settings): Cluster {
     evictions: { allowed: 0, refused: 0 },
     recommendations: [{ atUs: 0, replicas }],
     autoscaleAtUs: 0,
-    quorum: "unknown",
-    quorumLostUs: 0,
+    hearsMajority: null,
     operations: [],
   };
 }
@@ -109,6 +106,6 @@ export function isAvailable({ status, deletion }: Pod): boolean {
   return status?.isReady === true && deletion === null;
 }
 
-export function votersUp({ pods, settings }: Cluster): number {
+export function votersReporting({ pods, settings }: Cluster): number {
   return pods.filter(({ ordinal, status }) => ordinal < settings.voters && status?.isMember === true).length;
 }

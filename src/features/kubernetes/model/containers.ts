@@ -9,7 +9,7 @@ import type { Context } from "../../../engine/kernel/index.ts";
 import { switchNode } from "../../../engine/world/power.ts";
 import { type Cluster, type Pod, type PodStatus, podOf, withPod } from "./cluster.ts";
 import { KUBELET, type Probe, podName } from "./names.ts";
-import { NODE_MONITOR_GRACE_SECONDS, scaledUs } from "./settings.ts";
+import { NODE_MONITOR_GRACE_SECONDS, PROBE_TIMEOUT_SECONDS, type Settings, scaledUs } from "./settings.ts";
 
 const BACK_OFF_SECONDS = 10;
 const BACK_OFF_MAX_SECONDS = 300;
@@ -52,7 +52,7 @@ export function runContainers(ctx: Context, cluster: Cluster): Cluster {
   const pods = cluster.pods.flatMap((pod) => {
     const { ordinal, deletion, container } = pod;
     const isConnected = connected.includes(ordinal);
-    if (deletion === null) return isConnected ? expireStatus(ctx, pod) : restart(ctx, pod);
+    if (deletion === null) return isConnected ? expireStatus(ctx, pod, cluster.settings) : restart(ctx, pod);
     if (isConnected && container !== null && ctx.now() < deletion.deadlineUs) {
       tell(ctx, ordinal, container.incarnation, null);
       return pod;
@@ -65,9 +65,11 @@ export function runContainers(ctx: Context, cluster: Cluster): Cluster {
   return { ...cluster, pods, retired };
 }
 
-function expireStatus(ctx: Context, pod: Pod): Pod {
+/** A kubelet reports after each round of probes, so with a long period its silence is normal for longer. */
+function expireStatus(ctx: Context, pod: Pod, { probePeriodSeconds }: Settings): Pod {
+  const graceSeconds = Math.max(NODE_MONITOR_GRACE_SECONDS, probePeriodSeconds + 3 * PROBE_TIMEOUT_SECONDS);
   const silentUs = ctx.now() - (pod.status?.heardUs ?? ctx.now());
-  return silentUs > scaledUs(NODE_MONITOR_GRACE_SECONDS) ? { ...pod, status: null } : pod;
+  return silentUs > scaledUs(graceSeconds) ? { ...pod, status: null } : pod;
 }
 
 /** Switching on a node that is only unreachable does nothing. */

@@ -10,12 +10,13 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { reportDone } from "../../../engine/world/outcomes.ts";
 import { autoscale } from "./autoscaler.ts";
-import { type Cluster, initialCluster, type PodStatus, votersUp } from "./cluster.ts";
+import { type Cluster, initialCluster, type PodStatus, votersReporting } from "./cluster.ts";
 import { runContainers, takeStatus } from "./containers.ts";
 import { drain } from "./eviction.ts";
 import { CONTROL_PLANE, type Command, KUBECTL } from "./names.ts";
-import { beginOperation, trackOperations } from "./operations.ts";
+import { beginOperation, endOperations } from "./operations.ts";
 import { quorumOf, type Settings } from "./settings.ts";
 import { rollUpdate, scale, schedule } from "./stateful-set.ts";
 
@@ -27,17 +28,24 @@ const TICK_US = 100_000;
 
 export type ControlPlane = { readonly cluster: Cluster; readonly timer: Ref };
 
-const CONTROLLERS = [autoscale, scale, schedule, drain, rollUpdate, runContainers, monitorQuorum];
+const CONTROLLERS = [
+  autoscale,
+  scale,
+  schedule,
+  drain,
+  rollUpdate,
+  runContainers,
+  watchVoters,
+  endOperations,
+];
 
-function monitorQuorum(ctx: Context, cluster: Cluster): Cluster {
-  const voters = votersUp(cluster);
-  if (voters >= quorumOf(cluster.settings)) {
-    if (cluster.quorum === "lost") ctx.emit("k8s.quorum_restored", { voters });
-    return { ...cluster, quorum: "held" };
-  }
-  if (cluster.quorum === "unknown") return cluster;
-  if (cluster.quorum === "held") ctx.emit("k8s.quorum_lost", { voters });
-  return { ...cluster, quorum: "lost", quorumLostUs: cluster.quorumLostUs + TICK_US };
+function watchVoters(ctx: Context, cluster: Cluster): Cluster {
+  const voters = votersReporting(cluster);
+  const hearsMajority = voters >= quorumOf(cluster.settings);
+  if (cluster.hearsMajority === null) return hearsMajority ? { ...cluster, hearsMajority } : cluster;
+  if (hearsMajority === cluster.hearsMajority) return cluster;
+  ctx.emit(hearsMajority ? "k8s.quorum_restored" : "k8s.quorum_lost", { voters });
+  return { ...cluster, hearsMajority };
 }
 
 function obey(ctx: Context, cluster: Cluster, command: Command): Cluster {
@@ -74,12 +82,15 @@ function handle(ctx: Context, message: Term, state: ControlPlane): ControlPlane 
   const { cluster, timer } = state;
   if (isTagged(message, POD_STATUS))
     return { timer, cluster: takeStatus(ctx, cluster, message[1] as PodStatus) };
-  if (isTagged(message, KUBECTL))
-    return { timer, cluster: stored(ctx, obey(ctx, cluster, message[1] as Command)) };
+  if (isTagged(message, KUBECTL)) {
+    const changed = stored(ctx, obey(ctx, cluster, message[1] as Command));
+    reportDone(ctx, Number(message[2]));
+    return { timer, cluster: changed };
+  }
   if (!isTagged(message, "timeout") || message[1] !== timer) return state;
   const reconciled = CONTROLLERS.reduce((now, controller) => controller(ctx, now), cluster);
   return {
-    cluster: stored(ctx, trackOperations(reconciled, TICK_US)),
+    cluster: stored(ctx, reconciled),
     timer: ctx.startTimer(TICK_US, ctx.self, "tick"),
   };
 }

@@ -9,7 +9,7 @@ export type Probe = (typeof PROBES)[number];
 
 export const PODS_MAX = 12;
 
-/** Tag of the message `[KUBECTL, Command]`. */
+/** Tag of the message `[KUBECTL, Command, inputSeq]`. */
 export const KUBECTL = "kubectl";
 
 /** Workers are numbered from 1. */

@@ -36,6 +36,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   },
   whole("stabilizationSeconds", "Autoscaler: scale-down stabilization window", [0, 300, 3_600]),
   { name: "maintenance", title: "Run a scripted drain and rollout", initial: false },
+  { name: "maxUnavailableStatefulSet", title: "Feature gate MaxUnavailableStatefulSet", initial: false },
 ];
 
 export type Settings = {
@@ -48,6 +49,8 @@ export type Settings = {
   readonly failureThreshold: number;
   readonly targetTasksPerSecond: number;
   readonly stabilizationSeconds: number;
+  /** The feature gate MaxUnavailableStatefulSet: a rolling update waits for all pods, not only for those above the next one. */
+  readonly hasMaxUnavailableGate: boolean;
   /** Also the autoscaler's minimum. */
   readonly voters: number;
   /** Also the number of workers, and the index of the control plane's node. */
@@ -65,6 +68,7 @@ export function settingsOf(parameters: Parameters): Settings {
     failureThreshold: number("failureThreshold"),
     targetTasksPerSecond: number("targetTasksPerSecond"),
     stabilizationSeconds: number("stabilizationSeconds"),
+    hasMaxUnavailableGate: parameters["maxUnavailableStatefulSet"] === true,
     voters: Math.min(VOTERS_MAX, number("nodes")),
     maxReplicas: number("nodes"),
   };

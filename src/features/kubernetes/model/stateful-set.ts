@@ -32,14 +32,19 @@ export function scale(ctx: Context, cluster: Cluster): Cluster {
   return surplus.reduceRight((now, pod) => deletePod(ctx, now, pod, "scale_down"), next);
 }
 
-/** From the highest ordinal down, with `maxUnavailable: 1`: any pod that is not Ready holds the update up. */
+/**
+ * Replaces the outdated pod of the highest ordinal once all pods above it are Ready, whatever the state of those below.
+ * With the feature gate MaxUnavailableStatefulSet and its default of 1, any pod that is not Ready holds the update up.
+ */
 export function rollUpdate(ctx: Context, cluster: Cluster): Cluster {
   const { revision, rolloutSinceUs } = cluster;
   if (rolloutSinceUs === null) return cluster;
   const pods = cluster.pods.filter(({ ordinal }) => ordinal < cluster.replicas);
   const isHasty = ctx.hasDefect(ROLLOUT_DOES_NOT_WAIT);
-  if (!pods.every((pod) => (isHasty ? pod.deletion === null : isAvailable(pod)))) return cluster;
-  const outdated = pods.findLast((pod) => pod.revision !== revision);
+  const outdated = pods.findLast((pod) => pod.revision !== revision && pod.deletion === null);
+  const isGated = cluster.settings.hasMaxUnavailableGate;
+  const awaited = pods.filter(({ ordinal }) => isGated || ordinal > (outdated?.ordinal ?? -1));
+  if (!awaited.every((pod) => (isHasty ? pod.deletion === null : isAvailable(pod)))) return cluster;
   if (outdated !== undefined) return deletePod(ctx, cluster, outdated, "update");
   ctx.emit("k8s.rollout_finished", { revision, durationUs: ctx.now() - rolloutSinceUs });
   return { ...cluster, rolloutSinceUs: null };

@@ -13,6 +13,7 @@ import { controlPlaneModule } from "../model/control-plane.ts";
 import { kubeletModule, TASK_DONE } from "../model/kubelet.ts";
 import { CONTROL_PLANE, KUBELET, PODS_MAX } from "../model/names.ts";
 import { PARAMETERS, scaledUs, settingsOf } from "../model/settings.ts";
+import { measureQuorum, readQuorumTime } from "../quorum.ts";
 import { readCluster, sampleOf, summarizeCluster } from "../readings.ts";
 import { en } from "../text/en.ts";
 import { outcome } from "../text/outcome.ts";
@@ -68,10 +69,11 @@ const kubernetes: Scenario = {
   sample(nodes) {
     const cluster = readCluster(nodes);
     const platform = base.sample?.(nodes.slice(0, -1)) as object;
-    return { ...platform, extension: cluster && sampleOf(cluster) };
+    return { ...platform, extension: cluster && sampleOf(nodes, cluster) };
   },
+  measure: measureQuorum,
   summarize: (nodes, given) => ({
-    kubernetes: summarizeCluster(nodes),
+    kubernetes: summarizeCluster(nodes, readQuorumTime(nodes, given)),
     ...(base.summarize?.(nodes.slice(0, -1), given) as object),
   }),
 };

@@ -21,7 +21,10 @@ export const en = {
   "k8s.scaled": "The autoscaler goes from {before} to {replicas} replicas.",
   "k8s.quorum_lost": {
     importance: 3,
-    operator: "Raft has lost its quorum, with {voters:voter|voters} left.",
+    operator: "The control plane hears from {voters:Raft voter|Raft voters}, fewer than a quorum.",
   },
-  "k8s.quorum_restored": { importance: 3, operator: "Raft has a quorum again, with {voters:voter|voters}." },
+  "k8s.quorum_restored": {
+    importance: 3,
+    operator: "The control plane hears from a quorum again, with {voters:Raft voter|Raft voters}.",
+  },
 } satisfies MessagesFor<typeof KUBERNETES_EVENTS>;

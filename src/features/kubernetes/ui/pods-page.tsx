@@ -11,9 +11,8 @@ import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration, formatTime } from "../../../web/widgets/format.ts";
 import { manifestsOf } from "../manifests.ts";
-import type { Operation } from "../model/cluster.ts";
 import { quorumOf } from "../model/settings.ts";
-import type { PodReading } from "../readings.ts";
+import type { OperationReading, PodReading } from "../readings.ts";
 import type { PodsData } from "../view/pods-view.ts";
 import { Experiments } from "./experiments.tsx";
 import "./pods-page.css";
@@ -32,7 +31,7 @@ const COLUMNS: readonly Column<PodReading>[] = [
   { title: "Restarts", value: (row) => row.restarts, numeric: true, widthPx: 90 },
 ];
 
-const OPERATION_COLUMNS: readonly Column<Operation>[] = [
+const OPERATION_COLUMNS: readonly Column<OperationReading>[] = [
   { title: "Operation", value: ({ kind, safeguard }) => `${kind} with ${safeguard}`, widthPx: 220 },
   {
     title: "Raft quorum",
@@ -48,7 +47,7 @@ const OPERATION_COLUMNS: readonly Column<Operation>[] = [
   { title: "Started", value: ({ startedUs }) => startedUs, render: ({ startedUs }) => formatTime(startedUs) },
 ];
 
-function operationStat(last: Operation | undefined): Stat {
+function operationStat(last: OperationReading | undefined): Stat {
   if (last === undefined)
     return { label: "Quorum in the last rollout", value: "–", detail: "start one below" };
   const { kind, safeguard, isOver, quorumLostUs } = last;

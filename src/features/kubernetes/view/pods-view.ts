@@ -5,9 +5,12 @@ import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import type { Cluster } from "../model/cluster.ts";
 import { quorumOf } from "../model/settings.ts";
+import { readQuorumTime } from "../quorum.ts";
 import {
   type ClusterSample,
+  type OperationReading,
   type PodReading,
+  type QuorumReading,
   readCluster,
   readLiveCluster,
   readPods,
@@ -20,7 +23,9 @@ type Chart = { readonly timeS: readonly number[]; readonly lines: Lines; readonl
 
 export interface PodsData
   extends ClusterSample,
-    Pick<Cluster, "settings" | "revision" | "cordoned" | "evictions" | "quorum" | "operations"> {
+    Pick<Cluster, "settings" | "revision" | "cordoned" | "evictions"> {
+  readonly quorum: QuorumReading["state"];
+  readonly operations: readonly OperationReading[];
   readonly isControlPlaneUp: boolean;
   readonly isRollingOut: boolean;
   readonly draining: readonly number[];
@@ -38,13 +43,14 @@ declare module "../../../host/assigns/views.ts" {
 function readPage({ world, samples }: Run): PodsData | null {
   const cluster = readCluster(world.nodes);
   if (cluster === undefined) return null;
-  const { settings, revision, cordoned, evictions, quorum, operations } = cluster;
+  const { settings, revision, cordoned, evictions } = cluster;
+  const { state: quorum, operations } = readQuorumTime(world.nodes, world);
   const shown = shownSamples(samples);
   const line = (name: keyof ClusterSample) =>
     shown.map(({ custom }) => (custom as { extension?: ClusterSample }).extension?.[name] ?? null);
   const timeS = timeOf(shown);
   return {
-    ...sampleOf(cluster),
+    ...sampleOf(world.nodes, cluster),
     ...{ settings, revision, cordoned, evictions, quorum, operations },
     isControlPlaneUp: readLiveCluster(world.nodes) !== undefined,
     isRollingOut: cluster.rolloutSinceUs !== null,

@@ -1,0 +1,56 @@
+/**
+ * Measures how long Raft has been without a quorum, on its members and the links between them. The control plane cannot:
+ * it knows only the kubelets' reports, and may be cut off or down while Raft commits.
+ */
+
+import type { World } from "../../engine/world/world.ts";
+import { readQuorum } from "../../platform/foundation/consensus/index.ts";
+import { isMemberRunning, type QuorumReading, readCluster } from "./readings.ts";
+
+const RESOLUTION_US = 10_000;
+const ALL_PPM = 1_000_000;
+
+/** The scenario's `world.measured`. `applied` counts inputs, after each of which it is taken again. */
+type Measured = QuorumReading & { readonly atUs: number; readonly applied: number };
+
+const AT_START: Measured = { state: "unknown", lostUs: 0, operations: [], atUs: 0, applied: 0 };
+
+function hasQuorum({ nodes, network }: World): boolean {
+  const isRunning = nodes.map(isMemberRunning);
+  const passes = (from: number, to: number): boolean => {
+    const { cut, clog, impairment } = network.peek(from, to);
+    return isRunning[from] === true && !cut && clog === undefined && impairment?.quality.lossPpm !== ALL_PPM;
+  };
+  return readQuorum({ nodes, network: { isCut: (a, b) => !passes(a, b) || !passes(b, a) } }) !== undefined;
+}
+
+/** A loss counts against all operations that overlap it. */
+function extended(before: QuorumReading, elapsedUs: number, nodes: World["nodes"]): QuorumReading {
+  const addedUs = before.state === "lost" ? elapsedUs : 0;
+  const operations = (readCluster(nodes)?.operations ?? []).map((operation) => {
+    const earlier = before.operations.find(({ startedUs }) => startedUs === operation.startedUs);
+    return { ...operation, quorumLostUs: (earlier?.quorumLostUs ?? 0) + (operation.isOver ? 0 : addedUs) };
+  });
+  return { state: before.state, lostUs: before.lostUs + addedUs, operations };
+}
+
+function roundedDown(us: number): number {
+  return us - (us % RESOLUTION_US);
+}
+
+export function measureQuorum(world: World): Measured {
+  const before = (world.measured as Measured | undefined) ?? AT_START;
+  const { nowUs, applied, nodes } = world;
+  if (nowUs < before.atUs + RESOLUTION_US && applied === before.applied) return before;
+  const state = hasQuorum(world) ? "held" : before.state === "unknown" ? "unknown" : "lost";
+  return { ...readQuorumTime(nodes, world), state, atUs: roundedDown(nowUs), applied };
+}
+
+/** Up to the present, also when no event has happened for a while. */
+export function readQuorumTime(
+  nodes: World["nodes"],
+  { measured, nowUs = 0 }: Partial<Pick<World, "measured" | "nowUs">>,
+): QuorumReading {
+  const last = (measured as Measured | undefined) ?? AT_START;
+  return extended(last, roundedDown(nowUs) - last.atUs, nodes);
+}
