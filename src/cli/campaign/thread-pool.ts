@@ -19,14 +19,20 @@ export type Hear = (report: BlockReport, block: Block) => boolean;
 
 /** With one thread everything happens here. */
 export async function employ(
-  { threads, nats, parameters }: Pick<Plan, "threads" | "nats" | "parameters">,
+  {
+    threads,
+    nats,
+    parameters,
+    count,
+    scenarios,
+  }: Pick<Plan, "threads" | "nats" | "parameters"> & Partial<Plan>,
   blocks: Iterable<Block>,
   hear: Hear,
 ): Promise<void> {
   if (nats !== undefined) {
     await runOnWorkers(
       nats,
-      { jobs: blocks, toRemote: (block) => ({ kind: "block", block }), hear },
+      { jobs: blocks, scope: [count, scenarios], toRemote: (block) => ({ kind: "block", block }), hear },
       parameters,
     );
     return;

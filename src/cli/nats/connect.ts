@@ -1,6 +1,6 @@
 /** Connects to a NATS server, or says within seconds why that is not possible. */
 
-import { type JetStreamManager, jetstreamManager } from "@nats-io/jetstream";
+import { type JetStreamManager, jetstreamManager, type StreamConfig } from "@nats-io/jetstream";
 import { credsAuthenticator, type NatsConnection } from "@nats-io/nats-core";
 import { connect, type NodeConnectionOptions } from "@nats-io/transport-node";
 import { decodeBytes } from "../../engine/base/index.ts";
@@ -10,6 +10,8 @@ import type { NatsServer } from "./options.ts";
 export interface Connection {
   readonly nats: NatsConnection;
   readonly manager: JetStreamManager;
+  /** By name, as `ensureStreams` found them last. */
+  readonly streams: Map<string, StreamConfig>;
 }
 
 /** For all addresses of the host together, with the login and the first answer of JetStream. */
@@ -42,13 +44,14 @@ async function open(server: NatsServer, reconnectForMs: number): Promise<Connect
     ...securityOf(server),
     servers: server.address,
     name: "mabeam",
+    noEcho: true,
     timeout: CONNECT_MS / 2,
     pingInterval: 5_000,
     reconnectTimeWait: RECONNECT_EVERY_MS,
     maxReconnectAttempts: Number.isFinite(reconnectForMs) ? reconnectForMs / RECONNECT_EVERY_MS : -1,
   });
   try {
-    return { nats, manager: await jetstreamManager(nats, { timeout: REQUEST_MS }) };
+    return { nats, manager: await jetstreamManager(nats, { timeout: REQUEST_MS }), streams: new Map() };
   } catch (error) {
     await nats.close();
     throw error;
@@ -74,6 +77,10 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/connection refused/i, "the connection was refused. Is nats-server running there?"],
   [/^timeout|timed out/i, "it did not answer in time"],
   [/ENOTFOUND|EAI_AGAIN/, "the host name is unknown"],
+  [
+    /parse credentials/,
+    "--nats-creds takes a file with a user JWT and its seed; an nkey alone is not supported",
+  ],
   [/authoriz|authentic/i, "it refused the credentials"],
   [/jetstream/i, "JetStream is not enabled. Start it with nats-server -js"],
   [/'tls'|"tls"/, "TLS was asked for, but the server does not offer it"],

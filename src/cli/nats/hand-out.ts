@@ -5,27 +5,35 @@
  * server until the command ends, which is how an interrupted one resumes.
  */
 
-import { createInbox, type Msg } from "@nats-io/nats-core";
+import type { Msg } from "@nats-io/nats-core";
 import type { Result } from "../../engine/base/index.ts";
-import { messageOf, note } from "../subcommand.ts";
+import { note } from "../subcommand.ts";
+import { claimRun } from "./claim-run.ts";
 import { type Connection, connectTo } from "./connect.ts";
 import { type JobFiles, type JobMessage, type RemoteJob, VERSION } from "./job.ts";
 import type { NatsServer } from "./options.ts";
 import {
   dataSubject,
+  describeDataStream,
   ensureStreams,
-  forget,
   hashOf,
+  inboxOf,
+  isStored,
   load,
+  queueCapacity,
   queueSubject,
-  readPart,
+  removeData,
+  removeJobs,
   store,
   submit,
 } from "./queue.ts";
+import { REFUSED_FOR_MS, refusalIn, SizeLimitError, watchRefusals } from "./refusals.ts";
 import { WorkerList } from "./worker-list.ts";
 
 export interface Work<J, R> {
   readonly jobs: Iterable<J>;
+  /** Where `jobs` is no array: what, beside the first job, tells this command from others. */
+  readonly scope?: unknown;
   readonly toRemote: (job: J) => RemoteJob;
   readonly files: JobFiles;
   /** Answers false when the rest is not needed. */
@@ -39,7 +47,8 @@ const RECONNECT_FOR_MS = 60_000;
 const SWEEP_EVERY_MS = 2_000;
 /** While the connection holds, a job is looked up again only this often. */
 const RECHECK_AFTER_MS = 20_000;
-const FAILED_SWEEPS_MAX = 5;
+/** Of files and results that were stored and then gone, with no result heard in between. */
+const LOSSES_MAX = 3;
 
 export async function handOut<J, R>(server: NatsServer, work: Work<J, R>): Promise<void> {
   const connection = await connectTo(server, RECONNECT_FOR_MS);
@@ -50,12 +59,16 @@ export async function handOut<J, R>(server: NatsServer, work: Work<J, R>): Promi
   }
 }
 
+function refused(reason: string): string {
+  return `the NATS server refuses the jobs: ${reason}`;
+}
+
 interface Entry<J> {
   readonly job: J;
   readonly message: JobMessage;
   result?: Result<unknown>;
   /** When, and on which connection, it was last known to be queued. */
-  checked?: { readonly atMs: number; readonly link: string };
+  checked?: { readonly atMs: number; readonly link: string } | undefined;
 }
 
 class Dispatcher<J, R> {
@@ -66,11 +79,15 @@ class Dispatcher<J, R> {
   private readonly filesKey: string;
   private readonly upcoming: Iterator<J>;
   private next: IteratorResult<J>;
-  private readonly runId: string;
+  private runId: string;
   /** Handed out and not yet heard, in order. */
   private readonly entries: Entry<J>[] = [];
   private resumed = 0;
-  private failedSweeps = 0;
+  private capacity = Number.POSITIVE_INFINITY;
+  /** Since when requests have been refused, with no result heard and no sweep completed. */
+  private refusedSinceMs: number | undefined;
+  private losses = 0;
+  private isSweeping = false;
   private fatal: string | undefined;
   private wake = (): void => undefined;
 
@@ -83,24 +100,37 @@ class Dispatcher<J, R> {
     this.filesKey = hashOf(files);
     this.upcoming = work.jobs[Symbol.iterator]();
     this.next = this.upcoming.next();
-    this.runId = hashOf([version, this.filesKey, this.next.done ? null : work.toRemote(this.next.value)]);
+    const known: readonly J[] = Array.isArray(work.jobs)
+      ? work.jobs
+      : this.next.done
+        ? []
+        : [this.next.value];
+    this.runId = hashOf([version, this.filesKey, work.scope, known.map(work.toRemote)]);
   }
 
   async run(): Promise<void> {
     const { nats } = this.connection;
-    const inbox = createInbox();
+    void watchRefusals(nats, (reason) => this.abort(refused(reason)));
+    this.runId = await claimRun(nats, this.runId);
+    const inbox = inboxOf(this.runId);
     nats.subscribe(inbox, { callback: (error, reply) => void (error ?? this.onWorker(reply)) });
     nats.subscribe(dataSubject(this.runId, "*"), {
       callback: (error, stored) => void (error ?? this.onStored(stored)),
     });
     void nats.closed().then(() => this.abort("the NATS server did not come back"));
     this.workers.ask(nats, inbox);
-    await this.prepare();
+    await this.prepare().catch(async (error: unknown) => {
+      const reason = await refusalIn(nats, error);
+      throw new Error(this.fatal ?? (reason === undefined ? "the NATS server went away" : refused(reason)));
+    });
     const timer = setInterval(() => void this.sweep(inbox), SWEEP_EVERY_MS);
-    const error = await this.collect().finally(() => clearInterval(timer));
+    const error = await this.collect().finally(() => {
+      clearInterval(timer);
+      // What is left behind expires, so a server that has just gone away is no reason to fail.
+      return removeJobs(this.connection, this.queue, this.runId).catch(() => undefined);
+    });
     if (this.resumed > 0) note(`resumed: ${this.resumed} jobs were done already`);
-    // What is left behind expires, so a server that has just gone away is no reason to fail.
-    await forget(this.connection, this.queue, this.runId).catch(() => undefined);
+    await removeData(this.connection, this.runId).catch(() => undefined);
     if (error !== undefined) throw new Error(error);
   }
 
@@ -122,12 +152,14 @@ class Dispatcher<J, R> {
   }
 
   private fill(): void {
-    for (let open = this.open().length; !this.next.done && open < this.workers.window(); open++) {
+    for (let open = this.open().length; !this.next.done; open++) {
+      if (open >= Math.min(this.workers.window(), this.capacity)) return;
       const job = this.work.toRemote(this.next.value);
       const entry = {
         job: this.next.value,
         message: { run: this.runId, id: hashOf(job), files: this.filesKey, job },
       };
+      this.capacity = queueCapacity(this.connection, entry.message);
       this.entries.push(entry);
       this.next = this.upcoming.next();
       // After a failure the next sweep tries again.
@@ -135,7 +167,7 @@ class Dispatcher<J, R> {
         (isFound) => {
           this.resumed += Number(isFound);
         },
-        () => undefined,
+        (error: unknown) => this.onFailure(error),
       );
     }
   }
@@ -144,11 +176,13 @@ class Dispatcher<J, R> {
     return this.entries.filter(({ result }) => result === undefined);
   }
 
-  private async prepare(): Promise<void> {
+  /** True if the files had to be stored. */
+  private async prepare(): Promise<boolean> {
     const subject = dataSubject(this.runId, this.filesKey);
     await ensureStreams(this.connection);
-    if ((await readPart(this.connection, subject)) === undefined)
-      await store(this.connection, subject, this.work.files);
+    if (await isStored(this.connection, subject)) return false;
+    await store(this.connection, subject, this.work.files);
+    return true;
   }
 
   /** True if the result was there. */
@@ -175,6 +209,7 @@ class Dispatcher<J, R> {
 
   private settle(id: string, result: unknown): void {
     for (const entry of this.entries) if (entry.message.id === id) entry.result ??= result as Result<unknown>;
+    [this.refusedSinceMs, this.losses] = [undefined, 0];
     this.wake();
   }
 
@@ -182,29 +217,55 @@ class Dispatcher<J, R> {
     const id = subject.slice(subject.lastIndexOf(".") + 1);
     if (id === this.filesKey) return;
     load(this.connection, subject, data).then(
-      (result) => result !== undefined && this.settle(id, result),
-      () => undefined,
+      (result) => (result === undefined ? this.onLoss(id) : this.settle(id, result)),
+      () => this.recheck(id),
     );
   }
 
+  /** Has the next sweep look up this job, or all. */
+  private recheck(id?: string): void {
+    for (const entry of this.entries)
+      if (id === undefined || entry.message.id === id) entry.checked = undefined;
+  }
+
+  /** A result is gone, or without `id` the files. A worker drops a job whose files are missing. */
+  private onLoss(id?: string): void {
+    this.recheck(id);
+    if (++this.losses >= LOSSES_MAX)
+      this.abort(
+        `the stream ${describeDataStream(this.connection)} drops files or results before they are read`,
+      );
+  }
+
   private onWorker(reply: Msg): void {
-    this.workers.hear(reply);
+    const refusal = this.workers.hear(reply);
+    if (refusal !== undefined) this.abort(refusal);
     this.wake();
   }
 
   private async sweep(inbox: string): Promise<void> {
+    if (this.connection.nats.isClosed()) return;
+    this.workers.ask(this.connection.nats, inbox);
+    if (this.isSweeping) return;
+    this.isSweeping = true;
     try {
-      this.workers.ask(this.connection.nats, inbox);
-      await this.prepare();
+      if (await this.prepare()) this.onLoss();
       const due = this.open().filter((entry) => this.isDue(entry));
       await Promise.all(due.map((entry) => this.findOrSubmit(entry)));
-      this.failedSweeps = 0;
+      this.refusedSinceMs = undefined;
     } catch (error) {
-      // No answer means an outage, which the connection rides out. A refusal, such as a full disk, will not pass.
-      const isRefusal = error instanceof Error && error.name === "JetStreamApiError";
-      if (isRefusal && ++this.failedSweeps >= FAILED_SWEEPS_MAX)
-        this.abort(`the NATS server refuses the jobs: ${messageOf(error)}`);
+      await this.onFailure(error);
     }
+    this.isSweeping = false;
+  }
+
+  private async onFailure(error: unknown): Promise<void> {
+    const reason = await refusalIn(this.connection.nats, error);
+    const nowMs = performance.now();
+    const sinceMs = this.refusedSinceMs ?? nowMs;
+    this.refusedSinceMs = reason === undefined ? undefined : sinceMs;
+    if (reason !== undefined && (error instanceof SizeLimitError || nowMs - sinceMs >= REFUSED_FOR_MS))
+      this.abort(refused(reason));
   }
 
   private abort(reason: string): void {

@@ -5,6 +5,8 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { jetstreamManager } from "@nats-io/jetstream";
+import { connect, nkeys } from "@nats-io/transport-node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 
 let folder: string;
@@ -203,5 +205,150 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
     );
     expect(await causeOf(nats)).toContain("it did not answer in time");
     silent.close();
+  });
+});
+
+/** A server with an unrestricted account, and one that is denied `denied`. */
+async function startRestrictedServer(operation: string, denied: string) {
+  const restricted = `{ user: u, password: p, permissions: { ${operation}: { deny: "${denied}" } } }`;
+  const { port } = await startConfiguredServer(
+    `authorization { users: [{ user: a, password: p }, ${restricted}] }`,
+  );
+  return ["a", "u"].map((user) => `--nats nats://${user}:p@127.0.0.1:${port}`);
+}
+
+function startConfiguredServer(config: string) {
+  writeFileSync(join(folder, "nats.conf"), config);
+  return startServer(["-js", "-c", join(folder, "nats.conf")]);
+}
+
+async function manage<T>(port: string, use: (manager) => Promise<T>): Promise<T> {
+  const nats = await connect({ servers: `127.0.0.1:${port}` });
+  return use(await jetstreamManager(nats)).finally(() => nats.close());
+}
+
+/** As an operator would, with the settings of docs/distributed.md. */
+function addStream(port: string, kind: "DATA" | "JOBS", limits: object) {
+  const queue = kind === "JOBS" && { retention: "workqueue", discard: "new", discard_new_per_subject: true };
+  const subjects = [`mabeam.${kind.toLowerCase()}.>`];
+  const config = { name: `MABEAM_${kind}`, subjects, max_msgs_per_subject: 1, ...queue, ...limits };
+  return manage(port, ({ streams }) => streams.add(config));
+}
+
+const SEARCHES = "optimise --objective branin2 --sampler random --json --seeds";
+/** One result of about 100 kB. */
+const largeResult = () =>
+  `optimise --objective sphere5 --sampler random --trials 600 --seeds 1 --csv ${join(folder, "trials.csv")}`;
+const LARGE_FILE =
+  "campaign --data src/platform/mabeam/learning/data/penguins.csv --target species --seeds 1";
+
+async function expectRefused(line: string, cause: string) {
+  const { status, stderr } = await finished(line);
+  expect([status, stderr]).toEqual([1, expect.stringContaining(cause)]);
+}
+
+describe("a NATS server that refuses", { timeout: 300_000 }, () => {
+  it.each([
+    ["publish", "mabeam.jobs.>"],
+    ["publish", "mabeam.data.>"],
+    ["publish", "mabeam.workers"],
+    ["subscribe", "mabeam.data.>"],
+  ])("ends a command that may not %s to %s", async (operation, subject) => {
+    const [, restricted] = await startRestrictedServer(operation, subject);
+    const cause = `no permission to ${operation} to ${subject.replace(">", "")}`;
+    await expectRefused(`${SEARCHES} 2 ${restricted}`, cause);
+  });
+
+  it.each(["mabeam.data.>", "$JS.ACK.>", "$JS.API.STREAM.MSG.GET.>"])(
+    "ends both the command and a worker that may not publish to %s",
+    async (subject) => {
+      const [open, restricted] = await startRestrictedServer("publish", subject);
+      const worker = await startWorker(restricted);
+      const cause = `no permission to publish to ${subject.slice(0, -1)}`;
+      await expectRefused(`campaign overload --seeds 100000 ${open}`, cause);
+      expect([await worker.ended, worker.stderr]).toEqual([1, expect.stringContaining(cause)]);
+    },
+  );
+
+  it.each([
+    ["a job", "JOBS", { max_msg_size: 100 }, "max_msg_size of the stream MABEAM_JOBS is 100"],
+    ["a job", "JOBS", { max_bytes: 200, discard: "old", discard_new_per_subject: false }, "(max_bytes 200)"],
+    ["a job", "JOBS", { subjects: ["mabeam.jobs.other"] }, "no stream takes the subject"],
+    ["a file", "DATA", { max_bytes: 4_096 }, "MABEAM_DATA (max_bytes 4096)"],
+    ["a file", "DATA", { max_msg_size: 32 }, "max_msg_size of the stream MABEAM_DATA is 32"],
+    ["a result", "DATA", { max_bytes: 4_096 }, "MABEAM_DATA (max_bytes 4096)"],
+    ["a result", "DATA", { max_msgs: 1, discard: "new" }, "(max_msgs 1): maximum messages exceeded"],
+  ])("names the limit when %s does not fit %s with %o", async (what, kind, limits, cause) => {
+    const { port, nats } = await startServer();
+    await addStream(port, kind, limits);
+    if (what === "a result") await startWorker(nats);
+    await expectRefused(`${what === "a result" ? largeResult() : LARGE_FILE} ${nats}`, cause);
+  });
+
+  it("names max_payload when a job does not fit it", async () => {
+    const { nats } = await startConfiguredServer("max_payload: 700");
+    const placement = `virginia_a${"/".repeat(600)}`;
+    await expectRefused(`campaign multi-region --set placement=${placement} ${nats}`, "max_payload is 700");
+  });
+
+  it("names the stream that an account with max_bytes_required does not let it create", async () => {
+    const account = "A: { jetstream: { max_bytes_required: true }, users: [{ user: u, password: p }] }";
+    const { port } = await startConfiguredServer(`accounts { ${account} }`);
+    await expectRefused(`${SEARCHES} 2 --nats u:p@127.0.0.1:${port}`, "cannot create the stream MABEAM_DATA");
+  });
+
+  it("works within small messages and a short queue, also with limits that are set while a worker runs", async () => {
+    const { port, nats } = await startConfiguredServer("max_payload: 1000");
+    await addStream(port, "JOBS", { max_msgs: 2, discard: "old", discard_new_per_subject: false });
+    await startWorker(nats);
+    await manage(port, ({ streams }) => streams.update("MABEAM_DATA", { max_msg_size: 500 }));
+    const outputOf = async (line: string) => {
+      const { status, stdout, stderr } = await finished(line);
+      expect(status, stderr).toBe(0);
+      return [stdout, readFileSync(join(folder, "trials.csv"), "utf8")];
+    };
+    const line = largeResult().replace("600 --seeds 1", "60 --seeds 6");
+    expect(await outputOf(`${line} ${nats}`)).toEqual(await outputOf(line));
+  });
+
+  it("goes on with the same worker once the limit is raised", async () => {
+    const { port, nats } = await startServer();
+    await addStream(port, "DATA", { max_bytes: 4_096 });
+    await startWorker(nats);
+    await expectRefused(`${largeResult()} ${nats}`, "max_bytes 4096");
+    await manage(port, ({ streams }) => streams.update("MABEAM_DATA", { max_bytes: 10_000_000 }));
+    expect((await finished(`${largeResult()} ${nats}`)).status).toBe(0);
+  });
+
+  it("says that an nkey is no credentials file", async () => {
+    const key = nkeys.createUser();
+    const { nats } = await startConfiguredServer(
+      `authorization { users: [{ nkey: ${key.getPublicKey()} }] }`,
+    );
+    writeFileSync(join(folder, "user.nk"), key.getSeed());
+    await expectRefused(`${SEARCHES} 2 ${nats} --nats-creds ${join(folder, "user.nk")}`, "an nkey alone");
+  });
+});
+
+describe("commands at the same time", { timeout: 300_000 }, () => {
+  it.each([
+    ["another", 3, "SIGSTOP"],
+    ["the same", 2, "SIGSTOP"],
+    ["another, interrupted", 3, "SIGKILL"],
+  ])("leave the jobs and results of %s command alone", async (_, seeds, signal) => {
+    const { port, nats } = await startServer();
+    const messagesIn = (name: string) =>
+      manage(port, async ({ streams }) => (await streams.info(`MABEAM_${name}`)).state.messages);
+    const first = mabeam(`${SEARCHES} ${seeds} ${nats}`);
+    await first.says(/waiting for a worker/);
+    void first.kill(signal);
+    await startWorker(nats);
+    expect((await finished(`${SEARCHES} 2 ${nats}`)).status).toBe(0);
+    // The first command's files, and a result for each of its jobs.
+    await expect.poll(() => messagesIn("DATA"), { timeout: 10_000 }).toBe(1 + seeds);
+    void first.kill("SIGCONT");
+    const last = signal === "SIGKILL" ? mabeam(`${SEARCHES} ${seeds} ${nats}`) : first;
+    expect(await last.ended).toBe(0);
+    expect([await messagesIn("JOBS"), await messagesIn("DATA")]).toEqual([0, 0]);
   });
 });

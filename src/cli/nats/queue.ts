@@ -12,9 +12,12 @@ import {
   DiscardPolicy,
   JetStreamApiError,
   RetentionPolicy,
+  type StreamConfig,
 } from "@nats-io/jetstream";
 import { nanos } from "@nats-io/nats-core";
+import { messageOf } from "../subcommand.ts";
 import type { Connection } from "./connect.ts";
+import { describeStream, SizeLimitError } from "./refusals.ts";
 
 const JOBS = "MABEAM_JOBS";
 const DATA = "MABEAM_DATA";
@@ -27,6 +30,13 @@ export interface WorkerInfo {
   readonly version: string;
   readonly threads: number;
   readonly allowsCode: boolean;
+  /** Why the worker has given up a job of the command that asks. */
+  readonly refusal?: string | undefined;
+}
+
+/** Where a command hears the workers' answers. */
+export function inboxOf(run: string): string {
+  return `_INBOX.mabeam.${run}.workers`;
 }
 
 /** Jobs that run a user's code wait apart, for the workers that allow it. */
@@ -35,15 +45,17 @@ export type QueueName = "builtin" | "code";
 /** A job goes to another worker when its worker has been silent for this long. */
 export const ACK_WAIT_MS = 5_000;
 const KEPT_MS = 7 * 24 * 3_600_000;
-/** Room for headers within the server's limit for one message. */
-const HEADROOM_BYTES = 1_024;
+/** Room for the headers and the count of parts within the limit for one message. */
+const HEADROOM_BYTES = 64;
+/** A stream's max_bytes also counts each message's subject and record header. */
+const RECORD_BYTES = 192;
 const SUBJECT_FULL = 10_077;
 
 export function hashOf(value: unknown): string {
   return createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 24);
 }
 
-export async function ensureStreams({ manager }: Connection): Promise<void> {
+export async function ensureStreams({ manager, streams: configs }: Connection): Promise<void> {
   const shared = { max_age: nanos(KEPT_MS), max_msgs_per_subject: 1 };
   const streams = [
     { ...shared, name: DATA, subjects: ["mabeam.data.>"] },
@@ -57,8 +69,53 @@ export async function ensureStreams({ manager }: Connection): Promise<void> {
     },
   ];
   // One that exists is left as it is: an operator may have given it replicas or limits.
-  const known = await manager.streams.names("mabeam.>").next();
-  for (const stream of streams) if (!known.includes(stream.name)) await manager.streams.add(stream);
+  const known = await manager.streams.list("mabeam.>").next();
+  for (const stream of streams) {
+    const { config } =
+      known.find((info) => info.config.name === stream.name) ??
+      (await manager.streams.add(stream).catch(failedTo(`create the stream ${stream.name}`)));
+    configs.set(stream.name, config);
+  }
+}
+
+function failedTo(what: string): (error: unknown) => never {
+  return (error) => {
+    throw new Error(`cannot ${what}: ${messageOf(error)}`, { cause: (error as Error).cause });
+  };
+}
+
+function configOf({ streams }: Connection, stream: string): StreamConfig {
+  return streams.get(stream) as StreamConfig;
+}
+
+export function describeDataStream(connection: Connection): string {
+  return describeStream(configOf(connection, DATA));
+}
+
+/** The most that one message of a stream can carry, and the setting that limits it. */
+function roomIn(connection: Connection, stream: string): { readonly bytes: number; readonly limit: string } {
+  const payload = connection.nats.info?.max_payload ?? 65_536;
+  const size = configOf(connection, stream).max_msg_size;
+  return size > 0 && size < payload
+    ? { bytes: size - HEADROOM_BYTES, limit: `max_msg_size of the stream ${stream} is ${size}` }
+    : { bytes: payload - HEADROOM_BYTES, limit: `the server's max_payload is ${payload}` };
+}
+
+/** How many such values a stream holds. Beyond that, one that discards old messages drops them without an error. */
+function capacityOf({ max_bytes, max_msgs }: StreamConfig, bytes: number, parts: number): number {
+  const byBytes = max_bytes > 0 ? max_bytes / (bytes + parts * RECORD_BYTES) : Number.POSITIVE_INFINITY;
+  return Math.floor(Math.min(byBytes, max_msgs > 0 ? max_msgs / parts : Number.POSITIVE_INFINITY));
+}
+
+/** How many such jobs the queue holds; throws if not even one. */
+export function queueCapacity(connection: Connection, job: unknown): number {
+  const [{ length }, room, config] = [encode(job), roomIn(connection, JOBS), configOf(connection, JOBS)];
+  if (length > room.bytes)
+    throw new SizeLimitError(`a job needs a message of ${length + HEADROOM_BYTES} bytes, but ${room.limit}`);
+  const capacity = capacityOf(config, length, 1);
+  if (capacity === 0)
+    throw new SizeLimitError(`a job of ${length} bytes does not fit the stream ${describeStream(config)}`);
+  return capacity;
 }
 
 export function queueSubject(version: string, queue: QueueName): string {
@@ -84,13 +141,13 @@ export async function consumerOf(
   return connection.manager.jetstream().consumers.getConsumerFromInfo(info);
 }
 
-export async function submit({ manager }: Connection, subject: string, job: unknown): Promise<void> {
+export async function submit(connection: Connection, subject: string, job: unknown): Promise<void> {
   try {
-    await manager.jetstream().publish(subject, encode(job));
+    await connection.manager.jetstream().publish(subject, encode(job));
   } catch (error) {
     const isQueued =
       error instanceof JetStreamApiError && error.code === SUBJECT_FULL && /per subject/.test(error.message);
-    if (!isQueued) throw error;
+    if (!isQueued) failedTo(`add a job to the stream ${describeStream(configOf(connection, JOBS))}`)(error);
   }
 }
 
@@ -99,19 +156,36 @@ export function dataSubject(run: string, key: string): string {
 }
 
 /** A value of any size. The first part goes last and starts with the number of parts, so a value is whole or absent. */
-export async function store({ nats, manager }: Connection, subject: string, value: unknown): Promise<void> {
-  const bytes = encode(value);
-  const partBytes = (nats.info?.max_payload ?? 65_536) - HEADROOM_BYTES;
-  const count = Math.ceil(bytes.length / partBytes);
-  const part = (index: number): Uint8Array => bytes.subarray(index * partBytes, (index + 1) * partBytes);
-  const client = manager.jetstream();
-  for (let index = 1; index < count; index++) await client.publish(`${subject}.${index}`, part(index));
+export async function store(connection: Connection, subject: string, value: unknown): Promise<void> {
+  const { manager } = connection;
+  const [bytes, room, stream] = [encode(value), roomIn(connection, DATA), describeDataStream(connection)];
+  if (room.bytes <= 0) throw new SizeLimitError(`no data fits in a message: ${room.limit}`);
+  const count = Math.ceil(bytes.length / room.bytes);
+  if (capacityOf(configOf(connection, DATA), bytes.length, count) === 0)
+    throw new SizeLimitError(`${bytes.length} bytes do not fit the stream ${stream}`);
+  const part = (index: number): Uint8Array => bytes.subarray(index * room.bytes, (index + 1) * room.bytes);
   const head = Buffer.alloc(4);
   head.writeUInt32BE(count);
-  await client.publish(subject, Buffer.concat([head, part(0)]));
+  const client = manager.jetstream();
+  try {
+    for (let index = 1; index < count; index++) await client.publish(`${subject}.${index}`, part(index));
+    await client.publish(subject, Buffer.concat([head, part(0)]));
+  } catch (error) {
+    // The parts without their first would keep a full stream full.
+    if (count > 1 && error instanceof JetStreamApiError)
+      await manager.streams.purge(DATA, { filter: `${subject}.*` }).catch(() => undefined);
+    failedTo(`store ${bytes.length} bytes in the stream ${stream}`)(error);
+  }
 }
 
-export async function readPart({ manager }: Connection, subject: string): Promise<Uint8Array | undefined> {
+/** A full stream drops its oldest messages first, and the second part is a value's oldest. */
+export async function isStored(connection: Connection, subject: string): Promise<boolean> {
+  const head = await readPart(connection, subject);
+  if (head === undefined) return false;
+  return Buffer.from(head).readUInt32BE() === 1 || (await readPart(connection, `${subject}.1`)) !== undefined;
+}
+
+async function readPart({ manager }: Connection, subject: string): Promise<Uint8Array | undefined> {
   return (await manager.streams.getMessage(DATA, { last_by_subj: subject }))?.data;
 }
 
@@ -128,9 +202,12 @@ export async function load(connection: Connection, subject: string, first?: Uint
   return decode(Buffer.concat(parts));
 }
 
-/** Removes a run's waiting jobs, files and results. */
-export async function forget({ manager }: Connection, queue: string, run: string): Promise<void> {
+export async function removeJobs({ manager }: Connection, queue: string, run: string): Promise<void> {
   await manager.streams.purge(JOBS, { filter: `${queue}.${run}.*` });
+}
+
+/** Removes a run's files and results. */
+export async function removeData({ manager }: Connection, run: string): Promise<void> {
   await manager.streams.purge(DATA, { filter: dataSubject(run, ">") });
 }
 

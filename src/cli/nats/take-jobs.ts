@@ -18,22 +18,25 @@ import {
   consumerOf,
   dataSubject,
   decode,
+  ensureStreams,
+  inboxOf,
+  isStored,
   load,
   type QueueName,
-  readPart,
   store,
   WORKERS_SUBJECT,
   type WorkerInfo,
 } from "./queue.ts";
+import { REFUSED_FOR_MS, refusalIn, watchRefusals } from "./refusals.ts";
 import { printable } from "./worker-list.ts";
 
-export interface WorkerOptions extends Omit<WorkerInfo, "name"> {
+export interface WorkerOptions extends Omit<WorkerInfo, "name" | "refusal"> {
   readonly onJob?: (message: JobMessage, result: Result<unknown>, ms: number) => void;
 }
 
 export interface RunningWorker {
   readonly name: string;
-  /** Settles when it has stopped; with the reason, if the server ended the connection for good. */
+  /** Settles when it has stopped; with the reason, if the server ended the connection for good or its account cannot work. */
   readonly stopped: Promise<string | undefined>;
   /** Hands its jobs back. */
   readonly stop: () => Promise<void>;
@@ -43,11 +46,20 @@ const PULL_MS = 2_000;
 const RETRY_MS = 500;
 /** A job that has been delivered this often without a result probably kills its workers. */
 const DELIVERIES_MAX = 10;
+/** Commands ask for workers every 2 s, so by then each has heard why this one stops. */
+const LINGER_MS = 5_000;
+const REFUSALS_MAX = 100;
 
 interface Shared {
   readonly connection: Connection;
   readonly options: WorkerOptions;
   readonly held: Set<JsMsg>;
+  /** Why a job was given up, by the inbox of its command, until that command has been told. */
+  readonly refusals: Map<string, string>;
+  /** The run of the job that was taken last. */
+  lastRun?: string;
+  /** Why this worker's account cannot work. It then takes no further job. */
+  fatal?: string;
   isStopping: boolean;
 }
 
@@ -56,9 +68,15 @@ export async function startWorker(server: NatsServer, options: WorkerOptions): P
   const connection = await connectTo(server, Number.POSITIVE_INFINITY);
   const { nats } = connection;
   const queues: readonly QueueName[] = allowsCode ? ["builtin", "code"] : ["builtin"];
-  const shared: Shared = { connection, options, held: new Set(), isStopping: false };
+  const shared: Shared = { connection, options, held: new Set(), refusals: new Map(), isStopping: false };
   const name = `${hostname()}/${process.pid}`;
   const pool: JobThread[] = [];
+  void watchRefusals(nats, (reason) => {
+    if (shared.fatal !== undefined) return;
+    shared.fatal = reason;
+    if (shared.lastRun !== undefined) giveUp(shared, shared.lastRun, reason);
+    setTimeout(() => void stop(shared), LINGER_MS).unref();
+  });
   try {
     for (const queue of queues) {
       const consumer = await consumerOf(connection, version, queue);
@@ -70,7 +88,7 @@ export async function startWorker(server: NatsServer, options: WorkerOptions): P
     await nats.close();
     throw new Error(`cannot open the job queue at ${server.address}: ${messageOf(error)}`);
   }
-  answerCommands(connection, { name, version, threads, allowsCode });
+  answerCommands(shared, { name, version, threads, allowsCode });
   const heartbeat = setInterval(() => {
     if (!nats.isClosed()) for (const message of shared.held) message.working();
   }, ACK_WAIT_MS / 4);
@@ -78,26 +96,36 @@ export async function startWorker(server: NatsServer, options: WorkerOptions): P
     shared.isStopping = true;
     clearInterval(heartbeat);
     await Promise.all(pool.map((thread) => thread.end()));
-    return error ? messageOf(error) : undefined;
+    if (shared.fatal !== undefined) return `the NATS server refuses this worker: ${shared.fatal}`;
+    return error ? `the server closed the connection: ${messageOf(error)}` : undefined;
   });
-  const stop = async (): Promise<void> => {
-    if (shared.isStopping) return;
-    shared.isStopping = true;
-    // With a delay, or the server would hand them straight to this worker's own open requests.
-    for (const message of shared.held) message.nak(RETRY_MS);
-    await Promise.race([nats.flush().catch(() => undefined), sleep(RETRY_MS)]);
-    await nats.close();
-    await stopped;
-  };
-  return { name, stopped, stop };
+  return { name, stopped, stop: () => stop(shared).then(async () => void (await stopped)) };
 }
 
-function answerCommands({ nats }: Connection, info: WorkerInfo): void {
+async function stop(shared: Shared): Promise<void> {
+  const { nats } = shared.connection;
+  if (shared.isStopping) return;
+  shared.isStopping = true;
+  // With a delay, or the server would hand them straight to this worker's own open requests.
+  for (const message of shared.held) message.nak(RETRY_MS);
+  await Promise.race([nats.flush().catch(() => undefined), sleep(RETRY_MS)]);
+  await nats.close();
+}
+
+/** The command learns of it with the answer to its next question: the streams may be what is refused. */
+function giveUp({ refusals }: Shared, run: string, reason: string): void {
+  if (refusals.size >= REFUSALS_MAX) refusals.clear();
+  refusals.set(inboxOf(run), reason);
+}
+
+function answerCommands({ connection: { nats }, refusals }: Shared, info: WorkerInfo): void {
   const others = new Set<string>();
   nats.subscribe(WORKERS_SUBJECT, {
     callback(error, question) {
       if (error !== null) return;
-      question.respond(JSON.stringify(info));
+      const inbox = question.reply ?? "";
+      question.respond(JSON.stringify({ ...info, refusal: refusals.get(inbox) }));
+      refusals.delete(inbox);
       const version = printable(question.string());
       if (version === printable(info.version) || others.has(version)) return;
       others.add(version);
@@ -114,7 +142,7 @@ interface Slot {
 
 async function takeJobs(shared: Shared, slot: Slot): Promise<void> {
   const { connection, options, held } = shared;
-  while (!shared.isStopping && !connection.nats.isClosed()) {
+  while (!shared.isStopping && shared.fatal === undefined && !connection.nats.isClosed()) {
     try {
       const delivery = await slot.consumer.next({ expires: PULL_MS });
       if (delivery === null || shared.isStopping) continue;
@@ -129,13 +157,32 @@ async function takeJobs(shared: Shared, slot: Slot): Promise<void> {
 }
 
 async function handle(shared: Shared, thread: JobThread, delivery: JsMsg): Promise<void> {
-  const { connection, options } = shared;
   const message = messageIn(delivery);
   if (message === undefined) return delivery.term();
+  shared.lastRun = message.run;
+  try {
+    await runJob(shared, thread, { delivery, message });
+  } catch (error) {
+    if (shared.isStopping) return;
+    note(`gave up a job: ${messageOf(error)}`);
+    giveUp(shared, message.run, messageOf(error));
+    // Another attempt would be refused as well. A command that misses the answer submits the job again.
+    delivery.term();
+  }
+}
+
+async function runJob(
+  shared: Shared,
+  thread: JobThread,
+  { delivery, message }: { readonly delivery: JsMsg; readonly message: JobMessage },
+): Promise<void> {
+  const { connection, options } = shared;
   const subject = dataSubject(message.run, message.id);
-  if (delivery.redelivered && (await readPart(connection, subject)) !== undefined) return delivery.ack();
+  if (delivery.redelivered && (await persist(shared, () => isStored(connection, subject))))
+    return delivery.ack();
   if (!thread.hasFiles(message.files)) {
-    const files = (await load(connection, dataSubject(message.run, message.files))) as JobFiles | undefined;
+    const filesSubject = dataSubject(message.run, message.files);
+    const files = (await persist(shared, () => load(connection, filesSubject))) as JobFiles | undefined;
     // Its command has ended. One that still runs stores the files and submits the job again.
     if (files === undefined) return delivery.term();
     if (files.code !== undefined && !options.allowsCode) return delivery.term();
@@ -148,20 +195,27 @@ async function handle(shared: Shared, thread: JobThread, delivery: JsMsg): Promi
       : await thread.run(message.job);
   if (shared.isStopping) return;
   const ms = performance.now() - startedMs;
-  await storeResult(shared, subject, result);
+  await persist(shared, () => store(connection, subject, result));
   delivery.ack();
   options.onJob?.(message, result, ms);
 }
 
-/** Waits out an outage, so that the work is not lost. */
-async function storeResult(shared: Shared, subject: string, result: Result<unknown>): Promise<void> {
+/** Waits out an outage, so that the work is not lost. A refusal that lasts is thrown, in words. */
+async function persist<T>(shared: Shared, request: () => Promise<T>): Promise<T> {
+  const { connection } = shared;
+  let refusedSinceMs: number | undefined;
   for (;;) {
     try {
-      return await store(shared.connection, subject, result);
+      return await request();
     } catch (error) {
-      const isOutage = error instanceof Error && /timeout|connection|closed/i.test(error.message);
-      if (shared.isStopping || !isOutage) throw error;
+      const reason = await refusalIn(connection.nats, error);
+      if (shared.isStopping || shared.fatal !== undefined) throw new Error(shared.fatal);
+      refusedSinceMs = reason === undefined ? undefined : (refusedSinceMs ?? performance.now());
+      if (performance.now() - (refusedSinceMs ?? Number.POSITIVE_INFINITY) >= REFUSED_FOR_MS)
+        throw new Error(reason);
       await sleep(RETRY_MS);
+      // The streams' limits may have changed since they were read.
+      await ensureStreams(connection).catch(() => undefined);
     }
   }
 }

@@ -53,7 +53,7 @@ export const workerCommand: Subcommand = {
       `worker ${worker.name} is ready at ${server.value.address}: version ${VERSION}, threads ${threads}\n`,
     );
     const error = await worker.stopped;
-    if (error !== undefined) throw new Error(`the server closed the connection: ${error}`);
+    if (error !== undefined) throw new Error(error);
     return 0;
   },
 };

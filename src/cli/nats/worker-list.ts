@@ -7,10 +7,10 @@ import { WORKERS_SUBJECT, type WorkerInfo } from "./queue.ts";
 const WINDOW_MIN = 8;
 
 /** For text from another machine: short, and without characters that a terminal would act on. */
-export function printable(text: unknown): string {
+export function printable(text: unknown, lengthMax = 80): string {
   return String(text)
     .replace(/[^\x20-\x7e]/g, "?")
-    .slice(0, 80);
+    .slice(0, lengthMax);
 }
 
 export class WorkerList {
@@ -39,15 +39,19 @@ export class WorkerList {
     nats.publish(WORKERS_SUBJECT, this.version, { reply: inbox });
   }
 
-  hear(reply: Msg): void {
+  /** Answers why the worker has given up a job, if it has. */
+  hear(reply: Msg): string | undefined {
     const worker = infoOf(reply);
-    if (worker === undefined) return;
+    if (worker === undefined) return undefined;
     const reason = this.whyRefused(worker);
     if (reason === undefined) this.threads += Number(worker.threads) || 1;
     else if (!this.refused.has(worker.name)) {
       this.refused.add(worker.name);
       note(`refused worker ${printable(worker.name)}: ${reason}`);
     }
+    // An answer to the first question is about an earlier run of the same command.
+    if (worker.refusal === undefined || this.asked === 1) return undefined;
+    return `the NATS server refuses worker ${printable(worker.name)}: ${printable(worker.refusal, 300)}`;
   }
 
   /** How many jobs to keep handed out, so that each thread finds its next one waiting. */
