@@ -11,7 +11,15 @@ const JOURNALS = releasedPath(RELEASE, "journals");
  * Fixtures that contain a wrong result, each listed in the changelog. Their fields may have other values, and their
  * moments are kept only before `fromUs`.
  */
-const CORRECTED: Record<string, { fields: string[]; fromUs?: number }> = {};
+const CORRECTED: Record<string, { fields: string[]; fromUs?: number }> = {
+  // The rollout no longer waits for the evicted mabeam-0.
+  "09-kubernetes": {
+    fields: ["kubernetes", "eventsEmitted", "eventsStored", "accuracy", "baselineAccuracy"].map(
+      (name) => `summary.${name}`,
+    ),
+    fromUs: 9_800_000,
+  },
+};
 
 /** These belong to an engine version. */
 const ENGINE_FIELDS = ["hash", "hashMatchesJournal", "events"];
