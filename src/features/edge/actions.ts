@@ -95,12 +95,13 @@ export const ACTIONS: readonly ActionSpec[] = [
     what: "Drains or recharges the battery of an agent on a device.",
     fields: [numberField("percent", "Charge", [0, 100, 100], { unit: "%" })],
     phrases: [{ words: "set the battery of {target} to {percent} %" }],
+    reportsOutcome: true,
     whySkipped: ({ nodes, parameters }, { target }) =>
       nodes.slice(Number(parameters["cloudNodes"])).some(({ names }) => names.has(target))
         ? undefined
         : `${target} is not running on a device`,
     apply({ nodes }, { target, percent }, inputSeq) {
-      for (const node of nodes) sendFromOutside(node, target, [SET_BATTERY, percent], inputSeq);
+      for (const node of nodes) sendFromOutside(node, target, [SET_BATTERY, percent, inputSeq], inputSeq);
     },
     narration: { en: ({ percent }, who, target) => `${who} set the battery of ${target} to ${percent}%` },
   }),

@@ -1,6 +1,7 @@
 // Each budget against a run without it, and offline training with the catch-up that follows.
 
 import { expect, test } from "vitest";
+import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
@@ -92,4 +93,23 @@ test.each([
   const run = new Run({ ...optionsFor("edge", 1), defects: [defect], isLean: true });
   run.advance(12_000_000, Number.POSITIVE_INFINITY);
   expect(run.checks.firstViolation?.checker).toBe(checker);
+});
+
+test("every action ends as done or skipped", () => {
+  const actions = [
+    "take n4 offline",
+    "set the battery of agent_04 to 5 %",
+    "set the battery of agent_01 to 5 %",
+    "bring n4 online",
+    "give n4 2 outages of 100 ms, 100 ms apart",
+  ];
+  const { at, run } = open({}, actions.map((action) => `at 1 s: ${action}`).join("\n"));
+  at(1.5);
+  expect(outcomesOf(run).map(({ status, reason }) => reason ?? status)).toEqual([
+    "done",
+    "done",
+    "agent_01 is not running on a device",
+    "done",
+    "done",
+  ]);
 });

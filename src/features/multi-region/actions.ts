@@ -81,13 +81,14 @@ export const ACTIONS: readonly ActionSpec[] = [
     what: "Queues training tasks for the on-demand agents, which start if they are stopped.",
     fields: [numberField("count", "Tasks", [1, 3, 100], { whole: true })],
     phrases: [{ words: "invoke {count} training tasks" }],
+    reportsOutcome: true,
     whySkipped: ({ nodes }) =>
       nodes.at(-1)?.names.has(DISPATCHER) === true
         ? undefined
         : "no dispatcher of on-demand agents is running",
     apply({ nodes }, { count }, inputSeq) {
       const node = nodes.at(-1);
-      if (node?.up === true) sendFromOutside(node, DISPATCHER, [REQUEST_TASKS, count], inputSeq);
+      if (node?.up === true) sendFromOutside(node, DISPATCHER, [REQUEST_TASKS, count, inputSeq], inputSeq);
     },
     narration: { en: ({ count }, who) => `${who} invoked ${count} training tasks` },
   }),

@@ -1,6 +1,7 @@
 // Placements under the same faults, the tables, and the on-demand agents.
 
 import { expect, test } from "vitest";
+import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
@@ -112,6 +113,51 @@ test("an on-demand agent stops when idle, starts cold for a request, really trai
   expect(served.warmP50Us).toBeLessThan(1_100_000);
   expect((served.billedUs - idle.billedUs) / 1e6).toBeCloseTo(4.2, 0);
   expect(run.checks.firstViolation).toBeUndefined();
+});
+
+function playOnDemand(plan: string, untilS: number) {
+  const given = { ...QUIET, nodes: 3, onDemandAgents: 2, burstEveryS: 0, coldStartMs: 200, idleTimeoutS: 1 };
+  const options = optionsFor("multi-region", 1, { ...given, taskEveryMs: 750 });
+  const run = new Run({ ...options, inputs: scriptOf(plan, options.scenario.actions), isLean: true });
+  const trainers = [];
+  run.onDomainEvent = ({ name, data }) => name === "agent.task_finished" && trainers.push(data.agent);
+  run.advance(untilS * 1e6, ALL);
+  expect(run.checks.firstViolation).toBeUndefined();
+  return { run, trainers };
+}
+
+// Both on-demand agents, agent_02 on n2 and agent_03, have stopped by 3 s.
+test.each([
+  ["retired", "at 3 s: retire agent_02\nat 3.5 s: invoke 1 training task"],
+  ["suspended", "at 0.8 s: suspend agent_02\nat 3.5 s: invoke 1 training task"],
+  ["suspended with the task", "at 0.7 s: invoke 1 training task\nat 0.9 s: suspend agent_02"],
+  ["hung", "at 0.8 s: hang n2:agent_02\nat 3.5 s: invoke 1 training task"],
+  ["on a crashed node", "at 3 s: crash n2\nat 3.5 s: invoke 1 training task"],
+  ["cut off from the dispatcher", "at 3 s: cut n2-n4\nat 3.5 s: invoke 1 training task"],
+])("a task goes to the second agent when the first is %s", (_, plan) => {
+  const { run, trainers } = playOnDemand(plan, 7);
+  const { nodes, network, parameters } = run.world;
+  expect(readFigures(nodes, readLayout(parameters).value, network).onDemand).toMatchObject({
+    served: 1,
+    queued: 0,
+  });
+  expect(trainers.filter((agent) => agent !== "agent_01")).toEqual(["agent_03"]);
+});
+
+test("every action ends as done, refused or skipped", () => {
+  const actions = [
+    ...Array(3).fill("invoke 90 training tasks"),
+    "take down zone virginia_a",
+    "take down region mars",
+  ];
+  const { run } = playOnDemand(actions.map((action) => `at 0.1 s: ${action}`).join("\n"), 0.2);
+  expect(outcomesOf(run).map(({ status, reason }) => reason ?? status)).toEqual([
+    "done",
+    "done",
+    "the queue holds 200 tasks and had room for 20 of these 90",
+    "done",
+    expect.stringContaining("no node runs in region"),
+  ]);
 });
 
 test.each([

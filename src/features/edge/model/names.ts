@@ -1,6 +1,6 @@
 /** Names that the actions and the catalog need without loading the model. */
 
-/** Tag of `[SET_BATTERY, percent]` to an agent. */
+/** Tag of `[SET_BATTERY, percent, inputSeq]` to an agent. */
 export const SET_BATTERY = "set_battery";
 
 /** The seeded bugs. */

@@ -1,6 +1,7 @@
 /** The role of every agent in `edge`. On a device it keeps the agent within its budgets; in the cloud it answers syncs. */
 
 import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { reportDone } from "../../../engine/world/outcomes.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import { castVote } from "../../../platform/mabeam/agents/index.ts";
@@ -108,12 +109,11 @@ function onMessage(ctx: Context, message: Term, agent: AgentState): AgentState |
   if (isTagged(message, SYNCED)) return takeSync(agent, device, message);
   if (isTagged(message, CONSENSUS) && isTagged(message[2], VERSIONS))
     return takeVersions(agent, device, message);
-  if (isTagged(message, SET_BATTERY))
-    return setBattery(
-      ctx,
-      agent,
-      Math.max(claimedMj(agent), (device.budget.batteryMj * Number(message[1])) / 100),
-    );
+  if (isTagged(message, SET_BATTERY)) {
+    reportDone(ctx, Number(message[2]));
+    const wantedMj = (device.budget.batteryMj * Number(message[1])) / 100;
+    return setBattery(ctx, agent, Math.max(claimedMj(agent), wantedMj));
+  }
   const isVote = isTagged(message, VARIABLES) && message[1] === "evaluate";
   return isVote ? declineVote(ctx, agent, device.budget, message[2] as Proposal) : undefined;
 }

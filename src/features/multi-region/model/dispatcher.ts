@@ -5,7 +5,8 @@
 
 import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
 import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../engine/numeric/index.ts";
-import { SET_RUNNING } from "./gateway.ts";
+import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
+import { SET_RUNNING, UNAVAILABLE } from "./gateway.ts";
 import { BILLS_STOPPED_AGENTS, DISPATCHER, REGION_GATEWAY, REQUEST_TASKS } from "./names.ts";
 import { INVOKE, type OnDemandSettings, USAGE, type Usage } from "./on-demand-role.ts";
 import { defineStoredServer } from "./stored-server.ts";
@@ -22,6 +23,7 @@ type Request = { readonly id: number; readonly atUs: number; readonly agent: str
 type Worker = {
   readonly heardUs: number;
   readonly activeUs: number;
+  readonly isSuspended: boolean;
   /** Null during a cold start. */
   readonly warmSinceUs: number | null;
   /** Its last processes, and how much of each is billed. */
@@ -32,6 +34,8 @@ export type Dispatch = {
   readonly queue: readonly Request[];
   readonly requests: number;
   readonly workers: { readonly [agent: string]: Worker };
+  /** Agents that could not be started and have not reported since. They are asked last. */
+  readonly unavailable: readonly string[];
   readonly commandedUs: number;
   readonly bursts: number;
   readonly coldStarts: number;
@@ -43,7 +47,7 @@ export type Dispatch = {
 };
 
 export const NO_DISPATCH: Dispatch = {
-  ...{ queue: [], requests: 0, workers: {}, commandedUs: 0, bursts: 0, coldStarts: 0 },
+  ...{ queue: [], requests: 0, workers: {}, unavailable: [], commandedUs: 0, bursts: 0, coldStarts: 0 },
   ...{ coldUs: EMPTY_HISTOGRAM, warmUs: EMPTY_HISTOGRAM, billedUs: [] },
 };
 
@@ -73,7 +77,7 @@ function enqueue(ctx: Context, state: Dispatch, wanted: number): Dispatch {
 function meter(
   ctx: Context,
   state: Dispatch,
-  { agent, pid, ranUs, isWarm, request, finished }: Usage,
+  { agent, pid, ranUs, isWarm, request, finished, isSuspended }: Usage,
 ): Dispatch {
   const nowUs = ctx.now();
   const before = state.workers[agent];
@@ -87,12 +91,15 @@ function meter(
   const isIdle = isWarm && request === null && state.queue.every(({ id }) => id !== finished);
   const worker: Worker = {
     heardUs: nowUs,
+    isSuspended: isSuspended === true,
     activeUs: isIdle ? (before?.activeUs ?? nowUs) : nowUs,
     warmSinceUs: isWarm ? (before?.warmSinceUs ?? nowUs) : null,
     runs: runs.slice(-RUNS_KEPT),
   };
   const coldStarts = state.coldStarts + (run === undefined ? 1 : 0);
-  return bill({ ...state, coldStarts, workers: { ...state.workers, [agent]: worker } }, pid.node, billedUs);
+  const workers = { ...state.workers, [agent]: worker };
+  const unavailable = state.unavailable.filter((one) => one !== agent);
+  return bill({ ...state, coldStarts, workers, unavailable }, pid.node, billedUs);
 }
 
 function finish(ctx: Context, state: Dispatch, { agent, finished }: Usage): Dispatch {
@@ -108,9 +115,13 @@ function isRunning(ctx: Context, { workers }: Dispatch, agent: string | null): b
   return worker !== undefined && ctx.now() - worker.heardUs < SILENCE_US;
 }
 
+function canWork(ctx: Context, state: Dispatch, agent: string | null): boolean {
+  return agent !== null && isRunning(ctx, state, agent) && state.workers[agent]?.isSuspended === false;
+}
+
 function assign(ctx: Context, state: Dispatch, usage: Usage): Dispatch {
-  if (!usage.isWarm || usage.request !== null) return state;
-  const request = state.queue.find(({ agent }) => agent === usage.agent || !isRunning(ctx, state, agent));
+  if (!usage.isWarm || usage.request !== null || usage.isSuspended === true) return state;
+  const request = state.queue.find(({ agent }) => agent === usage.agent || !canWork(ctx, state, agent));
   if (request === undefined) return state;
   ctx.send(usage.pid, [INVOKE, request.id]);
   return {
@@ -123,17 +134,18 @@ function assign(ctx: Context, state: Dispatch, usage: Usage): Dispatch {
 function scale(ctx: Context, state: Dispatch, { agents, idleTimeoutUs }: OnDemandSettings): Dispatch {
   const nowUs = ctx.now();
   const running = agents.filter((agent) => isRunning(ctx, state, agent));
-  const stopped = agents.filter((agent) => !running.includes(agent));
+  const rank = (agent: string): number => Number(state.unavailable.includes(agent));
+  const stopped = agents.filter((agent) => !running.includes(agent)).sort((a, b) => rank(a) - rank(b));
+  const lacking = state.queue.length - running.filter((agent) => canWork(ctx, state, agent)).length;
   const isIdle = (agent: string): boolean =>
     nowUs - (state.workers[agent]?.activeUs ?? nowUs) >= idleTimeoutUs;
   const hasWork = state.queue.length > 0;
-  const chosen = hasWork ? (state.queue.length > running.length ? stopped : []) : running.filter(isIdle);
+  const chosen = hasWork ? stopped.slice(0, Math.max(0, lacking)) : running.filter(isIdle);
   const gateways = ctx.connectedNodes();
   if (chosen.length === 0 || gateways.length === 0 || nowUs - state.commandedUs < COMMAND_RETRY_US)
     return state;
   const node = gateways[ctx.drawBetween(DISPATCHER, 0, gateways.length - 1)] as number;
-  for (const agent of hasWork ? chosen.slice(0, state.queue.length - running.length) : chosen)
-    ctx.send({ name: REGION_GATEWAY, node }, [SET_RUNNING, agent, hasWork]);
+  for (const agent of chosen) ctx.send({ name: REGION_GATEWAY, node }, [SET_RUNNING, agent, hasWork]);
   return { ...state, commandedUs: nowUs };
 }
 
@@ -147,8 +159,23 @@ function tick(ctx: Context, before: Dispatch, settings: OnDemandSettings): Dispa
   return scale(ctx, isOvercharging ? bill(state, 0, 200_000) : state, settings);
 }
 
+function takeRequests(ctx: Context, before: Dispatch, wanted: number, inputSeq: number): Dispatch {
+  const state = enqueue(ctx, before, wanted);
+  const taken = state.requests - before.requests;
+  if (taken === wanted) reportDone(ctx, inputSeq);
+  else
+    reportRefused(
+      ctx,
+      inputSeq,
+      `the queue holds ${QUEUE_MAX} tasks and had room for ${taken} of these ${wanted}`,
+    );
+  return state;
+}
+
 function handle(ctx: Context, message: Term, state: Dispatch): Dispatch {
-  if (isTagged(message, REQUEST_TASKS)) return enqueue(ctx, state, Number(message[1]));
+  if (isTagged(message, REQUEST_TASKS))
+    return takeRequests(ctx, state, Number(message[1]), Number(message[2]));
+  if (isTagged(message, UNAVAILABLE)) return { ...state, unavailable: message[1] as readonly string[] };
   if (!isTagged(message, USAGE)) return state;
   const usage = message[1] as Usage;
   return assign(ctx, finish(ctx, meter(ctx, state, usage), usage), usage);

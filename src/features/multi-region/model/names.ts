@@ -6,7 +6,7 @@ export const REGION_GATEWAY = "region_gateway";
 export const WRITE_CLIENT = "write_client";
 export const DISPATCHER = "dispatcher";
 
-/** Tag of `[REQUEST_TASKS, count]` to the dispatcher. */
+/** Tag of `[REQUEST_TASKS, count, inputSeq]` to the dispatcher. */
 export const REQUEST_TASKS = "request_tasks";
 
 export const LEVELS = ["region", "zone"] as const;

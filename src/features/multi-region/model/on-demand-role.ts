@@ -28,6 +28,8 @@ export type Usage = {
   readonly isWarm: boolean;
   readonly request: number | null;
   readonly finished: number | null;
+  /** A suspended agent goes on reporting, but does not train. */
+  readonly isSuspended?: true;
 };
 
 export type OnDemand = Pick<Usage, "isWarm" | "request" | "finished"> & {
@@ -46,7 +48,10 @@ export function onDemandRole({ agents, coldStartUs, clientNode }: OnDemandSettin
     const { isWarm, request, finished } = role;
     const ranUs = ctx.now() - role.startedUs;
     const usage: Usage = { agent: agent.spec.id, pid: ctx.self, ranUs, isWarm, request, finished };
-    ctx.send({ name: DISPATCHER, node: clientNode }, [USAGE, usage]);
+    ctx.send({ name: DISPATCHER, node: clientNode }, [
+      USAGE,
+      agent.isSuspended ? { ...usage, isSuspended: true } : usage,
+    ]);
     return { ...agent, role };
   };
   return {

@@ -67,7 +67,7 @@ function clusterOf(parameters: Parameters): ClusterExtension {
   const clients = [WRITE_CLIENT, ...(onDemand.agents.length > 0 ? [DISPATCHER] : [])];
   return {
     modules: [
-      gatewayModule,
+      gatewayModule(onDemand),
       writeClientModule(nearestFirst(layout.value)),
       dispatcherModule(onDemand),
       defineSupervisor(CLIENT_SUPERVISOR, () => ["ok", [{ intensity: 10, period: 5 }, clients.map(server)]]),
