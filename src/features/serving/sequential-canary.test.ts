@@ -33,7 +33,9 @@ test("with the preset, models with twice the error are rolled back and equal one
   };
   const release = (errors: number) => {
     const candidate = { source: "test", weights: withErrors(errors), score: null, delayUs: 0 };
-    sendFromOutside(nodes[0], MODEL_REGISTRY, ["command", ["deploy", candidate]], 0);
+    // A node's clock stands at its last event, and what it sends must not arrive in the past of another.
+    const latest = nodes.reduce((a, b) => (b.nowUs > a.nowUs ? b : a));
+    sendFromOutside(latest, MODEL_REGISTRY, ["command", ["deploy", candidate]], 0);
     do run.advance(run.world.nowUs + 500_000, Number.POSITIVE_INFINITY);
     while (readRegistry(nodes)?.canary !== null && run.world.nowUs < 120_000_000);
     return readRegistry(nodes)?.history.at(-1);

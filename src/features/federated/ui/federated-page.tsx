@@ -120,7 +120,7 @@ function Federation({
     >
       <StatCards label="Summary" stats={statsOf(data)} />
       {data.warnings.length === 0 ? null : (
-        <Card title="Krum's guarantee does not hold">
+        <Card title="Limits of Krum in this run">
           {data.warnings.map((text) => (
             <p key={text} className="federated-warning">
               {text}
