@@ -68,7 +68,7 @@ test.each([
   [[":a", ":b"], "b", "b", []],
   [["a b", "a_b"], "a_b", "a_b_2", ['The id "a b" is named a_b here.', 'The id "a_b" is named a_b_2 here.']],
   [["!", "?"], "?", "child__2", ['The id "!" is named child_ here.', 'The id "?" is named child__2 here.']],
-  [["w", "w"], "w_2", "w_2", ['2 processes have the id "w"; they are named w, w_2.']],
+  [["w", "w"], "w_2", "w_2", []],
 ])("among %j, a dependency on %j finds the second", (ids, written, name, assumptions) => {
   const tree = value(
     readTree({ children: [...ids.map((id) => ({ id })), { id: "jobs", dependsOn: [written] }] }),
@@ -76,4 +76,10 @@ test.each([
   expect(tree).toMatchObject({ children: [{}, { id: name }, { dependsOn: [name] }], assumptions });
   const again = value(readTree(tree));
   expect(again.children[2].dependsOn).toEqual([again.children[1].id]);
+});
+
+test("a dependency on a repeated id says which process it means", () => {
+  const tree = value(readTree({ children: [{ id: "w" }, { id: "w" }, { id: "jobs", dependsOn: ["w"] }] }));
+  expect(tree.children[2].dependsOn).toEqual(["w"]);
+  expect(tree.assumptions).toEqual(['2 processes have the id "w"; a dependency on it means the first, w.']);
 });

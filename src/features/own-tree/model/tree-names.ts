@@ -22,6 +22,7 @@ export function unusedName(name: string, taken: ReadonlySet<string>): string {
 export class TreeNames {
   readonly taken: Set<string> = new Set();
   private readonly byId = new Map<string, string[]>();
+  private readonly dependedOn = new Set<string | undefined>();
   private readonly byPlainId = new Map<string, string>();
 
   add(id: string): string {
@@ -35,16 +36,17 @@ export class TreeNames {
   /** The first process with this id as written. Failing that, another spelling of the id, or a process's name. */
   find(id: string): string | undefined {
     const written = this.byId.get(id)?.[0] ?? this.byPlainId.get(plain(id));
+    this.dependedOn.add(written);
     return written ?? [id, nameOf(id)].find((name) => this.taken.has(name));
   }
 
-  /** One sentence for each id that is not its process's name. */
+  /** One sentence for each id that is not its process's name. Numbering a repeated id matters only to its dependents. */
   renamings(): readonly string[] {
     return [...this.byId].flatMap(([id, names]) => {
       const shown = JSON.stringify(id.length > ID_LENGTH_MAX ? `${id.slice(0, ID_LENGTH_MAX)}…` : id);
-      if (names.length > 1)
-        return `${names.length} processes have the id ${shown}; they are named ${names.join(", ")}.`;
-      return plain(id) === names[0]?.normalize() ? [] : `The id ${shown} is named ${names[0]} here.`;
+      if (names.length > 1 && this.dependedOn.has(names[0]))
+        return `${names.length} processes have the id ${shown}; a dependency on it means the first, ${names[0]}.`;
+      return plain(id) === names[0]?.normalize() ? [] : `The id ${shown} is named ${names.join(", ")} here.`;
     });
   }
 }
