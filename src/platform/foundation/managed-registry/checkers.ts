@@ -89,6 +89,10 @@ export const keepsMetadata: Checker = serviceChecker(
     id: "registry_keeps_metadata",
     title: "An entry keeps its metadata when another backend takes over.",
     source: "Registry backend contract",
+    appliesTo(_state, node) {
+      const { migration = null, previous = null } = readRoute(node) ?? {};
+      return migration?.phase === "cut_over" || previous !== null;
+    },
   },
   registryChanges,
   () => {
