@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { createVariablesMachine } from "../../platform/mabeam/variables/index.ts";
@@ -140,4 +141,23 @@ test("unsigned, altered, replayed and malformed commands are denied", () => {
 
 test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker }) => {
   expect(after(5, {}, "", [id]).broken).toBe(checker);
+});
+
+test("every action ends as done or refused", () => {
+  const expected = [
+    ["have alice suspend agent_02", "done"],
+    ["have bob resume agent_02", "refused"],
+    ["have alice stop agent_09", "refused"],
+    ["have bob propose momentum = 0.5", "refused"],
+    ["have person propose weight_decay = 7000", "refused"],
+    ["have person propose weight_decay = 0.01", "done"],
+    ["forge votes for momentum = 7000", "refused"],
+    ["grant nobody the role viewer", "refused"],
+    ["grant mallory the role viewer", "done"],
+    ["forge votes for momentum = 0", "refused"],
+    ["switch signatures off", "done"],
+  ];
+  const { run } = after(5, {}, expected.map(([action]) => `at 3.5 s: ${action}`).join("\n"));
+  const outcomes = outcomesOf(run).filter(({ atUs }) => atUs === 3_500_000);
+  expect(outcomes.map(({ status }, i) => [expected[i][0], status])).toEqual(expected);
 });

@@ -5,10 +5,10 @@
 
 import { isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
-import { parseCommand, variablesOf } from "../../../platform/mabeam/variables/index.ts";
+import { findProposal, parseCommand, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { type AuditRecord, appendEntry } from "../../../platform/security/audit/index.ts";
 import { decide } from "./access.ts";
-import { ADMIN, DEFECTS, type Defect, type PolicyChange, ROLES, SECURITY } from "./names.ts";
+import { ADMIN, DEFECTS, type Defect, FORGER, type PolicyChange, ROLES, SECURITY } from "./names.ts";
 import type { Policy } from "./policy.ts";
 import { bodyOf, requestOf } from "./requests.ts";
 import { roleOf, type SecuredState } from "./state.ts";
@@ -45,10 +45,8 @@ function applyGuarded(turn: Turn, inner: Machine, entry: AppliedEntry): Applied<
     bodyOf(entry.command) === undefined && !Array.isArray(entry.command)
       ? parseCommand(entry.command)
       : undefined;
-  if (parsed?.ok && parsed.value.kind === "batch") {
-    const commands = parsed.value.commands.flatMap((one) => admit(turn, one).commands);
-    return inner.apply(turn.state, { ...entry, command: { kind: "batch", commands } });
-  }
+  if (parsed?.ok && parsed.value.kind === "batch")
+    return applyBatch(turn, inner, entry, parsed.value.commands);
   const {
     commands: [command],
     reason,
@@ -60,6 +58,26 @@ function applyGuarded(turn: Turn, inner: Machine, entry: AppliedEntry): Applied<
   }
   if (isTagged(command, SECURITY)) return applyPolicyChange(turn.state, command[1] as PolicyChange);
   return inner.apply(turn.state, { ...entry, command });
+}
+
+/** A batch has no answer of its own, so a forgery is refused here if its proposal, which comes first, is not opened. */
+function applyBatch(
+  turn: Turn,
+  inner: Machine,
+  entry: AppliedEntry,
+  batch: readonly Term[],
+): Applied<SecuredState> {
+  const admitted = batch.map((one) => admit(turn, one));
+  const commands = admitted.flatMap((one) => one.commands);
+  const applied = inner.apply(turn.state, { ...entry, command: { kind: "batch", commands } });
+  const { kind, proposer, id } = bodyOf(batch[0]) ?? {};
+  if (kind !== "open" || proposer !== FORGER || findProposal(applied.state, String(id)) !== undefined)
+    return applied;
+  const reason =
+    admitted[0]?.commands.length === 0
+      ? admitted[0].reason
+      : "the variable is frozen or does not take this value";
+  return { ...applied, answer: ["refused", "not_opened", reason] };
 }
 
 /** Audits the command, and gives what is to be applied in its place: nothing, or one command. */
