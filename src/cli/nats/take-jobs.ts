@@ -27,7 +27,7 @@ import {
   WORKERS_SUBJECT,
   type WorkerInfo,
 } from "./queue.ts";
-import { REFUSED_FOR_MS, refusalIn, watchRefusals } from "./refusals.ts";
+import { REFUSED_FOR_MS, refusalIn, SizeLimitError, watchRefusals } from "./refusals.ts";
 import { printable } from "./worker-list.ts";
 
 export interface WorkerOptions extends Omit<WorkerInfo, "name" | "refusal"> {
@@ -210,6 +210,7 @@ async function persist<T>(shared: Shared, request: () => Promise<T>): Promise<T>
     } catch (error) {
       const reason = await refusalIn(connection.nats, error);
       if (shared.isStopping || shared.fatal !== undefined) throw new Error(shared.fatal);
+      if (error instanceof SizeLimitError && refusedSinceMs !== undefined) throw error;
       refusedSinceMs = reason === undefined ? undefined : (refusedSinceMs ?? performance.now());
       if (performance.now() - (refusedSinceMs ?? Number.POSITIVE_INFINITY) >= REFUSED_FOR_MS)
         throw new Error(reason);
