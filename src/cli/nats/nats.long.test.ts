@@ -277,12 +277,18 @@ describe("a NATS server that refuses", { timeout: 300_000 }, () => {
     ["a file", "DATA", { max_bytes: 4_096 }, "MABEAM_DATA (max_bytes 4096)"],
     ["a file", "DATA", { max_msg_size: 32 }, "max_msg_size of the stream MABEAM_DATA is 32"],
     ["a result", "DATA", { max_bytes: 4_096 }, "MABEAM_DATA (max_bytes 4096)"],
-    ["a result", "DATA", { max_msgs: 2, max_msg_size: 65_536, discard: "new" }, "maximum messages exceeded"],
   ])("names the limit when %s does not fit %s with %o", async (what, kind, limits, cause) => {
     const { port, nats } = await startServer();
     await addStream(port, kind, limits);
     if (what === "a result") await startWorker(nats);
     await expectRefused(`${what === "a result" ? largeResult() : LARGE_FILE} ${nats}`, cause);
+  });
+
+  it("names the limit when the stream is too full for a result", async () => {
+    const { port, nats } = await startServer();
+    await addStream(port, "DATA", { max_msgs: 1, discard: "new" });
+    await startWorker(nats);
+    await expectRefused(`${SEARCHES} 8 ${nats}`, "(max_msgs 1): maximum messages exceeded");
   });
 
   it("names max_payload when a job does not fit it", async () => {
