@@ -9,6 +9,7 @@
  */
 
 import type { Node } from "../../engine/kernel/index.ts";
+import { describeAction } from "../../engine/world/input.ts";
 import { readTree } from "../../engine/world/read-tree.ts";
 import { readTraffic } from "../../engine/world/traffic.ts";
 import type { World } from "../../engine/world/world.ts";
@@ -17,6 +18,8 @@ import { isVoter, readLeader, readServer } from "../../platform/foundation/conse
 import { readAgent, readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
 import { readVariables, variablesOf } from "../../platform/mabeam/variables/index.ts";
+import { outcomesOf } from "../run/input-outcomes.ts";
+import type { Run } from "../run/run.ts";
 
 /** What is not as it should be at the moment. */
 export interface Complaint {
@@ -38,6 +41,8 @@ const CATCH_UP_US = 1_000_000;
 const RESTART_US = 300_000;
 /** Whole lists are exchanged once a second with somebody drawn by lot, and who was taken for dead has to hear of it. */
 const MEETING_US = 3_000_000;
+/** An election, and the retries of the requests that wait behind each other. */
+const ANSWER_US = 3_000_000;
 
 /** Remembers since when each complaint has been there. */
 export class Convergence {
@@ -46,12 +51,12 @@ export class Convergence {
   #sinceUs = new Map<string, number>();
 
   /** Looks at the world; the first complaint that has lasted too long. */
-  look(world: World): Complaint | undefined {
+  look(world: World, more: readonly Complaint[] = []): Complaint | undefined {
     const { nowUs } = world;
     const before = this.#sinceUs;
     this.#sinceUs = new Map();
     let worst: Complaint | undefined;
-    for (const complaint of complaintsOf(world)) {
+    for (const complaint of [...complaintsOf(world), ...more]) {
       const key = `${complaint.checker} ${complaint.key}`;
       const sinceUs = before.get(key) ?? nowUs;
       this.#sinceUs.set(key, sinceUs);
@@ -77,6 +82,18 @@ export function complaintsOf(world: World): readonly Complaint[] {
     ...world.nodes.flatMap((node) => aboutVersions(world, node)),
     ...aboutDuplicates(world),
   ];
+}
+
+/** Every user's request ends as done or refused. */
+export function unansweredIn(run: Run): readonly Complaint[] {
+  return outcomesOf(run)
+    .filter(({ status }) => status === "pending")
+    .map(({ number, atUs, action }) => ({
+      checker: "converges_requests",
+      key: String(number),
+      graceUs: ANSWER_US,
+      text: `"${describeAction(action, run.world.actions)}" at ${atUs / 1e6} s is neither done nor refused`,
+    }));
 }
 
 /** Every signal that was sent is somewhere (Z4). */

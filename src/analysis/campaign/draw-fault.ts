@@ -8,6 +8,7 @@ import type { StorageFate } from "../../engine/kernel/index.ts";
 import { readSupervisor } from "../../engine/otp/index.ts";
 import type { Action } from "../../engine/world/faults/action.ts";
 import type { ActionSet } from "../../engine/world/faults/action-set.ts";
+import type { FieldType } from "../../engine/world/faults/action-spec.ts";
 import { type FaultFacts, type FaultParameter, makeFault } from "../../engine/world/faults/catalogue.ts";
 import { writeSetting } from "../../engine/world/faults/settings.ts";
 import { findProcess } from "../../engine/world/find-process.ts";
@@ -67,11 +68,8 @@ export function drawFault(fault: FaultFacts, drawing: Drawing): DrawnFault | und
 function drawValue(parameter: FaultParameter, target: string, { world, prng, diskBudget }: Drawing): unknown {
   const { type, initial } = parameter;
   switch (type.is) {
-    case "number": {
-      const scaled = ((Number(initial) * (1 << prng.nextBelow(5))) / 4) * (0.5 + prng.nextUnit());
-      const value = Math.min(type.max, Math.max(type.min, scaled));
-      return type.isWhole ? Math.round(value) : Math.round(value * 1_000) / 1_000;
-    }
+    case "number":
+      return drawNumber(type, Number(initial), prng);
     case "choice":
       return drawChoice(parameter.name, type.of, target, { world, prng, diskBudget });
     case "reason":
@@ -89,6 +87,12 @@ function drawValue(parameter: FaultParameter, target: string, { world, prng, dis
     case "value":
       return proposalAt(world.scenario, drawLevel(prng)).value;
   }
+}
+
+export function drawNumber(type: FieldType & { readonly is: "number" }, initial: number, prng: Prng): number {
+  const scaled = ((initial * (1 << prng.nextBelow(5))) / 4) * (0.5 + prng.nextUnit());
+  const value = Math.min(type.max, Math.max(type.min, scaled));
+  return type.isWhole ? Math.round(value) : Math.round(value * 1_000) / 1_000;
 }
 
 /** One that ended as `normal` behind its own back would leave its children alone; no supervisor of OTP does. */

@@ -6,7 +6,7 @@ import type { InputRecord } from "../../engine/world/input.ts";
 import type { Parameters, Resources, Scenario } from "../../engine/world/scenario.ts";
 import { retainRun } from "../run/retained-runs.ts";
 import { Run } from "../run/run.ts";
-import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
+import { Convergence, LOOK_EVERY_US, unansweredIn } from "./convergence.ts";
 import { failoverFault } from "./failover-fault.ts";
 import { healingActions } from "./heal.ts";
 import { type IdleChecker, idleCheckersOf } from "./idle-checkers.ts";
@@ -14,6 +14,7 @@ import { carryOut } from "./injection.ts";
 import { membershipFault } from "./membership-fault.ts";
 import { Nemesis } from "./nemesis.ts";
 import { passTime, standstillOf } from "./pass-time.ts";
+import { RequestDrawer } from "./request-drawer.ts";
 
 export interface SeedOptions {
   readonly scenario: Scenario;
@@ -58,10 +59,12 @@ export function runSeed(options: SeedOptions): SeedOutcome {
   );
   carryOut(run, membershipFault(world, faultsUs), faultsUs - 2);
   carryOut(run, failoverFault(world, faultsUs), faultsUs - 2);
-  while (nemesis.nextUs < faultsUs && !run.stopped) {
-    if (!passTime(run, nemesis.nextUs) || run.stopped) break;
+  const requests = new RequestDrawer(world, faultsUs);
+  for (;;) {
+    const next = requests.nextUs < nemesis.nextUs ? requests : nemesis;
+    if (next.nextUs >= faultsUs || run.stopped || !passTime(run, next.nextUs) || run.stopped) break;
     // The last fault has taken effect before healing begins.
-    carryOut(run, nemesis.injection(world), faultsUs - 2);
+    carryOut(run, next.injection(world), faultsUs - 2);
   }
   return finish(run, options);
 }
@@ -127,7 +130,7 @@ function watchHealth(run: Run, convergence: Convergence, untilUs: number): First
   while (world.nowUs < untilUs && !run.stopped) {
     if (!passTime(run, Math.min(untilUs, world.nowUs + LOOK_EVERY_US))) return standstillOf(run);
     if (run.stopped) break;
-    const stuck = convergence.look(world);
+    const stuck = convergence.look(world, unansweredIn(run));
     if (stuck === undefined) continue;
     return { atUs: world.nowUs, text: stuck.text, event: undefined, checker: stuck.checker };
   }

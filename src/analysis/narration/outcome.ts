@@ -45,8 +45,14 @@ export function outcomeOf(
   const effect = effectOf(world, note, events, options);
   const action = describeAction(note.record.action, world.actions);
   const say = sayIn(language);
-  if (outcome?.status === "refused")
-    return { ...final(say("refused", { action, reason: outcome.reason })), isFailure: true };
+  if (outcome?.status === "refused") {
+    // The action's own sentence stays if it gives the reason.
+    const isTold = !effect.pending && effect.text.includes(outcome.reason.replace(/ \(.*\)$/, ""));
+    return {
+      ...(isTold ? effect : final(say("refused", { action, reason: outcome.reason }))),
+      isFailure: true,
+    };
+  }
   // A sentence that is itself waiting, or reports harm, says more.
   if (outcome?.status === "pending" && !effect.pending && effect.isFailure !== true)
     return { ...waiting(say("request_pending", { action })), isAcknowledgement: true };

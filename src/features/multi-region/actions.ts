@@ -43,6 +43,7 @@ function onDomain(verb: string, kind: "crash_node" | "restart_node") {
         initial: "virginia",
       },
     ],
+    samples: [{ level: "region" as const }],
     phrases: LEVELS.map((level) => ({ words: `${verb} ${level} {name}`, when: { level } })),
     whySkipped(world: Affected, domain: Domain) {
       if (nodesIn(world, domain).length > 0) return undefined;

@@ -16,8 +16,9 @@ export const ACTIONS: readonly ActionSpec[] = [
   defineAction({
     kind: "turn_replica",
     family: "node",
-    // Not a fault for the nemesis, which would soon exceed the f that PBFT tolerates.
+    // Campaigns do not draw it, because they would soon exceed the f that PBFT tolerates.
     role: "order",
+    samples: [],
     target: "node",
     title: "Replica behaviour",
     what: "Makes a replica Byzantine, or correct again.",

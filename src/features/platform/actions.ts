@@ -4,7 +4,6 @@
  * They go to the agent manager of the first running node. The cluster validates them, and reports a refusal as an event.
  */
 
-import { sendFromOutside, type Term } from "../../engine/kernel/index.ts";
 import type { Action } from "../../engine/world/faults/action.ts";
 import {
   type ActionSpec,
@@ -14,6 +13,7 @@ import {
 } from "../../engine/world/faults/action-spec.ts";
 import { requestsTo } from "../../engine/world/faults/request-action.ts";
 import { nodeIndexOf } from "../../engine/world/faults/targets.ts";
+import { CONFIG_REQUESTS } from "../../platform/foundation/config/index.ts";
 import { DATA_ACTIONS } from "./calls/actions.ts";
 import { AGENT_MANAGER, type LifecycleRequest, ROSTER } from "./model/requests.ts";
 import { PROTOCOL_ACTIONS } from "./protocols/actions.ts";
@@ -36,11 +36,7 @@ declare module "../../engine/world/faults/action.ts" {
 }
 
 const manager = requestsTo({ server: AGENT_MANAGER }, "an agent manager");
-
-function tell(world: Affected, message: Term, inputSeq: number): void {
-  const taker = world.taker(manager.action.canTake);
-  if (taker !== undefined) sendFromOutside(taker, AGENT_MANAGER, message, inputSeq);
-}
+const settings = requestsTo({ server: AGENT_MANAGER, ...CONFIG_REQUESTS }, "an agent manager");
 
 function request(world: Affected, wanted: LifecycleRequest, inputSeq: number): void {
   manager.send(world, [ROSTER, wanted], inputSeq);
@@ -121,13 +117,17 @@ export const ACTIONS: readonly ActionSpec[] = [
   defineAction({
     ...toManager,
     kind: "set_config",
-    reportsOutcome: false,
     title: "Change a setting",
     what: "The config server validates the value and spreads it. While the server is down, the change is queued.",
     target: "world",
     fields: [valueField("path", "Setting", "agents.task_interval_ms"), valueField("value", "Value", 500)],
+    samples: [
+      ...[300, 500, 1_000, 0].map((value) => ({ path: "agents.task_interval_ms", value })),
+      ...[0, 3].map((value) => ({ path: "agents.trial_every_tasks", value })),
+      { path: "validation.interval_ms", value: 2_000 },
+    ],
     phrases: [{ words: "configure {path} = {value}" }],
-    apply: (world, { path, value }, inputSeq) => tell(world, ["set_config", path, value], inputSeq),
+    apply: (world, { path, value }, inputSeq) => settings.send(world, ["set_config", path, value], inputSeq),
     narration: { en: ({ path, value }, who) => `${who} asked to set ${path} to ${value}` },
   }),
   ...STAGE_ACTIONS,

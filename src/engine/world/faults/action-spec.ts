@@ -74,6 +74,11 @@ export interface ActionSpec<A = Action> {
   readonly clauses?: Readonly<Record<string, readonly [before: string, after: string]>>;
   /** How many inputs it counts as towards the limit, when it repeats itself. Default: 1. */
   readonly inputCount?: (action: A) => number;
+  /**
+   * Field values of an order for campaigns to choose from, where random ones would make no sense. Other fields are drawn.
+   * An empty list keeps the action out of campaigns.
+   */
+  readonly samples?: readonly Partial<A>[];
   /** The action that ends it; absent when it does not last. */
   readonly end?: (action: A) => Action;
 

@@ -98,10 +98,11 @@ function init(ctx: Context) {
 }
 
 function handle(ctx: Context, message: Term, state: ManagerState): ManagerState {
-  const step = handleLogMessage(ctx, state.log, message);
-  if (step !== undefined) return onLog(ctx, state, step);
+  // The log takes every user's request that the config client leaves.
   const client = handleConfigMessage(ctx, state.client, message);
   if (client !== undefined) return { ...state, client };
+  const step = handleLogMessage(ctx, state.log, message);
+  if (step !== undefined) return onLog(ctx, state, step);
   if (isTagged(message, "timeout")) return tick(ctx, state);
   if (!isTagged(message, LIFECYCLE)) return state;
   return onLog(ctx, state, submitInOrder(ctx, state.log, [ROSTER, message[1]]));

@@ -38,7 +38,7 @@ function order(nodes: readonly Node[], wanted: Order, inputSeq: number): void {
 
 function startJob(world: Affected, target: string, job: Job, inputSeq: number): void {
   const node = nodeNamed(world, target);
-  if (node.up) sendFromOutside(node, REGISTRY_BENCH, ["job", job], inputSeq);
+  if (node.up) sendFromOutside(node, REGISTRY_BENCH, ["job", job, inputSeq], inputSeq);
 }
 
 const everywhere = {
@@ -67,7 +67,7 @@ export const REGISTRY_ACTIONS: readonly ActionSpec[] = [
     what: "Every node moves its names to this backend by dual write, compared reads and a cut-over.",
     fields: [choiceField("backend", "Backend", SWITCHABLE_BACKENDS)],
     phrases: [{ words: "set the registry backend to {backend}" }],
-    apply: ({ nodes }, { backend }, inputSeq) => order(nodes, ["switch", backend], inputSeq),
+    apply: ({ nodes }, { backend }, inputSeq) => order(nodes, ["switch", backend, inputSeq], inputSeq),
     narration: { en: ({ backend }, who) => `${who} asked to switch the registry backend to ${backend}` },
   }),
   defineAction({
@@ -78,7 +78,7 @@ export const REGISTRY_ACTIONS: readonly ActionSpec[] = [
     what: "Every node returns to the backend it had before its last switch.",
     fields: [],
     phrases: [{ words: "revert the registry backend" }],
-    apply: ({ nodes }, _, inputSeq) => order(nodes, ["rollback"], inputSeq),
+    apply: ({ nodes }, _, inputSeq) => order(nodes, ["rollback", inputSeq], inputSeq),
     narration: { en: (_, who) => `${who} asked to roll back the registry backend` },
   }),
   defineAction({

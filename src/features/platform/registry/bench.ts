@@ -15,6 +15,7 @@ import {
   startLink,
   taskStart,
 } from "../../../engine/otp/index.ts";
+import { reportRefused } from "../../../engine/world/outcomes.ts";
 import { cleanUpNamespace } from "../../../platform/foundation/managed-registry/index.ts";
 import { startLinkVia } from "../../../platform/foundation/process-registry/index.ts";
 import { recorder } from "../../../platform/foundation/telemetry/index.ts";
@@ -48,9 +49,17 @@ function* runCleanup(ctx: Context): Blocking<void> {
   report(ctx, summary);
 }
 
-function* runJob(ctx: Context, job: Job, state: BenchState): Blocking<NoreplyResult<BenchState>> {
+function* runJob(
+  ctx: Context,
+  job: Job,
+  inputSeq: number,
+  state: BenchState,
+): Blocking<NoreplyResult<BenchState>> {
   if (job[0] === "drill") taskStart(ctx, [DRILL, "run", [job[1]]], { link: true, label: DRILL });
-  if (job[0] === "storm") yield* startLink(ctx, LOOKUP_STORM, null, { name: LOOKUP_STORM });
+  if (job[0] === "storm") {
+    const [result] = yield* startLink(ctx, LOOKUP_STORM, null, { name: LOOKUP_STORM });
+    if (result !== "ok") reportRefused(ctx, inputSeq, `a lookup storm is running on ${ctx.nodeName} already`);
+  }
   if (job[0] === "cleanup") yield* runCleanup(ctx);
   return noreply(state);
 }
@@ -66,5 +75,5 @@ export const benchModule: Module = defineServer<BenchState>(REGISTRY_BENCH, {
     return noreply({ reports: reports.slice(-REPORTS_KEPT) });
   },
   handleInfo: (ctx, message, state) =>
-    isTagged(message, "job") ? runJob(ctx, message[1] as Job, state) : noreply(state),
+    isTagged(message, "job") ? runJob(ctx, message[1] as Job, Number(message[2]), state) : noreply(state),
 });

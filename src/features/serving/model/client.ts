@@ -3,6 +3,7 @@
 import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
 import { ln } from "../../../engine/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { reportRefused } from "../../../engine/world/outcomes.ts";
 import { WINDOW_US } from "./gateway.ts";
 import { CLIENT, GATEWAY } from "./names.ts";
 import { errorResponse, type Response, requestBody } from "./protocol.ts";
@@ -86,6 +87,7 @@ function receive(ctx: Context, state: Client, message: readonly Term[]): Client 
     latencyUs: atUs - open.sentUs,
     result: response.result,
   });
+  if (response.status !== 200) reportRefused(ctx, number, `${response.result} (status ${response.status})`);
   const answered = { ...open, answer: { response, attempts, atUs } };
   return { ...state, exchanges: state.exchanges.map((one) => (one === open ? answered : one)) };
 }

@@ -11,11 +11,13 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { type Context, isTagged, type Ref, type Term } from "../../../engine/kernel/index.ts";
 import { checkResponse, sendRequest } from "../../../engine/otp/index.ts";
+import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
+import { type Destination, type Ticket, userRequestIn } from "../../../engine/world/requests.ts";
 import { type PlatformError, platformError, retryDelayUs } from "../errors/index.ts";
 import { CONFIG_SERVER, countOnNode, type Settings, type SettingValue } from "../service/index.ts";
 import { awaitService, lookupService } from "../service-registry/index.ts";
 import { recorder } from "../telemetry/index.ts";
-import { SETTINGS_ROW } from "./config-server.ts";
+import { SETTINGS_ROW, SUPERSEDED } from "./config-server.ts";
 import { CONFIG_EVENTS } from "./events.ts";
 
 /** The setting that says how long clients may use their cache. Without it in the schema, nothing is cached. */
@@ -25,7 +27,20 @@ const QUEUE_MAX = 32;
 const DEAD_LETTERS_KEPT = 8;
 const RETRY = "config_retry";
 
-type Write = { readonly path: string; readonly value: SettingValue; readonly wasQueued: boolean };
+/** For users' changes, as `["set_config", path, value]`. They wait in the queue for as long as the server is down. */
+export const CONFIG_REQUESTS: Omit<Destination, "server"> = {
+  stream: "config",
+  patienceUs: Number.MAX_SAFE_INTEGER,
+};
+
+type Change = {
+  readonly path: string;
+  readonly value: SettingValue;
+  /** Present when a user asked for it. */
+  readonly $order?: Ticket;
+};
+
+type Write = Change & { readonly wasQueued: boolean };
 
 export type DeadLetter = {
   readonly path: string;
@@ -93,13 +108,30 @@ export function writeSetting(
   path: string,
   value: SettingValue,
 ): ConfigClient {
+  return enqueue(ctx, client, { path, value });
+}
+
+function enqueue(ctx: Context, client: ConfigClient, change: Change): ConfigClient {
+  const { path, $order: ticket } = change;
+  // A user's request is handed over again after a crash, so it may be here already, or be older than one that is.
+  const newest = client.queue.findLast((write) => write.path === path)?.$order;
+  if (ticket !== undefined && client.queue.some(({ $order }) => $order?.serial === ticket.serial))
+    return client;
+  if (ticket !== undefined && ticket.serial < (newest?.serial ?? 0)) {
+    tellUser(ctx, change, SUPERSEDED);
+    return client;
+  }
   const inFlight = client.request === null ? 0 : 1;
   const kept = client.queue.filter((write, i) => i < inFlight || write.path !== path);
-  if (kept.length >= QUEUE_MAX) {
-    const error = platformError("queue_full", `${QUEUE_MAX} changes are waiting already`);
-    return withDeadLetter(client, { path, value, error });
-  }
-  const next = { ...client, queue: [...kept, { path, value, wasQueued: false }] };
+  if (kept.length >= QUEUE_MAX)
+    return withDeadLetter(
+      ctx,
+      client,
+      change,
+      platformError("queue_full", `${QUEUE_MAX} changes are waiting already`),
+    );
+  for (const write of client.queue) if (!kept.includes(write)) tellUser(ctx, write, SUPERSEDED);
+  const next = { ...client, queue: [...kept, { ...change, wasQueued: false }] };
   const isWaiting = client.retryTimer !== null || (inFlight > 0 && !lookupService(ctx, CONFIG_SERVER).ok);
   return isWaiting ? markQueued(ctx, next) : drain(ctx, next);
 }
@@ -110,8 +142,12 @@ export function handleConfigMessage(
   client: ConfigClient,
   message: Term,
 ): ConfigClient | undefined {
-  if (isTagged(message, "set_config"))
-    return writeSetting(ctx, client, String(message[1]), message[2] as SettingValue);
+  const request = userRequestIn(message);
+  const wanted = request?.message ?? message;
+  if (isTagged(wanted, "set_config")) {
+    const change = { path: String(wanted[1]), value: wanted[2] as SettingValue };
+    return enqueue(ctx, client, request === undefined ? change : { ...change, $order: request.ticket });
+  }
   if (isTagged(message, "service_up") && message[1] === CONFIG_SERVER) return drain(ctx, client);
   if (isTagged(message, "timeout") && message[2] === RETRY)
     return message[1] === client.retryTimer ? drain(ctx, client) : client;
@@ -126,11 +162,8 @@ export function handleConfigMessage(
   const answered = { ...client, request: null };
   if (!result.ok && result.error.retry !== "none") return retryLater(ctx, answered, result.error);
   const next = { ...answered, queue: rest, attempts: 0 };
-  const { path, value } = write;
-  return drain(
-    ctx,
-    result.ok ? accepted(ctx, next, write) : withDeadLetter(next, { path, value, error: result.error }),
-  );
+  if (result.ok) tellUser(ctx, write);
+  return drain(ctx, result.ok ? accepted(ctx, next, write) : withDeadLetter(ctx, next, write, result.error));
 }
 
 function accepted(ctx: Context, client: ConfigClient, { path, value, wasQueued }: Write): ConfigClient {
@@ -147,7 +180,7 @@ function drain(ctx: Context, client: ConfigClient): ConfigClient {
   if (client.retryTimer !== null) ctx.cancelTimer(client.retryTimer);
   const server = lookupService(ctx, CONFIG_SERVER);
   if (server.ok) {
-    const request = sendRequest(ctx, server.value, ["update", write.path, write.value]);
+    const request = sendRequest(ctx, server.value, ["update", write.path, write.value, write.$order?.serial]);
     return { ...client, request, retryTimer: null };
   }
   // The registry's notice is the fast path; the timer covers a registry that is down too.
@@ -170,8 +203,26 @@ function markQueued(ctx: Context, client: ConfigClient): ConfigClient {
   return { ...next, queue: client.queue.map((write) => ({ ...write, wasQueued: true })) };
 }
 
-function withDeadLetter(client: ConfigClient, letter: DeadLetter): ConfigClient {
+function withDeadLetter(
+  ctx: Context,
+  client: ConfigClient,
+  change: Change,
+  error: PlatformError,
+): ConfigClient {
+  tellUser(ctx, change, error);
+  const letter = { path: change.path, value: change.value, error };
   return { ...client, deadLetters: [...client.deadLetters, letter].slice(-DEAD_LETTERS_KEPT) };
+}
+
+function tellUser(ctx: Context, { $order: ticket }: Change, error?: PlatformError): void {
+  if (ticket === undefined) return;
+  if (error === undefined) reportDone(ctx, ticket.inputSeq);
+  else
+    reportRefused(
+      ctx,
+      ticket.inputSeq,
+      error.message.replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase()),
+    );
 }
 
 function inMode(ctx: Context, client: ConfigClient, mode: ConfigClient["mode"]): ConfigClient {

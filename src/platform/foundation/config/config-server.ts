@@ -45,6 +45,11 @@ export const CONFIG_NOT_VALIDATED = "config_not_validated";
 /** The row of the server's table from which clients read all settings. */
 export const SETTINGS_ROW = "settings";
 
+export const SUPERSEDED = platformError(
+  "config_update_forbidden",
+  "A later change of this setting has replaced it",
+);
+
 const DISK_KEY = "config_overrides";
 const ANTI_ENTROPY_US = 2_000_000;
 const EVENTS_BUFFERED = 32;
@@ -78,7 +83,11 @@ const server = defineServer<ConfigState>(CONFIG_SERVER, {
 
   handleCall(ctx, request: Term, _from, state) {
     if (!isTagged(request, "update")) return reply(err("unknown_request"), state);
-    const [next, result] = update(ctx, state, request[1], request[2]);
+    const [, path, value, serial] = request;
+    const newest = state.overrides[String(path)]?.$order ?? 0;
+    if (typeof serial === "number" && serial <= newest)
+      return reply(serial === newest ? ok(null) : err(SUPERSEDED), state);
+    const [next, result] = update(ctx, state, [path, value, serial]);
     return reply(result, next);
   },
 
@@ -91,7 +100,7 @@ const server = defineServer<ConfigState>(CONFIG_SERVER, {
   },
 
   handleInfo(ctx, message, state) {
-    if (isTagged(message, "set_config")) return noreply(update(ctx, state, message[1], message[2])[0]);
+    if (isTagged(message, "set_config")) return noreply(update(ctx, state, message.slice(1))[0]);
     if (!isTagged(message, "anti_entropy") || message[1] !== state.round) return noreply(state);
     const { overrides, round } = state;
     ctx.sendAfter(ANTI_ENTROPY_US, ctx.self, ["anti_entropy", round + 1]);
@@ -118,8 +127,7 @@ export function configStateOf(process: Process): ConfigState | undefined {
 function update(
   ctx: Context,
   state: ConfigState,
-  path: Term,
-  value: Term,
+  [path, value, serial]: readonly Term[],
 ): readonly [ConfigState, Result<null, PlatformError>] {
   const refuse = (error: PlatformError) => {
     record(ctx, "config.rejected", { path, code: error.code, reason: error.message });
@@ -130,7 +138,9 @@ function update(
     return refuse(problem);
   const key = String(path);
   const stampUs = Math.max(ctx.systemTimeUs(), (state.overrides[key]?.stampUs ?? 0) + 1);
-  const overrides = { ...state.overrides, [key]: { value: value as SettingValue, stampUs, node: ctx.node } };
+  const $order = typeof serial === "number" ? serial : state.overrides[key]?.$order;
+  const override = { value: value as SettingValue, stampUs, node: ctx.node, ...($order && { $order }) };
+  const overrides = { ...state.overrides, [key]: override };
   if (!tryPersist(ctx, DISK_KEY, overrides))
     return refuse(
       platformError("storage_failed", `The disk of ${ctx.nodeName} refuses the change of ${key}`),

@@ -4,6 +4,7 @@ export { configIsValid, configSurvivesRestart } from "./checkers.ts";
 export type { ConfigClient, DeadLetter } from "./config-client.ts";
 export {
   CACHE_TTL,
+  CONFIG_REQUESTS,
   createConfigClient,
   handleConfigMessage,
   readSetting,

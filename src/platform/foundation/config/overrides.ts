@@ -11,12 +11,18 @@ export type Override = {
   /** The writer's clock, but always above the stamp it replaced. The node breaks ties. */
   readonly stampUs: number;
   readonly node: number;
+  /**
+   * The serial of the newest user's request that this write made or replaced. It counts before the stamp, so a request that
+   * was held up does not undo a later one.
+   */
+  readonly $order?: number;
 };
 
 export type Overrides = { readonly [path: string]: Override };
 
 export function isNewer(one: Override, other: Override | undefined): boolean {
   if (other === undefined) return true;
+  if (one.$order !== other.$order) return (one.$order ?? 0) > (other.$order ?? 0);
   return one.stampUs === other.stampUs ? one.node > other.node : one.stampUs > other.stampUs;
 }
 

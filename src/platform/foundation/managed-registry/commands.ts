@@ -14,7 +14,10 @@ import { getRoute, putRoute, type Route } from "./route.ts";
 import type { RegistryPolicy, States } from "./switchable-backend.ts";
 
 /** What an operator can ask for. `sick` is fault injection: the active backend refuses new entries, or is cured. */
-export type Order = readonly ["switch", BackendName] | readonly ["rollback"] | readonly ["sick", boolean];
+export type Order =
+  | readonly ["switch", BackendName, inputSeq?: number]
+  | readonly ["rollback", inputSeq?: number]
+  | readonly ["sick", boolean];
 
 type Command = Order | readonly ["check" | "configure" | "step"] | readonly ["watch", Place, Pid];
 
@@ -41,9 +44,9 @@ export function handleCommand(
     case "step":
       return { ...state, data: stepMigration(ctx, route, states) };
     case "switch":
-      return { ...state, data: switchTo(ctx, policy, route, [states, command[1]]) };
+      return { ...state, data: switchTo(ctx, policy, route, [states, command[1], command[2]]) };
     case "rollback":
-      return { ...state, data: rollBack(ctx, route, states) };
+      return { ...state, data: rollBack(ctx, route, states, command[1]) };
     case "sick":
       putRoute(ctx, { ...route, sick: command[1] ? route.active : null });
       return state;
@@ -79,10 +82,11 @@ function switchTo(
   ctx: Context,
   policy: RegistryPolicy,
   route: Route,
-  [states, to]: readonly [States, BackendName],
+  [states, to, inputSeq]: readonly [States, BackendName, number | undefined],
 ): States {
   if (route.configured === "legacy")
-    return refuse(ctx, states, "the legacy registry ignores its backend setting");
-  if (!policy.backends.includes(to)) return refuse(ctx, states, `this registry has no ${String(to)} backend`);
-  return beginMigration(ctx, route, states, [to, "request"]);
+    return refuse(ctx, states, "the legacy registry ignores its backend setting", inputSeq);
+  if (!policy.backends.includes(to))
+    return refuse(ctx, states, `this registry has no ${String(to)} backend`, inputSeq);
+  return beginMigration(ctx, route, states, [to, "request", inputSeq]);
 }

@@ -6,6 +6,7 @@
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";
+import { reportRefused } from "../../../engine/world/outcomes.ts";
 import { type BackendName, backendNamed, isHeld, type RegistryEntry } from "../process-registry/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { MANAGED_REGISTRY_EVENTS } from "./events.ts";
@@ -71,8 +72,10 @@ function undo(ctx: Context, route: Route, states: States, reason: string): reado
   return settle(ctx, route, states, from);
 }
 
-export function refuse(ctx: Context, states: States, reason: string): States {
+/** `inputSeq` is given when a user asked for the switch. */
+export function refuse(ctx: Context, states: States, reason: string, inputSeq?: number): States {
   record(ctx, "registry.switch_refused", { reason });
+  if (inputSeq !== undefined) reportRefused(ctx, inputSeq, `on ${ctx.nodeName}, ${reason}`);
   return states;
 }
 
@@ -81,11 +84,13 @@ export function beginMigration(
   ctx: Context,
   before: Route,
   given: States,
-  [to, cause]: readonly [to: BackendName, cause: MigrationCause],
+  [to, cause, inputSeq]: readonly [to: BackendName, cause: MigrationCause, inputSeq?: number | undefined],
 ): States {
-  if (before.sick === to) return refuse(ctx, given, `the ${to} backend is sick`);
+  if (before.sick === to) return refuse(ctx, given, `the ${to} backend is sick`, inputSeq);
   if (before.migration?.to === to || (before.active === to && before.migration === null))
-    return cause === "configuration" ? given : refuse(ctx, given, `the ${to} backend is already in use`);
+    return cause === "configuration"
+      ? given
+      : refuse(ctx, given, `the ${to} backend is already in use`, inputSeq);
   const [route, states] =
     before.migration?.phase === "cut_over"
       ? settle(ctx, before, given, before.active)
@@ -101,10 +106,10 @@ export function beginMigration(
 }
 
 /** Immediate while both backends are written; later, a migration back. */
-export function rollBack(ctx: Context, route: Route, states: States): States {
+export function rollBack(ctx: Context, route: Route, states: States, inputSeq?: number): States {
   if (route.migration !== null) return undo(ctx, route, states, "it was requested")[1];
-  if (route.previous === null) return refuse(ctx, states, "there is no switch to roll back");
-  return beginMigration(ctx, route, states, [route.previous, "rollback"]);
+  if (route.previous === null) return refuse(ctx, states, "there is no switch to roll back", inputSeq);
+  return beginMigration(ctx, route, states, [route.previous, "rollback", inputSeq]);
 }
 
 export function stepMigration(ctx: Context, route: Route, states: States): States {

@@ -1,0 +1,54 @@
+import { expect, it } from "vitest";
+import { SCENARIOS } from "../../catalog/scenarios.ts";
+import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { RequestDrawer, requestsOf } from "./request-drawer.ts";
+import { replaySeed } from "./seed-run.ts";
+
+/** What the drawers of many seeds would do to this one world, without doing it. */
+function drawnKinds(world, seeds: number): Set<string> {
+  const kinds = new Set<string>();
+  for (let seed = 0; seed < seeds; seed++) {
+    const drawer = new RequestDrawer({ seed, scenario: world.scenario }, 8_000_000);
+    for (let i = 0; i < 4 && drawer.nextUs < Infinity; i++)
+      for (const { kind } of drawer.injection(world)[0].arm(world)()) kinds.add(kind);
+  }
+  return kinds;
+}
+
+it("every request of every scenario is drawn, with a target and values that the scenario takes", () => {
+  const drawn = new Set<string>();
+  for (const scenario of SCENARIOS) {
+    if (requestsOf({ scenario }).every(({ kind }) => drawn.has(kind))) continue;
+    const run = openRun(scenario.id, 1, { isLean: true, checks: false });
+    run.advance(1_500_000, Infinity);
+    for (const kind of drawnKinds(run.world, 200)) drawn.add(kind);
+  }
+  const kinds = new Set(SCENARIOS.flatMap((scenario) => requestsOf({ scenario }).map(({ kind }) => kind)));
+  expect([...kinds]).toEqual(expect.arrayContaining(["stop_agent", "set_config", "roll_back_model"]));
+  expect([...kinds].filter((kind) => !drawn.has(kind))).toEqual([]);
+});
+
+it("a campaign fails a request that is never answered", () => {
+  const options = optionsFor("letters", 1);
+  const mute = {
+    kind: "ask",
+    role: "order",
+    target: "world",
+    fields: [],
+    phrases: [{ words: "ask" }],
+    apply() {},
+  };
+  const violationWith = (reportsOutcome: boolean) =>
+    replaySeed(
+      {
+        ...options,
+        scenario: { ...options.scenario, actions: [{ ...mute, reportsOutcome }] },
+        defects: [],
+        faultsUs: 1e6,
+        healthyUs: 4e6,
+      },
+      [{ atUs: 500_000, action: { kind: "ask", target: "network" } }],
+    ).violation;
+  expect(violationWith(true)).toMatchObject({ checker: "converges_requests" });
+  expect(violationWith(false)).toBeUndefined();
+});
