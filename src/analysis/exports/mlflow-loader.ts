@@ -172,7 +172,11 @@ def _warn_of_unseen(name, rule, values):
 
 def _check_thousands(name, rule, cells):
     """pandas reads 1.200 as 1.2 and 1.000 as 1, which cannot be undone."""
-    if rule.get("hasOnlyThousandsPoints") and any(isinstance(cell, float) and cell % 1 > 0 for cell in cells):
+    if not rule.get("hasOnlyThousandsPoints"):
+        return
+    # Training had values of 1,000 or more, and pandas makes none of them that large.
+    sizes = [abs(cell) for cell in cells if isinstance(cell, float) and math.isfinite(cell)]
+    if any(size % 1 > 0 for size in sizes) or (sizes and max(sizes) < 1000):
         raise ValueError(f"in column {name!r} a point separates thousands; read the file with read_csv(..., dtype=str)")
 
 

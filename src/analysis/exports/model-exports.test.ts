@@ -7,7 +7,7 @@ import { loadPyodide } from "pyodide";
 import { beforeAll, describe, expect, test } from "vitest";
 import { type MessyTable, messyTables, type Probe, probeOf } from "../../dev/testkit/messy-tables.ts";
 import { runOnnx } from "../../dev/testkit/onnx-oracle.ts";
-import { type Frame, frameJson, readCsv } from "../../dev/testkit/pandas-frame.ts";
+import { type Frame, frameJson, readCsv, wholeFloat } from "../../dev/testkit/pandas-frame.ts";
 import { CELLS } from "./mlflow-loader.ts";
 
 const CALL = `
@@ -138,7 +138,13 @@ test("thousands that pandas took for fractions are refused, and read from text",
   const csv = ["price;row", ...lines].join("\n");
   const probe = probeOf({ csv, delimiter: ";", types: "", decimal: "comma" }) as Probe;
   await expect(load(probe, readCsv(csv, ";"))).rejects.toThrow("a point separates thousands");
-  expect((await load(probe, { names: ["price"], columns: [["1.200"]] })).inputs).toEqual({ price: [1200] });
+  const prices = async (...cells) =>
+    (await load(probe, { names: ["price"], columns: [cells] })).inputs["price"];
+  // pandas reads round thousands, such as 45.000, as floats without a fraction.
+  const [small, large] = [45, 45_000].map(wholeFloat);
+  await expect(prices(small)).rejects.toThrow("a point separates thousands");
+  expect(await prices("1.200", 500)).toEqual([1_200, 500]);
+  expect(await prices(small, large)).toEqual([45, 45_000]);
 });
 
 test("a column with more words than the reader lists, more numbers than it keeps spellings of, and a long text", async () => {

@@ -36,6 +36,11 @@ function converted(texts: readonly string[]): readonly PandasCell[] {
   return all(/^(true|false)$/i) ? cells.map((cell) => (cell === null ? null : /^t/i.test(cell))) : cells;
 }
 
+/** A cell that `frameJson` writes so that Python reads a float, not an int. */
+export function wholeFloat(value: number): PandasCell {
+  return `\0${value}.0`;
+}
+
 /** JSON has no infinity, but its readers take a number that overflows for one. */
 export function frameJson(frame: unknown): string {
   const marked = JSON.stringify(frame, (_, value) =>
@@ -43,5 +48,5 @@ export function frameJson(frame: unknown): string {
       ? `\0${Math.sign(value)}e999`
       : value,
   );
-  return marked.replace(/"\\u0000(-?1e999)"/g, "$1");
+  return marked.replace(/"\\u0000(-?1e999|\d+\.0)"/g, "$1");
 }
