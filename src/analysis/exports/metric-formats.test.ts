@@ -2,6 +2,8 @@
 
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { METRICS_TABLE, SERIES_ROW } from "../../platform/foundation/telemetry/metric-table.ts";
+import { fedSeries } from "../../platform/foundation/telemetry/series.ts";
 import { EXPORT_FORMATS } from "./formats.ts";
 import { writeOtlpMetrics } from "./otlp-metrics.ts";
 import { writePrometheus } from "./prometheus.ts";
@@ -52,6 +54,19 @@ test("every histogram of every node has the same bounds in Prometheus and OTLP",
   expect(bySeries.size).toBeGreaterThan(5);
   expect(otlp).toHaveLength(bySeries.size);
   expect(new Set([...otlp, ...Array.from(bySeries.values(), (bounds) => bounds.join())]).size).toBe(1);
+});
+
+test("a recorded value that equals a bound is in that bound's bucket in Prometheus and OTLP", () => {
+  const short = openRun("learning-cluster", 5);
+  short.advance(100_000, Number.POSITIVE_INFINITY);
+  // No scenario is sure to measure exactly a power of two, so the series is put into a node's table.
+  const metric = { id: "raft.leaderless_ms", kind: "histogram" };
+  const series = fedSeries(metric, { probe: "edge" }, undefined, [256, 0]);
+  short.world.nodes[0].tables.get(METRICS_TABLE).rows.set(`${SERIES_ROW}probe`, series);
+  expect(writePrometheus(short, inBaseUnit)).toMatch(/"edge",le="0.128"\} 0\n.*"edge",le="0.256"\} 1\n/);
+  const [, counts] = /"edge".*?"bucketCounts":(\[.*?\])/.exec(writeOtlpMetrics(short));
+  const [, bounds] = /"explicitBounds":(\[.*?\])/.exec(writeOtlpMetrics(short));
+  expect(JSON.parse(bounds)[JSON.parse(counts).map(Number).indexOf(1)]).toBe(256);
 });
 
 test("OTLP has no metric without data points", () => {

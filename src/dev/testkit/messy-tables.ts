@@ -110,6 +110,10 @@ function columnKinds(decimal: string): fc.Arbitrary<readonly [fc.Arbitrary<strin
       [padded(mostly(code, missing)), "category"],
       [mostly(oneOf("TRUE", "false", "True", "FALSE"), oneOf("", "NA")), "category"],
     ),
+    // Whatever the decimal separator, pandas reads this as floats, so the infinities reach the graph.
+    oneOf("number", "category").map(
+      (type) => [mostly(oneOf("1", "2", "30"), oneOf(...INFINITIES)), type] as const,
+    ),
     words.map((word) => [padded(mostly(word, missing)), "category"] as const),
     words.map((word) => [padded(fc.oneof(word, code, missing)), "category"] as const),
   );
