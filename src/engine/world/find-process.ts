@@ -4,12 +4,15 @@ import type { Process } from "../kernel/index.ts";
 import { parsePid, parseRegistered } from "./faults/targets.ts";
 import type { World } from "./world.ts";
 
-export function findProcess(world: Pick<World, "nodes">, target: string): Process | undefined {
+type Searched = Pick<World, "nodes"> & Partial<Pick<World, "aliases">>;
+
+export function findProcess(world: Searched, target: string): Process | undefined {
   const id = parsePid(target);
   if (id !== undefined)
     return world.nodes[id.node]?.slots.find((process) => process?.pid.serial === id.serial);
   const registered = parseRegistered(target);
-  const node = registered === undefined ? undefined : world.nodes[registered.node];
-  const pid = node?.names.get(registered?.name ?? "");
+  if (registered === undefined) return undefined;
+  const node = world.nodes[registered.node];
+  const pid = node?.names.get(world.aliases?.get(registered.name) ?? registered.name);
   return pid === undefined ? undefined : node?.find(pid);
 }

@@ -42,7 +42,7 @@ export function whyImpossible(world: World, action: Action): string | undefined 
   const booted = bootedCopy(world);
   if (
     booted.isComplete &&
-    !booted.names.has(registered.name) &&
+    !booted.names.has(world.aliases?.get(registered.name) ?? registered.name) &&
     findProcess(world, action.target) === undefined
   )
     return unknownName("process", action.target, targetsOf(booted, registered.node));
@@ -54,13 +54,15 @@ export function whyImpossible(world: World, action: Action): string | undefined 
 }
 
 /**
- * A typed action with its target as the scenario spells it: the exact name, or else the only one that matches in any
+ * A typed action with its target as the scenario spells it: the exact name, that of an alias, or else the only one that matches in any
  * letter case. An unknown name is left to `whyImpossible`.
  */
 export function resolveTarget(world: World, action: Action): Result<Action> {
   const named = namesFor(world, action);
   if (named === undefined || named.known.includes(named.name)) return ok(action);
   const prefix = action.target.slice(0, -named.name.length);
+  const aliased = parseRegistered(action.target) && world.aliases?.get(named.name);
+  if (aliased !== undefined) return ok({ ...action, target: prefix + aliased } as Action);
   const fold = (name: string): string => name.toUpperCase().toLowerCase().normalize();
   const wanted = fold(named.name);
   const matches = [...new Set(named.known)].flatMap((name) => (fold(name) === wanted ? prefix + name : []));

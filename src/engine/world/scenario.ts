@@ -120,6 +120,8 @@ export interface Scenario extends ScenarioSummary {
   readonly laterProcesses?:
     | readonly string[]
     | ((parameters: Parameters, resources: Resources) => readonly string[]);
+  /** Names that saved journals, links and plans may use for a process, each with its registered name. */
+  readonly aliases?: (parameters: Parameters, resources: Resources) => ReadonlyMap<string, string>;
   /** Memory for time travel, if the default of 64 MB holds too few checkpoints of this scenario. */
   readonly checkpointBudgetBytes?: number;
   /** What the feature's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */

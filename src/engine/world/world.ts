@@ -60,6 +60,8 @@ export class World {
   /** The scenario's actions and `knownActions`. */
   readonly actions: ActionSet;
   readonly code: Code;
+  /** See `Scenario.aliases`. */
+  readonly aliases: ReadonlyMap<string, string> | undefined;
   readonly nodes: readonly Node[];
   readonly network: Network;
   readonly flights = new Flights();
@@ -89,6 +91,7 @@ export class World {
     this.actions = options.knownActions?.with(scenario.actions) ?? actionsOf(scenario);
     this.resources = options.resources;
     this.code = createCode(scenario.code(parameters, this.resources));
+    this.aliases = scenario.aliases?.(parameters, this.resources);
     this.network = new Network(scenario.nodes, seed, scenario.link, scenario.linkBetween);
     this.order = new KeyHeap(scenario.nodes);
     this.transport = new LinkTransport(this, scenario.nodes);

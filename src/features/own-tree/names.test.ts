@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { attachText } from "../../api/resources.ts";
-import { inputsOfPlan } from "../../api/run-setup.ts";
+import { inputsOfPlan, targetCheck } from "../../api/run-setup.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { INPUT_LIMITS } from "../../engine/base/index.ts";
 import { writePlan } from "../../engine/world/faults/plan-text.ts";
@@ -11,6 +11,7 @@ import { acceptPlan } from "../../host/check-plan.ts";
 import { faultFacade } from "../../host/fault-facade.ts";
 import { exportOf } from "../../host/run-export.ts";
 import { readTree } from "./model/read-tree.ts";
+import { TreeNames } from "./model/tree-names.ts";
 import { ownTree } from "./scenarios/index.ts";
 
 const IDS = ["Blog.Repo", "cache", "Cache", "缓存", "数据库", "Größe", "Очередь", "कतार", "🚀", "etc."];
@@ -34,6 +35,8 @@ test.each([
   ["kill n1:Cache", "n1:Cache"],
   ["suspend n1:очередь for 1 s", "n1:Очередь"],
   ["hang n1:gro\u0308ße", "n1:Größe"],
+  ["kill n1:Gr_e", "n1:Größe"],
+  ["kill n1:child__2", "n1:数据库"],
   ["fail init of N1/Tree_Worker 2 times", "n1/tree_worker"],
   ["fail init of Tree_Worker 2 times", "tree_worker"],
   [
@@ -62,12 +65,31 @@ test("every id survives a written plan, the run and its exports", () => {
   }
 });
 
+test("the ASCII names in a journal of engine 4 hit the same processes", () => {
+  const inputs = ["Gr_e", "child_", "child__2", "child__5"].map((name, i) => ({
+    atUs: (i + 1) * 10_000,
+    action: { kind: "kill_process", target: `n1:${name}`, reason: "kill" } as const,
+  }));
+  expect(inputs.map(({ action }) => action).flatMap((one) => targetCheck(setup)(one) ?? [])).toEqual([]);
+  const run = new Run({ ...setup, resources, inputs });
+  run.advance(100_000, Number.POSITIVE_INFINITY);
+  const restarts = run.domain.since(0).filter(({ name }) => name === "otp.child_restarted");
+  expect(restarts.map(({ data }) => data["id"])).toEqual(["Größe", "缓存", "数据库", "🚀"]);
+});
+
+test("an id keeps its name although engine 4 gave that name to another process", () => {
+  const names = new TreeNames();
+  value(readTree({ children: [{ id: "café" }, { id: "caf" }] }, names));
+  expect([...names.aliases()]).toEqual([["caf_2", "caf"]]);
+});
+
 test.each([
   [["缓存", "数据库"], "数据库", "数据库", []],
   [["Größe", "Grüße"], "Gru\u0308ße", "Grüße", []],
   [[":a", ":b"], "b", "b", []],
   [["a b", "a_b"], "a_b", "a_b_2", ['The id "a b" is named a_b here.', 'The id "a_b" is named a_b_2 here.']],
   [["!", "?"], "?", "child__2", ['The id "!" is named child_ here.', 'The id "?" is named child__2 here.']],
+  [["Größe", "Grüße"], "Gr_e_2", "Grüße", []],
   [["w", "w"], "w_2", "w_2", []],
 ])("among %j, a dependency on %j finds the second", (ids, written, name, assumptions) => {
   const tree = value(

@@ -35,18 +35,18 @@ const CHILD_KEYS = ["id", "type", "restart", "shutdown", "significant", "assumpt
 const WORKER_KEYS = [...CHILD_KEYS, "crashesPerMinute", "startMs", "dependsOn"];
 const SUPERVISOR_KEYS = [...CHILD_KEYS, "strategy", "intensity", "period", "autoShutdown", "children"];
 
-export function readTreeText(text: string): Result<Tree> {
+export function readTreeText(text: string, names?: TreeNames): Result<Tree> {
   if (text.length > TEXT_LENGTH_MAX) return err(`a tree may have at most ${TEXT_LENGTH_MAX / 1e6} MB`);
   const json = parseJson(text);
-  return json.ok ? readTree(json.value) : err(`the tree is not valid JSON: ${json.error}`);
+  return json.ok ? readTree(json.value, names) : err(`the tree is not valid JSON: ${json.error}`);
 }
 
-export function readTree(value: unknown): Result<Tree> {
+/** `names` is filled with the names of the tree. */
+export function readTree(value: unknown, names: TreeNames = new TreeNames()): Result<Tree> {
   if (!isFields(value) || !("children" in value))
     return err('this is not a supervision tree: expected an object with "strategy" and "children"');
   if (value["id"] instanceof Object) return err('the "id" of the root must be text or a number');
   const given = Array.isArray(value["assumptions"]) ? value["assumptions"] : [];
-  const names = new TreeNames();
   const reading: Reading = { names, assumptions: given.filter((line) => typeof line === "string") };
   try {
     const root = resolveDependencies(readProcess({ id: "Application", ...value }, 0, reading), names);

@@ -12,7 +12,13 @@ export function nameOf(id: string): string {
   return [...whole.slice(0, 2 * ID_LENGTH_MAX)].slice(0, ID_LENGTH_MAX).join("");
 }
 
-export function unusedName(name: string, taken: ReadonlySet<string>): string {
+/** The name that engine 4 gave the id. */
+function asciiNameOf(id: string): string {
+  const name = id.replace(/[^\w.@/-]+/g, "_").replace(/^_|_$/g, "");
+  return (/^[A-Za-z_]/.test(name) && name !== "undefined" ? name : `child_${name}`).slice(0, ID_LENGTH_MAX);
+}
+
+export function unusedName(name: string, taken: Pick<ReadonlySet<string>, "has">): string {
   let candidate = name;
   for (let i = 2; taken.has(candidate); i++) candidate = `${name}_${i}`;
   return candidate;
@@ -24,10 +30,12 @@ export class TreeNames {
   private readonly byId = new Map<string, string[]>();
   private readonly dependedOn = new Set<string | undefined>();
   private readonly byPlainId = new Map<string, string>();
+  private readonly byAsciiName = new Map<string, string>();
 
   add(id: string): string {
     const name = unusedName(nameOf(id), this.taken);
     this.taken.add(name);
+    this.byAsciiName.set(unusedName(asciiNameOf(id), this.byAsciiName), name);
     this.byId.set(id, [...(this.byId.get(id) ?? []), name]);
     if (!this.byPlainId.has(plain(id))) this.byPlainId.set(plain(id), name);
     return name;
@@ -37,7 +45,12 @@ export class TreeNames {
   find(id: string): string | undefined {
     const written = this.byId.get(id)?.[0] ?? this.byPlainId.get(plain(id));
     this.dependedOn.add(written);
-    return written ?? [id, nameOf(id)].find((name) => this.taken.has(name));
+    return written ?? [id, nameOf(id)].find((name) => this.taken.has(name)) ?? this.byAsciiName.get(id);
+  }
+
+  /** The names of engine 4, which saved runs contain, each with the present one. A present name is never an alias. */
+  aliases(): ReadonlyMap<string, string> {
+    return new Map([...this.byAsciiName].filter(([alias]) => !this.taken.has(alias)));
   }
 
   /** One sentence for each id that is not its process's name. Numbering a repeated id matters only to its dependents. */

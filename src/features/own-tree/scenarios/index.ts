@@ -10,11 +10,12 @@ import { EXAMPLE_TREE } from "../model/example.ts";
 import { TREE_BOOT, treeModules } from "../model/processes.ts";
 import { readTree, readTreeText } from "../model/read-tree.ts";
 import { processesOf, type Tree } from "../model/tree.ts";
+import { TreeNames } from "../model/tree-names.ts";
 import { en } from "../text/en.ts";
 
-function readGiven(parameters: Parameters, resources: Resources): Result<Tree> {
+function readGiven(parameters: Parameters, resources: Resources, names?: TreeNames): Result<Tree> {
   const bytes = resources[String(parameters["tree"] ?? "")];
-  return bytes === undefined ? readTree(EXAMPLE_TREE) : readTreeText(decodeBytes(bytes));
+  return bytes === undefined ? readTree(EXAMPLE_TREE, names) : readTreeText(decodeBytes(bytes), names);
 }
 
 /** `checkFiles` has accepted it. */
@@ -44,6 +45,11 @@ export const ownTree: Scenario = {
     ),
   laterProcesses: (parameters, resources) =>
     processesOf(treeOf(parameters, resources)).map(({ spec }) => spec.id),
+  aliases(parameters, resources) {
+    const names = new TreeNames();
+    readGiven(parameters, resources, names);
+    return names.aliases();
+  },
   code: (parameters, resources) => treeModules(treeOf(parameters, resources), true),
   boot: () => TREE_BOOT,
   summarize([node], { parameters, resources }) {
