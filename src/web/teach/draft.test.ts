@@ -1,7 +1,7 @@
 // From a form to a question and back; and what a form says while something is missing.
 import { expect, test } from "vitest";
 import { LESSONS } from "../../catalog/lessons.ts";
-import { EMPTY_BENCH, parseBench } from "./bench-store.ts";
+import { benchStore, EMPTY_BENCH, parseBench, replaceDraft } from "./bench-store.ts";
 import { draftOf, homeworkOf, NEW_QUESTION, questionOf, sheetOf } from "./draft.ts";
 
 const draft = (change: object) => ({ ...NEW_QUESTION, atUs: 3e6, text: "Who leads?", ...change });
@@ -60,4 +60,16 @@ test("a bench with rubbish in it keeps what can be read", () => {
   expect(parseBench(null)).toEqual(EMPTY_BENCH);
   const stored = JSON.stringify({ ...EMPTY_BENCH, title: "Kept", questions: 7, sent: ["x"] });
   expect(parseBench(stored)).toEqual({ ...EMPTY_BENCH, title: "Kept", sent: ["x"] });
+});
+
+test("a replaced draft is kept with its run, once, and an empty one is not", () => {
+  const [mine, lesson] = ["Mine", "Lesson"].map((title) => ({ title, questions: [draft({ text: title })] }));
+  benchStore.setState(EMPTY_BENCH);
+  replaceDraft(mine, "#/empty");
+  replaceDraft(lesson, "#/mine");
+  replaceDraft(lesson, "#/lesson");
+  expect(parseBench(JSON.stringify(benchStore.getState()))).toMatchObject({
+    ...lesson,
+    earlier: [{ draft: mine, hash: "#/mine" }],
+  });
 });
