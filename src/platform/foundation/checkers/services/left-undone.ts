@@ -2,10 +2,12 @@
  * Detects a deadline that a server has missed although nothing blocks it.
  *
  * A resumed node or a backlogged server catches up within the same instant. So work counts as missed only if it is still undone
- * at a later instant, with an empty mailbox.
+ * at a later instant, with an empty mailbox. A timer keeps its true time when the node's drift changes, so it can be late by the
+ * node's clock; a server that waits for such a timer has missed nothing.
  */
 
 import type { Node } from "../../../../engine/kernel/index.ts";
+import { serverStateOf } from "../../../../engine/otp/index.ts";
 import type { Captured, Memory } from "../../../../engine/world/checkers/memory/memory.ts";
 import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
 
@@ -13,7 +15,7 @@ export class LeftUndone implements Memory {
   readonly #server: string;
   readonly #sinceUs = new SmallMap<number, number | undefined>();
 
-  /** `server`: its registered name. */
+  /** `server`: its registered name. Its state has `timerDueUs`. */
   constructor(server: string) {
     this.#server = server;
   }
@@ -28,7 +30,12 @@ export class LeftUndone implements Memory {
 
   #hasWaiting(node: Node): boolean {
     const pid = node.names.get(this.#server);
-    return pid !== undefined && (node.find(pid)?.mailboxLength ?? 0) > 0;
+    const process = pid === undefined ? undefined : node.find(pid);
+    if (process === undefined) return false;
+    const state = serverStateOf(process)?.state as { readonly timerDueUs: number } | undefined;
+    const isTimerLate =
+      node.clock !== undefined && state !== undefined && state.timerDueUs <= node.localUs(0);
+    return process.mailboxLength > 0 || isTimerLate;
   }
 
   capture(): Captured {
