@@ -6,7 +6,7 @@ import type { Run } from "./run.ts";
 
 /**
  * - `done`: it took effect.
- * - `refused`: it reached the system, which declined it.
+ * - `refused`: it reached the system, which declined it or lost it for good.
  * - `skipped`: its target was absent or already in that state, so it was not attempted.
  * - `pending`: the system has not answered yet, for example for lack of a quorum.
  */
@@ -27,6 +27,8 @@ export function outcomesOf(run: Run): readonly InputOutcome[] {
 export function statusOf({ world, reports }: Run, { number, record }: InputNote): Outcome {
   const report = reports.about(number);
   if (report?.refusal !== undefined) return { status: "refused", reason: report.refusal };
-  const isPending = report === undefined && world.actions.find(record.action.kind)?.reportsOutcome === true;
-  return { status: isPending ? "pending" : "done" };
+  const spec = world.actions.find(record.action.kind);
+  if (report !== undefined || spec?.reportsOutcome !== true) return { status: "done" };
+  const reason = spec.whyLost?.(world, record.action, number);
+  return reason === undefined ? { status: "pending" } : { status: "refused", reason };
 }

@@ -9,6 +9,7 @@ import {
 } from "../../engine/world/faults/action-spec.ts";
 import { nodeNamed } from "../../engine/world/faults/node-actions.ts";
 import { setCuts, waysOf } from "../../engine/world/faults/partition-actions.ts";
+import { whyLostBy } from "../../engine/world/faults/request-action.ts";
 import { SET_BATTERY } from "./model/names.ts";
 
 declare module "../../engine/world/faults/action.ts" {
@@ -96,6 +97,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     fields: [numberField("percent", "Charge", [0, 100, 100], { unit: "%" })],
     phrases: [{ words: "set the battery of {target} to {percent} %" }],
     reportsOutcome: true,
+    whyLost: (world, { target }, inputSeq) => whyLostBy(world, target, [SET_BATTERY, inputSeq]),
     whySkipped: ({ nodes, parameters }, { target }) =>
       nodes.slice(Number(parameters["cloudNodes"])).some(({ names }) => names.has(target))
         ? undefined

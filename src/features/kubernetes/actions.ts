@@ -8,6 +8,7 @@ import {
   defineAction,
   numberField,
 } from "../../engine/world/faults/action-spec.ts";
+import { whyLostBy } from "../../engine/world/faults/request-action.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { CONTROL_PLANE, type Command, KUBECTL, PODS_MAX, PROBES, type Probe } from "./model/names.ts";
 
@@ -32,6 +33,8 @@ const toControlPlane = {
   role: "order",
   target: "world",
   reportsOutcome: true,
+  whyLost: (world: Affected, _: unknown, inputSeq: number) =>
+    whyLostBy(world, CONTROL_PLANE, [KUBECTL, inputSeq]),
   whySkipped: ({ nodes }: Affected) =>
     nodes.at(-1)?.names.has(CONTROL_PLANE) === true ? undefined : "the control plane is not running",
 } as const;

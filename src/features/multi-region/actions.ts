@@ -10,6 +10,7 @@ import {
   defineAction,
   numberField,
 } from "../../engine/world/faults/action-spec.ts";
+import { whyLostBy } from "../../engine/world/faults/request-action.ts";
 import { quoted } from "../../engine/world/faults/tokens.ts";
 import { DISPATCHER, LEVELS, type Level, REQUEST_TASKS } from "./model/names.ts";
 
@@ -83,6 +84,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     fields: [numberField("count", "Tasks", [1, 3, 100], { whole: true })],
     phrases: [{ words: "invoke {count} training tasks" }],
     reportsOutcome: true,
+    whyLost: (world, _, inputSeq) => whyLostBy(world, DISPATCHER, [REQUEST_TASKS, inputSeq]),
     whySkipped: ({ nodes }) =>
       nodes.at(-1)?.names.has(DISPATCHER) === true
         ? undefined

@@ -98,6 +98,8 @@ export interface ActionSpec<A = Action> {
    * `reportRefused` with its `inputSeq`. Any other action is done once it is applied.
    */
   readonly reportsOutcome?: boolean;
+  /** For a request that is sent only once: why an unanswered one can no longer take effect. It then counts as refused. */
+  readonly whyLost?: (world: Affected, action: A, inputSeq: number) => string | undefined;
   /** Required if `apply` calls `world.taker`, with the same predicate: shards must agree on that node beforehand. */
   readonly canTake?: (node: Node) => boolean;
   /** Required if `apply` can stop a node or send a signal to another node at once: shards then synchronise. */

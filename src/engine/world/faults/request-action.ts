@@ -1,6 +1,6 @@
 /** The parts that all actions share which ask a server to commit a change. */
 
-import type { Node, Term } from "../../kernel/index.ts";
+import { isTagged, type Node, type Term } from "../../kernel/index.ts";
 import type { Destination } from "../requests.ts";
 import type { Affected } from "./action-spec.ts";
 
@@ -24,4 +24,21 @@ export function requestsTo(to: Destination, noun: string) {
       if (taker !== undefined) world.requests.give(taker, to, message, inputSeq);
     },
   } as const;
+}
+
+/** The `whyLost` of a request that goes straight to a registered process, as `[tag, argument, inputSeq]`. */
+export function whyLostBy(
+  { nodes }: Affected,
+  server: string,
+  [tag, inputSeq]: readonly [tag: string, inputSeq: number],
+): string | undefined {
+  const isRequest = (body: unknown): boolean =>
+    isTagged(body as Term, tag) && (body as Term[])[2] === inputSeq;
+  const holds = (node: Node): boolean => {
+    const pid = node.up ? node.names.get(server) : undefined;
+    const process = pid === undefined ? undefined : node.find(pid);
+    if (process === undefined || process.isHung) return false;
+    return (process.mailbox?.find(isRequest) ?? -1) >= 0 || node.arrivals.toArray().some(isRequest);
+  };
+  return nodes.some(holds) ? undefined : `${server} hung, exited or dropped the request before it answered`;
 }
