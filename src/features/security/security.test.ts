@@ -161,3 +161,10 @@ test("every action ends as done or refused", () => {
   const outcomes = outcomesOf(run).filter(({ atUs }) => atUs === 3_500_000);
   expect(outcomes.map(({ status }, i) => [expected[i][0], status])).toEqual(expected);
 });
+
+test("a request that the log defers is audited once", () => {
+  const plan = "at 1 s: stop agent_03\nat 1 s: start agent_03";
+  const { state } = after(1.8, {}, plan);
+  const orders = state.audit.filter(({ resources }) => resources.includes("agent_03"));
+  expect(orders.map(({ action }) => action)).toEqual(["stop", "start"]);
+});

@@ -4,7 +4,12 @@
  */
 
 import { isTagged, type Term } from "../../../engine/kernel/index.ts";
-import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import {
+  type Applied,
+  type AppliedEntry,
+  DEFERRED,
+  type StateMachine,
+} from "../../../platform/foundation/consensus/index.ts";
 import { findProposal, parseCommand, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { type AuditRecord, appendEntry } from "../../../platform/security/audit/index.ts";
 import { decide } from "./access.ts";
@@ -22,6 +27,8 @@ export function guarded(inner: Machine, policy: Policy, defect?: Defect): Machin
     apply(before, entry) {
       const turn: Turn = { state: before, notices: [], logIndex: entry.index, defect };
       const applied = applyGuarded(turn, inner, entry);
+      // A deferred request is submitted again, and audited then.
+      if (applied.answer === DEFERRED) return { state: before, answer: DEFERRED, notices: [] };
       turn.state = applied.state;
       auditVersions(turn, before);
       return { state: turn.state, answer: applied.answer, notices: [...turn.notices, ...applied.notices] };
