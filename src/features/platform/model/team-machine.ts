@@ -26,6 +26,7 @@ import {
   type OpenCommand,
   type VariableValue,
 } from "../../../platform/mabeam/variables/index.ts";
+import { isElectorMoving, isPremature } from "./deferrals.ts";
 import { type LifecycleRequest, ROSTER } from "./requests.ts";
 import { agentName, MEMBERS_MAX, type Member, memberOf, statusOf, type TeamState } from "./roster.ts";
 
@@ -50,6 +51,9 @@ export function createTeamMachines(layout: TeamLayout): readonly Module[] {
         if (isTagged(entry.command, ROSTER)) return applyLifecycle(layout, state, entry);
         const added = layout.machines.find(({ name }) => isTagged(entry.command, name));
         if (added !== undefined) return applyAdded(added, state, entry);
+        const isProposal = (entry.command as Partial<OpenCommand> | null)?.kind === "open";
+        if (entry.canWait === true && isProposal && isElectorMoving(state))
+          return { state, answer: DEFERRED, notices: [] };
         // The variables machine copies the fields that it does not know.
         return noteRefusal(variables.apply(state, entry) as Applied<TeamState>, entry);
       },
@@ -132,15 +136,6 @@ function applyLifecycle(layout: TeamLayout, state: TeamState, entry: AppliedEntr
     notices.push(...applied.notices);
   }
   return { state: next, answer: ["ok", member.agent, `n${member.home + 1}`], notices };
-}
-
-/** The agent is still carrying out an earlier request, and can take this one afterwards. */
-function isPremature(state: TeamState, request: LifecycleRequest): boolean {
-  if (request.verb === "add") return false;
-  const member = memberOf(state.roster, request.agent);
-  if (member === undefined || member.desired === "retired") return false;
-  const status = statusOf(state, member);
-  return (status === "stopping" || status === "migrating") && nextStatus(member.desired, request.verb).ok;
 }
 
 /** The member as it is to be, and the placement commands that make it so. */

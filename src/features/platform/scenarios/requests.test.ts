@@ -132,6 +132,31 @@ test("a cancellation waits for the proposal before it", () => {
   expect(team.proposals.map(({ state }) => state)).toEqual(["withdrawn"]);
 });
 
+describe("a migration costs no vote", () => {
+  const moves = "at 2 s: migrate agent_01 to n2\nat 2 s: migrate agent_03 to n1\n";
+  const proposal = (time: string) => `at ${time}: propose learning_rate = 0.03\n`;
+
+  test.each([
+    ["during the vote", proposal("1990 ms") + moves],
+    ["at the same time as the proposal", proposal("2 s") + moves],
+    ["under way when it is made", moves + proposal("2003 ms")],
+  ])("%s", (_, plan) => {
+    const { outcomes, team, hosts } = play(plan, 4);
+    expect(outcomes).toEqual(["done", "done", "done"]);
+    expect(variableOf(team, "learning_rate")?.version).toBe(2);
+    expect([hosts("agent_01"), hosts("agent_03")]).toEqual([["n2"], ["n1"]]);
+  });
+
+  test("and is carried out although the elector stays silent", () => {
+    const silent = "at 1 s: make agent_01 silent\nat 1 s: make agent_03 silent\n";
+    const { run } = play(silent + proposal("1900 ms") + moves, 4);
+    const statuses = () => outcomesOf(run).map(({ status }) => status);
+    expect(statuses().slice(3)).toEqual(["pending", "pending"]);
+    run.advance(13_000_000, Number.POSITIVE_INFINITY);
+    expect(statuses().slice(3)).toEqual(["done", "done"]);
+  });
+});
+
 test("last_request_wins sees a log that applies requests as they come", () => {
   const { run } = play(STOP_AND_START, 6, ["log_ignores_request_order"]);
   expect(JSON.stringify(run.checks.firstViolation)).toMatch(/2\.2 s \(stop_agent agent_03\) after .*3\.5 s/);
