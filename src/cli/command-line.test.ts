@@ -172,6 +172,16 @@ describe("plans", { timeout: 60_000 }, () => {
     expect((await json(`${SHORT} --faults plan.txt`)).skipped).toMatchObject([{ atUs: 500_000 }]);
   });
 
+  it("tells the refusals of a scenario's script from the user's", async () => {
+    save("plan.txt", "at 2 s: start agent_01\n");
+    const { stdout } = await cli(
+      "run security --set nodes=3,agentsPerNode=1 --until 2100ms --faults plan.txt",
+    );
+    expect(stdout).toContain("actions: 1 refused\n");
+    expect(stdout).toMatch(/refused at 2 s, have bob propose .* \(the scenario's script\): not permitted/);
+    expect(stdout).toContain("refused at 2 s, start agent_01: cannot");
+  });
+
   it("applies the input limit unless it is lifted", async () => {
     save("long.txt", "at 5 s: crash n1\n".repeat(10_001));
     expect(await cli(`${SHORT} --faults long.txt`)).toEqual(refusal("limit of 10,000 inputs"));

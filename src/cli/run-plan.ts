@@ -177,14 +177,17 @@ export function impossibleInputs(plan: RunPlan): readonly Skipped[] {
 /** The ways in which a finished run differs from what its files asked for, and its scenario's warnings. */
 export function notesOf(
   { engineNote, inputs, untilUs, scenario, parameters }: RunPlan,
-  outcomes: readonly (InputRecord & Outcome)[],
+  outcomes: readonly (InputRecord & Outcome & { readonly number?: number })[],
   nodes: Run["world"]["nodes"] = [],
 ): readonly string[] {
   const notes = engineNote === undefined ? [] : [engineNote];
   const others = outcomes.filter(({ status }) => status !== "done");
   for (const input of others.slice(0, OUTCOMES_SHOWN)) {
     const reason = "reason" in input ? input.reason : "it had no answer yet when the run ended";
-    notes.push(`${input.status} ${inputText(input)}: ${reason}`);
+    const isScripted = (input.number ?? Number.POSITIVE_INFINITY) <= (scenario.script?.length ?? 0);
+    notes.push(
+      `${input.status} ${inputText(input)}${isScripted ? " (the scenario's script)" : ""}: ${reason}`,
+    );
   }
   if (others.length > OUTCOMES_SHOWN)
     notes.push(

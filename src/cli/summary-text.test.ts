@@ -40,3 +40,7 @@ it("says how much of a long list it leaves out", () => {
 it("keeps control characters out of the terminal", () => {
   expect(summaryLines({ "a\nb": "\u001b[2J" })).toEqual(["a\\u000ab: \\u001b[2J"]);
 });
+
+it("keeps the unit of times that it cannot convert", () => {
+  expect(summaryLines({ latencyUs: { median: 1_500 } })).toEqual(["latency (µs):", "  median: 1500"]);
+});

@@ -19,7 +19,9 @@ function entryLines(key: string, value: unknown): string[] {
   const label = labelOf(key);
   if (isInline(value)) return [`${label}: ${inline(key, value)}`];
   const lines = Array.isArray(value) ? listLines(key, value) : nestedLines(value as Fields);
-  return [`${label}:`, ...lines.map((line) => INDENT + line)];
+  // The fields below have names of their own, so their values are not converted.
+  const unit = isMicroseconds(key) && [value].flat().some(isRecord) ? " (µs)" : "";
+  return [`${label}${unit}:`, ...lines.map((line) => INDENT + line)];
 }
 
 /** Rows by name, such as the variables, are a table too. */
