@@ -199,3 +199,14 @@ test("the client follows the log, and knows when its consensus server is gone", 
   wait(0.01);
   expect(probe(node.index).log).toMatchObject({ isLeader: false, monitor: null });
 });
+
+test("the client passes on nothing that a restarted consensus server replays", () => {
+  const { send, wait, probe } = open();
+  for (const value of ["a", "b"]) send(0, ["ordered", value]);
+  wait(0.3);
+  const { log, notices } = probe(2);
+  send(2, [CONSENSUS, "notice", log.index - 1, ["appended", "a"]]);
+  wait(0.01);
+  expect(notices).toHaveLength(2);
+  expect(probe(2)).toMatchObject({ notices, log: { index: log.index } });
+});
