@@ -40,13 +40,17 @@ describe.each(RELEASES)("the surface of release %s", (release) => {
   it.each(Object.entries(surface.subcommands))(
     "keeps the subcommand %s and its flags",
     async (name, flags) => {
-      const { exitCode, stdout } = await runCli(name, "--help");
+      const { exitCode } = await runCli(name, "--help");
       expect(exitCode).toBe(0);
       if (flags.length === 0) return;
-      // The refusal of an unknown option lists what the parser accepts, which can be more than the help does.
-      const refusal = await runCli(name, "--no-such-option");
-      expect(refusal.exitCode).toBe(2);
-      expect(missing(flags, `${stdout} ${refusal.stderr}`.match(/--[a-z-]+/g) ?? [])).toEqual([]);
+      // The refusal of an unknown option lists what the parser accepts. The help may still name a flag that is gone.
+      let accepted = "";
+      for (const verb of name === "audit" ? [["export"], ["verify"]] : [[]]) {
+        const refusal = await runCli(name, ...verb, "--no-such-option");
+        expect(refusal.exitCode).toBe(2);
+        accepted += refusal.stderr;
+      }
+      expect(missing(flags, accepted.match(/--[a-z-]+/g) ?? [])).toEqual([]);
     },
   );
 

@@ -40,6 +40,7 @@ describe("an agent that is stopped for a while runs again", () => {
   test.each([
     ["the taker is cut off", CUT_OFF],
     ["the taker crashes for good", "at 2201 ms: crash n1\n"],
+    ["the taker crashes with the only copy of the stop", `${CUT_OFF}at 2500 ms: crash n1\n`],
     [
       "the taker is paused, so another node takes the start",
       "at 2 s: cut off n1 for 4 s\nat 3 s: pause n1 for 3 s\n",

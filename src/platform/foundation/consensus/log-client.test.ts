@@ -122,6 +122,18 @@ describe("a server's own commands", () => {
     },
   );
 
+  test("are submitted again after an outage longer than the timeout", () => {
+    const { cluster, send, wait, probe, replicated } = open();
+    const follower = [0, 1].find((index) => !probe(index).log.isLeader);
+    cluster.network = { ...CALM_NETWORK, lossPpt: 1_000 };
+    send(follower, ["ordered", "a"]);
+    wait(2);
+    expect(replicated().machineState).toEqual([]);
+    cluster.network = CALM_NETWORK;
+    wait(3);
+    expect(replicated().machineState).toEqual(["a"]);
+  });
+
   test("are not submitted while one with their key is under way", () => {
     const { send, wait, replicated } = open();
     for (const value of ["a", "b"]) send(0, ["once", value]);
