@@ -61,6 +61,20 @@ it("a setting outlives the crash of the node that holds it", () => {
   expect(intervals).toEqual(new Set([400]));
 });
 
+it("a setting that was handed over twice and then refused never takes effect", () => {
+  const { outcomes, intervals } = play(
+    3,
+    "at 0.4 s: suspend n1:agent_manager",
+    `at 0.5 s: ${set(400)}`,
+    "at 0.6 s: kill n1:agent_manager",
+    "at 1.4 s: suspend n1:config_server for 400 ms",
+    "at 1.45 s: configure agents.trial_every_tasks = 3",
+    `at 1.6 s: ${set(1)}`,
+  );
+  expect(outcomes).toEqual([expect.stringContaining("replaced"), "done", expect.stringContaining("100")]);
+  expect(intervals).not.toContain(400);
+});
+
 it("an order that the registry declines is refused", () => {
   const { outcomes } = play(
     0.8,

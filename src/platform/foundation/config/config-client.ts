@@ -145,6 +145,8 @@ export function handleConfigMessage(
   const request = userRequestIn(message);
   const wanted = request?.message ?? message;
   if (isTagged(wanted, "set_config")) {
+    // The notice that a request has had its outcome carries a copy of it, which must not be written again.
+    if (request?.ticket.isClosed === true) return client;
     const change = { path: String(wanted[1]), value: wanted[2] as SettingValue };
     return enqueue(ctx, client, request === undefined ? change : { ...change, $order: request.ticket });
   }
