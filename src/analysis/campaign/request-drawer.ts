@@ -21,7 +21,8 @@ import { atOnce, type Injection } from "./injection.ts";
 const SEED_SHARE = 50;
 /** A seed uses few kinds, so that its requests meet. */
 const KINDS_PER_SEED = 4;
-const MEAN_GAP_US = 600_000;
+/** The mean time between requests, as a multiple of that between faults. */
+const GAP_FACTOR = 2.4;
 /** Follow-ups come after 2 ms to 1 s. */
 const FOLLOW_UP_US = 2_000;
 const FOLLOW_UP_DOUBLINGS = 9;
@@ -40,13 +41,15 @@ export class RequestDrawer {
   readonly #prng: Prng;
   readonly #kinds: readonly ActionSpec[];
   readonly #untilUs: number;
+  readonly #meanGapUs: number;
   /** Also those that no longer run, so that they can be started. */
   readonly #agents = new Set<string>();
   #drawUs: number;
   /** In order of time. */
   #followUps: readonly FollowUp[] = [];
 
-  constructor(world: Pick<World, "seed" | "scenario">, untilUs: number) {
+  constructor(world: Pick<World, "seed" | "scenario">, untilUs: number, meanFaultGapUs: number) {
+    this.#meanGapUs = GAP_FACTOR * meanFaultGapUs;
     this.#prng = createPrng(world.seed, "requests");
     this.#untilUs = untilUs;
     const isUsed = this.#prng.nextBelow(100) < SEED_SHARE;
@@ -109,7 +112,7 @@ export class RequestDrawer {
   }
 
   #afterGap(nowUs: number): number {
-    return nowUs + 1 + Math.round(2 * MEAN_GAP_US * this.#prng.nextUnit());
+    return nowUs + 1 + Math.round(2 * this.#meanGapUs * this.#prng.nextUnit());
   }
 }
 

@@ -59,7 +59,7 @@ export function runSeed(options: SeedOptions): SeedOutcome {
   );
   carryOut(run, membershipFault(world, faultsUs), faultsUs - 2);
   carryOut(run, failoverFault(world, faultsUs), faultsUs - 2);
-  const requests = new RequestDrawer(world, faultsUs);
+  const requests = new RequestDrawer(world, faultsUs, meanGapUs);
   for (;;) {
     const next = requests.nextUs < nemesis.nextUs ? requests : nemesis;
     if (next.nextUs >= faultsUs || run.stopped || !passTime(run, next.nextUs) || run.stopped) break;
