@@ -73,7 +73,7 @@ test("Krum says when it has too few clients: at set-up, after a change of rule, 
   const { scenario, parameters } = optionsFor("federated", 1);
   const atSetUp = (given) => scenario.warnings([], { ...parameters, nodes: 3, agentsPerNode: 2, ...given });
   expect(atSetUp({ aggregator: "krum" })).toEqual([
-    "Too few clients: Krum needs 7 clients (2f + 3) against 2 attackers, but the federation has 6, so it tolerates 1 attacker. Add agents, or set assumedAttackers to 1.",
+    "Too few clients: Krum needs 7 clients against 2 attackers (twice the attackers, plus 3), but the federation has 6, so it tolerates 1 attacker. Add agents, or set assumedAttackers to 1.",
   ]);
   expect(atSetUp({ aggregator: "krum", nodes: 7, agentsPerNode: 1 })).toEqual([]);
   expect(atSetUp({ aggregator: "median" })).toEqual([]);

@@ -35,7 +35,7 @@ function tooFewUpdates({ count, last: { round, rule, updates } }: ShortRounds, a
 
 function requirement(rule: Aggregator, assumed: number): string {
   const name = rule === "krum" ? "Krum" : "Multi-Krum";
-  return `${name} needs ${updatesNeeded(rule, assumed)} clients (2f + 3) against ${attackers(assumed)}`;
+  return `${name} needs ${updatesNeeded(rule, assumed)} clients against ${attackers(assumed)} (twice the attackers, plus 3)`;
 }
 
 function attackers(count: number): string {

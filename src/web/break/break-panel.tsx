@@ -37,7 +37,7 @@ export function BreakPanel() {
     <aside className="break" ref={panel} tabIndex={-1} aria-labelledby={`${id}-title`}>
       <header className="break-header">
         <h2 id={`${id}-title`}>Inject fault</h2>
-        <p className="break-hint">Kept in the link and journal. Ctrl/⌘ Z undoes it.</p>
+        <p className="break-hint">Kept in the link and journal. Ctrl/⌘&nbsp;Z undoes it.</p>
         <IconButton
           label="Close the fault panel"
           shortcut="Esc"

@@ -99,7 +99,13 @@ function DoneList({ facade }: { readonly facade: FaultFacade }) {
   const session = useSession();
   const { inputs, pastCount } = useInputs();
   const outcomes = useOutcomes();
-  if (pastCount === 0) return <p className="break-hint">No interventions in this run yet.</p>;
+  if (inputs.length === 0) return <p className="break-hint">No interventions in this run yet.</p>;
+  if (pastCount === 0)
+    return (
+      <p className="break-hint" role="status">
+        {inputs.length} scheduled. Each appears here with its outcome when the run reaches it.
+      </p>
+    );
   const first = Math.max(0, pastCount - DONE_SHOWN_MAX);
   const rows = inputs.slice(first, pastCount).map((input, i) => ({ input, index: first + i }));
   return (

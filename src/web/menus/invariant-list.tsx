@@ -1,7 +1,7 @@
 /** Every invariant of the run: how often it was checked, or when and how it was violated. */
 import type { ReactNode } from "react";
 import type { InvariantLight } from "../../host/assigns/views.ts";
-import { LIGHT_ICONS, type Light, lightOf } from "../shell/invariant-state.ts";
+import { LIGHT_ICONS, type Light, lightOf, summaryOf } from "../shell/invariant-state.ts";
 import { EventLink } from "../shell/narration-line.tsx";
 import { useRun } from "../state/hooks.ts";
 import { formatCount, formatTime } from "../widgets/format.ts";
@@ -21,13 +21,16 @@ export function InvariantList({ close }: { readonly close: () => void }): ReactN
   const lights = useRun((run) => run.invariants) ?? {};
   const entries = Object.entries(lights).sort(([, a], [, b]) => URGENCY[lightOf(a)] - URGENCY[lightOf(b)]);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls, so the keyboard must reach it.
-    <ul className="invariants-list" tabIndex={0} aria-label="Invariants">
-      {entries.map(([id, light]) => (
-        <InvariantRow key={id} light={light} close={close} />
-      ))}
-      {entries.length === 0 ? <li>This scenario checks no invariant.</li> : null}
-    </ul>
+    <>
+      {entries.length === 0 ? null : <p className="invariants-total">{summaryOf(Object.values(lights))}</p>}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls, so the keyboard must reach it. */}
+      <ul className="invariants-list" tabIndex={0} aria-label="Invariants">
+        {entries.map(([id, light]) => (
+          <InvariantRow key={id} light={light} close={close} />
+        ))}
+        {entries.length === 0 ? <li>This scenario checks no invariant.</li> : null}
+      </ul>
+    </>
   );
 }
 

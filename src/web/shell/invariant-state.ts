@@ -23,3 +23,20 @@ export function lightOf(light: InvariantLight): Light {
 export function countOf(lights: readonly InvariantLight[], wanted: Light): number {
   return lights.filter((light) => lightOf(light) === wanted).length;
 }
+
+/** "6/6 hold", "5/6 hold, 1 unchecked", "4/4 hold, 2 not applicable" or "1 violated". */
+export function summaryOf(lights: readonly InvariantLight[]): string {
+  const violated = countOf(lights, "violated");
+  if (violated > 0) return `${violated} violated`;
+  const inapplicable = countOf(lights, "inapplicable");
+  const expected = countOf(lights, "expected");
+  const others: readonly (readonly [count: number, words: string])[] = [
+    [expected, expected === 1 ? "expected failure" : "expected failures"],
+    [countOf(lights, "unchecked"), "unchecked"],
+    [inapplicable, "not applicable"],
+  ];
+  return [
+    `${countOf(lights, "holding")}/${lights.length - inapplicable} hold`,
+    ...others.filter(([count]) => count > 0).map((part) => part.join(" ")),
+  ].join(", ");
+}

@@ -169,7 +169,7 @@ function readVersion(version: string, current: string | undefined, problems: str
   if (version === "" || current === undefined || version === current) return undefined;
   const made = `This link was made with engine version ${version} and this is version ${current}`;
   if (ENGINES_WITH_SAME_MOMENTS.includes(version))
-    return `${made}. It shows the same run, apart from results that have been corrected.`;
+    return `${made}. It shows the same run, unless that contained a fault that the changelog lists as fixed.`;
   problems.push(`${made}: the run may differ from the original.`);
   return undefined;
 }

@@ -109,13 +109,22 @@ export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
   };
   return (
     <Section title="Prometheus rules">
-      <Card title="Rules file" hint="evaluated on this run's metrics for every virtual second so far">
+      <Card
+        title="Rules file"
+        hint={
+          draft === applied
+            ? "evaluated on this run's metrics for every virtual second so far"
+            : "changed; press Evaluate to apply it"
+        }
+      >
         <div className="platform-controls">
           <Button onPress={() => input.current?.click()}>Import a rules file…</Button>
           {draft === "" ? (
             <Button onPress={() => apply(EXAMPLE)}>Load an example</Button>
           ) : (
-            <Button onPress={() => apply(draft)}>Evaluate</Button>
+            <Button {...(draft !== applied && { variant: "primary" })} onPress={() => apply(draft)}>
+              Evaluate
+            </Button>
           )}
           <Button
             onPress={() =>
@@ -187,7 +196,7 @@ function Metrics({ metrics }: { readonly metrics: readonly MetricRow[] }): React
 function summaryOf({ rules, alerts, pending }: PrometheusData): string {
   const refused = rules.filter(({ state }) => state === "refused").length;
   const waiting = pending.length > 0 ? `; ${pending.length} pending` : "";
-  return `Below: ${counted(rules.length, "rule")}${refused > 0 ? ` (${refused} refused)` : ""} and ${counted(alerts.length, "alert")}${waiting}.`;
+  return `Below: ${counted(rules.length, "rule")}${refused > 0 ? ` (${refused} refused)` : ""} and ${counted(alerts.length, "fired alert")}${waiting}.`;
 }
 
 function Results({ version, rules, alerts, pending }: PrometheusData): ReactNode {
