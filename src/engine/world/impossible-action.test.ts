@@ -1,11 +1,12 @@
 // Names that can never exist are refused; what is only absent at its moment is skipped and never narrated.
 
 import { describe, expect, it } from "vitest";
+import { inputsOfPlan } from "../../api/run-setup.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { INPUT_LIMITS } from "../base/index.ts";
 import { scriptOf } from "./fault-script.ts";
-import { readPlan } from "./faults/plan-text.ts";
 import { giveInput } from "./give-input.ts";
 import { whyImpossible } from "./impossible-action.ts";
 
@@ -13,8 +14,7 @@ const SECOND = 1_000_000;
 const ALL = Number.POSITIVE_INFINITY;
 
 function verdict(scenario: string, action: string): string {
-  const { world } = openRun(scenario, 1);
-  const plan = readPlan(`\nat 1 s: ${action}`, ALL_ACTIONS, { check: (one) => whyImpossible(world, one) });
+  const plan = inputsOfPlan(`\nat 1 s: ${action}`, optionsFor(scenario, 1), INPUT_LIMITS);
   return plan.ok ? "accepted" : plan.error;
 }
 
