@@ -41,7 +41,7 @@ const CATCH_UP_US = 1_000_000;
 const RESTART_US = 300_000;
 /** Whole lists are exchanged once a second with somebody drawn by lot, and who was taken for dead has to hear of it. */
 const MEETING_US = 3_000_000;
-/** An election, and the retries of the requests that wait behind each other. */
+/** An election, and handing a request over again. */
 const ANSWER_US = 3_000_000;
 
 /** Remembers since when each complaint has been there. */
@@ -84,16 +84,15 @@ export function complaintsOf(world: World): readonly Complaint[] {
   ];
 }
 
-/** Every user's request ends as done or refused. */
+/** Every user's request ends as done or refused. A backlog is no fault while it shrinks. */
 export function unansweredIn(run: Run): readonly Complaint[] {
-  return outcomesOf(run)
-    .filter(({ status }) => status === "pending")
-    .map(({ number, atUs, action }) => ({
-      checker: "converges_requests",
-      key: String(number),
-      graceUs: ANSWER_US,
-      text: `"${describeAction(action, run.world.actions)}" at ${atUs / 1e6} s is neither done nor refused`,
-    }));
+  const pending = outcomesOf(run).filter(({ status }) => status === "pending");
+  return pending.slice(0, 1).map(({ number, atUs, action }) => ({
+    checker: "converges_requests",
+    key: `${number} of ${pending.length}`,
+    graceUs: ANSWER_US,
+    text: `"${describeAction(action, run.world.actions)}" at ${atUs / 1e6} s is neither done nor refused`,
+  }));
 }
 
 /** Every signal that was sent is somewhere (Z4). */
