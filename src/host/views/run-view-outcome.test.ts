@@ -14,5 +14,5 @@ test("a scripted command leaves the description, and the user's own is confirmed
   expect(outcomeAt(3_700_000)).toBeNull();
   expect(run.notes).toHaveLength(2);
   giveInput(run.world, run.notes[0].record.action);
-  expect(outcomeAt(3_800_000).text).toMatch(/^You [^.]*agent[^.]*\.$/);
+  expect(outcomeAt(3_800_000).text).toBe("Done: add an agent.");
 });
