@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { RequestDrawer, requestsOf } from "./request-drawer.ts";
-import { replaySeed } from "./seed-run.ts";
+import { replaySeed, runSeed } from "./seed-run.ts";
 
 /** What the drawers of many seeds would do to this one world, without doing it. */
 function drawnKinds(world, seeds: number): Set<string> {
@@ -51,4 +51,29 @@ it("a campaign fails a request that is never answered", () => {
     ).violation;
   expect(violationWith(true)).toMatchObject({ checker: "converges_requests" });
   expect(violationWith(false)).toBeUndefined();
+});
+
+it("a campaign gives requests in some seeds, and faults alone in the others", () => {
+  const hasRequests = [1, 2, 3, 4, 5, 6].map((seed) => {
+    const options = optionsFor("letters", seed);
+    const ask = {
+      kind: "ask",
+      role: "order",
+      target: "world",
+      fields: [],
+      phrases: [{ words: "ask" }],
+      apply() {},
+    };
+    const scenario = { ...options.scenario, actions: [ask] };
+    const { faults } = runSeed({
+      ...options,
+      scenario,
+      defects: [],
+      faultsUs: 1.5e6,
+      healthyUs: 1e5,
+      meanGapUs: 5e5,
+    });
+    return faults.some(({ action }) => action.kind === "ask");
+  });
+  expect(new Set(hasRequests)).toEqual(new Set([true, false]));
 });
