@@ -144,6 +144,12 @@ test.each([
   expect(trainers.filter((agent) => agent !== "agent_01")).toEqual(["agent_03"]);
 });
 
+test("tasks that the dispatcher has accepted outlive its crash", () => {
+  const { run } = playOnDemand("at 0.25 s: invoke 2 training tasks\nat 0.3 s: kill n4:dispatcher", 0.5);
+  const { nodes, network, parameters } = run.world;
+  expect(readFigures(nodes, readLayout(parameters).value, network).onDemand).toMatchObject({ queued: 2 });
+});
+
 test("every action ends as done, refused or skipped", () => {
   const actions = [
     ...Array(3).fill("invoke 90 training tasks"),

@@ -186,5 +186,6 @@ export function dispatcherModule(settings: OnDemandSettings): Module {
     initial: NO_DISPATCH,
     tick: (ctx, state) => tick(ctx, state, settings),
     handle,
+    storesAfter: REQUEST_TASKS,
   });
 }

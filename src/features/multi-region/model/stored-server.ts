@@ -20,6 +20,8 @@ interface Behaviour<S> {
   readonly initial: S;
   tick(ctx: Context, state: S): S;
   handle(ctx: Context, message: Term, state: S): S;
+  /** The tag of a message that is acknowledged, so that its effect cannot wait for the next tick to be stored. */
+  readonly storesAfter?: string;
 }
 
 type Ticking<S> = { readonly data: S; readonly timer: Ref };
@@ -32,8 +34,12 @@ export function defineStoredServer<S extends Term>(name: string, behaviour: Beha
   return defineServer<Ticking<S>>(name, {
     init: (ctx) => started(armed(ctx, (getDoubleWritten(ctx, name) as S | undefined) ?? behaviour.initial)),
     handleInfo(ctx, message, { data, timer }) {
-      if (!isTagged(message, "timeout") || message[1] !== timer)
-        return noreply({ timer, data: behaviour.handle(ctx, message, data) });
+      if (!isTagged(message, "timeout") || message[1] !== timer) {
+        const handled = behaviour.handle(ctx, message, data);
+        const { storesAfter } = behaviour;
+        if (storesAfter !== undefined && isTagged(message, storesAfter)) putDoubleWritten(ctx, name, handled);
+        return noreply({ timer, data: handled });
+      }
       const next = behaviour.tick(ctx, data);
       putDoubleWritten(ctx, name, next);
       return noreply(armed(ctx, next));
