@@ -26,10 +26,12 @@ export const connectionsAgree: Checker = {
 interface Look {
   readonly atUs: number;
   readonly other: number;
+  /** Of the other node. Two of its crashes are two connections, even if no look fell between them. */
+  readonly incarnation: number;
   readonly sinceUs: number;
 }
 
-const NEVER: Look = { atUs: -LOOK_EVERY_US, other: -1, sinceUs: 0 };
+const NEVER: Look = { atUs: -LOOK_EVERY_US, other: -1, incarnation: 0, sinceUs: 0 };
 
 function createConnectionChecking(world: WorldView): RunningChecker {
   const { nodes } = world;
@@ -50,8 +52,9 @@ function createConnectionChecking(world: WorldView): RunningChecker {
       const last = cell.value;
       compared();
       const other = oneSided(node, nodes);
-      const sinceUs = other === last.other ? last.sinceUs : nowUs;
-      cell.value = { atUs: nowUs, other, sinceUs };
+      const incarnation = nodes[other]?.incarnation ?? 0;
+      const sinceUs = other === last.other && incarnation === last.incarnation ? last.sinceUs : nowUs;
+      cell.value = { atUs: nowUs, other, incarnation, sinceUs };
       if (other < 0 || nowUs - sinceUs <= GRACE_US) return undefined;
       return `${node.name} considers itself connected to n${other + 1}, which is down or disagrees`;
     },
