@@ -75,7 +75,7 @@ function momentsOf(run: Run): Moment[] {
       record: { atUs, action },
     } = note;
     const outcome = statusOf(run, note);
-    const refusal = outcome.status === "refused" ? ` Refused, because ${outcome.reason}.` : "";
+    const refusal = outcome.status === "refused" ? ` Refused: ${outcome.reason}.` : "";
     const isScripted = number <= (world.scenario.script?.length ?? 0);
     const text = `${isScripted ? "The script" : "Input"}: ${describeAction(action, world.actions)}.${refusal}`;
     return [{ atUs, kind: "input", importance: 3, text, id: `input ${number}` }];

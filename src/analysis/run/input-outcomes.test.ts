@@ -73,6 +73,6 @@ it("the report, the fault panel and the headline tell the same", () => {
   });
   expect(headline(run)).toMatchObject({
     isFailure: true,
-    text: "Refused: ask for pony, because there are no ponies.",
+    text: "Refused “ask for pony”: there are no ponies.",
   });
 });

@@ -11,7 +11,7 @@ export function reportDone(ctx: Context, inputSeq: number): void {
   ctx.reportOutcome(inputSeq);
 }
 
-/** `reason` completes "refused, because …". Report a refusal only once the request can no longer take effect. */
+/** `reason` follows "Refused:" on the screen. Report a refusal only once the request can no longer take effect. */
 export function reportRefused(ctx: Context, inputSeq: number, reason: string): void {
   ctx.reportOutcome(inputSeq, reason);
 }

@@ -74,7 +74,7 @@ export const OUTCOMES = {
   disk_slow: "The disk of {node} is slow: messages that {node} sends after a write wait until it is durable.",
   disk_sound: "The disk of {node} is healthy again.",
   done: "Done: {action}.",
-  refused: "Refused: {action}, because {reason}.",
+  refused: "Refused “{action}”: {reason}.",
   request_pending: "Waiting for the cluster to answer: {action}…",
   proposal_refused: "The proposal was refused: {reason}.",
   proposal_on_its_way: "The proposal for {variable} is on its way to the leader…",
