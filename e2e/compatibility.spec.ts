@@ -50,7 +50,9 @@ function readShown(page: Page): Promise<object> {
         action,
       })),
       hasOutcome: run?.outcome !== null,
-      problemCount: notices?.filter(({ tone }) => tone === "problem").length,
+      // The releases did not say when the cluster refused a request.
+      problemCount: notices?.filter(({ tone, text }) => tone === "problem" && !text.startsWith("Refused"))
+        .length,
     };
   });
 }
