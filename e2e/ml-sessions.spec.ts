@@ -21,7 +21,7 @@ test("a user starts a tool workflow and an ensemble", async ({ page }) => {
 test("later demonstration sessions leave the user's session on the page", async ({ page }) => {
   await openPage(page, "#/run/ml-sessions?seed=1&speed=1&set=demoSessions:20;trialEveryTasks:0");
   await page.getByRole("button", { name: "Tool workflow" }).press("Enter");
-  await expect(page.getByText("You asked for a new tool workflow session.")).toBeVisible(SLOW);
+  await expect(page.getByText("Done: run a tool workflow session.")).toBeVisible(SLOW);
   const rows = page.getByRole("region", { name: "Start a session" }).getByRole("row");
   await expect(rows.filter({ hasText: "you" })).toBeVisible(SLOW);
   const title = page.getByRole("heading", { name: /^Session \d+: Tool workflow/ });
