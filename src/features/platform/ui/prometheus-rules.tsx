@@ -19,6 +19,9 @@ import type { AlertRow, MetricRow, PendingRow, PrometheusData, RuleRow } from ".
 import { counted, Status, seconds, timeColumn } from "./page-elements.tsx";
 import "./prometheus-rules.css";
 
+const APPLIED_HINT = "evaluated on this run's metrics for every virtual second so far";
+const CHANGED_HINT = "changed; press Evaluate to apply it";
+
 /** Twice the limit of a rules file, which UTF-16 may need. */
 const FILE_BYTES_MAX = 400_000;
 
@@ -109,14 +112,7 @@ export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
   };
   return (
     <Section title="Prometheus rules">
-      <Card
-        title="Rules file"
-        hint={
-          draft === applied
-            ? "evaluated on this run's metrics for every virtual second so far"
-            : "changed; press Evaluate to apply it"
-        }
-      >
+      <Card title="Rules file" hint={draft === applied ? APPLIED_HINT : CHANGED_HINT}>
         <div className="platform-controls">
           <Button onPress={() => input.current?.click()}>Import a rules file…</Button>
           {draft === "" ? (
