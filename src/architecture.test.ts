@@ -13,7 +13,7 @@ function layer(folder: string, imports: readonly string[], npm?: readonly string
 
 const toOtp = ["base", "numeric", "kernel", "otp"];
 const engine = [...toOtp, "world"];
-const platform = [...engine, "foundation", "mabeam", "tables", "security"];
+const platform = [...engine, "foundation", "mabeam", "tables", "security", "cluster"];
 const analysis = [...platform, "analysis", "promql"];
 const screen = ["qr", "react", "react-aria-components", "react-dom", "recharts", "zustand"];
 
@@ -41,6 +41,7 @@ const architecture: Architecture = {
       npm: ["@noble/curves", "@noble/hashes"],
     },
     mabeam: layer("platform/mabeam/", [...engine, "foundation"]),
+    cluster: layer("platform/cluster/", [...engine, "foundation", "mabeam"]),
     promql: {
       ...layer("analysis/promql/", analysis),
       npm: ["@lezer/common", "@prometheus-io/lezer-promql", "re2js", "yaml"],
@@ -73,7 +74,8 @@ const architecture: Architecture = {
     ),
     cli: layer("cli/", [...analysis, "catalog", "host", "dev", "api", "code"], ["node:*", "@nats-io/*"]),
   },
-  modules: /^src\/(engine\/(base|numeric|kernel|otp)|platform\/[^/]+\/[^/]+|features\/[^/]+)\//,
+  modules:
+    /^src\/(engine\/(base|numeric|kernel|otp)|platform\/cluster|platform\/[^/]+\/[^/]+|features\/[^/]+)\//,
   catalog: "catalog",
   entryPoints: [
     "src/web/app/main.tsx",

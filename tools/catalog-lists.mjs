@@ -40,6 +40,23 @@ export const catalogLists = [
     isLazy: true,
   },
   {
+    output: "features.ts",
+    name: "PLATFORM_FEATURES",
+    file: "feature.ts",
+    exported: "FEATURE",
+    type: "T",
+    item: ["PlatformFeature", "platform/cluster/index.ts"],
+  },
+  {
+    output: "feature-loaders.ts",
+    name: "FEATURE_LOADERS",
+    file: "feature.ts",
+    exported: "FEATURE",
+    type: "T",
+    item: ["PlatformFeature", "platform/cluster/index.ts"],
+    isLazy: true,
+  },
+  {
     output: "seeded-bugs.ts",
     name: "SEEDED_BUG_LISTS",
     file: "seeded-bugs.ts",

@@ -3,6 +3,7 @@
 import { ensure } from "../engine/base/index.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
 import type { ScenarioGroup, ScenarioSummary } from "../engine/world/scenario-summary.ts";
+import type { FeatureSummary } from "../platform/cluster/index.ts";
 
 /** A scenario as menus list it. */
 export interface ScenarioEntry extends ScenarioSummary {
@@ -48,6 +49,8 @@ export interface FeatureManifest {
   readonly pages?: readonly PageEntry[];
   /** The feature that its scenarios are built on. What that adds to generic pages applies to them too. */
   readonly basedOn?: string;
+  /** What `--with` offers of it; `feature.ts` exports the code as `FEATURE`. */
+  readonly platformFeature?: FeatureSummary;
 }
 
 /** The manifest's entry for a scenario, to spread into its definition. */

@@ -1,7 +1,8 @@
 /** Public API: the built-in multi-agent platform with the user's voting policy. */
 
 import { ensure } from "../engine/base/index.ts";
-import { SCENARIOS, votingPolicyModule } from "../features/platform/index.ts";
+import { SCENARIOS } from "../features/platform/index.ts";
+import { votingPolicyModule } from "../platform/cluster/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";
 import type { Scenario } from "./define-scenario.ts";

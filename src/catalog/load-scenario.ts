@@ -17,14 +17,16 @@ export function providedScenario(id: string): Scenario | undefined {
   return provided?.id === id ? provided : undefined;
 }
 
-/** Give the parameters of a run that is about to open: the CSV reader is fetched only if they name data. */
+/** Give the parameters of a run that is about to open: the CSV reader and further features are fetched only if they name them. */
 export async function loadScenario(id: string, parameters: Parameters = {}): Promise<Result<Scenario>> {
   if (parameters["data"]) (await import("./table-reader.ts")).installTableReader();
-  const own = providedScenario(id);
-  if (own !== undefined) return ok(own);
-  const scenarios = await SCENARIO_LOADERS[featureOf(id) ?? ""]?.();
-  const scenario = scenarios?.find((known) => known.id === id);
-  return scenario === undefined ? err(noSuchScenario(id)) : ok(scenario);
+  const scenario =
+    providedScenario(id) ??
+    (await SCENARIO_LOADERS[featureOf(id) ?? ""]?.())?.find((known) => known.id === id);
+  if (scenario === undefined) return err(noSuchScenario(id));
+  return parameters["with"]
+    ? (await import("./load-features.ts")).loadFeatures(scenario, parameters)
+    : ok(scenario);
 }
 
 export function noSuchScenario(id: string): string {

@@ -1,6 +1,5 @@
 /** The roadmap's criteria for the command line, which reaches features only through the catalog. */
 
-export { LAST_STAGE } from "../features/platform/index.ts";
 export type { Criterion, Job, Readings, Results, Verdict } from "../features/roadmap/index.ts";
 export {
   evaluate,
@@ -11,3 +10,4 @@ export {
   planJobs,
   readRequest,
 } from "../features/roadmap/index.ts";
+export { LAST_STAGE } from "../platform/cluster/index.ts";

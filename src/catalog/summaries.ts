@@ -2,10 +2,16 @@
 
 import type { FeatureManifest, ScenarioEntry } from "../analysis/catalog.ts";
 import { ensure } from "../engine/base/index.ts";
+import type { FeatureSummary } from "../platform/cluster/index.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 
 export const SUMMARIES: readonly ScenarioEntry[] = MANIFESTS.flatMap(({ scenarios }) => scenarios).sort(
   (a, b) => a.position - b.position,
+);
+
+/** The features that can be added to the platform. */
+export const FEATURE_SUMMARIES: readonly FeatureSummary[] = MANIFESTS.flatMap(
+  ({ platformFeature }) => platformFeature ?? [],
 );
 
 /** What the page opens when the link names nothing. */

@@ -30,7 +30,7 @@ SCENARIO is platform by default. Metrics are scraped at every virtual second, wi
 Exit code 0, whether or not alerts fired; 1 when a rule failed to evaluate; 2 for a usage error or a refused rule.`;
 
 const OPTIONS = {
-  values: ["rules", "prometheus", "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
+  values: ["rules", "prometheus", "seed", "until", "input", "faults", "with", ...Object.keys(FILE_OPTIONS)],
   lists: ["set", "defect"],
   flags: ["skip-refused", "export", "json", "no-limits", "allow-code"],
   takesScenario: true,

@@ -47,7 +47,7 @@ export const auditCommand: Subcommand = {
 
 function exportLog(args: readonly string[]): number {
   const parsed = parseOptions(args, {
-    values: ["out", "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
+    values: ["out", "seed", "until", "input", "faults", "with", ...Object.keys(FILE_OPTIONS)],
     lists: ["set", "defect"],
     flags: ["no-limits", "allow-code"],
     takesScenario: true,

@@ -32,7 +32,7 @@ The same run gives the same bytes. Traces contain the newest events and state ho
 Exit code 0 when written, 1 when writing failed, 2 for a usage error, such as an --out that cannot be written.`;
 
 const OPTIONS = {
-  values: ["format", "out", "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
+  values: ["format", "out", "seed", "until", "input", "faults", "with", ...Object.keys(FILE_OPTIONS)],
   lists: ["set", "defect"],
   flags: ["no-limits", "allow-code"],
   takesScenario: true,

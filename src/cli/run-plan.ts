@@ -12,7 +12,7 @@ import {
   targetCheck,
 } from "../api/run-setup.ts";
 import { ALL_ACTIONS } from "../catalog/actions.ts";
-import { findScenario } from "../catalog/scenarios.ts";
+import { findScenario, withFeaturesOf } from "../catalog/scenarios.ts";
 import {
   decodeBytes,
   decodeText,
@@ -28,6 +28,7 @@ import { describeAction, type InputRecord } from "../engine/world/input.ts";
 import { type Journal, otherEngineNote, parseJournal, parseSeed } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { CODE_PARAMETER, codeIn } from "../host/user-code.ts";
+import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { isCodeFile, scenarioOfFile, scenarioOfJournal } from "./code-file.ts";
 import {
   attachEmbedded,
@@ -62,6 +63,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
   --decimal WORD    point or comma, for a file that leaves open what 1,234 means
   --faults FILE     a fault plan, e.g. "at 5 s: cut n1 from n2 for 3 s", one fault per line
+  --with A,B        add features to the platform, e.g. federated,serving (docs/features.md)
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
   --defect NAME     enable a seeded bug (see docs/defects.md); may be repeated
   --allow-code      run the code that a journal contains. Like FILE.ts, it runs with your rights, without a sandbox
@@ -82,17 +84,20 @@ export function planOf(
   const recorded = journal.value;
   const id = positional[0] ?? recorded?.scenario ?? impliedScenario(values);
   if (id === undefined) return err("no scenario given; name one, or pass --input FILE; see --help");
-  const scenario = isCodeFile(id)
+  const found = isCodeFile(id)
     ? scenarioOfFile(id)
     : ((recorded && scenarioOfJournal(recorded, flags.has("allow-code"))) ?? find(id));
-  if (!scenario.ok) return scenario;
+  if (!found.ok) return found;
   const seed = parseSeed(values.get("seed") ?? String(recorded?.seed ?? DEFAULT_SEED));
   if (!seed.ok) return seed;
   const untilUs = durationOption(values, "until", `${recorded?.untilUs ?? DEFAULT_UNTIL_US}us`);
   if (!untilUs.ok) return untilUs;
   const settings = parseSettings(values.get("set"));
   if (!settings.ok) return settings;
-  const parameters = parametersOf(scenario.value, { ...settings.value, ...fileSettings(values) }, recorded);
+  const given = { ...settings.value, ...fileSettings(values), ...featureSettings(values) };
+  const scenario = withFeaturesOf(found.value, { ...recorded?.parameters, ...given });
+  if (!scenario.ok) return scenario;
+  const parameters = parametersOf(scenario.value, given, recorded);
   if (!parameters.ok) return parameters;
   const defects = checkDefects(values.get("defect")?.split(",") ?? recorded?.defects ?? []);
   if (!defects.ok) return defects;
@@ -114,6 +119,12 @@ export function planOf(
     events: same ? recorded.events : undefined,
     engineNote: recorded && otherEngineNote(recorded),
   });
+}
+
+/** `--with a,b` as a parameter. */
+export function featureSettings(values: ParsedOptions["values"]): Parameters {
+  const list = values.get("with");
+  return list === undefined ? {} : { [WITH_PARAMETER]: featureIdsIn(list).join("+") };
 }
 
 /** The journal's parameters, overridden by the user's settings, with all their files at hand. */

@@ -34,7 +34,7 @@ ${PLAN_USAGE}
 Exit code 0 when every invariant held (and the hash equals the journal's, if this engine made it), 1 when not, 2 for a usage error.`;
 
 const OPTIONS = {
-  values: ["seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS), "workers"],
+  values: ["seed", "until", "input", "faults", "with", ...Object.keys(FILE_OPTIONS), "workers"],
   lists: ["set", "defect"],
   flags: ["json", "summary", "verbose", "no-checks", "no-limits", "allow-code"],
   takesScenario: true,

@@ -90,6 +90,10 @@ export interface TrialRecord {
 /** Immutable data files by name, read by whoever hosts the world. */
 export type Resources = Readonly<Record<string, Uint8Array>>;
 
+/** What a summary may read besides the nodes. */
+export type SummaryInput = Pick<World, "parameters" | "resources"> &
+  Partial<Pick<World, "network" | "measured" | "nowUs">>;
+
 export interface Scenario extends ScenarioSummary {
   readonly nodes: number;
   readonly link: LinkModel;
@@ -134,10 +138,7 @@ export interface Scenario extends ScenarioSummary {
    */
   readonly measure?: (world: World) => unknown;
   /** The results of a run as JSON data, for `run --summary`. Must not touch the nodes. */
-  readonly summarize?: (
-    nodes: readonly Node[],
-    given: Pick<World, "parameters" | "resources"> & Partial<Pick<World, "network" | "measured" | "nowUs">>,
-  ) => unknown;
+  readonly summarize?: (nodes: readonly Node[], given: SummaryInput) => unknown;
   /** What makes its results less than they seem, as sentences; without nodes, what the parameters show. Must not touch the nodes. */
   readonly warnings?: (nodes: readonly Node[], parameters: Parameters) => readonly string[];
   /** The trials of its study, where it has one. Must not touch the nodes. */

@@ -6,8 +6,8 @@ import type { Checker } from "../../engine/world/checkers/checker.ts";
 import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
 import type { ChangeDetector } from "../../engine/world/checkers/subscriptions.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
+import type { AgentState } from "../../platform/cluster/index.ts";
 import { LEARNER } from "../../platform/mabeam/agents/index.ts";
-import type { AgentState } from "../platform/index.ts";
 import { memoryIn, type Retrieval } from "./model/memory.ts";
 import { distanceBetween, embed, NEIGHBOURS } from "./model/vector-store.ts";
 

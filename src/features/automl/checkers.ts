@@ -2,10 +2,10 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import type { Checker } from "../../engine/world/checkers/checker.ts";
+import { type AgentState, readServerState, VALIDATION_SET } from "../../platform/cluster/index.ts";
 import { getDataset, readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { firstProblem } from "../../platform/mabeam/checkers/index.ts";
 import { coordinatorChecker } from "../../platform/mabeam/rounds/index.ts";
-import { type AgentState, readServerState, VALIDATION_SET } from "../platform/index.ts";
 import { AUTOML } from "./model/names.ts";
 import { type Reply, type Round, type Search, winnerOf } from "./model/search.ts";
 import { countTestRows, type Rows } from "./model/splits.ts";

@@ -2,9 +2,9 @@
 
 import { err, ok } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
+import { learningTaskOf } from "../../platform/cluster/index.ts";
 import { metricOf, type ReadTrainedModel } from "../../platform/mabeam/learning/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";
-import { learningTaskOf } from "../platform/index.ts";
 import { AUTOML } from "./model/names.ts";
 import { describePipeline, FAMILIES, fitPipeline } from "./model/pipeline.ts";
 import { resultsOf, type Search } from "./model/search.ts";

@@ -5,8 +5,8 @@ import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
+import { readAgents, readProposals, readServerState } from "../../platform/cluster/index.ts";
 import { readConfiguration } from "../../platform/foundation/consensus/index.ts";
-import { readAgents, readProposals, readServerState } from "../platform/index.ts";
 import { readDevices } from "./readings.ts";
 
 const AMPLE = {

@@ -1,10 +1,10 @@
 /** The invariants of federated training. */
 
 import type { Checker } from "../../engine/world/checkers/checker.ts";
+import { type AgentState, readServerState } from "../../platform/cluster/index.ts";
 import { readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { firstProblem } from "../../platform/mabeam/checkers/index.ts";
 import { type Agreed, coordinatorChecker } from "../../platform/mabeam/rounds/index.ts";
-import { type AgentState, readServerState } from "../platform/index.ts";
 import { heldRound } from "./model/client.ts";
 import type { GlobalModel, Update } from "./model/federation.ts";
 import { FEDERATION } from "./model/names.ts";

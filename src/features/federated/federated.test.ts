@@ -4,7 +4,7 @@ import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-r
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
-import { readAgents, readHealth } from "../platform/index.ts";
+import { readAgents, readHealth } from "../../platform/cluster/index.ts";
 import { readFederation, summarizeFederation } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 

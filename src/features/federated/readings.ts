@@ -2,9 +2,9 @@
 
 import { err, ok } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
+import { learningTaskOf, trainedModelOf } from "../../platform/cluster/index.ts";
 import type { ReadTrainedModel } from "../../platform/mabeam/learning/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";
-import { learningTaskOf, trainedModelOf } from "../platform/index.ts";
 import type { GlobalModel, Settings } from "./model/federation.ts";
 import { FEDERATION } from "./model/names.ts";
 

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
-import { readTeam } from "../platform/index.ts";
+import { readTeam } from "../../platform/cluster/index.ts";
 import { krumTolerance, updatesNeeded } from "./model/aggregators.ts";
 import type { ShortRounds } from "./model/federation.ts";
 import type { Aggregator } from "./model/names.ts";

@@ -7,8 +7,8 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { runShardsInProcess } from "../../engine/world/shards/in-process.ts";
+import { readAgents } from "../../platform/cluster/index.ts";
 import { readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
-import { readAgents } from "../platform/index.ts";
 import { backOffSeconds } from "./model/containers.ts";
 import { readCluster } from "./readings.ts";
 

@@ -1,8 +1,8 @@
 /** The cluster as observers see it: for the page, the samples and `--summary`. Reading never changes a run. */
 
 import { isDamaged, type Node } from "../../engine/kernel/index.ts";
+import { readServerState } from "../../platform/cluster/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
-import { readServerState } from "../platform/index.ts";
 import { usageOf } from "./model/autoscaler.ts";
 import { type Cluster, isAvailable, type Operation, type Pod } from "./model/cluster.ts";
 import { type ControlPlane, STORE_KEY } from "./model/control-plane.ts";

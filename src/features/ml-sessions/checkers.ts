@@ -3,9 +3,9 @@
 import type { Node } from "../../engine/kernel/index.ts";
 import type { Checker } from "../../engine/world/checkers/checker.ts";
 import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
+import { readServerState } from "../../platform/cluster/index.ts";
 import { isQueued } from "../../platform/foundation/consensus/index.ts";
 import { firstProblem, variablesChecker } from "../../platform/mabeam/checkers/index.ts";
-import { readServerState } from "../platform/index.ts";
 import { STEP_TIMEOUT_US } from "./model/assignments.ts";
 import { SESSION_MANAGER } from "./model/names.ts";
 import { isCorrect, type Session } from "./model/session.ts";

@@ -6,7 +6,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { runShardsInProcess } from "../../engine/world/shards/in-process.ts";
-import { readAgents } from "../platform/index.ts";
+import { readAgents } from "../../platform/cluster/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { JOB_RUNNER } from "./jobs.ts";
 import { candidatePlacements, readLayout } from "./layout.ts";

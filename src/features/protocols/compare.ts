@@ -6,15 +6,15 @@ import type { RunOrder } from "../../analysis/experiments/order.ts";
 import { Run, SECOND_US } from "../../analysis/run/run.ts";
 import { assert } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
-import type { ProtocolName } from "../../platform/mabeam/protocols/index.ts";
 import {
   costsOf,
-  platform,
   readSessions,
   type SessionCosts,
   type SessionReading,
   takePlatformSample,
-} from "../platform/index.ts";
+} from "../../platform/cluster/index.ts";
+import type { ProtocolName } from "../../platform/mabeam/protocols/index.ts";
+import { platform } from "../platform/index.ts";
 
 export interface ComparisonJob extends RunOrder {
   readonly protocol: ProtocolName;

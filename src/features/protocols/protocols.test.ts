@@ -7,13 +7,13 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import {
-  platform,
   readCalls,
   readProposals,
   readSessions,
   readVariableValues,
   votingPolicyModule,
-} from "../platform/index.ts";
+} from "../../platform/cluster/index.ts";
+import { platform } from "../platform/index.ts";
 import { runComparisonJob } from "./compare.ts";
 import { createCoordinationView } from "./view/coordination-view.ts";
 

@@ -4,8 +4,9 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
+import { readVariableValues } from "../../platform/cluster/index.ts";
 import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
-import { platform, readVariableValues } from "../platform/index.ts";
+import { platform } from "../platform/index.ts";
 import { createCoordinationView } from "./view/coordination-view.ts";
 
 const TEAM = { nodes: 4, agentsPerNode: 1, trialEveryTasks: 0, protocolRounds: 2, clusterSize: 2 };

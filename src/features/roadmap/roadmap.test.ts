@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { resolveParameters } from "../../engine/world/scenario.ts";
-import { FLAGS, LAST_STAGE } from "../platform/index.ts";
+import { FLAGS, LAST_STAGE } from "../../platform/cluster/index.ts";
 import { CRITERIA } from "./criteria/all.ts";
 import { STAGE_TITLES } from "./phases.ts";
 import { createRoadmapView } from "./view/roadmap-view.ts";

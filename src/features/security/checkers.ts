@@ -7,10 +7,10 @@ import { Cell, type Memory } from "../../engine/world/checkers/memory/memory.ts"
 import type { ChangeDetector } from "../../engine/world/checkers/subscriptions.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
 import { processAt } from "../../engine/world/process-at.ts";
+import { readServerState } from "../../platform/cluster/index.ts";
 import { CONSENSUS, consensusStateOf } from "../../platform/foundation/consensus/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../platform/mabeam/coordination/index.ts";
 import { type AuditEntry, hashOfEntry, NO_HASH } from "../../platform/security/audit/index.ts";
-import { readServerState } from "../platform/index.ts";
 import type { Role } from "./model/names.ts";
 import { isPermitted } from "./model/policy.ts";
 import { readSecured, type SecuredState } from "./model/state.ts";

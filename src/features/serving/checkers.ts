@@ -5,9 +5,9 @@ import type { Checker, WorldView } from "../../engine/world/checkers/checker.ts"
 import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
 import { turnsOf } from "../../engine/world/checkers/turns.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
+import { readServerState, shapeFor, VALIDATION_SET } from "../../platform/cluster/index.ts";
 import { getDataset } from "../../platform/mabeam/agents/index.ts";
 import { applyLayers, layersOf } from "../../platform/mabeam/learning/index.ts";
-import { readServerState, shapeFor, VALIDATION_SET } from "../platform/index.ts";
 import { errorRate, lateShare, TOLERANCE } from "./model/canary-analysis.ts";
 import type { Gateway } from "./model/gateway.ts";
 import { GATEWAY, MODEL_REGISTRY } from "./model/names.ts";

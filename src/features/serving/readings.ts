@@ -2,7 +2,7 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import { quantiles } from "../../engine/numeric/index.ts";
-import { readServerState, readTeam } from "../platform/index.ts";
+import { readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { errorRate } from "./model/canary-analysis.ts";
 import type { Client, Exchange } from "./model/client.ts";
 import { type Gateway, WINDOW_US } from "./model/gateway.ts";

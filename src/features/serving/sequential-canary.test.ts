@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { sendFromOutside } from "../../engine/kernel/index.ts";
+import { learningTaskOf, shapeFor, trainedModelOf } from "../../platform/cluster/index.ts";
 import { layersOf, weightCount } from "../../platform/mabeam/learning/index.ts";
-import { learningTaskOf, shapeFor, trainedModelOf } from "../platform/index.ts";
 import { manifest } from "./manifest.ts";
 import { MODEL_REGISTRY } from "./model/names.ts";
 import { readRegistry } from "./readings.ts";

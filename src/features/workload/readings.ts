@@ -2,7 +2,7 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import { quantiles } from "../../engine/numeric/index.ts";
-import { readServerState, readTeam } from "../platform/index.ts";
+import { readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { type AgentType, byPool } from "./model/agent-types.ts";
 import type { Balancer } from "./model/balancer-state.ts";
 import { type DirectoryEntry, type Health, healthOf, isSilent } from "./model/directory.ts";

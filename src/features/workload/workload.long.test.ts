@@ -6,9 +6,9 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
+import { readAgents, readServerState } from "../../platform/cluster/index.ts";
 import { provideTableReader } from "../../platform/mabeam/learning/index.ts";
 import { readTableTask } from "../../platform/mabeam/tables/index.ts";
-import { readAgents, readServerState } from "../platform/index.ts";
 import { readCopy, readTraffic, readVariables, readWorkers } from "./readings.ts";
 
 provideTableReader(readTableTask);

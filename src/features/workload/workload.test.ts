@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
-import { readAgents, readCalls } from "../platform/index.ts";
+import { readAgents, readCalls } from "../../platform/cluster/index.ts";
 import { matches } from "./model/directory.ts";
 import { chooseAgent } from "./model/strategies.ts";
 import { readCopy, readTraffic, readVariables, readWorkers } from "./readings.ts";

@@ -3,24 +3,25 @@
 import { readFileSync } from "node:fs";
 import { withSharedCode } from "../../../analysis/campaign/shared-code.ts";
 import { Run, type RunOptions } from "../../../analysis/run/run.ts";
-import { findScenario } from "../../../catalog/scenarios.ts";
+import { findScenario, withFeaturesOf } from "../../../catalog/scenarios.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../../../engine/world/scenario.ts";
 
 const DIGITS = new URL("../../../platform/mabeam/learning/data/digits.bin", import.meta.url);
 
-export function scenarioNamed(id: string): Scenario {
+export function scenarioNamed(id: string, parameters: Parameters = {}): Scenario {
   const found = findScenario(id);
-  if (!found.ok) throw new Error(found.error);
-  return found.value;
+  const scenario = found.ok ? withFeaturesOf(found.value, parameters) : found;
+  if (!scenario.ok) throw new Error(scenario.error);
+  return scenario.value;
 }
 
 /** Tests open very many runs: the data is read once, and the code of a scenario made once. */
-const shared = new Map<string, Scenario>();
+const shared = new Map<Scenario, Scenario>();
 let bytes: Uint8Array | undefined;
 
 function prepared(scenario: Scenario): Scenario {
-  const known = shared.get(scenario.id) ?? withSharedCode(scenario);
-  shared.set(scenario.id, known);
+  const known = shared.get(scenario) ?? withSharedCode(scenario);
+  shared.set(scenario, known);
   return known;
 }
 
@@ -30,7 +31,7 @@ function digits(): Uint8Array {
 }
 
 export function optionsFor(id: string, seed: number, given?: Parameters): RunOptions {
-  const scenario = scenarioNamed(id);
+  const scenario = scenarioNamed(id, given);
   const parameters = resolveParameters(scenario, given ?? scenario.campaignParameters ?? {});
   if (!parameters.ok) throw new Error(parameters.error);
   const resources = scenario.resources.includes("digits") ? { digits: digits() } : {};

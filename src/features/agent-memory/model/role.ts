@@ -4,11 +4,11 @@
  */
 
 import { type Context, isTagged } from "../../../engine/kernel/index.ts";
+import type { AgentRole, AgentState } from "../../../platform/cluster/index.ts";
 import { optionsOf, optionsWith, saveAgent } from "../../../platform/mabeam/agents/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import type { StepOptions } from "../../../platform/mabeam/learning/index.ts";
 import { agentsUp, type VariableValue } from "../../../platform/mabeam/variables/index.ts";
-import type { AgentRole, AgentState } from "../../platform/index.ts";
 import { EMPTY_MEMORY, type Memory, memoryIn, type Retrieval } from "./memory.ts";
 import { LOST_ON_RESTART, MEMORY, SEARCHES_NEWEST_ONLY } from "./names.ts";
 import {

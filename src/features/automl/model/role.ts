@@ -2,8 +2,8 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
+import { type AgentRole, type AgentState, computeThen } from "../../../platform/cluster/index.ts";
 import { heldAnswer, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
-import { type AgentRole, type AgentState, computeThen } from "../../platform/index.ts";
 import { AUTOML, SCALER_SEES_TEST, VALIDATES_ON_TEST } from "./names.ts";
 import { type Measurement, measure, type Pipeline } from "./pipeline.ts";
 import { choosePipeline } from "./proposer.ts";

@@ -2,7 +2,7 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { normalCdf } from "../../../engine/numeric/index.ts";
-import type { AgentRole } from "../../platform/index.ts";
+import type { AgentRole } from "../../../platform/cluster/index.ts";
 import { submitCommand } from "./follow-log.ts";
 
 type Ballot = Parameters<NonNullable<AgentRole["beforeVote"]>>[2];

@@ -3,7 +3,7 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Blocking, Context, Module, Term } from "../../../engine/kernel/index.ts";
 import { cast, tryCall } from "../../../engine/otp/index.ts";
-import { hotCall, recordHotCall } from "../../platform/index.ts";
+import { hotCall, recordHotCall } from "../../../platform/cluster/index.ts";
 import { scaleBids } from "../incentives/allocation.ts";
 import { bestListing } from "../rules/marketplace.ts";
 import type { Economy, Offer, Report, Submission } from "../rules/state.ts";

@@ -1,10 +1,10 @@
 /** How a model gets from its seller to a buyer or an auditor, who measures it before trusting it. */
 
 import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";
+import { type AgentState, mergeModels } from "../../../platform/cluster/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { type Dataset, flopsOfForward, virtualDurationUs } from "../../../platform/mabeam/learning/index.ts";
 import { agentOf } from "../../../platform/mabeam/variables/index.ts";
-import { type AgentState, mergeModels } from "../../platform/index.ts";
 import { ECONOMY } from "../names.ts";
 import type { Statement } from "./market-data.ts";
 import { tradingOf, withTrading } from "./trading-state.ts";

@@ -2,9 +2,9 @@
 
 import type { Context, Module } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import type { Operation } from "../../../platform/cluster/index.ts";
 import { handleLogMessage, type LogClient } from "../../../platform/foundation/consensus/index.ts";
 import { asService, HEALTHY } from "../../../platform/foundation/service/index.ts";
-import type { Operation } from "../../platform/index.ts";
 import { ECONOMY, MARKET_DATA } from "../names.ts";
 import type { Contract, Economy } from "../rules/state.ts";
 import { economyOf, followEconomy, readRow } from "./follow-log.ts";

@@ -24,8 +24,8 @@ import {
   stop,
   tryCall,
 } from "../../../engine/otp/index.ts";
+import { waitUnlessCured } from "../../../platform/cluster/index.ts";
 import type { Demand } from "../../market/index.ts";
-import { waitUnlessCured } from "../../platform/index.ts";
 import { clearingPrice } from "../incentives/allocation.ts";
 import { AGENTS_MAX, type Instance } from "../incentives/instance.ts";
 import { checkIncentives } from "../incentives/mechanisms.ts";

@@ -2,8 +2,8 @@
 
 import type { Blocking, Context, Module } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { hotCall, type Operation } from "../../../platform/cluster/index.ts";
 import { handleLogMessage, type LogClient } from "../../../platform/foundation/consensus/index.ts";
-import { hotCall, type Operation } from "../../platform/index.ts";
 import { REPUTATION } from "../names.ts";
 import { allReputations } from "../rules/reputation.ts";
 import { type ByAgent, type Economy, sum } from "../rules/state.ts";

@@ -6,9 +6,9 @@
  */
 
 import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { type AgentRole, type AgentState, computeThen, modelsOf } from "../../../platform/cluster/index.ts";
 import { runAsync, takeResult } from "../../../platform/mabeam/comms/index.ts";
 import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
-import { type AgentRole, type AgentState, computeThen, modelsOf } from "../../platform/index.ts";
 import { BUGS, ECONOMY } from "../names.ts";
 import { LISTING_ROUNDS } from "../rules/marketplace.ts";
 import { SLOTS_PER_BID } from "../rules/slot-auction.ts";

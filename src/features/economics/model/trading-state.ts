@@ -1,8 +1,8 @@
 /** What an agent keeps for trading while its process lives. After a restart, the next statement restores what matters. */
 
 import type { Term } from "../../../engine/kernel/index.ts";
+import type { AgentState } from "../../../platform/cluster/index.ts";
 import type { CommsClient } from "../../../platform/mabeam/comms/index.ts";
-import type { AgentState } from "../../platform/index.ts";
 import type { Report } from "../rules/state.ts";
 import type { Announcement } from "./auction.ts";
 import type { Statement } from "./market-data.ts";

@@ -2,6 +2,7 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
+import type { AgentState } from "../../../platform/cluster/index.ts";
 import { getDataset, optionsOf } from "../../../platform/mabeam/agents/index.ts";
 import {
   type Dataset,
@@ -13,7 +14,6 @@ import {
   trainSteps,
 } from "../../../platform/mabeam/learning/index.ts";
 import type { Demand } from "../../market/index.ts";
-import type { AgentState } from "../../platform/index.ts";
 import { creditsFor } from "../rules/value.ts";
 
 export type Valuation = {

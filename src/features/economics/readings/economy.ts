@@ -1,8 +1,8 @@
 /** The economy of a running cluster, and each agent's place in it. Reading never changes a run. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import { readAgents, readTeam } from "../../../platform/cluster/index.ts";
 import { type Demand, efficiency } from "../../market/index.ts";
-import { readAgents, readTeam } from "../../platform/index.ts";
 import type { Conduct } from "../names.ts";
 import { balanceOf } from "../rules/ledger.ts";
 import { economyIn } from "../rules/machine.ts";

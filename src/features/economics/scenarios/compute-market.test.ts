@@ -5,7 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
-import { readCalls } from "../../platform/index.ts";
+import { readCalls } from "../../../platform/cluster/index.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";
 import { createComputeMarketView } from "../view/economy-views.ts";

@@ -1,7 +1,7 @@
 /** The scenario's own parameters, and the economy's first settings from them. */
 
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
-import { agentName } from "../../platform/index.ts";
+import { agentName } from "../../../platform/cluster/index.ts";
 import { SHARING } from "../model/role.ts";
 import { BID_PERCENT_MAX, CONDUCTS, RULES } from "../names.ts";
 import { SLOTS_PER_BID } from "../rules/slot-auction.ts";

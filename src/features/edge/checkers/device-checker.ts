@@ -6,8 +6,8 @@ import type { Checker, WorldView } from "../../../engine/world/checkers/checker.
 import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
 import type { ChangeDetector } from "../../../engine/world/checkers/subscriptions.ts";
 import { watch } from "../../../engine/world/checkers/watch.ts";
+import type { AgentState } from "../../../platform/cluster/index.ts";
 import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
-import type { AgentState } from "../../platform/index.ts";
 import { type Device, deviceOf } from "../model/device.ts";
 
 export interface Turn<Note> {

@@ -1,9 +1,9 @@
 /** A device's budgets, and what each kind of work costs of them. The costs follow from the agent's real network and batch size. */
 
 import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { AgentState } from "../../../platform/cluster/index.ts";
 import { optionsOf } from "../../../platform/mabeam/agents/index.ts";
 import { flopsOfForward, weightCount } from "../../../platform/mabeam/learning/index.ts";
-import type { AgentState } from "../../platform/index.ts";
 
 /** Devices take these classes in turn, and get this share of every budget. */
 const CLASSES = [

@@ -1,8 +1,8 @@
 /** What an agent on a device keeps beside its models, and whether it can afford a piece of work. */
 
 import type { Context, Ref } from "../../../engine/kernel/index.ts";
+import type { AgentState } from "../../../platform/cluster/index.ts";
 import { saveAgent } from "../../../platform/mabeam/agents/index.ts";
-import type { AgentState } from "../../platform/index.ts";
 import { type Budget, batchSizeOf, energyMjOf, memoryBytesOf, type Work } from "./budgets.ts";
 
 export type CatchUp = {

@@ -3,11 +3,11 @@
 import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import { reportDone } from "../../../engine/world/outcomes.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { AgentRole, AgentState } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import { castVote } from "../../../platform/mabeam/agents/index.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { changeOf, type Proposal } from "../../../platform/mabeam/variables/index.ts";
-import type { AgentRole, AgentState } from "../../platform/index.ts";
 import { type Budget, batchSizeOf, budgetOf } from "./budgets.ts";
 import {
   claimedMj,

@@ -6,11 +6,11 @@
  */
 
 import { type Context, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import type { AgentState } from "../../../platform/cluster/index.ts";
 import { type CurrentRead, readCurrentAsync } from "../../../platform/foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { averageWeights } from "../../../platform/mabeam/learning/index.ts";
 import { agentsUp, type VariablesState, variablesOf } from "../../../platform/mabeam/variables/index.ts";
-import type { AgentState } from "../../platform/index.ts";
 import { type Budget, SYNC_SHARE, syncBytesOf, syncUsOf } from "./budgets.ts";
 import { type Device, meterOf, shortageOf, spend, withDevice, withMeter } from "./device.ts";
 import { COUNTS_OLD_SYNC, SYNC_NEVER_RETRIED, SYNCS_EVERY_TICK } from "./names.ts";

@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { readMetric } from "../../platform/index.ts";
+import { readMetric } from "../../../platform/cluster/index.ts";
 import { manifest } from "../manifest.ts";
 import { type DeviceReading, type EdgeSample, readDevices } from "../readings.ts";
 

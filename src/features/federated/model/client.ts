@@ -6,6 +6,7 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
+import { type AgentRole, type AgentState, computeThen } from "../../../platform/cluster/index.ts";
 import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { getDataset, optionsOf, saveAgent } from "../../../platform/mabeam/agents/index.ts";
 import {
@@ -15,7 +16,6 @@ import {
   WEIGHT_MAX,
 } from "../../../platform/mabeam/learning/index.ts";
 import { heldAnswer, type Request, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
-import { type AgentRole, type AgentState, computeThen } from "../../platform/index.ts";
 import {
   behaviourOf,
   type FederatedParameters,

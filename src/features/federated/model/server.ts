@@ -1,9 +1,9 @@
 /** The server's side of FedAvg: one step of the round coordinator aggregates the updates and validates the result. */
 
+import { MODEL_NAME, shapeFor } from "../../../platform/cluster/index.ts";
 import { initialModelOf } from "../../../platform/mabeam/agents/index.ts";
 import { type Dataset, emptyPredictions, evaluate } from "../../../platform/mabeam/learning/index.ts";
 import type { RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
-import { MODEL_NAME, shapeFor } from "../../platform/index.ts";
 import { aggregate, squaredDistance, trimmedCount, updatesNeeded } from "./aggregators.ts";
 import type { FederatedParameters, GlobalModel, Settings, Update, Weights } from "./federation.ts";
 import { FEDERATION, TRIMS_ONE_SIDE } from "./names.ts";

@@ -2,10 +2,11 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import type { ParameterSpec, Scenario } from "../../../engine/world/scenario.ts";
+import type { ClusterExtension, PlatformSetup } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import { createDatasetModule } from "../../../platform/mabeam/agents/index.ts";
 import { coordinatorChild, coordinatorModule, roundMachine } from "../../../platform/mabeam/rounds/index.ts";
-import { type ClusterExtension, extendPlatform, type PlatformSetup } from "../../platform/index.ts";
+import { extendPlatform } from "../../platform/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { CHECKERS } from "../checkers.ts";
 import { manifest } from "../manifest.ts";

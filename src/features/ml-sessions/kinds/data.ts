@@ -2,6 +2,7 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import { nextIndex } from "../../../engine/numeric/index.ts";
+import { type LearningTask, shapeFor } from "../../../platform/cluster/index.ts";
 import {
   applyLayers,
   type Dataset,
@@ -15,7 +16,6 @@ import {
   takeRows,
   trainOnRows,
 } from "../../../platform/mabeam/learning/index.ts";
-import { type LearningTask, shapeFor } from "../../platform/index.ts";
 
 export interface SessionData {
   readonly train: Dataset;

@@ -5,6 +5,7 @@
 
 import type { Blocking, Context, Module, Term } from "../../../engine/kernel/index.ts";
 import { defineServer, type NoreplyResult, noreply, started } from "../../../engine/otp/index.ts";
+import { statusOf, type TeamState } from "../../../platform/cluster/index.ts";
 import {
   handleLogMessage,
   isQueued,
@@ -17,7 +18,6 @@ import {
   tickLog,
 } from "../../../platform/foundation/consensus/index.ts";
 import { childOf } from "../../../platform/foundation/distributed-supervision/index.ts";
-import { statusOf, type TeamState } from "../../platform/index.ts";
 import type { SessionData } from "../kinds/data.ts";
 import { progressOf, WORKFLOWS } from "../kinds/index.ts";
 import { type Assignment, assignSteps, type DueStep, type Worker } from "./assignments.ts";

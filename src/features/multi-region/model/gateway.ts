@@ -2,8 +2,8 @@
 
 import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { AGENT_MANAGER, LIFECYCLE } from "../../../platform/cluster/index.ts";
 import { CONSENSUS, type StateMachine, submitAsync } from "../../../platform/foundation/consensus/index.ts";
-import { AGENT_MANAGER, LIFECYCLE } from "../../platform/index.ts";
 import { ACKS_BEFORE_COMMIT, DISPATCHER, REGION_GATEWAY } from "./names.ts";
 import type { OnDemandSettings } from "./on-demand-role.ts";
 

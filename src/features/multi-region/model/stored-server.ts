@@ -12,7 +12,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { readServerState } from "../../platform/index.ts";
+import { readServerState } from "../../../platform/cluster/index.ts";
 
 const TICK_US = 200_000;
 

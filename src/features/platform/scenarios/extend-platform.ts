@@ -1,35 +1,29 @@
 /** Builds a scenario that runs the whole platform together with another feature's processes. */
 
-import type { Scenario } from "../../../engine/world/scenario.ts";
-import { takePlatformSample } from "../readings/sample.ts";
-import { PLATFORM_MESSAGES } from "../text/messages.ts";
-import { clusterCode } from "./cluster.ts";
-import type { PlatformExtension } from "./extension.ts";
-import { platform } from "./platform.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
+import { featureSample, type PlatformFeature } from "../../../platform/cluster/index.ts";
+import { platformPreset } from "./platform.ts";
 
-export function extendPlatform(extension: PlatformExtension): Scenario {
-  const { summary, defaults = {}, sample, summarize } = extension;
-  const { subtitle: _subtitle, keywords: _keywords, invitation: _invitation, ...base } = platform;
-  const inherited = platform.parameters.map((spec) => ({
-    ...spec,
-    initial: defaults[spec.name] ?? spec.initial,
-    group: spec.group ?? "Platform",
-  }));
+interface PlatformExtension extends Omit<PlatformFeature, "id" | "title" | "summary" | "summarize"> {
+  readonly summary: ScenarioSummary;
+  readonly summarize?: (nodes: readonly Node[], parameters: Parameters) => object;
+}
+
+export function extendPlatform({ summary, summarize, ...rest }: PlatformExtension): Scenario {
+  const { id, title } = summary;
+  const feature: PlatformFeature = {
+    ...rest,
+    ...{ id, title, summary: summary.summary },
+    summarize: (nodes, { parameters }) => summarize?.(nodes, parameters) ?? {},
+  };
+  const scenario = platformPreset({ summary, features: [feature] });
   return {
-    ...base,
-    ...summary,
-    nodes: Number(defaults["nodes"] ?? platform.nodes),
-    parameters: [...(extension.parameters ?? []), ...inherited],
-    campaignParameters: { ...platform.campaignParameters, ...extension.campaignParameters },
-    code: (parameters, resources) => clusterCode(parameters, resources, extension.cluster),
-    checkers: [...(extension.checkers ?? []), ...platform.checkers],
-    actions: [...(extension.actions ?? []), ...(platform.actions ?? [])],
-    messages: { en: { ...PLATFORM_MESSAGES, ...extension.messages } },
-    ...(extension.trainedModel && { trainedModel: extension.trainedModel }),
-    sample: (nodes) => ({ ...takePlatformSample(nodes), extension: sample?.(nodes) }),
-    summarize: (nodes, given) => {
-      const own = summarize?.(nodes, given.parameters);
-      return { ...own, ...(platform.summarize?.(nodes, given) as object), ...own };
+    ...scenario,
+    sample(nodes) {
+      const sample = scenario.sample?.(nodes) as object;
+      return { ...sample, extension: featureSample(sample, id) };
     },
   };
 }

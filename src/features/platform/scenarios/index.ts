@@ -1,7 +1,6 @@
 /** The scenarios of this feature. */
 
-import { type Scenario, withMessages } from "../../../engine/world/scenario.ts";
-import { PLATFORM_MESSAGES } from "../text/messages.ts";
+import type { Scenario } from "../../../engine/world/scenario.ts";
 import { platform } from "./platform.ts";
 
-export const SCENARIOS: readonly Scenario[] = withMessages({ en: PLATFORM_MESSAGES }, [platform]);
+export const SCENARIOS: readonly Scenario[] = [platform];

@@ -6,9 +6,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { PHASES } from "../../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
-import { readServices } from "../foundation/index.ts";
-import { takePlatformSample } from "../readings/sample.ts";
-import { summarizePlatform } from "../readings/summary.ts";
+import { readServices, summarizePlatform, takePlatformSample } from "../../../platform/cluster/index.ts";
 
 const SECOND = 1_000_000;
 const ALL = Number.POSITIVE_INFINITY;

@@ -5,16 +5,22 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
+import {
+  describeAgentEvent,
+  type PlatformSample,
+  readAgentStates,
+  readAgents,
+  readConfig,
+  readPredictions,
+  readProposals,
+  readStoredEvents,
+  readStoredHistory,
+  readTeam,
+  summarizePlatform,
+  takePlatformSample,
+} from "../../../platform/cluster/index.ts";
 import { readConfiguration } from "../../../platform/foundation/consensus/index.ts";
 import { variablesOf } from "../../../platform/mabeam/variables/index.ts";
-import { readConfig, readStoredEvents } from "../foundation/index.ts";
-import { readAgents } from "../readings/agents.ts";
-import { describeAgentEvent, readStoredHistory } from "../readings/events.ts";
-import { readPredictions } from "../readings/predictions.ts";
-import { readProposals } from "../readings/proposals.ts";
-import { type PlatformSample, takePlatformSample } from "../readings/sample.ts";
-import { summarizePlatform } from "../readings/summary.ts";
-import { readAgentStates, readTeam } from "../readings/team.ts";
 import { platform } from "./platform.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };

@@ -6,6 +6,31 @@ import { scrape } from "../../../analysis/exports/scrape.ts";
 import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
+import {
+  agentName,
+  CALL_CHECKERS,
+  CLUSTER_ACTIONS,
+  checkData,
+  clusterBoot,
+  clusterCode,
+  composePlatform,
+  costsOf,
+  DEFAULT_NODES,
+  describeData,
+  FAILOVER_US,
+  FOUNDATION_CHECKERS,
+  MAX_LEARNING_RATE,
+  MEMBERS_MAX,
+  PARAMETERS,
+  type Preset,
+  readBestModel,
+  readSessions,
+  requestsInOrder,
+  resumesFromReplica,
+  summarizePlatform,
+  takePlatformSample,
+  whyExpected,
+} from "../../../platform/cluster/index.ts";
 import { ALERT_ACTIONS } from "../../../platform/foundation/alerts/index.ts";
 import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
 import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
@@ -13,24 +38,10 @@ import { keepsMetadata } from "../../../platform/foundation/managed-registry/ind
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
 import { PROTOCOL_CHECKERS } from "../../../platform/mabeam/protocols/index.ts";
 import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
-import { ACTIONS } from "../actions.ts";
-import { CALL_CHECKERS } from "../calls/invariants.ts";
-import { FOUNDATION_CHECKERS } from "../foundation/index.ts";
 import { manifest } from "../manifest.ts";
-import { resumesFromReplica } from "../model/checkers.ts";
-import { MAX_LEARNING_RATE } from "../model/hyperparameters.ts";
-import { requestsInOrder } from "../model/request-checker.ts";
-import { agentName, MEMBERS_MAX } from "../model/roster.ts";
-import { costsOf, readSessions } from "../protocols/read-sessions.ts";
-import { takePlatformSample } from "../readings/sample.ts";
-import { summarizePlatform } from "../readings/summary.ts";
-import { readBestModel } from "../readings/trained-model.ts";
-import { whyExpected } from "../stages/read-stage.ts";
-import { clusterBoot, clusterCode, FAILOVER_US } from "./cluster.ts";
-import { DEFAULT_NODES, PARAMETERS } from "./parameters.ts";
-import { checkData, describeData } from "./task.ts";
+import { PLATFORM_MESSAGES } from "../text/messages.ts";
 
-export const platform: Scenario = {
+const WITHOUT_FEATURES: Scenario = {
   ...summaryIn(manifest, "platform"),
   nodes: DEFAULT_NODES,
   nodesParameter: "nodes",
@@ -52,8 +63,9 @@ export const platform: Scenario = {
     return { ...summarizePlatform(nodes), ...costs, ...(data && { data }) };
   },
   trainedModel: readBestModel,
+  messages: { en: PLATFORM_MESSAGES },
   invitation: "kill_leader",
-  actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS, ...ALERT_ACTIONS, ...ACTIONS],
+  actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS, ...ALERT_ACTIONS, ...CLUSTER_ACTIONS],
   variables: [
     { name: "learning_rate", example: 0.03 },
     { name: "momentum", example: 0.9 },
@@ -84,3 +96,10 @@ export const platform: Scenario = {
     requestsInOrder,
   ],
 };
+
+/** A scenario that runs the platform with some features. `--with` adds further ones. */
+export function platformPreset(preset: Preset): Scenario {
+  return composePlatform(WITHOUT_FEATURES, preset);
+}
+
+export const platform: Scenario = platformPreset({});

@@ -6,10 +6,9 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { runShardsInProcess } from "../../../engine/world/shards/in-process.ts";
+import type { ManagerState } from "../../../platform/cluster/index.ts";
+import { memberOf, readServerState, readTeam } from "../../../platform/cluster/index.ts";
 import { variableOf } from "../../../platform/mabeam/variables/index.ts";
-import { memberOf } from "../model/roster.ts";
-import type { ManagerState } from "../model/roster-server.ts";
-import { readServerState, readTeam } from "../readings/team.ts";
 import { platform } from "./platform.ts";
 
 const QUIET = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs: 2_000 };

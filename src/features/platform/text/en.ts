@@ -1,10 +1,9 @@
 /** English sentences for the events of this feature. */
 
 import type { MessagesFor } from "../../../engine/world/messages.ts";
+import type { CALL_EVENTS, PLATFORM_EVENTS } from "../../../platform/cluster/index.ts";
 import type { COMMS_EVENTS } from "../../../platform/mabeam/comms/index.ts";
 import type { PROTOCOL_EVENTS } from "../../../platform/mabeam/protocols/index.ts";
-import type { CALL_EVENTS } from "../calls/events.ts";
-import type { PLATFORM_EVENTS } from "../model/events.ts";
 
 export const en = {
   "agent.trial_finished": { operator: "{agent} tried {variable} = {value}; the verdict is {verdict}." },

@@ -1,12 +1,12 @@
 /** The Agents page: a table of all agents, and for the chosen one its lifecycle, votes, predictions and confusion matrix. */
 
 import { type ReactNode, useState } from "react";
+import type { AgentReading } from "../../../platform/cluster/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { BarChart } from "../../../web/parts/bar-chart.tsx";
 import { Card, Grid, Page, Section } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
-import type { AgentReading } from "../readings/agents.ts";
 import type { AgentDetail, AgentsData, AgentVote } from "../view/assigns.ts";
 import {
   capitalised,

@@ -1,11 +1,11 @@
 /** The Alerts page: the rules on coordination, and every alert that they have fired. */
 import type { ReactNode } from "react";
+import type { AlertRecord } from "../../../platform/cluster/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
-import type { AlertRecord } from "../foundation/index.ts";
 import { counted, NoPlatform, Status, timeColumn } from "./page-elements.tsx";
 import { PrometheusRules } from "./prometheus-rules.tsx";
 

@@ -1,5 +1,6 @@
 /** The Bottlenecks page: each hot call as a blocking call and cured, the requests through Comms, and the data service. */
 import type { ReactNode } from "react";
+import type { CallsReading, HotCallReading } from "../../../platform/cluster/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -8,7 +9,6 @@ import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
-import type { CallsReading, HotCallReading } from "../calls/read-calls.ts";
 import { counted, NoPlatform, Status } from "./page-elements.tsx";
 
 function durationColumn<Row>(title: string, widthPx: number, ms: (row: Row) => number | null): Column<Row> {

@@ -8,13 +8,13 @@ import {
   type PrometheusVersion,
 } from "../../../analysis/promql/version.ts";
 import { decodeText } from "../../../engine/base/index.ts";
+import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../../../platform/cluster/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Card, Section } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
-import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../foundation/prometheus-rules.ts";
 import type { AlertRow, MetricRow, PendingRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
 import { counted, Status, seconds, timeColumn } from "./page-elements.tsx";
 import "./prometheus-rules.css";

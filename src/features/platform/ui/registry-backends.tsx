@@ -1,12 +1,12 @@
 /** The Registry page's upper half: the backend of each node, the controls, and the test bench. */
 import type { ReactNode } from "react";
+import { LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
 import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import { Card, Grid } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
-import { LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "../registry/faults.ts";
 import type { RegistryData } from "../view/assigns.ts";
 import { percent } from "../view/messages.ts";
 import { counted, Status, timeColumn } from "./page-elements.tsx";

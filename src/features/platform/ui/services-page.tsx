@@ -1,5 +1,6 @@
 /** The Services page: health and dependencies, the agents' fallback while the config server is down, and the settings. */
 import type { ReactNode } from "react";
+import type { ConfigReading, ServiceRow } from "../../../platform/cluster/index.ts";
 import { checkUpdate } from "../../../platform/foundation/config/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form, type FormProps } from "../../../web/parts/form.tsx";
@@ -7,7 +8,6 @@ import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
-import type { ConfigReading, ServiceRow } from "../foundation/index.ts";
 import type { ServicesData } from "../view/assigns.ts";
 import { healthStat, NoPlatform, Status } from "./page-elements.tsx";
 import { SupervisionCards } from "./supervision-cards.tsx";

@@ -1,9 +1,9 @@
 /** Two cards of the Services page: the health of proposals and their participants, and the unsupervised processes. */
 import type { ReactNode } from "react";
+import type { Census } from "../../../platform/cluster/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import { Card, Grid } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
-import type { Census } from "../stages/read-supervision.ts";
 import { Status } from "./page-elements.tsx";
 
 type Orphan = Census["orphans"][number];

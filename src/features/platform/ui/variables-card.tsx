@@ -1,11 +1,11 @@
 /** The optimised variables, the form that proposes a value, and the proposal with each agent's evaluation and vote. */
 import { memo, type ReactNode, type SyntheticEvent, useRef, useState } from "react";
+import type { ProposalReading, VariableReading } from "../../../platform/cluster/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { valueText } from "../../../web/pages/variables/variable-values.ts";
 import { type Field, parseField, rangeText } from "../../../web/parts/form-fields.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
-import type { ProposalReading, VariableReading } from "../readings/proposals.ts";
 import type { OverviewData } from "../view/assigns.ts";
 import { lossChangeText, STATE_WORDS, tallyText, voteKind, voteText } from "../view/messages.ts";
 import { openPage } from "./page-elements.tsx";

@@ -3,10 +3,13 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
-import { readAgents } from "../readings/agents.ts";
-import { readVote } from "../readings/proposals.ts";
-import { readMetric } from "../readings/sample.ts";
-import { readAgentStates, readTeam } from "../readings/team.ts";
+import {
+  readAgentStates,
+  readAgents,
+  readMetric,
+  readTeam,
+  readVote,
+} from "../../../platform/cluster/index.ts";
 import type { AgentsData, AgentVote } from "./assigns.ts";
 import { verbsFor } from "./lifecycle.ts";
 import { createPacedReading } from "./paced-reading.ts";

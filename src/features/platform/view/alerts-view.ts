@@ -11,7 +11,7 @@ import {
 } from "../../../analysis/promql/version.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import { type LiveView, textParam } from "../../../host/live-view.ts";
-import { ALERT_RULES, readAlertHistory } from "../foundation/index.ts";
+import { ALERT_RULES, readAlertHistory } from "../../../platform/cluster/index.ts";
 import { createPacedReading } from "./paced-reading.ts";
 import type { MetricRow, PrometheusData, RuleRow } from "./prometheus-assigns.ts";
 

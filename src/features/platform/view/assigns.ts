@@ -1,20 +1,22 @@
 /** The assigns of the platform's pages. Accuracies and health are from 0 to 1, except in charts, where they are percent. */
 
 import type { StageAssigns } from "../../../host/assigns/views.ts";
+import type {
+  AgentReading,
+  AlertRecord,
+  Census,
+  ConfigReading,
+  EventTotals,
+  PredictionsReading,
+  ProposalReading,
+  RegistryRow,
+  ServiceRow,
+  VariableReading,
+  VoteReading,
+} from "../../../platform/cluster/index.ts";
 import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-import type {
-  AlertRecord,
-  ConfigReading,
-  EventTotals,
-  RegistryRow,
-  ServiceRow,
-} from "../foundation/index.ts";
-import type { AgentReading } from "../readings/agents.ts";
-import type { PredictionsReading } from "../readings/predictions.ts";
-import type { ProposalReading, VariableReading, VoteReading } from "../readings/proposals.ts";
-import type { Census } from "../stages/read-supervision.ts";
 import type { Verb } from "./lifecycle.ts";
 import type { MetricRow, PrometheusData } from "./prometheus-assigns.ts";
 

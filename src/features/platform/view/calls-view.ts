@@ -1,7 +1,7 @@
 /** The Bottlenecks page. */
 
 import type { LiveView } from "../../../host/live-view.ts";
-import { type CallsReading, readCalls } from "../calls/read-calls.ts";
+import { type CallsReading, readCalls } from "../../../platform/cluster/index.ts";
 import { createPacedReading } from "./paced-reading.ts";
 
 declare module "../../../host/assigns/views.ts" {

@@ -1,8 +1,8 @@
 /** The Data page: what the open run learns from. */
 
 import type { LiveView } from "../../../host/live-view.ts";
+import { describeData } from "../../../platform/cluster/index.ts";
 import type { TaskDescription } from "../../../platform/mabeam/learning/index.ts";
-import { describeData } from "../scenarios/task.ts";
 
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {

@@ -3,18 +3,21 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
-import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
+import type { ManagerState } from "../../../platform/cluster/index.ts";
 import {
+  AGENT_MANAGER,
+  readAgentStates,
+  readCensus,
   readConfig,
   readEventTotals,
   readHealth,
+  readProposalHealth,
+  readServerState,
   readServices,
   readStoredEvents,
-} from "../foundation/index.ts";
-import { AGENT_MANAGER } from "../model/requests.ts";
-import type { ManagerState } from "../model/roster-server.ts";
-import { readAgentStates, readServerState, readTeam } from "../readings/team.ts";
-import { readCensus, readProposalHealth } from "../stages/read-supervision.ts";
+  readTeam,
+} from "../../../platform/cluster/index.ts";
+import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
 import type { Fallback, ServicesData, StoreData } from "./assigns.ts";
 import { createPacedReading } from "./paced-reading.ts";
 import { storedEventRow } from "./rows.ts";

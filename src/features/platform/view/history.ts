@@ -3,8 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import { perSecond, shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { type PlatformSample, readMetric } from "../readings/sample.ts";
-import { readTeam } from "../readings/team.ts";
+import { type PlatformSample, readMetric, readTeam } from "../../../platform/cluster/index.ts";
 import type { History } from "./assigns.ts";
 import { METRICS } from "./messages.ts";
 

@@ -6,8 +6,7 @@
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../host/assigns/views.ts";
 import { textParam, type ViewExtension } from "../../../host/live-view.ts";
 import { inspectProcess } from "../../../host/views/inspect-process.ts";
-import { type AgentReading, readAgents } from "../readings/agents.ts";
-import { readMetric } from "../readings/sample.ts";
+import { type AgentReading, readAgents, readMetric } from "../../../platform/cluster/index.ts";
 import { recentVotes } from "./agents-view.ts";
 import type { AgentVote } from "./assigns.ts";
 import { verbsFor } from "./lifecycle.ts";

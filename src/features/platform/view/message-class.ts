@@ -3,7 +3,7 @@
 import { isTagged } from "../../../engine/kernel/index.ts";
 import type { Flight } from "../../../engine/world/flights.ts";
 import { FLIGHT_CLASS } from "../../../host/assigns/views.ts";
-import { MODELS } from "../model/training.ts";
+import { MODELS } from "../../../platform/cluster/index.ts";
 
 /** Deep enough for a command inside an entry inside a Raft message inside a cast. */
 const DEPTH_MAX = 8;

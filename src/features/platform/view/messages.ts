@@ -1,6 +1,7 @@
 /** How figures, proposals and votes are worded, on the pages and in the inspector. */
+
+import type { ProposalReading, VoteReading } from "../../../platform/cluster/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-import type { ProposalReading, VoteReading } from "../readings/proposals.ts";
 
 export function percent(share: number | null, digits = 1): string {
   return share === null ? "–" : `${(100 * share).toFixed(digits)}%`;

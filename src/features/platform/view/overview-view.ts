@@ -4,25 +4,26 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import { createStageView } from "../../../host/views/stage-view.ts";
-import { readLeader } from "../../../platform/foundation/consensus/index.ts";
 import {
+  type AgentReading,
   type HealthReading,
-  readAlertHistory,
-  readEventTotals,
-  readHealth,
-  readStoredEvents,
-} from "../foundation/index.ts";
-import { type AgentReading, readAgents } from "../readings/agents.ts";
-import {
+  type PlatformSample,
   type ProposalReading,
   proposerName,
+  readAgents,
+  readAlertHistory,
   readDecisionTimesUs,
+  readEventTotals,
+  readHealth,
+  readMetric,
   readProposals,
+  readStage,
+  readStoredEvents,
+  readTeam,
   readVariableValues,
-} from "../readings/proposals.ts";
-import { type PlatformSample, readMetric, takePlatformSample } from "../readings/sample.ts";
-import { readTeam } from "../readings/team.ts";
-import { readStage } from "../stages/read-stage.ts";
+  takePlatformSample,
+} from "../../../platform/cluster/index.ts";
+import { readLeader } from "../../../platform/foundation/consensus/index.ts";
 import type { AgentFigure, ClusterNode, Figures, OverviewData, StoredEventRow } from "./assigns.ts";
 import { readHistory } from "./history.ts";
 import { messageClassOf } from "./message-class.ts";

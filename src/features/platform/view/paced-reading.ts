@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Driving, ViewParams } from "../../../host/live-view.ts";
 import { type Clock, hostClock } from "../../../host/views/slow-reading.ts";
-import { AGENT_MANAGER } from "../model/requests.ts";
+import { AGENT_MANAGER } from "../../../platform/cluster/index.ts";
 
 const INTERVAL_MS = 100;
 /** A costly reading waits this many times its cost, so that it takes at most a tenth of the worker's time. */

@@ -3,11 +3,9 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { formatTerm, type Term } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
+import type { BenchState } from "../../../platform/cluster/index.ts";
+import { REGISTRY_BENCH, readRegistryEntries, readServerState } from "../../../platform/cluster/index.ts";
 import { readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
-import { readRegistryEntries } from "../foundation/index.ts";
-import { readServerState } from "../readings/team.ts";
-import type { BenchState } from "../registry/bench.ts";
-import { REGISTRY_BENCH } from "../registry/fixture.ts";
 import type { RegistryData } from "./assigns.ts";
 import { createPacedReading } from "./paced-reading.ts";
 

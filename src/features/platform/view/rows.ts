@@ -1,10 +1,8 @@
 /** Stored events and predictions in the form that several pages show them. */
 
 import { formatTerm, type Node } from "../../../engine/kernel/index.ts";
-import type { NodeEvent } from "../foundation/index.ts";
-import type { AgentReading } from "../readings/agents.ts";
-import { describeAgentEvent } from "../readings/events.ts";
-import { readPredictions } from "../readings/predictions.ts";
+import type { AgentReading, NodeEvent } from "../../../platform/cluster/index.ts";
+import { describeAgentEvent, readPredictions } from "../../../platform/cluster/index.ts";
 import type { Predictions, StoredEventRow } from "./assigns.ts";
 
 export function storedEventRow(event: NodeEvent): StoredEventRow {

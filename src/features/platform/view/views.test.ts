@@ -7,7 +7,7 @@ import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import { FLIGHT_CLASS, FLIGHT_STRIDE } from "../../../host/assigns/views.ts";
 import type { LiveView, ViewParams } from "../../../host/live-view.ts";
-import { summarizePlatform } from "../readings/summary.ts";
+import { summarizePlatform } from "../../../platform/cluster/index.ts";
 import { createAgentsView } from "./agents-view.ts";
 import { createAlertsView } from "./alerts-view.ts";
 import { createEventsExtension, createServicesView } from "./foundation-views.ts";

@@ -3,7 +3,7 @@
 import type { LessonMeasure, LessonRun, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
-import { readSessions, type SessionReading } from "../../platform/index.ts";
+import { readSessions, type SessionReading } from "../../../platform/cluster/index.ts";
 import { ALL_TO_ALL, HIERARCHY, STAR } from "./flat-or-hierarchical-setup.ts";
 
 function sessionOf({ world }: Run): SessionReading {

@@ -3,7 +3,7 @@
 import { summaryIn } from "../../../analysis/catalog.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
-import { extendPlatform, platform } from "../../platform/index.ts";
+import { platform, platformPreset } from "../../platform/index.ts";
 import { manifest } from "../manifest.ts";
 
 function configure(
@@ -11,14 +11,13 @@ function configure(
   defaults: Parameters,
   plan: string,
 ): Scenario {
-  const scenario = extendPlatform({
+  return platformPreset({
     summary: summaryIn(manifest, id),
     defaults,
     // Long enough for several rounds, and for replacing a representative.
     campaignParameters: { deadlineMs: 4_000, agentsPerNode: defaults["agentsPerNode"] ?? 1 },
-    cluster: () => ({}),
+    script: scriptOf(plan, platform.actions),
   });
-  return { ...scenario, script: scriptOf(plan, platform.actions) };
 }
 
 export const SCENARIOS: readonly Scenario[] = [

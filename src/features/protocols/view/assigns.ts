@@ -1,10 +1,10 @@
 /** What the Coordination page draws. */
 
 import type { InputRecord } from "../../../engine/world/input.ts";
+import type { SessionCosts } from "../../../platform/cluster/index.ts";
 import type { TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { Behaviour, ProtocolName } from "../../../platform/mabeam/protocols/index.ts";
-import type { SessionCosts } from "../../platform/index.ts";
 
 export interface SessionRow {
   readonly number: number;

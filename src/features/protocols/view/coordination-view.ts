@@ -6,8 +6,6 @@ import { parsePid } from "../../../engine/world/faults/targets.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import { type LiveView, numberParam } from "../../../host/live-view.ts";
 import { hostClock } from "../../../host/views/slow-reading.ts";
-import { SESSIONS_TRACED, TRACED_MESSAGES_MAX } from "../../../platform/mabeam/coordination/index.ts";
-import { AGENT_BEHAVIOURS, PROTOCOLS, readBehaviour } from "../../../platform/mabeam/protocols/index.ts";
 import {
   costsOf,
   readMetric,
@@ -16,7 +14,9 @@ import {
   readTeam,
   type SessionReading,
   takePlatformSample,
-} from "../../platform/index.ts";
+} from "../../../platform/cluster/index.ts";
+import { SESSIONS_TRACED, TRACED_MESSAGES_MAX } from "../../../platform/mabeam/coordination/index.ts";
+import { AGENT_BEHAVIOURS, PROTOCOLS, readBehaviour } from "../../../platform/mabeam/protocols/index.ts";
 import type { CoordinationData, SessionRow, ShownSession } from "./assigns.ts";
 import { explain } from "./explain.ts";
 import { highlightsOf } from "./highlights.ts";

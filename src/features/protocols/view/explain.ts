@@ -1,5 +1,6 @@
 /** How a session came to its verdict, in the terms of its protocol. */
 
+import type { SessionReading } from "../../../platform/cluster/index.ts";
 import {
   agentsIn,
   keyOfValues,
@@ -7,7 +8,6 @@ import {
   similarityOf,
   verdictIn,
 } from "../../../platform/mabeam/protocols/index.ts";
-import type { SessionReading } from "../../platform/index.ts";
 import type { Explanation } from "./assigns.ts";
 
 type Result<P> = Extract<ProtocolResult, { readonly protocol: P }>;

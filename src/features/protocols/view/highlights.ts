@@ -1,6 +1,6 @@
 /** Finds the sessions that followed a join or had a failover. */
 
-import type { SessionReading } from "../../platform/index.ts";
+import type { SessionReading } from "../../../platform/cluster/index.ts";
 import type { Highlight } from "./assigns.ts";
 
 const HIGHLIGHTS_MAX = 4;

@@ -1,9 +1,9 @@
 /** The lanes of a session's message sequence. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import type { SessionReading } from "../../../platform/cluster/index.ts";
 import { RAFT_LOG } from "../../../platform/mabeam/coordination/index.ts";
 import { COORDINATOR, readBehaviour } from "../../../platform/mabeam/protocols/index.ts";
-import type { SessionReading } from "../../platform/index.ts";
 import type { Lane } from "./assigns.ts";
 import { successorsIn } from "./highlights.ts";
 

@@ -1,8 +1,8 @@
 /** The phases of a session: those that the coordinator has reported, and those that only the messages show. */
 
+import type { SessionReading } from "../../../platform/cluster/index.ts";
 import type { Phase, TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
 import { quorumSize } from "../../../platform/mabeam/pbft/index.ts";
-import type { SessionReading } from "../../platform/index.ts";
 import type { ShownPhase } from "./assigns.ts";
 
 /** Half the view timeout. A view-change message this soon after a new view is a late vote for that view. */

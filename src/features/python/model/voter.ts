@@ -1,7 +1,7 @@
 /** The role by which an agent asks Python for its vote. The policy's state is in the agent, and a restart clears it. */
 
+import type { AgentRole } from "../../../platform/cluster/index.ts";
 import type { Decision } from "../../../platform/mabeam/variables/index.ts";
-import type { AgentRole } from "../../platform/index.ts";
 import { callPython } from "./call.ts";
 import { NO_STATE } from "./contract.ts";
 

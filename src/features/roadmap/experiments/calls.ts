@@ -5,8 +5,8 @@ import { quantiles } from "../../../engine/numeric/index.ts";
 import { serverModuleOf, serverStateOf } from "../../../engine/otp/index.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { readTree } from "../../../engine/world/read-tree.ts";
+import { readBacklog, readCalls, readEventTotals } from "../../../platform/cluster/index.ts";
 import { COMMS, COMMS_HELPER, type HubState } from "../../../platform/mabeam/comms/index.ts";
-import { readBacklog, readCalls, readEventTotals } from "../../platform/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 
 const parameters = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs: 250 };

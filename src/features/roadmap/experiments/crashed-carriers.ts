@@ -1,6 +1,6 @@
 /** Crashes the first helper process of each kind on each node, and counts the operations that never complete. */
 
-import { readAgents, readProposals, readTeam, readVariableValues } from "../../platform/index.ts";
+import { readAgents, readProposals, readTeam, readVariableValues } from "../../../platform/cluster/index.ts";
 import type { Experiment } from "../criteria/criterion.ts";
 import { named, THREE_AGENTS } from "./observe.ts";
 

@@ -1,9 +1,9 @@
 /** The experiments on the process registry. Each node has its own, so one node is enough. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import { LEGACY_FAULTS } from "../../../platform/cluster/index.ts";
 import { readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
-import { LEGACY_FAULTS } from "../../platform/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 
 const parameters = { nodes: 1, agentsPerNode: 2, trialEveryTasks: 0 };

@@ -1,7 +1,7 @@
 /** Benchmarks every service three times: as the baseline, unchanged, and on a node that has become 10% slower. */
 
+import { readServices } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
-import { readServices } from "../../platform/index.ts";
 import type { Experiment } from "../criteria/criterion.ts";
 import { QUIET_CLUSTER, ratio, resultsOf } from "./test-results.ts";
 

@@ -1,6 +1,6 @@
 /** Faults of single services: what the alerts and the health show, whether the platform recovers, and what it still does. */
 
-import { readAgents, readHealth } from "../../platform/index.ts";
+import { readAgents, readHealth } from "../../../platform/cluster/index.ts";
 import type { Experiment } from "../criteria/criterion.ts";
 import { msUntil, named, THREE_AGENTS } from "./observe.ts";
 

@@ -1,8 +1,8 @@
 /** The experiments on the hot calls of the economics, protocol and orchestration servers. */
 
 import { ensure } from "../../../engine/base/index.ts";
+import { readCalls } from "../../../platform/cluster/index.ts";
 import { SCENARIOS as ECONOMICS } from "../../economics/index.ts";
-import { readCalls } from "../../platform/index.ts";
 import { SCENARIOS as WORKLOAD } from "../../workload/index.ts";
 import type { Experiment, RunSetup } from "../criteria/criterion.ts";
 

@@ -2,8 +2,8 @@
 
 import { type Node, takeSnapshot } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
+import { CLEAN_CYCLES, LEAKY_CYCLES } from "../../../platform/cluster/index.ts";
 import { CONSENSUS, type ConsensusState } from "../../../platform/foundation/consensus/index.ts";
-import { CLEAN_CYCLES, LEAKY_CYCLES } from "../../platform/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 import { QUIET_CLUSTER, resultsOf, totalOf } from "./test-results.ts";
 

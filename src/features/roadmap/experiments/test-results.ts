@@ -1,7 +1,7 @@
 /** What the experiments on the platform's test suites share. */
 
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import { readTests, type Suite, type TestResult } from "../../platform/index.ts";
+import { readTests, type Suite, type TestResult } from "../../../platform/cluster/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
 
 /** The agents train slowly, because these experiments are about the services under them. */

@@ -1,7 +1,7 @@
 /** Proposals as an operator sees them: in the event store, in the metrics, and in the coordination monitor. */
 
+import { readAgents, readProposals, readStoredEvents } from "../../../platform/cluster/index.ts";
 import { readMetrics } from "../../../platform/foundation/telemetry/index.ts";
-import { readAgents, readProposals, readStoredEvents } from "../../platform/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 import { fieldOf, named, THREE_AGENTS } from "./observe.ts";
 

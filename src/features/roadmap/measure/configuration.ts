@@ -1,7 +1,7 @@
 /** A configuration as the parameters of the `platform` scenario. */
 
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import { FLAGS } from "../../platform/index.ts";
+import { FLAGS } from "../../../platform/cluster/index.ts";
 import type { Configuration } from "../criteria/criterion.ts";
 
 /** Leaves out a switch that the stage already has, so that equal configurations have equal parameters. */

@@ -1,7 +1,7 @@
 /** Checks what a user asks to be measured. */
 
 import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
-import { FLAGS } from "../../platform/index.ts";
+import { FLAGS } from "../../../platform/cluster/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Configuration, Criterion } from "../criteria/criterion.ts";
 

@@ -1,7 +1,7 @@
 /** The controls of the running system: a stepper of stages, and a switch for each flag. */
 import type { ReactNode } from "react";
 import type { Action } from "../../../host/protocol.ts";
-import type { Flag, StageReading } from "../../platform/index.ts";
+import type { Flag, StageReading } from "../../../platform/cluster/index.ts";
 import { STAGE_TITLES } from "../phases.ts";
 
 interface ControlProps {

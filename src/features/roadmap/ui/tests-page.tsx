@@ -1,11 +1,11 @@
 /** The Tests page: runs the platform's test suites on a node, and lists their results. */
 import { type ReactNode, useState } from "react";
+import type { Suite } from "../../../platform/cluster/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import type { Suite } from "../../platform/index.ts";
 import { formatValue } from "../measure/format.ts";
 import type { TestsAssigns } from "../view/assigns.ts";
 import { Choice } from "./choice.tsx";

@@ -2,7 +2,7 @@
 
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import type { Flag, StageReading, Suite, TestResult } from "../../platform/index.ts";
+import type { Flag, StageReading, Suite, TestResult } from "../../../platform/cluster/index.ts";
 import type { CriterionKind, Phase, Readings } from "../criteria/criterion.ts";
 import type { Job } from "../measure/job.ts";
 

@@ -3,7 +3,8 @@
 import { SECOND_US } from "../../../analysis/run/run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { type LiveView, numberParam, type ViewParams } from "../../../host/live-view.ts";
-import { FLAGS, LAST_STAGE, platform, readStage } from "../../platform/index.ts";
+import { FLAGS, LAST_STAGE, readStage } from "../../../platform/cluster/index.ts";
+import { platform } from "../../platform/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Criterion, ShownAt } from "../criteria/criterion.ts";
 import { evaluate, jobKey, planJobs, type Results } from "../measure/evaluate.ts";

@@ -1,7 +1,7 @@
 /** The Tests page: what the test runners of all nodes are doing, and their results. */
 
 import type { LiveView } from "../../../host/live-view.ts";
-import { readTests, SUITES, TEST_RUNNER } from "../../platform/index.ts";
+import { readTests, SUITES, TEST_RUNNER } from "../../../platform/cluster/index.ts";
 
 export function createTestsView(): LiveView<"tests"> {
   return {

@@ -1,6 +1,7 @@
 /** The commands that the console submits for a user, each signed with that user's key. */
 
 import type { Term } from "../../../engine/kernel/index.ts";
+import { ROSTER } from "../../../platform/cluster/index.ts";
 import {
   agentsUp,
   type OpenCommand,
@@ -8,7 +9,6 @@ import {
   type VoteCommand,
   variableOf,
 } from "../../../platform/mabeam/variables/index.ts";
-import { ROSTER } from "../../platform/index.ts";
 import { type Change, type ConsoleRequest, SECURITY } from "./names.ts";
 import { signed } from "./requests.ts";
 

@@ -6,6 +6,7 @@
 
 import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
 import type { ServerCallbacks } from "../../../engine/otp/index.ts";
+import { AGENT_MANAGER, type AgentState } from "../../../platform/cluster/index.ts";
 import {
   CONSENSUS,
   type ConsensusArgs,
@@ -14,7 +15,6 @@ import {
 import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
 import { COORDINATION_HELPERS, VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { createVariablesMachine } from "../../../platform/mabeam/variables/index.ts";
-import { AGENT_MANAGER, type AgentState } from "../../platform/index.ts";
 import { guarded, nameWithDefect } from "./guarded-machine.ts";
 import { ADMIN, DEFECTS } from "./names.ts";
 import type { Policy } from "./policy.ts";

@@ -1,8 +1,8 @@
 /** The replicated state of this scenario: the platform's, with the policy and the audit log beside it. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import { readTeam, type TeamState } from "../../../platform/cluster/index.ts";
 import type { AuditEntry } from "../../../platform/security/audit/index.ts";
-import { readTeam, type TeamState } from "../../platform/index.ts";
 import type { Role } from "./names.ts";
 import type { Policy } from "./policy.ts";
 

@@ -14,7 +14,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import type { LearningTask } from "../../platform/index.ts";
+import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { errorOf, type Outcome, talliesOf } from "./measurement.ts";
 import { CACHES_ROUTE, GATEWAY, KEEPS_ONE_REQUEST } from "./names.ts";
 import { type Asked, errorResponse, inferenceResponse, parseRequest, type Response } from "./protocol.ts";

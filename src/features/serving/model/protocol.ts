@@ -2,13 +2,13 @@
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { quoted } from "../../../engine/world/faults/tokens.ts";
+import type { LearningTask } from "../../../platform/cluster/index.ts";
 import {
   MAGNITUDE_MAX,
   PIXEL_MAX,
   type Preprocessing,
   softmax,
 } from "../../../platform/mabeam/learning/index.ts";
-import type { LearningTask } from "../../platform/index.ts";
 import { type Element, isElement, isSupported, whyNotOfType } from "./datatypes.ts";
 import { largestOf } from "./measurement.ts";
 import type { Inference, Rows } from "./replica.ts";

@@ -1,8 +1,8 @@
 /** The agents' role: after a task, publish the model if it beats the stable version on the validation rows. */
 
 import { isTagged } from "../../../engine/kernel/index.ts";
+import { type AgentRole, computeThen } from "../../../platform/cluster/index.ts";
 import { type Dataset, evaluate, flopsOfForward } from "../../../platform/mabeam/learning/index.ts";
-import { type AgentRole, computeThen } from "../../platform/index.ts";
 import { MODEL_REGISTRY } from "./names.ts";
 import { type Candidate, wantsScore } from "./registry.ts";
 import { localRegistry } from "./registry-server.ts";

@@ -4,16 +4,16 @@ import { summaryIn } from "../../../analysis/catalog.ts";
 import { err, ok } from "../../../engine/base/index.ts";
 import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
 import type { ParameterSpec, Scenario } from "../../../engine/world/scenario.ts";
-import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
-import { poolChild, poolModule } from "../../../platform/foundation/pool/index.ts";
 import {
   type ClusterExtension,
-  extendPlatform,
   learningTaskOf,
   type PlatformSetup,
   shapeFor,
   trainedModelOf,
-} from "../../platform/index.ts";
+} from "../../../platform/cluster/index.ts";
+import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
+import { poolChild, poolModule } from "../../../platform/foundation/pool/index.ts";
+import { extendPlatform } from "../../platform/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { SERVING_CHECKERS } from "../checkers.ts";
 import { manifest } from "../manifest.ts";

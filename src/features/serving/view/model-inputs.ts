@@ -1,7 +1,7 @@
 /** What the served model takes and gives, with some validation rows as examples. It does not change during a run. */
 
+import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { PIXEL_MAX, type RawValue } from "../../../platform/mabeam/learning/index.ts";
-import type { LearningTask } from "../../platform/index.ts";
 
 const EXAMPLES = 20;
 

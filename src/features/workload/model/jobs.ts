@@ -3,9 +3,9 @@
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
 import { cos, nextIndex } from "../../../engine/numeric/index.ts";
+import type { AgentState } from "../../../platform/cluster/index.ts";
 import { getDataset, optionsOf } from "../../../platform/mabeam/agents/index.ts";
 import { type Dataset, evaluate, takeRows, trainOnRows } from "../../../platform/mabeam/learning/index.ts";
-import type { AgentState } from "../../platform/index.ts";
 import type { Capability } from "./agent-types.ts";
 
 export type JobKind = "training" | "evaluation" | "trial";

@@ -13,6 +13,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { ROSTER, recordHotCall, statusOf, type TeamState } from "../../../platform/cluster/index.ts";
 import {
   handleLogMessage,
   type LogClient,
@@ -26,7 +27,6 @@ import {
 } from "../../../platform/foundation/consensus/index.ts";
 import { childOf } from "../../../platform/foundation/distributed-supervision/index.ts";
 import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
-import { ROSTER, recordHotCall, statusOf, type TeamState } from "../../platform/index.ts";
 import { typeOfAgent } from "./agent-types.ts";
 import { emitOutcome } from "./events.ts";
 import type { Command } from "./machine.ts";

@@ -4,8 +4,8 @@
  */
 
 import { type Context, exit } from "../../../engine/kernel/index.ts";
+import { type AgentRole, type AgentState, computeThen } from "../../../platform/cluster/index.ts";
 import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
-import { type AgentRole, type AgentState, computeThen } from "../../platform/index.ts";
 import { PROFILES, typeOfAgent } from "./agent-types.ts";
 import { JOBS_MAX, REPORT_EVERY_US, type Report } from "./directory.ts";
 import { evaluationSets, nominalUs, rowsOf, runJob } from "./jobs.ts";

@@ -3,8 +3,9 @@
 import { summaryIn } from "../../../analysis/catalog.ts";
 import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
+import type { ClusterExtension, PlatformSetup } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
-import { type ClusterExtension, extendPlatform, type PlatformSetup } from "../../platform/index.ts";
+import { extendPlatform } from "../../platform/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { CHECKERS } from "../checkers.ts";
 import { manifest } from "../manifest.ts";

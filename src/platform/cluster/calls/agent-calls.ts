@@ -1,0 +1,93 @@
+/** What an agent asks of other processes around a task: its data, a peer's models, its backups and the event store. */
+
+import type { Blocking, Context, RemoteName, Term } from "../../../engine/kernel/index.ts";
+import { isStoreAvailable, type StoreEvent, storeEvents } from "../../foundation/event-store/index.ts";
+import { isFlagOff } from "../../foundation/feature-flags/index.ts";
+import { feedEvent } from "../../foundation/telemetry/index.ts";
+import { choosePeer } from "../../mabeam/agents/index.ts";
+import { type AsyncResult, notify, requestAsync, runAsync } from "../../mabeam/comms/index.ts";
+import { localView } from "../../mabeam/coordination/index.ts";
+import type { VariablesState } from "../../mabeam/variables/index.ts";
+import type { AgentState } from "../model/agent-state.ts";
+import { backupsOf } from "../model/replicas.ts";
+import { roleOf } from "../model/role.ts";
+import { MODELS, mergeModels, startTask } from "../model/training.ts";
+import { LOAD_TIMEOUT_US } from "./data-service.ts";
+import { hotCall, type Operation, recordHotCall } from "./hot-call.ts";
+import { DATA_SERVICE } from "./names.ts";
+
+/** Tags of the agents' asynchronous requests. */
+const DATA_LOAD = "data";
+const GOSSIP = "gossip";
+
+const TASKS_PER_LOAD = 4;
+const GOSSIP_TIMEOUT_US = 500_000;
+
+const READ_VARIABLES: Operation<null, VariablesState> = { id: "variables_read_table", run: localView };
+
+const NOTIFY: Operation<readonly [readonly RemoteName[], Term], void> = {
+  id: "cast_notify",
+  run: (ctx, [recipients, message]) => notify(ctx, recipients, message),
+};
+
+const STORE_EVENTS: Operation<readonly StoreEvent[], void> = { id: "cast_events", run: storeEvents };
+
+const RECORD_DATA_USE: Operation<string, void> = {
+  id: "cast_telemetry",
+  run: (ctx, data) => feedEvent(ctx, "agent.data_used", { data }),
+};
+
+export const AGENT_OPERATIONS = [READ_VARIABLES, NOTIFY, STORE_EVENTS, RECORD_DATA_USE] as const;
+
+/** Loads ahead, so that a task normally finds its examples waiting. */
+export function prefetch(ctx: Context, state: AgentState): AgentState {
+  if (state.data.tasks >= TASKS_PER_LOAD || state.comms.some(({ tag }) => tag === DATA_LOAD)) return state;
+  const options = { tag: DATA_LOAD, timeoutUs: LOAD_TIMEOUT_US };
+  return { ...state, comms: runAsync(ctx, state.comms, [DATA_SERVICE, "load", [TASKS_PER_LOAD]], options) };
+}
+
+export function* beginTask(ctx: Context, before: AgentState): Blocking<AgentState> {
+  const state = prefetch(ctx, before);
+  const next = startTask(ctx, state);
+  if (next !== state) yield* hotCall(ctx, RECORD_DATA_USE, state.data.echoSeed === null ? "fresh" : "echoed");
+  return next;
+}
+
+/** After a task: replicates the checkpoint if that is due, and asks a peer for its models. */
+export function* shareTask(ctx: Context, state: AgentState): Blocking<AgentState> {
+  const { learnt, settings } = state;
+  if (learnt.tasks % settings.replicateEveryTasks === 0)
+    yield* hotCall(ctx, NOTIFY, [backupsOf(ctx), ["put", learnt]]);
+  if (roleOf(ctx).mayShare?.(ctx, state) === false) return state;
+  const view = yield* hotCall(ctx, READ_VARIABLES, null);
+  const peer = view.ok ? choosePeer(ctx, state, view.value) : undefined;
+  if (peer === undefined) return state;
+  // Agents of a node that ask the same peer at the same time share its answer.
+  const options = { tag: GOSSIP, timeoutUs: GOSSIP_TIMEOUT_US, key: `${MODELS}/${peer.name}` };
+  const comms = requestAsync(ctx, state.comms, { to: peer, message: MODELS }, options);
+  return { ...state, comms, gossip: { peer: peer.name, round: learnt.tasks } };
+}
+
+/** A failed request is not retried here: the next task asks again. */
+export function onResult(ctx: Context, before: AgentState, result: AsyncResult): AgentState {
+  const { client: comms, tag, outcome, durationUs } = result;
+  const state = { ...before, comms };
+  if (tag === GOSSIP)
+    recordHotCall(ctx, "concurrent_requests", isFlagOff(ctx, "concurrent_requests"), durationUs);
+  if (!outcome.ok) return state;
+  if (tag === GOSSIP) return mergeModels(state, outcome.value as readonly Term[]);
+  return { ...state, data: { ...state.data, tasks: state.data.tasks + Number(outcome.value) } };
+}
+
+export function hasEventsToStore(ctx: Context, { events }: AgentState): boolean {
+  return events.waiting.length > 0 && isFlagOff(ctx, STORE_EVENTS.id) && isStoreAvailable(ctx);
+}
+
+/** The blocking variant of publishing: one call for each event that the last handler has held back. */
+export function* storeHeldEvents(ctx: Context, state: AgentState): Blocking<AgentState> {
+  if (!hasEventsToStore(ctx, state)) return state;
+  const [event, ...waiting] = state.events.waiting;
+  const stored = yield* hotCall(ctx, STORE_EVENTS, [event as StoreEvent]);
+  const next = { ...state, events: { ...state.events, waiting } };
+  return stored.ok ? yield* storeHeldEvents(ctx, next) : next;
+}

@@ -1,0 +1,41 @@
+/** Makes one role of the roles of a run's features; `AgentRole` states the rules. */
+
+import type { AgentState, Candidate } from "../model/agent-state.ts";
+import type { AgentRole } from "../model/role.ts";
+
+export function chainRoles(roles: readonly AgentRole[]): AgentRole | undefined {
+  if (roles.length <= 1) return roles[0];
+  const fold = (first: AgentState, step: (role: AgentRole, agent: AgentState) => AgentState | undefined) =>
+    roles.reduce((agent, role) => step(role, agent) ?? agent, first);
+  return {
+    onStart: (ctx, first) => fold(first, (role, agent) => role.onStart?.(ctx, agent)),
+    afterTask: (ctx, first) => fold(first, (role, agent) => role.afterTask?.(ctx, agent)),
+    afterTrial: (ctx, first, result) => fold(first, (role, agent) => role.afterTrial?.(ctx, agent, result)),
+    mayTrain: (ctx, agent) => roles.every((role) => role.mayTrain?.(ctx, agent) !== false),
+    mayShare: (ctx, agent) => roles.every((role) => role.mayShare?.(ctx, agent) !== false),
+    onMessage(ctx, message, agent) {
+      for (const role of roles) {
+        const next = role.onMessage?.(ctx, message, agent);
+        if (next !== undefined) return next;
+      }
+      return undefined;
+    },
+    beforeTrial(ctx, agent, candidate) {
+      let chosen: { agent: AgentState; candidate: Candidate | undefined } = { agent, candidate };
+      for (const role of roles)
+        if (chosen.candidate !== undefined)
+          chosen = role.beforeTrial?.(ctx, chosen.agent, chosen.candidate) ?? chosen;
+      return chosen;
+    },
+    beforeVote(ctx, agent, ballot) {
+      let vote: ReturnType<NonNullable<AgentRole["beforeVote"]>>;
+      for (const role of roles) {
+        const decision = vote?.decision ?? ballot.decision;
+        const next = role.beforeVote?.(ctx, vote?.agent ?? agent, { ...ballot, decision });
+        // A reason stays with the decision that it explains.
+        if (next !== undefined) vote = next.decision === decision ? { ...vote, ...next } : next;
+      }
+      return vote;
+    },
+  };
+}

@@ -1,0 +1,119 @@
+/** Makes one scenario of the platform and a list of features. */
+
+import { assert, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
+import type { InputRecord } from "../../../engine/world/input.ts";
+import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
+import { clusterCode } from "../setup/cluster.ts";
+import type { PlatformFeature } from "./feature.ts";
+import { inOrder } from "./layout.ts";
+import { composeParameters, mergeNeeds } from "./parameters.ts";
+import { composeReaders } from "./readers.ts";
+import { featureIdsIn, WITH_PARAMETER, whyInConflict } from "./summary.ts";
+import { composeTopology } from "./topology.ts";
+
+declare module "../../../engine/world/scenario.ts" {
+  interface Scenario {
+    /** The platform features that it runs, in their order. */
+    readonly features?: readonly PlatformFeature[];
+    /** The same scenario with these features besides its own, or why they cannot run together. */
+    readonly withFeatures?: (added: readonly PlatformFeature[]) => Result<Scenario>;
+  }
+}
+
+/** A named choice of features, with the settings that show them best. */
+export interface Preset {
+  /** Absent for the platform itself. */
+  readonly summary?: ScenarioSummary;
+  readonly features?: readonly PlatformFeature[];
+  /** Initial values of any parameters. What an added feature needs wins over them. */
+  readonly defaults?: Parameters;
+  readonly campaignParameters?: Parameters;
+  readonly script?: readonly InputRecord[];
+}
+
+/** `base` is the platform without features. Throws if the preset's own features cannot run together. */
+export function composePlatform(base: Scenario, preset: Preset): Scenario {
+  const scenario = compose(base, preset, []);
+  return scenario.ok ? scenario.value : mistake(scenario.error);
+}
+
+function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature[]): Result<Scenario> {
+  const own = inOrder(preset.features ?? []);
+  const added = inOrder(given.filter(({ id }) => own.every((one) => one.id !== id)));
+  const features = inOrder([...own, ...added]);
+  const problem = whyInConflict(features) ?? whyNamesClash(base, features);
+  if (problem !== undefined) return err(problem);
+  const layered = (field: "defaults" | "campaignParameters"): Parameters =>
+    mergeNeeds([
+      { ...mergeNeeds(own.map((one) => one[field])), ...preset[field] },
+      ...added.map((one) => one[field]),
+    ]);
+  const platformGroup = preset.summary && "Platform";
+  const parameters = composeParameters(base.parameters, { own, added }, layered("defaults"), platformGroup);
+  const initial = Object.fromEntries(parameters.map((spec) => [spec.name, spec.initial]));
+  return ok({
+    ...named(base, preset.summary),
+    ...composeTopology(base, features, initial, preset.script ?? []),
+    ...(features.length > 0 && { ...composeReaders(base, features), ...composeChecks(base, features) }),
+    ...(preset.script && { script: preset.script }),
+    parameters,
+    campaignParameters: { ...base.campaignParameters, ...layered("campaignParameters") },
+    code(values, resources) {
+      const missing = featureIdsIn(values[WITH_PARAMETER]).find((id) =>
+        features.every((one) => one.id !== id),
+      );
+      assert(missing === undefined, `the host did not load the feature ${missing}`);
+      return clusterCode(values, resources, features);
+    },
+    features,
+    withFeatures: (others) => compose(base, preset, others),
+  });
+}
+
+function named(base: Scenario, summary: ScenarioSummary | undefined): Scenario {
+  if (summary === undefined) return base;
+  const { subtitle: _subtitle, keywords: _keywords, invitation: _invitation, ...rest } = base;
+  return { ...rest, ...summary };
+}
+
+function composeChecks(base: Scenario, features: readonly PlatformFeature[]): Partial<Scenario> {
+  const first = <T>(read: (feature: PlatformFeature) => T | undefined): T | undefined =>
+    features.reduce<T | undefined>((found, feature) => found ?? read(feature), undefined);
+  const startUps = features.flatMap(({ startUpUs }) => startUpUs ?? []);
+  return {
+    checkers: [...features.flatMap(({ checkers = [] }) => checkers), ...base.checkers],
+    actions: [...features.flatMap(({ actions = [] }) => actions), ...(base.actions ?? [])],
+    messages: {
+      ...base.messages,
+      en: Object.assign({}, base.messages?.en, ...features.map(({ messages }) => messages)),
+      outcome: (...given) => first(({ outcome }) => outcome?.(...given)),
+    },
+    checkFiles: (...given) => base.checkFiles?.(...given) ?? first(({ check }) => check?.(...given)),
+    whyExpected: (...given) =>
+      first(({ whyExpected }) => whyExpected?.(...given)) ?? base.whyExpected?.(...given),
+    ...(startUps.length > 0 && {
+      startUpUs: (parameters) => Math.max(...startUps.map((startUpUs) => startUpUs(parameters))),
+    }),
+  };
+}
+
+/** Names are global in a run, so that plans and links need no prefixes. */
+function whyNamesClash(base: Scenario, features: readonly PlatformFeature[]): string | undefined {
+  const owners = new Map<string, string>();
+  for (const [index, part] of [base, ...features].entries()) {
+    const owner = index === 0 ? "the platform" : `the feature ${part.id}`;
+    const names = [
+      ...(index === 0 ? [] : [`id "${part.id}"`]),
+      ...(part.parameters ?? []).map(({ name }) => `parameter "${name}"`),
+      ...(part.actions ?? []).map(({ kind }) => `action "${kind}"`),
+      ...(part.checkers ?? []).map(({ id }) => `invariant "${id}"`),
+    ];
+    for (const name of names) {
+      if (owners.has(name))
+        return `${owners.get(name)} and ${owner} both have the ${name}; rename one of them`;
+      owners.set(name, owner);
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,37 @@
+/** Collects what a run's features add to the code and the supervision tree of the nodes. */
+
+import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
+import { hookModules, valuesOf } from "../../foundation/hooks/index.ts";
+import { type LearningTask, learningTaskOf } from "../setup/task.ts";
+import { chainRoles } from "./chain-roles.ts";
+import type { ClusterExtension, PlatformFeature, PlatformSetup } from "./feature.ts";
+import { layoutOf } from "./layout.ts";
+
+export function extendCluster(
+  features: readonly PlatformFeature[],
+  parameters: Parameters,
+  resources: Resources,
+): { readonly task: LearningTask; readonly extension: ClusterExtension } {
+  const wholeTask = learningTaskOf(parameters, resources);
+  const task = features.reduce((rest, { reserveRows }) => reserveRows?.(rest) ?? rest, wholeTask);
+  const setupOf = (feature: PlatformFeature): PlatformSetup => ({
+    ...layoutOf(feature, features, parameters),
+    resources,
+    task,
+    wholeTask,
+  });
+  const hooks = features.flatMap((feature) => feature.hooks?.(setupOf(feature)) ?? []);
+  const parts = features.flatMap(
+    (feature) => feature.cluster?.({ ...setupOf(feature), valuesOf: (hook) => valuesOf(hook, hooks) }) ?? [],
+  );
+  const role = chainRoles(parts.flatMap((part) => part.role ?? []));
+  const extension: ClusterExtension = {
+    modules: [...parts.flatMap(({ modules = [] }) => modules), ...hookModules(hooks)],
+    children: (node) => parts.flatMap(({ children }) => children?.(node) ?? []),
+    services: parts.flatMap(({ services = [] }) => services),
+    machines: parts.flatMap(({ machines = [] }) => machines),
+    operations: parts.flatMap(({ operations = [] }) => operations),
+    ...(role && { role }),
+  };
+  return { task, extension };
+}

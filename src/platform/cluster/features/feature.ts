@@ -1,0 +1,115 @@
+/**
+ * The contract of a platform feature. A feature is a value, and a run takes a list of them; `compose.ts` makes the scenario.
+ *
+ * Wherever several features have a say, they have it in one order: by `order`, then by id. The order in which a user
+ * lists them does not matter.
+ */
+
+import type { Mfa, Module, Node, Term } from "../../../engine/kernel/index.ts";
+import type { ChildSpec } from "../../../engine/otp/index.ts";
+import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import type { ActionSpec } from "../../../engine/world/faults/action-spec.ts";
+import type { InputRecord } from "../../../engine/world/input.ts";
+import type { EventMessages, Messages } from "../../../engine/world/messages.ts";
+import type {
+  ParameterSpec,
+  Parameters,
+  Resources,
+  Scenario,
+  SummaryInput,
+} from "../../../engine/world/scenario.ts";
+import type { World } from "../../../engine/world/world.ts";
+import type { StateMachine } from "../../foundation/consensus/index.ts";
+import type { Hook, HookValue } from "../../foundation/hooks/index.ts";
+import type { ServiceSpec } from "../../foundation/service/index.ts";
+import type { ReadTrainedModel } from "../../mabeam/learning/index.ts";
+import type { Operation } from "../calls/hot-call.ts";
+import type { AgentRole } from "../model/role.ts";
+import type { LearningTask } from "../setup/task.ts";
+import type { FeatureSummary } from "./summary.ts";
+
+/** What is known of a run before its files are read. */
+export interface FeatureLayout {
+  readonly parameters: Parameters;
+  /** The index of this feature's `extraNode`. Extra nodes follow the platform's, in the order of the features. */
+  readonly extraNode: number;
+}
+
+/** What the code of a run is built from. Datasets may be closed over by modules, but never enter a process's state. */
+export interface PlatformSetup extends FeatureLayout {
+  readonly resources: Resources;
+  /** The digits or the user's table, without the rows that a feature has reserved. */
+  readonly task: LearningTask;
+  /** The same with all rows. */
+  readonly wholeTask: LearningTask;
+}
+
+export interface ClusterSetup extends PlatformSetup {
+  /** What the run's features have added to a hook. Processes use `hook.valuesIn(ctx)`. */
+  valuesOf<T>(hook: Hook<T>): readonly T[];
+}
+
+/** What a feature adds to the code and the supervision tree of the platform's nodes. */
+export interface ClusterExtension {
+  readonly modules?: readonly Module[];
+  /** Started by the root supervisor of a node, after the platform's own children. */
+  readonly children?: (node: number) => readonly ChildSpec[];
+  /** Those children that run on every node under their module's name, to be registered and health-checked. */
+  readonly services?: readonly ServiceSpec[];
+  /** Further state machines on the platform's Raft log. One gets the commands `[name, …]` and keeps its state under `name`. */
+  readonly machines?: readonly StateMachine<Term>[];
+  /** Of the hot calls of its servers. */
+  readonly operations?: readonly Operation<never, unknown>[];
+  readonly role?: AgentRole;
+}
+
+/**
+ * Functions that take `nodes` must not touch them. They get the platform's nodes, followed by all extra nodes if the
+ * feature has one itself.
+ */
+export interface PlatformFeature extends FeatureSummary {
+  /** Lower comes first; 0 if absent. */
+  readonly order?: number;
+  readonly parameters?: readonly ParameterSpec[];
+  /** Initial values of the platform's parameters that it needs in order to work. What only suits a demonstration belongs in a preset. */
+  readonly defaults?: Parameters;
+  /** Other limits or titles for the platform's parameters, by name. */
+  readonly narrow?: Readonly<Record<string, Pick<Partial<ParameterSpec>, "title" | "min" | "max">>>;
+  /** On top of the platform's. */
+  readonly campaignParameters?: Parameters;
+  /** What is wrong with the parameters or files, as a sentence. The platform's data has been checked by then. */
+  readonly check?: (parameters: Parameters, resources: Resources) => string | undefined;
+
+  /** Takes rows away from the platform and the other features, such as a test split. */
+  readonly reserveRows?: (task: LearningTask) => LearningTask;
+  /** Its values for the hooks of the platform. */
+  readonly hooks?: (setup: PlatformSetup) => readonly HookValue[];
+  readonly cluster?: (setup: ClusterSetup) => ClusterExtension;
+  /** The first process of one further node, which is no part of the platform's cluster or health. */
+  readonly extraNode?: (layout: FeatureLayout) => Mfa;
+  /** The first process of a platform node, given the one that it has to start. */
+  readonly boot?: (platformRoot: Mfa, layout: FeatureLayout) => Mfa;
+  /** Called before `check`. Of two features' settings for one link, the later one's count. */
+  readonly network?: (layout: FeatureLayout) => Pick<Scenario, "linkBetween" | "failureDomains">;
+  /** The shortest latency that `network` gives a link. */
+  readonly minLatencyUs?: number;
+  /** Inputs that follow from its parameters. Called before `check`. */
+  readonly script?: (layout: FeatureLayout) => readonly InputRecord[];
+  /** How long a node takes to start; campaigns allow restarts so much longer. */
+  readonly startUpUs?: (parameters: Parameters) => number;
+
+  readonly checkers?: readonly Checker[];
+  readonly whyExpected?: Scenario["whyExpected"];
+  readonly warnings?: Scenario["warnings"];
+  readonly actions?: readonly ActionSpec[];
+  readonly messages?: EventMessages;
+  readonly outcome?: Messages["outcome"];
+  /** Kept for every second; `featureSample` reads it. */
+  readonly sample?: (nodes: readonly Node[]) => unknown;
+  /** Called after every event, with what it returned last; `featureMeasure` reads it. */
+  readonly measure?: (world: World, previous: unknown) => unknown;
+  /** Its section of `run --summary`, in front of the platform's fields. `given.measured` is its own measurement. */
+  readonly summarize?: (nodes: readonly Node[], given: SummaryInput) => object;
+  /** The model that exports write, where it is not the best agent's. The last feature that has one wins. */
+  readonly trainedModel?: ReadTrainedModel;
+}

@@ -1,0 +1,63 @@
+/** The samples, measurements and summary of the platform with its features. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { Scenario } from "../../../engine/world/scenario.ts";
+import type { PlatformFeature } from "./feature.ts";
+import { platformNodes } from "./layout.ts";
+
+type ByFeature = Readonly<Record<string, unknown>>;
+
+/** What a feature's `sample` returned, from the `custom` field of a sample. */
+export function featureSample<T>(custom: unknown, feature: string): T {
+  return (custom as { readonly features: ByFeature }).features[feature] as T;
+}
+
+/** What a feature's `measure` returned last, from `world.measured`. */
+export function featureMeasure<T>(measured: unknown, feature: string): T | undefined {
+  return (measured as ByFeature | undefined)?.[feature] as T | undefined;
+}
+
+type Readers = Pick<Scenario, "sample" | "summarize" | "measure" | "warnings" | "trainedModel">;
+
+export function composeReaders(base: Scenario, features: readonly PlatformFeature[]): Readers {
+  const nodesFor = ({ extraNode }: PlatformFeature, nodes: readonly Node[]): readonly Node[] =>
+    extraNode === undefined ? platformNodes(nodes, features) : nodes;
+  const measuring = features.filter(({ measure }) => measure !== undefined);
+  const warning = features.filter(({ warnings }) => warnings !== undefined);
+  const trainedModel = features.findLast((one) => one.trainedModel)?.trainedModel ?? base.trainedModel;
+  return {
+    sample: (nodes) => ({
+      ...(base.sample?.(platformNodes(nodes, features)) as object),
+      features: Object.fromEntries(features.map((one) => [one.id, one.sample?.(nodesFor(one, nodes))])),
+    }),
+    summarize(nodes, given) {
+      const sections = features.map((one) =>
+        one.summarize?.(nodesFor(one, nodes), { ...given, measured: featureMeasure(given.measured, one.id) }),
+      );
+      // The sections come first, and also win over a field of the platform that has the same name.
+      return Object.assign(
+        {},
+        ...sections,
+        base.summarize?.(platformNodes(nodes, features), given),
+        ...sections,
+      );
+    },
+    ...(trainedModel && {
+      trainedModel: (nodes, given) => trainedModel(platformNodes(nodes, features), given),
+    }),
+    ...(warning.length > 0 && {
+      warnings: (nodes, parameters) =>
+        warning.flatMap((one) => one.warnings?.(nodesFor(one, nodes), parameters) ?? []),
+    }),
+    ...(measuring.length > 0 && {
+      measure(world) {
+        let measured = world.measured as ByFeature | undefined;
+        for (const { id, measure } of measuring) {
+          const next = measure?.(world, measured?.[id]);
+          if (next !== measured?.[id]) measured = { ...measured, [id]: next };
+        }
+        return measured;
+      },
+    }),
+  };
+}

@@ -1,0 +1,18 @@
+/** The alerts on coordination. Each rule fires on the health monitor's condition with the same id. */
+
+import type { AlertRule } from "../../foundation/alerts/index.ts";
+
+function rule(id: string, title: string, options: Partial<AlertRule> = {}): AlertRule {
+  const reading = { metric: id, measure: "last", unit: "", over: "each", windowUs: 1 } as const;
+  return { id, title, ...reading, when: "above", threshold: 0, forUs: 0, slackPercent: 0, ...options };
+}
+
+export const ALERT_RULES: readonly AlertRule[] = [
+  // Three health checks in a row: an election with a split vote can span two.
+  rule("no_leader", "No Raft leader", { forUs: 2_000_000 }),
+  rule("proposal_stalled", "Proposal stalled", { forUs: 5_000_000 }),
+  rule("service_unhealthy", "Service unhealthy"),
+  rule("agent_unresponsive", "Agent unresponsive"),
+  // Fires at the third restart within 10 s, and resolves after 10 s without one.
+  rule("restart_storm", "Restart storm", { unit: "restarts in 10 s", threshold: 2, slackPercent: 75 }),
+];

@@ -1,0 +1,89 @@
+/** The running platform: its nodes, agents and readers, and the contract by which features extend it. */
+
+export { CLUSTER_ACTIONS } from "./actions.ts";
+export { CALL_EVENTS } from "./calls/events.ts";
+export { hotCall, type Operation, recordHotCall, waitUnlessCured } from "./calls/hot-call.ts";
+export { CALL_CHECKERS } from "./calls/invariants.ts";
+export { type CallsReading, type HotCallReading, readBacklog, readCalls } from "./calls/read-calls.ts";
+export { composePlatform, type Preset } from "./features/compose.ts";
+export type {
+  ClusterExtension,
+  ClusterSetup,
+  FeatureLayout,
+  PlatformFeature,
+  PlatformSetup,
+} from "./features/feature.ts";
+export { featureMeasure, featureSample } from "./features/readers.ts";
+export { type FeatureSummary, featureIdsIn, WITH_PARAMETER, whyInConflict } from "./features/summary.ts";
+export {
+  ALERT_RULES,
+  type AlertRecord,
+  type ConfigReading,
+  type EventTotals,
+  FOUNDATION_CHECKERS,
+  type HealthReading,
+  type NodeEvent,
+  PLATFORM_FOUNDATION_MODULES,
+  platformFoundationChildren,
+  type RegistryRow,
+  readAlertHistory,
+  readConfig,
+  readEventTotals,
+  readHealth,
+  readRegistryEntries,
+  readServices,
+  readStoredEvents,
+  type ServiceRow,
+  withServiceBehaviour,
+} from "./foundation/index.ts";
+export { PROMETHEUS_RULES, RULES_FILE_NAME } from "./foundation/prometheus-rules.ts";
+export { stateOn } from "./foundation/read-health.ts";
+export { FOUNDATION_SERVICES } from "./foundation/supervisor.ts";
+export type { AgentState } from "./model/agent-state.ts";
+export { resumesFromReplica } from "./model/checkers.ts";
+export { PLATFORM_EVENTS } from "./model/events.ts";
+export { MAX_LEARNING_RATE } from "./model/hyperparameters.ts";
+export { AGENT_REPLICAS } from "./model/replicas.ts";
+export { requestsInOrder } from "./model/request-checker.ts";
+export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./model/requests.ts";
+export { type AgentRole, computeThen, roleState } from "./model/role.ts";
+export { agentName, MEMBERS_MAX, memberOf, statusOf, type TeamState } from "./model/roster.ts";
+export type { ManagerState } from "./model/roster-server.ts";
+export { MODELS, mergeModels, modelsOf } from "./model/training.ts";
+export { votingPolicyModule } from "./model/voting-policy.ts";
+export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
+export { type AgentReading, readAgents } from "./readings/agents.ts";
+export { describeAgentEvent, readStoredHistory } from "./readings/events.ts";
+export { type PredictionsReading, readPredictions } from "./readings/predictions.ts";
+export {
+  type ProposalReading,
+  proposerName,
+  readDecisionTimesUs,
+  readProposals,
+  readVariableValues,
+  readVote,
+  type VariableReading,
+  type VoteReading,
+} from "./readings/proposals.ts";
+export { type PlatformSample, readMetric, takePlatformSample } from "./readings/sample.ts";
+export { summarizePlatform } from "./readings/summary.ts";
+export { readAgentStates, readServerState, readTeam } from "./readings/team.ts";
+export { readBestModel, trainedModelOf } from "./readings/trained-model.ts";
+export type { BenchState } from "./registry/bench.ts";
+export { LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "./registry/faults.ts";
+export { REGISTRY_BENCH } from "./registry/fixture.ts";
+export { REGISTRY_MESSAGES } from "./registry/messages.ts";
+export { clusterBoot, clusterCode, FAILOVER_US, MODEL_NAME, VALIDATION_SET } from "./setup/cluster.ts";
+export { DEFAULT_NODES, PARAMETERS } from "./setup/parameters.ts";
+export { checkData, describeData, type LearningTask, learningTaskOf, shapeFor } from "./setup/task.ts";
+export { HOT_CALLS } from "./stages/call-flags.ts";
+export { type Flag, LAST_STAGE } from "./stages/flag.ts";
+export { FLAGS, flagsAtStage } from "./stages/flags.ts";
+export { readStage, type StageReading, whyExpected } from "./stages/read-stage.ts";
+export { type Census, readCensus, readProposalHealth } from "./stages/read-supervision.ts";
+export { REGISTRY_FLAGS } from "./stages/registry-flags.ts";
+export { SESSION_HOT_CALLS } from "./stages/session-call-flags.ts";
+export { BARE_TASKS, SUPERVISED_TASKS } from "./test-suites/benchmarks.ts";
+export { CLEAN_CYCLES, LEAKY_CYCLES } from "./test-suites/leaks.ts";
+export { readTests } from "./test-suites/read-tests.ts";
+export { SUITES, type Suite, TEST_MESSAGES, TEST_RUNNER, type TestResult } from "./test-suites/result.ts";

@@ -1,0 +1,233 @@
+/**
+ * The platform's agent: the learner of `platform/mabeam/agents`, extended by a control model, a search over three
+ * hyperparameters, replicated checkpoints and the Foundation services.
+ *
+ * It has the learner's module name and a superset of its state, so every checker and view of learners applies to it.
+ * With every hot call cured, it waits for nothing once it has started.
+ */
+
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Module,
+  type Term,
+} from "../../../engine/kernel/index.ts";
+import {
+  defineServer,
+  type InitResult,
+  type NoreplyResult,
+  noreply,
+  reply,
+  started,
+  stopInit,
+} from "../../../engine/otp/index.ts";
+import { createConfigClient, handleConfigMessage } from "../../foundation/config/index.ts";
+import { createEventBuffer, syncEvents } from "../../foundation/event-store/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
+import {
+  applyVersions,
+  askForTurn,
+  endTurn,
+  enter,
+  joinCluster,
+  LEARNER,
+  newLearnt,
+  saveAgent,
+  stayEnrolled,
+} from "../../mabeam/agents/index.ts";
+import { publicationOf, subscribeTo, takeResult } from "../../mabeam/comms/index.ts";
+import { type AppliedValue, localView, VARIABLES } from "../../mabeam/coordination/index.ts";
+import { isProtocolMessage } from "../../mabeam/protocols/index.ts";
+import { variableOf } from "../../mabeam/variables/index.ts";
+import {
+  beginTask,
+  hasEventsToStore,
+  onResult,
+  prefetch,
+  shareTask,
+  storeHeldEvents,
+} from "../calls/agent-calls.ts";
+import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
+import { followRoster, refreshStatus } from "./follow-roster.ts";
+import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
+import { selectModel } from "./model-selection.ts";
+import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
+import { isNewer, newestCheckpoint, replicateFinal } from "./replicas.ts";
+import { roleOf } from "./role.ts";
+import { desiredStatus, rosterTopic } from "./roster-server.ts";
+import { finishTrial, retryLater, SEARCH_STEPS, startTrial } from "./search.ts";
+import { refreshSettings } from "./settings.ts";
+import { finishTask, MODELS, modelsOf, validate } from "./training.ts";
+import { finishVote, onEvaluate, onSessionMessage } from "./votes.ts";
+
+function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<AgentState>> {
+  const entered = yield* enter(ctx, spec);
+  if (!entered.ok) return stopInit(entered.error);
+  const { incarnation, restored } = entered.value;
+  const local = restored?.saved as Checkpoint | undefined;
+  // In its first placement an agent has never run on another node.
+  const found = spec.epoch === 0 && incarnation === 1 ? local : yield* newestCheckpoint(ctx, spec.id, local);
+  const isMigration = found !== undefined && found.stoppedOn !== null && found.stoppedOn !== ctx.node;
+  const learnt: Checkpoint =
+    found === undefined
+      ? yield* firstCheckpoint(ctx, spec, incarnation)
+      : { ...found, incarnation, restarts: found.restarts + (isMigration ? 0 : 1), stoppedOn: null };
+  const { tasks, steps, restarts } = learnt;
+  const from = found === undefined ? null : local && !isNewer(found, local) ? restored?.from : "replica";
+  if (from !== null) record(ctx, "agent.restored", { agent: spec.id, tasks, steps, incarnation, from });
+  const learner = joinCluster(ctx, spec, learnt);
+  const state: AgentState = {
+    ...learner,
+    spec,
+    learnt,
+    trials: { ...learner.trials, factor: spec.index % SEARCH_STEPS.length },
+    origin: found === undefined ? null : { incarnation: found.incarnation, tasks: found.tasks },
+    pending: null,
+    jobs: [],
+    validatedUs: ctx.now(),
+    predictions: null,
+    evaluations: [],
+    settings: spec.settings,
+    client: createConfigClient(),
+    events: createEventBuffer(EVENT_BUFFER_CAPACITY),
+    comms: [],
+    data: { tasks: 0, echoSeed: null },
+  };
+  ctx.send(ctx.self, "validate");
+  const announced = publishAsAgent(ctx, state, "agent.started", {
+    node: ctx.nodeName,
+    from,
+    tasks,
+    restarts,
+  });
+  subscribeTo(ctx, rosterTopic(spec.id));
+  const ready = followRoster(ctx, prefetch(ctx, retryLater(ctx, announced)), desiredStatus(ctx, spec.id));
+  return started(roleOf(ctx).onStart?.(ctx, ready) ?? ready);
+}
+
+function* firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: number): Blocking<Checkpoint> {
+  const fresh = newLearnt(ctx, spec, incarnation);
+  const teammate = yield* selectModel(ctx, spec);
+  const learnt = { ...fresh, model: teammate?.model ?? fresh.model };
+  const control = { model: teammate?.control.model ?? fresh.model, cursor: learnt.cursor, examples: 0 };
+  return {
+    ...learnt,
+    examples: 0,
+    control,
+    controlAccuracy: null,
+    validationLoss: null,
+    restarts: 0,
+    stoppedOn: null,
+  };
+}
+
+function handle(ctx: Context, message: Term, state: AgentState): AgentState {
+  switch (message) {
+    case SLICE_OVER:
+      return continueJobs(ctx, state, finishJob);
+    case "validate":
+      return validate(ctx, state);
+    case "trial":
+      return requestTrial(ctx, state);
+    default:
+  }
+  if (isProtocolMessage(message)) return onSessionMessage(ctx, state, message);
+  const played = roleOf(ctx).onMessage?.(ctx, message, state);
+  if (played !== undefined) return played;
+  const client = handleConfigMessage(ctx, state.client, message);
+  if (client !== undefined) return { ...state, client };
+  const result = takeResult(ctx, state.comms, message);
+  if (result !== undefined) return onResult(ctx, state, result);
+  if (isTagged(message, "trial")) return onTurn(ctx, state, message);
+  if (isTagged(message, VARIABLES)) {
+    if (message[1] === "evaluate") return onEvaluate(ctx, state, message);
+    if (message[1] === "apply") return apply(ctx, state, message[2] as readonly AppliedValue[]);
+  }
+  return state;
+}
+
+function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentState {
+  switch (result.kind) {
+    case "task":
+      return finishTask(ctx, state);
+    case "validation":
+      return publishAsAgent(ctx, state, "agent.evaluated", result.report);
+    case "vote":
+      return finishVote(ctx, state, result);
+    case "trial":
+      return finishTrial(ctx, state, result);
+    case "role":
+      ctx.send(ctx.self, result.message);
+      return state;
+    case "turn":
+      endTurn(ctx, result.holder);
+      return state;
+  }
+}
+
+function* tick(ctx: Context, before: AgentState): Blocking<AgentState> {
+  const state = refreshSettings(ctx, before);
+  ctx.startTimer(state.settings.taskEveryMs * 1_000, ctx.self, "task");
+  stayEnrolled(ctx, state);
+  subscribeTo(ctx, rosterTopic(state.spec.id));
+  const next = yield* refreshStatus(ctx, { ...state, events: syncEvents(ctx, state.events) });
+  return yield* beginTask(ctx, next);
+}
+
+/** The steps that contain a hot call, and so may have to wait. */
+const STEPS = { tick, status: refreshStatus, share: shareTask, events: storeHeldEvents } as const;
+
+function handleInfo(ctx: Context, message: Term, before: AgentState): NoreplyResult<AgentState> {
+  if (isTagged(message, "timeout") && message[2] === "task") return noreply(before, { continue: "tick" });
+  if (publicationOf(message) !== undefined) return noreply(before, { continue: "status" });
+  const state = handle(ctx, message, before);
+  if (state.learnt.tasks > before.learnt.tasks) return noreply(state, { continue: "share" });
+  return hasEventsToStore(ctx, state) ? noreply(state, { continue: "events" }) : noreply(state);
+}
+
+/** One agent of a node runs a trial at a time. The turn is a name in the process registry. */
+function requestTrial(ctx: Context, state: AgentState): AgentState {
+  if (!askForTurn(ctx, state.spec.id, "hyperparameters")) return startTrial(ctx, state);
+  return retryLater(ctx, state);
+}
+
+function onTurn(ctx: Context, state: AgentState, [, kind, holder]: readonly Term[]): AgentState {
+  return kind === "granted" ? queueJob(ctx, startTrial(ctx, state), 0, { kind: "turn", holder }) : state;
+}
+
+function apply(ctx: Context, state: AgentState, values: readonly AppliedValue[]): AgentState {
+  let next = applyVersions(ctx, state, values);
+  for (const { variable, version, value } of values) {
+    if (version === 1 || next.learnt.applied[variable] === state.learnt.applied[variable]) continue;
+    const made = variableOf(localView(ctx), variable)?.history.find((one) => one.version === version);
+    next = publishAsAgent(ctx, next, "agent.applied", {
+      variable,
+      version,
+      value,
+      proposal: made?.proposal ?? null,
+    });
+  }
+  return next;
+}
+
+function terminate(ctx: Context, reason: Term, state: AgentState): void {
+  saveAgent(ctx, state.learnt, true);
+  replicateFinal(ctx, { ...state.learnt, stoppedOn: reason === "shutdown" ? ctx.node : null });
+  const stopped = publishAsAgent(ctx, state, "agent.stopped", {
+    node: ctx.nodeName,
+    tasks: state.learnt.tasks,
+  });
+  syncEvents(ctx, stopped.events);
+}
+
+export const agentModule: Module = defineServer<AgentState>(LEARNER, {
+  init,
+  handleCall: (_ctx: Context, request: Term, _from, state) =>
+    reply(request === MODELS ? modelsOf(state) : ["error", "unknown_request"], state),
+  handleInfo,
+  *handleContinue(ctx: Context, step: keyof typeof STEPS, state: AgentState) {
+    return noreply(yield* storeHeldEvents(ctx, yield* STEPS[step](ctx, state)));
+  },
+  terminate,
+});

@@ -1,0 +1,41 @@
+/**
+ * An agent's computations, one after the other. The arithmetic of a job is done when it is queued; its virtual time is
+ * spent in slices, and its result counts when the last is over.
+ *
+ * The kernel does not preempt a handler, and fixes its duration when it begins. In slices, the agent applies versions
+ * and answers peers during a long computation, and regains its speed as soon as its slow node does.
+ */
+
+import type { Context } from "../../../engine/kernel/index.ts";
+import { virtualDurationUs } from "../../mabeam/learning/index.ts";
+import type { AgentState, JobResult } from "./agent-state.ts";
+
+/** The agent's message to itself at the end of a slice. */
+export const SLICE_OVER = "slice_over";
+
+const SLICE_US = 10_000;
+
+export function queueJob(ctx: Context, state: AgentState, flops: number, result: JobResult): AgentState {
+  const leftUs = virtualDurationUs(flops, state.spec.config.flopsPerSecond);
+  const next = { ...state, jobs: [...state.jobs, { leftUs, result }] };
+  return state.jobs.length === 0 ? spendSlice(ctx, next) : next;
+}
+
+/** Handles `SLICE_OVER`. `finish` must not queue a job itself. */
+export function continueJobs(
+  ctx: Context,
+  state: AgentState,
+  finish: (ctx: Context, state: AgentState, result: JobResult) => AgentState,
+): AgentState {
+  const [job, ...jobs] = state.jobs;
+  return spendSlice(ctx, job?.leftUs === 0 ? finish(ctx, { ...state, jobs }, job.result) : state);
+}
+
+function spendSlice(ctx: Context, state: AgentState): AgentState {
+  const [job, ...rest] = state.jobs;
+  if (job === undefined) return state;
+  const sliceUs = Math.min(SLICE_US, job.leftUs);
+  ctx.spend(sliceUs);
+  ctx.send(ctx.self, SLICE_OVER);
+  return { ...state, jobs: [{ ...job, leftUs: job.leftUs - sliceUs }, ...rest] };
+}

@@ -1,0 +1,73 @@
+/**
+ * A role: what a feature adds to every agent. The roles of a run are chained into one module of the node's code, so agents
+ * without one keep their state and behaviour.
+ */
+
+import type { Context, Module, Term } from "../../../engine/kernel/index.ts";
+import type { Decision, Proposal } from "../../mabeam/variables/index.ts";
+import type { AgentState, Candidate, Checkpoint, Evaluation, TrialResult } from "./agent-state.ts";
+import { queueJob } from "./jobs.ts";
+
+const AGENT_ROLE = "agent_role";
+
+/**
+ * Every callback runs in the agent's process and never waits. A role keeps its data in a `roleState`. With several roles, each
+ * gets the agent, candidate and decision that the one before it returned; the first that takes a message or says no ends the chain.
+ */
+export interface AgentRole {
+  onStart?(ctx: Context, agent: AgentState): AgentState;
+  /** Undefined for a message that is not the role's. */
+  onMessage?(ctx: Context, message: Term, agent: AgentState): AgentState | undefined;
+  /** False skips the training task that is due. */
+  mayTrain?(ctx: Context, agent: AgentState): boolean;
+  afterTask?(ctx: Context, agent: AgentState): AgentState;
+  /** False skips the exchange of models with a peer after a task. */
+  mayShare?(ctx: Context, agent: AgentState): boolean;
+  /** A candidate of undefined counts as a failed trial, without its cost. */
+  beforeTrial?(
+    ctx: Context,
+    agent: AgentState,
+    candidate: Candidate,
+  ): { readonly agent: AgentState; readonly candidate: Candidate | undefined };
+  afterTrial?(ctx: Context, agent: AgentState, result: TrialResult): AgentState;
+  /** After the agent has measured a proposal. Undefined keeps its decision. A protocol that amends proposals calls it for each value it tries. */
+  beforeVote?(
+    ctx: Context,
+    agent: AgentState,
+    ballot: { readonly proposal: Proposal; readonly decision: Decision; readonly evaluation?: Evaluation },
+  ): { readonly agent: AgentState; readonly decision: Decision; readonly reason?: string } | undefined;
+}
+
+/** One role's data in an agent. `saved` is stored and replicated with the agent's checkpoints; `live` ends with the process. */
+export interface RoleState<Live, Saved> {
+  live(agent: AgentState): Live | undefined;
+  withLive(agent: AgentState, value: Live): AgentState;
+  saved(checkpoint: Checkpoint): Saved | undefined;
+  withSaved(agent: AgentState, value: Saved): AgentState;
+}
+
+/** `field` names the data in the agent's state and checkpoint, so it must be no other role's, and none of the agent's own. */
+export function roleState<Live = never, Saved = never>(field: string): RoleState<Live, Saved> {
+  const read = <T>(holder: object): T | undefined => (holder as Readonly<Record<string, T>>)[field];
+  return {
+    live: read,
+    withLive: (agent, value) => ({ ...agent, [field]: value }),
+    saved: read,
+    withSaved: (agent, value) => ({ ...agent, learnt: { ...agent.learnt, [field]: value } }),
+  };
+}
+
+export function roleModule(role: AgentRole): Module {
+  return { name: AGENT_ROLE, callbacks: role };
+}
+
+const NO_ROLE: AgentRole = {};
+
+export function roleOf(ctx: Context): AgentRole {
+  return (ctx.code.get(AGENT_ROLE)?.callbacks as AgentRole | undefined) ?? NO_ROLE;
+}
+
+/** Spends the virtual time of `flops` among the agent's other jobs, and then hands `message` to the role's `onMessage`. */
+export function computeThen(ctx: Context, agent: AgentState, flops: number, message: Term): AgentState {
+  return queueJob(ctx, agent, flops, { kind: "role", message });
+}

@@ -1,0 +1,124 @@
+/**
+ * Hyperparameter search by coordinate steps. Now and then an agent tries one step on copies of its own model, and
+ * proposes it only if the validation loss falls by more than chance. The team's vote then decides.
+ *
+ * A step that helped is tried again; after a failure the agent takes the next one, and tries less and less often.
+ */
+
+import type { Context } from "../../../engine/kernel/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
+import {
+  compareUntimed,
+  optionsOf,
+  optionsWith,
+  postponed,
+  roundTo2Digits,
+} from "../../mabeam/agents/index.ts";
+import { localView, proposeAsync } from "../../mabeam/coordination/index.ts";
+import { verdictOf } from "../../mabeam/learning/index.ts";
+import {
+  changeOf,
+  checkValue,
+  isUndecidedOrPending,
+  type VariablesState,
+  variableOf,
+  variablesOf,
+} from "../../mabeam/variables/index.ts";
+import type { AgentState, Candidate, TrialResult } from "./agent-state.ts";
+import { MAX_LEARNING_RATE } from "./hyperparameters.ts";
+import { queueJob } from "./jobs.ts";
+import { publishAsAgent } from "./publish.ts";
+import { roleOf } from "./role.ts";
+
+/** Momentum m averages over 1 / (1 − m) steps; this multiplies that horizon. */
+function scaleHorizon(momentum: number, factor: number): number {
+  return Math.max(0, Math.round(100 * (1 - (1 - momentum) / factor)) / 100);
+}
+
+export const SEARCH_STEPS: readonly (readonly [variable: string, step: (value: number) => number])[] = [
+  ["learning_rate", (rate) => roundTo2Digits(rate * 3)],
+  ["momentum", (momentum) => scaleHorizon(momentum, 2.5)],
+  ["batch_size", (size) => Math.round(size / 2)],
+  ["learning_rate", (rate) => roundTo2Digits(rate / 2)],
+  ["momentum", (momentum) => scaleHorizon(momentum, 1 / 2.5)],
+  ["batch_size", (size) => size * 2],
+];
+
+/** A trial that raises the loss by this many millionths of a nat is unstable. */
+const UNSTABLE_SCORE = -500_000;
+
+const EAGER_AGENTS = 3;
+const EAGER_TASKS = 4;
+
+/** Of many trials some look better by luck, so a proposer needs more evidence than a voter. */
+const PROPOSAL_MARGINS = 1.5;
+
+/** Begins a trial, if this is a good moment for one. */
+export function startTrial(ctx: Context, before: AgentState): AgentState {
+  const view = localView(ctx);
+  const options = optionsOf(before);
+  if (before.isSuspended || options === undefined || !isQuiet(view, before)) return retryLater(ctx, before);
+  const next = candidateOf(view, before.trials.factor);
+  const chosen = next && roleOf(ctx).beforeTrial?.(ctx, before, next);
+  const { agent: state, candidate } = chosen ?? { agent: before, candidate: next };
+  const proposed = candidate && optionsWith(options, candidate.variable, candidate.value);
+  if (candidate === undefined || proposed === undefined) return failed(ctx, state);
+  const comparison = compareUntimed(ctx, state, options, proposed);
+  const raisesLearningRate = proposed.learningRate > options.learningRate;
+  const result = { kind: "trial", candidate, comparison, raisesLearningRate, opened: view.opened } as const;
+  return queueJob(ctx, state, comparison.flops, result);
+}
+
+export function finishTrial(ctx: Context, before: AgentState, result: TrialResult): AgentState {
+  const state = roleOf(ctx).afterTrial?.(ctx, before, result) ?? before;
+  const { candidate, comparison } = result;
+  const { variable, value } = candidate;
+  const proposer = state.spec.id;
+  const verdict = verdictOf(comparison);
+  const score = comparison.kind === "scored" ? comparison.score : 0;
+  record(ctx, "agent.trial_finished", { agent: proposer, variable, value, score, verdict });
+  const next = publishAsAgent(ctx, state, "agent.trial_finished", { variable, value, score, verdict });
+  if (state.isSuspended) return postponed(ctx, next, next.trials);
+  if (score <= UNSTABLE_SCORE && result.raisesLearningRate) {
+    const changes = [{ variable: MAX_LEARNING_RATE, value: roundTo2Digits(value / 2) }];
+    proposeAsync(ctx, { changes, proposer });
+  }
+  if (comparison.kind !== "scored" || score <= PROPOSAL_MARGINS * comparison.margin) return failed(ctx, next);
+  // Not if another proposal was opened meanwhile: two steps at once may overshoot.
+  if (localView(ctx).opened === result.opened) proposeAsync(ctx, { changes: [candidate], proposer });
+  return retryLater(ctx, { ...next, trials: { ...next.trials, failures: 0 } });
+}
+
+/** The initial values are a guess, so the first agents try again after every task until a step fails. */
+export function retryLater(ctx: Context, state: AgentState): AgentState {
+  const { spec, learnt, trials } = state;
+  const isEager = spec.index < EAGER_AGENTS && learnt.tasks < EAGER_TASKS && trials.failures === 0;
+  if (!isEager) return postponed(ctx, state, trials);
+  return { ...state, trials: { ...trials, dueTask: learnt.tasks + 1 } };
+}
+
+/** No vote or trial is under way, and the agent trains with the newest versions. */
+function isQuiet(view: VariablesState, { learnt, jobs }: AgentState): boolean {
+  if (jobs.some(({ result }) => result.kind === "trial")) return false;
+  if (view.proposals.some(({ state }) => isUndecidedOrPending(state))) return false;
+  return variablesOf(view).every(({ spec, version }) => learnt.applied[spec.name]?.version === version);
+}
+
+function candidateOf(view: VariablesState, stepIndex: number): Candidate | undefined {
+  const [name = "", step] = SEARCH_STEPS[stepIndex] ?? [];
+  const variable = variableOf(view, name);
+  if (variable === undefined || step === undefined || variable.isFrozen) return undefined;
+  const limit = name === "learning_rate" ? variableOf(view, MAX_LEARNING_RATE)?.value : undefined;
+  const value = Math.min(step(Number(variable.value)), Number(limit ?? Number.POSITIVE_INFINITY));
+  if (value === variable.value || !checkValue(variable.spec, value).ok) return undefined;
+  const last = view.proposals.at(-1);
+  const rejected = last?.state === "rejected" ? changeOf(last, name) : undefined;
+  if ((rejected?.proposedValue ?? rejected?.value) === value) return undefined;
+  return { variable: name, value, baseVersion: variable.version };
+}
+
+function failed(ctx: Context, state: AgentState): AgentState {
+  const { factor, failures } = state.trials;
+  const trials = { ...state.trials, factor: (factor + 1) % SEARCH_STEPS.length, failures: failures + 1 };
+  return postponed(ctx, state, trials);
+}

@@ -1,0 +1,82 @@
+/**
+ * The agents' settings in the config server. An agent reads them before every task, through service discovery; while
+ * the server is down it uses its cache, and after the cache has expired the values that the cluster started with.
+ */
+
+import type { Context } from "../../../engine/kernel/index.ts";
+import { type ConfigSchema, readSettings, writeSetting } from "../../foundation/config/index.ts";
+import type { AgentSettings, AgentState } from "./agent-state.ts";
+
+const PATHS = {
+  taskEveryMs: "agents.task_interval_ms",
+  trialEveryTasks: "agents.trial_every_tasks",
+  replicateEveryTasks: "agents.replicate_every_tasks",
+  validateEveryMs: "validation.interval_ms",
+  isValidationAdaptive: "validation.adaptive",
+} as const satisfies Record<keyof AgentSettings, string>;
+
+export const TASK_INTERVAL_MS = { min: 100, max: 60_000 } as const;
+export const TRIAL_EVERY_TASKS = { min: 0, max: 1_000 } as const;
+
+/** Accuracy changes less and less, so the agents lengthen the validation interval step by step. */
+const VALIDATION_SCHEDULE = { firstMs: 500, stepMs: 500, stepEveryTasks: 6, lastMs: 10_000 } as const;
+
+/** In larger teams each agent pauses longer, to bound the cost of trials and validations. */
+const FULL_PACE_AGENTS = { trials: 10, validations: 40 } as const;
+
+export function initialSettings(taskEveryMs: number, trialEveryTasks: number): AgentSettings {
+  const validateEveryMs = VALIDATION_SCHEDULE.firstMs;
+  return {
+    taskEveryMs: Math.round(taskEveryMs),
+    trialEveryTasks,
+    replicateEveryTasks: 3,
+    validateEveryMs,
+    isValidationAdaptive: true,
+  };
+}
+
+export function settingsSchema(initial: AgentSettings): ConfigSchema {
+  const integer = (key: keyof AgentSettings, title: string, range: { min: number; max: number }) =>
+    ({ path: PATHS[key], title, type: "integer", initial: Number(initial[key]), ...range }) as const;
+  return [
+    integer("taskEveryMs", "Time between training tasks", TASK_INTERVAL_MS),
+    integer("trialEveryTasks", "Tasks between trials (0: no search)", TRIAL_EVERY_TASKS),
+    integer("replicateEveryTasks", "Tasks between replicated checkpoints", { min: 1, max: 1_000 }),
+    integer("validateEveryMs", "Time between validations", { min: 100, max: 600_000 }),
+    {
+      path: PATHS.isValidationAdaptive,
+      title: "Agents lengthen the validation interval as training goes on",
+      type: "boolean",
+      initial: initial.isValidationAdaptive,
+    },
+  ];
+}
+
+export function trialPauseTasks({ trialEveryTasks }: AgentSettings, teamSize: number): number {
+  return trialEveryTasks * Math.ceil(teamSize / FULL_PACE_AGENTS.trials);
+}
+
+export function validationPauseUs({ validateEveryMs }: AgentSettings, teamSize: number): number {
+  const stretchedMs = validateEveryMs * Math.ceil(teamSize / FULL_PACE_AGENTS.validations);
+  return 1_000 * Math.max(validateEveryMs, Math.min(stretchedMs, VALIDATION_SCHEDULE.lastMs));
+}
+
+export function refreshSettings(ctx: Context, state: AgentState): AgentState {
+  const { spec } = state;
+  const [client, read] = readSettings(ctx, state.client);
+  const entries = Object.entries(PATHS).map(([key, path]) => [key, read.ok ? read.value[path] : undefined]);
+  const settings = read.ok ? (Object.fromEntries(entries) as AgentSettings) : spec.settings;
+  const config = { ...spec.config, trialEveryTasks: trialPauseTasks(settings, spec.teamSize) };
+  const next = { ...state, spec: { ...spec, config }, settings, client };
+  return read.ok ? adaptValidation(ctx, next) : next;
+}
+
+/** The first agent to reach the next step of the schedule writes it for all. */
+function adaptValidation(ctx: Context, state: AgentState): AgentState {
+  const { settings, client, learnt } = state;
+  const { firstMs, stepMs, stepEveryTasks, lastMs } = VALIDATION_SCHEDULE;
+  const dueMs = Math.min(lastMs, firstMs + stepMs * Math.floor(learnt.tasks / stepEveryTasks));
+  if (!settings.isValidationAdaptive || dueMs <= settings.validateEveryMs || client.queue.length > 0)
+    return state;
+  return { ...state, client: writeSetting(ctx, client, PATHS.validateEveryMs, dueMs) };
+}

@@ -1,0 +1,107 @@
+/**
+ * Training, model sharing and validation of a platform agent, always for two models at once: its own and the control.
+ *
+ * Invariant: the control gets the same shard, the same number of examples, the same peer and the same faults. It differs
+ * only in keeping the initial hyperparameters, so while no variable changes the two models are equal bit for bit.
+ */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
+import { endTask, getDataset, optionsOf, takeModel } from "../../mabeam/agents/index.ts";
+import {
+  averageWeights,
+  emptyPredictions,
+  evaluate,
+  flopsOfForward,
+  type StepOptions,
+  trainSteps,
+} from "../../mabeam/learning/index.ts";
+import type { AgentState, Track } from "./agent-state.ts";
+import { queueJob } from "./jobs.ts";
+import { roleOf } from "./role.ts";
+import { validationPauseUs } from "./settings.ts";
+
+/** Computes a task. Its outcome counts when its virtual time has passed; see `finishTask`. */
+export function startTask(ctx: Context, state: AgentState): AgentState {
+  const options = optionsOf(state);
+  if (state.isSuspended || state.training !== null || options === undefined || state.data.tasks === 0)
+    return state;
+  if (roleOf(ctx).mayTrain?.(ctx, state) === false) return state;
+  const { spec, learnt } = state;
+  const dataset = getDataset(ctx, spec.config.dataset);
+  const seed = state.data.echoSeed ?? ctx.draw(`agent:${spec.id}`);
+  // With nothing further loaded, both cursors stay where they are.
+  const isLast = state.data.tasks === 1;
+  const budget = (learnt.tasks + 1) * spec.examplesPerTask;
+  const train = ({ model, cursor, examples }: Track, settings: StepOptions) => {
+    // What does not fill a batch is carried over to the next task.
+    const steps = Math.floor((budget - examples) / settings.batchSize);
+    const outcome =
+      steps === 0
+        ? { model, cursor, diverged: false as const, lossMean: learnt.lastLoss ?? 0, flops: 0 }
+        : trainSteps(model, dataset, { ...settings, steps, cursor }, createPrng("task", seed));
+    return {
+      outcome: isLast ? { ...outcome, cursor } : outcome,
+      steps,
+      examples: examples + steps * settings.batchSize,
+    };
+  };
+  const own = train(learnt, options);
+  const twin = train(learnt.control, spec.initial);
+  const control = { model: twin.outcome.model, cursor: twin.outcome.cursor, examples: twin.examples };
+  const next: AgentState = {
+    ...state,
+    spec: { ...spec, config: { ...spec.config, stepsPerTask: own.steps } },
+    training: own.outcome,
+    pending: { examples: own.examples, control },
+    gossip: null,
+    data: isLast ? { tasks: 1, echoSeed: seed } : { tasks: state.data.tasks - 1, echoSeed: null },
+  };
+  return queueJob(ctx, next, own.outcome.flops + twin.outcome.flops, { kind: "task" });
+}
+
+export function finishTask(ctx: Context, state: AgentState): AgentState {
+  if (state.pending === null) return state;
+  const trained = { ...state, learnt: { ...state.learnt, ...state.pending }, pending: null };
+  // Sharing may have to wait, so it follows in `shareTask`.
+  const next = endTask<AgentState>(ctx, trained, (_ctx, ended) => ended);
+  if (ctx.now() - next.validatedUs >= validationPauseUs(next.settings, next.spec.teamSize))
+    ctx.send(ctx.self, "validate");
+  return roleOf(ctx).afterTask?.(ctx, next) ?? next;
+}
+
+/** The request that a peer answers with `modelsOf`. */
+export const MODELS = "models";
+
+export function modelsOf({ learnt: { agent, model, control } }: AgentState): Term {
+  return [MODELS, agent, model.weights, control.model.weights];
+}
+
+/** Averages both models with the peer's, or neither. */
+export function mergeModels(state: AgentState, answer: readonly Term[]): AgentState {
+  const next = takeModel(state, [answer[1], state.gossip?.round, answer[2]]);
+  if (next.learnt === state.learnt) return next;
+  const { control } = next.learnt;
+  const model = averageWeights(control.model, answer[3] as Float32Array);
+  return { ...next, learnt: { ...next.learnt, control: { ...control, model } } };
+}
+
+/** Measures both models on the validation rows. */
+export function validate(ctx: Context, state: AgentState): AgentState {
+  const { spec, learnt } = state;
+  const { tasks } = learnt;
+  const heldOut = getDataset(ctx, spec.config.heldOut);
+  const predictions = emptyPredictions(heldOut);
+  const { accuracy, loss, rows } = evaluate(learnt.model, heldOut, predictions);
+  const controlAccuracy = evaluate(learnt.control.model, heldOut).accuracy;
+  record(ctx, "agent.evaluated", { agent: spec.id, accuracy, loss, tasks, rows });
+  const next: AgentState = {
+    ...state,
+    learnt: { ...learnt, lastAccuracy: accuracy, validationLoss: loss, controlAccuracy },
+    predictions,
+    validatedUs: ctx.now(),
+  };
+  const report = { accuracy, loss, controlAccuracy, tasks, ...(heldOut.targets && { metric: "r2" }) };
+  return queueJob(ctx, next, 2 * flopsOfForward(learnt.model.shape, rows), { kind: "validation", report });
+}

@@ -1,0 +1,148 @@
+/**
+ * How a platform agent votes: it measures the values as one of its jobs, lets the user's policy and its role revise the
+ * judgement, and sends it to the Raft log or, under a protocol, to whoever asked.
+ */
+
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { cast } from "../../../engine/otp/index.ts";
+import { castVote, judgementOf, measureProposal, VOTES_KEPT } from "../../mabeam/agents/index.ts";
+import { RAFT_LOG, traceSent, VARIABLES } from "../../mabeam/coordination/index.ts";
+import { type Comparison, verdictOf } from "../../mabeam/learning/index.ts";
+import {
+  type Ballot,
+  behaviourOf,
+  contradicting,
+  DELAY_US,
+  keyOfValues,
+  NEW_PARTICIPANT,
+  onMeasured,
+  onProtocolMessage,
+  reportedJudgement,
+  type Self,
+  valuesOf,
+} from "../../mabeam/protocols/index.ts";
+import type { Proposal } from "../../mabeam/variables/index.ts";
+import type { AgentState, Evaluation, JobResult } from "./agent-state.ts";
+import { queueJob } from "./jobs.ts";
+import { publishAsAgent } from "./publish.ts";
+import { roleOf } from "./role.ts";
+import { withPolicy } from "./voting-policy.ts";
+
+const MILLIONTHS = 1_000_000;
+const HELD_BACK = "held_back";
+
+type Judgement = ReturnType<typeof judgementOf>;
+
+/** Handles the variables server's `[VARIABLES, "evaluate", proposal]`. */
+export function onEvaluate(ctx: Context, state: AgentState, message: readonly Term[]): AgentState {
+  const proposal = message[2] as Proposal;
+  const behaviour = behaviourOf(ctx, state.spec.id);
+  const isHeldBack = behaviour === "delayed" && message[3] !== HELD_BACK;
+  if (isHeldBack) ctx.sendAfter(DELAY_US, ctx.self, [...message, HELD_BACK]);
+  if (isHeldBack || behaviour === "silent" || state.isSuspended) return state;
+  if (state.votes.some((vote) => vote.proposal === proposal.id))
+    return castVote(ctx, state, proposal, () => judgementOf("already voted"));
+  return startMeasuring(ctx, state, proposal);
+}
+
+export function onSessionMessage(ctx: Context, state: AgentState, message: Term): AgentState {
+  if (state.isSuspended) return state;
+  const { participant, toMeasure } = onProtocolMessage(
+    ctx,
+    selfOf(state),
+    state.participant ?? NEW_PARTICIPANT,
+    message,
+  );
+  return toMeasure.reduce<AgentState>((next, one) => startMeasuring(ctx, next, one), {
+    ...state,
+    participant,
+  });
+}
+
+function selfOf({ spec, incarnation, learnt }: AgentState): Self {
+  const { lastAccuracy, lastLoss, validationLoss, tasks } = learnt;
+  const losses = lastLoss === null || validationLoss === null ? [0] : [lastLoss, validationLoss];
+  const profile = {
+    // R² can be negative.
+    accuracy: lastAccuracy === null ? null : Math.max(0, lastAccuracy),
+    consistency: Math.max(...losses) > 0 ? Math.min(...losses) / Math.max(...losses) : null,
+    tasks,
+  };
+  return { name: spec.id, incarnation, profile };
+}
+
+function startMeasuring(ctx: Context, state: AgentState, proposal: Proposal): AgentState {
+  const isSame = (other: Proposal): boolean =>
+    other.id === proposal.id && keyOfValues(valuesOf(other)) === keyOfValues(valuesOf(proposal));
+  if (state.jobs.some(({ result }) => result.kind === "vote" && isSame(result.proposal))) return state;
+  const comparison = measureProposal(ctx, state, proposal);
+  const flops = typeof comparison === "string" ? 0 : comparison.flops;
+  return queueJob(ctx, state, flops, { kind: "vote", proposal, comparison });
+}
+
+export function finishVote(
+  ctx: Context,
+  state: AgentState,
+  { proposal, comparison }: JobResult & { kind: "vote" },
+): AgentState {
+  if (state.isSuspended) return state;
+  const { id, number, changes } = proposal;
+  const measured = evaluationOf(proposal, comparison);
+  const voter = { agent: state.spec.id, proposal, evaluation: measured[0] };
+  const own = withPolicy(ctx, judgementOf(comparison), voter);
+  const ballot = { proposal, decision: own.decision, ...(measured[0] && { evaluation: measured[0] }) };
+  const { agent = state, ...revised } = roleOf(ctx).beforeVote?.(ctx, state, ballot) ?? {};
+  const judgement = reportedJudgement(behaviourOf(ctx, state.spec.id), { ...own, ...revised });
+  const voted =
+    proposal.protocol === undefined
+      ? voteInLog(ctx, agent, proposal, judgement)
+      : voteInSession(ctx, agent, proposal, ballotOf(agent, judgement, comparison));
+  const next = { ...voted, evaluations: [...state.evaluations, ...measured].slice(-VOTES_KEPT) };
+  const wanted = changes.map(({ variable, value }) => ({ variable, value }));
+  const data = { proposal: id, number, changes: wanted, ...judgement, ...measured[0] };
+  return publishAsAgent(ctx, next, "agent.voted", data);
+}
+
+function voteInLog(ctx: Context, state: AgentState, proposal: Proposal, judgement: Judgement): AgentState {
+  const from = state.spec.id;
+  const voted = castVote(ctx, state, proposal, () => judgement);
+  traceSent(ctx, proposal.number, { from, to: [RAFT_LOG], kind: "vote", detail: judgement.decision });
+  const vote = voted.votes.at(-1);
+  if (vote !== undefined && behaviourOf(ctx, from) === "equivocating")
+    cast(ctx, VARIABLES, ["vote", contradicting(vote)]);
+  return voted;
+}
+
+function voteInSession(ctx: Context, state: AgentState, proposal: Proposal, ballot: Ballot): AgentState {
+  return {
+    ...state,
+    participant: onMeasured(ctx, selfOf(state), state.participant ?? NEW_PARTICIPANT, { proposal, ballot }),
+  };
+}
+
+function ballotOf(
+  { spec, incarnation }: AgentState,
+  judgement: Judgement,
+  comparison: Comparison | string,
+): Ballot {
+  const { decision, score } = judgement;
+  const scored = typeof comparison !== "string" && comparison.kind === "scored" ? comparison : undefined;
+  // After a divergence there is no loss to compare with, and the score is at its limit.
+  const gain = Math.max(-1, Math.min(1, score / Math.max(1, scored?.baseLoss ?? 1)));
+  const isIndifferent =
+    scored !== undefined && scored.score === score && verdictOf(scored) === "no_difference";
+  const objects = decision === "reject" && !isIndifferent;
+  // The log takes a reason of 1 to 200 characters, and would refuse the whole result for one that a policy made longer.
+  const reason = judgement.reason.slice(0, 200) || "no reason given";
+  return { agent: spec.id, incarnation, decision, score, reason, margin: scored?.margin ?? 0, gain, objects };
+}
+
+/** Empty when there are no two losses to compare, as after a divergence. */
+function evaluationOf(proposal: Proposal, comparison: Comparison | string): Evaluation[] {
+  if (typeof comparison === "string" || comparison.kind !== "scored") return [];
+  const { baseLoss, score, margin } = comparison;
+  if (baseLoss === undefined) return [];
+  const [currentLoss, proposedLoss] = [baseLoss / MILLIONTHS, (baseLoss - score) / MILLIONTHS];
+  const amended = proposal.protocol !== undefined && { values: keyOfValues(valuesOf(proposal)) };
+  return [{ proposal: proposal.id, currentLoss, proposedLoss, margin: margin / MILLIONTHS, ...amended }];
+}

@@ -1,0 +1,23 @@
+/** Adds the protocol engine to the nodes of a run that needs one. */
+
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import { CONSENSUS } from "../../foundation/consensus/index.ts";
+import { VARIABLES } from "../../mabeam/coordination/index.ts";
+import { PROTOCOL_ENGINE, protocolEngineChild } from "../../mabeam/protocols/index.ts";
+import { PROTOCOL_MODULES } from "../calls/protocol-calls.ts";
+import type { ClusterExtension } from "../features/feature.ts";
+import { protocolSettingsOf } from "./parameters.ts";
+
+/** It starts last, so that all other processes have the same pids at boot under every protocol. */
+export function withProtocolEngine(parameters: Parameters, added: ClusterExtension): ClusterExtension {
+  if (parameters["protocol"] === "majority") return added;
+  return {
+    ...added,
+    modules: [...(added.modules ?? []), ...PROTOCOL_MODULES],
+    children: (node) => [
+      ...(added.children?.(node) ?? []),
+      protocolEngineChild(protocolSettingsOf(parameters)),
+    ],
+    services: [...(added.services ?? []), { name: PROTOCOL_ENGINE, dependsOn: [CONSENSUS, VARIABLES] }],
+  };
+}

@@ -1,0 +1,66 @@
+/** The agents' stored events as sentences, and the variables' history as the event stores tell it. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import { readEvents, type StoreEvent } from "../../foundation/event-store/index.ts";
+import { rebuildHistory, type Version } from "../model/variable-events.ts";
+import { proposerName } from "./proposals.ts";
+
+export function readStoredHistory(nodes: readonly Node[]): readonly Version[] {
+  const query = { source: "variables", limit: Number.POSITIVE_INFINITY };
+  return rebuildHistory(nodes.flatMap((node) => (node.up ? readEvents(node, query).events : [])));
+}
+
+type Data = Readonly<Record<string, unknown>>;
+
+const DECISIONS: Data = { accept: "votes for", reject: "votes against", abstain: "abstains on" };
+
+function fixed(value: unknown, digits: number): string {
+  return Number(value).toFixed(digits);
+}
+
+function changesOf({ changes }: Data): string {
+  return (changes as readonly Version[]).map(({ variable, value }) => `${variable} = ${value}`).join(" and ");
+}
+
+const SENTENCES: Readonly<Record<string, (source: string, data: Data) => string>> = {
+  "agent.started": (agent, { node, from, tasks }) =>
+    from === null
+      ? `${agent} started on ${node}`
+      : `${agent} restarted on ${node} at task ${tasks} (from ${from})`,
+  "agent.stopped": (agent, { node }) => `${agent} stopped on ${node} and saved its state`,
+  "agent.suspended": (agent) => `${agent} is suspended`,
+  "agent.resumed": (agent) => `${agent} resumed`,
+  "agent.evaluated": (agent, { accuracy, controlAccuracy, metric }) =>
+    metric === "r2"
+      ? `${agent} has a validation R² of ${fixed(Number(accuracy), 3)} (baseline ${fixed(Number(controlAccuracy), 3)})`
+      : `${agent} has ${fixed(100 * Number(accuracy), 1)}% validation accuracy (baseline ${fixed(100 * Number(controlAccuracy), 1)}%)`,
+  "agent.trial_finished": (agent, { variable, value, verdict }) =>
+    `${agent} tried ${variable} = ${value}: ${String(verdict).replace("_", " ")}`,
+  "agent.voted": (agent, data) => {
+    const { decision, reason, currentLoss, proposedLoss } = data;
+    const isWithinNoise = decision === "reject" && Number(proposedLoss) < Number(currentLoss);
+    const why =
+      currentLoss === undefined
+        ? reason
+        : `validation loss ${fixed(currentLoss, 2)} → ${fixed(proposedLoss, 2)}${isWithinNoise ? ", no measurable gain" : ""}`;
+    return `${agent} ${DECISIONS[String(decision)]} ${changesOf(data)} (${why})`;
+  },
+  "agent.applied": (agent, { variable, value, version }) =>
+    `${agent} applied ${variable} = ${value} (version ${version})`,
+  "variables.proposal_opened": (_, data) => {
+    const by = proposerName(String(data["proposer"]));
+    return `${by === "user" ? "You" : by} proposed ${changesOf(data)}`;
+  },
+  "variables.proposal_decided": (_, data) =>
+    `${changesOf(data)} ${data["state"]}: ${data["for"]} for, ${data["against"]} against`,
+  "variables.version_created": (_, { variable, value, version }) =>
+    `${variable} = ${value} committed as version ${version}`,
+  "variables.snapshot": () => "Snapshot of the variables' history stored",
+  "roster.changed": (_, { verb, agent, home }) => `Request committed: ${verb} ${agent} on ${home}`,
+  "roster.request_refused": (_, { reason }) => `Request refused: ${reason}`,
+};
+
+/** Undefined for an event that is not from an agent or the agent manager. */
+export function describeAgentEvent({ type, source, data }: StoreEvent): string | undefined {
+  return SENTENCES[type]?.(source, data as Data);
+}

@@ -1,0 +1,73 @@
+/** The platform's figures at one moment. A run keeps one for every virtual second, in `Sample.custom`. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import { getDataset, initialModelOf } from "../../mabeam/agents/index.ts";
+import { evaluate, type Metric, metricOf } from "../../mabeam/learning/index.ts";
+import { readHealth } from "../foundation/index.ts";
+import { MODEL_NAME, VALIDATION_SET } from "../setup/cluster.ts";
+import { shapeFor } from "../setup/task.ts";
+import { readDecisionTimesUs } from "./proposals.ts";
+import { readAgentStates, readTeam } from "./team.ts";
+
+export interface AccuracyRange {
+  readonly mean: number;
+  readonly low: number;
+  readonly high: number;
+}
+
+export interface PlatformSample {
+  /** Validation accuracy over the running agents, from 0 to 1; null when none is running. */
+  readonly accuracy: AccuracyRange | null;
+  /** The same for their control models, which keep the initial hyperparameters. */
+  readonly baseline: AccuracyRange | null;
+  /** Of the cluster, from 0 to 1. */
+  readonly health: number;
+  /** Agents that have a process and are not suspended. */
+  readonly running: number;
+  /** All agents that have not retired. */
+  readonly agents: number;
+  readonly restarts: number;
+  /** Tasks behind the running agents' models. */
+  readonly tasks: number;
+  readonly proposals: number;
+  /** Of the vote that ended last, in µs. */
+  readonly decisionUs: number | null;
+}
+
+export function takePlatformSample(nodes: readonly Node[]): PlatformSample {
+  const team = readTeam(nodes);
+  const states = [...readAgentStates(nodes, team).values()];
+  const checkpoints = states.map(({ learnt }) => learnt);
+  const untrained = untrainedAccuracy(nodes);
+  return {
+    accuracy: rangeOf(checkpoints.flatMap(({ lastAccuracy }) => lastAccuracy ?? [])) ?? untrained,
+    baseline: rangeOf(checkpoints.flatMap(({ controlAccuracy }) => controlAccuracy ?? [])) ?? untrained,
+    health: readHealth(nodes).health,
+    running: states.filter(({ isSuspended }) => !isSuspended).length,
+    agents: team.roster.filter(({ desired }) => desired !== "retired").length,
+    restarts: checkpoints.reduce((sum, { restarts }) => sum + restarts, 0),
+    tasks: checkpoints.reduce((sum, { tasks }) => sum + tasks, 0),
+    proposals: team.opened,
+    decisionUs: readDecisionTimesUs(nodes).at(-1) ?? null,
+  };
+}
+
+/** What the accuracies of this run are. */
+export function readMetric([node]: readonly Node[]): Metric {
+  return node === undefined ? "accuracy" : metricOf(getDataset(node, VALIDATION_SET));
+}
+
+function rangeOf(values: readonly number[]): AccuracyRange | null {
+  if (values.length === 0) return null;
+  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
+  return { mean, low: Math.min(...values), high: Math.max(...values) };
+}
+
+/** The sample of t = 0 is taken before any process has run, so it measures the model that all agents start from. */
+function untrainedAccuracy(nodes: readonly Node[]): AccuracyRange | null {
+  const [node] = nodes;
+  if (node === undefined || nodes.some(({ nowUs }) => nowUs > 0)) return null;
+  const heldOut = getDataset(node, VALIDATION_SET);
+  const model = initialModelOf({ shape: shapeFor(heldOut), modelName: MODEL_NAME });
+  return rangeOf([evaluate(model, heldOut).accuracy]);
+}

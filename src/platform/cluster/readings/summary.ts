@@ -1,0 +1,93 @@
+/** What `run platform --summary` prints. The field names are a public format. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import { readTree } from "../../../engine/world/read-tree.ts";
+import type { ProtocolResult } from "../../mabeam/protocols/index.ts";
+import type { ProposalState, VariableValue } from "../../mabeam/variables/index.ts";
+import { readAlertHistory, readConfig, readEventTotals, readHealth } from "../foundation/index.ts";
+import { readProposals, readVariableValues } from "./proposals.ts";
+import { takePlatformSample } from "./sample.ts";
+import { readTeam } from "./team.ts";
+
+export interface PlatformSummary {
+  /** From 0 to 1. */
+  readonly health: number;
+  /** Processes without a supervisor. */
+  readonly orphans: number;
+  readonly eventsEmitted: number;
+  readonly eventsStored: number;
+  /** Mean validation accuracy (R² for regression) of the running agents, and of their control models; null when none is running. */
+  readonly accuracy: number | null;
+  readonly baselineAccuracy: number | null;
+  readonly variables: Readonly<Record<string, { readonly value: VariableValue; readonly version: number }>>;
+  /** Oldest first. A proposal that changes several variables has a row for each. */
+  readonly proposals: readonly {
+    readonly variable: string;
+    readonly value: VariableValue;
+    readonly by: string;
+    readonly for: number;
+    readonly against: number;
+    readonly outcome: Exclude<ProposalState, "active" | "settled"> | "refused";
+    /** Where a protocol has amended the proposal: the value that was proposed. */
+    readonly proposed?: VariableValue;
+    readonly result?: ProtocolResult;
+  }[];
+  readonly alerts: readonly {
+    readonly rule: string;
+    readonly firedAtUs: number;
+    readonly resolvedAtUs: number | null;
+  }[];
+  readonly config: { readonly cacheHits: number; readonly queued: number; readonly drained: number };
+}
+
+export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
+  const { emitted, stored } = readEventTotals(nodes);
+  const { accuracy, baseline } = takePlatformSample(nodes);
+  const { cacheHits, queued, drained } = readConfig(nodes);
+  const variables = readVariableValues(nodes).map(({ name, value, version }) => [name, { value, version }]);
+  return {
+    health: readHealth(nodes).health,
+    orphans: nodes.flatMap((node) => node.slots.filter(readTree(node).isOrphan)).length,
+    eventsEmitted: emitted,
+    eventsStored: stored,
+    accuracy: accuracy?.mean ?? null,
+    baselineAccuracy: baseline?.mean ?? null,
+    variables: Object.fromEntries(variables),
+    proposals: proposalRows(nodes),
+    alerts: readAlertHistory(nodes).map(({ rule, firedAtUs, resolvedAtUs }) => ({
+      rule,
+      firedAtUs,
+      resolvedAtUs,
+    })),
+    config: { cacheHits, queued, drained },
+  };
+}
+
+function proposalRows(nodes: readonly Node[]): PlatformSummary["proposals"] {
+  type Placed = { readonly position: number; readonly row: PlatformSummary["proposals"][number] };
+  const opened = readProposals(nodes).flatMap(
+    ({ number, changes, by, state, against, for: inFavour, result }): Placed[] => {
+      const outcome = state === "active" || state === "settled" ? "accepted" : state;
+      return changes.map(({ variable, value, proposedValue: proposed }) => ({
+        position: number,
+        row: {
+          variable,
+          value,
+          by,
+          for: inFavour,
+          against,
+          outcome,
+          ...(proposed !== undefined && { proposed }),
+          ...(result && { result }),
+        },
+      }));
+    },
+  );
+  const refused = readTeam(nodes).refused.map(({ variable, value, opened }): Placed => {
+    return {
+      position: opened + 0.5,
+      row: { variable, value, by: "user", for: 0, against: 0, outcome: "refused" },
+    };
+  });
+  return [...opened, ...refused].sort((a, b) => a.position - b.position).map(({ row }) => row);
+}

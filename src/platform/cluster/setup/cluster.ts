@@ -1,0 +1,289 @@
+/** The code and the supervision tree of the platform's nodes. The feature's README has the diagram. */
+
+import type { Mfa, Module, Term } from "../../../engine/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
+import { ROOT } from "../../../engine/world/root.ts";
+import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
+import { CONSENSUS } from "../../foundation/consensus/index.ts";
+import {
+  type ClusterChild,
+  DISTRIBUTED_SUPERVISION_MODULES,
+  DISTRIBUTED_SUPERVISOR,
+  distributedSupervisionChild,
+  EPOCH_PLACEHOLDER,
+  PLACEMENT_EVENTS,
+  type SupervisionConfig,
+} from "../../foundation/distributed-supervision/index.ts";
+import { flagServerChild, flagServerModule, installFlags } from "../../foundation/feature-flags/index.ts";
+import type { ServiceSpec } from "../../foundation/service/index.ts";
+import { HELPER_MODULES, helperSupervisorChild } from "../../foundation/spawn-sites/index.ts";
+import { PLATFORM_METRICS } from "../../foundation/telemetry/index.ts";
+import {
+  AGENT_DIRECTORY,
+  AGENT_EVENTS,
+  AGENT_MODULES,
+  AGENT_STATES,
+  agentNodeChildren,
+  childSpecOf,
+  createDatasetModule,
+  createShardModules,
+  LEARNER,
+} from "../../mabeam/agents/index.ts";
+import {
+  COORDINATION_HEALTH_EVENTS,
+  COORDINATION_HELPERS,
+  COORDINATION_MONITOR,
+  installSessionTrace,
+  sessionTraceModule,
+  TICK_US,
+  VARIABLES,
+} from "../../mabeam/coordination/index.ts";
+import { DIGITS_SHAPE, flopsOfForward } from "../../mabeam/learning/index.ts";
+import { PROTOCOL_EVENTS } from "../../mabeam/protocols/index.ts";
+import { VARIABLE_EVENTS } from "../../mabeam/variables/index.ts";
+import { withHotCalls } from "../calls/hot-call.ts";
+import { coordinationMonitorModule } from "../calls/protocol-calls.ts";
+import {
+  CALL_CATALOGUE,
+  CALL_CHILDREN,
+  CALL_METRICS,
+  CALL_MODULES,
+  CALL_SERVICES,
+  OPERATIONS,
+} from "../calls/wiring.ts";
+import { extendCluster } from "../features/extend-cluster.ts";
+import type { ClusterExtension, PlatformFeature } from "../features/feature.ts";
+import { WITH_PARAMETER } from "../features/summary.ts";
+import {
+  PLATFORM_FOUNDATION_MODULES,
+  platformFoundationChildren,
+  withServiceBehaviour,
+} from "../foundation/index.ts";
+import { agentModule } from "../model/agent.ts";
+import type { PlatformAgentSpec } from "../model/agent-state.ts";
+import { PLATFORM_EVENTS } from "../model/events.ts";
+import { variableSpecs } from "../model/hyperparameters.ts";
+import { modelSelectionModule } from "../model/model-selection.ts";
+import { AGENT_REPLICAS, replicaBarrierModule, replicasModule } from "../model/replicas.ts";
+import { AGENT_MANAGER } from "../model/requests.ts";
+import { roleModule } from "../model/role.ts";
+import type { Member } from "../model/roster.ts";
+import { agentManagerModule } from "../model/roster-server.ts";
+import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
+import { createTeamMachines } from "../model/team-machine.ts";
+import { withProtocolEngine } from "../protocols/wiring.ts";
+import { BENCH_EVENTS } from "../registry/events.ts";
+import { REGISTRY_BENCH } from "../registry/fixture.ts";
+import { BENCH_MODULES } from "../registry/modules.ts";
+import { flagsAtBoot } from "../stages/parameters.ts";
+import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
+import { TEST_RUNNER } from "../test-suites/result.ts";
+import { TEST_MODULES } from "../test-suites/runner.ts";
+import { type PlatformParameters, typed } from "./parameters.ts";
+import { type LearningTask, shapeFor, withoutData } from "./task.ts";
+
+/** The name under which readers find the validation rows, whatever the task. */
+export const VALIDATION_SET = "validation";
+/** Seeds the initial weights. */
+export const MODEL_NAME = "digits";
+
+/** Further nodes get the log as Raft learners, so that a commit costs no more round trips in a large cluster. */
+const VOTERS_MAX = 5;
+/** In a larger team agents share shards: a vote on a handful of rows would measure only noise. */
+const SHARDS_MAX = 10;
+const SHARD_ROWS_MIN = 24;
+/** Beyond this, a log entry for each vote would be most of what the cluster does. */
+const UNBATCHED_AGENTS_MAX = 20;
+const EXAMPLES_PER_TASK = 96;
+/** Shared by a node's agents, so that a crowded node is no busier than the default one. */
+const NODE_FLOPS_PER_SECOND = 25_000_000;
+
+export const FAILOVER_US = 2_000_000;
+
+const SUPERVISION: Partial<SupervisionConfig> = {
+  statePath: ["placement"],
+  leaseUs: 16_000_000,
+  renewUs: 1_000_000,
+  failoverUs: FAILOVER_US,
+  bootstrapUs: 100_000,
+};
+
+const RAFT_TIMES = { heartbeatUs: 200_000, electionTimeoutMinUs: 500_000, electionTimeoutMaxUs: 800_000 };
+
+/** The services above the Foundation, which its registry lists and its health monitor probes. */
+const SERVICES: readonly ServiceSpec[] = [
+  { name: CONSENSUS, dependsOn: [] },
+  ...CALL_SERVICES,
+  { name: AGENT_REPLICAS, dependsOn: [] },
+  { name: AGENT_MANAGER, dependsOn: [CONSENSUS] },
+  { name: AGENT_DIRECTORY, dependsOn: [] },
+  { name: AGENT_STATES, dependsOn: [] },
+  { name: VARIABLES, dependsOn: [CONSENSUS] },
+  { name: DISTRIBUTED_SUPERVISOR, dependsOn: [CONSENSUS] },
+  { name: COORDINATION_MONITOR, dependsOn: [VARIABLES] },
+];
+
+const PLATFORM_ROOT = "platform_root";
+
+function rootSupervisor({ children, services = [] }: ClusterExtension): Module {
+  return defineSupervisor(PLATFORM_ROOT, (ctx, parameters: Parameters) => {
+    installFlags(ctx, flagsAtBoot(parameters));
+    installSessionTrace(ctx);
+    const all = [...rootChildren(typed(parameters), services), ...(children?.(ctx.node) ?? [])];
+    return ["ok", [{ strategy: "one_for_one", intensity: 12, period: 30 }, all]];
+  });
+}
+
+function rootChildren(
+  parameters: PlatformParameters,
+  addedServices: readonly ServiceSpec[],
+): readonly ChildSpec[] {
+  const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
+  const catalogue = {
+    ...VARIABLE_EVENTS,
+    ...AGENT_EVENTS,
+    ...PLACEMENT_EVENTS,
+    ...PLATFORM_EVENTS,
+    ...CALL_CATALOGUE,
+    ...BENCH_EVENTS,
+    ...COORDINATION_HEALTH_EVENTS,
+    ...PROTOCOL_EVENTS,
+  };
+  const [consensus, agentLayer] = agentNodeChildren({
+    consensus: { members: nodes.slice(0, VOTERS_MAX), learners: nodes.slice(VOTERS_MAX), ...RAFT_TIMES },
+    variables: {
+      specs: variableSpecs(parameters),
+      ...(parameters.protocol !== "majority" && { protocol: parameters.protocol }),
+      deadlineTicks: Math.ceil((parameters.deadlineMs * 1_000) / TICK_US),
+      isBatching: parameters.nodes * parameters.agentsPerNode > UNBATCHED_AGENTS_MAX,
+    },
+    agents: [],
+    supervisor: distributedSupervisionChild(SUPERVISION),
+  }) as readonly [ChildSpec, ChildSpec];
+  return [
+    flagServerChild(),
+    helperSupervisorChild(),
+    ...platformFoundationChildren({
+      nodes: nodes.length,
+      catalogue,
+      metrics: [...PLATFORM_METRICS, ...CALL_METRICS],
+      settings: settingsSchema(initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks)),
+      services: [...SERVICES, ...addedServices],
+    }),
+    ...CALL_CHILDREN,
+    consensus,
+    server(AGENT_REPLICAS),
+    server(AGENT_MANAGER),
+    agentLayer,
+    server(COORDINATION_MONITOR),
+    server(TEST_RUNNER),
+    server(REGISTRY_BENCH),
+  ];
+}
+
+function server(name: string): ChildSpec {
+  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
+}
+
+function agentChild(
+  parameters: PlatformParameters,
+  task: LearningTask,
+  { agent, index, home }: Member,
+): ClusterChild {
+  const { nodes, agentsPerNode, learningRate, momentum, batchSize } = parameters;
+  const teamSize = nodes * agentsPerNode;
+  const settings = initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks);
+  const shape = shapeFor(task.train);
+  // A larger network gets a faster node, so that tasks and votes take no longer than with the digits.
+  const speedUp = Math.max(1, flopsOfForward(shape, 1) / flopsOfForward(DIGITS_SHAPE, 1));
+  const spec: Omit<PlatformAgentSpec, "epoch"> = {
+    id: agent,
+    module: LEARNER,
+    capabilities: ["model_training", "hyperparameter_optimization"],
+    weight: 1,
+    restart: "permanent",
+    index,
+    teamSize,
+    examplesPerTask: EXAMPLES_PER_TASK,
+    initial: { learningRate, momentum, batchSize },
+    settings,
+    config: {
+      dataset: `${task.name}/${index % shardCount(parameters, task)}`,
+      heldOut: `${task.name}_held_out`,
+      shape,
+      modelName: MODEL_NAME,
+      momentum,
+      batchSize,
+      // The agent derives the steps of each task from its budget, and schedules its validations itself.
+      stepsPerTask: 0,
+      evaluateEveryTasks: Number.MAX_SAFE_INTEGER,
+      taskEveryUs: settings.taskEveryMs * 1_000,
+      trialEveryTasks: trialPauseTasks(settings, teamSize),
+      flopsPerSecond: Math.round(NODE_FLOPS_PER_SECOND * Math.max(2, agentsPerNode) * speedUp),
+    },
+  };
+  // The distributed supervisor replaces the placeholder with the epoch of each copy.
+  const { start, shutdown = 0 } = childSpecOf({ ...spec, epoch: EPOCH_PLACEHOLDER as unknown as number });
+  return { id: agent, start, shutdown, home, intensity: 6, period: 10 };
+}
+
+function shardCount({ nodes, agentsPerNode }: PlatformParameters, { train }: LearningTask): number {
+  return Math.min(SHARDS_MAX, nodes * agentsPerNode, Math.ceil(train.rows / SHARD_ROWS_MIN));
+}
+
+export function clusterCode(
+  given: Parameters,
+  resources: Resources,
+  features: readonly PlatformFeature[] = [],
+): readonly Module[] {
+  const parameters = typed(given);
+  const { task, extension } = extendCluster(features, given, resources);
+  const { nodes, agentsPerNode } = parameters;
+  const added = withProtocolEngine(given, extension);
+  const extended = [
+    withPlaceholders(agentModule),
+    ...createTeamMachines({
+      nodes,
+      agentsPerNode,
+      childFor: (member) => agentChild(parameters, task, member),
+      machines: added.machines ?? [],
+    }),
+  ];
+  const modules = [
+    ...PLATFORM_MODULES,
+    ROOT,
+    rootSupervisor(added),
+    flagServerModule,
+    ...HELPER_MODULES,
+    ...COORDINATION_HELPERS,
+    ...PLACEHOLDER_MODULES,
+    coordinationMonitorModule,
+    sessionTraceModule,
+    modelSelectionModule,
+    replicaBarrierModule,
+    ...PLATFORM_FOUNDATION_MODULES,
+    ...BENCH_MODULES,
+    ...DISTRIBUTED_SUPERVISION_MODULES,
+    ...AGENT_MODULES.filter(({ name }) => !extended.some((module) => module.name === name)),
+    ...extended,
+    ...CALL_MODULES,
+    replicasModule,
+    agentManagerModule,
+    ...TEST_MODULES,
+    ...createShardModules(task.name, task.train, shardCount(parameters, task)),
+    createDatasetModule(`${task.name}_held_out`, task.heldOut),
+    createDatasetModule(VALIDATION_SET, task.heldOut),
+    ...(added.modules ?? []),
+    ...(added.role === undefined ? [] : [roleModule(added.role)]),
+  ];
+  return withServiceBehaviour(
+    withHotCalls([...new Set(modules)], [...OPERATIONS, ...(added.operations ?? [])]),
+    [...SERVICES, ...(added.services ?? [])].map(({ name }) => name),
+  );
+}
+
+export function clusterBoot(_node: number, given: Parameters): Mfa {
+  // Boot arguments are hashed, and a run must not depend on how its features are listed.
+  const { [WITH_PARAMETER]: _features, ...parameters } = given;
+  return ["root", "start", [PLATFORM_ROOT, withoutData(parameters) as Term]];
+}

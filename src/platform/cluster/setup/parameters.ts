@@ -1,0 +1,58 @@
+/** The parameters of the `platform` scenario, and their values as typed data. */
+
+import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import type { ProtocolName } from "../../mabeam/protocols/index.ts";
+import { WITH_PARAMETER } from "../features/summary.ts";
+import {
+  BATCH_SIZE_RANGE,
+  type Hyperparameters,
+  LEARNING_RATE_RANGE,
+  MOMENTUM_RANGE,
+} from "../model/hyperparameters.ts";
+import { TASK_INTERVAL_MS, TRIAL_EVERY_TASKS } from "../model/settings.ts";
+import { PROTOCOL_PARAMETERS } from "../protocols/parameters.ts";
+import { STAGE_PARAMETERS } from "../stages/parameters.ts";
+import { DATA_PARAMETERS } from "./task.ts";
+
+export const DEFAULT_NODES = 5;
+
+export const PARAMETERS: readonly ParameterSpec[] = [
+  { name: "nodes", title: "Nodes", initial: DEFAULT_NODES, min: 1, max: 20, isWhole: true },
+  { name: "agentsPerNode", title: "Agents per node", initial: 2, min: 1, max: 10, isWhole: true },
+  { name: "learningRate", title: "Initial learning rate", initial: 0.01, ...LEARNING_RATE_RANGE },
+  { name: "momentum", title: "Initial momentum", initial: 0.5, ...MOMENTUM_RANGE },
+  { name: "batchSize", title: "Initial batch size", initial: 32, ...BATCH_SIZE_RANGE, isWhole: true },
+  { name: "taskEveryMs", title: "Task interval (ms)", initial: 750, ...TASK_INTERVAL_MS },
+  {
+    name: "trialEveryTasks",
+    title: "Tasks between trials (0: no search)",
+    initial: 6,
+    ...TRIAL_EVERY_TASKS,
+    isWhole: true,
+  },
+  {
+    name: "deadlineMs",
+    title: "Voting deadline (ms)",
+    initial: 10_000,
+    min: 200,
+    max: 60_000,
+  },
+  ...PROTOCOL_PARAMETERS,
+  ...STAGE_PARAMETERS,
+  ...DATA_PARAMETERS,
+  { name: WITH_PARAMETER, title: "Features", initial: "" },
+];
+
+export interface PlatformParameters extends Hyperparameters {
+  readonly nodes: number;
+  readonly agentsPerNode: number;
+  readonly taskEveryMs: number;
+  readonly trialEveryTasks: number;
+  readonly deadlineMs: number;
+  readonly protocol: ProtocolName;
+}
+
+/** `resolveParameters` has checked them against `PARAMETERS`. */
+export function typed(parameters: Parameters): PlatformParameters {
+  return parameters as unknown as PlatformParameters;
+}

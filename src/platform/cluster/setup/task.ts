@@ -1,0 +1,86 @@
+/** What the agents learn: the digits, or the user's table. */
+
+import { mistake, type Result } from "../../../engine/base/index.ts";
+import { fileNameOf } from "../../../engine/world/attachments.ts";
+import type { ParameterSpec, Parameters, Resources } from "../../../engine/world/scenario.ts";
+import {
+  type Dataset,
+  DIGITS_SHAPE,
+  describeTask,
+  digitsOf,
+  type ModelShape,
+  type Preprocessing,
+  type TableSettings,
+  type TableTask,
+  type TaskDescription,
+  tableTaskOf,
+} from "../../mabeam/learning/index.ts";
+
+export const DATA_PARAMETERS: readonly ParameterSpec[] = [
+  { name: "data", title: "Data", initial: "", file: { accept: ".csv,.tsv,.txt" } },
+  { name: "target", title: "Target column", initial: "", describesFile: true },
+  { name: "types", title: "Corrected column types", initial: "", describesFile: true },
+  {
+    name: "decimal",
+    title: "Decimal separator",
+    initial: "auto",
+    choices: ["auto", "point", "comma"],
+    describesFile: true,
+  },
+  {
+    name: "splitSeed",
+    title: "Seed of the validation split",
+    initial: 1,
+    min: 0,
+    max: 1_000_000,
+    isWhole: true,
+    group: "Your data",
+  },
+];
+
+export interface LearningTask {
+  /** The prefix of its datasets' names. */
+  readonly name: string;
+  readonly train: Dataset;
+  readonly heldOut: Dataset;
+  /** Absent for the digits. */
+  readonly preprocessing?: Preprocessing;
+}
+
+function readGiven(parameters: Parameters, resources: Resources): Result<TableTask> | undefined {
+  const name = String(parameters["data"] ?? "");
+  if (name === "") return undefined;
+  const bytes = resources[name] ?? mistake(`the host did not load the file ${name}`);
+  return tableTaskOf(bytes, parameters as unknown as TableSettings);
+}
+
+export function checkData(parameters: Parameters, resources: Resources): string | undefined {
+  const task = readGiven(parameters, resources);
+  if (task !== undefined)
+    return task.ok ? undefined : `${fileNameOf(String(parameters["data"]))}: ${task.error}`;
+  return parameters["target"] || parameters["types"]
+    ? "target and types need a file (--data FILE)"
+    : undefined;
+}
+
+export function learningTaskOf(parameters: Parameters, resources: Resources): LearningTask {
+  const task = readGiven(parameters, resources);
+  if (task === undefined) return { name: "digits", ...digitsOf(resources) };
+  return task.ok ? { name: "table", ...task.value } : mistake(task.error);
+}
+
+/** Undefined for the digits. */
+export function describeData(parameters: Parameters, resources: Resources): TaskDescription | undefined {
+  const task = readGiven(parameters, resources);
+  return task?.ok ? describeTask(task.value) : undefined;
+}
+
+export function shapeFor({ featureCount, classCount }: Dataset): ModelShape {
+  return { inputs: featureCount, hidden: DIGITS_SHAPE.hidden, outputs: classCount };
+}
+
+/** Process state is hashed, and must not depend on a file's name or on how a column is spelled. */
+export function withoutData(parameters: Parameters): Parameters {
+  const isData = (name: string): boolean => DATA_PARAMETERS.some((spec) => spec.name === name);
+  return Object.fromEntries(Object.entries(parameters).filter(([name]) => !isData(name)));
+}
