@@ -2,4 +2,7 @@
 import type { PlatformFeature } from "../../platform/cluster/index.ts";
 
 export const FEATURE_LOADERS: Readonly<Record<string, () => Promise<PlatformFeature>>> = {
+  "automl": async () => (await import("../../features/automl/feature.ts")).FEATURE,
+  "federated": async () => (await import("../../features/federated/feature.ts")).FEATURE,
+  "serving": async () => (await import("../../features/serving/feature.ts")).FEATURE,
 };

@@ -6,6 +6,7 @@ export const manifest = {
   id: "automl",
   title: "AutoML",
   basedOn: "platform",
+  platformFeature: { id: "automl", title: "AutoML", summary: "Agents search for the best pipeline." },
   scenarios: [
     {
       id: "automl",

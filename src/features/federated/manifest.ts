@@ -6,6 +6,11 @@ export const manifest = {
   id: "federated",
   title: "Federated learning",
   basedOn: "platform",
+  platformFeature: {
+    id: "federated",
+    title: "Federated learning",
+    summary: "Agents train one global model by FedAvg.",
+  },
   scenarios: [
     {
       id: "federated",

@@ -6,6 +6,11 @@ export const manifest = {
   id: "serving",
   title: "Model serving",
   basedOn: "platform",
+  platformFeature: {
+    id: "serving",
+    title: "Model serving",
+    summary: "Serves the best model, with canary releases.",
+  },
   scenarios: [
     {
       id: "serving",

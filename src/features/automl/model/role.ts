@@ -2,7 +2,7 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
-import { type AgentRole, type AgentState, computeThen } from "../../../platform/cluster/index.ts";
+import { type AgentRole, type AgentState, computeThen, roleState } from "../../../platform/cluster/index.ts";
 import { heldAnswer, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
 import { AUTOML, SCALER_SEES_TEST, VALIDATES_ON_TEST } from "./names.ts";
 import { type Measurement, measure, type Pipeline } from "./pipeline.ts";
@@ -17,6 +17,8 @@ export const JOB_SECONDS_MAX = 2;
 /** An agent on a slow node skips a step instead of queueing it. */
 const JOBS_MAX = 2;
 
+const LAST_REQUEST = roleState<string>("automlRequest");
+
 export const searchRole: AgentRole = {
   onStart(ctx, agent) {
     if (!ctx.hasDefect(VALIDATES_ON_TEST)) return agent;
@@ -28,11 +30,11 @@ export const searchRole: AgentRole = {
     const request = requestIn<Search>(AUTOML, message);
     if (request === undefined) return undefined;
     const backlog = agent.jobs.filter(({ result }) => result.kind === "role").length;
-    if (agent.role === request.id || agent.isSuspended || backlog >= JOBS_MAX) return agent;
+    if (LAST_REQUEST.live(agent) === request.id || agent.isSuspended || backlog >= JOBS_MAX) return agent;
     const { reply, flops } = work(ctx, agent, request.value);
     const charged = Math.min(flops, JOB_SECONDS_MAX * agent.spec.config.flopsPerSecond);
     const answer = heldAnswer(AUTOML, request, agent.spec.id, reply);
-    return computeThen(ctx, { ...agent, role: request.id }, charged, answer);
+    return computeThen(ctx, LAST_REQUEST.withLive(agent, request.id), charged, answer);
   },
 };
 

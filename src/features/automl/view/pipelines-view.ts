@@ -2,6 +2,8 @@
 
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
+import { featureSample } from "../../../platform/cluster/index.ts";
+import { manifest } from "../manifest.ts";
 import { type SearchSummary, summarizeSearch } from "../readings.ts";
 
 export interface PipelinesData {
@@ -26,7 +28,7 @@ export function createPipelinesView(): LiveView<"pipelines"> {
       if (search === null) return { data: null };
       const shown = shownSamples(samples);
       const error = shown.map(({ custom }) => {
-        const score = (custom as { readonly extension: number | null }).extension;
+        const score = featureSample<number | null>(custom, manifest.id);
         return score === null
           ? null
           : Math.round(1_000 * (1 - score)) / (search.metric === "r2" ? 1_000 : 10);

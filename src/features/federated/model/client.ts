@@ -6,7 +6,7 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
-import { type AgentRole, type AgentState, computeThen } from "../../../platform/cluster/index.ts";
+import { type AgentRole, type AgentState, computeThen, roleState } from "../../../platform/cluster/index.ts";
 import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { getDataset, optionsOf, saveAgent } from "../../../platform/mabeam/agents/index.ts";
 import {
@@ -32,13 +32,16 @@ const STRAGGLER_DEADLINES = 3;
 /** An agent on a slow node skips rounds instead of queueing them. */
 const JOBS_MAX = 2;
 
+/** Live: the id of the last request. Saved: the round whose global model the agent holds. */
+const HELD = roleState<string, number>("held");
+
 export function shardName(index: number): string {
   return `federated/${index}`;
 }
 
 /** The round whose global model the agent holds; undefined before its first. */
 export function heldRound({ learnt }: AgentState): number | undefined {
-  return learnt.role as number | undefined;
+  return HELD.saved(learnt);
 }
 
 export function clientRole(parameters: FederatedParameters, shardCount: number): AgentRole {
@@ -66,7 +69,7 @@ export function clientRole(parameters: FederatedParameters, shardCount: number):
       }
       const request = requestIn<GlobalModel, Settings>(FEDERATION, message);
       if (request === undefined) return undefined;
-      if (agent.role === request.id || request.step < (heldRound(agent) ?? 0)) return agent;
+      if (HELD.live(agent) === request.id || request.step < (heldRound(agent) ?? 0)) return agent;
       return takePart(ctx, adopt(ctx, agent, request), request, parameters);
     },
   };
@@ -84,13 +87,11 @@ function adopt(ctx: Context, agent: AgentState, { id, step, value }: RoundReques
     tasks: learnt.tasks,
     rows: predictions.length,
   });
-  return {
+  const adopted = {
     ...agent,
-    role: id,
     predictions,
     learnt: {
       ...learnt,
-      role: step,
       model,
       control: { ...learnt.control, model: { ...model, weights: value.control ?? weights } },
       lastAccuracy: accuracy,
@@ -98,6 +99,7 @@ function adopt(ctx: Context, agent: AgentState, { id, step, value }: RoundReques
       controlAccuracy,
     },
   };
+  return HELD.withSaved(HELD.withLive(adopted, id), step);
 }
 
 function takePart(

@@ -1,104 +1,16 @@
 /** federated: the platform's agents train one global model by FedAvg, each on its own skewed shard. */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
-import type { ParameterSpec, Scenario } from "../../../engine/world/scenario.ts";
-import type { ClusterExtension, PlatformSetup } from "../../../platform/cluster/index.ts";
-import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
-import { createDatasetModule } from "../../../platform/mabeam/agents/index.ts";
-import { coordinatorChild, coordinatorModule, roundMachine } from "../../../platform/mabeam/rounds/index.ts";
-import { extendPlatform } from "../../platform/index.ts";
-import { ACTIONS } from "../actions.ts";
-import { CHECKERS } from "../checkers.ts";
+import type { Scenario } from "../../../engine/world/scenario.ts";
+import { platformPreset } from "../../platform/index.ts";
+import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";
-import { clientRole, shardName } from "../model/client.ts";
-import type { FederatedParameters } from "../model/federation.ts";
-import { AGENTS_MAX, AGGREGATORS, FEDERATION } from "../model/names.ts";
-import { dirichletShards } from "../model/partition.ts";
-import { federatedProtocol } from "../model/server.ts";
-import { whyTooMany } from "../model/team-size.ts";
-import { readGlobalModel, summarizeFederation } from "../readings.ts";
-import { en } from "../text/en.ts";
-import { krumWarnings } from "../warnings.ts";
-
-const AGENT_COUNT = { min: 0, max: AGENTS_MAX, isWhole: true } as const;
-const DURATION_MS = { min: 100, max: 60_000, group: "Rounds" } as const;
-
-const PARAMETERS: readonly ParameterSpec[] = [
-  { name: "aggregator", title: "Aggregation rule", initial: "mean", choices: AGGREGATORS },
-  { name: "poisoned", title: "Poisoned agents", initial: 0, ...AGENT_COUNT },
-  { name: "poisonFactor", title: "Scale of a poisoned update", initial: 10, min: 0, max: 1_000 },
-  {
-    name: "assumedAttackers",
-    title: "Attackers that trimmed mean and Krum assume",
-    initial: 2,
-    ...AGENT_COUNT,
-  },
-  { name: "stragglers", title: "Stragglers", initial: 1, ...AGENT_COUNT },
-  { name: "dropoutPercent", title: "Dropout per round (%)", initial: 5, min: 0, max: 100 },
-  { name: "alpha", title: "Dirichlet α (lower: more label skew)", initial: 0.5, min: 0.01, max: 1_000 },
-  { name: "partitionSeed", title: "Seed of the shards", initial: 1, min: 0, max: 1_000_000, isWhole: true },
-  {
-    name: "localSteps",
-    title: "Local steps per round",
-    initial: 10,
-    min: 1,
-    max: 200,
-    isWhole: true,
-    group: "Rounds",
-  },
-  { name: "roundMs", title: "Shortest round (ms)", initial: 500, ...DURATION_MS },
-  { name: "roundDeadlineMs", title: "Deadline for updates (ms)", initial: 800, ...DURATION_MS },
-];
-
-function cluster({ parameters: given, task }: PlatformSetup): ClusterExtension {
-  const parameters = given as unknown as FederatedParameters;
-  const { nodes, agentsPerNode, alpha, partitionSeed } = parameters;
-  const shards = dirichletShards(task.train, nodes * agentsPerNode, alpha, partitionSeed);
-  const protocol = federatedProtocol(parameters, task.heldOut);
-  return {
-    modules: [
-      coordinatorModule(protocol),
-      ...shards.map((shard, i) => createDatasetModule(shardName(i), shard)),
-    ],
-    children: () => [coordinatorChild(FEDERATION)],
-    services: [{ name: FEDERATION, dependsOn: [CONSENSUS] }],
-    machines: [roundMachine(protocol)],
-    role: clientRole(parameters, shards.length),
-  };
-}
-
-const extended = extendPlatform({
-  summary: summaryIn(manifest, "federated"),
-  parameters: PARAMETERS,
-  defaults: { learningRate: 0.1, batchSize: 16, trialEveryTasks: 0 },
-  campaignParameters: {
-    nodes: 3,
-    trialEveryTasks: 0,
-    aggregator: "median",
-    poisoned: 1,
-    localSteps: 2,
-    roundMs: 300,
-    roundDeadlineMs: 500,
-  },
-  cluster,
-  checkers: CHECKERS,
-  actions: ACTIONS,
-  messages: en,
-  trainedModel: readGlobalModel,
-  sample: summarizeFederation,
-  summarize(nodes, parameters) {
-    const summary = summarizeFederation(nodes);
-    return { federated: summary && { ...summary, warnings: krumWarnings(nodes, parameters) } };
-  },
-});
 
 export const SCENARIOS: readonly Scenario[] = [
-  {
-    ...extended,
-    warnings: krumWarnings,
-    checkFiles: (parameters, resources) =>
-      whyTooMany("poisoned", Number(parameters["poisoned"]), parameters) ??
-      whyTooMany("stragglers", Number(parameters["stragglers"]), parameters) ??
-      extended.checkFiles?.(parameters, resources),
-  },
+  platformPreset({
+    summary: summaryIn(manifest, "federated"),
+    features: [FEATURE],
+    defaults: { learningRate: 0.1, batchSize: 16, trialEveryTasks: 0 },
+    campaignParameters: { nodes: 3, trialEveryTasks: 0, aggregator: "median", poisoned: 1 },
+  }),
 ];

@@ -4,8 +4,14 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { type AgentState, readServerState, readTeam } from "../../../platform/cluster/index.ts";
+import {
+  type AgentState,
+  featureSample,
+  readServerState,
+  readTeam,
+} from "../../../platform/cluster/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
+import { manifest } from "../manifest.ts";
 import { shardName } from "../model/client.ts";
 import { type Behaviour, behaviourOf } from "../model/federation.ts";
 import type { Shard } from "../model/partition.ts";
@@ -61,7 +67,7 @@ function readPage({ world: { nodes, parameters }, samples }: Run): FederatedData
   const isRegression = getDataset(nodes[0] as Node, shardName(0)).targets !== undefined;
   const shown = shownSamples(samples);
   const timeS = timeOf(shown);
-  const history = shown.map(({ custom }) => (custom as { extension: FederationSummary | null }).extension);
+  const history = shown.map(({ custom }) => featureSample<FederationSummary | null>(custom, manifest.id));
   const markers = history.flatMap((one, i) => {
     const before = history[i - 1];
     if (!one || !before || labelOf(one) === labelOf(before)) return [];

@@ -4,7 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { learningTaskOf, readServerState } from "../../../platform/cluster/index.ts";
+import { featureSample, learningTaskOf, readServerState } from "../../../platform/cluster/index.ts";
 import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
 import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, TOLERANCE } from "../model/canary-analysis.ts";
@@ -87,7 +87,7 @@ export function createServingView(): LiveView<"serving"> {
     name: "serving",
     render(run) {
       const { scenario, nodes, parameters, resources } = run.world;
-      if (scenario.id !== manifest.id) return { data: null };
+      if (!scenario.features?.some(({ id }) => id === manifest.id)) return { data: null };
       inputs ??= describeInputs(learningTaskOf(parameters, resources));
       const registry = readRegistry(nodes);
       const exchange = readExchanges(nodes).at(-1);
@@ -151,7 +151,7 @@ function replicaRow(
 
 function historyOf(run: Run): Pick<ServingAssigns, "history" | "lastSecond"> {
   const shown = shownSamples(run.samples);
-  const samples = shown.map(({ custom }) => (custom as { readonly extension: ServingSample }).extension);
+  const samples = shown.map(({ custom }) => featureSample<ServingSample>(custom, manifest.id));
   const timeS = timeOf(shown);
   const lines = (pick: (sample: ServingSample[Track]) => number | null): Lines => ({
     Stable: samples.map(({ stable }) => pick(stable)),

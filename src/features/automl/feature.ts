@@ -1,0 +1,66 @@
+/** AutoML as a feature of the platform: the agents search for a pipeline, and a test split that none of them has seen judges it. */
+
+import type { Parameters, Resources } from "../../engine/world/scenario.ts";
+import {
+  type ClusterExtension,
+  learningTaskOf,
+  type PlatformFeature,
+  type PlatformSetup,
+} from "../../platform/cluster/index.ts";
+import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
+import { createDatasetModule } from "../../platform/mabeam/agents/index.ts";
+import { coordinatorChild, coordinatorModule, roundMachine } from "../../platform/mabeam/rounds/index.ts";
+import { ACTIONS } from "./actions.ts";
+import { CHECKERS } from "./checkers.ts";
+import { manifest } from "./manifest.ts";
+import { searchProtocol } from "./model/coordinator.ts";
+import { AUTOML, ROUNDS_MAX, SELECTIONS, type Selection } from "./model/names.ts";
+import { searchRole } from "./model/role.ts";
+import { HELD_OUT_ROWS_MIN, splitName, splitsOf } from "./model/splits.ts";
+import { readBestScore, summarizeSearch } from "./readings.ts";
+import { en } from "./text/en.ts";
+import { readBestPipeline } from "./trained-model.ts";
+
+function cluster({ parameters: { selection, rounds, phaseMs }, wholeTask }: PlatformSetup): ClusterExtension {
+  const splits = splitsOf(wholeTask.train, wholeTask.heldOut);
+  const protocol = searchProtocol(
+    { selection: selection as Selection, rounds: Number(rounds) },
+    Number(phaseMs),
+  );
+  return {
+    modules: [
+      coordinatorModule(protocol),
+      ...Object.entries(splits).map(([split, rows]) => createDatasetModule(splitName(split), rows)),
+    ],
+    children: () => [coordinatorChild(AUTOML)],
+    services: [{ name: AUTOML, dependsOn: [CONSENSUS] }],
+    machines: [roundMachine(protocol)],
+    role: searchRole,
+  };
+}
+
+function whyTooSmall(parameters: Parameters, resources: Resources): string | undefined {
+  if (!parameters["data"]) return undefined;
+  const { rows } = learningTaskOf(parameters, resources).heldOut;
+  if (rows >= HELD_OUT_ROWS_MIN) return undefined;
+  return `the table is too small for a test split: it leaves ${rows} held-out rows, and AutoML needs ${HELD_OUT_ROWS_MIN} (about 16 rows in all)`;
+}
+
+export const FEATURE: PlatformFeature = {
+  ...manifest.platformFeature,
+  parameters: [
+    { name: "selection", title: "Selection", initial: "vote", choices: SELECTIONS },
+    { name: "rounds", title: "Rounds", initial: 6, min: 1, max: ROUNDS_MAX, isWhole: true },
+    { name: "phaseMs", title: "Shortest phase (ms)", initial: 1_500, min: 100, max: 60_000 },
+  ],
+  campaignParameters: { rounds: 3, phaseMs: 700 },
+  check: whyTooSmall,
+  reserveRows: (task) => ({ ...task, heldOut: splitsOf(task.train, task.heldOut).validation }),
+  cluster,
+  checkers: CHECKERS,
+  actions: ACTIONS,
+  messages: en,
+  trainedModel: readBestPipeline,
+  sample: readBestScore,
+  summarize: (nodes) => ({ automl: summarizeSearch(nodes) }),
+};

@@ -1,0 +1,163 @@
+/** Model serving as a feature of the platform: a registry of versions, and a gateway and replicas on every node. */
+
+import { err, ok } from "../../engine/base/index.ts";
+import { type ChildSpec, defineSupervisor } from "../../engine/otp/index.ts";
+import type { ParameterSpec } from "../../engine/world/scenario.ts";
+import {
+  type ClusterExtension,
+  learningTaskOf,
+  type PlatformFeature,
+  type PlatformSetup,
+  shapeFor,
+  trainedModelOf,
+} from "../../platform/cluster/index.ts";
+import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
+import { poolChild, poolModule } from "../../platform/foundation/pool/index.ts";
+import { ACTIONS } from "./actions.ts";
+import { SERVING_CHECKERS } from "./checkers.ts";
+import { manifest } from "./manifest.ts";
+import { createClient } from "./model/client.ts";
+import { createGateway } from "./model/gateway.ts";
+import {
+  CANARY_PERCENT,
+  CANARY_TESTS,
+  type CanaryTest,
+  CLIENT,
+  GATEWAY,
+  MODEL_REGISTRY,
+  REPLICAS,
+  REQUESTS_PER_SECOND_MAX,
+} from "./model/names.ts";
+import { createPublisher } from "./model/publisher.ts";
+import { createRegistryMachine } from "./model/registry.ts";
+import { createRegistryServer } from "./model/registry-server.ts";
+import { createReplica } from "./model/replica.ts";
+import { REPLICA_POOL, requestHandlerModule } from "./model/request-handler.ts";
+import { readRegistry, summarizeServing, takeServingSample } from "./readings.ts";
+import { en } from "./text/en.ts";
+import { outcome } from "./text/outcome.ts";
+
+const PARAMETERS: readonly ParameterSpec[] = [
+  {
+    name: "requestsPerSecond",
+    title: "Requests per second",
+    initial: 60,
+    min: 0,
+    max: REQUESTS_PER_SECOND_MAX,
+  },
+  {
+    name: "canaryPercent",
+    title: "Canary's share of requests (%)",
+    initial: 25,
+    ...CANARY_PERCENT,
+  },
+  {
+    name: "canaryRequests",
+    title: "Canary requests before promotion",
+    initial: 60,
+    min: 10,
+    max: 10_000,
+    isWhole: true,
+  },
+  { name: "canaryTest", title: "Test of a canary's error", initial: "threshold", choices: CANARY_TESTS },
+  { name: "latencyObjectiveMs", title: "Latency objective (ms)", initial: 150, min: 10, max: 2_000 },
+  { name: "maxBatchSize", title: "Largest inference batch", initial: 8, min: 1, max: 32, isWhole: true },
+  { name: "batchWaitMs", title: "Longest wait for a batch (ms)", initial: 20, min: 0, max: 200 },
+  {
+    name: "warmUpTasks",
+    title: "Tasks before an agent publishes",
+    initial: 10,
+    min: 1,
+    max: 10_000,
+    isWhole: true,
+  },
+];
+
+const SUPERVISOR = "serving_sup";
+const CONNECTIONS = { size: 64, overflowMax: 0 };
+const REPLICA_NAMES = Object.values(REPLICAS);
+
+function server(name: string): ChildSpec {
+  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
+}
+
+const supervisor = defineSupervisor(SUPERVISOR, () => [
+  "ok",
+  [
+    { strategy: "one_for_one", intensity: 30, period: 10 },
+    [
+      poolChild(REPLICA_POOL, CONNECTIONS),
+      ...[MODEL_REGISTRY, ...REPLICA_NAMES, GATEWAY, CLIENT].map(server),
+    ],
+  ],
+]);
+
+function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
+  const given = (name: string): number => Number(parameters[name]);
+  const shape = shapeFor(task.heldOut);
+  const batching = { shape, batchSizeMax: given("maxBatchSize"), batchWaitUs: 1_000 * given("batchWaitMs") };
+  return {
+    modules: [
+      supervisor,
+      poolModule,
+      requestHandlerModule,
+      createRegistryServer(shape),
+      ...REPLICA_NAMES.map((name) => createReplica(name, batching)),
+      createGateway({ task, latencyObjectiveUs: 1_000 * given("latencyObjectiveMs") }),
+      createClient({
+        requestsPerSecond: given("requestsPerSecond"),
+        nodes: given("nodes"),
+        validationRows: task.heldOut.rows,
+      }),
+    ],
+    children: () => [
+      {
+        id: SUPERVISOR,
+        start: ["supervisor", "start_link", [SUPERVISOR, null, { name: SUPERVISOR }]],
+        type: "supervisor",
+      },
+    ],
+    services: [
+      { name: MODEL_REGISTRY, dependsOn: [CONSENSUS] },
+      ...[...REPLICA_NAMES, GATEWAY].map((name) => ({ name, dependsOn: [MODEL_REGISTRY] })),
+    ],
+    machines: [
+      createRegistryMachine({
+        shape,
+        canaryPercent: given("canaryPercent"),
+        canaryRequests: given("canaryRequests"),
+        canaryTest: parameters["canaryTest"] as CanaryTest,
+      }),
+    ],
+    role: createPublisher(task.heldOut, given("warmUpTasks")),
+  };
+}
+
+export const FEATURE: PlatformFeature = {
+  ...manifest.platformFeature,
+  parameters: PARAMETERS,
+  campaignParameters: {
+    requestsPerSecond: 40,
+    canaryPercent: 50,
+    canaryRequests: 10,
+    warmUpTasks: 1,
+  },
+  cluster,
+  checkers: SERVING_CHECKERS,
+  actions: ACTIONS,
+  messages: en,
+  outcome,
+  sample: takeServingSample,
+  summarize: (nodes) => ({ serving: summarizeServing(nodes) }),
+  trainedModel(nodes, { parameters, resources }) {
+    const stable = readRegistry(nodes)?.stable;
+    if (stable == null) return err("no model version is live yet; export at a later time");
+    return ok(
+      trainedModelOf(
+        learningTaskOf(parameters, resources),
+        stable.weights,
+        `version ${stable.version} from ${stable.source}`,
+      ),
+    );
+  },
+};
