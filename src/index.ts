@@ -6,6 +6,7 @@
  */
 
 export { type Checker, type Cluster, defineChecker } from "./api/define-checker.ts";
+export { defineFeature, type Feature } from "./api/define-feature.ts";
 export { defineObjective } from "./api/define-objective.ts";
 export { defineScenario, type Scenario } from "./api/define-scenario.ts";
 export { type FailingSeed, findFailingSeed } from "./api/find-failing-seed.ts";

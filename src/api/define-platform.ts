@@ -1,10 +1,13 @@
-/** Public API: the built-in multi-agent platform with the user's voting policy. */
+/** Public API: the built-in multi-agent platform with the user's features and voting policy. */
 
-import { ensure } from "../engine/base/index.ts";
-import { SCENARIOS } from "../features/platform/index.ts";
-import { votingPolicyModule } from "../platform/cluster/index.ts";
+import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
+import { nearestName } from "../engine/base/index.ts";
+import { resolveParameters } from "../engine/world/scenario.ts";
+import { platformPreset } from "../features/platform/index.ts";
+import { adaptScenario, type PlatformFeature, votingPolicyModule } from "../platform/cluster/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";
+import type { Feature } from "./define-feature.ts";
 import type { Scenario } from "./define-scenario.ts";
 import type { Term } from "./processes.ts";
 
@@ -32,31 +35,61 @@ type Vote = Decision | { readonly decision: Decision; readonly reason: string };
 interface PlatformDefinition {
   readonly title?: string;
   /** Decides one agent's vote on one proposal, after the agent has measured it. It must be a pure function. */
-  readonly vote: (ballot: Ballot) => Vote;
+  readonly vote?: (ballot: Ballot) => Vote;
   /** Your invariants, besides the platform's. */
   readonly checkers?: readonly Checker[];
+  /** Results of `defineFeature`, and ids of built-in features such as "serving". `--with` adds further built-in ones. */
+  readonly features?: readonly (Feature | string)[];
 }
 
 /**
- * The `platform` scenario, whose agents vote by your policy. Training, search, Raft and failover stay as they are.
+ * The `platform` scenario, with your features and your voting policy. Training, Raft and failover stay as they are.
  *
  * @example
  * const vetoed = definePlatform({ vote: () => ({ decision: "reject", reason: "never change a running system" }) });
  * (await runScenario(vetoed, { until: "1s", parameters: { nodes: 1 } })).scenario; // => "platform"
  */
 export function definePlatform(definition: PlatformDefinition): Scenario {
-  refuseUnknown("definePlatform", definition, ["title", "vote", "checkers"]);
-  const { title = "Platform with your voting policy", vote, checkers = [] } = definition;
-  if (typeof vote !== "function") throw new Error("definePlatform needs a vote function");
-  const platform = ensure(
-    SCENARIOS.find(({ id }) => id === "platform"),
-    "the platform is a built-in scenario",
-  );
-  const policy = votingPolicyModule(vote);
-  return {
+  refuseUnknown("definePlatform", definition, ["title", "vote", "checkers", "features"]);
+  const { vote, checkers = [], features = [] } = definition;
+  if (vote !== undefined && typeof vote !== "function")
+    throw new Error("definePlatform: vote must be a function");
+  if (!Array.isArray(features) || !features.every(isFeatureOrId))
+    throw new Error(
+      "definePlatform: features must list results of defineFeature and ids of built-in features",
+    );
+  const own: readonly Feature[] = features.filter((one) => typeof one !== "string");
+  const requiredFeatures = features.filter((one) => typeof one === "string").map(builtInId);
+  const { title = `Platform with ${vote ? "your voting policy" : "your features"}` } = definition;
+  const policy = vote === undefined ? [] : [votingPolicyModule(vote)];
+  const preset = platformPreset({ features: own });
+  for (const feature of own) checkDefaults(preset, feature);
+  // Only ids are kept of the built-in features, so that a run loads the code of no others.
+  return adaptScenario(preset, (platform) => ({
     ...platform,
     title,
+    requiredFeatures,
     checkers: [...checkers, ...platform.checkers],
-    code: (parameters, resources) => [...platform.code(parameters, resources), policy],
-  };
+    code: (parameters, resources) => [...platform.code(parameters, resources), ...policy],
+  }));
+}
+
+function isFeatureOrId(one: Feature | string | undefined): boolean {
+  return (
+    typeof one === "string" ||
+    (typeof one?.id === "string" && typeof one.summary === "string" && !("boot" in one))
+  );
+}
+
+function builtInId(id: string): string {
+  const known = FEATURE_SUMMARIES.map((feature) => feature.id);
+  if (known.includes(id)) return id;
+  throw new Error(
+    `definePlatform: there is no built-in feature "${id}"; did you mean ${nearestName(id, known)}?`,
+  );
+}
+
+function checkDefaults(scenario: Scenario, { id, defaults = {} }: PlatformFeature): void {
+  const resolved = resolveParameters(scenario, defaults);
+  if (!resolved.ok) throw new Error(`feature ${id}: defaults: ${resolved.error}`);
 }

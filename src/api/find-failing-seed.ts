@@ -67,7 +67,7 @@ export async function findFailingSeed(
   refuseUnknown("findFailingSeed", options, ["seeds", "firstSeed", "parameters", "defects"]);
   const count = wholeNumber("seeds", options.seeds ?? 100, 1, SEEDS_MAX);
   const first = firstOfSeeds(options.firstSeed ?? 1, count);
-  const opened = await openScenario(scenario);
+  const opened = await openScenario(scenario, options.parameters);
   const defects = defectsOf(options.defects);
   const order = { scenario: opened.id, parameters: options.parameters ?? {}, defects };
   orThrow(resolveParameters(opened, order.parameters));

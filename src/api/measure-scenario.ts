@@ -69,7 +69,10 @@ export async function measureScenario(
   refuseUnknown("measureScenario", options, OPTIONS);
   const count = wholeNumber("seeds", options.seeds ?? 20, 1, SEEDS_MAX);
   const first = firstOfSeeds(options.firstSeed ?? 1, count);
-  const settings = settingsOf(withSharedCode(await openScenario(scenario)), { ...options, seed: first });
+  const settings = settingsOf(withSharedCode(await openScenario(scenario, options.parameters)), {
+    ...options,
+    seed: first,
+  });
   const runs: RunReport[] = [];
   const samples = new Map<string, MetricSummary["values"]>();
   for (let seed = first; seed < first + count; seed++) {

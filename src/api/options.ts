@@ -2,11 +2,11 @@
 
 import type { RunOptions as EngineOptions } from "../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../catalog/actions.ts";
-import { loadScenario } from "../catalog/load-scenario.ts";
+import { loadFeaturesOf, loadScenario } from "../catalog/load-scenario.ts";
 import { INPUT_LIMITS, type Result } from "../engine/base/index.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import { parseSeed } from "../engine/world/journal.ts";
-import { resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import { readResources } from "./resources.ts";
 import type { RunOptions } from "./run-scenario.ts";
@@ -24,11 +24,18 @@ export function firstOfSeeds(first: number, count: number): number {
   return Number(first);
 }
 
-export async function openScenario(scenario: Scenario | string): Promise<Scenario> {
+export async function openScenario(
+  scenario: Scenario | string,
+  parameters: Parameters = {},
+): Promise<Scenario> {
   if (typeof scenario !== "string" && typeof scenario?.boot !== "function")
     throw new Error("a scenario is the id of a built-in one, or the result of defineScenario");
   await loadSimd();
-  return typeof scenario === "string" ? orThrow(await loadScenario(scenario)) : scenario;
+  return orThrow(
+    await (typeof scenario === "string"
+      ? loadScenario(scenario, parameters)
+      : loadFeaturesOf(scenario, parameters)),
+  );
 }
 
 export function defectsOf(defects: readonly string[] = []): readonly string[] {

@@ -13,9 +13,10 @@ const words = (text: string): string[] => text.trim().split(/\s+/).sort();
 const read = (path: string): string => readFileSync(path, "utf8");
 
 const ROOT =
-  words(`call cast defineChecker defineObjective defineScenario defineServer defineSupervisor exit findFailingSeed
+  words(`call cast defineChecker defineFeature defineObjective defineScenario defineServer defineSupervisor exit findFailingSeed
   isTagged listScenarios measureScenario noreply reply replyTo runScenario serverChild started stop supervisorChild tryCall`);
-const TYPES = words(`Blocking Checker ChildSpec Cluster Context FailingSeed From Measurement Module Pid Result
+const TYPES =
+  words(`Blocking Checker ChildSpec Cluster Context FailingSeed Feature From Measurement Module Pid Result
   RunOptions RunReport Scenario Term`);
 const OTP = words(`TIMEOUT defineStatem dynamicSupervisor keepState lookupKey nextState receive receiveWithin
   registerKey startLink startRegistry startedIn statemChild stopServer supervisor taskAsync taskAwait work`);

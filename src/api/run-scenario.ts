@@ -82,7 +82,7 @@ export interface RunReport {
  */
 export async function runScenario(scenario: Scenario | string, options: RunOptions = {}): Promise<RunReport> {
   refuseUnknown("runScenario", options, ["seed", "until", "parameters", "faults", "defects"]);
-  const settings = settingsOf(await openScenario(scenario), options);
+  const settings = settingsOf(await openScenario(scenario, options.parameters), options);
   const run = new Run(settings);
   run.advance(settings.untilUs, Number.POSITIVE_INFINITY);
   return reportOf(run, settings);

@@ -24,7 +24,12 @@ export async function loadScenario(id: string, parameters: Parameters = {}): Pro
     providedScenario(id) ??
     (await SCENARIO_LOADERS[featureOf(id) ?? ""]?.())?.find((known) => known.id === id);
   if (scenario === undefined) return err(noSuchScenario(id));
-  return parameters["with"]
+  return loadFeaturesOf(scenario, parameters);
+}
+
+/** The scenario with the features that it requires, and those that the parameter `with` adds. */
+export async function loadFeaturesOf(scenario: Scenario, parameters: Parameters): Promise<Result<Scenario>> {
+  return parameters["with"] || scenario.requiredFeatures?.length
     ? (await import("./load-features.ts")).loadFeatures(scenario, parameters)
     : ok(scenario);
 }

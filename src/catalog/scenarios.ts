@@ -29,5 +29,6 @@ export function withFeaturesOf(scenario: Scenario, parameters: Parameters): Resu
 export function findScenario(id: string, nodes?: number): Result<Scenario> {
   const scenario = providedScenario(id) ?? BY_ID.get(id);
   if (scenario === undefined) return err(noSuchScenario(id));
+  if (scenario.requiredFeatures !== undefined) return withFeaturesOf(scenario, {});
   return ok(nodes === undefined ? scenario : (scenario.withNodes?.(nodes) ?? scenario));
 }

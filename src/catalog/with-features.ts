@@ -6,7 +6,7 @@ import { featureIdsIn, type PlatformFeature, WITH_PARAMETER } from "../platform/
 import { FEATURE_SUMMARIES } from "./summaries.ts";
 
 export function requestedFeatures(scenario: Scenario, parameters: Parameters): Result<readonly string[]> {
-  const ids = featureIdsIn(parameters[WITH_PARAMETER]);
+  const ids = featureIdsIn([parameters[WITH_PARAMETER], ...(scenario.requiredFeatures ?? [])].join());
   if (ids.length > 0 && scenario.withFeatures === undefined)
     return err(
       `${scenario.id} is not built on the platform, so it takes no features; add them to "platform"`,

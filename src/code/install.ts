@@ -3,12 +3,13 @@
 import { provideScenario } from "../catalog/load-scenario.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
 import { CODE_PARAMETER } from "../host/user-code.ts";
+import { adaptScenario } from "../platform/cluster/index.ts";
 
 /** `initial` is the default of the `code` parameter, through which links and journals take the file along. */
-export function installScenario(scenario: Scenario, initial = ""): Scenario {
+export function installScenario(given: Scenario, initial = ""): Scenario {
   // The file's name must not reach process state, which is hashed.
   const own = ({ [CODE_PARAMETER]: _reference, ...parameters }: Parameters): Parameters => parameters;
-  const installed: Scenario = {
+  const installed = adaptScenario(given, (scenario) => ({
     ...scenario,
     parameters: [
       ...scenario.parameters,
@@ -16,7 +17,7 @@ export function installScenario(scenario: Scenario, initial = ""): Scenario {
     ],
     code: (parameters, resources) => scenario.code(own(parameters), resources),
     boot: (node, parameters) => scenario.boot(node, own(parameters)),
-  };
+  }));
   provideScenario(installed);
   return installed;
 }

@@ -1,6 +1,7 @@
 /** What a user's file can import: the public API, with every callback that it hands over put behind the guard. */
 
 import { defineChecker } from "../api/define-checker.ts";
+import { defineFeature } from "../api/define-feature.ts";
 import { defineObjective } from "../api/define-objective.ts";
 import { defineScenario } from "../api/define-scenario.ts";
 import * as otp from "../api/otp.ts";
@@ -59,6 +60,8 @@ function rootFor(guard: Guard): Exports {
     supervisorChild,
     defineChecker: (definition: Parameters<typeof defineChecker>[0]) =>
       Object.freeze(defineChecker({ ...definition, check: guard.wrap(definition?.check) })),
+    defineFeature: (definition: Parameters<typeof defineFeature>[0]) =>
+      Object.freeze(defineFeature(definition)),
     defineObjective: (definition: Parameters<typeof defineObjective>[0]) => {
       const value = guard.wrap(checkedForPurity(guard, "value", definition?.value), OBJECTIVE_ITERATIONS_MAX);
       return Object.freeze(defineObjective({ ...definition, value }));
@@ -76,7 +79,8 @@ function platformFor(guard: Guard): Exports {
   return {
     ...platform,
     definePlatform: (definition: Parameters<typeof platform.definePlatform>[0]) => {
-      const vote = guard.wrap(checkedForPurity(guard, "vote", definition?.vote));
+      if (definition?.vote === undefined) return Object.freeze(platform.definePlatform(definition));
+      const vote = guard.wrap(checkedForPurity(guard, "vote", definition.vote));
       return Object.freeze(platform.definePlatform({ ...definition, vote }));
     },
   };

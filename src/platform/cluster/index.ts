@@ -5,6 +5,7 @@ export { CALL_EVENTS } from "./calls/events.ts";
 export { hotCall, type Operation, recordHotCall, waitUnlessCured } from "./calls/hot-call.ts";
 export { CALL_CHECKERS } from "./calls/invariants.ts";
 export { type CallsReading, type HotCallReading, readBacklog, readCalls } from "./calls/read-calls.ts";
+export { adaptScenario } from "./features/adapt.ts";
 export { composePlatform, type Preset } from "./features/compose.ts";
 export type {
   ClusterExtension,

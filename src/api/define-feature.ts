@@ -1,0 +1,70 @@
+/** Public API: a user's platform feature. It has the same contract as the built-in ones. */
+
+import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
+import type { Parameters } from "../engine/world/scenario.ts";
+import type { PlatformFeature } from "../platform/cluster/index.ts";
+import { refuseUnknown } from "./arguments.ts";
+
+/**
+ * A part of the platform, made by `defineFeature`. It holds no state. Its other members are internal.
+ *
+ * @example
+ * const feature: Feature = defineFeature({ id: "cache" });
+ * feature.title; // => "cache"
+ */
+export interface Feature {
+  // Only these are declared, so that the package's declarations do not take in those of the whole platform.
+  readonly id: string;
+  readonly title: string;
+  readonly summary: string;
+}
+
+interface FeatureDefinition {
+  /** Lower-case letters, digits, - and _. */
+  readonly id: string;
+  readonly title?: string;
+  /** One sentence: what it adds to the platform. */
+  readonly summary?: string;
+  /** Its own parameters, which a run may set, with their defaults. */
+  readonly parameters?: Parameters;
+  /** Other defaults for the platform's parameters, such as `{ trialEveryTasks: 2 }`. */
+  readonly defaults?: Parameters;
+}
+
+const OPTIONS = ["id", "title", "summary", "parameters", "defaults"];
+
+/**
+ * Defines a feature for `definePlatform`.
+ *
+ * @example
+ * const small = defineFeature({ id: "small", defaults: { nodes: 1 } });
+ * (await runScenario(definePlatform({ features: [small] }), { until: "1s" })).scenario; // => "platform"
+ */
+export function defineFeature(definition: FeatureDefinition): Feature {
+  refuseUnknown("defineFeature", definition, OPTIONS);
+  const { id, title = id, summary = "" } = definition;
+  if (typeof id !== "string" || !/^[a-z][a-z0-9_-]{0,59}$/.test(id))
+    throw new Error(`defineFeature needs an id of up to 60 lower-case letters, digits, - and _; got ${id}`);
+  if (FEATURE_SUMMARIES.some((builtIn) => builtIn.id === id))
+    throw new Error(`"${id}" is the id of a built-in feature; choose another`);
+  if (typeof title !== "string" || typeof summary !== "string")
+    throw new Error(`feature ${id}: title and summary must be strings`);
+  const parameters = Object.entries(parametersIn(definition, "parameters"));
+  const feature: PlatformFeature = {
+    id,
+    title,
+    summary,
+    parameters: parameters.map(([name, initial]) => ({ name, title: name, initial })),
+    defaults: parametersIn(definition, "defaults"),
+  };
+  return feature;
+}
+
+function parametersIn(definition: FeatureDefinition, field: "parameters" | "defaults"): Parameters {
+  const values = definition[field] ?? {};
+  const isValue = (value: unknown): boolean =>
+    typeof value === "string" || typeof value === "boolean" || Number.isFinite(value);
+  if (typeof values === "object" && !Array.isArray(values) && Object.values(values).every(isValue))
+    return values;
+  throw new Error(`feature ${definition.id}: ${field} must be an object of numbers, strings and booleans`);
+}
