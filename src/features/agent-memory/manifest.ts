@@ -6,6 +6,11 @@ export const manifest = {
   id: "agent-memory",
   title: "Agent memory",
   basedOn: "platform",
+  platformFeature: {
+    id: "agent-memory",
+    title: "Agent memory",
+    summary: "Agents retrieve similar past trials before they propose or vote.",
+  },
   scenarios: [
     {
       id: "agent-memory",

@@ -6,6 +6,11 @@ export const manifest = {
   id: "economics",
   title: "Agent economics",
   basedOn: "platform",
+  platformFeature: {
+    id: "compute-market",
+    title: "Compute market",
+    summary: "Agents bid for training time and trade models.",
+  },
   scenarios: [
     {
       id: "compute-market",

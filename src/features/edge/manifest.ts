@@ -6,6 +6,11 @@ export const manifest = {
   id: "edge",
   title: "Edge agents",
   basedOn: "platform",
+  platformFeature: {
+    id: "edge",
+    title: "Edge devices",
+    summary: "Some nodes are devices with little memory, bandwidth and battery.",
+  },
   scenarios: [
     {
       id: "edge",

@@ -6,6 +6,11 @@ export const manifest = {
   id: "ml-sessions",
   title: "ML sessions",
   basedOn: "platform",
+  platformFeature: {
+    id: "ml-sessions",
+    title: "ML sessions",
+    summary: "Agents work together in ensembles, searches and workflows.",
+  },
   scenarios: [
     {
       id: "ml-sessions",

@@ -6,6 +6,11 @@ export const manifest = {
   id: "workload",
   title: "Agent pools",
   basedOn: "platform",
+  platformFeature: {
+    id: "agent-pools",
+    title: "Agent pools",
+    summary: "Auto-scaled pools of agents work off a stream of jobs.",
+  },
   scenarios: [
     {
       id: "agent-pools",

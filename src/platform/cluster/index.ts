@@ -47,7 +47,7 @@ export { MAX_LEARNING_RATE } from "./model/hyperparameters.ts";
 export { AGENT_REPLICAS } from "./model/replicas.ts";
 export { requestsInOrder } from "./model/request-checker.ts";
 export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./model/requests.ts";
-export { type AgentRole, computeThen, roleState } from "./model/role.ts";
+export { type AgentRole, computeThen, MAY_START_AGENT, roleState } from "./model/role.ts";
 export { agentName, MEMBERS_MAX, memberOf, statusOf, type TeamState } from "./model/roster.ts";
 export type { ManagerState } from "./model/roster-server.ts";
 export { MODELS, mergeModels, modelsOf } from "./model/training.ts";
@@ -75,6 +75,7 @@ export { LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "./registry
 export { REGISTRY_BENCH } from "./registry/fixture.ts";
 export { REGISTRY_MESSAGES } from "./registry/messages.ts";
 export { clusterBoot, clusterCode, FAILOVER_US, MODEL_NAME, VALIDATION_SET } from "./setup/cluster.ts";
+export { MAX_VOTERS, SUPERVISION_SETTINGS } from "./setup/hooks.ts";
 export { DEFAULT_NODES, PARAMETERS } from "./setup/parameters.ts";
 export { checkData, describeData, type LearningTask, learningTaskOf, shapeFor } from "./setup/task.ts";
 export { HOT_CALLS } from "./stages/call-flags.ts";

@@ -1,6 +1,6 @@
 /** What an agent remembers. It lives in the agent's checkpoint, so it is saved and replicated with the model. */
 
-import type { AgentState } from "../../../platform/cluster/index.ts";
+import { type AgentState, roleState } from "../../../platform/cluster/index.ts";
 import type { Decision } from "../../../platform/mabeam/variables/index.ts";
 import type { Entry, Neighbour, Outcome, Situation } from "./vector-store.ts";
 
@@ -47,6 +47,9 @@ export const EMPTY_MEMORY: Memory = {
   votesChanged: 0,
 };
 
-export function memoryIn({ role }: AgentState["learnt"]): Memory {
-  return (role as Memory | undefined) ?? EMPTY_MEMORY;
+/** While a trial runs, the process keeps the situation in which it began. */
+export const MEMORY_STATE = roleState<Situation | null, Memory>("memory");
+
+export function memoryIn(checkpoint: AgentState["learnt"]): Memory {
+  return MEMORY_STATE.saved(checkpoint) ?? EMPTY_MEMORY;
 }

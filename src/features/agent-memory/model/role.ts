@@ -9,7 +9,7 @@ import { optionsOf, optionsWith, saveAgent } from "../../../platform/mabeam/agen
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import type { StepOptions } from "../../../platform/mabeam/learning/index.ts";
 import { agentsUp, type VariableValue } from "../../../platform/mabeam/variables/index.ts";
-import { EMPTY_MEMORY, type Memory, memoryIn, type Retrieval } from "./memory.ts";
+import { EMPTY_MEMORY, MEMORY_STATE, type Memory, memoryIn, type Retrieval } from "./memory.ts";
 import { LOST_ON_RESTART, MEMORY, SEARCHES_NEWEST_ONLY } from "./names.ts";
 import {
   CAPACITY,
@@ -55,8 +55,8 @@ export function memoryRole(imported: readonly Entry[]): AgentRole {
   const first: Memory = { ...EMPTY_MEMORY, entries: imported, stored: imported.length };
   return {
     onStart(ctx, agent) {
-      const isKept = agent.learnt.role !== undefined && !ctx.hasDefect(LOST_ON_RESTART);
-      return isKept ? agent : { ...agent, learnt: { ...agent.learnt, role: first } };
+      const isKept = MEMORY_STATE.saved(agent.learnt) !== undefined && !ctx.hasDefect(LOST_ON_RESTART);
+      return isKept ? agent : MEMORY_STATE.withSaved(agent, first);
     },
     onMessage(ctx, message, agent) {
       if (!isTagged(message, MEMORY)) return undefined;
@@ -79,17 +79,18 @@ const beforeTrial: NonNullable<AgentRole["beforeTrial"]> = (ctx, before, candida
     evidence.length >= FAILURES_TO_SKIP && evidence.every(({ gain, margin }) => gain <= margin);
   const agent = logged(before, { ...lookup, kind: "trial", isSkipped });
   // The situation waits in the process state: a new version may be applied while the trial runs.
-  if (!isSkipped) return { agent: { ...agent, role: situation }, candidate };
+  if (!isSkipped) return { agent: MEMORY_STATE.withLive(agent, situation), candidate };
   const { variable, value } = candidate;
   ctx.emit("memory.trial_skipped", { agent: agent.spec.id, variable, value, neighbours: evidence.length });
   return { agent: saved(ctx, counted(agent, "trialsSkipped")), candidate: undefined };
 };
 
 const afterTrial: NonNullable<AgentRole["afterTrial"]> = (ctx, before, { comparison }) => {
-  const agent = counted({ ...before, role: null }, "trialsRun");
-  if (before.role == null || comparison.kind !== "scored") return agent;
+  const situation = MEMORY_STATE.live(before);
+  const agent = counted(MEMORY_STATE.withLive(before, null), "trialsRun");
+  if (situation == null || comparison.kind !== "scored") return agent;
   const outcome = bounded(comparison.score / MILLIONTHS, comparison.margin / MILLIONTHS);
-  const [next, entry] = remember(agent, before.role as Situation, outcome);
+  const [next, entry] = remember(agent, situation, outcome);
   for (const { agent: name, node } of agentsUp(localView(ctx)))
     if (name !== agent.spec.id) ctx.send({ name, node }, [MEMORY, "store", entry]);
   return saved(ctx, next);
@@ -185,7 +186,7 @@ function counted(
 }
 
 function updated(agent: AgentState, changes: Partial<Memory>): AgentState {
-  return { ...agent, learnt: { ...agent.learnt, role: { ...memoryIn(agent.learnt), ...changes } } };
+  return MEMORY_STATE.withSaved(agent, { ...memoryIn(agent.learnt), ...changes });
 }
 
 /** At once, so that a crash before the end of the next task loses no entry. */

@@ -5,7 +5,7 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { VALIDATION_SET } from "../../../platform/cluster/index.ts";
+import { featureSample, VALIDATION_SET } from "../../../platform/cluster/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
 import { manifest } from "../manifest.ts";
 import type { Retrieval } from "../model/memory.ts";
@@ -29,15 +29,16 @@ export interface MemoryData {
 
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
-    /** Null in other scenarios. */
+    /** Null in a run without this feature. */
     readonly "agent-memory": { readonly data: MemoryData | null };
   }
 }
 
 interface MemorySample {
   readonly accuracy: { readonly mean: number } | null;
-  readonly extension: MemorySummary;
 }
+
+const FEATURE_ID = manifest.platformFeature.id;
 
 /** Of each kind, so that the frequent trials do not push out the votes. */
 const RETRIEVALS_SHOWN = 50;
@@ -45,7 +46,9 @@ const RETRIEVALS_SHOWN = 50;
 export function createMemoryView(): LiveView<"agent-memory"> {
   return {
     name: "agent-memory",
-    render: (run) => ({ data: run.world.scenario.id === manifest.id ? readPage(run) : null }),
+    render: (run) => ({
+      data: run.world.scenario.features?.some(({ id }) => id === FEATURE_ID) ? readPage(run) : null,
+    }),
   };
 }
 
@@ -65,7 +68,7 @@ function readPage({ world: { nodes, parameters }, samples }: Run): MemoryData {
       all.filter((one) => one.kind === kind).slice(0, RETRIEVALS_SHOWN),
     ),
     timeS: timeOf(shown),
-    trials: history.map(({ extension }) => extension.trialsRun),
+    trials: history.map((custom) => featureSample<MemorySummary>(custom, FEATURE_ID).trialsRun),
     accuracy: history.map(
       ({ accuracy }) => accuracy && Math.round(1_000 * accuracy.mean) / (isRegression ? 1_000 : 10),
     ),

@@ -1,7 +1,7 @@
 /** What an agent keeps for trading while its process lives. After a restart, the next statement restores what matters. */
 
 import type { Term } from "../../../engine/kernel/index.ts";
-import type { AgentState } from "../../../platform/cluster/index.ts";
+import { type AgentState, roleState } from "../../../platform/cluster/index.ts";
 import type { CommsClient } from "../../../platform/mabeam/comms/index.ts";
 import type { Report } from "../rules/state.ts";
 import type { Announcement } from "./auction.ts";
@@ -29,10 +29,12 @@ const IDLE: Trading = {
   comms: [],
 };
 
+const TRADING = roleState<Trading>("trading");
+
 export function tradingOf(agent: AgentState): Trading {
-  return (agent.role as Trading | undefined) ?? IDLE;
+  return TRADING.live(agent) ?? IDLE;
 }
 
 export function withTrading(agent: AgentState, changes: Partial<Trading>): AgentState {
-  return { ...agent, role: { ...tradingOf(agent), ...changes } };
+  return TRADING.withLive(agent, { ...tradingOf(agent), ...changes });
 }

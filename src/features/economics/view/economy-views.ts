@@ -3,17 +3,18 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { readMetric } from "../../../platform/cluster/index.ts";
+import { featureSample, readMetric } from "../../../platform/cluster/index.ts";
 import { AGENTS_MAX } from "../incentives/instance.ts";
 import { MECHANISMS } from "../incentives/mechanisms.ts";
+import { manifest } from "../manifest.ts";
 import { STALLED_ROUNDS } from "../model/market-data.ts";
+import { roundUsOf } from "../parameters.ts";
 import { readEconomy } from "../readings/economy.ts";
 import { type EconomySample, type EconomySummary, summarizeEconomy } from "../readings/summary.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";
 import { tenderScore } from "../rules/procurement.ts";
 import { REPUTATION_MIN } from "../rules/reputation.ts";
 import type { Economy } from "../rules/state.ts";
-import { roundUsOf } from "../scenarios/parameters.ts";
 import type { Lines, Progress } from "./assigns.ts";
 
 interface Reading {
@@ -43,8 +44,8 @@ function createRender<Data>(read: (reading: Reading) => Data): (run: Run) => { r
     if (economy === undefined) return { data: null };
     if (last?.economy !== economy || last.samples !== run.samples.length) {
       const shown = shownSamples(run.samples);
-      const samples = shown.map(
-        ({ custom }) => (custom as { readonly extension: EconomySample | null }).extension,
+      const samples = shown.map(({ custom }) =>
+        featureSample<EconomySample | null>(custom, manifest.platformFeature.id),
       );
       const summary = summarizeEconomy(run.world.nodes) as EconomySummary;
       const data = read({

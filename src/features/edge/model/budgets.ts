@@ -31,9 +31,10 @@ export type Budget = {
   readonly chargeMw: number;
 };
 
-/** Undefined for a cloud node. */
+/** Undefined for a node that is no device. */
 export function budgetOf(parameters: Parameters, node: number): Budget | undefined {
-  const device = node - Number(parameters["cloudNodes"]);
+  // Other features' extra nodes follow the platform's.
+  const device = node < Number(parameters["nodes"]) ? node - Number(parameters["cloudNodes"]) : -1;
   const [size, share] = (device < 0 ? undefined : CLASSES[device % CLASSES.length]) ?? [];
   if (size === undefined || share === undefined) return undefined;
   const scaled = (name: string): number => Number(parameters[name]) * share;

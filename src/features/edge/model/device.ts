@@ -1,7 +1,7 @@
 /** What an agent on a device keeps beside its models, and whether it can afford a piece of work. */
 
 import type { Context, Ref } from "../../../engine/kernel/index.ts";
-import type { AgentState } from "../../../platform/cluster/index.ts";
+import { type AgentState, roleState } from "../../../platform/cluster/index.ts";
 import { saveAgent } from "../../../platform/mabeam/agents/index.ts";
 import { type Budget, batchSizeOf, energyMjOf, memoryBytesOf, type Work } from "./budgets.ts";
 
@@ -42,21 +42,24 @@ export type Meter = {
   readonly declined: number;
 };
 
+/** The field's name is part of every checkpoint that crosses a device's link, so its length affects timing. */
+export const EDGE_STATE = roleState<Device, Meter>("edge");
+
 /** Undefined for an agent in the cloud. */
-export function deviceOf({ role }: AgentState): Device | undefined {
-  return role as Device | undefined;
+export function deviceOf(agent: AgentState): Device | undefined {
+  return EDGE_STATE.live(agent);
 }
 
 export function meterOf({ learnt }: AgentState): Meter {
-  return learnt.role as Meter;
+  return EDGE_STATE.saved(learnt) as Meter;
 }
 
 export function withDevice(agent: AgentState, change: Partial<Device>): AgentState {
-  return { ...agent, role: { ...(agent.role as Device), ...change } };
+  return EDGE_STATE.withLive(agent, { ...(deviceOf(agent) as Device), ...change });
 }
 
 export function withMeter(agent: AgentState, change: Partial<Meter>): AgentState {
-  return { ...agent, learnt: { ...agent.learnt, role: { ...meterOf(agent), ...change } } };
+  return EDGE_STATE.withSaved(agent, { ...meterOf(agent), ...change });
 }
 
 /** Saved at once: the platform's own checkpoint of a task comes before its bill. */

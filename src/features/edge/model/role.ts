@@ -13,7 +13,7 @@ import {
   claimedMj,
   type Device,
   deviceOf,
-  type Meter,
+  EDGE_STATE,
   meterOf,
   reserveMj,
   setBattery,
@@ -37,7 +37,7 @@ function start(ctx: Context, agent: AgentState, budget: Budget, cloudNodes: numb
     lastCatchUpUs: null,
     declined: 0,
   };
-  const saved = (agent.learnt.role as Meter | undefined) ?? { ...counts, batteryMj: budget.batteryMj };
+  const saved = EDGE_STATE.saved(agent.learnt) ?? { ...counts, batteryMj: budget.batteryMj };
   const device: Device = {
     ...{ budget, cloudNodes, startedUs: ctx.now(), chargedUs: ctx.now() },
     ...{ sentUs: -1, answeredUs: -1, syncedTasks: agent.learnt.tasks, syncBytes: 0, catchUp: null },
@@ -45,10 +45,10 @@ function start(ctx: Context, agent: AgentState, budget: Budget, cloudNodes: numb
     // So that a restart does not skip a catch-up.
     isOnline: saved.unsyncedTasks === 0,
   };
-  return withMeter(
-    { ...agent, role: device },
-    { ...saved, batteryMj: Math.min(saved.batteryMj, budget.batteryMj) },
-  );
+  return withMeter(EDGE_STATE.withLive(agent, device), {
+    ...saved,
+    batteryMj: Math.min(saved.batteryMj, budget.batteryMj),
+  });
 }
 
 function tick(ctx: Context, before: AgentState, device: Device): AgentState {

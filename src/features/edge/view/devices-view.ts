@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { readMetric } from "../../../platform/cluster/index.ts";
+import { featureSample, readMetric } from "../../../platform/cluster/index.ts";
 import { manifest } from "../manifest.ts";
 import { type DeviceReading, type EdgeSample, readDevices } from "../readings.ts";
 
@@ -35,12 +35,14 @@ declare module "../../../host/assigns/views.ts" {
   }
 }
 
-type Custom = { readonly extension?: EdgeSample; readonly accuracy?: { readonly mean: number } | null };
+type Custom = { readonly accuracy?: { readonly mean: number } | null };
+
+const devicesIn = (custom: unknown): EdgeSample => featureSample(custom, manifest.platformFeature.id);
 
 function caughtUpAtS(samples: Run["samples"], { agent, catchUps }: DeviceReading): number | null {
   if (catchUps === 0) return null;
   const before = samples.findLast(
-    ({ custom }) => ((custom as Custom).extension?.[agent]?.catchUps ?? catchUps) < catchUps,
+    ({ custom }) => (devicesIn(custom)[agent]?.catchUps ?? catchUps) < catchUps,
   );
   return (before?.atUs ?? 0) / 1_000_000;
 }
@@ -66,7 +68,7 @@ function readPage({ world: { nodes, network, parameters }, samples }: Run): Devi
     });
   const linesOf = (name: "battery" | "accuracy", factor: number): Lines =>
     Object.fromEntries(
-      devices.map(({ agent }) => [agent, lineOf(factor, ({ extension }) => extension?.[agent]?.[name])]),
+      devices.map(({ agent }) => [agent, lineOf(factor, (custom) => devicesIn(custom)[agent]?.[name])]),
     );
   return {
     devices,

@@ -1,65 +1,16 @@
-/** ml-sessions: the platform, whose agents also work together in sessions. */
+/** ml-sessions: agents with models of their own, which differ enough for an ensemble to gain from them. */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
-import type { ParameterSpec, Scenario } from "../../../engine/world/scenario.ts";
-import type { ClusterExtension, PlatformSetup } from "../../../platform/cluster/index.ts";
-import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
-import { extendPlatform } from "../../platform/index.ts";
-import { ACTIONS } from "../actions.ts";
-import { CHECKERS } from "../checkers.ts";
-import { sessionDataOf } from "../kinds/data.ts";
+import type { Scenario } from "../../../engine/world/scenario.ts";
+import { platformPreset } from "../../platform/index.ts";
+import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";
-import { SESSIONS_MACHINE } from "../model/machine.ts";
-import { DEADLINE_MS, KINDS, SESSION_MANAGER } from "../model/names.ts";
-import { createParticipantRole } from "../model/participant-role.ts";
-import { createSessionManager } from "../model/session-server.ts";
-import { readSessions, SESSION_DATA } from "../readings.ts";
-import { en } from "../text/en.ts";
-
-const [min, initial, max] = DEADLINE_MS;
-
-const PARAMETERS: readonly ParameterSpec[] = [
-  {
-    name: "demoSessions",
-    title: "Sessions that start by themselves",
-    initial: KINDS.length,
-    min: 0,
-    max: 1_000,
-    isWhole: true,
-  },
-  { name: "sessionDeadlineMs", title: "Session deadline (ms)", initial, min, max },
-  { name: "shareModels", title: "Agents average their models", initial: false },
-];
-
-function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
-  const data = sessionDataOf(task);
-  const name = SESSION_MANAGER;
-  const deadlineMs = Number(parameters["sessionDeadlineMs"]);
-  const manager = createSessionManager({
-    data,
-    deadlineMs,
-    demonstrations: Number(parameters["demoSessions"]),
-  });
-  return {
-    modules: [manager, { name: SESSION_DATA, callbacks: data }],
-    children: () => [{ id: name, start: ["gen_server", "start_link", [name, null, { name }]] }],
-    services: [{ name, dependsOn: [CONSENSUS] }],
-    machines: [SESSIONS_MACHINE],
-    role: createParticipantRole(data, parameters["shareModels"] === true),
-  };
-}
 
 export const SCENARIOS: readonly Scenario[] = [
-  extendPlatform({
+  platformPreset({
     summary: summaryIn(manifest, "ml-sessions"),
-    parameters: PARAMETERS,
+    features: [FEATURE],
     // Good initial values, so that the agents have usable models within a few seconds.
-    defaults: { nodes: 3, learningRate: 0.05, momentum: 0.9, taskEveryMs: 400 },
-    campaignParameters: { nodes: 3, demoSessions: 12, sessionDeadlineMs: 3_000 },
-    cluster,
-    checkers: CHECKERS,
-    actions: ACTIONS,
-    messages: en,
-    summarize: (nodes) => ({ sessions: readSessions(nodes) }),
+    defaults: { nodes: 3, learningRate: 0.05, momentum: 0.9, taskEveryMs: 400, shareModels: false },
   }),
 ];

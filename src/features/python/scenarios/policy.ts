@@ -2,7 +2,8 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
-import { extendPlatform } from "../../platform/index.ts";
+import type { PlatformFeature } from "../../../platform/cluster/index.ts";
+import { platformPreset } from "../../platform/index.ts";
 import { PYTHON_CHECKERS } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
 import { functionModule } from "../model/call.ts";
@@ -11,9 +12,15 @@ import type { PythonFunction } from "../model/contract.ts";
 import { voterRole } from "../model/voter.ts";
 import { en } from "../text/en.ts";
 
-export function policyScenario(vote: PythonFunction): Scenario {
-  return extendPlatform({
-    summary: summaryIn(manifest, "python-policy"),
+const SUMMARY = summaryIn(manifest, "python-policy");
+
+function policyFeature(vote: PythonFunction): PlatformFeature {
+  return {
+    id: SUMMARY.id,
+    title: SUMMARY.title,
+    summary: SUMMARY.summary,
+    // The policy gets the other features' decision as its default, and overrules it.
+    order: 5,
     cluster: () => ({
       modules: [functionModule(vote), callLogModule],
       children: () => [callLogChild],
@@ -22,5 +29,9 @@ export function policyScenario(vote: PythonFunction): Scenario {
     checkers: PYTHON_CHECKERS,
     messages: en,
     summarize: (nodes) => ({ python: readCallTotals(nodes) }),
-  });
+  };
+}
+
+export function policyScenario(vote: PythonFunction): Scenario {
+  return platformPreset({ summary: SUMMARY, features: [policyFeature(vote)] });
 }

@@ -3,23 +3,13 @@
  * agent's start returns `ignore`, the supervisor gives the agent up, and the pool manager decides; see `reconcile.ts`.
  */
 
-import type { Context, Module, Term } from "../../../engine/kernel/index.ts";
-import { ignore, type ServerCallbacks } from "../../../engine/otp/index.ts";
-import { type AgentSpec, LEARNER, lookUpAgent } from "../../../platform/mabeam/agents/index.ts";
+import type { Context } from "../../../engine/kernel/index.ts";
+import { type AgentSpec, lookUpAgent } from "../../../platform/mabeam/agents/index.ts";
 import { IGNORES_RESTART_POLICY } from "./names.ts";
 import { localCopy, policyOf } from "./workload-state.ts";
 
-/** The same module, unless it is the agent's. */
-export function withRestartPolicy(module: Module): Module {
-  if (module.name !== LEARNER) return module;
-  const inner = module.callbacks as ServerCallbacks<Term>;
-  const init = (ctx: Context, spec: AgentSpec) =>
-    mayStart(ctx, spec) ? inner.init(ctx, spec as never) : ignore();
-  return { ...module, callbacks: { ...inner, init } };
-}
-
 /** Every start that the log orders has a new epoch, so a second start in one epoch is a restart after a crash. */
-function mayStart(ctx: Context, { id, epoch }: AgentSpec): boolean {
+export function mayStart(ctx: Context, { id, epoch }: AgentSpec): boolean {
   const state = localCopy(ctx)?.state;
   if (state === undefined || lookUpAgent(ctx, id)?.spec.epoch !== epoch) return true;
   return policyOf(state, id) === "immediate" || ctx.hasDefect(IGNORES_RESTART_POLICY);

@@ -4,7 +4,7 @@
  */
 
 import { type Context, exit } from "../../../engine/kernel/index.ts";
-import { type AgentRole, type AgentState, computeThen } from "../../../platform/cluster/index.ts";
+import { type AgentRole, type AgentState, computeThen, roleState } from "../../../platform/cluster/index.ts";
 import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
 import { PROFILES, typeOfAgent } from "./agent-types.ts";
 import { JOBS_MAX, REPORT_EVERY_US, type Report } from "./directory.ts";
@@ -46,6 +46,9 @@ export type Worker = {
   readonly leakedRows: number | null;
 };
 
+const WORKER = roleState<Worker>("worker");
+const workerOf = (agent: AgentState): Worker => WORKER.live(agent) as Worker;
+
 const NEWEST_WEIGHT = 0.2;
 
 export function createWorkerRole(heldOut: Dataset): AgentRole {
@@ -55,18 +58,17 @@ export function createWorkerRole(heldOut: Dataset): AgentRole {
       tell(ctx, ctx.self, { is: "tick", serial: 0 });
       const totals: Totals = { atUs: ctx.now(), busyUs: 0, waitUs: 0, jobs: 0 };
       const idle = { queue: [], running: null, pausedUntilUs: 0, slowdown: null, leakedRows: null };
-      const role: Worker = { ...idle, serial: 0, totals, window: [totals], completed: 0 };
-      return { ...agent, role };
+      return WORKER.withLive(agent, { ...idle, serial: 0, totals, window: [totals], completed: 0 });
     },
     onMessage(ctx, term, agent) {
       const message = messageIn(term);
-      return message && startNext(ctx, { ...agent, role: handle(ctx, agent, message, sets) });
+      return message && startNext(ctx, WORKER.withLive(agent, handle(ctx, agent, message, sets)));
     },
   };
 }
 
 function handle(ctx: Context, agent: AgentState, message: Message, sets: readonly Dataset[]): Worker {
-  const worker = agent.role as Worker;
+  const worker = workerOf(agent);
   switch (message.is) {
     case "tick":
       return message.serial === worker.serial ? tick(ctx, agent, worker) : worker;
@@ -108,21 +110,21 @@ function tick(ctx: Context, agent: AgentState, before: Worker): Worker {
 }
 
 function startNext(ctx: Context, agent: AgentState): AgentState {
-  const worker = agent.role as Worker;
+  const worker = workerOf(agent);
   const [next, ...queue] = worker.queue;
   const nowUs = ctx.now();
   if (next === undefined || worker.running !== null || agent.isSuspended || nowUs < worker.pausedUntilUs)
     return agent;
   const { waitUs, jobs } = worker.totals;
   const totals = { ...worker.totals, waitUs: waitUs + nowUs - next.sinceUs, jobs: jobs + 1 };
-  const role: Worker = { ...worker, queue, totals, running: { ...next, sinceUs: nowUs } };
+  const busy = WORKER.withLive(agent, { ...worker, queue, totals, running: { ...next, sinceUs: nowUs } });
   const durationUs = nominalUs(next.job) * PROFILES[typeOfAgent(agent.spec.index)].costFactor;
   const flops = (durationUs * agent.spec.config.flopsPerSecond) / 1_000_000;
-  return computeThen(ctx, { ...agent, role }, flops, envelope({ is: "computed", assignment: next }));
+  return computeThen(ctx, busy, flops, envelope({ is: "computed", assignment: next }));
 }
 
 function finish(ctx: Context, agent: AgentState, assignment: Assignment, sets: readonly Dataset[]): Worker {
-  const before = agent.role as Worker;
+  const before = workerOf(agent);
   const { running, slowdown, leakedRows } = before;
   if (running === null || !isSame(running, assignment)) return before;
   const state = localCopy(ctx)?.state;

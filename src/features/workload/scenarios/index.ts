@@ -1,98 +1,16 @@
-/** agent-pools: the platform, whose agents also work off a stream of jobs. */
+/** agent-pools: three pools of three agents. */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
-import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
-import type { ClusterExtension, PlatformSetup } from "../../../platform/cluster/index.ts";
-import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
-import { extendPlatform } from "../../platform/index.ts";
-import { ACTIONS } from "../actions.ts";
-import { CHECKERS } from "../checkers.ts";
+import { platformPreset } from "../../platform/index.ts";
+import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";
-import { createLoadBalancer } from "../model/load-balancer.ts";
-import { createMachine } from "../model/machine.ts";
-import { LOAD_BALANCER, ORCHESTRATOR, POOL_MANAGER, WORKLOAD } from "../model/names.ts";
-import { ORCHESTRATOR_TASKS, orchestratorModule } from "../model/orchestrator.ts";
-import { poolManagerModule } from "../model/pool-server.ts";
-import { withRestartPolicy } from "../model/restart-policy.ts";
-import { createWorkerRole } from "../model/worker-role.ts";
-import { COPY_ROW } from "../model/workload-state.ts";
-import { readTraffic, summarizeWorkload } from "../readings.ts";
-import { en } from "../text/en.ts";
-import { initialState, PARAMETERS } from "./parameters.ts";
-
-const SUPERVISOR = "workload_sup";
-
-function server(name: string): ChildSpec {
-  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
-}
-
-const CHILDREN: readonly ChildSpec[] = [
-  {
-    id: ORCHESTRATOR_TASKS,
-    start: ["task_supervisor", "start_link", [{ name: ORCHESTRATOR_TASKS }]],
-    type: "supervisor",
-  },
-  ...[ORCHESTRATOR, POOL_MANAGER, LOAD_BALANCER].map(server),
-];
-
-function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
-  const state = initialState(parameters);
-  const supervisor = defineSupervisor(SUPERVISOR, (ctx) => {
-    // The supervisor owns the table, so that the agents keep their policies and quotas while the pool manager restarts.
-    ctx.tableNew(WORKLOAD, { access: "public" });
-    ctx.tablePut(WORKLOAD, COPY_ROW, { state, members: [] });
-    return ["ok", [{ strategy: "one_for_one", intensity: 12, period: 10 }, CHILDREN]];
-  });
-  return {
-    modules: [
-      supervisor,
-      orchestratorModule,
-      poolManagerModule,
-      createLoadBalancer(Number(parameters["nodes"]), state),
-    ],
-    children: () => [
-      {
-        id: SUPERVISOR,
-        start: ["supervisor", "start_link", [SUPERVISOR, null, { name: SUPERVISOR }]],
-        type: "supervisor",
-      },
-    ],
-    services: [
-      { name: ORCHESTRATOR, dependsOn: [] },
-      { name: POOL_MANAGER, dependsOn: [CONSENSUS] },
-      { name: LOAD_BALANCER, dependsOn: [] },
-    ],
-    machines: [createMachine(state)],
-    role: createWorkerRole(task.heldOut),
-  };
-}
-
-const extended = extendPlatform({
-  summary: summaryIn(manifest, "agent-pools"),
-  parameters: PARAMETERS,
-  defaults: { nodes: 3, agentsPerNode: 3, taskEveryMs: 1_500 },
-  // Two agents in each pool, so that pools can shrink, and now and then a crash or an exceeded quota.
-  campaignParameters: {
-    nodes: 3,
-    agentsPerNode: 2,
-    jobsPerSecond: 12,
-    cpuQuotaPercent: 60,
-    restartPolicy: "delayed",
-    restartDelayMs: 500,
-    crashPerMille: 30,
-  },
-  cluster,
-  checkers: CHECKERS,
-  actions: ACTIONS,
-  messages: en,
-  sample: readTraffic,
-  summarize: summarizeWorkload,
-});
 
 export const SCENARIOS: readonly Scenario[] = [
-  {
-    ...extended,
-    code: (parameters, resources) => extended.code(parameters, resources).map(withRestartPolicy),
-  },
+  platformPreset({
+    summary: summaryIn(manifest, "agent-pools"),
+    features: [FEATURE],
+    defaults: { nodes: 3, agentsPerNode: 3, taskEveryMs: 1_500 },
+    inlinedSection: "pools",
+  }),
 ];

@@ -3,6 +3,8 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
+import { featureSample } from "../../../platform/cluster/index.ts";
+import { manifest } from "../manifest.ts";
 import { AGENT_TYPES, CAPABILITIES } from "../model/agent-types.ts";
 import { type AgentQuery, HEALTH_STATES, matches } from "../model/directory.ts";
 import { AUTO } from "../model/names.ts";
@@ -50,7 +52,7 @@ declare module "../../../host/assigns/views.ts" {
 function readHistory(run: Run): History {
   // At t = 0 no process has run yet.
   const shown = shownSamples(run.samples.filter(({ atUs }) => atUs > 0));
-  const samples = shown.map(({ custom }) => (custom as { readonly extension: Traffic }).extension);
+  const samples = shown.map(({ custom }) => featureSample<Traffic>(custom, manifest.platformFeature.id));
   return {
     timeS: timeOf(shown),
     rates: {

@@ -30,6 +30,8 @@ export interface Preset {
   readonly defaults?: Parameters;
   readonly campaignParameters?: Parameters;
   readonly script?: readonly InputRecord[];
+  /** The fields of this section stand at the top level of its summary. */
+  readonly inlinedSection?: string;
 }
 
 /** `base` is the platform without features. Throws if the preset's own features cannot run together. */
@@ -55,7 +57,10 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
   return ok({
     ...named(base, preset.summary),
     ...composeTopology(base, features, initial, preset.script ?? []),
-    ...(features.length > 0 && { ...composeReaders(base, features), ...composeChecks(base, features) }),
+    ...(features.length > 0 && {
+      ...composeReaders(base, features, preset.inlinedSection),
+      ...composeChecks(base, features),
+    }),
     ...(preset.script && { script: preset.script }),
     parameters,
     campaignParameters: { ...base.campaignParameters, ...layered("campaignParameters") },

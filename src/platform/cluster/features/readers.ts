@@ -19,7 +19,11 @@ export function featureMeasure<T>(measured: unknown, feature: string): T | undef
 
 type Readers = Pick<Scenario, "sample" | "summarize" | "measure" | "warnings" | "trainedModel">;
 
-export function composeReaders(base: Scenario, features: readonly PlatformFeature[]): Readers {
+export function composeReaders(
+  base: Scenario,
+  features: readonly PlatformFeature[],
+  inlinedSection?: string,
+): Readers {
   const nodesFor = ({ extraNode }: PlatformFeature, nodes: readonly Node[]): readonly Node[] =>
     extraNode === undefined ? platformNodes(nodes, features) : nodes;
   const measuring = features.filter(({ measure }) => measure !== undefined);
@@ -31,9 +35,16 @@ export function composeReaders(base: Scenario, features: readonly PlatformFeatur
       features: Object.fromEntries(features.map((one) => [one.id, one.sample?.(nodesFor(one, nodes))])),
     }),
     summarize(nodes, given) {
-      const sections = features.map((one) =>
-        one.summarize?.(nodesFor(one, nodes), { ...given, measured: featureMeasure(given.measured, one.id) }),
-      );
+      const sections = features
+        .map((one) =>
+          one.summarize?.(nodesFor(one, nodes), {
+            ...given,
+            measured: featureMeasure(given.measured, one.id),
+          }),
+        )
+        .map(
+          (section) => (inlinedSection && (section as ByFeature | undefined)?.[inlinedSection]) || section,
+        );
       // The sections come first, and also win over a field of the platform that has the same name.
       return Object.assign(
         {},

@@ -16,6 +16,7 @@ import {
 import {
   defineServer,
   type InitResult,
+  ignore,
   type NoreplyResult,
   noreply,
   reply,
@@ -54,7 +55,7 @@ import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
 import { selectModel } from "./model-selection.ts";
 import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
 import { isNewer, newestCheckpoint, replicateFinal } from "./replicas.ts";
-import { roleOf } from "./role.ts";
+import { MAY_START_AGENT, roleOf } from "./role.ts";
 import { desiredStatus, rosterTopic } from "./roster-server.ts";
 import { finishTrial, retryLater, SEARCH_STEPS, startTrial } from "./search.ts";
 import { refreshSettings } from "./settings.ts";
@@ -62,6 +63,7 @@ import { finishTask, MODELS, modelsOf, validate } from "./training.ts";
 import { finishVote, onEvaluate, onSessionMessage } from "./votes.ts";
 
 function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<AgentState>> {
+  if (!MAY_START_AGENT.valuesIn(ctx).every((mayStart) => mayStart(ctx, spec))) return ignore();
   const entered = yield* enter(ctx, spec);
   if (!entered.ok) return stopInit(entered.error);
   const { incarnation, restored } = entered.value;

@@ -4,11 +4,16 @@
  */
 
 import type { Context, Module, Term } from "../../../engine/kernel/index.ts";
+import { defineHook } from "../../foundation/hooks/index.ts";
+import type { AgentSpec } from "../../mabeam/agents/index.ts";
 import type { Decision, Proposal } from "../../mabeam/variables/index.ts";
 import type { AgentState, Candidate, Checkpoint, Evaluation, TrialResult } from "./agent-state.ts";
 import { queueJob } from "./jobs.ts";
 
 const AGENT_ROLE = "agent_role";
+
+/** Asked before an agent's process does anything. If one says no, its start returns `ignore`, and its supervisor gives it up. */
+export const MAY_START_AGENT = defineHook<(ctx: Context, spec: AgentSpec) => boolean>("may_start_agent");
 
 /**
  * Every callback runs in the agent's process and never waits. A role keeps its data in a `roleState`. With several roles, each

@@ -1,6 +1,6 @@
 /** The code and the supervision tree of the platform's nodes. The feature's README has the diagram. */
 
-import type { Mfa, Module, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Mfa, Module, Term } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
@@ -79,6 +79,7 @@ import { flagsAtBoot } from "../stages/parameters.ts";
 import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
+import { MAX_VOTERS, SUPERVISION_SETTINGS } from "./hooks.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
 import { type LearningTask, shapeFor, withoutData } from "./task.ts";
 
@@ -129,16 +130,18 @@ function rootSupervisor({ children, services = [] }: ClusterExtension): Module {
   return defineSupervisor(PLATFORM_ROOT, (ctx, parameters: Parameters) => {
     installFlags(ctx, flagsAtBoot(parameters));
     installSessionTrace(ctx);
-    const all = [...rootChildren(typed(parameters), services), ...(children?.(ctx.node) ?? [])];
+    const all = [...rootChildren(ctx, typed(parameters), services), ...(children?.(ctx.node) ?? [])];
     return ["ok", [{ strategy: "one_for_one", intensity: 12, period: 30 }, all]];
   });
 }
 
 function rootChildren(
+  ctx: Context,
   parameters: PlatformParameters,
   addedServices: readonly ServiceSpec[],
 ): readonly ChildSpec[] {
   const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
+  const voters = Math.min(VOTERS_MAX, ...MAX_VOTERS.valuesIn(ctx));
   const catalogue = {
     ...VARIABLE_EVENTS,
     ...AGENT_EVENTS,
@@ -150,7 +153,7 @@ function rootChildren(
     ...PROTOCOL_EVENTS,
   };
   const [consensus, agentLayer] = agentNodeChildren({
-    consensus: { members: nodes.slice(0, VOTERS_MAX), learners: nodes.slice(VOTERS_MAX), ...RAFT_TIMES },
+    consensus: { members: nodes.slice(0, voters), learners: nodes.slice(voters), ...RAFT_TIMES },
     variables: {
       specs: variableSpecs(parameters),
       ...(parameters.protocol !== "majority" && { protocol: parameters.protocol }),
@@ -158,7 +161,9 @@ function rootChildren(
       isBatching: parameters.nodes * parameters.agentsPerNode > UNBATCHED_AGENTS_MAX,
     },
     agents: [],
-    supervisor: distributedSupervisionChild(SUPERVISION),
+    supervisor: distributedSupervisionChild(
+      Object.assign({}, SUPERVISION, ...SUPERVISION_SETTINGS.valuesIn(ctx)),
+    ),
   }) as readonly [ChildSpec, ChildSpec];
   return [
     flagServerChild(),

@@ -1,9 +1,9 @@
 /** The parameters of `agent-pools`, and the state that they start the log with. */
 
-import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
-import { byPool, typeOfAgent } from "../model/agent-types.ts";
-import { AUTO, RANGES, RESTART_POLICIES, STRATEGIES, TOPOLOGIES } from "../model/names.ts";
-import type { Settings, Variable, WorkloadState } from "../model/workload-state.ts";
+import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import { byPool, typeOfAgent } from "./model/agent-types.ts";
+import { AUTO, RANGES, RESTART_POLICIES, STRATEGIES, TOPOLOGIES } from "./model/names.ts";
+import type { Settings, Variable, WorkloadState } from "./model/workload-state.ts";
 
 function ranged(name: keyof typeof RANGES, title: string): ParameterSpec {
   const [min, initial, max] = RANGES[name];

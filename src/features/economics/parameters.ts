@@ -1,11 +1,11 @@
 /** The scenario's own parameters, and the economy's first settings from them. */
 
-import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
-import { agentName } from "../../../platform/cluster/index.ts";
-import { SHARING } from "../model/role.ts";
-import { BID_PERCENT_MAX, CONDUCTS, RULES } from "../names.ts";
-import { SLOTS_PER_BID } from "../rules/slot-auction.ts";
-import type { Settings } from "../rules/state.ts";
+import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import { agentName } from "../../platform/cluster/index.ts";
+import { SHARING } from "./model/role.ts";
+import { BID_PERCENT_MAX, CONDUCTS, RULES } from "./names.ts";
+import { SLOTS_PER_BID } from "./rules/slot-auction.ts";
+import type { Settings } from "./rules/state.ts";
 
 /** Agents need this long to measure and bid. */
 const ROUND_MS_MIN = 1_000;

@@ -1,0 +1,44 @@
+/** The platform's agents remember the team's trials, and consult them before they propose or vote. */
+
+import { err, mistake, ok, type Result } from "../../engine/base/index.ts";
+import { fileNameOf } from "../../engine/world/attachments.ts";
+import type { Parameters, Resources } from "../../engine/world/scenario.ts";
+import type { PlatformFeature } from "../../platform/cluster/index.ts";
+import { ACTIONS } from "./actions.ts";
+import { CHECKERS } from "./checkers.ts";
+import { manifest } from "./manifest.ts";
+import { parseMemory } from "./memory-file.ts";
+import { forgetfulRole, memoryRole } from "./model/role.ts";
+import type { Entry } from "./model/vector-store.ts";
+import { summarizeMemory } from "./readings.ts";
+import { en } from "./text/en.ts";
+
+function importedEntries(parameters: Parameters, resources: Resources): Result<readonly Entry[]> {
+  const name = String(parameters["memory"] ?? "");
+  if (name === "") return ok([]);
+  const entries = parseMemory(resources[name] ?? mistake(`the host did not load the file ${name}`));
+  return entries.ok ? entries : err(`${fileNameOf(name)}: ${entries.error}`);
+}
+
+export const FEATURE: PlatformFeature = {
+  ...manifest.platformFeature,
+  parameters: [
+    { name: "useMemory", title: "Agents use their memory", initial: true },
+    { name: "memory", title: "Imported memory", initial: "", file: { accept: ".json" } },
+  ],
+  campaignParameters: { taskEveryMs: 500, trialEveryTasks: 1 },
+  check(parameters, resources) {
+    const imported = importedEntries(parameters, resources);
+    return imported.ok ? undefined : imported.error;
+  },
+  cluster({ parameters, resources }) {
+    const imported = importedEntries(parameters, resources);
+    const entries = imported.ok ? imported.value : mistake(imported.error);
+    return { role: parameters["useMemory"] === true ? memoryRole(entries) : forgetfulRole };
+  },
+  checkers: CHECKERS,
+  actions: ACTIONS,
+  messages: en,
+  sample: summarizeMemory,
+  summarize: (nodes) => ({ memory: summarizeMemory(nodes) }),
+};

@@ -1,0 +1,81 @@
+/** The platform's agents have to buy their training time and each other's models. */
+
+import { type ChildSpec, defineSupervisor } from "../../engine/otp/index.ts";
+import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../platform/cluster/index.ts";
+import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
+import { ACTIONS } from "./actions.ts";
+import { CHECKERS } from "./checkers/index.ts";
+import { manifest } from "./manifest.ts";
+import { auctionModule } from "./model/auction.ts";
+import { bidderModule } from "./model/bidder.ts";
+import { marketDataModule, READ_MARKET } from "./model/market-data.ts";
+import { PRICING_MODULES } from "./model/pricing-calculator.ts";
+import { reputationModule, SCAN_REPUTATIONS } from "./model/reputation-server.ts";
+import { type RoleSetup, traderRole } from "./model/role.ts";
+import { auctionManagerModule } from "./model/round-scheduler.ts";
+import { taskSupervisorModule } from "./model/tasks.ts";
+import { sampleOf } from "./model/valuation.ts";
+import {
+  AUCTION_MANAGER,
+  ECONOMY,
+  ECONOMY_TASKS,
+  MARKET_DATA,
+  PRICING_CALCULATOR,
+  REPUTATION,
+} from "./names.ts";
+import { PARAMETERS, roundUsOf, settingsOf } from "./parameters.ts";
+import { summarizeEconomy, takeEconomySample } from "./readings/summary.ts";
+import { createEconomyMachine } from "./rules/machine.ts";
+import { en } from "./text/en.ts";
+
+const SERVERS = [MARKET_DATA, REPUTATION, PRICING_CALCULATOR, AUCTION_MANAGER];
+
+function supervisorChild(name: string): ChildSpec {
+  return { id: name, start: ["supervisor", "start_link", [name, null, { name }]], type: "supervisor" };
+}
+
+const economySupervisor = defineSupervisor(ECONOMY, () => {
+  const servers = SERVERS.map(
+    (name): ChildSpec => ({ id: name, start: ["gen_server", "start_link", [name, null, { name }]] }),
+  );
+  return [
+    "ok",
+    [{ strategy: "one_for_one", intensity: 30, period: 10 }, [supervisorChild(ECONOMY_TASKS), ...servers]],
+  ];
+});
+
+function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
+  const roundUs = roundUsOf(parameters);
+  return {
+    modules: [
+      economySupervisor,
+      taskSupervisorModule,
+      marketDataModule(roundUs),
+      reputationModule,
+      ...PRICING_MODULES,
+      auctionManagerModule(roundUs),
+      auctionModule,
+      bidderModule,
+    ],
+    children: () => [supervisorChild(ECONOMY)],
+    services: SERVERS.map((name) => ({ name, dependsOn: name === PRICING_CALCULATOR ? [] : [CONSENSUS] })),
+    machines: [createEconomyMachine(settingsOf(parameters))],
+    operations: [READ_MARKET, SCAN_REPUTATIONS],
+    role: traderRole({
+      sample: sampleOf(task.heldOut),
+      sharing: parameters["sharing"] as RoleSetup["sharing"],
+    }),
+  };
+}
+
+export const FEATURE: PlatformFeature = {
+  ...manifest.platformFeature,
+  parameters: PARAMETERS,
+  campaignParameters: { nodes: 3, taskEveryMs: 500, slots: 2 },
+  cluster,
+  checkers: CHECKERS,
+  actions: ACTIONS,
+  messages: en,
+  sample: takeEconomySample,
+  summarize: (nodes) => ({ economy: summarizeEconomy(nodes) }),
+};

@@ -1,0 +1,84 @@
+/** The platform's first nodes are the cloud, and the others are devices on slow, intermittent links. */
+
+import type { InputRecord } from "../../engine/world/input.ts";
+import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import { MAX_VOTERS, type PlatformFeature, SUPERVISION_SETTINGS } from "../../platform/cluster/index.ts";
+import { ACTIONS } from "./actions.ts";
+import { BUDGET_CHECKERS } from "./checkers/budgets.ts";
+import { CATCH_UP_CHECKERS } from "./checkers/catch-up.ts";
+import { manifest } from "./manifest.ts";
+import { budgetOf } from "./model/budgets.ts";
+import { edgeRole } from "./model/role.ts";
+import { readDevices, takeEdgeSample } from "./readings.ts";
+import { en } from "./text/en.ts";
+
+function whole(name: string, title: string, [min, initial, max]: readonly [number, number, number]) {
+  return { name, title, initial, min, max, isWhole: true };
+}
+
+const PARAMETERS: readonly ParameterSpec[] = [
+  whole("memoryKilobytes", "Memory (kB)", [1, 160, 1_000_000]),
+  whole("bandwidthKbps", "Bandwidth (kbit/s)", [16, 1_000, 1_000_000]),
+  whole("batteryMillijoules", "Battery (mJ)", [1, 600, 1_000_000]),
+  whole("chargeMilliwatts", "Charging power (mW)", [0, 30, 100_000]),
+  { name: "onlineS", title: "Time online (s)", initial: 8, min: 0.1, max: 3_600 },
+  { name: "offlineS", title: "Time offline (s)", initial: 6, min: 0.1, max: 3_600 },
+  whole("outages", "Outages of each device", [0, 1_000, 1_000]),
+  whole("cloudNodes", "Nodes in the cloud; the others are devices", [1, 3, 5]),
+];
+
+/** The devices' first outages are spread over one period online. */
+function coverageOf(parameters: Parameters): readonly InputRecord[] {
+  const number = (name: string): number => Number(parameters[name]);
+  const [count, onlineMs, offlineMs] = [
+    number("outages"),
+    number("onlineS") * 1_000,
+    number("offlineS") * 1_000,
+  ];
+  const devices = number("nodes") - number("cloudNodes");
+  return Array.from({ length: count > 0 ? devices : 0 }, (_, device) => ({
+    atUs: Math.round((1_000 * onlineMs * (device + 1)) / (devices + 1)),
+    action: {
+      kind: "intermittent_coverage",
+      target: `n${number("cloudNodes") + device + 1}`,
+      onlineMs,
+      offlineMs,
+      count,
+    },
+  }));
+}
+
+/** Thirty years. */
+const NEVER_US = 1e15;
+
+export const FEATURE: PlatformFeature = {
+  ...manifest.platformFeature,
+  parameters: PARAMETERS,
+  campaignParameters: {
+    ...{ nodes: 4, memoryKilobytes: 80, bandwidthKbps: 4_000, batteryMillijoules: 160, chargeMilliwatts: 10 },
+    ...{ onlineS: 4, offlineS: 2.5, outages: 1 },
+  },
+  check: ({ nodes, cloudNodes }) =>
+    Number(nodes) > Number(cloudNodes)
+      ? undefined
+      : `nodes (${nodes}) must be more than cloudNodes (${cloudNodes}), or there is no device`,
+  hooks: ({ parameters }) => [
+    // Absent devices must not cost the quorum.
+    MAX_VOTERS.add(Number(parameters["cloudNodes"])),
+    // An unreachable node keeps its agents, so that offline training is not lost.
+    SUPERVISION_SETTINGS.add({ failoverUs: NEVER_US, graceUs: NEVER_US }),
+  ],
+  cluster: ({ parameters }) => ({ role: edgeRole(parameters) }),
+  network: ({ parameters }) => ({
+    linkBetween(from, to) {
+      const rates = [from, to].flatMap((node) => budgetOf(parameters, node)?.bytesPerSecond ?? []);
+      return rates.length === 0 ? {} : { bytesPerSecond: Math.min(...rates) };
+    },
+  }),
+  script: ({ parameters }) => coverageOf(parameters),
+  checkers: [...BUDGET_CHECKERS, ...CATCH_UP_CHECKERS],
+  actions: ACTIONS,
+  messages: en,
+  sample: takeEdgeSample,
+  summarize: (nodes) => ({ devices: readDevices(nodes) }),
+};

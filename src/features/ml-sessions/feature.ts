@@ -1,0 +1,59 @@
+/** The platform's agents also work together in sessions. */
+
+import type { ParameterSpec } from "../../engine/world/scenario.ts";
+import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../platform/cluster/index.ts";
+import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
+import { ACTIONS } from "./actions.ts";
+import { CHECKERS } from "./checkers.ts";
+import { sessionDataOf } from "./kinds/data.ts";
+import { manifest } from "./manifest.ts";
+import { SESSIONS_MACHINE } from "./model/machine.ts";
+import { DEADLINE_MS, KINDS, SESSION_MANAGER } from "./model/names.ts";
+import { createParticipantRole } from "./model/participant-role.ts";
+import { createSessionManager } from "./model/session-server.ts";
+import { readSessions, SESSION_DATA } from "./readings.ts";
+import { en } from "./text/en.ts";
+
+const [min, initial, max] = DEADLINE_MS;
+
+const PARAMETERS: readonly ParameterSpec[] = [
+  {
+    name: "demoSessions",
+    title: "Sessions that start by themselves",
+    initial: KINDS.length,
+    min: 0,
+    max: 1_000,
+    isWhole: true,
+  },
+  { name: "sessionDeadlineMs", title: "Session deadline (ms)", initial, min, max },
+  { name: "shareModels", title: "Agents average their models", initial: true },
+];
+
+function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
+  const data = sessionDataOf(task);
+  const name = SESSION_MANAGER;
+  const deadlineMs = Number(parameters["sessionDeadlineMs"]);
+  const manager = createSessionManager({
+    data,
+    deadlineMs,
+    demonstrations: Number(parameters["demoSessions"]),
+  });
+  return {
+    modules: [manager, { name: SESSION_DATA, callbacks: data }],
+    children: () => [{ id: name, start: ["gen_server", "start_link", [name, null, { name }]] }],
+    services: [{ name, dependsOn: [CONSENSUS] }],
+    machines: [SESSIONS_MACHINE],
+    role: createParticipantRole(data, parameters["shareModels"] === true),
+  };
+}
+
+export const FEATURE: PlatformFeature = {
+  ...manifest.platformFeature,
+  parameters: PARAMETERS,
+  campaignParameters: { nodes: 3, demoSessions: 12, sessionDeadlineMs: 3_000 },
+  cluster,
+  checkers: CHECKERS,
+  actions: ACTIONS,
+  messages: en,
+  summarize: (nodes) => ({ sessions: readSessions(nodes) }),
+};

@@ -1,0 +1,10 @@
+/** The hooks by which features change how the cluster is set up. */
+
+import type { SupervisionConfig } from "../../foundation/distributed-supervision/index.ts";
+import { defineHook } from "../../foundation/hooks/index.ts";
+
+/** At most so many of the first nodes vote in Raft; the others are learners. The lowest value counts. */
+export const MAX_VOTERS = defineHook<number>("max_voters");
+
+/** Replace the distributed supervisor's settings. A later feature's win. */
+export const SUPERVISION_SETTINGS = defineHook<Partial<SupervisionConfig>>("supervision_settings");
