@@ -7,7 +7,9 @@ export const FEATURE_LOADERS: Readonly<Record<string, () => Promise<PlatformFeat
   "economics": async () => (await import("../../features/economics/feature.ts")).FEATURE,
   "edge": async () => (await import("../../features/edge/feature.ts")).FEATURE,
   "federated": async () => (await import("../../features/federated/feature.ts")).FEATURE,
+  "kubernetes": async () => (await import("../../features/kubernetes/feature.ts")).FEATURE,
   "ml-sessions": async () => (await import("../../features/ml-sessions/feature.ts")).FEATURE,
+  "multi-region": async () => (await import("../../features/multi-region/feature.ts")).FEATURE,
   "serving": async () => (await import("../../features/serving/feature.ts")).FEATURE,
   "workload": async () => (await import("../../features/workload/feature.ts")).FEATURE,
 };

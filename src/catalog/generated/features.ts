@@ -5,7 +5,9 @@ import { FEATURE as of_automl } from "../../features/automl/feature.ts";
 import { FEATURE as of_economics } from "../../features/economics/feature.ts";
 import { FEATURE as of_edge } from "../../features/edge/feature.ts";
 import { FEATURE as of_federated } from "../../features/federated/feature.ts";
+import { FEATURE as of_kubernetes } from "../../features/kubernetes/feature.ts";
 import { FEATURE as of_ml_sessions } from "../../features/ml-sessions/feature.ts";
+import { FEATURE as of_multi_region } from "../../features/multi-region/feature.ts";
 import { FEATURE as of_serving } from "../../features/serving/feature.ts";
 import { FEATURE as of_workload } from "../../features/workload/feature.ts";
 
@@ -15,7 +17,9 @@ export const PLATFORM_FEATURES: ReadonlyArray<PlatformFeature> = [
   of_economics,
   of_edge,
   of_federated,
+  of_kubernetes,
   of_ml_sessions,
+  of_multi_region,
   of_serving,
   of_workload,
 ];

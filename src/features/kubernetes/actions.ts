@@ -10,7 +10,16 @@ import {
 } from "../../engine/world/faults/action-spec.ts";
 import { whyLostBy } from "../../engine/world/faults/request-action.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
-import { CONTROL_PLANE, type Command, KUBECTL, PODS_MAX, PROBES, type Probe } from "./model/names.ts";
+import { extraNodeOf } from "../../platform/cluster/index.ts";
+import {
+  CONTROL_PLANE,
+  type Command,
+  KUBECTL,
+  KUBERNETES,
+  PODS_MAX,
+  PROBES,
+  type Probe,
+} from "./model/names.ts";
 
 type Workers = { readonly worker: number; readonly last?: number };
 
@@ -24,7 +33,7 @@ declare module "../../engine/world/faults/action.ts" {
 }
 
 function kubectl({ nodes }: Affected, command: Command, inputSeq: number): void {
-  const node = nodes.at(-1);
+  const node = extraNodeOf(nodes, KUBERNETES);
   if (node?.up === true) sendFromOutside(node, CONTROL_PLANE, [KUBECTL, command, inputSeq], inputSeq);
 }
 
@@ -36,7 +45,9 @@ const toControlPlane = {
   whyLost: (world: Affected, _: unknown, inputSeq: number) =>
     whyLostBy(world, CONTROL_PLANE, [KUBECTL, inputSeq]),
   whySkipped: ({ nodes }: Affected) =>
-    nodes.at(-1)?.names.has(CONTROL_PLANE) === true ? undefined : "the control plane is not running",
+    extraNodeOf(nodes, KUBERNETES)?.names.has(CONTROL_PLANE) === true
+      ? undefined
+      : "the control plane is not running",
 } as const;
 
 function onWorkers(verb: "drain" | "uncordon") {
@@ -49,8 +60,10 @@ function onWorkers(verb: "drain" | "uncordon") {
     phrases: [{ words: `${verb} workers {worker} to {last}` }, { words: `${verb} worker {worker}` }],
     whyMalformed: ({ worker, last = worker }: Workers) =>
       last < worker ? "name the lower worker first" : undefined,
-    whyInvalid: ({ nodes }: Scenario, { worker, last = worker }: Workers) =>
-      last < nodes ? undefined : `there is no worker ${last}; workers are 1 to ${nodes - 1}`,
+    whyInvalid: ({ nodes, features = [] }: Scenario, { worker, last = worker }: Workers) => {
+      const workers = nodes - features.filter(({ extraNode }) => extraNode !== undefined).length;
+      return last <= workers ? undefined : `there is no worker ${last}; workers are 1 to ${workers}`;
+    },
     apply: (world: Affected, { worker, last = worker }: Workers, inputSeq: number) =>
       kubectl(world, { verb, first: worker, last }, inputSeq),
     narration: {

@@ -6,6 +6,11 @@ export const manifest = {
   id: "kubernetes",
   title: "Kubernetes",
   basedOn: "platform",
+  platformFeature: {
+    id: "kubernetes",
+    title: "Kubernetes",
+    summary: "Runs the nodes as pods, with probes, rollouts, drains and an autoscaler.",
+  },
   scenarios: [
     {
       id: "kubernetes",

@@ -4,13 +4,15 @@
  */
 
 import type { World } from "../../engine/world/world.ts";
+import { featureMeasure } from "../../platform/cluster/index.ts";
 import { readQuorum } from "../../platform/foundation/consensus/index.ts";
+import { KUBERNETES } from "./model/names.ts";
 import { isMemberRunning, type QuorumReading, readCluster } from "./readings.ts";
 
 const RESOLUTION_US = 10_000;
 const ALL_PPM = 1_000_000;
 
-/** The scenario's `world.measured`. `applied` counts inputs, after each of which it is taken again. */
+/** The feature's measurement. `applied` counts inputs, after each of which it is taken again. */
 type Measured = QuorumReading & { readonly atUs: number; readonly applied: number };
 
 const AT_START: Measured = { state: "unknown", lostUs: 0, operations: [], atUs: 0, applied: 0 };
@@ -38,19 +40,27 @@ function roundedDown(us: number): number {
   return us - (us % RESOLUTION_US);
 }
 
-export function measureQuorum(world: World): Measured {
-  const before = (world.measured as Measured | undefined) ?? AT_START;
+export function measureQuorum(world: World, previous: unknown): Measured {
+  const before = (previous as Measured | undefined) ?? AT_START;
   const { nowUs, applied, nodes } = world;
   if (nowUs < before.atUs + RESOLUTION_US && applied === before.applied) return before;
   const state = hasQuorum(world) ? "held" : before.state === "unknown" ? "unknown" : "lost";
-  return { ...readQuorumTime(nodes, world), state, atUs: roundedDown(nowUs), applied };
+  return { ...readQuorumTime(nodes, { measured: before, nowUs }), state, atUs: roundedDown(nowUs), applied };
 }
 
-/** Up to the present, also when no event has happened for a while. */
+/** Up to the present, also when no event has happened for a while. `measured` is this feature's own. */
 export function readQuorumTime(
   nodes: World["nodes"],
   { measured, nowUs = 0 }: Partial<Pick<World, "measured" | "nowUs">>,
 ): QuorumReading {
   const last = (measured as Measured | undefined) ?? AT_START;
   return extended(last, roundedDown(nowUs) - last.atUs, nodes);
+}
+
+export function quorumTimeIn({
+  nodes,
+  measured,
+  nowUs,
+}: Pick<World, "nodes" | "measured" | "nowUs">): QuorumReading {
+  return readQuorumTime(nodes, { measured: featureMeasure(measured, KUBERNETES), nowUs });
 }

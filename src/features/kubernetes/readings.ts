@@ -1,21 +1,21 @@
 /** The cluster as observers see it: for the page, the samples and `--summary`. Reading never changes a run. */
 
 import { isDamaged, type Node } from "../../engine/kernel/index.ts";
-import { readServerState } from "../../platform/cluster/index.ts";
+import { extraNodeOf, readServerState } from "../../platform/cluster/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import { usageOf } from "./model/autoscaler.ts";
 import { type Cluster, isAvailable, type Operation, type Pod } from "./model/cluster.ts";
 import { type ControlPlane, STORE_KEY } from "./model/control-plane.ts";
-import { CONTROL_PLANE, type Probe, podName } from "./model/names.ts";
+import { CONTROL_PLANE, KUBERNETES, type Probe, podName } from "./model/names.ts";
 
 /** Undefined while the control plane is not running. */
 export function readLiveCluster(nodes: readonly Node[]): Cluster | undefined {
-  return readServerState<ControlPlane>(nodes.at(-1), CONTROL_PLANE)?.cluster;
+  return readServerState<ControlPlane>(extraNodeOf(nodes, KUBERNETES), CONTROL_PLANE)?.cluster;
 }
 
 /** While the control plane is down, what it stored last. */
 export function readCluster(nodes: readonly Node[]): Cluster | undefined {
-  const stored = nodes.at(-1)?.disk.get(STORE_KEY);
+  const stored = extraNodeOf(nodes, KUBERNETES)?.disk.get(STORE_KEY);
   return readLiveCluster(nodes) ?? (isDamaged(stored) ? undefined : (stored as Cluster | undefined));
 }
 

@@ -12,7 +12,8 @@ import {
 } from "../../engine/world/faults/action-spec.ts";
 import { whyLostBy } from "../../engine/world/faults/request-action.ts";
 import { quoted } from "../../engine/world/faults/tokens.ts";
-import { DISPATCHER, LEVELS, type Level, REQUEST_TASKS } from "./model/names.ts";
+import { extraNodeOf } from "../../platform/cluster/index.ts";
+import { DISPATCHER, LEVELS, type Level, MULTI_REGION, REQUEST_TASKS } from "./model/names.ts";
 
 type Domain = { readonly level: Level; readonly name: ProposalValue };
 
@@ -86,11 +87,11 @@ export const ACTIONS: readonly ActionSpec[] = [
     reportsOutcome: true,
     whyLost: (world, _, inputSeq) => whyLostBy(world, DISPATCHER, [REQUEST_TASKS, inputSeq]),
     whySkipped: ({ nodes }) =>
-      nodes.at(-1)?.names.has(DISPATCHER) === true
+      extraNodeOf(nodes, MULTI_REGION)?.names.has(DISPATCHER) === true
         ? undefined
         : "no dispatcher of on-demand agents is running",
     apply({ nodes }, { count }, inputSeq) {
-      const node = nodes.at(-1);
+      const node = extraNodeOf(nodes, MULTI_REGION);
       if (node?.up === true) sendFromOutside(node, DISPATCHER, [REQUEST_TASKS, count, inputSeq], inputSeq);
     },
     narration: { en: ({ count }, who) => `${who} invoked ${count} training tasks` },

@@ -15,7 +15,7 @@ import { billedTotalUs } from "./model/dispatcher.ts";
 import { writesMachine } from "./model/gateway.ts";
 import { DISPATCHER, WRITE_CLIENT } from "./model/names.ts";
 import { onDemandOf } from "./model/on-demand-role.ts";
-import { readDispatch, readWrites } from "./readings.ts";
+import { clientNode, readDispatch, readWrites } from "./readings.ts";
 
 function committedOn(node: Node): number {
   const state = readServerState<ConsensusState>(node, CONSENSUS)?.replicated.machineState;
@@ -34,7 +34,7 @@ const acknowledgedIsCommitted: Checker = {
       subscriptions: readers.map(({ subscription }) => subscription),
       look(node, compared) {
         committed.value = Math.max(committed.value, committedOn(node));
-        if (node !== world.nodes.at(-1)) return undefined;
+        if (node !== clientNode(world.nodes)) return undefined;
         compared();
         const { count } = readWrites(world.nodes).latencyUs;
         return count <= committed.value
@@ -76,7 +76,7 @@ const billedOnlyWhileRunning: Checker = {
       appliesTo: () => livedUs.value > 0,
       look(node, compared) {
         countLife(node);
-        if (node !== world.nodes.at(-1)) return undefined;
+        if (node !== clientNode(world.nodes)) return undefined;
         compared();
         const billedUs = billedTotalUs(readDispatch(world.nodes));
         if (billedUs <= livedUs.value) return undefined;

@@ -6,6 +6,11 @@ export const manifest = {
   id: "multi-region",
   title: "Multi-region deployment",
   basedOn: "platform",
+  platformFeature: {
+    id: "multi-region",
+    title: "Multi-region",
+    summary: "Places the nodes in zones and regions, with outages, costs and on-demand agents.",
+  },
   scenarios: [
     {
       id: "multi-region",

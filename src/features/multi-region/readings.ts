@@ -3,22 +3,27 @@
 import type { Node } from "../../engine/kernel/index.ts";
 import { type Histogram, quantileOfHistogram } from "../../engine/numeric/index.ts";
 import type { Network } from "../../engine/world/network.ts";
+import { extraNodeOf } from "../../platform/cluster/index.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import type { Layout } from "./layout.ts";
 import { billedTotalUs, type Dispatch, NO_DISPATCH } from "./model/dispatcher.ts";
-import { DISPATCHER, WRITE_CLIENT } from "./model/names.ts";
+import { DISPATCHER, MULTI_REGION, WRITE_CLIENT } from "./model/names.ts";
 import { readStored } from "./model/stored-server.ts";
 import { NO_WRITES, type Writes } from "./model/write-client.ts";
 
 const HOUR_US = 3_600_000_000;
 const GB = 1_000_000_000;
 
+export function clientNode(nodes: readonly Node[]): Node | undefined {
+  return extraNodeOf(nodes, MULTI_REGION);
+}
+
 export function readWrites(nodes: readonly Node[]): Writes {
-  return readStored<Writes>(nodes.at(-1), WRITE_CLIENT) ?? NO_WRITES;
+  return readStored<Writes>(clientNode(nodes), WRITE_CLIENT) ?? NO_WRITES;
 }
 
 export function readDispatch(nodes: readonly Node[]): Dispatch {
-  return readStored<Dispatch>(nodes.at(-1), DISPATCHER) ?? NO_DISPATCH;
+  return readStored<Dispatch>(clientNode(nodes), DISPATCHER) ?? NO_DISPATCH;
 }
 
 export interface Figures {

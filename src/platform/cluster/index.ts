@@ -7,6 +7,7 @@ export { CALL_CHECKERS } from "./calls/invariants.ts";
 export { type CallsReading, type HotCallReading, readBacklog, readCalls } from "./calls/read-calls.ts";
 export { adaptScenario } from "./features/adapt.ts";
 export { composePlatform, type Preset } from "./features/compose.ts";
+export { connectedMembers, extraNodeIndex, extraNodeOf, memberNodes } from "./features/extra-nodes.ts";
 export type {
   ClusterExtension,
   ClusterSetup,

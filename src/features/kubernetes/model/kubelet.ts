@@ -10,6 +10,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started, tryCall } from "../../../engine/otp/index.ts";
+import { extraNodeIndex } from "../../../platform/cluster/index.ts";
 import {
   CONSENSUS,
   type LocalRead,
@@ -19,7 +20,7 @@ import {
 import type { PodStatus } from "./cluster.ts";
 import { POD_SPEC } from "./containers.ts";
 import { POD_STATUS } from "./control-plane.ts";
-import { CONTROL_PLANE, KUBELET, type Probe, podName } from "./names.ts";
+import { CONTROL_PLANE, KUBELET, KUBERNETES, type Probe, podName } from "./names.ts";
 import { PROBE_TIMEOUT_SECONDS, type Settings, scaledUs } from "./settings.ts";
 
 /** To the container's first process. */
@@ -60,7 +61,8 @@ function report(ctx: Context, state: Kubelet): Kubelet {
     isMember: state.isMember,
     tasksPerSecond: sinceUs < state.startedUs ? null : (tasksUs.length * 1_000_000) / METRICS_WINDOW_US,
   };
-  ctx.send({ name: CONTROL_PLANE, node: state.settings.maxReplicas }, [POD_STATUS, status]);
+  const node = extraNodeIndex(ctx, KUBERNETES) as number;
+  ctx.send({ name: CONTROL_PLANE, node }, [POD_STATUS, status]);
   return { ...state, tasksUs };
 }
 

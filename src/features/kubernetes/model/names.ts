@@ -1,5 +1,8 @@
 /** Names and types that the actions and the catalog need without loading the model. */
 
+/** The id of the feature, whose extra node is the control plane. */
+export const KUBERNETES = "kubernetes";
+
 export const CONTROL_PLANE = "control_plane";
 export const KUBELET = "kubelet";
 

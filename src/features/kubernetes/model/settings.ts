@@ -53,7 +53,7 @@ export type Settings = {
   readonly hasMaxUnavailableGate: boolean;
   /** Also the autoscaler's minimum. */
   readonly voters: number;
-  /** Also the number of workers, and the index of the control plane's node. */
+  /** Also the number of workers. */
   readonly maxReplicas: number;
 };
 

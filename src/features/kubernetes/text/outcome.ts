@@ -2,11 +2,11 @@
 
 import { spanText } from "../../../analysis/narration/facts.ts";
 import type { Messages } from "../../../engine/world/messages.ts";
-import { readQuorumTime } from "../quorum.ts";
+import { quorumTimeIn } from "../quorum.ts";
 
 export const outcome: NonNullable<Messages["outcome"]> = (world, { action }) => {
   if (action.kind !== "roll_out_pods" && action.kind !== "drain_workers") return undefined;
-  const operation = readQuorumTime(world.nodes, world).operations.at(-1);
+  const operation = quorumTimeIn(world).operations.at(-1);
   if (operation === undefined) return undefined;
   const { kind, safeguard, isOver, quorumLostUs } = operation;
   const isFailure = quorumLostUs > 0;

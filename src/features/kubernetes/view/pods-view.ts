@@ -3,9 +3,11 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
+import { featureSample } from "../../../platform/cluster/index.ts";
 import type { Cluster } from "../model/cluster.ts";
+import { KUBERNETES } from "../model/names.ts";
 import { quorumOf } from "../model/settings.ts";
-import { readQuorumTime } from "../quorum.ts";
+import { quorumTimeIn } from "../quorum.ts";
 import {
   type ClusterSample,
   type OperationReading,
@@ -44,10 +46,10 @@ function readPage({ world, samples }: Run): PodsData | null {
   const cluster = readCluster(world.nodes);
   if (cluster === undefined) return null;
   const { settings, revision, cordoned, evictions } = cluster;
-  const { state: quorum, operations } = readQuorumTime(world.nodes, world);
+  const { state: quorum, operations } = quorumTimeIn(world);
   const shown = shownSamples(samples);
   const line = (name: keyof ClusterSample) =>
-    shown.map(({ custom }) => (custom as { extension?: ClusterSample }).extension?.[name] ?? null);
+    shown.map(({ custom }) => featureSample<ClusterSample | undefined>(custom, KUBERNETES)?.[name] ?? null);
   const timeS = timeOf(shown);
   return {
     ...sampleOf(world.nodes, cluster),

@@ -6,6 +6,7 @@
 import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
 import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../engine/numeric/index.ts";
 import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
+import { connectedMembers } from "../../../platform/cluster/index.ts";
 import { SET_RUNNING, UNAVAILABLE } from "./gateway.ts";
 import { BILLS_STOPPED_AGENTS, DISPATCHER, REGION_GATEWAY, REQUEST_TASKS } from "./names.ts";
 import { INVOKE, type OnDemandSettings, USAGE, type Usage } from "./on-demand-role.ts";
@@ -141,7 +142,7 @@ function scale(ctx: Context, state: Dispatch, { agents, idleTimeoutUs }: OnDeman
     nowUs - (state.workers[agent]?.activeUs ?? nowUs) >= idleTimeoutUs;
   const hasWork = state.queue.length > 0;
   const chosen = hasWork ? stopped.slice(0, Math.max(0, lacking)) : running.filter(isIdle);
-  const gateways = ctx.connectedNodes();
+  const gateways = connectedMembers(ctx);
   if (chosen.length === 0 || gateways.length === 0 || nowUs - state.commandedUs < COMMAND_RETRY_US)
     return state;
   const node = gateways[ctx.drawBetween(DISPATCHER, 0, gateways.length - 1)] as number;

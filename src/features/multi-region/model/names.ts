@@ -1,8 +1,11 @@
 /** Names that the actions and the catalog need without loading the model. */
 
+/** The id of the feature, whose extra node is the client. */
+export const MULTI_REGION = "multi-region";
+
 /** On every node of the platform. */
 export const REGION_GATEWAY = "region_gateway";
-/** On the client's node, which is the last one. */
+/** On the client's node. */
 export const WRITE_CLIENT = "write_client";
 export const DISPATCHER = "dispatcher";
 

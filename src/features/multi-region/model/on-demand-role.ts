@@ -1,7 +1,7 @@
 /** An on-demand agent: it warms up after every start, trains only for a request, and reports how long it has run. */
 
 import { type Context, isTagged, type Pid, type Ref } from "../../../engine/kernel/index.ts";
-import { type AgentRole, type AgentState, computeThen } from "../../../platform/cluster/index.ts";
+import { type AgentRole, type AgentState, computeThen, roleState } from "../../../platform/cluster/index.ts";
 import { DISPATCHER } from "./names.ts";
 
 /** `[USAGE, Usage]` to the dispatcher, which may answer `[INVOKE, request]`. */
@@ -37,10 +37,10 @@ export type OnDemand = Pick<Usage, "isWarm" | "request" | "finished"> & {
   readonly timer: Ref;
 };
 
+const STATE = roleState<OnDemand>("onDemand");
+
 /** Undefined for an agent that is always on. */
-export function onDemandOf({ role }: AgentState): OnDemand | undefined {
-  return role as OnDemand | undefined;
-}
+export const onDemandOf: (agent: AgentState) => OnDemand | undefined = STATE.live;
 
 export function onDemandRole({ agents, coldStartUs, clientNode }: OnDemandSettings): AgentRole {
   const arm = (ctx: Context): Ref => ctx.startTimer(REPORT_EVERY_US, ctx.self, USAGE);
@@ -52,7 +52,7 @@ export function onDemandRole({ agents, coldStartUs, clientNode }: OnDemandSettin
       USAGE,
       agent.isSuspended ? { ...usage, isSuspended: true } : usage,
     ]);
-    return { ...agent, role };
+    return STATE.withLive(agent, role);
   };
   return {
     onStart(ctx, agent) {
@@ -69,7 +69,7 @@ export function onDemandRole({ agents, coldStartUs, clientNode }: OnDemandSettin
         return report(ctx, agent, { ...role, timer: arm(ctx) });
       if (!isTagged(message, INVOKE)) return undefined;
       const isNew = role.request === null && message[1] !== role.finished;
-      return isNew ? { ...agent, role: { ...role, request: Number(message[1]) } } : agent;
+      return isNew ? STATE.withLive(agent, { ...role, request: Number(message[1]) }) : agent;
     },
     mayTrain: (_ctx, agent) => onDemandOf(agent)?.request !== null,
     afterTask(ctx, agent) {

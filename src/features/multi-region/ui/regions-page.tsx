@@ -105,10 +105,7 @@ export function Lens({ assigns, selection, select, act }: LensProps<"regions">):
         <>
           <StatCards label="This placement" stats={statsOf(data)} />
           <ComparisonCard data={data} parameters={parameters} />
-          <Card
-            title="Nodes and outages"
-            hint={`The client runs on n${data.nodes.length + 1}, outside every zone`}
-          >
+          <Card title="Nodes and outages" hint={`The client runs on ${data.clientNode}, outside every zone`}>
             <Outages nodes={data.nodes} act={act} />
             <Table
               label="Nodes"

@@ -5,11 +5,11 @@ import type { Sample } from "../../../analysis/run/samples.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { perSecond, shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { readAgents } from "../../../platform/cluster/index.ts";
+import { featureSample, readAgents } from "../../../platform/cluster/index.ts";
 import { readServer } from "../../../platform/foundation/consensus/index.ts";
 import { candidatePlacements, type Layout, type Placement, readLayout, type Site } from "../layout.ts";
-import { WRITE_CLIENT } from "../model/names.ts";
-import { type Figures, type RegionSample, readFigures, readWrites } from "../readings.ts";
+import { MULTI_REGION, WRITE_CLIENT } from "../model/names.ts";
+import { clientNode, type Figures, type RegionSample, readFigures, readWrites } from "../readings.ts";
 
 type Lines = Readonly<Record<string, readonly (number | null)[]>>;
 
@@ -22,6 +22,7 @@ export interface NodeRow extends Site {
 
 export interface RegionsData extends Figures {
   readonly client: "writing" | "failing" | "down";
+  readonly clientNode: string;
   readonly nodes: readonly NodeRow[];
   readonly placements: readonly Placement[];
   readonly inputs: readonly InputRecord[];
@@ -57,15 +58,16 @@ function readPage(run: Run, layout: Layout): RegionsData {
   const { nodes, network } = run.world;
   const shown = shownSamples(run.samples);
   const rateOf = (name: keyof RegionSample) =>
-    perSecond(shown, ({ custom }: Sample) => (custom as { extension: RegionSample }).extension[name]);
+    perSecond(shown, ({ custom }: Sample) => featureSample<RegionSample>(custom, MULTI_REGION)[name]);
   const acknowledged = rateOf("acknowledged");
   const mean = rateOf("latencyUs").map((us, i) =>
     us && acknowledged[i] ? us / acknowledged[i] / 1_000 : null,
   );
-  const isClientUp = nodes.at(-1)?.names.has(WRITE_CLIENT) === true;
+  const isClientUp = clientNode(nodes)?.names.has(WRITE_CLIENT) === true;
   return {
     ...readFigures(nodes, layout, network),
     client: isClientUp ? (readWrites(nodes).isFailing ? "failing" : "writing") : "down",
+    clientNode: clientNode(nodes)?.name ?? "",
     nodes: readNodes(run, layout),
     placements: candidatePlacements(layout),
     inputs: run.world.givenInputs(),

@@ -4,8 +4,9 @@ import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
 import { hookModules, valuesOf } from "../../foundation/hooks/index.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
 import { chainRoles } from "./chain-roles.ts";
+import { EXTRA_NODES } from "./extra-nodes.ts";
 import type { ClusterExtension, PlatformFeature, PlatformSetup } from "./feature.ts";
-import { layoutOf } from "./layout.ts";
+import { layoutOf, withExtraNode } from "./layout.ts";
 
 export function extendCluster(
   features: readonly PlatformFeature[],
@@ -21,12 +22,15 @@ export function extendCluster(
     wholeTask,
   });
   const hooks = features.flatMap((feature) => feature.hooks?.(setupOf(feature)) ?? []);
+  const extraNodes = withExtraNode(features).map((feature) =>
+    EXTRA_NODES.add({ feature: feature.id, node: layoutOf(feature, features, parameters).extraNode }),
+  );
   const parts = features.flatMap(
     (feature) => feature.cluster?.({ ...setupOf(feature), valuesOf: (hook) => valuesOf(hook, hooks) }) ?? [],
   );
   const role = chainRoles(parts.flatMap((part) => part.role ?? []));
   const extension: ClusterExtension = {
-    modules: [...parts.flatMap(({ modules = [] }) => modules), ...hookModules(hooks)],
+    modules: [...parts.flatMap(({ modules = [] }) => modules), ...hookModules([...hooks, ...extraNodes])],
     children: (node) => parts.flatMap(({ children }) => children?.(node) ?? []),
     services: parts.flatMap(({ services = [] }) => services),
     machines: parts.flatMap(({ machines = [] }) => machines),

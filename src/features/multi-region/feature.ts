@@ -1,0 +1,110 @@
+/** multi-region: the platform's nodes are placed in zones, and one further node is their client. */
+
+import { assert } from "../../engine/base/index.ts";
+import { type ChildSpec, defineSupervisor } from "../../engine/otp/index.ts";
+import type { ParameterSpec } from "../../engine/world/scenario.ts";
+import {
+  agentName,
+  type ClusterExtension,
+  type FeatureLayout,
+  type PlatformFeature,
+} from "../../platform/cluster/index.ts";
+import { ACTIONS } from "./actions.ts";
+import { CHECKERS } from "./checkers.ts";
+import { domainsOf, linksOf, nearestFirst, readLayout } from "./layout.ts";
+import { manifest } from "./manifest.ts";
+import { dispatcherModule } from "./model/dispatcher.ts";
+import { gatewayModule, writesMachine } from "./model/gateway.ts";
+import { DISPATCHER, REGION_GATEWAY, WRITE_CLIENT } from "./model/names.ts";
+import { type OnDemandSettings, onDemandRole } from "./model/on-demand-role.ts";
+import { writeClientModule } from "./model/write-client.ts";
+import { readFigures, takeRegionSample } from "./readings.ts";
+import { DEFAULT_LATENCY, DEFAULT_PRICES, SAME_ZONE_ROUND_TRIP_MS } from "./tables.ts";
+import { en } from "./text/en.ts";
+
+const CLIENT_SUPERVISOR = "client_sup";
+
+const PARAMETERS: readonly ParameterSpec[] = [
+  {
+    name: "placement",
+    title: "Zones of n1, n2, … (a shorter list repeats)",
+    initial: "virginia_a/virginia_b/virginia_c",
+  },
+  { name: "clientRegion", title: "Region of the client", initial: "virginia" },
+  { name: "latency", title: "Latency table", initial: DEFAULT_LATENCY, group: "Tables" },
+  { name: "prices", title: "Price table", initial: DEFAULT_PRICES, group: "Tables" },
+  { name: "onDemandAgents", title: "On-demand agents", initial: 2, min: 0, max: 20, isWhole: true },
+  { name: "coldStartMs", title: "Cold start (ms)", initial: 1_000, min: 0, max: 30_000 },
+  { name: "idleTimeoutS", title: "Idle time before an agent stops (s)", initial: 2, min: 0.5, max: 3_600 },
+  {
+    name: "burstEveryS",
+    title: "Time between bursts of requests (s; 0: none)",
+    initial: 10,
+    min: 0,
+    max: 3_600,
+  },
+];
+
+function server(name: string): ChildSpec {
+  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
+}
+
+/** The last agents of the roster; one always stays on. */
+function onDemandSettingsOf({ parameters, extraNode }: FeatureLayout): OnDemandSettings {
+  const number = (name: string): number => Number(parameters[name]);
+  const team = number("nodes") * number("agentsPerNode");
+  const count = Math.min(team - 1, number("onDemandAgents"));
+  return {
+    agents: Array.from({ length: count }, (_, i) => agentName(team - count + i)),
+    coldStartUs: number("coldStartMs") * 1_000,
+    idleTimeoutUs: number("idleTimeoutS") * 1_000_000,
+    burstEveryUs: number("burstEveryS") * 1_000_000,
+    clientNode: extraNode,
+  };
+}
+
+function clusterOf(setup: FeatureLayout): ClusterExtension {
+  const layout = readLayout(setup.parameters);
+  assert(layout.ok, layout.ok ? "" : layout.error);
+  const onDemand = onDemandSettingsOf(setup);
+  const clients = [WRITE_CLIENT, ...(onDemand.agents.length > 0 ? [DISPATCHER] : [])];
+  return {
+    modules: [
+      gatewayModule(onDemand),
+      writeClientModule(nearestFirst(layout.value)),
+      dispatcherModule(onDemand),
+      defineSupervisor(CLIENT_SUPERVISOR, () => ["ok", [{ intensity: 10, period: 5 }, clients.map(server)]]),
+    ],
+    children: () => [server(REGION_GATEWAY)],
+    machines: [writesMachine],
+    role: onDemandRole(onDemand),
+  };
+}
+
+export const FEATURE: PlatformFeature = {
+  ...manifest.platformFeature,
+  parameters: PARAMETERS,
+  campaignParameters: {
+    placement: "virginia_a/ohio_a/oregon_a",
+    ...{ onDemandAgents: 1, coldStartMs: 300, idleTimeoutS: 1, burstEveryS: 4 },
+  },
+  check(parameters) {
+    const layout = readLayout(parameters);
+    return layout.ok ? undefined : layout.error;
+  },
+  cluster: clusterOf,
+  extraNode: () => ["root", "start", [CLIENT_SUPERVISOR, null]],
+  network({ parameters }) {
+    const layout = readLayout(parameters);
+    return layout.ok ? { linkBetween: linksOf(layout.value), failureDomains: domainsOf(layout.value) } : {};
+  },
+  minLatencyUs: SAME_ZONE_ROUND_TRIP_MS * 500,
+  checkers: CHECKERS,
+  actions: ACTIONS,
+  messages: en,
+  sample: takeRegionSample,
+  summarize(nodes, { parameters, network }) {
+    const layout = readLayout(parameters);
+    return { regions: layout.ok && network ? readFigures(nodes, layout.value, network) : null };
+  },
+};
