@@ -75,7 +75,15 @@ export type { BenchState } from "./registry/bench.ts";
 export { LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "./registry/faults.ts";
 export { REGISTRY_BENCH } from "./registry/fixture.ts";
 export { REGISTRY_MESSAGES } from "./registry/messages.ts";
-export { clusterBoot, clusterCode, FAILOVER_US, MODEL_NAME, VALIDATION_SET } from "./setup/cluster.ts";
+export {
+  clusterBoot,
+  clusterCode,
+  FAILOVER_US,
+  MODEL_NAME,
+  PLATFORM_ROOT,
+  VALIDATION_SET,
+} from "./setup/cluster.ts";
+export { CLUSTER_EVENTS } from "./setup/events.ts";
 export { MAX_VOTERS, SUPERVISION_SETTINGS } from "./setup/hooks.ts";
 export { DEFAULT_NODES, PARAMETERS } from "./setup/parameters.ts";
 export { checkData, describeData, type LearningTask, learningTaskOf, shapeFor } from "./setup/task.ts";

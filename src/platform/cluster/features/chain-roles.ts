@@ -9,6 +9,8 @@ export function chainRoles(roles: readonly AgentRole[]): AgentRole | undefined {
     roles.reduce((agent, role) => step(role, agent) ?? agent, first);
   return {
     onStart: (ctx, first) => fold(first, (role, agent) => role.onStart?.(ctx, agent)),
+    onOtherMessage: (ctx, message, first) =>
+      fold(first, (role, agent) => role.onOtherMessage?.(ctx, message, agent)),
     afterTask: (ctx, first) => fold(first, (role, agent) => role.afterTask?.(ctx, agent)),
     afterTrial: (ctx, first, result) => fold(first, (role, agent) => role.afterTrial?.(ctx, agent, result)),
     mayTrain: (ctx, agent) => roles.every((role) => role.mayTrain?.(ctx, agent) !== false),

@@ -43,7 +43,8 @@ export function composePlatform(base: Scenario, preset: Preset): Scenario {
 function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature[]): Result<Scenario> {
   const own = inOrder(preset.features ?? []);
   const added = inOrder(given.filter(({ id }) => own.every((one) => one.id !== id)));
-  const features = inOrder([...own, ...added]);
+  const chosen = inOrder([...own, ...added]);
+  const features = inOrder([...chosen, ...new Set(chosen.flatMap(({ needs = [] }) => needs))]);
   const problem = whyInConflict(features) ?? whyNamesClash(base, features);
   if (problem !== undefined) return err(problem);
   const layered = (field: "defaults" | "campaignParameters"): Parameters =>
@@ -71,7 +72,7 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
       assert(missing === undefined, `the host did not load the feature ${missing}`);
       return clusterCode(values, resources, features);
     },
-    features,
+    features: chosen,
     withFeatures: (others) => compose(base, preset, others),
   });
 }
@@ -89,6 +90,7 @@ function composeChecks(base: Scenario, features: readonly PlatformFeature[]): Pa
   return {
     checkers: [...features.flatMap(({ checkers = [] }) => checkers), ...base.checkers],
     actions: [...features.flatMap(({ actions = [] }) => actions), ...(base.actions ?? [])],
+    charts: [...features.flatMap(({ charts = [] }) => charts), ...(base.charts ?? [])],
     messages: {
       ...base.messages,
       en: Object.assign({}, base.messages?.en, ...features.map(({ messages }) => messages)),

@@ -35,6 +35,9 @@ export function extendCluster(
     services: parts.flatMap(({ services = [] }) => services),
     machines: parts.flatMap(({ machines = [] }) => machines),
     operations: parts.flatMap(({ operations = [] }) => operations),
+    catalogue: Object.assign({}, ...parts.map(({ catalogue }) => catalogue)),
+    metrics: parts.flatMap(({ metrics = [] }) => metrics),
+    settings: parts.flatMap(({ settings = [] }) => settings),
     ...(role && { role }),
   };
   return { task, extension };

@@ -19,9 +19,11 @@ import type {
   SummaryInput,
 } from "../../../engine/world/scenario.ts";
 import type { World } from "../../../engine/world/world.ts";
+import type { ConfigSchema } from "../../foundation/config/index.ts";
 import type { StateMachine } from "../../foundation/consensus/index.ts";
 import type { Hook, HookValue } from "../../foundation/hooks/index.ts";
 import type { ServiceSpec } from "../../foundation/service/index.ts";
+import type { Catalogue, MetricDefinition } from "../../foundation/telemetry/index.ts";
 import type { ReadTrainedModel } from "../../mabeam/learning/index.ts";
 import type { Operation } from "../calls/hot-call.ts";
 import type { AgentRole } from "../model/role.ts";
@@ -61,6 +63,11 @@ export interface ClusterExtension {
   /** Of the hot calls of its servers. */
   readonly operations?: readonly Operation<never, unknown>[];
   readonly role?: AgentRole;
+  /** For the telemetry server of every node. */
+  readonly catalogue?: Catalogue;
+  readonly metrics?: readonly MetricDefinition[];
+  /** For the config server of every node. */
+  readonly settings?: ConfigSchema;
 }
 
 /**
@@ -70,6 +77,8 @@ export interface ClusterExtension {
 export interface PlatformFeature extends FeatureSummary {
   /** Lower comes first; 0 if absent. */
   readonly order?: number;
+  /** Parts that several features share. Each runs once if any feature needs it, and is no feature that a user can choose. */
+  readonly needs?: readonly PlatformFeature[];
   readonly parameters?: readonly ParameterSpec[];
   /** Initial values of the platform's parameters that it needs in order to work. What only suits a demonstration belongs in a preset. */
   readonly defaults?: Parameters;
@@ -103,6 +112,7 @@ export interface PlatformFeature extends FeatureSummary {
   readonly warnings?: Scenario["warnings"];
   readonly actions?: readonly ActionSpec[];
   readonly messages?: EventMessages;
+  readonly charts?: Scenario["charts"];
   readonly outcome?: Messages["outcome"];
   /** Kept for every second; `featureSample` reads it. */
   readonly sample?: (nodes: readonly Node[]) => unknown;

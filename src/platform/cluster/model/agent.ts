@@ -146,7 +146,7 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
     if (message[1] === "evaluate") return onEvaluate(ctx, state, message);
     if (message[1] === "apply") return apply(ctx, state, message[2] as readonly AppliedValue[]);
   }
-  return state;
+  return roleOf(ctx).onOtherMessage?.(ctx, message, state) ?? state;
 }
 
 function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentState {

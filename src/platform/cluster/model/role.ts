@@ -23,6 +23,8 @@ export interface AgentRole {
   onStart?(ctx: Context, agent: AgentState): AgentState;
   /** Undefined for a message that is not the role's. */
   onMessage?(ctx: Context, message: Term, agent: AgentState): AgentState | undefined;
+  /** A message that neither a role nor the agent itself has taken. Every role gets it. */
+  onOtherMessage?(ctx: Context, message: Term, agent: AgentState): AgentState;
   /** False skips the training task that is due. */
   mayTrain?(ctx: Context, agent: AgentState): boolean;
   afterTask?(ctx: Context, agent: AgentState): AgentState;

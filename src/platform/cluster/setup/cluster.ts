@@ -11,7 +11,6 @@ import {
   DISTRIBUTED_SUPERVISOR,
   distributedSupervisionChild,
   EPOCH_PLACEHOLDER,
-  PLACEMENT_EVENTS,
   type SupervisionConfig,
 } from "../../foundation/distributed-supervision/index.ts";
 import { flagServerChild, flagServerModule, installFlags } from "../../foundation/feature-flags/index.ts";
@@ -20,7 +19,6 @@ import { HELPER_MODULES, helperSupervisorChild } from "../../foundation/spawn-si
 import { PLATFORM_METRICS } from "../../foundation/telemetry/index.ts";
 import {
   AGENT_DIRECTORY,
-  AGENT_EVENTS,
   AGENT_MODULES,
   AGENT_STATES,
   agentNodeChildren,
@@ -30,7 +28,6 @@ import {
   LEARNER,
 } from "../../mabeam/agents/index.ts";
 import {
-  COORDINATION_HEALTH_EVENTS,
   COORDINATION_HELPERS,
   COORDINATION_MONITOR,
   installSessionTrace,
@@ -39,18 +36,9 @@ import {
   VARIABLES,
 } from "../../mabeam/coordination/index.ts";
 import { DIGITS_SHAPE, flopsOfForward } from "../../mabeam/learning/index.ts";
-import { PROTOCOL_EVENTS } from "../../mabeam/protocols/index.ts";
-import { VARIABLE_EVENTS } from "../../mabeam/variables/index.ts";
 import { withHotCalls } from "../calls/hot-call.ts";
 import { coordinationMonitorModule } from "../calls/protocol-calls.ts";
-import {
-  CALL_CATALOGUE,
-  CALL_CHILDREN,
-  CALL_METRICS,
-  CALL_MODULES,
-  CALL_SERVICES,
-  OPERATIONS,
-} from "../calls/wiring.ts";
+import { CALL_CHILDREN, CALL_METRICS, CALL_MODULES, CALL_SERVICES, OPERATIONS } from "../calls/wiring.ts";
 import { extendCluster } from "../features/extend-cluster.ts";
 import type { ClusterExtension, PlatformFeature } from "../features/feature.ts";
 import { WITH_PARAMETER } from "../features/summary.ts";
@@ -61,7 +49,6 @@ import {
 } from "../foundation/index.ts";
 import { agentModule } from "../model/agent.ts";
 import type { PlatformAgentSpec } from "../model/agent-state.ts";
-import { PLATFORM_EVENTS } from "../model/events.ts";
 import { variableSpecs } from "../model/hyperparameters.ts";
 import { modelSelectionModule } from "../model/model-selection.ts";
 import { AGENT_REPLICAS, replicaBarrierModule, replicasModule } from "../model/replicas.ts";
@@ -72,13 +59,13 @@ import { agentManagerModule } from "../model/roster-server.ts";
 import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
 import { withProtocolEngine } from "../protocols/wiring.ts";
-import { BENCH_EVENTS } from "../registry/events.ts";
 import { REGISTRY_BENCH } from "../registry/fixture.ts";
 import { BENCH_MODULES } from "../registry/modules.ts";
 import { flagsAtBoot } from "../stages/parameters.ts";
 import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
+import { CLUSTER_EVENTS } from "./events.ts";
 import { MAX_VOTERS, SUPERVISION_SETTINGS } from "./hooks.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
 import { type LearningTask, shapeFor, withoutData } from "./task.ts";
@@ -124,13 +111,14 @@ const SERVICES: readonly ServiceSpec[] = [
   { name: COORDINATION_MONITOR, dependsOn: [VARIABLES] },
 ];
 
-const PLATFORM_ROOT = "platform_root";
+/** The module of the root supervisor, which only the platform's code has. */
+export const PLATFORM_ROOT = "platform_root";
 
-function rootSupervisor({ children, services = [] }: ClusterExtension): Module {
+function rootSupervisor(added: ClusterExtension): Module {
   return defineSupervisor(PLATFORM_ROOT, (ctx, parameters: Parameters) => {
     installFlags(ctx, flagsAtBoot(parameters));
     installSessionTrace(ctx);
-    const all = [...rootChildren(ctx, typed(parameters), services), ...(children?.(ctx.node) ?? [])];
+    const all = [...rootChildren(ctx, typed(parameters), added), ...(added.children?.(ctx.node) ?? [])];
     return ["ok", [{ strategy: "one_for_one", intensity: 12, period: 30 }, all]];
   });
 }
@@ -138,20 +126,10 @@ function rootSupervisor({ children, services = [] }: ClusterExtension): Module {
 function rootChildren(
   ctx: Context,
   parameters: PlatformParameters,
-  addedServices: readonly ServiceSpec[],
+  { services = [], catalogue, metrics = [], settings = [] }: ClusterExtension,
 ): readonly ChildSpec[] {
   const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
   const voters = Math.min(VOTERS_MAX, ...MAX_VOTERS.valuesIn(ctx));
-  const catalogue = {
-    ...VARIABLE_EVENTS,
-    ...AGENT_EVENTS,
-    ...PLACEMENT_EVENTS,
-    ...PLATFORM_EVENTS,
-    ...CALL_CATALOGUE,
-    ...BENCH_EVENTS,
-    ...COORDINATION_HEALTH_EVENTS,
-    ...PROTOCOL_EVENTS,
-  };
   const [consensus, agentLayer] = agentNodeChildren({
     consensus: { members: nodes.slice(0, voters), learners: nodes.slice(voters), ...RAFT_TIMES },
     variables: {
@@ -170,10 +148,13 @@ function rootChildren(
     helperSupervisorChild(),
     ...platformFoundationChildren({
       nodes: nodes.length,
-      catalogue,
-      metrics: [...PLATFORM_METRICS, ...CALL_METRICS],
-      settings: settingsSchema(initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks)),
-      services: [...SERVICES, ...addedServices],
+      catalogue: { ...CLUSTER_EVENTS, ...catalogue },
+      metrics: [...PLATFORM_METRICS, ...CALL_METRICS, ...metrics],
+      settings: [
+        ...settingsSchema(initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks)),
+        ...settings,
+      ],
+      services: [...SERVICES, ...services],
     }),
     ...CALL_CHILDREN,
     consensus,

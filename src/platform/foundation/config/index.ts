@@ -17,6 +17,7 @@ export {
   CONFIG_NOT_VALIDATED,
   configServerModule,
   configStateOf,
+  SETTINGS_ROW,
 } from "./config-server.ts";
 export { CONFIG_EVENTS } from "./events.ts";
 export type { ConfigSchema, SettingSpec } from "./schema.ts";

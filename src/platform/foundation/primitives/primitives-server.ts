@@ -157,7 +157,9 @@ function onConsensus(
   [, kind, first, second]: readonly Term[],
 ): PrimitivesState {
   if (kind === "leader") return { ...state, isLogLeader: first === true };
-  if (kind === "notice") return noticed(ctx, state, second as readonly Term[]);
+  // Other state machines on the same log send notices too.
+  if (kind === "notice")
+    return isTagged(second, LOCK) || isTagged(second, BARRIER) ? noticed(ctx, state, second) : state;
   if (kind !== "answer") return state;
   const [about, name, sequence] = first as readonly [string, string, number];
   const [outcome, answer] = second as readonly [string, readonly [string, Term]];

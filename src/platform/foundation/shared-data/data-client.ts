@@ -10,6 +10,7 @@ import type { VectorClock } from "./vector-clock.ts";
 /** `unavailable`: the local server did not answer; the operation may or may not have happened. */
 export type SharedDataError =
   | "not_found"
+  | "storage_failed"
   | readonly ["bad_operation", string]
   | readonly ["other_kind", Kind]
   | readonly ["unavailable", Term];

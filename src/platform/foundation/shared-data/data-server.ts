@@ -8,7 +8,14 @@
  * Invariant: handlers never block.
  */
 
-import { type Context, isDamaged, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  isDamaged,
+  isTagged,
+  type Module,
+  Raise,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import {
   type CallResult,
   type ChildSpec,
@@ -39,7 +46,12 @@ export const SHARED_DATA_DEFECTS = [
 ] as const;
 
 /** `nodes`: indexes of all that share the data, the own one among them. */
-export type SharedDataConfig = { readonly nodes: readonly number[]; readonly gossipUs: number };
+export type SharedDataConfig = {
+  readonly nodes: readonly number[];
+  readonly gossipUs: number;
+  /** A change that the disk refuses is answered with an error. Otherwise the server crashes. */
+  readonly survivesDiskErrors?: true;
+};
 
 export type SharedDataState = {
   readonly config: SharedDataConfig;
@@ -56,9 +68,19 @@ function init(ctx: Context, config: SharedDataConfig): InitResult<SharedDataStat
   const fresh = [`${ctx.nodeName}.${ctx.nodeIncarnation}.${ctx.self.serial}`, []];
   const [actor, items] = (isKnown ? stored : fresh) as readonly [string, readonly Item[]];
   if (isKnown) record(ctx, "shared_data.recovered", { items: items.length, actor });
-  else ctx.diskPut(DISK_KEY, [actor, []]);
+  else persist(ctx, config, [actor, []]);
   ctx.startTimer(config.gossipUs, ctx.self, "gossip");
   return started({ config, actor, items: ctx.hasDefect("counter_forgets_on_restart") ? [] : items });
+}
+
+function persist(ctx: Context, { survivesDiskErrors }: SharedDataConfig, stored: Term): boolean {
+  try {
+    ctx.diskPut(DISK_KEY, stored);
+    return true;
+  } catch (raised) {
+    if (raised instanceof Raise && survivesDiskErrors) return false;
+    throw raised;
+  }
 }
 
 function handleCall(
@@ -80,7 +102,8 @@ function handleCall(
   const changed = type.apply(known?.state ?? type.initial, state.actor, operation);
   if (!changed.ok) return reply(["error", ["bad_operation", changed.error]], state);
   const items = mergeItems([{ name, kind, state: changed.value }], state.items);
-  ctx.diskPut(DISK_KEY, [state.actor, items as unknown as Term]);
+  if (!persist(ctx, state.config, [state.actor, items as unknown as Term]))
+    return reply(["error", "storage_failed"], state);
   return reply(["ok", type.valueOf(changed.value)], { ...state, items });
 }
 
