@@ -11,7 +11,7 @@ import { readServerState } from "../../platform/cluster/index.ts";
 import { CONSENSUS, consensusStateOf } from "../../platform/foundation/consensus/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../platform/mabeam/coordination/index.ts";
 import { type AuditEntry, hashOfEntry, NO_HASH } from "../../platform/security/audit/index.ts";
-import type { Role } from "./model/names.ts";
+import { CLUSTER, type Role } from "./model/names.ts";
 import { isPermitted } from "./model/policy.ts";
 import { readSecured, type SecuredState } from "./model/state.ts";
 
@@ -134,7 +134,10 @@ function unaudited(state: SecuredState, sinceIndex: number): string | undefined 
   const missing = [...opened, ...voted].find(
     ({ principal, action, index }) =>
       !allowed.some(
-        (entry) => entry.logIndex === index && entry.principal === principal && entry.action === action,
+        (entry) =>
+          entry.logIndex === index &&
+          entry.action === action &&
+          (entry.principal === principal || entry.principal === CLUSTER),
       ),
   );
   return (

@@ -6,6 +6,11 @@ export const manifest = {
   id: "security",
   title: "Security",
   basedOn: "platform",
+  platformFeature: {
+    id: "security",
+    title: "Security",
+    summary: "Signs, verifies and audits proposals, votes and updates.",
+  },
   scenarios: [
     {
       id: "security",

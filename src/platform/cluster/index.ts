@@ -51,6 +51,7 @@ export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./model
 export { type AgentRole, computeThen, MAY_START_AGENT, roleState } from "./model/role.ts";
 export { agentName, MEMBERS_MAX, memberOf, statusOf, type TeamState } from "./model/roster.ts";
 export type { ManagerState } from "./model/roster-server.ts";
+export { MACHINE_GUARDS } from "./model/team-machine.ts";
 export { MODELS, mergeModels, modelsOf } from "./model/training.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";

@@ -4,6 +4,7 @@
  */
 
 import { isTagged, type Term } from "../../../engine/kernel/index.ts";
+import type { TeamState } from "../../../platform/cluster/index.ts";
 import {
   type Applied,
   type AppliedEntry,
@@ -13,18 +14,21 @@ import {
 import { findProposal, parseCommand, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { type AuditRecord, appendEntry } from "../../../platform/security/audit/index.ts";
 import { decide } from "./access.ts";
-import { ADMIN, DEFECTS, type Defect, FORGER, type PolicyChange, ROLES, SECURITY } from "./names.ts";
+import { ADMIN, CLUSTER, DEFECTS, type Defect, FORGER, type PolicyChange, ROLES, SECURITY } from "./names.ts";
 import type { Policy } from "./policy.ts";
 import { bodyOf, requestOf } from "./requests.ts";
 import { roleOf, type SecuredState } from "./state.ts";
 
 type Machine = StateMachine<SecuredState>;
 
-export function guarded(inner: Machine, policy: Policy, defect?: Defect): Machine {
-  return {
-    name: defect === undefined ? inner.name : nameWithDefect(inner.name, defect),
+export function guarded(unguarded: StateMachine<TeamState>, policy: Policy): StateMachine<TeamState> {
+  // The platform's machine copies the fields that it does not know.
+  const inner = unguarded as unknown as Machine;
+  const machine: Machine = {
+    name: inner.name,
     initial: { ...inner.initial, security: policy, audit: [] },
     apply(before, entry) {
+      const defect = Object.values(DEFECTS).find((id) => entry.hasDefect?.(id));
       const turn: Turn = { state: before, notices: [], logIndex: entry.index, defect };
       const applied = applyGuarded(turn, inner, entry);
       // A deferred request is submitted again, and audited then.
@@ -34,10 +38,7 @@ export function guarded(inner: Machine, policy: Policy, defect?: Defect): Machin
       return { state: turn.state, answer: applied.answer, notices: [...turn.notices, ...applied.notices] };
     },
   };
-}
-
-export function nameWithDefect(machine: string, defect: Defect): string {
-  return `${machine}+${defect}`;
+  return machine as unknown as StateMachine<TeamState>;
 }
 
 interface Turn {
@@ -131,7 +132,7 @@ function auditVersions(turn: Turn, before: SecuredState): void {
   } of variablesOf(turn.state)) {
     if (version === (before.variables[name]?.version ?? 1)) continue;
     const change = { action: "set", resources: [name], detail: String(value), reason: `version ${version}` };
-    audit(turn, { principal: "cluster", role: null, ...change, outcome: "applied", signature: null });
+    audit(turn, { principal: CLUSTER, role: null, ...change, outcome: "applied", signature: null });
   }
 }
 
@@ -151,5 +152,6 @@ function applyPolicyChange(state: SecuredState, change: PolicyChange): Applied<S
   const { principal, role } = change;
   if (roleOf(state, principal) === null) return refused(`there is no user or agent ${principal}`);
   if (principal === ADMIN) return refused(`${ADMIN} stays an admin, so that somebody can change the policy`);
+  if (principal === CLUSTER) return refused(`${CLUSTER} stays an admin, so that the services keep working`);
   return changed({ roles: { ...state.security.roles, [principal]: role } });
 }

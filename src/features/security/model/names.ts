@@ -7,6 +7,8 @@ export const SECURITY = "security";
 
 /** The user behind the platform's own controls. */
 export const ADMIN = "person";
+/** The services of the nodes, when they act on their own. */
+export const CLUSTER = "cluster";
 export const FORGER = "mallory";
 export const USERS = ["alice", "bob", FORGER, ADMIN] as const;
 

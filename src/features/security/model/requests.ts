@@ -4,7 +4,7 @@ import { isTagged, type Term } from "../../../engine/kernel/index.ts";
 import { ROSTER } from "../../../platform/cluster/index.ts";
 import { findProposal, parseCommand, type VariablesState } from "../../../platform/mabeam/variables/index.ts";
 import { publicKeyOf, signAs } from "../../../platform/security/signatures/index.ts";
-import { SECURITY } from "./names.ts";
+import { CLUSTER, SECURITY } from "./names.ts";
 
 export type Body = { readonly [field: string]: Term };
 
@@ -57,11 +57,20 @@ export function statementOf(body: Body, principal: string, nonce: string): objec
 }
 
 /** `keyOwner` differs from `principal` only in a forgery. */
+export function credentialsFor(
+  body: Body,
+  principal: string,
+  nonce: string,
+  keyOwner = principal,
+): Credentials {
+  const signature = signAs(keyOwner, statementOf(body, principal, nonce));
+  return { principal, nonce, publicKey: publicKeyOf(keyOwner), signature };
+}
+
 export function signed(command: Term, principal: string, nonce: string, keyOwner = principal): Term {
   const body = bodyOf(command);
   if (body === undefined) return command;
-  const signature = signAs(keyOwner, statementOf(body, principal, nonce));
-  const credentials: Credentials = { principal, nonce, publicKey: publicKeyOf(keyOwner), signature };
+  const credentials = credentialsFor(body, principal, nonce, keyOwner);
   return Array.isArray(command) ? [command[0], { ...body, credentials }] : { ...body, credentials };
 }
 
@@ -76,7 +85,9 @@ export function requestOf(state: VariablesState, command: Term): AccessRequest |
   const body = bodyOf(command);
   if (body === undefined) return undefined;
   const credentials = credentialsOf(body);
-  const principal = authorOf(body) ?? credentials?.principal ?? "anonymous";
+  // A service proposes under a name of its own, and has the cluster's key.
+  const isServices = body["kind"] === "open" && credentials?.principal === CLUSTER;
+  const principal = isServices ? CLUSTER : (authorOf(body) ?? credentials?.principal ?? "anonymous");
   const wanted = body === command ? onVariables(state, body) : onCluster(body);
   return { principal, body, credentials, ...wanted };
 }

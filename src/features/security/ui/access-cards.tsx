@@ -6,7 +6,7 @@ import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
-import { ADMIN, AGENT_VERBS, ROLES, type Role, USERS } from "../model/names.ts";
+import { ADMIN, AGENT_VERBS, CLUSTER, ROLES, type Role, USERS } from "../model/names.ts";
 import { PERMISSIONS, type Permission } from "../model/policy.ts";
 import type { SecurityData } from "../view/security-view.ts";
 
@@ -15,8 +15,10 @@ interface RoleRow {
   readonly members: string;
 }
 
-function describe({ actions, resources }: Permission): string {
-  return `${actions === "any" ? "everything" : actions.join(", ")}${resources === "any" ? "" : ` ${resources.join(", ")}`}`;
+function describe({ actions, resources, except }: Permission): string {
+  const what = actions === "any" ? "everything" : actions.join(", ");
+  if (except !== undefined) return `${what} all but ${except.join(", ")}`;
+  return resources === "any" ? what : `${what} ${resources.join(", ")}`;
 }
 
 const COLUMNS: readonly Column<RoleRow>[] = [
@@ -96,7 +98,7 @@ export function AccessForms({ data: { principals, agents, values }, act }: Forms
             choice(
               "target",
               "Principal",
-              principals.map(({ name }) => name).filter((name) => name !== ADMIN),
+              principals.map(({ name }) => name).filter((name) => name !== ADMIN && name !== CLUSTER),
             ),
             choice("role", "Role", ROLES),
           ]}

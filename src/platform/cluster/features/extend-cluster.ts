@@ -2,6 +2,7 @@
 
 import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
 import { hookModules, valuesOf } from "../../foundation/hooks/index.ts";
+import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
 import { chainRoles } from "./chain-roles.ts";
 import { EXTRA_NODES } from "./extra-nodes.ts";
@@ -12,7 +13,11 @@ export function extendCluster(
   features: readonly PlatformFeature[],
   parameters: Parameters,
   resources: Resources,
-): { readonly task: LearningTask; readonly extension: ClusterExtension } {
+): {
+  readonly task: LearningTask;
+  readonly extension: ClusterExtension;
+  readonly guards: readonly MachineGuard[];
+} {
   const wholeTask = learningTaskOf(parameters, resources);
   const task = features.reduce((rest, { reserveRows }) => reserveRows?.(rest) ?? rest, wholeTask);
   const setupOf = (feature: PlatformFeature): PlatformSetup => ({
@@ -40,5 +45,5 @@ export function extendCluster(
     settings: parts.flatMap(({ settings = [] }) => settings),
     ...(role && { role }),
   };
-  return { task, extension };
+  return { task, extension, guards: valuesOf(MACHINE_GUARDS, hooks) };
 }

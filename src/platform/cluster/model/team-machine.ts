@@ -18,6 +18,7 @@ import {
   PLACEMENT,
   PLACEMENT_MACHINE,
 } from "../../foundation/distributed-supervision/index.ts";
+import { defineHook } from "../../foundation/hooks/index.ts";
 import { nextStatus } from "../../mabeam/agents/index.ts";
 import {
   createVariablesMachine,
@@ -30,12 +31,22 @@ import { isElectorMoving, isPremature } from "./deferrals.ts";
 import { type LifecycleRequest, ROSTER } from "./requests.ts";
 import { agentName, MEMBERS_MAX, type Member, memberOf, statusOf, type TeamState } from "./roster.ts";
 
+/**
+ * Wraps the whole replicated state machine: it sees every command first, and may keep fields of its own in the state. What it
+ * returns must keep the contract of `StateMachine`, and the name.
+ */
+export type MachineGuard = (inner: StateMachine<TeamState>) => StateMachine<TeamState>;
+
+/** The first guard is the outermost. */
+export const MACHINE_GUARDS = defineHook<MachineGuard>("machine_guards");
+
 export interface TeamLayout {
   readonly nodes: number;
   readonly agentsPerNode: number;
   readonly childFor: (member: Member) => ClusterChild;
   /** Of a scenario that extends the platform. Each keeps its state under its name. */
   readonly machines: readonly StateMachine<Term>[];
+  readonly guards: readonly MachineGuard[];
 }
 
 /** The machine and its variants with a seeded bug, under the names of the variables machines that they extend. */
@@ -58,7 +69,8 @@ export function createTeamMachines(layout: TeamLayout): readonly Module[] {
         return noteRefusal(variables.apply(state, entry) as Applied<TeamState>, entry);
       },
     };
-    return { name: machine.name, callbacks: memoized(machine) };
+    const guarded = layout.guards.reduceRight((inner, guard) => guard(inner), machine);
+    return { name: machine.name, callbacks: memoized(guarded) };
   });
 }
 

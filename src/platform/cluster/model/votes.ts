@@ -4,9 +4,8 @@
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
-import { cast } from "../../../engine/otp/index.ts";
-import { castVote, judgementOf, measureProposal, VOTES_KEPT } from "../../mabeam/agents/index.ts";
-import { RAFT_LOG, traceSent, VARIABLES } from "../../mabeam/coordination/index.ts";
+import { castVote, judgementOf, measureProposal, sendVote, VOTES_KEPT } from "../../mabeam/agents/index.ts";
+import { RAFT_LOG, traceSent } from "../../mabeam/coordination/index.ts";
 import { type Comparison, verdictOf } from "../../mabeam/learning/index.ts";
 import {
   type Ballot,
@@ -108,8 +107,7 @@ function voteInLog(ctx: Context, state: AgentState, proposal: Proposal, judgemen
   const voted = castVote(ctx, state, proposal, () => judgement);
   traceSent(ctx, proposal.number, { from, to: [RAFT_LOG], kind: "vote", detail: judgement.decision });
   const vote = voted.votes.at(-1);
-  if (vote !== undefined && behaviourOf(ctx, from) === "equivocating")
-    cast(ctx, VARIABLES, ["vote", contradicting(vote)]);
+  if (vote !== undefined && behaviourOf(ctx, from) === "equivocating") sendVote(ctx, contradicting(vote));
   return voted;
 }
 

@@ -223,7 +223,7 @@ export function clusterCode(
   features: readonly PlatformFeature[] = [],
 ): readonly Module[] {
   const parameters = typed(given);
-  const { task, extension } = extendCluster(features, given, resources);
+  const { task, extension, guards } = extendCluster(features, given, resources);
   const { nodes, agentsPerNode } = parameters;
   const added = withProtocolEngine(given, extension);
   const extended = [
@@ -233,6 +233,7 @@ export function clusterCode(
       agentsPerNode,
       childFor: (member) => agentChild(parameters, task, member),
       machines: added.machines ?? [],
+      guards,
     }),
   ];
   const modules = [

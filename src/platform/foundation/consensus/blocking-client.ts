@@ -12,6 +12,7 @@ import {
 } from "./client.ts";
 import type { Configuration } from "./entry.ts";
 import { isAsWanted, type MembershipChange } from "./membership.ts";
+import { outgoingCommand } from "./outgoing.ts";
 import { CONSENSUS } from "./server-state.ts";
 
 /** How long the answer to a request whose time is up may take from the local server. */
@@ -22,7 +23,8 @@ const ABSENT_RETRY_US = 50_000;
 
 /** Gets a command performed exactly once and waits for its answer. */
 export function* submit(ctx: Context, request: Submit): Blocking<SubmitResult> {
-  const { session, sequence, command, timeoutUs, issuedUs = logTimeUs(ctx) } = request;
+  const { session, sequence, timeoutUs, issuedUs = logTimeUs(ctx) } = request;
+  const command = outgoingCommand(ctx, request);
   const deadlineUs = ctx.now() + timeoutUs;
   let hasReached = false;
   for (;;) {

@@ -9,6 +9,7 @@ import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";
 import { TIME_TABLE } from "./advance.ts";
 import type { Configuration, Order } from "./entry.ts";
+import { outgoingCommand } from "./outgoing.ts";
 import type { Role } from "./raft-state.ts";
 import type { ReadBy } from "./reading.ts";
 import { CONSENSUS } from "./server-state.ts";
@@ -90,15 +91,8 @@ export function submitAsync(
     readonly order?: Order | undefined;
   },
 ): void {
-  const {
-    session,
-    sequence,
-    command,
-    tag,
-    order,
-    timeoutUs = ASYNC_TIMEOUT_US,
-    issuedUs = logTimeUs(ctx),
-  } = request;
+  const { session, sequence, tag, order, timeoutUs = ASYNC_TIMEOUT_US, issuedUs = logTimeUs(ctx) } = request;
+  const command = outgoingCommand(ctx, request);
   const message = ["submit_async", session, sequence, command, timeoutUs, issuedUs, ctx.self, tag];
   cast(ctx, CONSENSUS, order === undefined ? message : [...message, order]);
 }

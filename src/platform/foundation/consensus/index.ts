@@ -54,6 +54,7 @@ export type {
   VoteRequest,
 } from "./message.ts";
 export { DUPLICATE, refusalIn } from "./ordering.ts";
+export { COMMAND_RULES, type CommandRule } from "./outgoing.ts";
 export { configurationAt, isQuorum, isVoter, quorumIndex } from "./quorum.ts";
 export type { RaftConfig, RaftDefect, RaftOptions } from "./raft-config.ts";
 export { RAFT_DEFAULTS, RAFT_DEFECTS } from "./raft-config.ts";

@@ -34,4 +34,12 @@ export type { AgentView } from "./read-agent.ts";
 export { readAgent, readDirectory } from "./read-agent.ts";
 export { endTask } from "./training-task.ts";
 export { postponed, roundTo2Digits } from "./trials.ts";
-export { castVote, compareUntimed, judgementOf, measureProposal } from "./voting.ts";
+export {
+  castVote,
+  compareUntimed,
+  judgementOf,
+  measureProposal,
+  sendVote,
+  VOTE_RULES,
+  type VoteRule,
+} from "./voting.ts";

@@ -6,6 +6,7 @@
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";
+import { defineHook } from "../../foundation/hooks/index.ts";
 import { type AgentVote, VARIABLES } from "../coordination/index.ts";
 import {
   type Comparison,
@@ -17,6 +18,16 @@ import {
 import type { Decision, Proposal } from "../variables/index.ts";
 import { getDataset } from "./dataset-resource.ts";
 import { type LearnerState, optionsOf, optionsWith, VOTES_KEPT } from "./learner-state.ts";
+
+/** Runs in the agent's process, and returns the vote to send to the Raft log in place of the given one. */
+export type VoteRule = (vote: AgentVote) => AgentVote;
+
+/** Each rule gets what the one before it returned. The command rules of the log's client follow. */
+export const VOTE_RULES = defineHook<VoteRule>("vote_rules");
+
+export function sendVote(ctx: Context, vote: AgentVote): void {
+  cast(ctx, VARIABLES, ["vote", VOTE_RULES.valuesIn(ctx).reduce((sent, rule) => rule(sent), vote)]);
+}
 
 /** Evaluates the proposal and votes; asked again, it repeats its vote. */
 export function evaluateProposal(ctx: Context, state: LearnerState, proposal: Proposal): LearnerState {
@@ -37,7 +48,7 @@ export function castVote<S extends LearnerState>(
 ): S {
   const known = state.votes.find((vote) => vote.proposal === proposal.id);
   const vote = known ?? { ...idOf(state), proposal: proposal.id, ...judge() };
-  cast(ctx, VARIABLES, ["vote", vote]);
+  sendVote(ctx, vote);
   return known === undefined ? { ...state, votes: [...state.votes, vote].slice(-VOTES_KEPT) } : state;
 }
 
