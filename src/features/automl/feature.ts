@@ -4,6 +4,7 @@ import type { Parameters, Resources } from "../../engine/world/scenario.ts";
 import {
   type ClusterExtension,
   learningTaskOf,
+  MODEL_SOURCES,
   type PlatformFeature,
   type PlatformSetup,
 } from "../../platform/cluster/index.ts";
@@ -19,7 +20,7 @@ import { searchRole } from "./model/role.ts";
 import { HELD_OUT_ROWS_MIN, splitName, splitsOf } from "./model/splits.ts";
 import { readBestScore, summarizeSearch } from "./readings.ts";
 import { en } from "./text/en.ts";
-import { readBestPipeline } from "./trained-model.ts";
+import { bestPipelineSource, readBestPipeline } from "./trained-model.ts";
 
 function cluster({ parameters: { selection, rounds, phaseMs }, wholeTask }: PlatformSetup): ClusterExtension {
   const splits = splitsOf(wholeTask.train, wholeTask.heldOut);
@@ -56,6 +57,9 @@ export const FEATURE: PlatformFeature = {
   campaignParameters: { rounds: 3, phaseMs: 700 },
   check: whyTooSmall,
   reserveRows: (task) => ({ ...task, heldOut: splitsOf(task.train, task.heldOut).validation }),
+  hooks: ({ wholeTask }) => [
+    MODEL_SOURCES.add(bestPipelineSource(splitsOf(wholeTask.train, wholeTask.heldOut).train)),
+  ],
   cluster,
   checkers: CHECKERS,
   actions: ACTIONS,

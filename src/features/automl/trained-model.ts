@@ -1,32 +1,65 @@
-/** The best pipeline so far, for the ONNX and MLflow exports. Fitting is deterministic, so this is the model that was scored. */
+/** The best pipeline so far, for the exports and for serving. Fitting is deterministic, so this is the model that was scored. */
 
 import { err, ok } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
-import { learningTaskOf } from "../../platform/cluster/index.ts";
-import { metricOf, type ReadTrainedModel } from "../../platform/mabeam/learning/index.ts";
-import { readRounds } from "../../platform/mabeam/rounds/index.ts";
+import { type ModelSource, taskOf } from "../../platform/cluster/index.ts";
+import {
+  type Dataset,
+  metricOf,
+  type Predictor,
+  type ReadTrainedModel,
+  takeRows,
+} from "../../platform/mabeam/learning/index.ts";
+import { type Agreed, readRounds } from "../../platform/mabeam/rounds/index.ts";
+import { manifest } from "./manifest.ts";
 import { AUTOML } from "./model/names.ts";
-import { describePipeline, FAMILIES, fitPipeline } from "./model/pipeline.ts";
-import { resultsOf, type Search } from "./model/search.ts";
+import { describePipeline, FAMILIES, fitPipeline, type Pipeline } from "./model/pipeline.ts";
+import { type Result, resultsOf, type Search } from "./model/search.ts";
 import { getSplit } from "./model/splits.ts";
 
-export const readBestPipeline: ReadTrainedModel = (nodes, { parameters, resources }) => {
+function labelOf({ round, pipeline }: Result): string {
+  return `round ${round}: ${describePipeline(pipeline)}`;
+}
+
+function fitted(pipeline: Pipeline, train: Dataset): Predictor {
+  const { layers } = fitPipeline(pipeline, train, takeRows(train, []));
+  return { layers: layers(), classScores: FAMILIES[pipeline.family].classScores };
+}
+
+export const readBestPipeline: ReadTrainedModel = (nodes) => {
   const search = readRounds<Search>(nodes, AUTOML).agreed?.value;
   const best = search && resultsOf(search)[0];
   if (search === undefined || best === undefined)
     return err("the search has not trained a pipeline yet; export at a later time");
-  const { pipeline, round, score } = best;
   const train = getSplit(nodes[0] as Node, "train");
   const metric = metricOf(train);
   return ok({
-    source: `round ${round}: ${describePipeline(pipeline)}`,
-    layers: fitPipeline(pipeline, train, getSplit(nodes[0] as Node, "validation")).layers(),
-    classScores: FAMILIES[pipeline.family].classScores,
-    preprocessing: learningTaskOf(parameters, resources).preprocessing,
+    source: labelOf(best),
+    ...fitted(best.pipeline, train),
+    preprocessing: taskOf(nodes[0]).preprocessing,
     target: train.target,
     metrics: {
-      [`validation_${metric}`]: score,
+      [`validation_${metric}`]: best.score,
       ...(search.testScore !== null && { [`test_${metric}`]: search.testScore }),
     },
   });
 };
+
+/** The artifact is the pipeline, which each server fits again: a fitted forest or k-NN model is too large for the Raft log. */
+export function bestPipelineSource(train: Dataset): ModelSource<Agreed<Search>, Pipeline> {
+  // `fitted` is pure, so remembering its results changes no run.
+  const loaded = new WeakMap<Pipeline, Predictor>();
+  return {
+    id: manifest.id,
+    machine: AUTOML,
+    offer({ value }) {
+      const [best] = resultsOf(value);
+      return best && { label: labelOf(best), score: best.score, artifact: best.pipeline };
+    },
+    load(pipeline) {
+      const predictor = loaded.get(pipeline) ?? fitted(pipeline, train);
+      loaded.set(pipeline, predictor);
+      return predictor;
+    },
+  };
+}

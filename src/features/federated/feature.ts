@@ -1,7 +1,12 @@
 /** Federated learning as a feature of the platform: the agents train one global model by FedAvg, each on its own skewed shard. */
 
 import type { ParameterSpec } from "../../engine/world/scenario.ts";
-import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../platform/cluster/index.ts";
+import {
+  type ClusterExtension,
+  MODEL_SOURCES,
+  type PlatformFeature,
+  type PlatformSetup,
+} from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { createDatasetModule } from "../../platform/mabeam/agents/index.ts";
 import { coordinatorChild, coordinatorModule, roundMachine } from "../../platform/mabeam/rounds/index.ts";
@@ -14,8 +19,9 @@ import { AGENTS_MAX, AGGREGATORS, FEDERATION } from "./model/names.ts";
 import { dirichletShards } from "./model/partition.ts";
 import { federatedProtocol } from "./model/server.ts";
 import { whyTooMany } from "./model/team-size.ts";
-import { readGlobalModel, summarizeFederation } from "./readings.ts";
+import { summarizeFederation } from "./readings.ts";
 import { en } from "./text/en.ts";
+import { globalModelSource, readGlobalModel } from "./trained-model.ts";
 import { krumWarnings } from "./warnings.ts";
 
 const AGENT_COUNT = { min: 0, max: AGENTS_MAX, isWhole: true } as const;
@@ -44,6 +50,12 @@ const PARAMETERS: readonly ParameterSpec[] = [
     isWhole: true,
     group: "Rounds",
   },
+  {
+    name: "localTrials",
+    title: "Agents try hyperparameters on their shards",
+    initial: true,
+    group: "Rounds",
+  },
   { name: "roundMs", title: "Shortest round (ms)", initial: 500, ...DURATION_MS },
   { name: "roundDeadlineMs", title: "Deadline for updates (ms)", initial: 800, ...DURATION_MS },
 ];
@@ -68,11 +80,14 @@ function cluster({ parameters: given, task }: PlatformSetup): ClusterExtension {
 export const FEATURE: PlatformFeature = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,
+  // The platform's rate is too low on purpose, for the search to find; trials on skewed shards do not raise it.
+  defaults: { learningRate: 0.1 },
   campaignParameters: { localSteps: 2, roundMs: 300, roundDeadlineMs: 500 },
   check: (parameters) =>
     whyTooMany("poisoned", Number(parameters["poisoned"]), parameters) ??
     whyTooMany("stragglers", Number(parameters["stragglers"]), parameters),
   warnings: krumWarnings,
+  hooks: ({ task }) => [MODEL_SOURCES.add(globalModelSource(task))],
   cluster,
   checkers: CHECKERS,
   actions: ACTIONS,

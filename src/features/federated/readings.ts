@@ -1,9 +1,6 @@
 /** The federation as the page, the samples and `--summary` show it. Reading never changes a run. */
 
-import { err, ok } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
-import { learningTaskOf, trainedModelOf } from "../../platform/cluster/index.ts";
-import type { ReadTrainedModel } from "../../platform/mabeam/learning/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";
 import type { GlobalModel, Settings } from "./model/federation.ts";
 import { FEDERATION } from "./model/names.ts";
@@ -37,11 +34,3 @@ export function summarizeFederation(nodes: readonly Node[]): FederationSummary |
     isStalled,
   };
 }
-
-export const readGlobalModel: ReadTrainedModel = (nodes, { parameters, resources }) => {
-  const { agreed } = readFederation(nodes);
-  if (agreed === undefined || agreed.step === 0)
-    return err("no round has been committed yet; export at a later time");
-  const source = `global model of round ${agreed.step}`;
-  return ok(trainedModelOf(learningTaskOf(parameters, resources), agreed.value.weights, source));
-};

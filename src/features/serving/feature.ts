@@ -5,10 +5,10 @@ import { type ChildSpec, defineSupervisor } from "../../engine/otp/index.ts";
 import type { ParameterSpec } from "../../engine/world/scenario.ts";
 import {
   type ClusterExtension,
-  learningTaskOf,
   type PlatformFeature,
   type PlatformSetup,
   shapeFor,
+  taskOf,
   trainedModelOf,
 } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
@@ -149,15 +149,11 @@ export const FEATURE: PlatformFeature = {
   outcome,
   sample: takeServingSample,
   summarize: (nodes) => ({ serving: summarizeServing(nodes) }),
-  trainedModel(nodes, { parameters, resources }) {
+  trainedModel(nodes) {
     const stable = readRegistry(nodes)?.stable;
     if (stable == null) return err("no model version is live yet; export at a later time");
     return ok(
-      trainedModelOf(
-        learningTaskOf(parameters, resources),
-        stable.weights,
-        `version ${stable.version} from ${stable.source}`,
-      ),
+      trainedModelOf(taskOf(nodes[0]), stable.weights, `version ${stable.version} from ${stable.source}`),
     );
   },
 };

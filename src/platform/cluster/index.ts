@@ -15,6 +15,7 @@ export type {
   PlatformFeature,
   PlatformSetup,
 } from "./features/feature.ts";
+export { MODEL_SOURCES, type ModelOffer, type ModelSource } from "./features/model-source.ts";
 export { featureMeasure, featureSample } from "./features/readers.ts";
 export { type FeatureSummary, featureIdsIn, WITH_PARAMETER, whyInConflict } from "./features/summary.ts";
 export {
@@ -48,7 +49,14 @@ export { MAX_LEARNING_RATE } from "./model/hyperparameters.ts";
 export { AGENT_REPLICAS } from "./model/replicas.ts";
 export { requestsInOrder } from "./model/request-checker.ts";
 export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./model/requests.ts";
-export { type AgentRole, computeThen, MAY_START_AGENT, roleState } from "./model/role.ts";
+export {
+  type AgentRole,
+  computeThen,
+  MAY_START_AGENT,
+  requestTrialIfDue,
+  roleOf,
+  roleState,
+} from "./model/role.ts";
 export { agentName, MEMBERS_MAX, memberOf, statusOf, type TeamState } from "./model/roster.ts";
 export type { ManagerState } from "./model/roster-server.ts";
 export { MACHINE_GUARDS } from "./model/team-machine.ts";
@@ -87,7 +95,14 @@ export {
 export { CLUSTER_EVENTS } from "./setup/events.ts";
 export { MAX_VOTERS, SUPERVISION_SETTINGS } from "./setup/hooks.ts";
 export { DEFAULT_NODES, PARAMETERS } from "./setup/parameters.ts";
-export { checkData, describeData, type LearningTask, learningTaskOf, shapeFor } from "./setup/task.ts";
+export {
+  checkData,
+  describeData,
+  type LearningTask,
+  learningTaskOf,
+  shapeFor,
+  taskOf,
+} from "./setup/task.ts";
 export { HOT_CALLS } from "./stages/call-flags.ts";
 export { type Flag, LAST_STAGE } from "./stages/flag.ts";
 export { FLAGS, flagsAtStage } from "./stages/flags.ts";

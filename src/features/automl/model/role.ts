@@ -1,7 +1,7 @@
 /** What an agent does for the search: propose and bid, rank the shortlist, or train the winner on all rows. */
 
 import { createPrng } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
+import { type Context, isTagged } from "../../../engine/kernel/index.ts";
 import { type AgentRole, type AgentState, computeThen, roleState } from "../../../platform/cluster/index.ts";
 import { heldAnswer, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
 import { AUTOML, SCALER_SEES_TEST, VALIDATES_ON_TEST } from "./names.ts";
@@ -29,7 +29,9 @@ export const searchRole: AgentRole = {
     if (sendIfAnswer(ctx, AUTOML, message)) return agent;
     const request = requestIn<Search>(AUTOML, message);
     if (request === undefined) return undefined;
-    const backlog = agent.jobs.filter(({ result }) => result.kind === "role").length;
+    const backlog = agent.jobs.filter(
+      ({ result }) => result.kind === "role" && isTagged(result.message, AUTOML),
+    ).length;
     if (LAST_REQUEST.live(agent) === request.id || agent.isSuspended || backlog >= JOBS_MAX) return agent;
     const { reply, flops } = work(ctx, agent, request.value);
     const charged = Math.min(flops, JOB_SECONDS_MAX * agent.spec.config.flopsPerSecond);

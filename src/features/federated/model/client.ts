@@ -6,7 +6,14 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
-import { type AgentRole, type AgentState, computeThen, roleState } from "../../../platform/cluster/index.ts";
+import {
+  type AgentRole,
+  type AgentState,
+  computeThen,
+  requestTrialIfDue,
+  roleOf,
+  roleState,
+} from "../../../platform/cluster/index.ts";
 import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { getDataset, optionsOf, saveAgent } from "../../../platform/mabeam/agents/index.ts";
 import {
@@ -58,8 +65,7 @@ export function clientRole(parameters: FederatedParameters, shardCount: number):
         learnt: { ...learnt, cursor },
       };
     },
-    mayTrain: () => false,
-    mayShare: () => false,
+    ownsModel: true,
     onMessage(ctx, message, agent) {
       if (sendIfAnswer(ctx, FEDERATION, message)) return agent;
       if (Array.isArray(message) && message[0] === "straggle") {
@@ -106,12 +112,14 @@ function takePart(
   ctx: Context,
   agent: AgentState,
   request: RoundRequest,
-  { localSteps: steps, poisonFactor }: FederatedParameters,
+  { localSteps: steps, poisonFactor, localTrials }: FederatedParameters,
 ): AgentState {
   const { spec, learnt } = agent;
   const options = optionsOf(agent);
   const isDropout = ctx.drawBetween(`agent:${spec.id}`, 0, 9_999) < 100 * request.settings.dropoutPercent;
   if (isDropout || options === undefined || agent.isSuspended || agent.jobs.length >= JOBS_MAX) return agent;
+  const roles = roleOf(ctx);
+  if (roles.mayTrain?.(ctx, agent) === false) return agent;
   const behaviour = behaviourOf(spec.index, spec.teamSize, request.settings);
   const isPoisoned = behaviour.includes("poisoned");
   const shard = getDataset(ctx, spec.config.dataset);
@@ -143,7 +151,9 @@ function takePart(
   saveAgent(ctx, trained);
   const answer = heldAnswer(FEDERATION, request, spec.id, update);
   const next = behaviour.includes("straggler") ? ["straggle", answer] : answer;
-  return computeThen(ctx, { ...agent, learnt: trained }, own.flops + (control?.flops ?? 0), next);
+  const queued = computeThen(ctx, { ...agent, learnt: trained }, own.flops + (control?.flops ?? 0), next);
+  if (localTrials) requestTrialIfDue(ctx, queued);
+  return roles.afterTask?.(ctx, queued) ?? queued;
 }
 
 function isSameTraining(a: StepOptions, b: StepOptions): boolean {

@@ -20,6 +20,7 @@ export interface FederatedParameters extends Settings {
   readonly poisonFactor: number;
   readonly assumedAttackers: number;
   readonly localSteps: number;
+  readonly localTrials: boolean;
   readonly roundMs: number;
   readonly roundDeadlineMs: number;
 }

@@ -10,7 +10,8 @@ export const SCENARIOS: readonly Scenario[] = [
   platformPreset({
     summary: summaryIn(manifest, "federated"),
     features: [FEATURE],
-    defaults: { learningRate: 0.1, batchSize: 16, trialEveryTasks: 0 },
+    defaults: { batchSize: 16, trialEveryTasks: 0 },
+    defaultsAlone: { localTrials: false },
     campaignParameters: { nodes: 3, trialEveryTasks: 0, aggregator: "median", poisoned: 1 },
   }),
 ];

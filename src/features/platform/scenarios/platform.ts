@@ -58,7 +58,7 @@ const WITHOUT_FEATURES: Scenario = {
   sample: takePlatformSample,
   scrape: (world) => scrape(world, inBaseUnit),
   summarize(nodes, { parameters, resources }) {
-    const data = describeData(parameters, resources);
+    const data = describeData(nodes, { parameters, resources });
     const costs = parameters["protocol"] !== "majority" && { coordination: costsOf(readSessions(nodes)) };
     return { ...summarizePlatform(nodes), ...costs, ...(data && { data }) };
   },

@@ -22,12 +22,15 @@ export function taskSentence({
   columns,
   trainingRows,
   validationRows,
+  reservedRows,
 }: TaskDescription): string {
   const goal =
     task === "regression"
       ? `Regression of ${target}, scored by R²,`
       : `Classification of ${target} (${classes.length} classes)`;
-  return `${goal} from ${counted(columns.length, "column")}: ${formatCount(trainingRows)} training and ${formatCount(validationRows)} validation rows.`;
+  const reserved =
+    reservedRows === undefined ? "" : ` Another ${formatCount(reservedRows)} are kept for testing.`;
+  return `${goal} from ${counted(columns.length, "column")}: ${formatCount(trainingRows)} training and ${formatCount(validationRows)} validation rows.${reserved}`;
 }
 
 export function DataPreview({ onTrain }: { readonly onTrain: (chosen: Parameters) => void }): ReactNode {

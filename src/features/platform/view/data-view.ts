@@ -14,6 +14,6 @@ declare module "../../../host/assigns/views.ts" {
 export function createDataView(): LiveView<"data"> {
   return {
     name: "data",
-    render: ({ world }) => ({ task: describeData(world.parameters, world.resources) ?? null }),
+    render: ({ world }) => ({ task: describeData(world.nodes, world) ?? null }),
   };
 }

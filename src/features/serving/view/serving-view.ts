@@ -4,7 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample, learningTaskOf, readServerState } from "../../../platform/cluster/index.ts";
+import { featureSample, readServerState, taskOf } from "../../../platform/cluster/index.ts";
 import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
 import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, TOLERANCE } from "../model/canary-analysis.ts";
@@ -86,9 +86,9 @@ export function createServingView(): LiveView<"serving"> {
   return {
     name: "serving",
     render(run) {
-      const { scenario, nodes, parameters, resources } = run.world;
+      const { scenario, nodes, parameters } = run.world;
       if (!scenario.features?.some(({ id }) => id === manifest.id)) return { data: null };
-      inputs ??= describeInputs(learningTaskOf(parameters, resources));
+      inputs ??= describeInputs(taskOf(nodes[0]));
       const registry = readRegistry(nodes);
       const exchange = readExchanges(nodes).at(-1);
       const versions = registry?.history.map(({ measured: _measured, ...row }) => row).reverse() ?? [];

@@ -58,7 +58,8 @@ export function* shareTask(ctx: Context, state: AgentState): Blocking<AgentState
   const { learnt, settings } = state;
   if (learnt.tasks % settings.replicateEveryTasks === 0)
     yield* hotCall(ctx, NOTIFY, [backupsOf(ctx), ["put", learnt]]);
-  if (roleOf(ctx).mayShare?.(ctx, state) === false) return state;
+  const role = roleOf(ctx);
+  if (role.ownsModel || role.mayShare?.(ctx, state) === false) return state;
   const view = yield* hotCall(ctx, READ_VARIABLES, null);
   const peer = view.ok ? choosePeer(ctx, state, view.value) : undefined;
   if (peer === undefined) return state;

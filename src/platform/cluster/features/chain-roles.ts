@@ -3,11 +3,14 @@
 import type { AgentState, Candidate } from "../model/agent-state.ts";
 import type { AgentRole } from "../model/role.ts";
 
-export function chainRoles(roles: readonly AgentRole[]): AgentRole | undefined {
-  if (roles.length <= 1) return roles[0];
+export function chainRoles(given: readonly AgentRole[]): AgentRole | undefined {
+  if (given.length <= 1) return given[0];
+  const ownsModel = given.some((role) => role.ownsModel);
+  const roles = given.map((role) => (ownsModel && !role.ownsModel ? keepingModel(role) : role));
   const fold = (first: AgentState, step: (role: AgentRole, agent: AgentState) => AgentState | undefined) =>
     roles.reduce((agent, role) => step(role, agent) ?? agent, first);
   return {
+    ownsModel,
     onStart: (ctx, first) => fold(first, (role, agent) => role.onStart?.(ctx, agent)),
     onOtherMessage: (ctx, message, first) =>
       fold(first, (role, agent) => role.onOtherMessage?.(ctx, message, agent)),
@@ -38,6 +41,22 @@ export function chainRoles(roles: readonly AgentRole[]): AgentRole | undefined {
         if (next !== undefined) vote = next.decision === decision ? { ...vote, ...next } : next;
       }
       return vote;
+    },
+  };
+}
+
+/** The same role, without its changes to the agent's model and control model. */
+function keepingModel(role: AgentRole): AgentRole {
+  const kept = ({ learnt: { model, control } }: AgentState, next: AgentState): AgentState =>
+    next.learnt.model === model && next.learnt.control === control
+      ? next
+      : { ...next, learnt: { ...next.learnt, model, control } };
+  return {
+    ...role,
+    afterTask: (ctx, agent) => kept(agent, role.afterTask?.(ctx, agent) ?? agent),
+    onMessage(ctx, message, agent) {
+      const next = role.onMessage?.(ctx, message, agent);
+      return next && kept(agent, next);
     },
   };
 }

@@ -28,6 +28,8 @@ export interface Preset {
   readonly features?: readonly PlatformFeature[];
   /** Initial values of any parameters. What an added feature needs wins over them. */
   readonly defaults?: Parameters;
+  /** Further initial values, which hold only while no feature is added, because they would keep others from working. */
+  readonly defaultsAlone?: Parameters;
   readonly campaignParameters?: Parameters;
   readonly script?: readonly InputRecord[];
   /** The fields of this section stand at the top level of its summary. */
@@ -53,7 +55,8 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
       ...added.map((one) => one[field]),
     ]);
   const platformGroup = preset.summary && "Platform";
-  const parameters = composeParameters(base.parameters, { own, added }, layered("defaults"), platformGroup);
+  const defaults = { ...layered("defaults"), ...(added.length === 0 && preset.defaultsAlone) };
+  const parameters = composeParameters(base.parameters, { own, added }, defaults, platformGroup);
   const initial = Object.fromEntries(parameters.map((spec) => [spec.name, spec.initial]));
   return ok({
     ...named(base, preset.summary),

@@ -20,6 +20,11 @@ export const MAY_START_AGENT = defineHook<(ctx: Context, spec: AgentSpec) => boo
  * gets the agent, candidate and decision that the one before it returned; the first that takes a message or says no ends the chain.
  */
 export interface AgentRole {
+  /**
+   * The role trains the agent's model itself, in place of the platform's tasks and exchanges. It asks `mayTrain` before each
+   * piece of training and calls `afterTask` after it, so other roles see these as tasks. Their changes to the model are dropped.
+   */
+  readonly ownsModel?: boolean;
   onStart?(ctx: Context, agent: AgentState): AgentState;
   /** Undefined for a message that is not the role's. */
   onMessage?(ctx: Context, message: Term, agent: AgentState): AgentState | undefined;
@@ -77,4 +82,9 @@ export function roleOf(ctx: Context): AgentRole {
 /** Spends the virtual time of `flops` among the agent's other jobs, and then hands `message` to the role's `onMessage`. */
 export function computeThen(ctx: Context, agent: AgentState, flops: number, message: Term): AgentState {
   return queueJob(ctx, agent, flops, { kind: "role", message });
+}
+
+/** For a role that owns the model: begins a trial if one is due, as the end of a platform task does. */
+export function requestTrialIfDue(ctx: Context, { spec, learnt, trials }: AgentState): void {
+  if (spec.config.trialEveryTasks > 0 && learnt.tasks >= trials.dueTask) ctx.send(ctx.self, "trial");
 }

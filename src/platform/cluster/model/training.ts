@@ -27,7 +27,8 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
   const options = optionsOf(state);
   if (state.isSuspended || state.training !== null || options === undefined || state.data.tasks === 0)
     return state;
-  if (roleOf(ctx).mayTrain?.(ctx, state) === false) return state;
+  const role = roleOf(ctx);
+  if (role.ownsModel || role.mayTrain?.(ctx, state) === false) return state;
   const { spec, learnt } = state;
   const dataset = getDataset(ctx, spec.config.dataset);
   const seed = state.data.echoSeed ?? ctx.draw(`agent:${spec.id}`);

@@ -68,7 +68,7 @@ import { TEST_MODULES } from "../test-suites/runner.ts";
 import { CLUSTER_EVENTS } from "./events.ts";
 import { MAX_VOTERS, SUPERVISION_SETTINGS } from "./hooks.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
-import { type LearningTask, shapeFor, withoutData } from "./task.ts";
+import { type LearningTask, shapeFor, taskModule, withoutData } from "./task.ts";
 
 /** The name under which readers find the validation rows, whatever the task. */
 export const VALIDATION_SET = "validation";
@@ -260,6 +260,7 @@ export function clusterCode(
     ...createShardModules(task.name, task.train, shardCount(parameters, task)),
     createDatasetModule(`${task.name}_held_out`, task.heldOut),
     createDatasetModule(VALIDATION_SET, task.heldOut),
+    taskModule(task),
     ...(added.modules ?? []),
     ...(added.role === undefined ? [] : [roleModule(added.role)]),
   ];

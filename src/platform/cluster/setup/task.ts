@@ -1,6 +1,7 @@
 /** What the agents learn: the digits, or the user's table. */
 
 import { mistake, type Result } from "../../../engine/base/index.ts";
+import type { Context, Module } from "../../../engine/kernel/index.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { ParameterSpec, Parameters, Resources } from "../../../engine/world/scenario.ts";
 import {
@@ -63,16 +64,35 @@ export function checkData(parameters: Parameters, resources: Resources): string 
     : undefined;
 }
 
+/** With all rows, also those that a feature has reserved. Readers of a run use `taskOf`. */
 export function learningTaskOf(parameters: Parameters, resources: Resources): LearningTask {
   const task = readGiven(parameters, resources);
   if (task === undefined) return { name: "digits", ...digitsOf(resources) };
   return task.ok ? { name: "table", ...task.value } : mistake(task.error);
 }
 
+const TASK_MODULE = "learning_task";
+
+export function taskModule(task: LearningTask): Module {
+  return { name: TASK_MODULE, callbacks: task };
+}
+
+/** The task as the run's agents have it, without reserved rows. Takes a process's context, or any node. */
+export function taskOf(where: Pick<Context, "code"> | undefined): LearningTask {
+  const task = where?.code.get(TASK_MODULE)?.callbacks as LearningTask | undefined;
+  return task ?? mistake("only the nodes of the platform have a learning task");
+}
+
 /** Undefined for the digits. */
-export function describeData(parameters: Parameters, resources: Resources): TaskDescription | undefined {
-  const task = readGiven(parameters, resources);
-  return task?.ok ? describeTask(task.value) : undefined;
+export function describeData(
+  nodes: readonly Pick<Context, "code">[],
+  { parameters, resources }: { readonly parameters: Parameters; readonly resources: Resources },
+): TaskDescription | undefined {
+  const whole = readGiven(parameters, resources);
+  if (!whole?.ok) return undefined;
+  const { train, heldOut } = taskOf(nodes[0]);
+  const reservedRows = whole.value.train.rows + whole.value.heldOut.rows - train.rows - heldOut.rows;
+  return { ...describeTask({ ...whole.value, train, heldOut }), ...(reservedRows > 0 && { reservedRows }) };
 }
 
 export function shapeFor({ featureCount, classCount }: Dataset): ModelShape {

@@ -34,6 +34,8 @@ export interface TaskDescription {
   readonly inputs: number;
   readonly trainingRows: number;
   readonly validationRows: number;
+  /** Rows that a feature keeps from training and validation, such as a test split. Absent for none. */
+  readonly reservedRows?: number;
   readonly notes: readonly string[];
 }
 

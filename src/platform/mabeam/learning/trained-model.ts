@@ -24,12 +24,16 @@ export type ReadTrainedModel = (
 /** What a classifier's outputs are. The largest always gives the class, but mere `scores` give no probabilities. */
 export type ClassScores = "logits" | "probabilities" | "scores";
 
-export interface TrainedModel {
-  /** Where it comes from, such as "agent_03 after 40 tasks". */
-  readonly source: string;
+/** What it takes to predict from a row of a task's features. */
+export interface Predictor {
   /** The last gives a score for each class, or the standardised value of a regression. */
   readonly layers: readonly Layer[];
   readonly classScores: ClassScores;
+}
+
+export interface TrainedModel extends Predictor {
+  /** Where it comes from, such as "agent_03 after 40 tasks". */
+  readonly source: string;
   /** Both are undefined for the digits. */
   readonly preprocessing: Preprocessing | undefined;
   readonly target: Target | undefined;
@@ -54,22 +58,6 @@ export function layersOf(shape: ModelShape, weights: Float32Array | Float64Array
       activation: "none",
     },
   ];
-}
-
-/** The last layer's outputs for one row. It sums in the order of `network.ts`, so both give the same bits. */
-export function applyLayers(layers: readonly DenseLayer[], features: ArrayLike<number>): number[] {
-  let values = Array.from(features);
-  for (const { weights, biases, activation } of layers) {
-    const sums = Array.from(biases);
-    for (let i = 0; i < values.length; i++) {
-      const value = values[i] as number;
-      if (value === 0) continue;
-      for (let j = 0, at = i * sums.length; j < sums.length; j++, at++)
-        sums[j] = (sums[j] as number) + value * (weights[at] as number);
-    }
-    values = activation === "relu" ? sums.map((sum) => Math.max(0, sum)) : sums;
-  }
-  return values;
 }
 
 export function softmax(logits: readonly number[]): number[] {

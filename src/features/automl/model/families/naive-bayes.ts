@@ -50,7 +50,8 @@ function layersOfClasses(classes: readonly (Gaussian | undefined)[], inputs: num
   const absent = {
     means: new Float64Array(inputs),
     variances: new Float64Array(inputs).fill(1),
-    base: Number.NEGATIVE_INFINITY,
+    // Finite, so that a layer after these can multiply it by 0.
+    base: -1e30,
   };
   const terms = classes.map(({ means, variances, base } = absent) => {
     const linear = means.map((mean, i) => mean / (variances[i] as number));
