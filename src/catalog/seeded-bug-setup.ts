@@ -10,12 +10,20 @@ export interface CampaignSetup {
   readonly planned: readonly InputRecord[];
 }
 
-/** A bug's plan and parameters apply only in its own scenario: another one may not have them. */
+/** `scenario` has the features that `bugParameters` names. */
 export function campaignSetup(scenario: Scenario, defects: readonly string[]): CampaignSetup {
-  const bugs = SEEDED_BUGS.filter((bug) => defects.includes(bug.id) && bug.scenario === scenario.id);
-  const lines = bugs.flatMap(({ plan = [] }) => plan);
+  const lines = bugsIn(scenario.id, defects).flatMap(({ plan = [] }) => plan);
   return {
-    parameters: Object.assign({}, scenario.campaignParameters, ...bugs.map((bug) => bug.parameters)),
+    parameters: { ...scenario.campaignParameters, ...bugParameters(scenario.id, defects) },
     planned: lines.length === 0 ? [] : scriptOf(lines.join("\n"), scenario.actions),
   };
+}
+
+export function bugParameters(scenario: string, defects: readonly string[]): Parameters {
+  return Object.assign({}, ...bugsIn(scenario, defects).map((bug) => bug.parameters));
+}
+
+/** A bug's plan and parameters apply only in its own scenario: another one may not have them. */
+function bugsIn(scenario: string, defects: readonly string[]): typeof SEEDED_BUGS {
+  return SEEDED_BUGS.filter((bug) => defects.includes(bug.id) && bug.scenario === scenario);
 }

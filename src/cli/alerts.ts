@@ -10,10 +10,9 @@ import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { SECOND_US } from "../analysis/run/run.ts";
 import { PROMETHEUS_RULES } from "../catalog/prometheus.ts";
 import { decodeText, err, type Result } from "../engine/base/index.ts";
-import { FILE_OPTIONS } from "./file-parameters.ts";
 import { readBytes } from "./files.ts";
 import { startProgress } from "./progress.ts";
-import { notesOf, openPlan, PLAN_USAGE, planOf, type RunPlan } from "./run-plan.ts";
+import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, type RunPlan } from "./run-plan.ts";
 import { fail, note, parseOptions, type Subcommand } from "./subcommand.ts";
 
 const USAGE = `usage: mabeam alerts [SCENARIO] [options]
@@ -29,12 +28,7 @@ ${PLAN_USAGE}
 SCENARIO is platform by default. Metrics are scraped at every virtual second, with the names of export --format prometheus-base-units.
 Exit code 0, whether or not alerts fired; 1 when a rule failed to evaluate; 2 for a usage error or a refused rule.`;
 
-const OPTIONS = {
-  values: ["rules", "prometheus", "seed", "until", "input", "faults", "with", ...Object.keys(FILE_OPTIONS)],
-  lists: ["set", "defect"],
-  flags: ["skip-refused", "export", "json", "no-limits", "allow-code"],
-  takesScenario: true,
-};
+const OPTIONS = planOptions({ values: ["rules", "prometheus"], flags: ["skip-refused", "export", "json"] });
 
 export const alertsCommand: Subcommand = {
   name: "alerts",

@@ -9,9 +9,8 @@ import {
   verifyAuditFile,
   writeAuditFile,
 } from "../platform/security/audit/index.ts";
-import { FILE_OPTIONS } from "./file-parameters.ts";
 import { outputPath, readBytes } from "./files.ts";
-import { notesOf, openPlan, PLAN_USAGE, planOf, runPlan } from "./run-plan.ts";
+import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, runPlan } from "./run-plan.ts";
 import { fail, note, parseOptions, type Subcommand } from "./subcommand.ts";
 
 const USAGE = `usage: mabeam audit export security [options]
@@ -46,19 +45,15 @@ export const auditCommand: Subcommand = {
 };
 
 function exportLog(args: readonly string[]): number {
-  const parsed = parseOptions(args, {
-    values: ["out", "seed", "until", "input", "faults", "with", ...Object.keys(FILE_OPTIONS)],
-    lists: ["set", "defect"],
-    flags: ["no-limits", "allow-code"],
-    takesScenario: true,
-  });
+  const parsed = parseOptions(args, planOptions({ values: ["out"], flags: [] }));
   if (!parsed.ok) return fail(parsed.error);
   const out = outputPath("out", parsed.value.values.get("out"));
   if (!out.ok) return fail(out.error);
   const plan = planOf(parsed.value);
   if (!plan.ok) return fail(plan.error);
-  const { id } = plan.value.scenario;
-  if (id !== "security") return fail(`the scenario ${id} keeps no audit log; security does`);
+  const { id, features } = plan.value.scenario;
+  if (id !== "security" && !features?.some((feature) => feature.id === "security"))
+    return fail(`the scenario ${id} keeps no audit log; security does, and platform --with security`);
   const run = openPlan(plan.value, { checks: true, isLean: true });
   runPlan(run, plan.value);
   for (const text of notesOf(plan.value, outcomesOf(run), run.world.nodes)) note(text);

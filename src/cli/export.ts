@@ -9,9 +9,8 @@ import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { exportOf } from "../host/run-export.ts";
-import { FILE_OPTIONS } from "./file-parameters.ts";
 import { isFolder, namesFolder, outputFolder, outputPath, userPath } from "./files.ts";
-import { notesOf, openPlan, PLAN_USAGE, planOf, runPlan } from "./run-plan.ts";
+import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, runPlan } from "./run-plan.ts";
 import { fail, messageOf, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
 
 const FORMATS = [...ALL_EXPORTS, ...MODEL_FORMATS]
@@ -31,12 +30,7 @@ ${FORMATS}
 The same run gives the same bytes. Traces contain the newest events and state how many older ones were omitted.
 Exit code 0 when written, 1 when writing failed, 2 for a usage error, such as an --out that cannot be written.`;
 
-const OPTIONS = {
-  values: ["format", "out", "seed", "until", "input", "faults", "with", ...Object.keys(FILE_OPTIONS)],
-  lists: ["set", "defect"],
-  flags: ["no-limits", "allow-code"],
-  takesScenario: true,
-};
+const OPTIONS = planOptions({ values: ["format", "out"], flags: [] });
 
 export const exportCommand: Subcommand = {
   name: "export",

@@ -16,14 +16,6 @@ export const FILE_OPTIONS: Readonly<Record<string, string>> = {
   decimal: "platform",
 };
 
-export function impliedScenario(values: ReadonlyMap<string, string>): string | undefined {
-  return Object.entries(FILE_OPTIONS).find(([name]) => values.has(name))?.[1];
-}
-
-export function fileSettings(values: ReadonlyMap<string, string>): Parameters {
-  return Object.fromEntries([...values].filter(([name]) => Object.hasOwn(FILE_OPTIONS, name)));
-}
-
 /** `convert` brings the text into the form that the scenario reads. */
 export function attachFile(path: string, convert: (text: string) => Result<string> = ok): Result<string> {
   const bytes = readBytes(path, ATTACHMENT_BYTES_MAX);

@@ -14,7 +14,7 @@ import type { Scenario } from "../engine/world/scenario.ts";
 import { askInPage } from "./browser/workers-in-page.ts";
 import type { Judged, JudgeOrder } from "./history.worker.ts";
 import { startProgress } from "./progress.ts";
-import { notesOf, openPlan, PLAN_USAGE, planOf } from "./run-plan.ts";
+import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions } from "./run-plan.ts";
 import { durationOption, fail, note, noteUnused, parseOptions, type Subcommand } from "./subcommand.ts";
 
 const SCENARIOS_WITH_CLIENTS = SCENARIOS.filter(({ recordsHistory }) => recordsHistory === true);
@@ -38,12 +38,7 @@ ${PLAN_USAGE}
 
 Exit code 0; with --check 1 when the history is not linearizable or cannot be decided; 2 for a usage error.`;
 
-const OPTIONS = {
-  values: ["seed", "until", "input", "faults", "lag"],
-  lists: ["set", "defect"],
-  flags: ["check", "browser", "json", "no-limits", "allow-code"],
-  takesScenario: true,
-};
+const OPTIONS = planOptions({ values: ["lag"], flags: ["check", "browser", "json"] });
 
 export const historyCommand: Subcommand = {
   name: "history",

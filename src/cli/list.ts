@@ -2,12 +2,17 @@
 
 import type { ScenarioEntry } from "../analysis/catalog.ts";
 import { byTopic, findScenarios, RECOMMENDED } from "../catalog/gallery.ts";
+import { featuresText, listFeatures, listParameters } from "./list-features.ts";
 import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
 const USAGE = `usage: mabeam list [TEXT] [options]
+       mabeam list [SCENARIO] --with A,B [--json]
 
-Prints the scenarios by topic. TEXT searches titles, keywords and descriptions, as the gallery's filter does.
+Prints the scenarios by topic, and the platform's features. TEXT searches the scenarios' titles, keywords and descriptions,
+as the gallery's filter does.
 
+  --features    print only the features that --with can add to the platform
+  --with A,B    print the parameters of SCENARIO (default platform) with these features; --with "" for none
   --json        print one JSON array
   --markdown    print a Markdown page
 
@@ -15,14 +20,21 @@ Exit code 1 when nothing matches, 2 for a wrong command.`;
 
 export const listCommand: Subcommand = {
   name: "list",
-  summary: "list the scenarios by topic, or search them",
+  summary: "list or search the scenarios, and show features and their parameters",
   usage: USAGE,
   async run(args) {
-    const words = args.filter((arg) => !arg.startsWith("-"));
-    const options = args.filter((arg) => arg.startsWith("-"));
-    const parsed = parseOptions(options, { values: [], flags: ["json", "markdown"] });
+    const isWord = (index: number): boolean => !args[index]?.startsWith("-") && args[index - 1] !== "--with";
+    const words = args.filter((_, index) => isWord(index));
+    const options = args.filter((_, index) => !isWord(index));
+    const parsed = parseOptions(options, {
+      values: [],
+      lists: ["with"],
+      flags: ["json", "markdown", "features"],
+    });
     if (!parsed.ok) return fail(parsed.error);
     const { flags } = parsed.value;
+    if (parsed.value.values.has("with")) return listParameters({ ...parsed.value, positional: words });
+    if (flags.has("features")) return listFeatures({ ...parsed.value, positional: words });
     const found = findScenarios(words.join(" "));
     if (flags.has("json")) process.stdout.write(`${JSON.stringify(found.map(asJson))}\n`);
     else if (found.length === 0) process.stderr.write(`no scenario matches "${words.join(" ")}"\n`);
@@ -42,7 +54,7 @@ function asText(scenarios: readonly ScenarioEntry[], hasPath: boolean): string {
     `  ${id.padEnd(width)}${title}\n  ${" ".repeat(width)}${summary}\n`;
   const topics = byTopic(scenarios).map((topic) => `${topic.title}\n${topic.scenarios.map(line).join("")}`);
   const path = `Start here: ${RECOMMENDED.map(({ id }) => id).join(", ")}\n`;
-  return [...(hasPath ? [path] : []), ...topics].join("\n");
+  return [...(hasPath ? [path] : []), ...topics, ...(hasPath ? [featuresText()] : [])].join("\n");
 }
 
 export function asMarkdown(scenarios: readonly ScenarioEntry[]): string {

@@ -3,7 +3,7 @@
 import { manifestsOf, PLACEHOLDER_IMAGE, settingsOf } from "../catalog/kubernetes.ts";
 import { findScenario } from "../catalog/scenarios.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
-import { parseSettings } from "./run-plan.ts";
+import { parseSettings } from "./settings.ts";
 import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
 const USAGE = `usage: mabeam manifests [options]

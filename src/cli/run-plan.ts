@@ -12,7 +12,7 @@ import {
   targetCheck,
 } from "../api/run-setup.ts";
 import { ALL_ACTIONS } from "../catalog/actions.ts";
-import { findScenario, withFeaturesOf } from "../catalog/scenarios.ts";
+import { findScenario } from "../catalog/scenarios.ts";
 import {
   decodeBytes,
   decodeText,
@@ -26,20 +26,15 @@ import {
 import { contentHashOf } from "../engine/world/attachments.ts";
 import { describeAction, type InputRecord } from "../engine/world/input.ts";
 import { type Journal, otherEngineNote, parseJournal, parseSeed } from "../engine/world/journal.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
-import { CODE_PARAMETER, codeIn } from "../host/user-code.ts";
+import type { Scenario } from "../engine/world/scenario.ts";
+import { codeIn } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { isCodeFile, scenarioOfFile, scenarioOfJournal } from "./code-file.ts";
-import {
-  attachEmbedded,
-  attachSettings,
-  fileProblem,
-  fileSettings,
-  impliedScenario,
-} from "./file-parameters.ts";
+import { FILE_OPTIONS } from "./file-parameters.ts";
 import { readBytes } from "./files.ts";
 import { startProgress } from "./progress.ts";
-import { durationOption, type ParsedOptions, parseNumber } from "./subcommand.ts";
+import { configure, impliedScenario } from "./settings.ts";
+import { durationOption, type OptionSpec, type ParsedOptions } from "./subcommand.ts";
 
 export interface RunPlan extends RunSetup {
   readonly untilUs: number;
@@ -53,7 +48,17 @@ export interface RunPlan extends RunSetup {
   readonly engineNote: string | undefined;
 }
 
-/** The help for the options that `planOf` reads. */
+/** The options that `planOf` reads, together with those of a subcommand. */
+export function planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSpec {
+  return {
+    values: [...own.values, "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
+    lists: ["with", "set", "defect"],
+    flags: [...own.flags, "no-limits", "allow-code"],
+    takesScenario: true,
+  };
+}
+
+/** Their help. */
 export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295 (default 42)
   --until TIME      virtual time to reach, e.g. 60s, 1500ms, 2min (default 60s, or the journal's)
   --input FILE      replay a journal exported from the page; SCENARIO may be left out
@@ -63,7 +68,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
   --decimal WORD    point or comma, for a file that leaves open what 1,234 means
   --faults FILE     a fault plan, e.g. "at 5 s: cut n1 from n2 for 3 s", one fault per line
-  --with A,B        add features to the platform, e.g. federated,serving (docs/features.md)
+  --with A,B        add features to the platform, e.g. federated,serving (docs/features.md); may be repeated
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
   --defect NAME     enable a seeded bug (see docs/defects.md); may be repeated
   --allow-code      run the code that a journal contains. Like FILE.ts, it runs with your rights, without a sandbox
@@ -92,21 +97,19 @@ export function planOf(
   if (!seed.ok) return seed;
   const untilUs = durationOption(values, "until", `${recorded?.untilUs ?? DEFAULT_UNTIL_US}us`);
   if (!untilUs.ok) return untilUs;
-  const settings = parseSettings(values.get("set"));
-  if (!settings.ok) return settings;
-  const given = { ...settings.value, ...fileSettings(values), ...featureSettings(values) };
-  const scenario = withFeaturesOf(found.value, { ...recorded?.parameters, ...given });
-  if (!scenario.ok) return scenario;
-  const parameters = parametersOf(scenario.value, given, recorded);
-  if (!parameters.ok) return parameters;
+  const configured = configure(found.value, values, recorded);
+  if (!configured.ok) return configured;
+  const { parameters } = configured.value;
   const defects = checkDefects(values.get("defect")?.split(",") ?? recorded?.defects ?? []);
   if (!defects.ok) return defects;
-  const setup = { scenario: scenario.value, seed: seed.value, parameters: parameters.value };
+  const setup = { ...configured.value, seed: seed.value };
   const faults = readFaults(values.get("faults"), limits, setup);
   if (!faults.ok) return faults;
   const same =
     recorded !== undefined &&
-    contentHashOf(codeIn(parameters.value) ?? "") === contentHashOf(codeIn(recorded.parameters) ?? "") &&
+    contentHashOf(codeIn(parameters) ?? "") === contentHashOf(codeIn(recorded.parameters) ?? "") &&
+    featureIdsIn(parameters[WITH_PARAMETER]).join() ===
+      featureIdsIn(recorded.parameters[WITH_PARAMETER]).join() &&
     faults.value.length === 0 &&
     untilUs.value === recorded.untilUs &&
     seed.value === recorded.seed;
@@ -119,29 +122,6 @@ export function planOf(
     events: same ? recorded.events : undefined,
     engineNote: recorded && otherEngineNote(recorded),
   });
-}
-
-/** `--with a,b` as a parameter. */
-export function featureSettings(values: ParsedOptions["values"]): Parameters {
-  const list = values.get("with");
-  return list === undefined ? {} : { [WITH_PARAMETER]: featureIdsIn(list).join("+") };
-}
-
-/** The journal's parameters, overridden by the user's settings, with all their files at hand. */
-export function parametersOf(
-  scenario: Scenario,
-  settings: Parameters,
-  recorded?: Journal,
-): Result<Parameters> {
-  attachEmbedded(recorded?.attachments);
-  const attached = attachSettings(scenario, settings);
-  if (!attached.ok) return attached;
-  // The scenario comes from the code, so the code is already chosen.
-  if (CODE_PARAMETER in settings) return err("give the code as FILE.ts in place of SCENARIO, not with --set");
-  const { [CODE_PARAMETER]: _code, ...ofJournal } = recorded?.parameters ?? {};
-  const parameters = resolveParameters(scenario, { ...ofJournal, ...attached.value });
-  const problem = parameters.ok ? fileProblem(scenario, parameters.value) : undefined;
-  return problem === undefined ? parameters : err(problem);
 }
 
 /** The run at its beginning. */
@@ -235,21 +215,4 @@ function readJournal(file: string | undefined, limits: InputLimits): Result<Jour
   const bytes = readBytes(file, limits.bytes);
   const journal = bytes.ok ? parseJournal(decodeBytes(bytes.value), ALL_ACTIONS, limits) : bytes;
   return journal.ok ? journal : err(`${file}: ${journal.error}`);
-}
-
-/** The value of `--set`: NAME=VALUE pairs separated by commas. */
-export function parseSettings(text: string | undefined): Result<Parameters> {
-  const settings = new Map<string, number | string | boolean>();
-  for (const part of text?.split(",") ?? []) {
-    const [, name, word] = /^([^=]+)=(.*)$/s.exec(part)?.map((piece) => piece.trim()) ?? [];
-    if (name === undefined || word === undefined)
-      return err(`--set takes NAME=VALUE, as in learningRate=0.05; got "${part}"`);
-    const number = parseNumber(word);
-    const value =
-      word === "true" || word === "false" ? word === "true" : Number.isFinite(number) ? number : word;
-    const earlier = settings.get(name) ?? value;
-    if (earlier !== value) return err(`--set gives ${name} twice, as ${earlier} and ${value}`);
-    settings.set(name, value);
-  }
-  return ok(Object.fromEntries(settings));
 }

@@ -4,7 +4,6 @@ import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { readResources } from "../api/resources.ts";
 import { reportOf } from "../api/run-report.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
-import { FILE_OPTIONS } from "./file-parameters.ts";
 import { withElapsedTime } from "./progress.ts";
 import {
   impossibleInputs,
@@ -12,6 +11,7 @@ import {
   openPlan,
   PLAN_USAGE,
   planOf as planOfRun,
+  planOptions,
   type RunPlan,
   runPlan,
 } from "./run-plan.ts";
@@ -33,12 +33,7 @@ ${PLAN_USAGE}
 
 Exit code 0 when every invariant held (and the hash equals the journal's, if this engine made it), 1 when not, 2 for a usage error.`;
 
-const OPTIONS = {
-  values: ["seed", "until", "input", "faults", "with", ...Object.keys(FILE_OPTIONS), "workers"],
-  lists: ["set", "defect"],
-  flags: ["json", "summary", "verbose", "no-checks", "no-limits", "allow-code"],
-  takesScenario: true,
-};
+const OPTIONS = planOptions({ values: ["workers"], flags: ["json", "summary", "verbose", "no-checks"] });
 
 export const runCommand: Subcommand = {
   name: "run",

@@ -15,6 +15,7 @@ const USAGE = `usage: mabeam speed SCENARIO [options]
 
   --seed N          whole number from 0 to 4294967295 (default 42)
   --until TIME      virtual time to reach, e.g. 120min (default 60s); choose one that takes some seconds
+  --with A,B        add features to the platform
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
   --json            print one JSON object
 
@@ -34,7 +35,7 @@ export const speedCommand: Subcommand = {
   async run(args) {
     const parsed = parseOptions(args, {
       values: ["seed", "until"],
-      lists: ["set"],
+      lists: ["set", "with"],
       flags: ["json"],
       takesScenario: true,
     });

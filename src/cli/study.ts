@@ -8,9 +8,10 @@ import { Run } from "../analysis/run/run.ts";
 import { readResources } from "../api/resources.ts";
 import { findScenario } from "../catalog/scenarios.ts";
 import { SEED_MAX } from "../engine/world/journal.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { type Parameters, resolveParameters } from "../engine/world/scenario.ts";
 import { readVariables, variableOf } from "../platform/mabeam/variables/index.ts";
 import { startProgress } from "./progress.ts";
+import { type Configured, configure, impliedScenario } from "./settings.ts";
 import {
   durationOption,
   fail,
@@ -23,6 +24,7 @@ import {
 const USAGE = `usage: mabeam study [options]
 
   --scenario ID  default learning-cluster
+  --with A,B     add features to the platform
   --seeds N      how many seeds (default 20), starting at 1
   --until TIME   virtual time of each run (default 60s)
   --accuracy A   held-out accuracy to reach (default 0.9)
@@ -31,7 +33,11 @@ const USAGE = `usage: mabeam study [options]
 
 Exit code 0 when enough seeds did, 1 otherwise.`;
 
-const OPTIONS = { values: ["scenario", "seeds", "until", "accuracy", "need"], flags: ["json"] };
+const OPTIONS = {
+  values: ["scenario", "seeds", "until", "accuracy", "need"],
+  lists: ["with"],
+  flags: ["json"],
+};
 const NO_TRIALS: Parameters = { trialEveryTasks: 0 };
 
 export const studyCommand: Subcommand = {
@@ -42,8 +48,10 @@ export const studyCommand: Subcommand = {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
     const { values, flags } = parsed.value;
-    const found = findScenario(values.get("scenario") ?? "learning-cluster");
+    const found = findScenario(values.get("scenario") ?? impliedScenario(values) ?? "learning-cluster");
     if (!found.ok) return fail(found.error);
+    const configured = configure(found.value, values);
+    if (!configured.ok) return fail(configured.error);
     if (!resolveParameters(found.value, NO_TRIALS).ok)
       return fail(`${found.value.id} has no agents that tune a learning rate; try learning-cluster`);
     const until = durationOption(values, "until", "60s", 1);
@@ -56,7 +64,7 @@ export const studyCommand: Subcommand = {
     const accuracy = parseNumber(values.get("accuracy") ?? "0.9");
     if (!(accuracy >= 0 && accuracy <= 1))
       return fail(`--accuracy must be a number from 0 to 1; got "${values.get("accuracy")}"`);
-    return study(found.value, {
+    return study(configured.value, {
       untilUs: until.value,
       seeds,
       accuracy,
@@ -85,12 +93,12 @@ interface SeedResult {
   readonly better: boolean;
 }
 
-function study(scenario: Scenario, plan: Plan): number {
+function study(configured: Configured, plan: Plan): number {
   const results: SeedResult[] = [];
   const progress = startProgress(plan.seeds, "seeds");
   for (let seed = 1; seed <= plan.seeds; seed++) {
     progress.update(seed - 1);
-    const result = studySeed(scenario, seed, plan);
+    const result = studySeed(configured, seed, plan);
     progress.clear();
     results.push(result);
     if (!plan.isJson) process.stdout.write(`${lineOf(result)}\n`);
@@ -104,9 +112,9 @@ function study(scenario: Scenario, plan: Plan): number {
   return good >= plan.need ? 0 : 1;
 }
 
-function studySeed(scenario: Scenario, seed: number, plan: Plan): SeedResult {
-  const agreed = finish(scenario, seed, {}, plan.untilUs);
-  const fixed = finish(scenario, seed, NO_TRIALS, plan.untilUs);
+function studySeed(configured: Configured, seed: number, plan: Plan): SeedResult {
+  const agreed = finish(configured, seed, {}, plan.untilUs);
+  const fixed = finish(configured, seed, NO_TRIALS, plan.untilUs);
   const variable = variableOf(readVariables(agreed.world.nodes), "learning_rate");
   const startValue = Number(variable?.spec.initial);
   const agreedValue = Number(variable?.value);
@@ -124,14 +132,12 @@ function studySeed(scenario: Scenario, seed: number, plan: Plan): SeedResult {
   };
 }
 
-function finish(scenario: Scenario, seed: number, given: Parameters, untilUs: number): Run {
-  const parameters = resolveParameters(scenario, given);
-  if (!parameters.ok) throw new Error(parameters.error);
+function finish({ scenario, parameters }: Configured, seed: number, given: Parameters, untilUs: number): Run {
   const run = new Run({
     scenario,
     seed,
-    parameters: parameters.value,
-    resources: readResources(scenario),
+    parameters: { ...parameters, ...given },
+    resources: readResources(scenario, parameters),
     checks: false,
   });
   run.advance(untilUs, Number.POSITIVE_INFINITY);

@@ -12,8 +12,8 @@ import { findScenario } from "../catalog/scenarios.ts";
 import { createPrng } from "../engine/base/index.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import { SEED_MAX } from "../engine/world/journal.ts";
-import { resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { startProgress } from "./progress.ts";
+import { type Configured, configure, impliedScenario } from "./settings.ts";
 import {
   durationOption,
   fail,
@@ -27,6 +27,8 @@ import { everywhereText, travelEverywhere } from "./travel-everywhere.ts";
 const USAGE = `usage: mabeam travel SCENARIO [options]
 
   --seed N      default 42
+  --with A,B    add features to the platform
+  --set K=V     a parameter of the scenario
   --until TIME  how far to run first (default 600s)
   --events N    run at least N events first, however long that takes
   --moves N     random moves (default 400): half seeks, half single steps back
@@ -39,6 +41,7 @@ Exit code 0 when the hash after all moves is unchanged, 1 otherwise.`;
 
 const OPTIONS = {
   values: ["seed", "until", "events", "moves", "budget"],
+  lists: ["with", "set"],
   flags: ["json", "every-kind"],
   takesScenario: true,
 };
@@ -46,8 +49,7 @@ const OPTIONS = {
 const CHECKPOINT_EVERY_MS = 40;
 const EVENTS_PER_SLICE = 256;
 
-interface Plan {
-  readonly scenario: Scenario;
+interface Plan extends Configured {
   readonly seed: number;
   readonly untilUs: number;
   readonly events: number;
@@ -63,15 +65,17 @@ export const travelCommand: Subcommand = {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
     const { values, flags, positional } = parsed.value;
-    const scenario = findScenario(positional[0] ?? "learning-cluster");
-    if (!scenario.ok) return fail(scenario.error);
+    const found = findScenario(positional[0] ?? impliedScenario(values) ?? "learning-cluster");
+    const configured = found.ok ? configure(found.value, values) : found;
+    if (!configured.ok) return fail(configured.error);
+    const { scenario } = configured.value;
     const until = durationOption(values, "until", flags.has("every-kind") ? "3s" : "600s", 1);
     if (!until.ok) return fail(until.error);
     const counts = wholeNumbers(values, {
       seed: { initial: 42, min: 0, max: SEED_MAX },
       events: { initial: 0, min: 0 },
       moves: { initial: 400, min: 0 },
-      budget: { initial: (scenario.value.checkpointBudgetBytes ?? BUDGET_BYTES) / 1024 / 1024, min: 0 },
+      budget: { initial: (scenario.checkpointBudgetBytes ?? BUDGET_BYTES) / 1024 / 1024, min: 0 },
     });
     if (!counts.ok) return fail(counts.error);
     const { seed, events, moves, budget } = counts.value;
@@ -79,8 +83,8 @@ export const travelCommand: Subcommand = {
     if (flags.has("every-kind")) {
       noteUnused(parsed.value, ["events"], "with --every-kind");
       const all = travelEverywhere({
-        scenario: scenario.value.id,
-        open: (seedNow) => (inputs) => openRun(scenario.value, seedNow, inputs),
+        scenario: scenario.id,
+        open: (seedNow) => (inputs) => openRun(configured.value, seedNow, inputs),
         firstSeed: seed,
         moves,
         untilUs: until.value,
@@ -90,7 +94,7 @@ export const travelCommand: Subcommand = {
       return all.differing.length === 0 ? 0 : 1;
     }
     const result = travel({
-      scenario: scenario.value,
+      ...configured.value,
       seed,
       untilUs: until.value,
       events,
@@ -104,7 +108,7 @@ export const travelCommand: Subcommand = {
 
 function travel(plan: Plan) {
   const { scenario, seed, budgetBytes } = plan;
-  const run = openRun(scenario, seed, []);
+  const run = openRun(plan, seed, []);
   const meter = (): number => performance.now();
   const timeline = new Timeline({ run, meter, interval: CHECKPOINT_EVERY_MS, budgetBytes });
   const startMs = meter();
@@ -137,11 +141,8 @@ function travel(plan: Plan) {
   };
 }
 
-function openRun(scenario: Scenario, seed: number, inputs: readonly InputRecord[]): Run {
-  const parameters = resolveParameters(scenario, {});
-  if (!parameters.ok) throw new Error(parameters.error);
-  const resources = readResources(scenario);
-  return new Run({ scenario, seed, parameters: parameters.value, inputs, resources });
+function openRun({ scenario, parameters }: Configured, seed: number, inputs: readonly InputRecord[]): Run {
+  return new Run({ scenario, seed, parameters, inputs, resources: readResources(scenario, parameters) });
 }
 
 /** Random moves; a moment that comes up again must have the hash it had. */

@@ -8,7 +8,11 @@ import { replaySeed, runSeed } from "./seed-run.ts";
 function drawnKinds(world, seeds: number): Set<string> {
   const kinds = new Set<string>();
   for (let seed = 0; seed < seeds; seed++) {
-    const drawer = new RequestDrawer({ seed, scenario: world.scenario }, 8_000_000, 250_000);
+    const drawer = new RequestDrawer(
+      { seed, scenario: world.scenario, parameters: world.parameters },
+      8_000_000,
+      250_000,
+    );
     for (let i = 0; i < 4 && drawer.nextUs < Infinity; i++)
       for (const { kind } of drawer.injection(world)[0].arm(world)()) kinds.add(kind);
   }

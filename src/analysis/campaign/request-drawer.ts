@@ -13,6 +13,7 @@ import type { Action } from "../../engine/world/faults/action.ts";
 import type { ActionSpec, FieldSpec } from "../../engine/world/faults/action-spec.ts";
 import { parseAction } from "../../engine/world/faults/parse-action.ts";
 import type { World } from "../../engine/world/world.ts";
+import { featureIdsIn, WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { drawNumber } from "./draw-fault.ts";
 import { atOnce, type Injection } from "./injection.ts";
@@ -48,12 +49,17 @@ export class RequestDrawer {
   /** In order of time. */
   #followUps: readonly FollowUp[] = [];
 
-  constructor(world: Pick<World, "seed" | "scenario">, untilUs: number, meanFaultGapUs: number) {
+  constructor(
+    world: Pick<World, "seed" | "scenario" | "parameters">,
+    untilUs: number,
+    meanFaultGapUs: number,
+  ) {
     this.#meanGapUs = GAP_FACTOR * meanFaultGapUs;
     this.#prng = createPrng(world.seed, "requests");
     this.#untilUs = untilUs;
     const isUsed = this.#prng.nextBelow(100) < SEED_SHARE;
-    this.#kinds = isUsed ? shuffled(requestsOf(world), this.#prng).slice(0, KINDS_PER_SEED) : [];
+    const kinds = isUsed ? shuffled(requestsOf(world), this.#prng) : [];
+    this.#kinds = [...new Set([...kinds.slice(0, KINDS_PER_SEED), ...oneOfEachAddedFeature(kinds, world)])];
     this.#drawUs = this.#kinds.length === 0 ? Number.POSITIVE_INFINITY : this.#afterGap(0);
   }
 
@@ -114,6 +120,17 @@ export class RequestDrawer {
   #afterGap(nowUs: number): number {
     return nowUs + 1 + Math.round(2 * this.#meanGapUs * this.#prng.nextUnit());
   }
+}
+
+/** The platform has so many kinds that those of added features would seldom meet. */
+function oneOfEachAddedFeature(
+  kinds: readonly ActionSpec[],
+  { scenario, parameters }: Pick<World, "scenario" | "parameters">,
+): readonly ActionSpec[] {
+  const added = featureIdsIn(parameters[WITH_PARAMETER]);
+  return (scenario.features ?? [])
+    .filter(({ id }) => added.includes(id))
+    .flatMap(({ actions }) => kinds.find((spec) => actions?.includes(spec)) ?? []);
 }
 
 function actionOf({ actions }: World, fields: object): Action[] {

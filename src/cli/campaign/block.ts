@@ -6,15 +6,19 @@ import { runSeed, type SeedOptions, type SeedOutcome } from "../../analysis/camp
 import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
 import { type Shrunk, shrink } from "../../analysis/campaign/shrink.ts";
 import { readResources } from "../../api/resources.ts";
-import { findScenario } from "../../catalog/scenarios.ts";
-import { campaignSetup } from "../../catalog/seeded-bug-setup.ts";
-import { err, ok, type Result } from "../../engine/base/index.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../../engine/world/scenario.ts";
+import { findScenario, withFeaturesOf } from "../../catalog/scenarios.ts";
+import { bugParameters, type CampaignSetup, campaignSetup } from "../../catalog/seeded-bug-setup.ts";
+import { ok, type Result } from "../../engine/base/index.ts";
+import type { Parameters, Scenario } from "../../engine/world/scenario.ts";
+import { type Configured, checkParameters } from "../settings.ts";
+import { type Drawn, drawFeatures, drawnParameters } from "./draw.ts";
 
 export interface Block {
   readonly scenario: string;
   /** Beside those of campaigns. */
   readonly parameters?: Parameters;
+  /** Each seed runs with features and a protocol of its own. */
+  readonly drawsFeatures?: boolean;
   readonly defects: readonly string[];
   readonly first: number;
   readonly count: number;
@@ -28,6 +32,7 @@ export interface Block {
 
 export interface SeedReport {
   readonly scenario: string;
+  readonly drawn?: Drawn;
   readonly outcome: SeedOutcome;
   /** Undefined when nothing failed, or enough was shrunk already. */
   readonly small: Shrunk | undefined;
@@ -45,35 +50,52 @@ const MEAN_GAP_US = 250_000;
 const prepared = new WeakMap<Scenario, Scenario>();
 
 export function carryOut(block: Block): BlockReport {
-  const options = optionsOf(block);
-  if (!options.ok) throw new Error(options.error);
   const seeds: SeedReport[] = [];
   let ms = 0;
   let shrunk = 0;
   for (let seed = block.first; seed < block.first + block.count; seed++) {
+    const drawn = block.drawsFeatures
+      ? drawFeatures(seed, block.parameters ?? {}, (candidate) => setupOf(block, candidate).ok)
+      : undefined;
+    const options = optionsOf(block, seed, drawn);
     const startedMs = performance.now();
-    const outcome = runSeed({ ...options.value, seed });
+    const outcome = runSeed(options);
     ms += performance.now() - startedMs;
     const isWanted = outcome.violation?.checker === (block.until ?? outcome.violation?.checker);
     const isToShrink = outcome.violation !== undefined && isWanted && shrunk < block.shrinkMax;
     if (isToShrink) shrunk++;
-    const small = isToShrink ? shrink({ ...options.value, seed }, outcome) : undefined;
-    seeds.push({ scenario: block.scenario, outcome, small });
+    const small = isToShrink ? shrink(options, outcome) : undefined;
+    seeds.push({ scenario: block.scenario, outcome, small, ...(drawn && { drawn }) });
     if (block.until !== null && outcome.violation !== undefined && isWanted) break;
   }
   return { seeds, ms };
 }
 
-export function optionsOf(block: Block): Result<SeedOptions> {
+/** Of one seed of the block, given what was drawn for it. */
+export function optionsOf(block: Block, seed: number, drawn: Drawn | undefined): SeedOptions {
+  const setup = setupOf(block, drawn);
+  if (!setup.ok) throw new Error(setup.error);
+  const { scenario, parameters, planned } = setup.value;
+  // The code of drawn combinations is not kept: there are too many.
+  const shared = prepared.get(scenario) ?? withSharedCode(scenario);
+  if (drawn === undefined) prepared.set(scenario, shared);
+  const { defects, faultsUs, healthyUs } = block;
+  const resources = readResources(scenario, parameters);
+  const phases = { faultsUs, healthyUs, meanGapUs: MEAN_GAP_US };
+  return { scenario: shared, parameters, resources, seed, defects, planned, ...phases };
+}
+
+/** The scenario with its features and all its parameters, or why it refuses them. */
+export function setupOf(
+  block: Pick<Block, "scenario" | "parameters" | "defects">,
+  drawn?: Drawn,
+): Result<Configured & CampaignSetup> {
   const found = findScenario(block.scenario);
   if (!found.ok) return found;
-  const scenario = prepared.get(found.value) ?? withSharedCode(found.value);
-  prepared.set(found.value, scenario);
-  const { planned, ...setup } = campaignSetup(scenario, block.defects);
-  const parameters = resolveParameters(scenario, { ...setup.parameters, ...block.parameters });
-  if (!parameters.ok) return err(parameters.error);
-  const { defects, faultsUs, healthyUs, first: seed } = block;
-  const resources = readResources(scenario, parameters.value);
-  const phases = { faultsUs, healthyUs, meanGapUs: MEAN_GAP_US };
-  return ok({ scenario, parameters: parameters.value, resources, seed, defects, planned, ...phases });
+  const given = { ...(drawn && drawnParameters(drawn)), ...block.parameters };
+  const scenario = withFeaturesOf(found.value, { ...bugParameters(block.scenario, block.defects), ...given });
+  if (!scenario.ok) return scenario;
+  const { planned, ...setup } = campaignSetup(scenario.value, block.defects);
+  const parameters = checkParameters(scenario.value, { ...setup.parameters, ...given });
+  return parameters.ok ? ok({ scenario: scenario.value, parameters: parameters.value, planned }) : parameters;
 }

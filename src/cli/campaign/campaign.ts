@@ -7,6 +7,7 @@ import { startProgress } from "../progress.ts";
 import { fail, noteUnused, parseOptions, type Subcommand } from "../subcommand.ts";
 import type { Block, SeedReport } from "./block.ts";
 import { proveCatalogue } from "./catalogue.ts";
+import { coverageOf, coverageText, type Drawn } from "./draw.ts";
 import { failureText, journalText } from "./failure.ts";
 import { OPTIONS, type Plan, planOf } from "./plan.ts";
 import { employ } from "./thread-pool.ts";
@@ -17,6 +18,8 @@ const USAGE = `usage: mabeam campaign [SCENARIO] [options]
                   (default: every one; with --plant: the bug's)
   --seeds N       how many seeds of each (default 200)
   --first N       first seed (default 1)
+  --with A,B      features to add to the platform; --with "" for none. Without it, each seed of platform draws
+                  features and a protocol of its own (not with --plant)
   --set K=V,...   parameters of the scenario; needs --scenario
   --minutes M     stop after M minutes of wall time
   --faults TIME   length of the phase with faults (default 8s)
@@ -62,6 +65,7 @@ async function campaign(plan: Plan): Promise<number> {
   let failures = 0;
   let isFound = false;
   const expected = new Map<string, number>();
+  const drawn: Drawn[] = [];
   const idleCheckers = new IdleCheckers();
   const progress = startProgress(plan.count * plan.scenarios.length, "seeds");
   await employ(plan, blocksOf(plan), (report, block) => {
@@ -69,6 +73,7 @@ async function campaign(plan: Plan): Promise<number> {
     for (const seed of report.seeds) {
       const { violation } = seed.outcome;
       seeds++;
+      if (seed.drawn !== undefined) drawn.push(seed.drawn);
       events += seed.outcome.events;
       if (isJson) process.stdout.write(`${JSON.stringify(lineOf(seed))}\n`);
       for (const id of seed.outcome.expectedFailures ?? []) expected.set(id, (expected.get(id) ?? 0) + 1);
@@ -86,6 +91,7 @@ async function campaign(plan: Plan): Promise<number> {
   const perMinute = Math.round((seeds * 60_000) / (performance.now() - startedMs));
   const found = plant === undefined ? {} : { plant: plant.id, found: isFound };
   const idle = idleCheckers.always;
+  const coverage = drawn.length === 0 ? undefined : coverageOf(drawn);
   const totals = {
     seeds,
     failures,
@@ -93,9 +99,11 @@ async function campaign(plan: Plan): Promise<number> {
     perMinute,
     ...found,
     ...(idle.length > 0 && { comparedNothing: idle }),
+    coverage,
   };
   if (isJson) process.stdout.write(`${JSON.stringify(totals)}\n`);
   else {
+    if (coverage !== undefined) process.stdout.write(coverageText(coverage));
     for (const [id, count] of expected)
       process.stdout.write(`expected failure: ${id} on ${count} of ${seeds} seeds\n`);
     for (const checker of idle) process.stdout.write(`FAILED: ${describeIdle(checker)}\n`);
@@ -120,7 +128,8 @@ function* blocksOf(plan: Plan): Iterable<Block> {
       const defects = plant === undefined ? [] : [plant.id];
       const until = plant?.checker ?? null;
       const count = Math.min(BLOCK_SEEDS, end - seed);
-      yield { scenario, parameters, defects, first: seed, count, ...phases, until, shrinkMax };
+      const drawsFeatures = plan.drawsFeatures && scenario === "platform";
+      yield { scenario, parameters, drawsFeatures, defects, first: seed, count, ...phases, until, shrinkMax };
     }
   }
 }
@@ -130,8 +139,8 @@ function verdictOf({ plant }: Plan, failures: number, isFound: boolean): string 
   return isFound ? `${plant.id} found by ${plant.checker}` : `${plant.id} not found by ${plant.checker}`;
 }
 
-function lineOf({ scenario, outcome }: SeedReport): object {
+function lineOf({ scenario, outcome, drawn }: SeedReport): object {
   const { seed, events, faults, inputs, violation, expectedFailures, hash } = outcome;
   const counts = { events, faults: faults.length, inputs: inputs.length };
-  return { scenario, seed, ...counts, violation: violation ?? null, expectedFailures, hash };
+  return { scenario, seed, ...drawn, ...counts, violation: violation ?? null, expectedFailures, hash };
 }

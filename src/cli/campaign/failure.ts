@@ -4,35 +4,39 @@ import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { embeddedFiles, JOURNAL_VERSION } from "../../engine/world/journal.ts";
+import { featureIdsIn, WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { type Block, optionsOf, type SeedReport } from "./block.ts";
 import type { Plan } from "./plan.ts";
 
-export function journalText(block: Block, { outcome, small }: SeedReport): string {
-  const options = optionsOf(block);
-  if (!options.ok) throw new Error(options.error);
+export function journalText(block: Block, { outcome, small, drawn }: SeedReport): string {
+  const options = optionsOf(block, outcome.seed, drawn);
   const { inputs, untilUs, hash, seed } = small?.outcome ?? outcome;
   const planted = block.defects.length === 0 ? {} : { defects: block.defects };
-  const run = { scenario: block.scenario, seed, parameters: options.value.parameters, ...planted };
+  const run = { scenario: block.scenario, seed, parameters: options.parameters, ...planted };
   const head = { journal: JOURNAL_VERSION, engine: ENGINE_VERSION, ...run };
-  return `${JSON.stringify({ ...head, inputs, untilUs, hash, ...embeddedFiles(options.value, inputs) }, null, 2)}\n`;
+  return `${JSON.stringify({ ...head, inputs, untilUs, hash, ...embeddedFiles(options, inputs) }, null, 2)}\n`;
 }
 
 export function failureText(
-  { scenario, outcome, small }: SeedReport,
-  { plant, phaseOptions, file }: Plan,
+  { scenario, outcome, small, drawn }: SeedReport,
+  { plant, phaseOptions, file, parameters }: Plan,
 ): string {
   const planted = plant === undefined ? "" : ` --plant ${plant.id}`;
+  const protocol = drawn?.protocol === undefined ? "" : ` --set protocol=${drawn.protocol}`;
+  const chosen = drawn === undefined ? "" : ` --with=${drawn.features.join()}${protocol}`;
+  const features = drawn?.features ?? featureIdsIn(parameters[WITH_PARAMETER]);
+  const name = features.length === 0 ? scenario : `${scenario} with ${features.join()}`;
   // Time, text and faults are all those of the run that `journalText` saves.
   const { violation, faults, inputs, seed } = small?.outcome ?? outcome;
   const shrinking = small === undefined ? "" : `, ${faults.length} after shrinking`;
   const healing = inputs[faults.length];
   return [
-    `FAILED ${scenario} seed ${seed}: ${violation?.checker} at t ${secondsOf(violation?.atUs ?? 0)} s`,
+    `FAILED ${name} seed ${seed}: ${violation?.checker} at t ${secondsOf(violation?.atUs ?? 0)} s`,
     `  ${violation?.text}`,
     `  ${outcome.faults.length} faults${shrinking}:`,
     ...faults.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
     ...(healing === undefined ? [] : [`    t ${secondsOf(healing.atUs)} s  heal all faults`]),
-    `  reproduce: mabeam campaign --scenario ${file ?? scenario} --first ${seed} --seeds 1${phaseOptions}${planted}`,
+    `  reproduce: mabeam campaign --scenario ${file ?? scenario} --first ${seed} --seeds 1${chosen}${phaseOptions}${planted}`,
   ].join("\n");
 }
 

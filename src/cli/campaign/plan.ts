@@ -3,30 +3,27 @@
 import { availableParallelism } from "node:os";
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import { unknownDefect } from "../../api/run-setup.ts";
-import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
+import { findScenario, SCENARIOS, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { findSeededBug } from "../../catalog/seeded-bugs.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
-import { type Parameters, resolveParameters } from "../../engine/world/scenario.ts";
+import type { Parameters } from "../../engine/world/scenario.ts";
+import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { isCodeFile, scenarioOfFile } from "../code-file.ts";
-import {
-  attachSettings,
-  FILE_OPTIONS,
-  fileProblem,
-  fileSettings,
-  impliedScenario,
-} from "../file-parameters.ts";
+import { attachSettings, FILE_OPTIONS } from "../file-parameters.ts";
 import { outputPath } from "../files.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../nats/options.ts";
-import { parseSettings } from "../run-plan.ts";
+import { impliedScenario, settingsOf } from "../settings.ts";
 import { durationOption, type ParsedOptions, wholeNumbers } from "../subcommand.ts";
-import type { Block } from "./block.ts";
+import { type Block, setupOf } from "./block.ts";
 
 export interface Plan {
   readonly scenarios: readonly string[];
   /** The user's file that the scenario comes from. */
   readonly file: string | undefined;
   readonly parameters: Parameters;
+  /** Whether seeds of the built-in platform draw their features. */
+  readonly drawsFeatures: boolean;
   readonly plant: SeededBug | undefined;
   /** Every defect of the catalogue in its turn. */
   readonly isCatalogue: boolean;
@@ -56,10 +53,10 @@ export const OPTIONS = {
     "page",
     "save",
     "threads",
-    "set",
     ...NATS_OPTIONS,
     ...Object.keys(FILE_OPTIONS),
   ],
+  lists: ["with", "set"],
   flags: ["json"],
   takesScenario: true,
 };
@@ -74,10 +71,12 @@ export function planOf({ positional, values, flags }: ParsedOptions): Result<Pla
   const plant = name === undefined || name === ALL ? undefined : findSeededBug(name);
   if (plant?.ok === false) return err(unknownDefect(name ?? ""));
   if (positional.length > 0 && values.has("scenario")) return err("give SCENARIO or --scenario, not both");
-  const chosen = positional[0] ?? values.get("scenario") ?? impliedScenario(values);
+  // With a seeded bug, --with adds to the bug's own scenario.
+  const implied = plant !== undefined && values.has("with") ? undefined : impliedScenario(values);
+  const chosen = positional[0] ?? values.get("scenario") ?? implied;
   const scenarios = scenariosOf(chosen ?? plant?.value.scenario);
   if (!scenarios.ok) return scenarios;
-  const parameters = parametersOf(values, name === ALL ? [] : scenarios.value);
+  const parameters = parametersOf(values, name === ALL ? [] : scenarios.value, plant ? [plant.value.id] : []);
   if (!parameters.ok) return parameters;
   const counts = wholeNumbers(values, {
     seeds: { initial: 200, min: 1, max: SEED_MAX },
@@ -99,13 +98,15 @@ export function planOf({ positional, values, flags }: ParsedOptions): Result<Pla
   if (!page.ok) return page;
   if (!faults.ok) return faults;
   if (!healthy.ok) return healthy;
-  const given = ["faults", "healthy", "set", ...Object.keys(FILE_OPTIONS)].filter((option) =>
+  const given = ["faults", "healthy", "with", "set", ...Object.keys(FILE_OPTIONS)].filter((option) =>
     values.has(option),
   );
   return ok({
     scenarios: scenarios.value,
     file: isCodeFile(chosen) ? chosen : undefined,
     parameters: parameters.value,
+    // A seeded bug keeps the runs whose seeds are recorded.
+    drawsFeatures: name === undefined && !isCodeFile(chosen) && !(WITH_PARAMETER in parameters.value),
     plant: plant?.value,
     isCatalogue: name === ALL,
     first,
@@ -126,19 +127,20 @@ function shellWord(text: string): string {
   return /^[\w.,:=/@+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
-function parametersOf(values: ParsedOptions["values"], scenarios: readonly string[]): Result<Parameters> {
-  const text = values.get("set");
-  if (text === undefined && impliedScenario(values) === undefined) return ok({});
-  const scenario = findScenario(scenarios.length === 1 ? (scenarios[0] as string) : "");
-  if (!scenario.ok) return err("--set needs one --scenario, and does not go with --plant all");
-  const settings = parseSettings(text);
-  const given = settings.ok
-    ? attachSettings(scenario.value, { ...settings.value, ...fileSettings(values) })
-    : settings;
-  const resolved = given.ok ? resolveParameters(scenario.value, given.value) : given;
-  if (!resolved.ok) return resolved;
-  const problem = fileProblem(scenario.value, resolved.value);
-  return problem === undefined ? given : err(problem);
+function parametersOf(
+  values: ParsedOptions["values"],
+  scenarios: readonly string[],
+  defects: readonly string[],
+): Result<Parameters> {
+  const settings = settingsOf(values);
+  if (!settings.ok || Object.keys(settings.value).length === 0) return settings;
+  const found = findScenario(scenarios.length === 1 ? (scenarios[0] as string) : "");
+  if (!found.ok) return err("--set needs one --scenario, and does not go with --plant all; nor does --with");
+  const scenario = withFeaturesOf(found.value, settings.value);
+  const given = scenario.ok ? attachSettings(scenario.value, settings.value) : scenario;
+  if (!given.ok) return given;
+  const setup = setupOf({ scenario: found.value.id, parameters: given.value, defects });
+  return setup.ok ? given : setup;
 }
 
 function scenariosOf(id: string | undefined): Result<readonly string[]> {

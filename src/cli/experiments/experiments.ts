@@ -5,8 +5,10 @@ import { unknownDefect } from "../../api/run-setup.ts";
 import { findScenario } from "../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
+import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { askInPage } from "../browser/workers-in-page.ts";
 import { withElapsedTime } from "../progress.ts";
+import { configure, impliedScenario } from "../settings.ts";
 import {
   durationOption,
   fail,
@@ -24,6 +26,7 @@ import { startExperimentThread, watchProcess } from "./threads.ts";
 const USAGE = `usage: mabeam experiments [options]
 
   --scenario ID  the scenario (default learning-cluster)
+  --with A,B     add features to the platform
   --seeds N      seeds per experiment (default 30)
   --until TIME   virtual time of each run (default 10s); seed searches use their own phases
   --hunt         time a seed search that finds nothing, instead of a multi-seed run
@@ -38,6 +41,7 @@ when every bug was found and shrunk to at most ten inputs in under a minute.`;
 
 const OPTIONS = {
   values: ["scenario", "seeds", "until", "workers", "rounds", "shrink"],
+  lists: ["with"],
   flags: ["hunt", "browser", "json"],
 };
 
@@ -61,7 +65,11 @@ export const experimentsCommand: Subcommand = {
     if (!counts.ok) return fail(counts.error);
     const plant = values.get("shrink");
     if (plant === undefined) return speed(parsed.value, counts.value);
-    noteUnused(parsed.value, ["scenario", "seeds", "until", "rounds", "hunt", "browser"], "with --shrink");
+    noteUnused(
+      parsed.value,
+      ["scenario", "with", "seeds", "until", "rounds", "hunt", "browser"],
+      "with --shrink",
+    );
     return shrink(parsed.value, plant, counts.value.workers);
   },
 };
@@ -70,12 +78,16 @@ async function speed(
   { values, flags }: ParsedOptions,
   counts: Pick<PoolPlan, "workers" | "seeds" | "rounds">,
 ): Promise<number> {
-  const scenario = findScenario(values.get("scenario") ?? "learning-cluster");
+  const scenario = findScenario(values.get("scenario") ?? impliedScenario(values) ?? "learning-cluster");
   if (!scenario.ok) return fail(scenario.error);
+  const configured = configure(scenario.value, values);
+  if (!configured.ok) return fail(configured.error);
+  const features = configured.value.parameters[WITH_PARAMETER];
+  const added = features ? { parameters: { [WITH_PARAMETER]: features } } : {};
   const until = durationOption(values, "until", "10s", 1);
   if (!until.ok) return fail(until.error);
   const isHunt = flags.has("hunt");
-  const plan = { scenario: scenario.value.id, untilUs: until.value, isHunt, ...counts };
+  const plan = { scenario: scenario.value.id, ...added, untilUs: until.value, isHunt, ...counts };
   const figures = flags.has("browser")
     ? (await askInPage<PoolOrder, PoolAnswer>("src/cli/experiments/pool.worker.ts", [plan]))[0]
     : await withElapsedTime(measurePool(startExperimentThread, watchProcess, plan));

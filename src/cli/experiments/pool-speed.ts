@@ -3,6 +3,7 @@
  * affects both. Workers are reused, as in the page; start-up time is reported separately.
  */
 
+import type { Parameters } from "../../engine/world/scenario.ts";
 import {
   createExperimentPool,
   type ExperimentPool,
@@ -30,6 +31,7 @@ export interface PoolRound {
 
 export interface PoolPlan {
   readonly scenario: string;
+  readonly parameters?: Parameters;
   readonly seeds: number;
   readonly untilUs: number;
   /** A seed search that finds nothing instead of the same run with many seeds. */
@@ -78,8 +80,9 @@ export async function measurePool(
 }
 
 /** An experiment as the page makes it; what comes out does not depend on the pool. */
-function work(pool: ExperimentPool, { scenario, seeds, untilUs, isHunt }: PoolPlan): Promise<unknown> {
-  const run = { scenario, parameters: {}, defects: [] };
+function work(pool: ExperimentPool, plan: PoolPlan): Promise<unknown> {
+  const { scenario, parameters = {}, seeds, untilUs, isHunt } = plan;
+  const run = { scenario, parameters, defects: [] };
   const ignore = (): void => undefined;
   if (isHunt) return searchSeeds(pool, { ...run, first: 1, count: seeds, checker: null }, ignore);
   const all = Array.from({ length: seeds }, (_, i) => i + 1);

@@ -1,6 +1,6 @@
 /** Measures event density and cost per event on one worker, over the start of a run. */
 
-import { findScenario } from "../../catalog/scenarios.ts";
+import { findScenario, withFeaturesOf } from "../../catalog/scenarios.ts";
 import type { WindowMetrics } from "../../engine/world/shards/mode.ts";
 import { openMember, type WorldOrder } from "../../engine/world/shards/order.ts";
 
@@ -10,7 +10,8 @@ export function measurePrefix(
   prefixUs: number,
 ): Pick<WindowMetrics, "eventsPerWindow" | "eventUs"> {
   const ignore = (): void => undefined;
-  const scenario = findScenario(order.scenario);
+  const found = findScenario(order.scenario);
+  const scenario = found.ok ? withFeaturesOf(found.value, order.parameters) : found;
   if (!scenario.ok) throw new Error(scenario.error);
   const opened = openMember(
     scenario.value,

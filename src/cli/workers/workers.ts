@@ -9,7 +9,7 @@ import { SEED_MAX } from "../../engine/world/journal.ts";
 import { resolveParameters, type Scenario } from "../../engine/world/scenario.ts";
 import { askInPage } from "../browser/workers-in-page.ts";
 import { startProgress, withElapsedTime } from "../progress.ts";
-import { parseSettings } from "../run-plan.ts";
+import { parseSettings } from "../settings.ts";
 import {
   durationOption,
   fail,

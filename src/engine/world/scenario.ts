@@ -29,6 +29,8 @@ export interface ParameterSpec {
   readonly isWhole?: boolean;
   /** The words there are to choose from, where it is one of several. */
   readonly choices?: readonly string[];
+  /** A set of names. It is stored sorted and joined with "+", however it was written. */
+  readonly isSet?: boolean;
   /** Parameters with the same group are folded away under this heading in forms. */
   readonly group?: string;
   /** Makes it a file parameter (see attachments.ts); `accept` lists the file name extensions. */
@@ -218,9 +220,15 @@ export function resolveParameters(
     const chosen = spec.describesFile === true ? String(written) : written;
     const problem = problemWith(spec, chosen);
     if (problem !== undefined) return { ok: false, error: problem };
-    value[spec.name] = chosen;
+    value[spec.name] = spec.isSet === true ? namesIn(chosen).join("+") : chosen;
   }
   return { ok: true, value };
+}
+
+/** The members of a parameter that is a set, sorted and each once. */
+export function namesIn(set: unknown): readonly string[] {
+  const names = String(set ?? "").split(/[\s,+/]+/);
+  return [...new Set(names.filter((name) => name !== ""))].sort();
 }
 
 function problemWith(spec: ParameterSpec, value: ParameterValue): string | undefined {

@@ -5,7 +5,7 @@
 
 import { readFileSync } from "node:fs";
 import { runSeed, type SeedOptions, type SeedOutcome } from "../../../analysis/campaign/seed-run.ts";
-import { campaignSetup } from "../../../catalog/seeded-bug-setup.ts";
+import { bugParameters, campaignSetup } from "../../../catalog/seeded-bug-setup.ts";
 import { findSeededBug } from "../../../catalog/seeded-bugs.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
@@ -27,7 +27,7 @@ export function runThatFinds(id: string, from?: number): FoundDefect {
   if (!defect.ok) throw new Error(defect.error);
   const { scenario, checker, seed: hint = 1 } = defect.value;
   const first = from ?? seedOnPage(id) ?? hint;
-  const { parameters, planned } = campaignSetup(scenarioNamed(scenario), [id]);
+  const { parameters, planned } = campaignSetup(scenarioNamed(scenario, bugParameters(scenario, [id])), [id]);
   for (let seed = first; seed < first + TRIES_MAX; seed++) {
     const options = { ...optionsFor(scenario, seed, parameters), defects: [id], planned, ...PHASES };
     const outcome = runSeed(options);

@@ -1,5 +1,7 @@
 /** What is known of a platform feature before its code is loaded, and which features can run together. */
 
+import { namesIn } from "../../../engine/world/scenario.ts";
+
 export interface FeatureSummary {
   /** The name that `--with` takes. */
   readonly id: string;
@@ -15,8 +17,7 @@ export const WITH_PARAMETER = "with";
 
 /** The ids in a value of that parameter, sorted and each once. */
 export function featureIdsIn(list: unknown): readonly string[] {
-  const ids = String(list ?? "").split(/[\s,+/]+/);
-  return [...new Set(ids.filter((id) => id !== ""))].sort();
+  return namesIn(list);
 }
 
 export function whyInConflict(features: readonly FeatureSummary[]): string | undefined {

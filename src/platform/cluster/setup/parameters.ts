@@ -40,7 +40,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   ...PROTOCOL_PARAMETERS,
   ...STAGE_PARAMETERS,
   ...DATA_PARAMETERS,
-  { name: WITH_PARAMETER, title: "Features", initial: "" },
+  { name: WITH_PARAMETER, title: "Features", initial: "", isSet: true },
 ];
 
 export interface PlatformParameters extends Hyperparameters {

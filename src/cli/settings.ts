@@ -1,0 +1,106 @@
+/** The options that set a run's parameters: `--set`, `--with` and those that name files. */
+
+import { PLATFORM_FEATURES } from "../catalog/generated/features.ts";
+import { withFeaturesOf } from "../catalog/scenarios.ts";
+import { err, ok, type Result } from "../engine/base/index.ts";
+import type { Journal } from "../engine/world/journal.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { CODE_PARAMETER } from "../host/user-code.ts";
+import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
+import { attachEmbedded, attachSettings, FILE_OPTIONS, fileProblem } from "./file-parameters.ts";
+import { type ParsedOptions, parseNumber } from "./subcommand.ts";
+
+type Values = ParsedOptions["values"];
+
+/** A scenario with its features, and parameters that it has accepted. */
+export interface Configured {
+  readonly scenario: Scenario;
+  readonly parameters: Parameters;
+}
+
+export function impliedScenario(values: Values): string | undefined {
+  const ofFile = Object.entries(FILE_OPTIONS).find(([name]) => values.has(name))?.[1];
+  return ofFile ?? (values.has("with") ? "platform" : undefined);
+}
+
+/** The parameters that the options give, with files still as paths. */
+export function settingsOf(values: Values): Result<Parameters> {
+  const settings = parseSettings(values.get("set"));
+  if (!settings.ok) return settings;
+  const files = Object.fromEntries([...values].filter(([name]) => Object.hasOwn(FILE_OPTIONS, name)));
+  const lists = [values.get("with"), settings.value[WITH_PARAMETER]].filter((list) => list !== undefined);
+  const features = lists.length > 0 && { [WITH_PARAMETER]: featureIdsIn(lists.join()).join("+") };
+  return ok({ ...settings.value, ...files, ...features });
+}
+
+/** The journal's parameters, overridden by the options, with all their files at hand. */
+export function configure(found: Scenario, values: Values, recorded?: Journal): Result<Configured> {
+  const settings = settingsOf(values);
+  if (!settings.ok) return settings;
+  // "No features" is true of every scenario.
+  const { [WITH_PARAMETER]: _none, ...plain } = settings.value;
+  const composed = withFeaturesOf(found, { ...recorded?.parameters, ...settings.value });
+  if (!composed.ok) return composed;
+  const scenario = composed.value;
+  attachEmbedded(recorded?.attachments);
+  const attached = attachSettings(scenario, hasParameter(scenario, WITH_PARAMETER) ? settings.value : plain);
+  if (!attached.ok) return attached;
+  // The scenario comes from the code, so the code is already chosen.
+  if (CODE_PARAMETER in settings.value)
+    return err("give the code as FILE.ts in place of SCENARIO, not with --set");
+  const given = { ...inheritedFrom(recorded, found, scenario), ...attached.value };
+  const parameters = checkParameters(scenario, given);
+  return parameters.ok ? ok({ scenario, parameters: parameters.value }) : parameters;
+}
+
+/** With defaults filled in, or why the scenario refuses them or their files. */
+export function checkParameters(scenario: Scenario, given: Parameters): Result<Parameters> {
+  const parameters = resolveParameters(scenario, given);
+  const problem = parameters.ok
+    ? fileProblem(scenario, parameters.value)
+    : whyFeatureIsMissing(scenario, given);
+  return problem === undefined ? parameters : err(problem);
+}
+
+/** A journal lists every parameter. With other features, only those that its user changed still apply. */
+function inheritedFrom(recorded: Journal | undefined, found: Scenario, scenario: Scenario): Parameters {
+  const { [CODE_PARAMETER]: _code, ...parameters } = recorded?.parameters ?? {};
+  const before = withFeaturesOf(found, parameters);
+  if (!before.ok || before.value === scenario) return parameters;
+  const changed = before.value.parameters.filter(
+    ({ name, initial }) => name in parameters && parameters[name] !== initial && hasParameter(scenario, name),
+  );
+  return Object.fromEntries(
+    Object.entries(parameters).filter(([key]) => changed.some(({ name }) => name === key)),
+  );
+}
+
+function whyFeatureIsMissing(scenario: Scenario, given: Parameters): string | undefined {
+  const name = Object.keys(given).find((one) => !hasParameter(scenario, one));
+  if (name === undefined || scenario.withFeatures === undefined) return undefined;
+  const owner = PLATFORM_FEATURES.find((feature) => hasParameter(feature, name));
+  return owner && `"${name}" is a parameter of the feature ${owner.id}; add --with ${owner.id}`;
+}
+
+function hasParameter({ parameters = [] }: Partial<Pick<Scenario, "parameters">>, name: string): boolean {
+  return parameters.some((spec) => spec.name === name);
+}
+
+/** The value of `--set`: NAME=VALUE pairs separated by commas. */
+export function parseSettings(text: string | undefined): Result<Parameters> {
+  const settings = new Map<string, number | string | boolean>();
+  // The commas of a list of features do not end the pair.
+  const joined = text?.replace(/(?<=^|,)with=[^=]*(?=,|$)/g, (pair) => pair.replaceAll(",", "+"));
+  for (const part of joined?.split(",") ?? []) {
+    const [, name, word] = /^([^=]+)=(.*)$/s.exec(part)?.map((piece) => piece.trim()) ?? [];
+    if (name === undefined || word === undefined)
+      return err(`--set takes NAME=VALUE, as in learningRate=0.05; got "${part}"`);
+    const number = parseNumber(word);
+    const value =
+      word === "true" || word === "false" ? word === "true" : Number.isFinite(number) ? number : word;
+    const earlier = settings.get(name) ?? value;
+    if (earlier !== value) return err(`--set gives ${name} twice, as ${earlier} and ${value}`);
+    settings.set(name, value);
+  }
+  return ok(Object.fromEntries(settings));
+}
