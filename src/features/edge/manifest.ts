@@ -10,6 +10,7 @@ export const manifest = {
     id: "edge",
     title: "Edge devices",
     summary: "Some nodes are devices with little memory, bandwidth and battery.",
+    exclusive: ["what machines the nodes are"],
   },
   scenarios: [
     {

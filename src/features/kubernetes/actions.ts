@@ -80,7 +80,11 @@ export const ACTIONS: readonly ActionSpec[] = [
     title: "Rolling update",
     what: "Replaces the pods one by one, from the highest ordinal, optionally with another readiness probe.",
     fields: [choiceField("probe", "Readiness probe", PROBES, true)],
-    phrases: [{ words: "update the pods with the {probe} probe" }, { words: "update the pods" }],
+    phrases: [
+      { words: "update the pods without a probe", when: { probe: "none" } },
+      { words: "update the pods with the {probe} probe" },
+      { words: "update the pods" },
+    ],
     apply: (world, { probe = null }, inputSeq) => kubectl(world, { verb: "roll_out", probe }, inputSeq),
     narration: { en: (_, who) => `${who} started a rolling update` },
   }),

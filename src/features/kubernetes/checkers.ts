@@ -200,6 +200,7 @@ export function whyExpected(checker: string, nodes: readonly Node[]): string | u
   }
   if (checker !== QUORUM_KEPT) return undefined;
   if (pods.some(({ probe }) => probe === "port")) return "the readiness probe checks only the port";
+  if (pods.some(({ probe }) => probe === "none")) return "there is no readiness probe";
   if (!settings.hasMaxUnavailableGate && updatesPastUnreadyPod(cluster))
     return "without the feature gate MaxUnavailableStatefulSet, a rolling update does not wait for pods of a lower ordinal";
   if (settings.maxUnavailable === null) return "there is no disruption budget";

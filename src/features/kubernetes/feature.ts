@@ -1,15 +1,16 @@
 /** kubernetes: each node of the platform is a pod, and one further node is the control plane. */
 
+import { sendFromOutside } from "../../engine/kernel/index.ts";
 import { cast } from "../../engine/otp/index.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
-import type { AgentRole, PlatformFeature } from "../../platform/cluster/index.ts";
+import { type AgentRole, ORCHESTRATOR, type PlatformFeature } from "../../platform/cluster/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS, whyExpected } from "./checkers.ts";
 import { manifest } from "./manifest.ts";
 import { containerModule, serverSupervisor } from "./model/container.ts";
 import { controlPlaneModule } from "./model/control-plane.ts";
 import { kubeletModule, TASK_DONE } from "./model/kubelet.ts";
-import { CONTROL_PLANE, KUBELET, PODS_MAX } from "./model/names.ts";
+import { CONTROL_PLANE, KUBELET, OUTAGE, PODS_MAX } from "./model/names.ts";
 import { PARAMETERS, scaledUs, settingsOf } from "./model/settings.ts";
 import { measureQuorum, readQuorumTime } from "./quorum.ts";
 import { readCluster, sampleOf, summarizeCluster } from "./readings.ts";
@@ -33,6 +34,16 @@ export const FEATURE: PlatformFeature = {
   parameters: PARAMETERS,
   narrow: { nodes: { title: "Pods at the start and at most", min: 3, max: PODS_MAX } },
   campaignParameters: { startupSeconds: 2, livenessDelaySeconds: 5, maintenance: true },
+  hooks: ({ extraNode }) => [
+    ORCHESTRATOR.add({
+      node: extraNode,
+      onOutage(nodes, outage, inputSeq) {
+        const node = nodes[extraNode];
+        if (node?.up === true)
+          sendFromOutside(node, CONTROL_PLANE, [OUTAGE, outage.nodes, outage.isOver], inputSeq);
+      },
+    }),
+  ],
   cluster: () => ({
     modules: [containerModule, serverSupervisor, kubeletModule, controlPlaneModule],
     role: countsTasks,

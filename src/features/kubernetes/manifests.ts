@@ -33,7 +33,7 @@ function containerOf(settings: Settings, image: string): Yaml {
     image,
     ports: Object.entries(PORTS).map(([name, containerPort]) => ({ name, containerPort })),
     env: [{ name: "RAFT_VOTERS", value: String(settings.voters) }],
-    readinessProbe: { ...readiness, ...timing },
+    ...(settings.readinessProbe !== "none" && { readinessProbe: { ...readiness, ...timing } }),
     livenessProbe: { ...get("/livez"), initialDelaySeconds: settings.livenessDelaySeconds, ...timing },
     volumeMounts: [{ name: "data", mountPath: "/var/lib/mabeam" }],
   };

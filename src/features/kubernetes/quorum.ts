@@ -4,7 +4,7 @@
  */
 
 import type { World } from "../../engine/world/world.ts";
-import { featureMeasure } from "../../platform/cluster/index.ts";
+import { featureMeasure, OUTSIDE_CLIENTS } from "../../platform/cluster/index.ts";
 import { readQuorum } from "../../platform/foundation/consensus/index.ts";
 import { KUBERNETES } from "./model/names.ts";
 import { isMemberRunning, type QuorumReading, readCluster } from "./readings.ts";
@@ -13,9 +13,9 @@ const RESOLUTION_US = 10_000;
 const ALL_PPM = 1_000_000;
 
 /** The feature's measurement. `applied` counts inputs, after each of which it is taken again. */
-type Measured = QuorumReading & { readonly atUs: number; readonly applied: number };
+type Measured = QuorumReading & { readonly atUs: number; readonly applied: number; readonly failed: number };
 
-const AT_START: Measured = { state: "unknown", lostUs: 0, operations: [], atUs: 0, applied: 0 };
+const AT_START: Measured = { state: "unknown", lostUs: 0, operations: [], atUs: 0, applied: 0, failed: 0 };
 
 function hasQuorum({ nodes, network }: World): boolean {
   const isRunning = nodes.map(isMemberRunning);
@@ -26,12 +26,28 @@ function hasQuorum({ nodes, network }: World): boolean {
   return readQuorum({ nodes, network: { isCut: (a, b) => !passes(a, b) || !passes(b, a) } }) !== undefined;
 }
 
-/** A loss counts against all operations that overlap it. */
-function extended(before: QuorumReading, elapsedUs: number, nodes: World["nodes"]): QuorumReading {
+/** Undefined if the run has no outside clients. */
+function failedRequestsOf(nodes: World["nodes"]): number | undefined {
+  const clients = nodes[0] ? OUTSIDE_CLIENTS.valuesIn(nodes[0]) : [];
+  return clients.length === 0
+    ? undefined
+    : clients.reduce((sum, { readFailed }) => sum + readFailed(nodes), 0);
+}
+
+/** A loss of the quorum or of a request counts against all operations that overlap it. */
+function extended(before: Measured, elapsedUs: number, nodes: World["nodes"]): QuorumReading {
   const addedUs = before.state === "lost" ? elapsedUs : 0;
+  const failed = failedRequestsOf(nodes);
+  const newlyFailed = Math.max(0, (failed ?? 0) - before.failed);
   const operations = (readCluster(nodes)?.operations ?? []).map((operation) => {
     const earlier = before.operations.find(({ startedUs }) => startedUs === operation.startedUs);
-    return { ...operation, quorumLostUs: (earlier?.quorumLostUs ?? 0) + (operation.isOver ? 0 : addedUs) };
+    const total = (sum: number | undefined, added: number): number =>
+      (sum ?? 0) + (operation.isOver ? 0 : added);
+    return {
+      ...operation,
+      quorumLostUs: total(earlier?.quorumLostUs, addedUs),
+      ...(failed !== undefined && { failedRequests: total(earlier?.failedRequests, newlyFailed) }),
+    };
   });
   return { state: before.state, lostUs: before.lostUs + addedUs, operations };
 }
@@ -45,7 +61,13 @@ export function measureQuorum(world: World, previous: unknown): Measured {
   const { nowUs, applied, nodes } = world;
   if (nowUs < before.atUs + RESOLUTION_US && applied === before.applied) return before;
   const state = hasQuorum(world) ? "held" : before.state === "unknown" ? "unknown" : "lost";
-  return { ...readQuorumTime(nodes, { measured: before, nowUs }), state, atUs: roundedDown(nowUs), applied };
+  return {
+    ...readQuorumTime(nodes, { measured: before, nowUs }),
+    state,
+    atUs: roundedDown(nowUs),
+    applied,
+    failed: failedRequestsOf(nodes) ?? 0,
+  };
 }
 
 /** Up to the present, also when no event has happened for a while. `measured` is this feature's own. */

@@ -24,7 +24,11 @@ export function isMemberRunning(node: Node): boolean {
   return !node.paused && readServer(node)?.process.suspensions === 0;
 }
 
-export type OperationReading = Operation & { readonly quorumLostUs: number };
+export type OperationReading = Operation & {
+  readonly quorumLostUs: number;
+  /** Of the outside clients, while it lasted. Absent if the run has none. */
+  readonly failedRequests?: number;
+};
 
 export interface QuorumReading {
   /** `unknown` until the members have first formed one. */
@@ -49,22 +53,30 @@ export interface PodReading {
   readonly tasksPerSecond: number | null;
 }
 
-function statusOf({ worker, deletion, container, status, failures }: Pod, node: Node): string {
+function statusOf(
+  { worker, deletion, container, status, failures }: Pod,
+  node: Node,
+  isStranded: boolean,
+): string {
   if (deletion !== null) return "Terminating";
   if (worker === null) return "Pending";
+  if (isStranded) return container === null ? "Pending" : "Unknown";
   if (container === null) return "ContainerCreating";
   if (!node.up) return failures > 0 ? "CrashLoopBackOff" : "Error";
   return status === null ? "Unknown" : "Running";
 }
 
-export function readPods(nodes: readonly Node[], { pods, settings }: Cluster): readonly PodReading[] {
+export function readPods(
+  nodes: readonly Node[],
+  { pods, settings, stranded = [] }: Cluster,
+): readonly PodReading[] {
   return pods.map((pod) => {
     const { ordinal, worker, probe, revision, restarts, status } = pod;
     const node = nodes[ordinal] as Node;
     const server = readServer(node);
     return {
       ...{ pod: podName(ordinal), node: node.name, worker, probe, revision, restarts },
-      status: statusOf(pod, node),
+      status: statusOf(pod, node, stranded.includes(ordinal)),
       isReady: isAvailable(pod),
       raftRole: server === undefined ? null : ordinal < settings.voters ? server.role : "learner",
       commitIndex: server?.commitIndex ?? null,

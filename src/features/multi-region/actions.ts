@@ -1,6 +1,6 @@
 /** Outages, and work for the on-demand agents. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { sendFromOutside } from "../../engine/kernel/index.ts";
+import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
 import { applyInput } from "../../engine/world/apply-input.ts";
 import type { ProposalValue } from "../../engine/world/faults/action.ts";
 import {
@@ -12,7 +12,7 @@ import {
 } from "../../engine/world/faults/action-spec.ts";
 import { whyLostBy } from "../../engine/world/faults/request-action.ts";
 import { quoted } from "../../engine/world/faults/tokens.ts";
-import { extraNodeOf } from "../../platform/cluster/index.ts";
+import { extraNodeOf, ORCHESTRATOR } from "../../platform/cluster/index.ts";
 import { DISPATCHER, LEVELS, type Level, MULTI_REGION, REQUEST_TASKS } from "./model/names.ts";
 
 type Domain = { readonly level: Level; readonly name: ProposalValue };
@@ -53,8 +53,10 @@ function onDomain(verb: string, kind: "crash_node" | "restart_node") {
       return `no node runs in ${domain.level} ${quoted(String(domain.name))}; nodes run in ${known}`;
     },
     apply(world: Affected, domain: Domain, inputSeq: number) {
-      for (const node of nodesIn(world, domain))
-        applyInput(world, { kind, target: `n${node + 1}` }, inputSeq);
+      const outage = { nodes: nodesIn(world, domain), isOver: kind === "restart_node" };
+      for (const node of outage.nodes) applyInput(world, { kind, target: `n${node + 1}` }, inputSeq);
+      for (const orchestrator of ORCHESTRATOR.valuesIn(world.nodes[0] as Node))
+        orchestrator.onOutage(world.nodes, outage, inputSeq);
     },
   } as const;
 }

@@ -1,17 +1,20 @@
 /** multi-region: the platform's nodes are placed in zones, and one further node is their client. */
 
-import { assert } from "../../engine/base/index.ts";
+import { mistake } from "../../engine/base/index.ts";
 import { type ChildSpec, defineSupervisor } from "../../engine/otp/index.ts";
 import type { ParameterSpec } from "../../engine/world/scenario.ts";
 import {
   agentName,
   type ClusterExtension,
   type FeatureLayout,
+  GEOGRAPHY,
+  outsideClientsOn,
   type PlatformFeature,
 } from "../../platform/cluster/index.ts";
+import type { HookValue } from "../../platform/foundation/hooks/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
-import { domainsOf, linksOf, nearestFirst, readLayout } from "./layout.ts";
+import { domainsOf, type Layout, linksOf, nearestFirst, readLayout, roundTripUsOf } from "./layout.ts";
 import { manifest } from "./manifest.ts";
 import { dispatcherModule } from "./model/dispatcher.ts";
 import { gatewayModule, writesMachine } from "./model/gateway.ts";
@@ -63,17 +66,32 @@ function onDemandSettingsOf({ parameters, extraNode }: FeatureLayout): OnDemandS
   };
 }
 
+/** `check` has passed by then. */
+function checkedLayout({ parameters }: FeatureLayout): Layout {
+  const layout = readLayout(parameters);
+  return layout.ok ? layout.value : mistake(layout.error);
+}
+
+function geographyOf(setup: FeatureLayout): HookValue {
+  const layout = checkedLayout(setup);
+  const roundTripUs = (from: number, to: number): number => roundTripUsOf(layout, from, to);
+  const nodes = [...layout.sites.keys()];
+  const longestRoundTripUs = Math.max(...nodes.flatMap((from) => nodes.map((to) => roundTripUs(from, to))));
+  return GEOGRAPHY.add({ clientNode: setup.extraNode, roundTripUs, longestRoundTripUs });
+}
+
 function clusterOf(setup: FeatureLayout): ClusterExtension {
-  const layout = readLayout(setup.parameters);
-  assert(layout.ok, layout.ok ? "" : layout.error);
   const onDemand = onDemandSettingsOf(setup);
   const clients = [WRITE_CLIENT, ...(onDemand.agents.length > 0 ? [DISPATCHER] : [])];
   return {
     modules: [
       gatewayModule(onDemand),
-      writeClientModule(nearestFirst(layout.value)),
+      writeClientModule(nearestFirst(checkedLayout(setup))),
       dispatcherModule(onDemand),
-      defineSupervisor(CLIENT_SUPERVISOR, () => ["ok", [{ intensity: 10, period: 5 }, clients.map(server)]]),
+      defineSupervisor(CLIENT_SUPERVISOR, (ctx) => [
+        "ok",
+        [{ intensity: 10, period: 5 }, [...clients.map(server), ...outsideClientsOn(ctx)]],
+      ]),
     ],
     children: () => [server(REGION_GATEWAY)],
     machines: [writesMachine],
@@ -83,6 +101,8 @@ function clusterOf(setup: FeatureLayout): ClusterExtension {
 
 export const FEATURE: PlatformFeature = {
   ...manifest.platformFeature,
+  // Its links are the base, on which other features set their limits.
+  order: -1,
   parameters: PARAMETERS,
   campaignParameters: {
     placement: "virginia_a/ohio_a/oregon_a",
@@ -92,6 +112,7 @@ export const FEATURE: PlatformFeature = {
     const layout = readLayout(parameters);
     return layout.ok ? undefined : layout.error;
   },
+  hooks: (setup) => [geographyOf(setup)],
   cluster: clusterOf,
   extraNode: () => ["root", "start", [CLIENT_SUPERVISOR, null]],
   network({ parameters }) {

@@ -11,6 +11,8 @@ import { type Figures, readFigures } from "./readings.ts";
 import { SCENARIOS } from "./scenarios/index.ts";
 
 export interface PlacementJob {
+  /** The id of the run's scenario, which may be any with this feature. */
+  readonly scenario: string;
   readonly seed: number;
   readonly parameters: Parameters;
   readonly inputs: readonly InputRecord[];

@@ -61,14 +61,19 @@ export function readLayout(parameters: Parameters): Result<Layout> {
   return ok({ ...tables.value, sites, clientRegion });
 }
 
-/** The client is in a zone of its own. */
-export function linksOf({ sites, clientRegion, roundTripMs }: Layout): LinkBetween {
-  const siteAt = (node: number): Site => sites[node] ?? { region: clientRegion, zone: "" };
+/** The client, like any extra node, is in a zone of its own in `clientRegion`. */
+export function roundTripUsOf(
+  { sites, clientRegion, roundTripMs }: Layout,
+  from: number,
+  to: number,
+): number {
+  const [a, b] = [from, to].map((node) => sites[node] ?? { region: clientRegion, zone: "" }) as [Site, Site];
+  return 1_000 * (a.zone === b.zone ? SAME_ZONE_ROUND_TRIP_MS : roundTripMs(a.region, b.region));
+}
+
+export function linksOf(layout: Layout): LinkBetween {
   return (from, to) => {
-    const [a, b] = [siteAt(from), siteAt(to)];
-    const shift = Math.round(
-      500 * (a.zone === b.zone ? SAME_ZONE_ROUND_TRIP_MS : roundTripMs(a.region, b.region)),
-    );
+    const shift = Math.round(roundTripUsOf(layout, from, to) / 2);
     const latencyUs = { kind: "shifted_exponential", shift, mean: shift * JITTER_SHARE } as const;
     return { latencyUs, bytesPerSecond: BYTES_PER_SECOND };
   };

@@ -7,6 +7,16 @@ export { CALL_CHECKERS } from "./calls/invariants.ts";
 export { type CallsReading, type HotCallReading, readBacklog, readCalls } from "./calls/read-calls.ts";
 export { adaptScenario } from "./features/adapt.ts";
 export { composePlatform, type Preset } from "./features/compose.ts";
+export {
+  ENDPOINTS,
+  GEOGRAPHY,
+  ORCHESTRATOR,
+  OUTSIDE_CLIENTS,
+  outsideClientsOn,
+  outsideNode,
+  PRE_STOP,
+  READINESS_CHECKS,
+} from "./features/deployment.ts";
 export { connectedMembers, extraNodeIndex, extraNodeOf, memberNodes } from "./features/extra-nodes.ts";
 export type {
   ClusterExtension,

@@ -56,6 +56,8 @@ export type Cluster = {
   /** By ordinal: the last container of a deleted pod. */
   readonly retired: readonly number[];
   readonly cordoned: readonly number[];
+  /** Ordinals whose volumes are in a zone that is down, so that their pods cannot start. */
+  readonly stranded?: readonly number[];
   readonly drains: readonly { readonly worker: number; readonly retryAtUs: number }[];
   readonly evictions: { readonly allowed: number; readonly refused: number };
   /** Those within the stabilization window, oldest first. */

@@ -11,21 +11,25 @@ import {
   TIMEOUT,
 } from "../../../engine/kernel/index.ts";
 import { defineSupervisor, supervisor } from "../../../engine/otp/index.ts";
+import { outsideClientsOn, PRE_STOP } from "../../../platform/cluster/index.ts";
 import { type KubeletArgs, SIGTERM } from "./kubelet.ts";
 import { KUBELET } from "./names.ts";
 import { type Settings, scaledUs, TERMINATION_GRACE_SECONDS } from "./settings.ts";
 
-/** Supervises one named server: the kubelet, or the control plane. */
+/** Supervises one named server: the kubelet, or the control plane together with any outside clients. */
 export const serverSupervisor: Module = defineSupervisor(
   "kubernetes_sup",
-  (_ctx, [name, args]: readonly [string, Term]) => [
+  (ctx, [name, args]: readonly [string, Term]) => [
     "ok",
     [
       { intensity: 10, period: 5 },
-      [{ id: name, start: ["gen_server", "start_link", [name, args, { name }]] }],
+      [{ id: name, start: ["gen_server", "start_link", [name, args, { name }]] }, ...outsideClientsOn(ctx)],
     ],
   ],
 );
+
+/** Leaves the rest of the grace period to the shutdown. */
+const PRE_STOP_SECONDS = 25;
 
 function endsContainer(message: Term): boolean {
   return message === SIGTERM || isTagged(message, "EXIT");
@@ -45,6 +49,7 @@ export const containerModule: Module = {
         return undefined;
       const result = yield* supervisor.startLink(ctx, module, args, { name: "root" });
       if (!isTagged(result, "ok") || (yield* receive(endsContainer)) !== SIGTERM) return undefined;
+      for (const preStop of PRE_STOP.valuesIn(ctx)) yield* preStop(ctx, scaledUs(PRE_STOP_SECONDS));
       // An orderly shutdown lets the agents save and replicate their checkpoints.
       ctx.exit(result[1] as Pid, "shutdown");
       yield* receiveWithin(scaledUs(TERMINATION_GRACE_SECONDS), (message) => isTagged(message, "EXIT"));

@@ -40,10 +40,17 @@ export function takeStatus(ctx: Context, cluster: Cluster, status: PodStatus): C
   if (status.isReady && pod.status?.isReady !== true) ctx.emit("k8s.pod_ready", { pod: podName(ordinal) });
   if (incarnation === known) return withPod(cluster, next);
   const container = { incarnation, startedUs: ctx.now() };
-  if (pod.container === null) return withPod(cluster, { ...next, container });
+  // A new container proves that its zone is back, also if the end of the outage went unheard.
+  const reachable = cluster.stranded?.includes(ordinal) ? withOutage(cluster, [ordinal], true) : cluster;
+  if (pod.container === null) return withPod(reachable, { ...next, container });
   const restarts = pod.restarts + 1;
   ctx.emit("k8s.container_restarted", { pod: podName(ordinal), restarts });
-  return withPod(cluster, { ...next, container, restarts, failures: pod.failures + 1 });
+  return withPod(reachable, { ...next, container, restarts, failures: pod.failures + 1 });
+}
+
+export function withOutage(cluster: Cluster, ordinals: readonly number[], isOver: boolean): Cluster {
+  const others = (cluster.stranded ?? []).filter((ordinal) => !ordinals.includes(ordinal));
+  return { ...cluster, stranded: isOver ? others : [...others, ...ordinals] };
 }
 
 export function runContainers(ctx: Context, cluster: Cluster): Cluster {
@@ -52,7 +59,10 @@ export function runContainers(ctx: Context, cluster: Cluster): Cluster {
   const pods = cluster.pods.flatMap((pod) => {
     const { ordinal, deletion, container } = pod;
     const isConnected = connected.includes(ordinal);
-    if (deletion === null) return isConnected ? expireStatus(ctx, pod, cluster.settings) : restart(ctx, pod);
+    if (deletion === null) {
+      if (isConnected) return expireStatus(ctx, pod, cluster.settings);
+      return cluster.stranded?.includes(ordinal) ? { ...pod, status: null } : restart(ctx, pod);
+    }
     if (isConnected && container !== null && ctx.now() < deletion.deadlineUs) {
       tell(ctx, ordinal, container.incarnation, null);
       return pod;

@@ -11,11 +11,12 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { reportDone } from "../../../engine/world/outcomes.ts";
+import { ENDPOINTS, OUTSIDE_CLIENTS, outsideNode } from "../../../platform/cluster/index.ts";
 import { autoscale } from "./autoscaler.ts";
-import { type Cluster, initialCluster, type PodStatus, votersReporting } from "./cluster.ts";
-import { runContainers, takeStatus } from "./containers.ts";
+import { type Cluster, initialCluster, isAvailable, type PodStatus, votersReporting } from "./cluster.ts";
+import { runContainers, takeStatus, withOutage } from "./containers.ts";
 import { drain } from "./eviction.ts";
-import { CONTROL_PLANE, type Command, KUBECTL } from "./names.ts";
+import { CONTROL_PLANE, type Command, KUBECTL, OUTAGE } from "./names.ts";
 import { beginOperation, endOperations } from "./operations.ts";
 import { quorumOf, type Settings } from "./settings.ts";
 import { rollUpdate, scale, schedule } from "./stateful-set.ts";
@@ -35,9 +36,18 @@ const CONTROLLERS = [
   drain,
   rollUpdate,
   runContainers,
+  publishEndpoints,
   watchVoters,
   endOperations,
 ];
+
+/** The Service's endpoints: a pod leaves them as soon as it is deleted. */
+function publishEndpoints(ctx: Context, cluster: Cluster): Cluster {
+  const ready = cluster.pods.filter(isAvailable).map(({ ordinal }) => ordinal);
+  for (const { balancer } of OUTSIDE_CLIENTS.valuesIn(ctx))
+    ctx.send({ name: balancer, node: outsideNode(ctx) ?? ctx.node }, [ENDPOINTS, ready]);
+  return cluster;
+}
 
 function watchVoters(ctx: Context, cluster: Cluster): Cluster {
   const voters = votersReporting(cluster);
@@ -82,6 +92,8 @@ function handle(ctx: Context, message: Term, state: ControlPlane): ControlPlane 
   const { cluster, timer } = state;
   if (isTagged(message, POD_STATUS))
     return { timer, cluster: takeStatus(ctx, cluster, message[1] as PodStatus) };
+  if (isTagged(message, OUTAGE))
+    return { timer, cluster: stored(ctx, withOutage(cluster, message[1] as number[], message[2] === true)) };
   if (isTagged(message, KUBECTL)) {
     const changed = stored(ctx, obey(ctx, cluster, message[1] as Command));
     reportDone(ctx, Number(message[2]));

@@ -10,7 +10,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started, tryCall } from "../../../engine/otp/index.ts";
-import { extraNodeIndex } from "../../../platform/cluster/index.ts";
+import { extraNodeIndex, GEOGRAPHY, READINESS_CHECKS } from "../../../platform/cluster/index.ts";
 import {
   CONSENSUS,
   type LocalRead,
@@ -73,14 +73,23 @@ function* askMember(ctx: Context): Blocking<LocalRead | undefined> {
 
 /** A read by read index returns only when this member has applied all that the leader had committed. */
 function* isCaughtUp(ctx: Context): Blocking<boolean> {
-  return (yield* readCurrent(ctx, { by: "read_index", timeoutUs: PROBE_TIMEOUT_US }))[0] === "ok";
+  // The read takes two round trips, which are not scaled as the probe's timeout is.
+  const timeoutUs = PROBE_TIMEOUT_US + 2 * (GEOGRAPHY.valuesIn(ctx)[0]?.longestRoundTripUs ?? 0);
+  return (yield* readCurrent(ctx, { by: "read_index", timeoutUs }))[0] === "ok";
+}
+
+function* passesReadiness(ctx: Context, probe: Probe | null, isMember: boolean): Blocking<boolean> {
+  if (probe !== "caught_up") return probe !== null;
+  return (
+    isMember && (yield* isCaughtUp(ctx)) && READINESS_CHECKS.valuesIn(ctx).every((passes) => passes(ctx))
+  );
 }
 
 function* runProbes(ctx: Context, before: Kubelet): Blocking<Kubelet> {
   const { settings, probe } = before;
   const beganUs = ctx.now();
   const isMember = (yield* askMember(ctx)) !== undefined;
-  const passes = probe === "port" || (probe === "caught_up" && isMember && (yield* isCaughtUp(ctx)));
+  const passes = yield* passesReadiness(ctx, probe, isMember);
   const readinessFailures = passes ? 0 : before.readinessFailures + 1;
   const isReady = passes || (before.isReady && readinessFailures < settings.failureThreshold);
   const isDelayed = beganUs - before.startedUs < scaledUs(settings.livenessDelaySeconds);
@@ -106,7 +115,11 @@ function* terminate(ctx: Context, state: Kubelet): Blocking<Kubelet> {
 function* handle(ctx: Context, message: Term, state: Kubelet): Blocking<Kubelet> {
   if (isTagged(message, "timeout") && message[1] === state.timer) return yield* runProbes(ctx, state);
   if (!isTagged(message, POD_SPEC) || message[1] !== ctx.nodeIncarnation) return state;
-  return message[2] === null ? yield* terminate(ctx, state) : { ...state, probe: message[2] as Probe };
+  const probe = message[2] as Probe | null;
+  if (probe === null) return yield* terminate(ctx, state);
+  return probe === "none" && !state.isReady
+    ? report(ctx, { ...state, probe, isReady: true })
+    : { ...state, probe };
 }
 
 export const kubeletModule: Module = defineServer<Kubelet>(KUBELET, {

@@ -6,14 +6,26 @@ export const KUBERNETES = "kubernetes";
 export const CONTROL_PLANE = "control_plane";
 export const KUBELET = "kubelet";
 
-/** `port`: the container accepts connections. `caught_up`: its Raft member completes a linearizable read. */
-export const PROBES = ["caught_up", "port"] as const;
+/**
+ * `caught_up`: its Raft member completes a linearizable read, and the features' readiness checks pass. `port`: the container
+ * accepts connections. `none`: the container runs.
+ */
+export const PROBES = ["caught_up", "port", "none"] as const;
 export type Probe = (typeof PROBES)[number];
+
+export const PROBE_TEXT: Readonly<Record<Probe, { readonly name: string; readonly passes: string }>> = {
+  caught_up: { name: "the Raft probe", passes: "probe: Raft has caught up" },
+  port: { name: "the port probe", passes: "probe: port is open" },
+  none: { name: "no probe", passes: "no readiness probe" },
+};
 
 export const PODS_MAX = 12;
 
 /** Tag of the message `[KUBECTL, Command, inputSeq]`. */
 export const KUBECTL = "kubectl";
+
+/** Tag of `[OUTAGE, ordinals, isOver]`: the machines of these pods are gone, or back. */
+export const OUTAGE = "outage";
 
 /** Workers are numbered from 1. */
 export type Command =

@@ -1,4 +1,4 @@
-/** The headline after a rollout or a drain: whether the quorum survived it. */
+/** The headline after a rollout or a drain: whether the quorum and the requests survived it. */
 
 import { spanText } from "../../../analysis/narration/facts.ts";
 import type { Messages } from "../../../engine/world/messages.ts";
@@ -8,11 +8,12 @@ export const outcome: NonNullable<Messages["outcome"]> = (world, { action }) => 
   if (action.kind !== "roll_out_pods" && action.kind !== "drain_workers") return undefined;
   const operation = quorumTimeIn(world).operations.at(-1);
   if (operation === undefined) return undefined;
-  const { kind, safeguard, isOver, quorumLostUs } = operation;
-  const isFailure = quorumLostUs > 0;
-  const quorum = isFailure ? `was lost for ${spanText(quorumLostUs)}` : "held";
+  const { kind, safeguard, isOver, quorumLostUs, failedRequests: failed } = operation;
+  const quorum = quorumLostUs > 0 ? `was lost for ${spanText(quorumLostUs)}` : "held";
+  const requests =
+    failed === undefined ? "" : ` and ${failed || "no"} ${failed > 1 ? "requests" : "request"} failed`;
   const text = isOver
-    ? `Raft's quorum ${quorum} during the ${kind} with ${safeguard}.`
-    : `The ${kind} with ${safeguard} is under way. So far Raft's quorum ${quorum}…`;
-  return { text, pending: !isOver, isFailure };
+    ? `Raft's quorum ${quorum}${requests} during the ${kind} with ${safeguard}.`
+    : `The ${kind} with ${safeguard} is under way. So far Raft's quorum ${quorum}${requests}…`;
+  return { text, pending: !isOver, isFailure: quorumLostUs > 0 || (failed ?? 0) > 0 };
 };

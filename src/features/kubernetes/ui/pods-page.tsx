@@ -11,6 +11,7 @@ import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration, formatTime } from "../../../web/widgets/format.ts";
 import { manifestsOf } from "../manifests.ts";
+import { PROBE_TEXT } from "../model/names.ts";
 import { quorumOf } from "../model/settings.ts";
 import type { OperationReading, PodReading } from "../readings.ts";
 import type { PodsData } from "../view/pods-view.ts";
@@ -47,6 +48,13 @@ const OPERATION_COLUMNS: readonly Column<OperationReading>[] = [
   { title: "Started", value: ({ startedUs }) => startedUs, render: ({ startedUs }) => formatTime(startedUs) },
 ];
 
+const FAILED_COLUMN: Column<OperationReading> = {
+  title: "Failed requests",
+  value: (row) => row.failedRequests ?? null,
+  numeric: true,
+  widthPx: 140,
+};
+
 function operationStat(last: OperationReading | undefined): Stat {
   if (last === undefined)
     return { label: "Quorum in the last rollout", value: "–", detail: "start one below" };
@@ -63,11 +71,26 @@ function operationStat(last: OperationReading | undefined): Stat {
   return { label, value: "Held", detail, tone: isOver ? "good" : undefined };
 }
 
+function requestStats(last: OperationReading | undefined): readonly Stat[] {
+  if (last?.failedRequests === undefined) return [];
+  const { kind, isOver, failedRequests } = last;
+  const detail = `in ${isOver ? "the last" : "this"} ${kind}`;
+  return [
+    {
+      label: "Failed requests",
+      value: `${failedRequests}`,
+      detail,
+      tone: failedRequests > 0 ? "bad" : undefined,
+    },
+  ];
+}
+
 function statsOf(data: PodsData): readonly Stat[] {
   const { settings, pods, revision, draining, evictions, quorum } = data;
   const updated = pods.filter((pod) => pod.revision === revision && pod.isReady).length;
   return [
     operationStat(data.operations.at(-1)),
+    ...requestStats(data.operations.at(-1)),
     {
       label: "Raft voters up now",
       value: `${data.votersUp} of ${settings.voters}`,
@@ -86,7 +109,7 @@ function statsOf(data: PodsData): readonly Stat[] {
     {
       label: data.isRollingOut ? "Pods updated" : "Revision",
       value: data.isRollingOut ? `${updated} of ${data.replicas}` : `${revision}`,
-      detail: settings.readinessProbe === "port" ? "probe: port is open" : "probe: Raft has caught up",
+      detail: PROBE_TEXT[settings.readinessProbe].passes,
     },
     {
       label: "Disruption budget",
@@ -125,7 +148,11 @@ export function Lens({ assigns, selection, select, act }: LensProps<"pods">): Re
             <Card title="Rollouts and drains" hint="Newest first">
               <Table
                 label="Rollouts and drains"
-                columns={OPERATION_COLUMNS}
+                columns={
+                  data.operations[0]?.failedRequests === undefined
+                    ? OPERATION_COLUMNS
+                    : [...OPERATION_COLUMNS, FAILED_COLUMN]
+                }
                 rows={data.operations.toReversed()}
                 rowId={({ kind, startedUs }) => `${kind} ${startedUs}`}
                 visibleRowsMax={4}

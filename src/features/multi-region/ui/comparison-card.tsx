@@ -72,7 +72,13 @@ export function ComparisonCard({
   const own = { title: "This run", zones: compact(String(parameters["placement"])) };
   const isListed = data.placements.some(({ zones }) => zones === own.zones);
   const rows = [...data.placements, ...(isListed ? [] : [own])].map((placement): Row => {
-    const job = { seed, parameters: { ...parameters, placement: placement.zones }, inputs, untilUs };
+    const job = {
+      scenario: data.scenario,
+      seed,
+      parameters: { ...parameters, placement: placement.zones },
+      inputs,
+      untilUs,
+    };
     return { ...placement, job, figures: results[keyOf(job)] };
   });
   const missing = rows.filter(({ figures }) => figures === undefined).map(({ job }) => job);

@@ -35,7 +35,7 @@ export async function compare(jobs: readonly PlacementJob[]): Promise<void> {
       const reply = await pool.run({
         kind: "job",
         feature: manifest.id,
-        scenario: manifest.id,
+        scenario: job.scenario,
         parameters: job.parameters,
         job,
       });

@@ -22,6 +22,7 @@ export interface NodeRow extends Site {
 
 export interface RegionsData extends Figures {
   readonly client: "writing" | "failing" | "down";
+  readonly scenario: string;
   readonly clientNode: string;
   readonly nodes: readonly NodeRow[];
   readonly placements: readonly Placement[];
@@ -67,6 +68,7 @@ function readPage(run: Run, layout: Layout): RegionsData {
   return {
     ...readFigures(nodes, layout, network),
     client: isClientUp ? (readWrites(nodes).isFailing ? "failing" : "writing") : "down",
+    scenario: run.world.scenario.id,
     clientNode: clientNode(nodes)?.name ?? "",
     nodes: readNodes(run, layout),
     placements: candidatePlacements(layout),

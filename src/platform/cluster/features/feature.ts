@@ -72,7 +72,7 @@ export interface ClusterExtension {
 
 /**
  * Functions that take `nodes` must not touch them. They get the platform's nodes, followed by all extra nodes if the
- * feature has one itself.
+ * feature has one itself or sets `readsExtraNodes`.
  */
 export interface PlatformFeature extends FeatureSummary {
   /** Lower comes first; 0 if absent. */
@@ -96,6 +96,8 @@ export interface PlatformFeature extends FeatureSummary {
   readonly cluster?: (setup: ClusterSetup) => ClusterExtension;
   /** The first process of one further node, which is no part of the platform's cluster or health. */
   readonly extraNode?: (layout: FeatureLayout) => Mfa;
+  /** For a feature that runs processes on the extra node of another. */
+  readonly readsExtraNodes?: boolean;
   /** The first process of a platform node, given the one that it has to start. */
   readonly boot?: (platformRoot: Mfa, layout: FeatureLayout) => Mfa;
   /** Called before `check`. Of two features' settings for one link, the later one's count. */

@@ -24,8 +24,10 @@ export function composeReaders(
   features: readonly PlatformFeature[],
   inlinedSection?: string,
 ): Readers {
-  const nodesFor = ({ extraNode }: PlatformFeature, nodes: readonly Node[]): readonly Node[] =>
-    extraNode === undefined ? platformNodes(nodes, features) : nodes;
+  const nodesFor = (
+    { extraNode, readsExtraNodes }: PlatformFeature,
+    nodes: readonly Node[],
+  ): readonly Node[] => (extraNode || readsExtraNodes ? nodes : platformNodes(nodes, features));
   const measuring = features.filter(({ measure }) => measure !== undefined);
   const warning = features.filter(({ warnings }) => warnings !== undefined);
   const trainedModel = features.findLast((one) => one.trainedModel)?.trainedModel ?? base.trainedModel;

@@ -18,6 +18,7 @@ import {
 import { defineServer, noreply, reply, started } from "../../../engine/otp/index.ts";
 import { defineCoordinator, runIsolated } from "../../foundation/spawn-sites/index.ts";
 import { broadcast, notify } from "../../mabeam/comms/index.ts";
+import { connectedMembers, EXTRA_NODES } from "../features/extra-nodes.ts";
 import type { Checkpoint } from "./agent-state.ts";
 
 /** Name of the module, of the registered process and of its table. */
@@ -31,7 +32,8 @@ const BACKUP_NODES = 2;
 const FETCH_TIMEOUT_US = 200_000;
 
 export function backupsOf(ctx: Context): readonly RemoteName[] {
-  const peers = ctx.connectedNodes();
+  // An extra node stores nothing. One of them takes a place in the ring, which leaves a replica; two could leave none.
+  const peers = EXTRA_NODES.valuesIn(ctx).length > 1 ? connectedMembers(ctx) : ctx.connectedNodes();
   const ring = [...peers.filter((node) => node > ctx.node), ...peers.filter((node) => node < ctx.node)];
   return ring.slice(0, BACKUP_NODES).map(storeOn);
 }

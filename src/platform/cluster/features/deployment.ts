@@ -1,0 +1,65 @@
+/**
+ * Where features that deploy the platform meet features that serve requests. A deployment says where outside clients run,
+ * and which nodes may get traffic. A service says when a node is ready, and what to finish before it stops.
+ */
+
+import type { Blocking, Context, Node } from "../../../engine/kernel/index.ts";
+import type { ChildSpec } from "../../../engine/otp/index.ts";
+import { defineHook } from "../../foundation/hooks/index.ts";
+
+type Where = Pick<Context, "code">;
+
+export interface Geography {
+  /** An extra node, whose supervisor starts `outsideClientsOn`. */
+  readonly clientNode: number;
+  roundTripUs(from: number, to: number): number;
+  readonly longestRoundTripUs: number;
+}
+
+export const GEOGRAPHY = defineHook<Geography>("geography");
+
+/** Starts and stops the platform's nodes, and sends `[ENDPOINTS, nodes]` to each outside client, again and again. */
+export interface Orchestrator {
+  /** An extra node, whose supervisor starts `outsideClientsOn`. */
+  readonly node: number;
+  /** Called by an action that takes these nodes' machines away, or gives them back. */
+  onOutage(
+    nodes: readonly Node[],
+    outage: { readonly nodes: readonly number[]; readonly isOver: boolean },
+    inputSeq: number,
+  ): void;
+}
+
+export const ORCHESTRATOR = defineHook<Orchestrator>("orchestrator");
+
+/** Tag of the list of nodes that are ready for traffic. */
+export const ENDPOINTS = "endpoints";
+
+/** Processes that send requests to the cluster. They run only where a deployment has a node for them. */
+export interface OutsideClient {
+  readonly children: readonly ChildSpec[];
+  /** The registered process that gets the endpoints. */
+  readonly balancer: string;
+  /** For observers: the requests that have failed so far. */
+  readFailed(nodes: readonly Node[]): number;
+}
+
+export const OUTSIDE_CLIENTS = defineHook<OutsideClient>("outside_clients");
+
+/** A node gets traffic only while all of them pass. They run on that node. */
+export const READINESS_CHECKS = defineHook<(ctx: Context) => boolean>("readiness_checks");
+
+/** Run in turn before a node is shut down on purpose. Each returns within `timeoutUs`. */
+export const PRE_STOP = defineHook<(ctx: Context, timeoutUs: number) => Blocking<void>>("pre_stop");
+
+/** Undefined if no feature of the run has a node for outside clients. */
+export function outsideNode(where: Where): number | undefined {
+  return GEOGRAPHY.valuesIn(where)[0]?.clientNode ?? ORCHESTRATOR.valuesIn(where)[0]?.node;
+}
+
+/** None, unless this is the `outsideNode`. */
+export function outsideClientsOn(ctx: Context): readonly ChildSpec[] {
+  return outsideNode(ctx) === ctx.node
+    ? OUTSIDE_CLIENTS.valuesIn(ctx).flatMap(({ children }) => children)
+    : [];
+}
