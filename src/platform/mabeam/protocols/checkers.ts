@@ -1,6 +1,6 @@
 /** The invariants of the protocols. Each is checked on the results that the Raft log holds. */
 
-import type { Process } from "../../../engine/kernel/index.ts";
+import type { Node, Process } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
@@ -45,30 +45,36 @@ function voterOf(process: Process | undefined): Voter | undefined {
   return process && (serverStateOf(process)?.state as Voter | undefined);
 }
 
+/** For a result that is new: agents forget old ballots. */
+export function uncastVoteIn(nodes: readonly Node[], proposal: Proposal): string | undefined {
+  return firstProblem(proposal.votes, ({ agent, incarnation, score, reason }) => {
+    const node = nodes[proposal.electorate.find((elector) => elector.agent === agent)?.node ?? -1];
+    const pid = node?.up === true ? node.names.get(agent) : undefined;
+    const voter = voterOf(pid && node?.find(pid));
+    if (voter?.incarnation !== incarnation) return undefined;
+    // Not the decision: an equivocating agent has sent both.
+    const ballot = ballotOn(voter.participant, proposal);
+    if (ballot?.score === score && ballot.reason === reason) return undefined;
+    return `the result of proposal ${proposal.number} has a vote that ${agent} did not cast`;
+  });
+}
+
+export const VOTES_WERE_CAST = "protocol_votes_were_cast";
+
 const votesWereCast = variablesChecker(
   {
-    id: "protocol_votes_were_cast",
+    id: VOTES_WERE_CAST,
     title:
       "Traceable results: every vote in a session's result is one that its agent cast on the decided values.",
     source,
     appliesTo: ({ proposals }) => proposals.some(({ result }) => result !== undefined),
   },
   ({ nodes }) => {
-    // Agents forget old ballots, so a result is compared with them only when it first appears.
     const seen = new AppendMap<string, true>();
     const problemWith = (proposal: Proposal): string | undefined => {
       if (proposal.result === undefined || seen.has(proposal.id)) return undefined;
       seen.set(proposal.id, true);
-      return firstProblem(proposal.votes, ({ agent, incarnation, score, reason }) => {
-        const node = nodes[proposal.electorate.find((elector) => elector.agent === agent)?.node ?? -1];
-        const pid = node?.up === true ? node.names.get(agent) : undefined;
-        const voter = voterOf(pid && node?.find(pid));
-        if (voter?.incarnation !== incarnation) return undefined;
-        // Not the decision: an equivocating agent has sent both.
-        const ballot = ballotOn(voter.participant, proposal);
-        if (ballot?.score === score && ballot.reason === reason) return undefined;
-        return `the result of proposal ${proposal.number} has a vote that ${agent} did not cast`;
-      });
+      return uncastVoteIn(nodes, proposal);
     };
     return { memory: [seen], ofChange: ({ proposals }) => firstProblem(proposals, problemWith) };
   },

@@ -8,6 +8,8 @@
 
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
 import { recorder } from "../../foundation/telemetry/index.ts";
+import type { Proposal } from "../variables/index.ts";
+import { receivedBallots } from "./ballot-rules.ts";
 import { agentsIn, clustersOf, levelsOf, representativeOf, sizeWith, verdictIn } from "./clusters.ts";
 import { COUNTS_REPRESENTATIVE_TWICE } from "./defects.ts";
 import { PROTOCOL_EVENTS } from "./events.ts";
@@ -81,9 +83,15 @@ export function askAgain<G extends Gathering>(ctx: Context, sender: Sender, gath
   return next;
 }
 
-export function withAnswer<G extends Gathering>(gathering: G, { ballots }: Answer): G {
+export function withAnswer<G extends Gathering>(
+  ctx: Context,
+  proposal: Proposal,
+  gathering: G,
+  { ballots }: Answer,
+): G {
   const fresh = ballots.filter(({ agent }) => !gathering.ballots.some((known) => known.agent === agent));
-  return { ...gathering, ballots: [...gathering.ballots, ...fresh] };
+  const received = receivedBallots(ctx, fresh, { proposal, values: valuesOf(proposal) });
+  return { ...gathering, ballots: [...gathering.ballots, ...received] };
 }
 
 export function* hierarchical(ctx: Context, session: Session): Blocking<Conclusion<HierarchicalResult>> {
@@ -108,7 +116,8 @@ export function* hierarchical(ctx: Context, session: Session): Blocking<Conclusi
         result: { protocol: "hierarchical", clusters: cluster },
       };
     const answer = yield* session.receive(untilUs);
-    gathering = answer === undefined ? askAgain(ctx, session, gathering) : withAnswer(gathering, answer);
+    gathering =
+      answer === undefined ? askAgain(ctx, session, gathering) : withAnswer(ctx, proposal, gathering, answer);
     if (answer === undefined) untilUs = ctx.now() + patienceUs(gathering);
   }
 }

@@ -1,5 +1,6 @@
 /** The protocol engine, its protocols, and an agent's part in them. */
 
+export { BALLOT_RULES, type BallotRule, type BallotTopic } from "./ballot-rules.ts";
 export type { Behaviour } from "./byzantine.ts";
 export {
   AGENT_BEHAVIOURS,
@@ -10,7 +11,7 @@ export {
   readBehaviour,
   reportedJudgement,
 } from "./byzantine.ts";
-export { PROTOCOL_CHECKERS } from "./checkers.ts";
+export { PROTOCOL_CHECKERS, uncastVoteIn, VOTES_WERE_CAST } from "./checkers.ts";
 export { agentsIn, levelsOf, verdictIn } from "./clusters.ts";
 export type { EngineHooks } from "./engine.ts";
 export { createProtocolModules, PROTOCOL_ENGINE, protocolEngineChild } from "./engine.ts";

@@ -7,6 +7,7 @@
 
 import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { Proposal } from "../variables/index.ts";
+import { sentClaim } from "./ballot-rules.ts";
 import { behaviourOf, contradicting, DELAY_US, reportedProfile } from "./byzantine.ts";
 import {
   type Answer,
@@ -83,7 +84,14 @@ export function onProtocolMessage(ctx: Context, self: Self, before: Participant,
         ctx,
         name,
         { ...envelope, body },
-        { ballots: [], profile: reportedProfile(behaviour, self.profile) },
+        {
+          ballots: [],
+          profile: sentClaim(ctx, reportedProfile(behaviour, self.profile), {
+            proposal,
+            agent: name,
+            values: null,
+          }),
+        },
       );
       return turn({});
     case "delegate":
@@ -144,9 +152,11 @@ function answerReady(ctx: Context, { name }: Self, participant: Participant): Pa
     const { proposal, body } = request;
     const ballots = body.candidates.flatMap((values) => ballotOn(participant, proposal, values) ?? []);
     if (ballots.length < body.candidates.length) return true;
-    answer(ctx, name, request, { ballots });
+    const sent = (ballot: Ballot, at: number): Ballot =>
+      sentClaim(ctx, ballot, { proposal, agent: name, values: body.candidates[at] ?? null });
+    answer(ctx, name, request, { ballots: ballots.map(sent) });
     if (behaviourOf(ctx, name) === "equivocating")
-      answer(ctx, name, request, { ballots: ballots.map(contradicting) });
+      answer(ctx, name, request, { ballots: ballots.map(contradicting).map(sent) });
     return false;
   });
   return { ...participant, waiting };

@@ -2,6 +2,7 @@
 
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
 import { type Elector, tallyOf, VOTING_RULES, verdictOfTally } from "../variables/index.ts";
+import { receivedAnswer } from "./ballot-rules.ts";
 import { IGNORES_MISSING_VOTES } from "./defects.ts";
 import { type Answer, type Ballot, post, type Values } from "./messages.ts";
 import type { Conclusion, Session } from "./session.ts";
@@ -44,8 +45,12 @@ export function* poll(ctx: Context, session: Session, asked: Poll): Blocking<Ans
     }
     const answer = yield* session.receive(Math.min(askUs, closeUs));
     if (answer?.poll !== label || answers.has(answer.from)) continue;
-    answers.set(answer.from, answer);
-    const awaited = agents.filter((agent) => !answers.has(agent));
+    const { from: agent } = answer;
+    const candidates = asked.candidates?.(agents.indexOf(agent));
+    const received = receivedAnswer(ctx, answer, { proposal: session.proposal, agent }, candidates);
+    if (received === undefined) continue;
+    answers.set(agent, received);
+    const awaited = agents.filter((one) => !answers.has(one));
     session.report(quorum?.reached(answers) ?? answers.size, awaited);
     if (answers.size === graceAfter) closeUs = ctx.now() + GRACE_US;
   }

@@ -50,7 +50,7 @@ export function onMemberAnswer(
 ): readonly Mandate[] {
   return mandates.map((one) =>
     isFor(one, proposal.id, body.poll) && !isDecided(one)
-      ? reportIfDecided(ctx, name, withAnswer(one, body))
+      ? reportIfDecided(ctx, name, withAnswer(ctx, proposal, one, body))
       : one,
   );
 }

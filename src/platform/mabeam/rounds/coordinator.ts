@@ -14,10 +14,17 @@ import {
   submitOnce,
   tickLog,
 } from "../../foundation/consensus/index.ts";
+import { asReceived } from "../../foundation/hooks/index.ts";
 import { asService, HEALTHY } from "../../foundation/service/index.ts";
 import { localView } from "../coordination/index.ts";
 import { agentsUp } from "../variables/index.ts";
-import { type Agreed, type Answer, COUNTS_LATE_ANSWERS, type RoundProtocol } from "./protocol.ts";
+import {
+  type Agreed,
+  ANSWER_RULES,
+  type Answer,
+  COUNTS_LATE_ANSWERS,
+  type RoundProtocol,
+} from "./protocol.ts";
 
 const TICK_US = { active: 50_000, standby: 250_000 } as const;
 const COMMIT_TIMEOUT_US = 1_000_000;
@@ -71,7 +78,7 @@ function handle(ctx: Context, protocol: Protocol, message: Term, state: Coordina
   const step = handleLogMessage(ctx, state.log, message);
   if (step !== undefined) return onLog(ctx, protocol, step, state);
   const isAnswer = isTagged(message, protocol.name) && message[1] === "answer";
-  return isAnswer ? withAnswer(ctx, state, message[2] as Answer<Term>) : state;
+  return isAnswer ? withAnswer(ctx, protocol, state, message[2] as Answer<Term>) : state;
 }
 
 function tick(ctx: Context, protocol: Protocol, state: CoordinatorState): CoordinatorState {
@@ -101,12 +108,19 @@ function onLog(
   return { ...next, open: null, progressUs: ctx.now(), isStalled: false };
 }
 
-function withAnswer(ctx: Context, state: CoordinatorState, answer: Answer<Term>): CoordinatorState {
+function withAnswer(
+  ctx: Context,
+  { name }: Protocol,
+  state: CoordinatorState,
+  answer: Answer<Term>,
+): CoordinatorState {
   const { open, agreed } = state;
   if (open === null || open.outcome !== null) return state;
   if (answer.step !== agreed?.step && !ctx.hasDefect(COUNTS_LATE_ANSWERS)) return state;
   if (open.answers.some(({ agent }) => agent === answer.agent)) return state;
-  const answers = [...open.answers, answer].sort((a, b) => (a.agent < b.agent ? -1 : 1));
+  const received = asReceived(ctx, ANSWER_RULES.valuesIn(ctx), answer, name);
+  if (received === undefined) return state;
+  const answers = [...open.answers, received].sort((a, b) => (a.agent < b.agent ? -1 : 1));
   return { ...state, open: { ...open, answers } };
 }
 

@@ -26,3 +26,10 @@ function applied(state: Agreed<Term>, [, verb, first, value]: readonly Term[]): 
   if (verb !== "configure") return state;
   return { ...state, settings: { ...state.settings, ...(first as RoundSettings) } };
 }
+
+/** The name and the open step of each round protocol in the platform's replicated state. */
+export function openStepsIn(state: object): readonly { readonly name: string; readonly step: number }[] {
+  return Object.entries(state).flatMap(([name, field]: [string, Partial<Agreed<Term>> | null]) =>
+    typeof field?.step === "number" && field.settings !== undefined ? [{ name, step: field.step }] : [],
+  );
+}

@@ -1,6 +1,7 @@
 /** What a feature tells the round coordinator, and the messages between the coordinator and the agents. */
 
 import { type Context, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import { asSent, defineHook, type MessageRule } from "../../foundation/hooks/index.ts";
 
 export type RoundSettings = { readonly [name: string]: string | number };
 
@@ -18,6 +19,12 @@ export type Request<V extends Term, S extends RoundSettings = RoundSettings> = A
 };
 
 export type Answer<A extends Term> = { readonly agent: string; readonly step: number; readonly payload: A };
+
+/** The topic is the protocol's name. A coordinator asks `accepts` only about an answer that it would count. */
+export type AnswerRule = MessageRule<Answer<Term>, string>;
+
+/** For the answers of every round protocol of a run. */
+export const ANSWER_RULES = defineHook<AnswerRule>("answer_rules");
 
 export interface RoundProtocol<V extends Term, A extends Term, S extends RoundSettings = RoundSettings> {
   /** Of the server, of its state machine, and the tag of its messages. */
@@ -54,6 +61,7 @@ export function heldAnswer(name: string, request: Request<Term>, agent: string, 
 /** False for any other message. */
 export function sendIfAnswer(ctx: Context, name: string, message: Term): boolean {
   if (!isTagged(message, name) || message[1] !== "answer") return false;
-  ctx.send(message[3] as Pid, message.slice(0, 3));
+  const answer = asSent(ANSWER_RULES.valuesIn(ctx), message[2] as Answer<Term>, name);
+  ctx.send(message[3] as Pid, [name, "answer", answer]);
   return true;
 }

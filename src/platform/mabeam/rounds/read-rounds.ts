@@ -18,7 +18,10 @@ export interface RoundsReading<V extends Term, S extends RoundSettings> {
   readonly isStalled: boolean;
 }
 
-function coordinatorOn<V extends Term, A extends Term>(node: Node, name: string) {
+export function coordinatorOn<V extends Term, A extends Term>(
+  node: Node,
+  name: string,
+): CoordinatorState<V, A> | undefined {
   const process = node.up ? processAt(node, name) : undefined;
   return process && (serverStateOf(process)?.state as CoordinatorState<V, A> | undefined);
 }
