@@ -2,16 +2,30 @@
 
 import { ensure } from "../engine/base/index.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
-import type { ScenarioGroup, ScenarioSummary } from "../engine/world/scenario-summary.ts";
+import type { ScenarioSummary } from "../engine/world/scenario-summary.ts";
 import type { FeatureSummary } from "../platform/cluster/index.ts";
+
+/** What a scenario is about: the menu shows those of one subject together. */
+export type ScenarioGroup =
+  | "Multi-agent ML"
+  | "Agent coordination"
+  | "Training to serving"
+  | "Operations"
+  | "OTP and supervision"
+  | "Raft consensus"
+  | "Distributed systems"
+  | "Load and resilience"
+  | "Monitoring and alerts"
+  | "Auctions and markets"
+  | "Bring your own";
 
 /** A scenario as menus list it. */
 export interface ScenarioEntry extends ScenarioSummary {
   readonly group: ScenarioGroup;
   /** Menus are sorted by it, across all features. The lowest is the default scenario. */
   readonly position: number;
-  /** Ids of pages that apply to it, besides the generic ones, those of its own feature and `opensWith`. */
-  readonly pages?: readonly string[];
+  /** What it has for pages to show, besides what its manifest provides. A preset provides "platform". */
+  readonly provides?: readonly string[];
   /** Parameters that it gets when it is chosen on the page. Links and the command line keep the released defaults. */
   readonly preset?: Parameters;
 }
@@ -20,11 +34,13 @@ export interface ScenarioEntry extends ScenarioSummary {
 export const PAGE_GROUPS = ["Overview", "Agents", "Runtime", "Consensus", "Observe"] as const;
 export type PageGroup = (typeof PAGE_GROUPS)[number];
 
-/** A page as the navigation lists it. A feature's page applies to all scenarios of that feature. */
+/** A page as the navigation lists it. */
 export interface PageEntry {
   /** Also the name of its view, and the value of `lens` in a link. */
   readonly id: string;
   readonly title: string;
+  /** It is listed in every run that provides all of these. Without it, a page needs the id of its own manifest. */
+  readonly needs?: readonly string[];
   /** One line, shown in the help and as a tooltip. */
   readonly hint: string;
   /** Search terms and synonyms, the most defining first. */
@@ -47,8 +63,11 @@ export interface FeatureManifest {
   /** Ids of scenarios that can be run by name, for benchmarks and campaigns, but are in no menu. */
   readonly unlistedScenarios?: readonly string[];
   readonly pages?: readonly PageEntry[];
-  /** The feature that its scenarios are built on. What that adds to generic pages applies to them too. */
-  readonly basedOn?: string;
+  /**
+   * What its scenarios and its platform feature have for pages to show, such as "raft". They also provide the manifest's
+   * id, and whatever provides that id inherits this list.
+   */
+  readonly provides?: readonly string[];
   /** What `--with` offers of it; `feature.ts` exports the code as `FEATURE`. */
   readonly platformFeature?: FeatureSummary;
 }

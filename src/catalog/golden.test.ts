@@ -7,7 +7,7 @@ import { SECOND_US } from "../analysis/run/run.ts";
 import { openRun } from "../dev/testkit/sim/open-run.ts";
 import { SCENARIO_IDS } from "../dev/testkit/sim/under-test.ts";
 import { formatTerm } from "../engine/kernel/index.ts";
-import { featureOf } from "./summaries.ts";
+import { featureOf } from "./folders.ts";
 
 const SECONDS = 8;
 const SEED = 42;

@@ -2,9 +2,9 @@
 
 import { err, ok, type Result } from "../engine/base/index.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
-import { MANIFESTS } from "./generated/manifests.ts";
+import { featureOf } from "./folders.ts";
+import { SCENARIO_FOLDERS } from "./generated/folders.ts";
 import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";
-import { featureOf, scenarioIdsOf } from "./summaries.ts";
 
 let provided: Scenario | undefined;
 
@@ -35,5 +35,5 @@ export async function loadFeaturesOf(scenario: Scenario, parameters: Parameters)
 }
 
 export function noSuchScenario(id: string): string {
-  return `there is no scenario "${id}"; choose one of: ${MANIFESTS.flatMap(scenarioIdsOf).sort().join(", ")}`;
+  return `there is no scenario "${id}"; choose one of: ${[...SCENARIO_FOLDERS.keys()].sort().join(", ")}`;
 }

@@ -3,7 +3,7 @@
 import { err, ok, type Result } from "../engine/base/index.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
 import { featureIdsIn, type PlatformFeature, WITH_PARAMETER } from "../platform/cluster/index.ts";
-import { FEATURE_SUMMARIES } from "./summaries.ts";
+import { PLATFORM_FEATURE_FOLDERS } from "./generated/folders.ts";
 
 export function requestedFeatures(scenario: Scenario, parameters: Parameters): Result<readonly string[]> {
   const ids = featureIdsIn([parameters[WITH_PARAMETER], ...(scenario.requiredFeatures ?? [])].join());
@@ -11,7 +11,7 @@ export function requestedFeatures(scenario: Scenario, parameters: Parameters): R
     return err(
       `${scenario.id} is not built on the platform, so it takes no features; add them to "platform"`,
     );
-  const known = FEATURE_SUMMARIES.map(({ id }) => id);
+  const known = [...PLATFORM_FEATURE_FOLDERS.keys()];
   const unknown = ids.find((id) => !known.includes(id));
   return unknown === undefined
     ? ok(ids)

@@ -4,7 +4,7 @@
  * The file runs with the rights of the calling thread. In the page, only the sandbox may import this module.
  */
 
-import { featureOf } from "../catalog/summaries.ts";
+import { featureOf } from "../catalog/folders.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { CODE_PARAMETER, type UserCode } from "../host/user-code.ts";
 import { CodeError } from "./code-error.ts";

@@ -32,7 +32,7 @@ function fakeWorker(overrides: Partial<WorkerApi> = {}) {
   const api: WorkerApi = {
     hello: async () => ({
       ok: true,
-      value: { protocolVersion: PROTOCOL_VERSION, engineVersion: "test", scenarios: [] },
+      value: { protocolVersion: PROTOCOL_VERSION, engineVersion: "test" },
     }),
     open: async (request, views = []) => {
       opens.push(request);
@@ -154,7 +154,7 @@ describe("start", () => {
 
   test("refuses a worker of another version, in words", async () => {
     const old = fakeWorker({
-      hello: async () => ({ ok: true, value: { protocolVersion: 99, engineVersion: "x", scenarios: [] } }),
+      hello: async () => ({ ok: true, value: { protocolVersion: 99, engineVersion: "x" } }),
     });
     const { hello, statuses } = await started(old);
     expect(hello).toMatchObject({ ok: false, error: expect.stringContaining("different versions") });

@@ -45,7 +45,7 @@ export type ViewLoaders = { readonly [V in ViewName]?: () => Promise<() => LiveV
 /** What a feature's `view/index.ts` exports. It is part of the first load, so it holds only loaders. */
 export interface FeatureViews {
   readonly views?: ViewLoaders;
-  /** Applied in runs of the feature's own scenarios. */
+  /** Applied in the feature's own scenarios and wherever its platform feature is on, in the order of `foldersOf`. */
   readonly extensions?: { readonly [V in ViewName]?: () => Promise<() => ViewExtension<V>> };
 }
 

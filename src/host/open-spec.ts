@@ -13,12 +13,10 @@ import { loadViewExtensions } from "./views/index.ts";
 export type LoadResource = (name: string) => Promise<Uint8Array>;
 
 export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promise<Reply<Run>> {
-  const [found] = await Promise.all([
-    loadScenario(spec.scenario, spec.parameters),
-    loadViewExtensions(spec.scenario),
-  ]);
+  const [found] = await Promise.all([loadScenario(spec.scenario, spec.parameters), loadViewExtensions(spec)]);
   if (!found.ok) return found;
   const scenario = found.value;
+  await loadViewExtensions({ scenario: scenario.id, features: scenario.features });
   const parameters = resolveParameters(scenario, spec.parameters ?? {});
   if (!parameters.ok) return parameters;
   const seed = parseSeed(String(spec.seed));

@@ -30,7 +30,6 @@ export type Reply<T = null> =
 export interface Hello {
   readonly protocolVersion: number;
   readonly engineVersion: string;
-  readonly scenarios: readonly ScenarioSummary[];
 }
 
 /** What of a run need not be named: left out, it is as the scenario and the code have it. */

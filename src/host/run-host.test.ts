@@ -43,7 +43,7 @@ describe("run host", () => {
   test("agrees on the version, and refuses another in words", async () => {
     const { host } = openHost((options) => new RunHost(options));
     const hello = await host.hello(PROTOCOL_VERSION);
-    expect(hello.ok && hello.value.scenarios.map(({ id }) => id)).toContain("learning-cluster");
+    expect(hello.ok && hello.value.protocolVersion).toBe(PROTOCOL_VERSION);
     const other = await host.hello(99);
     expect(other.ok ? "" : other.error).toContain("uses protocol version");
   });

@@ -39,7 +39,7 @@ export type PageLoaders = {
 export interface FeaturePages {
   /** The pages that its manifest declares. */
   readonly pages?: PageLoaders;
-  /** Used in place of another's page while one of the feature's scenarios is open. */
+  /** Wraps another's page in the feature's own scenarios and wherever its platform feature is on. */
   readonly extensions?: {
     readonly [V in ViewName]?: () => Promise<{ readonly Extension: ComponentType<ExtensionProps<V>> }>;
   };

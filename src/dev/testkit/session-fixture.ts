@@ -5,7 +5,6 @@
 import type { Client } from "../../host/client.ts";
 import type { Reply } from "../../host/protocol.ts";
 import type { Session } from "../../web/state/session.ts";
-import { FIXTURE_SCENARIOS } from "./assigns/facts.ts";
 
 export interface Recorded<T> {
   readonly subject: T;
@@ -69,7 +68,7 @@ export function recordingClient(
   };
   const hello: Reply<unknown> = {
     ok: true,
-    value: { protocolVersion: 1, engineVersion: "test", scenarios: FIXTURE_SCENARIOS },
+    value: { protocolVersion: 1, engineVersion: "test" },
   };
   const subject: Client = {
     start: () => answer("start", [], hello),

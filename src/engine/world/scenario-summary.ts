@@ -1,19 +1,5 @@
 /** The metadata of a scenario, available before its code is loaded. */
 
-/** What a scenario is about: the menu shows those of one subject together. */
-export type ScenarioGroup =
-  | "Multi-agent ML"
-  | "Agent coordination"
-  | "Training to serving"
-  | "Operations"
-  | "OTP and supervision"
-  | "Raft consensus"
-  | "Distributed systems"
-  | "Load and resilience"
-  | "Monitoring and alerts"
-  | "Auctions and markets"
-  | "Bring your own";
-
 export interface ScenarioSummary {
   /** Also the name of its golden trace, route and browser test. */
   readonly id: string;
@@ -21,8 +7,8 @@ export interface ScenarioSummary {
   readonly title: string;
   /** The story that illustrates the topic. */
   readonly subtitle?: string;
-  /** Left out by scenarios that are not in the menu. */
-  readonly group?: ScenarioGroup;
+  /** Its heading in the menu; left out by scenarios that are not in it. */
+  readonly group?: string;
   /** One or two plain sentences: what runs and what to try. */
   readonly summary: string;
   /** Search terms and synonyms, the most defining first. */

@@ -171,8 +171,6 @@ export interface Scenario extends ScenarioSummary {
   readonly script?: readonly InputRecord[];
   /** The same where the seed decides what happens; `settled` puts it in the place of `script`. */
   readonly drawScript?: (seed: number) => readonly InputRecord[];
-  /** The action the front page suggests, given who leads; undefined when there is nothing to suggest. */
-  readonly invitation?: "kill_leader" | "crash_worker" | "cut_minority" | "kill_district";
 }
 
 /** Gives all scenarios of a feature the same messages. */

@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "agent-memory",
   title: "Agent memory",
-  basedOn: "platform",
   platformFeature: {
     id: "agent-memory",
     title: "Agent memory",
@@ -22,7 +21,7 @@ export const manifest = {
       position: 24,
       defaultSpeed: 4,
       opensWith: "agent-memory",
-      pages: ["overview", "agents", "data", "consensus", "variables", "cluster"],
+      provides: ["platform"],
     },
   ],
   pages: [

@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "automl",
   title: "AutoML",
-  basedOn: "platform",
   platformFeature: { id: "automl", title: "AutoML", summary: "Agents search for the best pipeline." },
   scenarios: [
     {
@@ -18,7 +17,7 @@ export const manifest = {
       position: 23,
       defaultSpeed: 2,
       opensWith: "pipelines",
-      pages: ["overview", "agents", "data", "consensus", "variables", "cluster"],
+      provides: ["platform"],
     },
   ],
   pages: [

@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "black-box",
   title: "Black-box optimisation",
+  provides: ["objective"],
   scenarios: [
     {
       id: "objective",
@@ -22,6 +23,7 @@ export const manifest = {
     {
       id: "trials",
       title: "Trials",
+      needs: ["objective"],
       hint: "The study's trials, and the best value so far",
       icon: "M3 4v13h14M6 6v0M9 11v0M12 9v0M15 14v0",
       group: "Agents",

@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "cluster-services",
   title: "Cluster services",
+  provides: ["membership", "raft"],
   scenarios: [
     {
       id: "cluster-services",
@@ -24,7 +25,6 @@ export const manifest = {
       position: 300,
       defaultSpeed: 0.5,
       opensWith: "cluster",
-      pages: ["consensus"],
     },
     {
       id: "bully-election",
@@ -36,7 +36,6 @@ export const manifest = {
       position: 310,
       defaultSpeed: 0.5,
       opensWith: "cluster",
-      pages: ["consensus"],
     },
     {
       id: "shared-press",
@@ -49,13 +48,13 @@ export const manifest = {
       position: 350,
       defaultSpeed: 0.5,
       opensWith: "cluster",
-      pages: ["consensus"],
     },
   ],
   pages: [
     {
       id: "cluster",
       title: "Cluster",
+      needs: ["membership"],
       hint: "Failure detection, leader election, job placement and locks",
       keywords: ["membership", "failure detector", "lock", "placement"],
       key: "w",

@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "economics",
   title: "Agent economics",
-  basedOn: "platform",
   platformFeature: {
     id: "compute-market",
     title: "Compute market",
@@ -22,7 +21,7 @@ export const manifest = {
       position: 175,
       defaultSpeed: 1,
       opensWith: "compute-market",
-      pages: ["overview", "agents", "data", "bottlenecks", "consensus", "variables", "cluster"],
+      provides: ["platform"],
     },
   ],
   pages: [

@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "edge",
   title: "Edge agents",
-  basedOn: "platform",
   platformFeature: {
     id: "edge",
     title: "Edge devices",
@@ -23,7 +22,7 @@ export const manifest = {
       position: 94,
       defaultSpeed: 1,
       opensWith: "devices",
-      pages: ["overview", "agents", "data", "variables", "consensus", "cluster"],
+      provides: ["platform"],
     },
   ],
   pages: [

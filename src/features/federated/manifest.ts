@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "federated",
   title: "Federated learning",
-  basedOn: "platform",
   platformFeature: {
     id: "federated",
     title: "Federated learning",
@@ -22,7 +21,7 @@ export const manifest = {
       position: 21,
       defaultSpeed: 2,
       opensWith: "federated",
-      pages: ["overview", "agents", "data", "consensus", "variables", "cluster"],
+      provides: ["platform"],
     },
   ],
   pages: [

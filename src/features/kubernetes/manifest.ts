@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "kubernetes",
   title: "Kubernetes",
-  basedOn: "platform",
   platformFeature: {
     id: "kubernetes",
     title: "Kubernetes",
@@ -23,7 +22,7 @@ export const manifest = {
       position: 92,
       defaultSpeed: 1,
       opensWith: "pods",
-      pages: ["agents", "data", "consensus", "variables", "cluster"],
+      provides: ["platform"],
     },
   ],
   pages: [

@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "learning",
   title: "Learning cluster",
+  provides: ["variables", "raft"],
   scenarios: [
     {
       id: "learning-cluster",
@@ -15,7 +16,6 @@ export const manifest = {
       keywords: ["learning rate", "agent", "proposal", "consensus", "leader election"],
       position: 10,
       defaultSpeed: 0.5,
-      pages: ["variables", "consensus"],
     },
     {
       id: "partition-3-2",
@@ -26,7 +26,6 @@ export const manifest = {
       keywords: ["netsplit", "quorum", "majority", "minority"],
       position: 200,
       defaultSpeed: 0.5,
-      pages: ["variables", "consensus"],
     },
     {
       id: "variable-rollback",
@@ -38,7 +37,6 @@ export const manifest = {
       position: 210,
       defaultSpeed: 0.5,
       opensWith: "variables",
-      pages: ["consensus"],
     },
   ],
 } as const satisfies FeatureManifest;

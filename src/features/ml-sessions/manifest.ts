@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "ml-sessions",
   title: "ML sessions",
-  basedOn: "platform",
   platformFeature: {
     id: "ml-sessions",
     title: "ML sessions",
@@ -22,7 +21,7 @@ export const manifest = {
       position: 17,
       defaultSpeed: 1,
       opensWith: "ml-sessions",
-      pages: ["overview", "agents", "data", "consensus", "variables", "cluster"],
+      provides: ["platform"],
     },
   ],
   pages: [

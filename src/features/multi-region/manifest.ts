@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "multi-region",
   title: "Multi-region deployment",
-  basedOn: "platform",
   platformFeature: {
     id: "multi-region",
     title: "Multi-region",
@@ -21,7 +20,7 @@ export const manifest = {
       position: 93,
       defaultSpeed: 1,
       opensWith: "regions",
-      pages: ["agents", "data", "consensus", "variables", "cluster"],
+      provides: ["platform"],
     },
   ],
   pages: [

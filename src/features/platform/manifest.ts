@@ -5,6 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "platform",
   title: "Multi-agent platform",
+  provides: ["variables", "raft", "membership"],
   scenarios: [
     {
       id: "platform",
@@ -16,7 +17,6 @@ export const manifest = {
       position: 5,
       defaultSpeed: 1,
       opensWith: "overview",
-      pages: ["variables", "coordination", "consensus", "cluster", "roadmap", "tests"],
     },
   ],
   pages: [

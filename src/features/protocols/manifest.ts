@@ -6,13 +6,12 @@ const shared = {
   group: "Agent coordination",
   defaultSpeed: 1,
   opensWith: "coordination",
-  pages: ["overview", "agents", "data", "bottlenecks", "variables", "consensus", "cluster"],
+  provides: ["platform"],
 } as const;
 
 export const manifest = {
   id: "protocols",
   title: "Coordination protocols",
-  basedOn: "platform",
   scenarios: [
     {
       ...shared,
@@ -46,6 +45,7 @@ export const manifest = {
     {
       id: "coordination",
       title: "Coordination",
+      needs: ["platform"],
       hint: "Each decision as a message sequence, and all protocols compared",
       keywords: ["protocol", "session", "quorum", "Byzantine"],
       icon: "M4 3v14M16 3v14M4 6l12 3M16 12L4 15",

@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "python",
   title: "Python bridge",
-  basedOn: "platform",
   scenarios: [
     {
       id: "python-policy",
@@ -16,7 +15,7 @@ export const manifest = {
       position: 186,
       defaultSpeed: 1,
       opensWith: "python",
-      pages: ["overview", "agents", "data", "variables", "consensus", "cluster"],
+      provides: ["platform"],
     },
     {
       id: "python-objective",
@@ -28,7 +27,7 @@ export const manifest = {
       position: 187,
       defaultSpeed: 1,
       opensWith: "python",
-      pages: ["trials"],
+      provides: ["objective"],
     },
   ],
   pages: [

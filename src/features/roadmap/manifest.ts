@@ -10,6 +10,7 @@ export const manifest = {
     {
       id: "roadmap",
       title: "Roadmap",
+      needs: ["platform"],
       hint: "Apply a stage, switch feature flags, and measure the success criteria before and after",
       keywords: ["stage", "phase", "feature flags", "rollback", "technical debt", "tour"],
       icon: "M5 17V3M5 4h10l-2.5 3L15 10H5",
@@ -19,6 +20,7 @@ export const manifest = {
     {
       id: "tests",
       title: "Tests",
+      needs: ["platform"],
       hint: "Run test suites and benchmarks against the live platform",
       keywords: ["benchmark", "flaky", "leak", "p99", "regression"],
       icon: "M4 10.5l4 4 8-9",

@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "security",
   title: "Security",
-  basedOn: "platform",
   platformFeature: {
     id: "security",
     title: "Security",
@@ -22,7 +21,7 @@ export const manifest = {
       position: 96,
       defaultSpeed: 1,
       opensWith: "security",
-      pages: ["overview", "agents", "data", "variables", "consensus", "cluster"],
+      provides: ["platform"],
     },
   ],
   pages: [

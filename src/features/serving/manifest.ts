@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "serving",
   title: "Model serving",
-  basedOn: "platform",
   platformFeature: {
     id: "serving",
     title: "Model serving",
@@ -23,7 +22,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "serving",
       preset: { canaryTest: "sequential" },
-      pages: ["overview", "agents", "data", "variables", "consensus", "cluster"],
+      provides: ["platform"],
     },
   ],
   pages: [

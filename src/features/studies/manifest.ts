@@ -36,7 +36,7 @@ export const manifest = {
       position: 190,
       defaultSpeed: 0.5,
       opensWith: "variables",
-      pages: ["consensus"],
+      provides: ["raft"],
     },
   ],
 } as const satisfies FeatureManifest;

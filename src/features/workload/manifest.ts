@@ -5,7 +5,6 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "workload",
   title: "Agent pools",
-  basedOn: "platform",
   platformFeature: {
     id: "agent-pools",
     title: "Agent pools",
@@ -22,7 +21,7 @@ export const manifest = {
       position: 16,
       defaultSpeed: 1,
       opensWith: "pools",
-      pages: ["overview", "agents", "data", "bottlenecks", "variables", "consensus", "cluster"],
+      provides: ["platform"],
     },
   ],
   pages: [

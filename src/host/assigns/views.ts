@@ -10,6 +10,7 @@
  */
 
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import type { FeatureSummary } from "../../platform/cluster/index.ts";
 import type { InputFacts } from "../input-facts.ts";
 import type { DensityAssigns } from "./density.ts";
 import type { EventsAssigns } from "./events.ts";
@@ -80,6 +81,8 @@ export interface RunAssigns extends InputFacts {
   readonly headline: string;
   /** Whether the scenario trains a model that can be exported. */
   readonly trainsModel?: boolean;
+  /** Its platform features; absent unless it is built on the platform. */
+  readonly features?: readonly ActiveFeature[];
   readonly parameterSpecs: readonly ParameterSpec[];
   /** The value of every parameter, defaults included. */
   readonly parameters: Parameters;
@@ -106,6 +109,11 @@ export interface RunAssigns extends InputFacts {
   readonly invitation: Invitation | null;
   /** What happened after the last intervention, in one sentence with the measured time. */
   readonly outcome: Outcome | null;
+}
+
+export interface ActiveFeature extends FeatureSummary {
+  /** Part of the scenario itself, so it cannot be switched off. */
+  readonly isFixed: boolean;
 }
 
 /** One sentence of the story, at the level of words the view was mounted with (parameter `level`). */

@@ -144,6 +144,11 @@ const SHELL_VIEWS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.Gene
       scenario: scenarioId,
       scenarioTitle: text,
       headline: text,
+      features: v.optional(
+        v.array(
+          v.object({ id: text, title: text, summary: text, exclusive: v.array(text), isFixed: v.boolean() }),
+        ),
+      ),
       parameterSpecs,
       parameters,
       seed: time,

@@ -1,10 +1,10 @@
 /**
  * The live views by name: those of the host and those of the features. Each is fetched when it is first mounted. A
- * feature may also add assigns to another's view, for runs of its own scenarios.
+ * feature may also add assigns to another's view, in the runs that it is part of.
  */
 
+import { foldersOf, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_VIEWS } from "../../catalog/generated/views.ts";
-import { extendersOf } from "../../catalog/summaries.ts";
 import type { ViewName } from "../assigns/views.ts";
 import type { LiveView, ViewExtension, ViewLoaders } from "../live-view.ts";
 import { createRunView } from "./run-view.ts";
@@ -35,22 +35,25 @@ const loaded = new Map<ViewName, Create>([
   ["timeline", createTimelineView],
 ]);
 
-/** By scenario id, then by view. */
+/** By feature, then by view. */
 const extensions = new Map<string, ReadonlyMap<string, () => ViewExtension<ViewName>>>();
 
 /** A new view; undefined while its code has not been fetched. */
 export function createView(name: ViewName): LiveView<ViewName> | undefined {
   const view = loaded.get(name)?.();
   if (view === undefined) return undefined;
-  let extend: ViewExtension<ViewName> | undefined;
+  let extenders: readonly ViewExtension<ViewName>[] | undefined;
   return {
     name,
     render(run, driving, params, timeline) {
       const assigns = view.render(run, driving, params, timeline);
-      extend ??= extensions.get(run.world.scenario.id)?.get(name)?.();
-      return extend === undefined
-        ? assigns
-        : Object.assign({}, assigns, extend(run, params, { driving, timeline }));
+      const { id, features } = run.world.scenario;
+      extenders ??= foldersOf({ scenario: id, features }).flatMap(
+        (folder) => extensions.get(folder)?.get(name)?.() ?? [],
+      );
+      if (extenders.length === 0) return assigns;
+      const added = extenders.map((extend) => extend(run, params, { driving, timeline }));
+      return Object.assign({}, assigns, ...added);
     },
   };
 }
@@ -61,11 +64,12 @@ export function loadView(name: ViewName): Promise<void> | undefined {
   return LOADERS[name]?.().then((create) => void loaded.set(name, create));
 }
 
-/** Fetches what the scenario's feature adds to views. Called before a run of it is opened. */
-export async function loadViewExtensions(scenario: string): Promise<void> {
-  const loaders = extendersOf(scenario)
-    .toReversed()
-    .flatMap((feature) => Object.entries(FEATURE_VIEWS[feature]?.extensions ?? {}));
-  const entries = await Promise.all(loaders.map(async ([name, load]) => [name, await load()] as const));
-  extensions.set(scenario, new Map(entries));
+/** Fetches what the features of a run add to views. Called before it is opened. */
+export async function loadViewExtensions(run: RunOutline): Promise<void> {
+  const loading = foldersOf(run).map(async (folder) => {
+    const loaders = Object.entries(FEATURE_VIEWS[folder]?.extensions ?? {});
+    const entries = await Promise.all(loaders.map(async ([name, load]) => [name, await load()] as const));
+    extensions.set(folder, new Map(entries));
+  });
+  await Promise.all(loading);
 }

@@ -10,11 +10,17 @@ type Told = "narration" | "invariants" | "inputs" | "invitation" | "outcome";
 export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
   const { world } = run;
   const leader = readNamedLeader(world);
+  const { features, presetFeatures = [] } = world.scenario;
   return {
     scenario: world.scenario.id,
     scenarioTitle: world.scenario.title,
     headline: world.scenario.summary,
     ...(world.scenario.trainedModel && { trainsModel: true }),
+    ...(features && {
+      features: features.map(({ id, title, summary, exclusive = [] }) => {
+        return { id, title, summary, exclusive, isFixed: presetFeatures.some((one) => one.id === id) };
+      }),
+    }),
     parameterSpecs: world.scenario.parameters,
     parameters: world.parameters,
     seed: world.seed,

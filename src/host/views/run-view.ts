@@ -9,10 +9,7 @@ import { statusOf } from "../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Violation } from "../../engine/world/checkers/checker.ts";
 import { describeExpectedFailure } from "../../engine/world/checks.ts";
-import { findProcess } from "../../engine/world/find-process.ts";
 import { describeAction } from "../../engine/world/input.ts";
-import { readTree } from "../../engine/world/read-tree.ts";
-import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import type { InvariantLight, Invitation, NarrationLine, Outcome, RunAssigns } from "../assigns/views.ts";
 import type { Driving, LiveView } from "../live-view.ts";
 import { levelOf, namesOf } from "./names.ts";
@@ -94,65 +91,8 @@ function inputsOf(run: Run): RunAssigns["inputs"] {
 function invitationOf(run: Run, say: Say): Invitation | null {
   const { world } = run;
   if (run.notes.some(({ number }) => number > (world.scenario.script?.length ?? 0))) return null;
-  switch (world.scenario.invitation) {
-    case "kill_leader": {
-      const leader = readLeader(world.nodes);
-      if (leader === undefined) return null;
-      const pid = leader.process.pid.toString();
-      const action = { kind: "kill_process", target: pid, reason: "kill" };
-      return { target: `n${leader.node + 1}`, label: say("invite_kill_leader", {}), action };
-    }
-    case "crash_worker": {
-      const row = readTree(world.nodes[0] as Run["world"]["nodes"][number]).rows.find(({ path }) =>
-        path.endsWith("one_for_all/b"),
-      );
-      const pid = row?.process?.pid.toString();
-      if (pid === undefined || findProcess(world, pid) === undefined) return null;
-      return {
-        target: pid,
-        label: say("invite_crash", { name: "b" }),
-        action: { kind: "kill_process", target: pid, reason: "crash" },
-      };
-    }
-    case "cut_minority": {
-      const leader = readLeader(world.nodes);
-      if (leader === undefined || isCutSomewhere(run)) return null;
-      const name = `n${leader.node + 1}`;
-      const other = `n${((leader.node + 1) % world.nodes.length) + 1}`;
-      return {
-        target: name,
-        label: say("invite_cut_off", { node: name, other }),
-        action: { kind: "partition", target: "network", group: [name, other] },
-      };
-    }
-    case "kill_district":
-      return districtInvitation(run, say);
-    default:
-      return null;
-  }
-}
-
-/** A town is worth wounding once it is built. */
-const TOWN_BUILT_US = 5_200_000;
-
-function districtInvitation({ world }: Run, say: Say): Invitation | null {
-  const names = world.nodes[0]?.names;
-  if (names === undefined || world.nowUs < TOWN_BUILT_US) return null;
-  let count = 0;
-  while (names.has(`district ${count + 1}`)) count++;
-  const name = `district ${Math.ceil(count / 2)}`;
-  const target = names.get(name)?.toString();
-  if (target === undefined) return null;
-  return {
-    target,
-    label: say("invite_kill", { name }),
-    action: { kind: "kill_process", target, reason: "kill" },
-  };
-}
-
-function isCutSomewhere({ world }: Run): boolean {
-  const { nodes, network } = world;
-  return nodes.some((a) => nodes.some((b) => a !== b && network.isCut(a.index, b.index)));
+  const suggested = world.scenario.invitation?.(world, say);
+  return suggested === undefined ? null : { ...suggested, action: { ...suggested.action } };
 }
 
 function outcomeNow(run: Run, language: Language): Outcome | null {

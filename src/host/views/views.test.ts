@@ -110,7 +110,7 @@ describe("an intervention", () => {
 
 describe("teams that search for a value", () => {
   test("show each trial and what the best so far still loses", async () => {
-    await loadViewExtensions("eight-agents");
+    await loadViewExtensions({ scenario: "eight-agents" });
     const run = openRun("eight-agents", 42);
     run.advance(600_000, Number.POSITIVE_INFINITY);
     const { searches = {} } = assigns(run, "variables");

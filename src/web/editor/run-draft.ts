@@ -1,6 +1,6 @@
 /** Runs a draft in place of the open run, and finds the line that an error names. */
 
-import { featureOf } from "../../catalog/summaries.ts";
+import { featureOf } from "../../catalog/folders.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
@@ -26,8 +26,7 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   const fresh = defaultAddress([scenario]);
   const { run } = runStore.getState().assigns;
   const shown = uiStore.getState().lens;
-  const lens =
-    run?.scenario === scenario && pagesOf(scenario).includes(shown) ? shown : firstPageOf(scenario);
+  const lens = run?.scenario === scenario && pagesOf(run).includes(shown) ? shown : firstPageOf(scenario);
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
   const kept = isBuiltOn ? specOfHash(session.linkHash(), runStore)?.parameters : {};

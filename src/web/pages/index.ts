@@ -1,8 +1,9 @@
 /** The pages, in navigation order: the generic ones and those that the features' manifests declare. */
 
 import { PAGE_GROUPS, type PageEntry } from "../../analysis/catalog.ts";
+import type { RunOutline } from "../../catalog/folders.ts";
 import { MANIFESTS } from "../../catalog/generated/manifests.ts";
-import { featureOf, SUMMARIES } from "../../catalog/summaries.ts";
+import { providedBy, SUMMARIES } from "../../catalog/summaries.ts";
 import type { ViewName } from "../../host/assigns/views.ts";
 
 /** The views that can be opened as a page; `run`, `timeline` and `inspector` are always mounted. */
@@ -81,11 +82,12 @@ const GENERIC_PAGES: readonly PageEntry[] = [
   },
 ];
 
-/** They belong to no feature, and apply to the scenarios that name them. */
+/** They belong to no feature. */
 const SHARED_PAGES: readonly PageEntry[] = [
   {
     id: "variables",
     title: "Variables",
+    needs: ["variables"],
     hint: "Universal variables, proposals, votes and model accuracy",
     keywords: ["learning_rate", "proposals", "votes", "rollback"],
     key: "4",
@@ -95,7 +97,11 @@ const SHARED_PAGES: readonly PageEntry[] = [
   },
 ];
 
-const PAGES = [...GENERIC_PAGES, ...SHARED_PAGES, ...MANIFESTS.flatMap(({ pages = [] }) => pages)].sort(
+const FEATURE_PAGES = MANIFESTS.flatMap(({ id, pages = [] }) =>
+  pages.map((page) => ({ needs: [id], ...page })),
+);
+
+const PAGES = [...GENERIC_PAGES, ...SHARED_PAGES, ...FEATURE_PAGES].sort(
   (a, b) => PAGE_GROUPS.indexOf(a.group) - PAGE_GROUPS.indexOf(b.group) || a.position - b.position,
 );
 
@@ -111,11 +117,11 @@ export function firstPageOf(scenario: string): LensId {
   return LENS_IDS.find((id) => id === opensWith) ?? "stage";
 }
 
-/** The pages that have something to show in a scenario, in navigation order. A link or a key opens the others too. */
-export function pagesOf(scenario: string): readonly LensId[] {
-  const feature = featureOf(scenario);
-  const own = MANIFESTS.find(({ id }) => id === feature)?.pages ?? [];
-  const named = SUMMARIES.find(({ id }) => id === scenario)?.pages ?? [];
-  const ids = [...[...GENERIC_PAGES, ...own].map(({ id }) => id), ...named, firstPageOf(scenario)];
-  return LENS_IDS.filter((id) => ids.includes(id));
+/** The pages that have something to show in a run, in navigation order. A link or a key opens the others too. */
+export function pagesOf(run: RunOutline = { scenario: "" }): readonly LensId[] {
+  const provided = providedBy(run);
+  const first = firstPageOf(run.scenario);
+  return LENS_IDS.filter(
+    (id) => id === first || (LENSES[id].needs ?? []).every((need) => provided.has(need)),
+  );
 }

@@ -17,10 +17,11 @@ const HAS_CONTENT: { readonly [V in LensId]?: (assigns: AssignsByView[V]) => boo
   cluster: ({ hasServices }) => hasServices,
 };
 
-test.each(SUMMARIES)("$id", async ({ id, pages = [], opensWith = "stage" }) => {
-  expect(LENS_IDS).toEqual(expect.arrayContaining([...pages, opensWith]));
-  await Promise.all([loadViewExtensions(id), ...LENS_IDS.map(loadView)]);
+test.each(SUMMARIES)("$id", async ({ id, opensWith = "stage" }) => {
+  expect(LENS_IDS).toContain(opensWith);
   const run = openRun(id, 42);
+  const outline = { scenario: id, features: run.world.scenario.features };
+  await Promise.all([loadViewExtensions(outline), ...LENS_IDS.map(loadView)]);
   run.advance(2_000_000, 1_000_000);
   for (const page of LENS_IDS) {
     const assigns = createView(page)?.render(run, DRIVING, {});
@@ -28,6 +29,6 @@ test.each(SUMMARIES)("$id", async ({ id, pages = [], opensWith = "stage" }) => {
     const hasContent = HAS_CONTENT[page]?.(assigns as never);
     // A feature may fill its first page through an extension.
     if (hasContent !== undefined && page !== firstPageOf(id))
-      expect(pagesOf(id).includes(page), page).toBe(hasContent);
+      expect(pagesOf(outline).includes(page), page).toBe(hasContent);
   }
 });

@@ -1,12 +1,12 @@
 /**
- * The code of a page, fetched when it is first wanted, with what the open scenario's feature adds to it.
+ * The code of a page, fetched when it is first wanted, with what the open run's features add to it.
  *
  * Why not `lazy` and `Suspense`: once they have shown a fallback, they hold back the result for up to 300 ms, which
  * is most of the time that opening a page takes.
  */
 import { type ComponentType, useLayoutEffect, useState } from "react";
+import { foldersOf, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
-import { extendersOf } from "../../catalog/summaries.ts";
 import type { ExtensionProps, LensProps, PageLoaders } from "../lens.ts";
 import { useRun } from "../state/hooks.ts";
 import type { LensId } from "./index.ts";
@@ -32,23 +32,25 @@ const LOADERS: PageLoaders = Object.assign(
 
 const fetched = new Map<string, AnyLens>();
 
-/** The feature that extends this page in this scenario, or the empty string. */
-function extenderOf(id: LensId, scenario: string): string {
-  return (
-    extendersOf(scenario).find((feature) => FEATURE_PAGES[feature]?.extensions?.[id] !== undefined) ?? ""
-  );
+/** The features that extend this page in this run, innermost first. It is one string, so that hooks can compare it. */
+function extendersOf(id: LensId, run: RunOutline): string {
+  return foldersOf(run)
+    .filter((folder) => FEATURE_PAGES[folder]?.extensions?.[id] !== undefined)
+    .join();
 }
 
-async function fetchLens(id: LensId, extender: string): Promise<void> {
-  const [page, extension] = await Promise.all([
+async function fetchLens(id: LensId, extenders: string): Promise<void> {
+  const [page, ...extensions] = await Promise.all([
     LOADERS[id]?.(),
-    FEATURE_PAGES[extender]?.extensions?.[id]?.(),
+    ...extenders.split(",").map((folder) => FEATURE_PAGES[folder]?.extensions?.[id]?.()),
   ]);
-  const key = `${id} ${extender}`;
+  const key = `${id} ${extenders}`;
   if (fetched.has(key)) return;
-  const Base = page?.Lens as AnyLens;
-  const Extension = extension?.Extension as ComponentType<ExtensionProps<LensId>> | undefined;
-  fetched.set(key, Extension === undefined ? Base : (props) => <Extension {...props} Base={Base} />);
+  const extended = extensions.reduce((Base: AnyLens, extension): AnyLens => {
+    const Extension = extension?.Extension as ComponentType<ExtensionProps<LensId>> | undefined;
+    return Extension === undefined ? Base : (props) => <Extension {...props} Base={Base} />;
+  }, page?.Lens as AnyLens);
+  fetched.set(key, extended);
 }
 
 /** Fetches a page before it is opened; a failure is left to the opening itself, which can report it. */
@@ -58,20 +60,20 @@ export function prefetchLens(id: LensId): void {
 
 /** Undefined while it is loading. Throws when it cannot be loaded; the error boundary around it offers a retry. */
 export function useLens(id: LensId): AnyLens | undefined {
-  const extender = extenderOf(id, useRun((run) => run.scenario) ?? "");
-  const key = `${id} ${extender}`;
+  const extenders = useRun((run) => extendersOf(id, run)) ?? "";
+  const key = `${id} ${extenders}`;
   const [state, setState] = useState<{ readonly key: string; readonly error?: unknown } | null>(null);
   useLayoutEffect(() => {
     if (fetched.has(key)) return undefined;
     let isWanted = true;
-    fetchLens(id, extender).then(
+    fetchLens(id, extenders).then(
       () => isWanted && setState({ key }),
       (error: unknown) => isWanted && setState({ key, error }),
     );
     return () => {
       isWanted = false;
     };
-  }, [id, extender, key]);
+  }, [id, extenders, key]);
   if (state?.key === key && "error" in state) throw state.error;
   return fetched.get(key);
 }

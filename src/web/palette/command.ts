@@ -107,10 +107,12 @@ function isCommand({ key, group }: Shortcut): boolean {
 
 /** Every page. One that does not apply to the open scenario opens the first scenario that has it. */
 function pageCommands({ runStore }: CommandContext): readonly Command[] {
-  const here = pagesOf(runStore.getState().assigns.run?.scenario ?? "");
+  const here = pagesOf(runStore.getState().assigns.run);
   return LENS_IDS.map((id): Command => {
     const { title, hint, keywords, key } = LENSES[id];
-    const home = here.includes(id) ? undefined : SUMMARIES.find((entry) => pagesOf(entry.id).includes(id));
+    const home = here.includes(id)
+      ? undefined
+      : SUMMARIES.find((entry) => pagesOf({ scenario: entry.id }).includes(id));
     return {
       id: `page ${id}`,
       group: "Page",

@@ -1,4 +1,4 @@
-/** The pages that apply to the open scenario, in groups: a column at the left, on a phone a bar at the bottom. */
+/** The pages that apply to the open run, in groups: a column at the left, on a phone a bar at the bottom. */
 import { type ReactNode, useEffect, useId, useRef } from "react";
 import { PAGE_GROUPS, type PageGroup } from "../../analysis/catalog.ts";
 import { LENS_IDS, LENSES, type LensId, pagesOf } from "../pages/index.ts";
@@ -10,7 +10,8 @@ import "./navigation.css";
 
 export function Navigation(): ReactNode {
   const current = useUi((state) => state.lens);
-  const applicable = pagesOf(useRun((run) => run.scenario) ?? "");
+  const scenario = useRun((run) => run.scenario) ?? "";
+  const applicable = pagesOf({ scenario, features: useRun((run) => run.features) ?? undefined });
   // A link or a key can open a page that does not apply. It is listed while it is open.
   const listed = LENS_IDS.filter((id) => id === current || applicable.includes(id));
   return (

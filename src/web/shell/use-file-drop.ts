@@ -37,7 +37,7 @@ async function take(session: Session, file: File): Promise<void> {
       `${file.name} is not a CSV file. Save the table as CSV and drop that.`,
     );
   droppedFile.setState({ file });
-  if (!pagesOf(runStore.getState().assigns.run?.scenario ?? "").includes("data"))
+  if (!pagesOf(runStore.getState().assigns.run).includes("data"))
     await session.openRun({ scenario: "platform" });
   setLens(uiStore, "data");
 }

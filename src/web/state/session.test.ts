@@ -152,7 +152,7 @@ describe("begin", () => {
   test("a broken address opens the default run and says what was wrong", async () => {
     const { session, calls, uiStore } = setUp("#/run/nonsense?seed=x");
     await session.begin();
-    expect(named(calls, "open")).toMatchObject([{ scenario: "learning-cluster", seed: 42 }]);
+    expect(named(calls, "open")).toMatchObject([{ scenario: "platform", seed: 42 }]);
     expect(texts(uiStore)).toHaveLength(2);
   });
 
@@ -244,9 +244,9 @@ describe("address bar", () => {
 test("an edited address bar opens what it says now, in the same worker", async () => {
   const { session, calls, bar } = setUp();
   await session.begin();
-  bar.hash = "#/run/unsupervised?seed=3&t=2";
+  bar.hash = "#/run/who-noticed?seed=3&t=2";
   await session.openAddressBar();
-  expect(named(calls, "open").at(-1)).toMatchObject({ scenario: "unsupervised", seed: 3, seekUs: 2_000_000 });
+  expect(named(calls, "open").at(-1)).toMatchObject({ scenario: "who-noticed", seed: 3, seekUs: 2_000_000 });
   expect(named(calls, "start")).toHaveLength(1);
 });
 

@@ -169,7 +169,7 @@ function isOpen(address: Address, options: SessionOptions): boolean {
   return isSameRun(withoutDefaults(address, options), withoutDefaults(open, options));
 }
 
-/** What the address bar says, now that the worker has told which scenarios there are. */
+/** What the address bar says. */
 function readBar(options: SessionOptions): ParsedAddress {
   const { scenarios } = options.runStore.getState();
   return readAddress(
@@ -193,12 +193,11 @@ async function begin(
   const { address, problems } = readAddress(options, CATALOG_IDS);
   uiStore.setState({ lens: address.lens, ...standing(address) });
   const starting = client.start();
-  // A scenario of the catalog is opened without waiting for the worker to list it.
+  // A scenario of the catalog is opened without waiting for the handshake.
   const opening = problems.length === 0 ? open(address) : undefined;
   const hello = await starting;
   if (!hello.ok) return;
-  const { scenarios, engineVersion } = hello.value;
-  runStore.setState({ scenarios, engineVersion });
+  runStore.setState({ scenarios: SUMMARIES, engineVersion: hello.value.engineVersion });
   if (opening === undefined) return openRunOfBar();
   tellAboutLink(readAddress(options, CATALOG_IDS));
   await opening;
@@ -245,7 +244,7 @@ function standing(address: Address): Pick<UiState, "display" | "lesson" | "carri
 /** Another scenario opens on its first page, unless the user has chosen a page that applies to it too. */
 function lensAfter(now: Address, fresh: Address): LensId {
   if (fresh.scenario === now.scenario) return now.lens;
-  const isKept = now.lens !== firstPageOf(now.scenario) && pagesOf(fresh.scenario).includes(now.lens);
+  const isKept = now.lens !== firstPageOf(now.scenario) && pagesOf(fresh).includes(now.lens);
   return isKept ? now.lens : firstPageOf(fresh.scenario);
 }
 

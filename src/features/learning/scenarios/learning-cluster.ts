@@ -4,6 +4,7 @@
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
+import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
 import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
@@ -25,7 +26,7 @@ export const learningCluster: Scenario = {
   resources: ["digits"],
   code: clusterCode,
   boot: clusterBoot,
-  invitation: "kill_leader",
+  invitation: inviteToKillLeader,
   variables: [{ name: "learning_rate", example: 0.01 }],
   actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],
   checkers: [

@@ -4,6 +4,7 @@
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
+import { inviteToCutMinority } from "../../../analysis/run/invitations.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { learningCluster } from "./learning-cluster.ts";
@@ -13,7 +14,7 @@ const SECOND = 1_000_000;
 export const partition32: Scenario = {
   ...learningCluster,
   ...summaryIn(manifest, "partition-3-2"),
-  invitation: "cut_minority",
+  invitation: inviteToCutMinority,
   // Two agents on a node, so that they contend for the turn to experiment.
   campaignParameters: { ...learningCluster.campaignParameters, agentsPerNode: 2 },
   script: [

@@ -3,6 +3,7 @@
 import { summaryIn } from "../../../analysis/catalog.ts";
 import { inBaseUnit } from "../../../analysis/exports/prometheus-names.ts";
 import { scrape } from "../../../analysis/exports/scrape.ts";
+import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
 import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
@@ -64,7 +65,6 @@ const WITHOUT_FEATURES: Scenario = {
   },
   trainedModel: readBestModel,
   messages: { en: PLATFORM_MESSAGES },
-  invitation: "kill_leader",
   actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS, ...ALERT_ACTIONS, ...CLUSTER_ACTIONS],
   variables: [
     { name: "learning_rate", example: 0.03 },
@@ -99,7 +99,9 @@ const WITHOUT_FEATURES: Scenario = {
 
 /** A scenario that runs the platform with some features. `--with` adds further ones. */
 export function platformPreset(preset: Preset): Scenario {
-  return composePlatform(WITHOUT_FEATURES, preset);
+  // A preset has a story of its own, which killing the leader would distract from.
+  const invitation = preset.summary === undefined && { invitation: inviteToKillLeader };
+  return composePlatform({ ...WITHOUT_FEATURES, ...invitation }, preset);
 }
 
 export const platform: Scenario = platformPreset({});

@@ -4,6 +4,7 @@
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
+import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
 import type { Mfa, Term } from "../../../engine/kernel/index.ts";
 import { CORE_MODULES, defineSupervisor } from "../../../engine/otp/index.ts";
 import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
@@ -150,5 +151,5 @@ export const registersScenario: Scenario = {
     REGISTER_CLIENT_MODULE,
   ],
   boot: (node, parameters) => registersBoot(node, parameters),
-  invitation: "kill_leader",
+  invitation: inviteToKillLeader,
 };

@@ -8,6 +8,7 @@
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
+import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
 import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
 import { CORE_MODULES, defineServer, defineSupervisor, noreply, started } from "../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
@@ -217,5 +218,5 @@ export const sevenTrainers: Scenario = {
   checkers: [...RAFT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => MODULES,
   boot: (_node, { agreed = true }) => ["root", "start", ["training_root", agreed]],
-  invitation: "kill_leader",
+  invitation: inviteToKillLeader,
 };

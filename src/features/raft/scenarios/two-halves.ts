@@ -4,6 +4,7 @@
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
+import { inviteToCutMinority } from "../../../analysis/run/invitations.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { consensusFive } from "./consensus-five.ts";
@@ -17,5 +18,5 @@ export const twoHalves: Scenario = {
   parameters: consensusFive.parameters.map((parameter) =>
     parameter.name === "heartbeatMs" ? { ...parameter, initial: HEARTBEAT_MS } : parameter,
   ),
-  invitation: "cut_minority",
+  invitation: inviteToCutMinority,
 };

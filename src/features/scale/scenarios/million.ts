@@ -9,6 +9,7 @@ import type { Scenario } from "../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { nobodyLost } from "../model/million-checker.ts";
 import { planOf, townModules } from "../model/million-town.ts";
+import { inviteToKillDistrict } from "./invitation.ts";
 
 export const million: Scenario = {
   ...summaryIn(manifest, "million"),
@@ -31,6 +32,6 @@ export const million: Scenario = {
   resources: [],
   checkers: [nobodyLost],
   code: (parameters) => townModules(planOf(parameters)),
-  invitation: "kill_district",
+  invitation: inviteToKillDistrict,
   boot: (_node, parameters) => ["root", "start", ["town", planOf(parameters)]],
 };

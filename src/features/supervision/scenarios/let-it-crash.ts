@@ -23,6 +23,7 @@ import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
+import { inviteToCrashWorker } from "./invitation.ts";
 
 const STRATEGIES: readonly Strategy[] = ["one_for_one", "rest_for_one", "one_for_all"];
 const ASKS_EVERY_US = 100_000;
@@ -110,5 +111,5 @@ export const letItCrash: Scenario = {
     "start",
     ["office", [Number(intensity), Math.round(Number(failsAfterMs) * 1_000)]],
   ],
-  invitation: "crash_worker",
+  invitation: inviteToCrashWorker,
 };

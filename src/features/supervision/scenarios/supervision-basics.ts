@@ -21,6 +21,7 @@ import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
+import { inviteToCrashWorker } from "./invitation.ts";
 
 const STRATEGIES = ["one_for_one", "one_for_all", "rest_for_one"] as const satisfies readonly Strategy[];
 const WORKERS = ["a", "b", "c"];
@@ -120,5 +121,5 @@ export const supervisionBasics: Scenario = {
     "start",
     ["basics_root", [parameters["poisonPerMille"], parameters["bareWorkers"]]],
   ],
-  invitation: "crash_worker",
+  invitation: inviteToCrashWorker,
 };

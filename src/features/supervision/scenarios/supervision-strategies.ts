@@ -24,6 +24,7 @@ import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
+import { inviteToCrashWorker } from "./invitation.ts";
 
 const SECOND_US = 1_000_000;
 const BEAT_US = 250_000;
@@ -184,5 +185,5 @@ export const supervisionStrategies: Scenario = {
   checkers: SUPERVISION_CHECKERS,
   code: () => MODULES,
   boot: () => ["root", "start", ["strategies_root", null]],
-  invitation: "crash_worker",
+  invitation: inviteToCrashWorker,
 };

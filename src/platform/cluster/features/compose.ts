@@ -16,6 +16,8 @@ declare module "../../../engine/world/scenario.ts" {
   interface Scenario {
     /** The platform features that it runs, in their order. */
     readonly features?: readonly PlatformFeature[];
+    /** Those of them that it has without the parameter `with`. */
+    readonly presetFeatures?: readonly PlatformFeature[];
     /** The same scenario with these features besides its own, or why they cannot run together. */
     readonly withFeatures?: (added: readonly PlatformFeature[]) => Result<Scenario>;
   }
@@ -76,13 +78,14 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
       return clusterCode(values, resources, features);
     },
     features: chosen,
+    presetFeatures: own,
     withFeatures: (others) => compose(base, preset, others),
   });
 }
 
 function named(base: Scenario, summary: ScenarioSummary | undefined): Scenario {
   if (summary === undefined) return base;
-  const { subtitle: _subtitle, keywords: _keywords, invitation: _invitation, ...rest } = base;
+  const { subtitle: _subtitle, keywords: _keywords, ...rest } = base;
   return { ...rest, ...summary };
 }
 

@@ -1,0 +1,45 @@
+/** The first action that the page suggests in a scenario, and the suggestions that several scenarios share. */
+
+import type { Action } from "../../engine/world/faults/action.ts";
+import type { World } from "../../engine/world/world.ts";
+import { readLeader } from "../../platform/foundation/consensus/index.ts";
+import type { Say } from "../narration/say-outcome.ts";
+
+declare module "../../engine/world/scenario.ts" {
+  interface Scenario {
+    readonly invitation?: Invite;
+  }
+}
+
+export interface SuggestedAction {
+  /** The node or process at which the button points. */
+  readonly target: string;
+  readonly label: string;
+  readonly action: Action;
+}
+
+/** Undefined while there is nothing to suggest. Must not touch the world. */
+export type Invite = (world: World, say: Say) => SuggestedAction | undefined;
+
+export const inviteToKillLeader: Invite = ({ nodes }, say) => {
+  const leader = readLeader(nodes);
+  if (leader === undefined) return undefined;
+  return {
+    target: `n${leader.node + 1}`,
+    label: say("invite_kill_leader", {}),
+    action: { kind: "kill_process", target: leader.process.pid.toString(), reason: "kill" },
+  };
+};
+
+export const inviteToCutMinority: Invite = ({ nodes, network }, say) => {
+  const leader = readLeader(nodes);
+  const isCut = nodes.some((a) => nodes.some((b) => a !== b && network.isCut(a.index, b.index)));
+  if (leader === undefined || isCut) return undefined;
+  const node = `n${leader.node + 1}`;
+  const other = `n${((leader.node + 1) % nodes.length) + 1}`;
+  return {
+    target: node,
+    label: say("invite_cut_off", { node, other }),
+    action: { kind: "partition", target: "network", group: [node, other] },
+  };
+};

@@ -1,0 +1,20 @@
+/** Which folders of `features/` a run is made of. Workers use this instead of the manifests, which they do not load. */
+
+import { PLATFORM_FEATURE_FOLDERS, SCENARIO_FOLDERS } from "./generated/folders.ts";
+
+export interface RunOutline {
+  readonly scenario: string;
+  /** Its platform features; undefined unless it is built on the platform. */
+  readonly features?: readonly { readonly id: string }[] | undefined;
+}
+
+/** The folder that has this scenario. */
+export function featureOf(scenario: string): string | undefined {
+  return SCENARIO_FOLDERS.get(scenario);
+}
+
+/** The platform first and the scenario's own folder last. A user's scenario or feature has none. */
+export function foldersOf({ scenario, features }: RunOutline): readonly string[] {
+  const ofPlatform = features && ["platform", ...features.map(({ id }) => PLATFORM_FEATURE_FOLDERS.get(id))];
+  return [...new Set([...(ofPlatform ?? []), featureOf(scenario)])].filter((id) => id !== undefined);
+}

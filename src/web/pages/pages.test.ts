@@ -1,0 +1,86 @@
+/** Which pages a run lists follows from what it provides. */
+
+import { expect, test } from "vitest";
+import { MANIFESTS } from "../../catalog/generated/manifests.ts";
+import { SCENARIOS } from "../../catalog/scenarios.ts";
+import { LENS_IDS, pagesOf } from "./index.ts";
+
+const GENERIC = ["stage", "supervision", "processes", "density", "telemetry", "events", "spacetime"];
+
+/** The further pages of each released scenario that has any. */
+const RELEASED: Readonly<Record<string, string>> = {
+  platform:
+    "overview roadmap agents coordination data variables registry services bottlenecks consensus cluster alerts tests",
+  "own-tree": "tree-editor",
+  "learning-cluster": "variables consensus",
+  pbft: "pbft",
+  "weighted-voting": "overview agents coordination data variables bottlenecks consensus cluster",
+  "iterative-refinement": "overview agents coordination data variables bottlenecks consensus cluster",
+  "hierarchical-consensus": "overview agents coordination data variables bottlenecks consensus cluster",
+  "agent-pools": "overview pools agents data variables bottlenecks consensus cluster",
+  "ml-sessions": "overview ml-sessions agents data variables consensus cluster",
+  "eight-agents": "variables",
+  federated: "federated overview agents data variables consensus cluster",
+  serving: "serving overview agents data variables consensus cluster",
+  automl: "pipelines overview agents data variables consensus cluster",
+  "agent-memory": "agent-memory overview agents data variables consensus cluster",
+  bottleneck: "queues",
+  "read-elsewhere": "queues",
+  kubernetes: "pods agents data variables consensus cluster",
+  "multi-region": "regions agents data variables consensus cluster",
+  edge: "devices overview agents data variables consensus cluster",
+  "rate-limiting": "rate-limits",
+  security: "overview security agents data variables consensus cluster",
+  overload: "queues",
+  "who-gets-the-gpu": "market",
+  "all-or-nothing": "market",
+  "open-all-hours": "market",
+  "compute-market":
+    "overview compute-market marketplace incentives agents data variables bottlenecks consensus cluster",
+  "tune-digits": "variables",
+  objective: "trials",
+  "python-policy": "overview agents data variables python consensus cluster",
+  "python-objective": "python trials",
+  "tune-together": "variables consensus",
+  "partition-3-2": "variables consensus",
+  "variable-rollback": "variables consensus",
+  registers: "consensus",
+  "asymmetric-cut": "consensus",
+  "flapping-link": "consensus",
+  "gc-pause-leader": "consensus",
+  "torn-write": "consensus",
+  "joint-consensus": "consensus",
+  "figure-8": "consensus",
+  "last-seats": "consensus",
+  "cluster-services": "consensus cluster",
+  "bully-election": "consensus cluster",
+  "two-halves": "consensus",
+  "green-for-years": "consensus",
+  "split-heal-registry": "cluster",
+  "shared-press": "consensus cluster",
+  "seven-trainers": "consensus",
+};
+
+test.each(SCENARIOS)("$id keeps its pages, and gains only those of the platform", ({ id, features }) => {
+  const listed = pagesOf({ scenario: id, features });
+  const inherited = features === undefined ? [] : (RELEASED["platform"]?.split(" ") ?? []);
+  const expected = [...GENERIC, ...inherited, ...(RELEASED[id]?.split(" ") ?? [])];
+  if (id in RELEASED) expect(new Set(listed)).toEqual(new Set(expected));
+  else expect(listed).toEqual(expect.arrayContaining(expected));
+  // The search offers pages before the scenario's code is loaded.
+  expect(pagesOf({ scenario: id })).toEqual(listed);
+});
+
+test("every page is listed in some scenario", () => {
+  expect(new Set(SCENARIOS.flatMap(({ id }) => pagesOf({ scenario: id })))).toEqual(new Set(LENS_IDS));
+});
+
+test("a platform feature adds its own pages and no others, also to a user's scenario", () => {
+  const ofPlatform = pagesOf({ scenario: "platform" });
+  for (const { platformFeature, pages = [] } of MANIFESTS) {
+    if (platformFeature === undefined) continue;
+    const listed = pagesOf({ scenario: "mine", features: [{ id: "my-feature" }, platformFeature] });
+    expect(new Set(listed)).toEqual(new Set([...ofPlatform, ...pages.map(({ id }) => id)]));
+  }
+  expect(pagesOf({ scenario: "mine" })).toEqual(GENERIC);
+});
