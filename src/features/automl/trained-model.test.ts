@@ -1,11 +1,13 @@
-// Every family and preprocessing step in ONNX Runtime, against the pipeline's own predictions.
+// Every family and preprocessing step in ONNX Runtime and as a replica runs it, against the pipeline's own predictions.
 
 import { expect, test } from "vitest";
 import { writeOnnx } from "../../analysis/exports/onnx.ts";
 import { columnFeeds, expectClose, PENGUINS, pixelFeeds, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { exportOf } from "../../host/run-export.ts";
+import { applyLayers, takeRows } from "../../platform/mabeam/learning/index.ts";
 import { readTableTask } from "../../platform/mabeam/tables/index.ts";
+import { decide } from "./model/families/family.ts";
 import { FAMILIES, fitPipeline, REDUCTIONS, SCALERS } from "./model/pipeline.ts";
 import { getSplit, splitsOf } from "./model/splits.ts";
 import { summarizeSearch } from "./readings.ts";
@@ -33,6 +35,10 @@ test.each(CASES)("%s predicts the same %s after every scaler and reduction", asy
     for (const reduction of REDUCTIONS) {
       const pipeline = { scaler, reduction, keepPercent: 75, family, hyperparameters };
       const { values, layers } = fitPipeline(pipeline, splitsOf(train, heldOut).train, heldOut);
+      const inferred = Array.from(heldOut.labels, (_, row) =>
+        decide(train, Float64Array.from(applyLayers(layers(), takeRows(heldOut, [row]).features))),
+      );
+      expectClose(inferred, Array.from(values));
       const onnx = writeOnnx(
         { source: "", layers: layers(), classScores, preprocessing, target, metrics: {} },
         {},

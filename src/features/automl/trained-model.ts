@@ -22,7 +22,8 @@ function labelOf({ round, pipeline }: Result): string {
 }
 
 function fitted(pipeline: Pipeline, train: Dataset): Predictor {
-  const { layers } = fitPipeline(pipeline, train, takeRows(train, []));
+  // Only the layers are wanted, but a fit has to predict something.
+  const { layers } = fitPipeline(pipeline, train, takeRows(train, [0]));
   return { layers: layers(), classScores: FAMILIES[pipeline.family].classScores };
 }
 

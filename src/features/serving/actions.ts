@@ -88,7 +88,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     kind: "deploy_model",
     role: "fault",
     title: "Deploy a flawed model",
-    what: "A copy of the stable version becomes the canary: with wrong outputs, 200 ms slower, or with half of its weights missing.",
+    what: "A copy of the stable version becomes the canary: with wrong outputs, 200 ms slower, or incomplete.",
     fields: [choiceField("flaw", "Flaw", FLAWS)],
     phrases: [{ words: "deploy a {flaw} model" }],
     aliases: [{ words: "deploy a {flaw} version" }],

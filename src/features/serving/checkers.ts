@@ -5,15 +5,15 @@ import type { Checker, WorldView } from "../../engine/world/checkers/checker.ts"
 import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
 import { turnsOf } from "../../engine/world/checkers/turns.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
-import { readServerState, shapeFor, VALIDATION_SET } from "../../platform/cluster/index.ts";
-import { getDataset } from "../../platform/mabeam/agents/index.ts";
-import { applyLayers, layersOf } from "../../platform/mabeam/learning/index.ts";
+import { readServerState } from "../../platform/cluster/index.ts";
+import { applyLayers } from "../../platform/mabeam/learning/index.ts";
 import { errorRate, lateShare, TOLERANCE } from "./model/canary-analysis.ts";
 import type { Gateway } from "./model/gateway.ts";
 import { GATEWAY, MODEL_REGISTRY } from "./model/names.ts";
-import { type Registry, versionIn } from "./model/registry.ts";
+import { type ModelVersion, type Registry, versionIn } from "./model/registry.ts";
 import { REGISTRY_ROW } from "./model/registry-server.ts";
 import { HANDLER_DEADLINE_US } from "./model/request-handler.ts";
+import { loadModel } from "./model/stored-model.ts";
 
 /** Undefined where there is nothing to compare, true where all is well, and otherwise what is wrong. */
 type Rule<S> = (now: S, before: S, node: Node) => string | true | undefined;
@@ -57,7 +57,7 @@ const predictionMatches: Checker = {
     const { version, outputs, batchSize } = lastAnswer.inference;
     const model = versionIn(registry, version);
     if (model === undefined) return undefined;
-    const layers = layersOf(shapeFor(getDataset(node, VALIDATION_SET)), model.weights);
+    const { layers } = loadModel(node, model);
     const isRight = lastAnswer.rows.every((row, i) =>
       applyLayers(layers, row).every((value, k) => value === outputs[i]?.[k]),
     );
@@ -96,14 +96,21 @@ const answersEveryRequest: Checker = {
   }),
 };
 
+/** Copies that came through a snapshot or from another thread are equal, but not identical. */
+function isSameModel(a: ModelVersion, b: ModelVersion): boolean {
+  const contentOf = (model: ModelVersion) =>
+    "weights" in model ? model.weights : [model.artifact, model.hasWrongOutputs];
+  return a === b || JSON.stringify(contentOf(a)) === JSON.stringify(contentOf(b));
+}
+
 const versionsAreImmutable: Checker = {
   id: "serving_versions_immutable",
   title: "A version's weights never change, and a version that was rolled back never serves again.",
   source: "Model registry",
   create: onChange(MODEL_REGISTRY, registryOn, (now, before) => {
-    for (const { version, weights } of [now.stable, now.canary].filter((model) => model !== null)) {
-      const earlier = versionIn(before, version)?.weights ?? weights;
-      if (earlier !== weights && earlier.some((weight, i) => weight !== weights[i]))
+    for (const model of [now.stable, now.canary].filter((one) => one !== null)) {
+      const { version } = model;
+      if (!isSameModel(versionIn(before, version) ?? model, model))
         return `the weights of version ${version} changed`;
       const wasRolledBack = before.history.some(
         (one) => one.version === version && one.status === "rolled_back",

@@ -1,15 +1,13 @@
 /** Model serving as a feature of the platform: a registry of versions, and a gateway and replicas on every node. */
 
-import { err, ok } from "../../engine/base/index.ts";
 import { type ChildSpec, defineSupervisor } from "../../engine/otp/index.ts";
 import type { ParameterSpec } from "../../engine/world/scenario.ts";
 import {
   type ClusterExtension,
+  type ClusterSetup,
+  MODEL_SOURCES,
   type PlatformFeature,
-  type PlatformSetup,
   shapeFor,
-  taskOf,
-  trainedModelOf,
 } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { poolChild, poolModule } from "../../platform/foundation/pool/index.ts";
@@ -33,9 +31,11 @@ import { createRegistryMachine } from "./model/registry.ts";
 import { createRegistryServer } from "./model/registry-server.ts";
 import { createReplica } from "./model/replica.ts";
 import { REPLICA_POOL, requestHandlerModule } from "./model/request-handler.ts";
-import { readRegistry, summarizeServing, takeServingSample } from "./readings.ts";
+import { createSourcePublisher } from "./model/source-publisher.ts";
+import { summarizeServing, takeServingSample } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { outcome } from "./text/outcome.ts";
+import { readStableModel } from "./trained-model.ts";
 
 const PARAMETERS: readonly ParameterSpec[] = [
   {
@@ -92,13 +92,16 @@ const supervisor = defineSupervisor(SUPERVISOR, () => [
   ],
 ]);
 
-function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
+function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension {
   const given = (name: string): number => Number(parameters[name]);
   const shape = shapeFor(task.heldOut);
-  const batching = { shape, batchSizeMax: given("maxBatchSize"), batchWaitUs: 1_000 * given("batchWaitMs") };
+  const batching = { batchSizeMax: given("maxBatchSize"), batchWaitUs: 1_000 * given("batchWaitMs") };
+  const sources = valuesOf(MODEL_SOURCES);
+  const publishers = sources.length === 0 ? [] : [createSourcePublisher(sources)];
   return {
     modules: [
       supervisor,
+      ...publishers,
       poolModule,
       requestHandlerModule,
       createRegistryServer(shape),
@@ -116,9 +119,13 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
         start: ["supervisor", "start_link", [SUPERVISOR, null, { name: SUPERVISOR }]],
         type: "supervisor",
       },
+      ...publishers.map(({ name }) => server(name)),
     ],
     services: [
-      { name: MODEL_REGISTRY, dependsOn: [CONSENSUS] },
+      ...[MODEL_REGISTRY, ...publishers.map(({ name }) => name)].map((name) => ({
+        name,
+        dependsOn: [CONSENSUS],
+      })),
       ...[...REPLICA_NAMES, GATEWAY].map((name) => ({ name, dependsOn: [MODEL_REGISTRY] })),
     ],
     machines: [
@@ -129,7 +136,8 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
         canaryTest: parameters["canaryTest"] as CanaryTest,
       }),
     ],
-    role: createPublisher(task.heldOut, given("warmUpTasks")),
+    // The agents' own networks are served only if no feature offers a model.
+    ...(sources.length === 0 && { role: createPublisher(task.heldOut, given("warmUpTasks")) }),
   };
 }
 
@@ -149,11 +157,5 @@ export const FEATURE: PlatformFeature = {
   outcome,
   sample: takeServingSample,
   summarize: (nodes) => ({ serving: summarizeServing(nodes) }),
-  trainedModel(nodes) {
-    const stable = readRegistry(nodes)?.stable;
-    if (stable == null) return err("no model version is live yet; export at a later time");
-    return ok(
-      trainedModelOf(taskOf(nodes[0]), stable.weights, `version ${stable.version} from ${stable.source}`),
-    );
-  },
+  trainedModel: readStableModel,
 };

@@ -2,18 +2,48 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import { quantiles } from "../../engine/numeric/index.ts";
-import { readServerState, readTeam } from "../../platform/cluster/index.ts";
+import { MODEL_SOURCES, readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { errorRate } from "./model/canary-analysis.ts";
 import type { Client, Exchange } from "./model/client.ts";
 import { type Gateway, WINDOW_US } from "./model/gateway.ts";
 import { type Outcome, talliesOf } from "./model/measurement.ts";
 import { CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "./model/names.ts";
-import type { Registry } from "./model/registry.ts";
+import { type Registry, whyNotWanted } from "./model/registry.ts";
 import type { Replica } from "./model/replica.ts";
+import { candidateOf, type Machines } from "./model/source-publisher.ts";
 
 /** As the most advanced Raft server has it; undefined while none is running. */
 export function readRegistry(nodes: readonly Node[]): Registry | undefined {
   return (readTeam(nodes) as unknown as Record<string, Registry | undefined>)[MODEL_REGISTRY];
+}
+
+/** The field names are a public format. */
+export interface SourceReading {
+  /** The id of the feature. */
+  readonly source: string;
+  /** What it offers now, and that model's validation score; null while it has none. */
+  readonly offer: string | null;
+  readonly score: number | null;
+  /** What the registry makes of the offer. */
+  readonly status: string;
+}
+
+/** None if the agents publish their own models, and while no Raft server is running. */
+export function readSources(nodes: readonly Node[]): readonly SourceReading[] {
+  const [node, registry] = [nodes[0], readRegistry(nodes)];
+  if (node === undefined || registry === undefined) return [];
+  const machines = readTeam(nodes) as unknown as Machines;
+  return MODEL_SOURCES.valuesIn(node).map((source) => {
+    const candidate = candidateOf(source, machines);
+    const status = candidate && (whyNotWanted(registry, candidate) ?? "it is about to be published");
+    const offer = source.offer(machines[source.machine]);
+    return {
+      source: source.id,
+      offer: offer?.label ?? null,
+      score: offer?.score ?? null,
+      status: status ?? "no model yet",
+    };
+  });
 }
 
 export function readAll<S>(nodes: readonly Node[], name: string): readonly S[] {
@@ -84,6 +114,8 @@ export function summarizeServing(nodes: readonly Node[]): object {
   return {
     stable: sample.stable.version,
     canary: sample.canary.version,
+    source: registry?.stable?.source ?? null,
+    offers: readSources(nodes),
     promotions: registry?.promotions ?? 0,
     rollbacks: registry?.rollbacks ?? 0,
     succeeded: sum(gateways, (one) => one.succeeded),

@@ -22,7 +22,7 @@ export function openOnTable(id: string, given: Parameters, { csv, reader }: Tabl
     const options = optionsFor(id, 1, { ...campaignParameters, data: "table.csv", ...given });
     const resources = { "table.csv": new TextEncoder().encode(csv ?? readFileSync(PENGUINS, "utf8")) };
     // Not the shared code, which takes equal parameters for equal data.
-    const scenario = scenarioNamed(id);
+    const scenario = scenarioNamed(id, given);
     const problem = scenario.checkFiles?.(options.parameters ?? {}, resources);
     if (problem !== undefined) throw new Error(problem);
     return new Run({ ...options, scenario, resources, isLean: true });

@@ -3,6 +3,7 @@
 import { layersOf, type ModelShape } from "../../../platform/mabeam/learning/index.ts";
 import type { Flaw } from "./names.ts";
 import type { Candidate } from "./registry.ts";
+import type { StoredModel } from "./stored-model.ts";
 
 const SLOW_DELAY_US = 200_000;
 
@@ -10,16 +11,31 @@ export function sourceOfFlawed(flaw: Flaw): string {
   return `the user (${flaw})`;
 }
 
-export function flawedCopy({ weights }: Candidate, flaw: Flaw, shape: ModelShape): Candidate {
-  const copy = { source: sourceOfFlawed(flaw), weights, score: null, delayUs: 0 };
-  switch (flaw) {
-    case "bad":
-      return { ...copy, weights: withWrongOutputs(weights, shape) };
-    case "slow":
-      return { ...copy, delayUs: SLOW_DELAY_US };
-    case "corrupt":
-      return { ...copy, weights: weights.slice(0, weights.length >> 1) };
-  }
+export function flawedCopy(stable: Candidate, flaw: Flaw, shape: ModelShape): Candidate {
+  const model =
+    "weights" in stable ? flawedNetwork(stable.weights, flaw, shape) : flawedArtifact(stable, flaw);
+  return {
+    source: sourceOfFlawed(flaw),
+    ...model,
+    score: null,
+    delayUs: flaw === "slow" ? SLOW_DELAY_US : 0,
+  };
+}
+
+function flawedNetwork(weights: Float32Array, flaw: Flaw, shape: ModelShape): StoredModel {
+  if (flaw === "bad") return { weights: withWrongOutputs(weights, shape) };
+  return { weights: flaw === "corrupt" ? weights.slice(0, weights.length >> 1) : weights };
+}
+
+function flawedArtifact(
+  { origin, artifact, hasWrongOutputs = false }: Extract<StoredModel, { origin: string }>,
+  flaw: Flaw,
+): StoredModel {
+  return {
+    origin,
+    artifact: flaw === "corrupt" ? null : artifact,
+    hasWrongOutputs: hasWrongOutputs || flaw === "bad",
+  };
 }
 
 /** An off-by-one mistake in the class labels; for a regression, the wrong sign. */

@@ -1,6 +1,6 @@
 /** What a gateway measures of each request. */
 
-import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
+import { type ClassScores, type Dataset, softmax } from "../../../platform/mabeam/learning/index.ts";
 import { addTally, NO_TALLIES, type Tallies } from "./canary-analysis.ts";
 import type { Track } from "./names.ts";
 
@@ -18,6 +18,15 @@ export type Outcome = {
 
 export function largestOf(outputs: readonly number[]): number {
   return outputs.indexOf(Math.max(...outputs));
+}
+
+/** Undefined for a model whose outputs are mere scores, such as a ridge classifier. */
+export function probabilitiesOf(
+  outputs: readonly number[],
+  classScores: ClassScores = "logits",
+): readonly number[] | undefined {
+  if (classScores === "scores") return undefined;
+  return classScores === "logits" ? softmax(outputs) : outputs;
 }
 
 /** 1 for a wrong class. For a regression, the absolute error in standard deviations of the target, at most 1. */

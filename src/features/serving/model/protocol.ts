@@ -3,14 +3,9 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { quoted } from "../../../engine/world/faults/tokens.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
-import {
-  MAGNITUDE_MAX,
-  PIXEL_MAX,
-  type Preprocessing,
-  softmax,
-} from "../../../platform/mabeam/learning/index.ts";
+import { MAGNITUDE_MAX, PIXEL_MAX, type Preprocessing } from "../../../platform/mabeam/learning/index.ts";
 import { type Element, isElement, isSupported, whyNotOfType } from "./datatypes.ts";
-import { largestOf } from "./measurement.ts";
+import { largestOf, probabilitiesOf } from "./measurement.ts";
 import type { Inference, Rows } from "./replica.ts";
 
 const PIXELS = "pixels";
@@ -196,11 +191,12 @@ export function errorResponse(status: number, error: string): Response {
 
 export function inferenceResponse(
   { name, heldOut: { target, classCount } }: LearningTask,
-  { version, outputs: rows }: Inference,
-  { id, warnings, outputs: wanted }: Asked,
+  { version, outputs: rows, classScores }: Inference,
+  { id, warnings: aboutRows, outputs: wanted }: Asked,
 ): Response {
   const shape = [rows.length];
   const rounded = (value: number): number => Number(value.toPrecision(7));
+  const probabilities = rows.flatMap((row) => probabilitiesOf(row, classScores) ?? []).map(rounded);
   const all =
     target?.kind === "regression"
       ? [
@@ -222,10 +218,12 @@ export function inferenceResponse(
             name: "probabilities",
             shape: [rows.length, classCount],
             datatype: "FP32",
-            data: rows.flatMap(softmax).map(rounded),
+            data: probabilities,
           },
-        ];
+        ].filter(({ data }) => data.length > 0);
   const outputs = wanted?.flatMap((one) => all.filter((output) => output.name === one)) ?? all;
+  const isIncomplete = wanted !== undefined && outputs.length < wanted.length;
+  const warnings = isIncomplete ? [...aboutRows, `version ${version} gives no probabilities`] : aboutRows;
   const parameters = warnings.length === 0 ? undefined : { warning: warnings.join("; ") };
   const body = { model_name: name, model_version: String(version), id: id ?? undefined, parameters, outputs };
   return { status: 200, body: JSON.stringify(body), result: String(all[0]?.data[0]) };

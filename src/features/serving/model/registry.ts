@@ -5,15 +5,15 @@
 
 import { isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
-import { areWeightsOf, type ModelShape, weightCount } from "../../../platform/mabeam/learning/index.ts";
+import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
 import { addTally, type CanaryRules, judgeCanary, NO_TALLIES, type Tallies } from "./canary-analysis.ts";
 import type { SERVING_EVENTS } from "./events.ts";
 import { IGNORES_VERDICT, MODEL_REGISTRY, OVERWRITES_VERSION } from "./names.ts";
+import { type StoredModel, whyUnusable } from "./stored-model.ts";
 
-export type Candidate = {
-  /** An agent's name, or a description of a user's version. */
+export type Candidate = StoredModel & {
+  /** An agent's name, or a description of a source's or a user's version. */
   readonly source: string;
-  readonly weights: Float32Array;
   /** On the validation rows; null for a user's version, which skips validation. */
   readonly score: number | null;
   /** Added to the time of each batch. */
@@ -33,7 +33,7 @@ export type VersionRecord = Pick<ModelVersion, "version" | "source" | "score"> &
 export type Registry = {
   /** The newest last. */
   readonly history: readonly VersionRecord[];
-  /** Only these three keep their weights. `previous` is what a rollback of the stable version returns to. */
+  /** Only these three keep their models. `previous` is what a rollback of the stable version returns to. */
   readonly stable: ModelVersion | null;
   readonly canary: ModelVersion | null;
   readonly previous: ModelVersion | null;
@@ -62,6 +62,8 @@ type Rules = RegistryConfig & { readonly hasDefect: AppliedEntry["hasDefect"] };
 const HISTORY_MAX = 50;
 /** Less than this is not worth a release. */
 const SCORE_GAIN_MIN = 0.005;
+/** A fault can make a good canary look bad, so an offer gets further chances. */
+const ATTEMPTS_MAX = 3;
 const BY_USER = "requested by the user";
 
 /** The registry after a command, or why the command was refused. */
@@ -102,6 +104,23 @@ export function wantsScore({ stable, canary }: Registry, score: number): boolean
   return canary === null && (stable?.score == null || score >= stable.score + SCORE_GAIN_MIN);
 }
 
+/** Why a published model would be refused now. A source goes on offering the same model, also after its rollback. */
+export function whyNotWanted(registry: Registry, candidate: Candidate): string | undefined {
+  const { stable, canary, history } = registry;
+  const score = candidate.score ?? 0;
+  if ("weights" in candidate)
+    return wantsScore(registry, score) ? undefined : "a canary is running, or the score is no better";
+  if (stable?.source === candidate.source) return "it is the stable version";
+  if (canary?.source === candidate.source) return "it is the canary";
+  const failures = history.filter(
+    ({ source, status }) => source === candidate.source && status === "rolled_back",
+  );
+  if (failures.some(({ reason }) => reason === BY_USER)) return "the user withdrew it";
+  if (failures.length >= ATTEMPTS_MAX) return `it was rolled back ${failures.length} times`;
+  if (stable?.score != null && score <= stable.score) return "it scores no better than the stable version";
+  return canary === null ? undefined : "it waits for the running canary";
+}
+
 export function versionIn({ stable, canary, previous }: Registry, version: number): ModelVersion | undefined {
   return [stable, canary, previous].find((one) => one?.version === version) ?? undefined;
 }
@@ -109,9 +128,7 @@ export function versionIn({ stable, canary, previous }: Registry, version: numbe
 function perform(registry: Registry, command: Command, config: Rules): Step {
   switch (command[0]) {
     case "publish":
-      if (!wantsScore(registry, command[1].score ?? 0))
-        return "a canary is running, or the score is no better";
-      return register(registry, command[1], config);
+      return whyNotWanted(registry, command[1]) ?? register(registry, command[1], config);
     case "deploy":
       return register(registry, command[1], config);
     case "report":
@@ -128,10 +145,9 @@ function perform(registry: Registry, command: Command, config: Rules): Step {
 }
 
 function register(before: Registry, candidate: Candidate, { shape, hasDefect }: Rules): Step {
-  const { source, score, weights } = candidate;
-  if (weights.length !== weightCount(shape))
-    return `the model has ${weights.length} weights, but this network needs ${weightCount(shape)}`;
-  if (!areWeightsOf(shape, weights)) return "the model has weights that are too large or not numbers";
+  const { source, score } = candidate;
+  const problem = whyUnusable(candidate, shape);
+  if (problem !== undefined) return problem;
   const reused = hasDefect?.(OVERWRITES_VERSION)
     ? before.history.findLast((one) => one.source === source)
     : undefined;

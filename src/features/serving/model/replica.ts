@@ -7,14 +7,14 @@ import { type Context, isTagged, type Module, type Term } from "../../../engine/
 import { defineServer, type From, noreply, reply, replyTo, started } from "../../../engine/otp/index.ts";
 import {
   applyLayers,
-  flopsOfForward,
-  layersOf,
-  type ModelShape,
+  type ClassScores,
+  flopsOfLayers,
   virtualDurationUs,
 } from "../../../platform/mabeam/learning/index.ts";
 import { MIXES_UP_BATCH } from "./names.ts";
 import { versionIn } from "./registry.ts";
 import { localRegistry } from "./registry-server.ts";
+import { loadModel } from "./stored-model.ts";
 
 /** Stands for what a real server spends on a batch of any size: dispatch, and copying to an accelerator. */
 const BATCH_OVERHEAD_US = 10_000;
@@ -25,7 +25,6 @@ const QUEUE_MAX = 32;
 export const VERSION_NOT_LOADED = "version_not_loaded";
 
 export interface ReplicaConfig {
-  readonly shape: ModelShape;
   readonly batchSizeMax: number;
   readonly batchWaitUs: number;
 }
@@ -36,6 +35,8 @@ export type Inference = {
   readonly version: number;
   /** For each row, the last layer's outputs. */
   readonly outputs: readonly (readonly number[])[];
+  /** What a classifier's outputs are; absent for logits. */
+  readonly classScores?: ClassScores;
   readonly batchSize: number;
   readonly receivedUs: number;
   readonly startedUs: number;
@@ -103,16 +104,20 @@ function startBatch(ctx: Context, state: Replica, version: number, config: Repli
     for (const { from } of batch) replyTo(ctx, from as From, ["error", VERSION_NOT_LOADED]);
     return schedule(ctx, { ...state, queue, timer: null }, config);
   }
-  const layers = layersOf(config.shape, model.weights);
+  const { layers, classScores } = loadModel(ctx, model);
   const results = batch.map(({ rows }) => rows.map((row) => applyLayers(layers, row)));
   if (ctx.hasDefect(MIXES_UP_BATCH)) results.reverse();
-  const shared = { version, batchSize: batch.length, startedUs: ctx.now() };
+  const shared = {
+    version,
+    batchSize: batch.length,
+    startedUs: ctx.now(),
+    ...(classScores !== "logits" && { classScores }),
+  };
   const running = batch.map(
     ({ from, receivedUs }, i) => [from, { ...shared, receivedUs, outputs: results[i] ?? [] }] as const,
   );
   ctx.spend(
-    BATCH_OVERHEAD_US +
-      virtualDurationUs(flopsOfForward(config.shape, results.flat().length), FLOPS_PER_SECOND),
+    BATCH_OVERHEAD_US + virtualDurationUs(flopsOfLayers(layers) * results.flat().length, FLOPS_PER_SECOND),
   );
   const timer = ctx.startTimer(model.delayUs, ctx.self, "done");
   return { queue, running, timer, batches: state.batches + 1, served: state.served + batch.length };

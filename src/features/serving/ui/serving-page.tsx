@@ -9,27 +9,14 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { CANARY_PERCENT, REQUESTS_PER_SECOND_MAX } from "../model/names.ts";
-import type { ReplicaRow, ServingAssigns, VersionRow } from "../view/serving-view.ts";
+import type { ReplicaRow, ServingAssigns } from "../view/serving-view.ts";
 import { CanaryCard, percent } from "./canary-card.tsx";
 import type { ServingProps } from "./props.ts";
+import { RegistryCards } from "./registry-cards.tsx";
 import { BodiesCard, PredictCard, SequenceCard } from "./request-cards.tsx";
 import "./serving.css";
 
 const TREND_SAMPLES = 60;
-
-const VERSION_COLUMNS: readonly Column<VersionRow>[] = [
-  { title: "Version", value: (row) => row.version, numeric: true, widthPx: 80 },
-  { title: "Source", value: (row) => row.source, widthPx: 130 },
-  {
-    title: "Validation score",
-    value: (row) => row.score,
-    render: (row) => row.score?.toFixed(3) ?? "skipped",
-    numeric: true,
-    widthPx: 140,
-  },
-  { title: "Status", value: (row) => row.status.replace("_", " "), widthPx: 110 },
-  { title: "Verdict", value: (row) => row.reason },
-];
 
 const REPLICA_COLUMNS: readonly Column<ReplicaRow>[] = [
   { title: "Replica", value: (row) => `${row.name}${row.pid === null ? " (down)" : ""}` },
@@ -59,6 +46,7 @@ function statsOf({
   rules,
   rollbacks,
   inputs,
+  offers,
 }: ServingAssigns): readonly Stat[] {
   const [stable, canary] = ["stable", "canary"].map((wanted) =>
     versions.find(({ status }) => status === wanted),
@@ -69,10 +57,11 @@ function statsOf({
   const isSlow = p95Ms !== null && p95Ms > rules.latencyObjectiveMs;
   const score = stable?.score ?? null;
   const scoreText = inputs.classes.length === 0 ? `R² ${score?.toFixed(2)}` : `accuracy ${percent(score)}`;
+  const origin = offers.find(({ source }) => stable?.source.startsWith(`${source} (`))?.source;
   return [
     {
       label: "Stable version",
-      value: stable ? `v${stable.version}` : "none",
+      value: stable ? `v${stable.version}${origin ? `, ${origin}` : ""}` : "none",
       detail: score === null ? "not validated" : `validation ${scoreText}`,
     },
     {
@@ -107,7 +96,7 @@ export function Lens({ assigns: { data }, ...props }: LensProps<"serving">): Rea
 }
 
 function Serving({ assigns, act, playing, selection, select }: ServingProps): ReactNode {
-  const { history, versions, replicas, inputs, exchange } = assigns;
+  const { history, replicas, inputs, exchange } = assigns;
   const { timeS, markers } = history;
   const errorHint =
     inputs.classes.length === 0
@@ -130,19 +119,7 @@ function Serving({ assigns, act, playing, selection, select }: ServingProps): Re
         <BodiesCard {...{ assigns, act }} />
         <TimeSeries title="Latency p95" unit="ms" lines={history.latency} {...{ timeS, markers }} />
       </Grid>
-      <Card
-        title="Model registry"
-        hint="Replicated through Raft. The Share menu exports the stable version as ONNX or MLflow."
-      >
-        <Table
-          label="Model versions"
-          columns={VERSION_COLUMNS}
-          rows={versions}
-          rowId={(row) => `${row.version}`}
-          visibleRowsMax={6}
-          empty="No agent has published a model yet."
-        />
-      </Card>
+      <RegistryCards assigns={assigns} />
       <Grid columnMinPx={480}>
         <Card title="Replicas" hint="Select one to inspect or kill it">
           <Table

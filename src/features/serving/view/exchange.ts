@@ -1,7 +1,7 @@
 /** A user's request as the page shows it: both bodies, the prediction, and the messages between the processes. */
 
-import { softmax } from "../../../platform/mabeam/learning/index.ts";
 import type { Exchange } from "../model/client.ts";
+import { probabilitiesOf } from "../model/measurement.ts";
 import { CLIENT, GATEWAY } from "../model/names.ts";
 import type { Attempt } from "../model/request-handler.ts";
 
@@ -69,8 +69,8 @@ function phasesOf({ inference, error, endedUs, node }: Attempt): ExchangeAssigns
 function answerOf({ answer, sentUs }: Exchange, classes: readonly string[]): ExchangeAssigns["answer"] {
   if (answer === null) return null;
   const last = answer.attempts.at(-1);
-  const logits = last?.inference?.outputs[0];
-  const probabilities = logits === undefined || classes.length === 0 ? [] : softmax(logits);
+  const outputs = classes.length === 0 ? undefined : last?.inference?.outputs[0];
+  const probabilities = (outputs && probabilitiesOf(outputs, last?.inference?.classScores)) ?? [];
   return {
     ...answer.response,
     warning: JSON.parse(answer.response.body).parameters?.warning ?? null,

@@ -15,7 +15,14 @@ import type { RegistryServer } from "../model/registry-server.ts";
 import type { Replica } from "../model/replica.ts";
 import { guardName } from "../model/request-handler.ts";
 import { SCORED_MAX } from "../model/sequential-test.ts";
-import { readAll, readExchanges, readRegistry, type ServingSample } from "../readings.ts";
+import {
+  readAll,
+  readExchanges,
+  readRegistry,
+  readSources,
+  type ServingSample,
+  type SourceReading,
+} from "../readings.ts";
 import { type ExchangeAssigns, showExchange } from "./exchange.ts";
 import { describeInputs, type ModelInputs } from "./model-inputs.ts";
 
@@ -46,6 +53,7 @@ export interface ServingAssigns {
   readonly exchange: ExchangeAssigns | null;
   /** The newest first. */
   readonly versions: readonly VersionRow[];
+  readonly offers: readonly SourceReading[];
   /** Of the newest canary, running or ended. */
   readonly analysis: {
     readonly record: VersionRow;
@@ -98,6 +106,7 @@ export function createServingView(): LiveView<"serving"> {
         inputs,
         exchange: exchange === undefined ? null : showExchange(exchange, inputs.classes),
         versions,
+        offers: readSources(nodes),
         analysis: registry === undefined ? null : analysisOf(registry, versions[0]),
         rules: {
           requests: Math.max(given("canaryRequests"), isSequential ? SCORED_MAX.canary : 0),
