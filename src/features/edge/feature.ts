@@ -2,12 +2,19 @@
 
 import type { InputRecord } from "../../engine/world/input.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
-import { MAX_VOTERS, type PlatformFeature, SUPERVISION_SETTINGS } from "../../platform/cluster/index.ts";
+import {
+  DEFAULT_NODES,
+  MAX_VOTERS,
+  type PlatformFeature,
+  SUPERVISION_SETTINGS,
+} from "../../platform/cluster/index.ts";
+import { SESSION_TRANSPORTS } from "../../platform/mabeam/protocols/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { BUDGET_CHECKERS } from "./checkers/budgets.ts";
 import { CATCH_UP_CHECKERS } from "./checkers/catch-up.ts";
 import { manifest } from "./manifest.ts";
 import { budgetOf } from "./model/budgets.ts";
+import { radioTransport } from "./model/radio.ts";
 import { edgeRole } from "./model/role.ts";
 import { readDevices, takeEdgeSample } from "./readings.ts";
 import { en } from "./text/en.ts";
@@ -53,7 +60,10 @@ const NEVER_US = 1e15;
 
 export const FEATURE: PlatformFeature = {
   ...manifest.platformFeature,
+  // After the roles that may skip a trial, so that only one that runs is paid for.
+  order: 1,
   parameters: PARAMETERS,
+  defaults: { nodes: DEFAULT_NODES },
   campaignParameters: {
     ...{ nodes: 4, memoryKilobytes: 80, bandwidthKbps: 4_000, batteryMillijoules: 160, chargeMilliwatts: 10 },
     ...{ onlineS: 4, offlineS: 2.5, outages: 1 },
@@ -67,6 +77,7 @@ export const FEATURE: PlatformFeature = {
     MAX_VOTERS.add(Number(parameters["cloudNodes"])),
     // An unreachable node keeps its agents, so that offline training is not lost.
     SUPERVISION_SETTINGS.add({ failoverUs: NEVER_US, graceUs: NEVER_US }),
+    SESSION_TRANSPORTS.add(radioTransport(parameters)),
   ],
   cluster: ({ parameters }) => ({ role: edgeRole(parameters) }),
   network: ({ parameters }) => ({

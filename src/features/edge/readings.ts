@@ -4,9 +4,11 @@ import type { Node } from "../../engine/kernel/index.ts";
 import { type AgentState, readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { variablesOf } from "../../platform/mabeam/variables/index.ts";
 import { batchSizeOf, memoryBytesOf } from "./model/budgets.ts";
-import { deviceOf, type Meter, meterOf, shortageOf, taskShortageOf } from "./model/device.ts";
+import { type Device, deviceOf, type Meter, meterOf, shortageOf, taskShortageOf } from "./model/device.ts";
 
-export interface DeviceReading extends Omit<Meter, "batteryMj"> {
+export interface DeviceReading
+  extends Omit<Meter, "batteryMj">,
+    Pick<Device, "jobsMj" | "messagesMj" | "unsentMessages"> {
   readonly agent: string;
   readonly node: string;
   readonly size: string;
@@ -32,7 +34,7 @@ export function readDevices(nodes: readonly Node[]): readonly DeviceReading[] {
     const agent = readServerState<AgentState>(node, id);
     const device = agent && deviceOf(agent);
     if (node === undefined || agent === undefined || device === undefined) return [];
-    const { budget, isOnline, catchUp } = device;
+    const { budget, isOnline, catchUp, jobsMj, messagesMj, unsentMessages } = device;
     const { batteryMj, ...counts } = meterOf(agent);
     const { applied, tasks, lastAccuracy } = agent.learnt;
     const behind = variablesOf(team).map(({ spec, version }) => version - (applied[spec.name]?.version ?? 0));
@@ -47,6 +49,7 @@ export function readDevices(nodes: readonly Node[]): readonly DeviceReading[] {
         memoryBytes: budget.memoryBytes,
         versionsBehind: behind.reduce((sum, count) => sum + Math.max(0, count), 0),
         ...{ tasks, accuracy: lastAccuracy, ...counts },
+        ...{ jobsMj, messagesMj, unsentMessages },
       },
     ];
   });

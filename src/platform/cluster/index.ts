@@ -52,7 +52,7 @@ export {
 export { PROMETHEUS_RULES, RULES_FILE_NAME } from "./foundation/prometheus-rules.ts";
 export { stateOn } from "./foundation/read-health.ts";
 export { FOUNDATION_SERVICES } from "./foundation/supervisor.ts";
-export type { AgentState } from "./model/agent-state.ts";
+export type { AgentState, RoleWork } from "./model/agent-state.ts";
 export { resumesFromReplica } from "./model/checkers.ts";
 export { PLATFORM_EVENTS } from "./model/events.ts";
 export { MAX_LEARNING_RATE } from "./model/hyperparameters.ts";
@@ -61,6 +61,9 @@ export { requestsInOrder } from "./model/request-checker.ts";
 export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./model/requests.ts";
 export {
   type AgentRole,
+  admitHeldJobs,
+  canComputeNow,
+  computeNow,
   computeThen,
   MAY_START_AGENT,
   requestTrialIfDue,

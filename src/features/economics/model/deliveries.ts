@@ -1,9 +1,9 @@
 /** How a model gets from its seller to a buyer or an auditor, who measures it before trusting it. */
 
 import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";
-import { type AgentState, mergeModels } from "../../../platform/cluster/index.ts";
+import { type AgentState, computeNow, mergeModels } from "../../../platform/cluster/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
-import { type Dataset, flopsOfForward, virtualDurationUs } from "../../../platform/mabeam/learning/index.ts";
+import { type Dataset, flopsOfForward } from "../../../platform/mabeam/learning/index.ts";
 import { agentOf } from "../../../platform/mabeam/variables/index.ts";
 import { ECONOMY } from "../names.ts";
 import type { Statement } from "./market-data.ts";
@@ -51,9 +51,10 @@ export function testDelivery(
   if (contract === undefined || reports.some((report) => report.contract === id)) return agent;
   if (models === null) return withTrading(agent, { reports: [...reports, { contract: id, loss: null }] });
   const { model } = agent.learnt;
+  const computed = computeNow(ctx, agent, flopsOfForward(model.shape, sample.rows));
+  if (computed === undefined) return agent;
   const loss = lossOf({ ...model, weights: models[2] as Float32Array }, sample);
-  ctx.spend(virtualDurationUs(flopsOfForward(model.shape, sample.rows), agent.spec.config.flopsPerSecond));
-  const tested = withTrading(agent, { reports: [...reports, { contract: id, loss }] });
+  const tested = withTrading(computed, { reports: [...reports, { contract: id, loss }] });
   const isKept = contract.kind === "purchase" && !contract.isWashTrade && loss <= contract.listing.loss;
   return isKept ? mergePurchase(ctx, withTrading(tested, { purchased: models })) : tested;
 }

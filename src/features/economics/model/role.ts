@@ -6,7 +6,13 @@
  */
 
 import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
-import { type AgentRole, type AgentState, computeThen, modelsOf } from "../../../platform/cluster/index.ts";
+import {
+  type AgentRole,
+  type AgentState,
+  canComputeNow,
+  computeThen,
+  modelsOf,
+} from "../../../platform/cluster/index.ts";
 import { runAsync, takeResult } from "../../../platform/mabeam/comms/index.ts";
 import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
 import { BUGS, ECONOMY } from "../names.ts";
@@ -50,7 +56,8 @@ function measure(ctx: Context, agent: AgentState, announcement: Announcement, se
   const trading = tradingOf(agent);
   if (trading.announcement !== null) return withTrading(agent, { announcement });
   const valued = agent.isSuspended ? undefined : valueTraining(ctx, agent, setup.sample);
-  if (valued === undefined) return agent;
+  // On a low battery, valuations would otherwise leave nothing for the training that they bid for.
+  if (valued === undefined || !canComputeNow(ctx, agent, valued.flops)) return agent;
   const model = setup.sharing === "market" ? ctx.now() : null;
   const snapshots = model === null ? [] : [...trading.snapshots, { id: model, models: modelsOf(agent) }];
   const waiting = withTrading(agent, { announcement, snapshots: snapshots.slice(-SNAPSHOTS_KEPT) });

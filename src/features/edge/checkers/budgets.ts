@@ -11,24 +11,27 @@ const ROUNDING_MJ = 1e-6;
 const memory = deviceChecker(
   {
     id: "edge_memory_budget",
-    title: "A device begins no task, vote or trial that exceeds its memory.",
+    title: "A device begins no task, vote, trial or job that exceeds its memory.",
     source,
   },
   ({ agent, before, device: { budget } }) => {
-    const isNew = (result: unknown): boolean => before?.jobs.every((job) => job.result !== result) === true;
-    for (const { result } of agent.jobs) {
+    const isNew = (result: unknown): boolean =>
+      before?.jobs.every((job) => job.result !== result || job.held !== undefined) === true;
+    for (const { result, held } of agent.jobs) {
       const { kind } = result;
-      if (!isNew(result) || (kind !== "task" && kind !== "vote" && kind !== "trial")) continue;
+      if (!isNew(result) || held !== undefined || kind === "validation" || kind === "turn") continue;
       const changes =
         result.kind === "vote" ? result.proposal.changes : result.kind === "trial" ? [result.candidate] : [];
       const tried = Number(changes.find(({ variable }) => variable === "batch_size")?.value ?? 0);
       const bytes = memoryBytesOf(
         agent,
-        kind === "task" ? kind : "comparison",
+        kind === "task" || kind === "role" ? "task" : "comparison",
         Math.max(tried, batchSizeOf(agent)),
       );
       if (bytes > budget.memoryBytes)
-        return { problem: `began a ${kind} that needs ${bytes} of its ${budget.memoryBytes} bytes` };
+        return {
+          problem: `began a ${kind === "role" ? "job" : kind} that needs ${bytes} of its ${budget.memoryBytes} bytes`,
+        };
     }
     return {};
   },

@@ -1,7 +1,9 @@
 /** A device's budgets, and what each kind of work costs of them. The costs follow from the agent's real network and batch size. */
 
+import type { Term } from "../../../engine/kernel/index.ts";
+import { wireBytes } from "../../../engine/world/link-bandwidth.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import type { AgentState } from "../../../platform/cluster/index.ts";
+import type { AgentState, RoleWork } from "../../../platform/cluster/index.ts";
 import { optionsOf } from "../../../platform/mabeam/agents/index.ts";
 import { flopsOfForward, weightCount } from "../../../platform/mabeam/learning/index.ts";
 
@@ -74,4 +76,13 @@ export function energyMjOf(agent: AgentState, work: Work): number {
   if (work === "sync") return Math.ceil(syncBytesOf(agent) * MJ_PER_BYTE);
   const passes = work === "task" ? agent.spec.examplesPerTask * PASSES_PER_EXAMPLE : COMPARISON_PASSES;
   return Math.ceil(flopsOfForward(agent.learnt.model.shape, passes) * MJ_PER_FLOP);
+}
+
+export function sendingMjOf(message: Term): number {
+  return wireBytes(message) * MJ_PER_BYTE;
+}
+
+/** Another feature's job. Its message holds its result, which the agent normally sends on. */
+export function jobMjOf({ flops, message }: RoleWork): number {
+  return flops * MJ_PER_FLOP + sendingMjOf(message);
 }

@@ -27,6 +27,13 @@ export type Device = {
   readonly answeredUs: number;
   readonly syncedTasks: number;
   readonly syncBytes: number;
+  /** What has been paid towards the first held job. */
+  readonly prepaidMj: number;
+  /** Spent on other features' jobs, and on messages of protocol sessions. */
+  readonly jobsMj: number;
+  readonly messagesMj: number;
+  /** Messages of protocol sessions for which the battery was too low. */
+  readonly unsentMessages: number;
 };
 
 /** Saved with the agent's checkpoints, so that a restart does not refill the battery. */
@@ -81,6 +88,10 @@ export function claimedMj(agent: AgentState): number {
   }, 0);
 }
 
+export function freeMj(agent: AgentState): number {
+  return meterOf(agent).batteryMj - claimedMj(agent);
+}
+
 /** What optional work leaves in the battery, so that training cannot starve syncs and votes. */
 export function reserveMj(agent: AgentState, budget: Budget): number {
   const canVote = memoryBytesOf(agent, "comparison", batchSizeOf(agent)) <= budget.memoryBytes;
@@ -96,9 +107,7 @@ export function shortageOf(
   { batchSize = batchSizeOf(agent), keepMj = 0 } = {},
 ): "memory" | "battery" | undefined {
   if (memoryBytesOf(agent, work, batchSize) > budget.memoryBytes) return "memory";
-  return meterOf(agent).batteryMj - claimedMj(agent) - keepMj < energyMjOf(agent, work)
-    ? "battery"
-    : undefined;
+  return freeMj(agent) - keepMj < energyMjOf(agent, work) ? "battery" : undefined;
 }
 
 export function taskShortageOf(agent: AgentState, budget: Budget): ReturnType<typeof shortageOf> {

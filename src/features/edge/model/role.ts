@@ -3,11 +3,9 @@
 import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import { reportDone } from "../../../engine/world/outcomes.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import type { AgentRole, AgentState } from "../../../platform/cluster/index.ts";
+import { type AgentRole, type AgentState, admitHeldJobs } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
-import { castVote } from "../../../platform/mabeam/agents/index.ts";
-import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
-import { changeOf, type Proposal } from "../../../platform/mabeam/variables/index.ts";
+import { changeOf } from "../../../platform/mabeam/variables/index.ts";
 import { type Budget, batchSizeOf, budgetOf } from "./budgets.ts";
 import {
   claimedMj,
@@ -23,7 +21,9 @@ import {
   withDevice,
   withMeter,
 } from "./device.ts";
+import { JOB_BUDGET } from "./jobs.ts";
 import { IGNORES_BATTERY, IGNORES_MEMORY, SET_BATTERY } from "./names.ts";
+import { TRANSMIT, transmit } from "./radio.ts";
 import { answerSync, followLink, SYNC, SYNCED, syncIfDue, takeSync, takeVersions, VERSIONS } from "./sync.ts";
 
 const TICK_US = 100_000;
@@ -41,6 +41,7 @@ function start(ctx: Context, agent: AgentState, budget: Budget, cloudNodes: numb
   const device: Device = {
     ...{ budget, cloudNodes, startedUs: ctx.now(), chargedUs: ctx.now() },
     ...{ sentUs: -1, answeredUs: -1, syncedTasks: agent.learnt.tasks, syncBytes: 0, catchUp: null },
+    ...{ prepaidMj: 0, jobsMj: 0, messagesMj: 0, unsentMessages: 0 },
     timer: ctx.startTimer(TICK_US, ctx.self, "device"),
     // So that a restart does not skip a catch-up.
     isOnline: saved.unsyncedTasks === 0,
@@ -59,7 +60,7 @@ function tick(ctx: Context, before: AgentState, device: Device): AgentState {
     batteryMj: Math.min(budget.batteryMj, charged),
   });
   const agent = followLink(ctx, fed, device);
-  return syncIfDue(ctx, agent, deviceOf(agent) as Device);
+  return admitHeldJobs(ctx, syncIfDue(ctx, agent, deviceOf(agent) as Device));
 }
 
 function comparisonShortage(
@@ -79,27 +80,14 @@ function declined(agent: AgentState): AgentState {
   return withMeter(agent, { declined: meterOf(agent).declined + 1 });
 }
 
-/** Undefined leaves the vote to the agent's own measurement. */
-function declineVote(
-  ctx: Context,
-  agent: AgentState,
-  budget: Budget,
-  proposal: Proposal,
-): AgentState | undefined {
-  const isKnown =
-    agent.votes.some((vote) => vote.proposal === proposal.id) ||
-    agent.jobs.some(({ result }) => result.kind === "vote" && result.proposal.id === proposal.id);
-  const shortage = comparisonShortage(ctx, agent, budget, {
-    batchSize: changeOf(proposal, "batch_size")?.value,
-  });
-  if (isKnown || agent.isSuspended || shortage === undefined) return undefined;
+const declineVote: NonNullable<AgentRole["declineVote"]> = (ctx, agent, proposal) => {
+  const device = deviceOf(agent);
+  const batchSize = changeOf(proposal, "batch_size")?.value;
+  const shortage = device && comparisonShortage(ctx, agent, device.budget, { batchSize });
+  if (shortage === undefined) return undefined;
   ctx.emit("edge.vote_declined", { agent: agent.spec.id, number: proposal.number, shortage });
-  return castVote(ctx, declined(agent), proposal, () => ({
-    decision: "abstain",
-    score: 0,
-    reason: `not enough ${shortage}`,
-  }));
-}
+  return { agent: declined(agent), reason: `not enough ${shortage}` };
+};
 
 function onMessage(ctx: Context, message: Term, agent: AgentState): AgentState | undefined {
   if (isTagged(message, SYNC)) return answerSync(ctx, agent, message);
@@ -114,8 +102,7 @@ function onMessage(ctx: Context, message: Term, agent: AgentState): AgentState |
     const wantedMj = (device.budget.batteryMj * Number(message[1])) / 100;
     return setBattery(ctx, agent, Math.max(claimedMj(agent), wantedMj));
   }
-  const isVote = isTagged(message, VARIABLES) && message[1] === "evaluate";
-  return isVote ? declineVote(ctx, agent, device.budget, message[2] as Proposal) : undefined;
+  return isTagged(message, TRANSMIT) ? transmit(ctx, agent, device, message) : undefined;
 }
 
 export function edgeRole(parameters: Parameters): AgentRole {
@@ -125,6 +112,8 @@ export function edgeRole(parameters: Parameters): AgentRole {
       return budget === undefined ? agent : start(ctx, agent, budget, Number(parameters["cloudNodes"]));
     },
     onMessage,
+    declineVote,
+    ...JOB_BUDGET,
     mayTrain(ctx, agent) {
       const device = deviceOf(agent);
       const shortage = device && taskShortageOf(agent, device.budget);

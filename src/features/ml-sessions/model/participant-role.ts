@@ -1,6 +1,6 @@
 /** The role of an agent in sessions: it runs the steps that it is sent, between its own training tasks and votes. */
 
-import { type AgentRole, computeThen } from "../../../platform/cluster/index.ts";
+import { type AgentRole, canComputeNow, computeThen } from "../../../platform/cluster/index.ts";
 import type { SessionData } from "../kinds/data.ts";
 import { WORKFLOWS } from "../kinds/index.ts";
 import { envelope, messageIn } from "./messages.ts";
@@ -18,7 +18,9 @@ export function createParticipantRole(data: SessionData, sharesModels: boolean):
       const { key, kind, input, replyTo } = message;
       const { output, text, flops } = WORKFLOWS[kind].work(input, data, agent.learnt.model);
       const result = { key, agent: agent.spec.id, text, output };
-      return computeThen(ctx, agent, flops, envelope({ is: "computed", result, replyTo }));
+      const computed = envelope({ is: "computed", result, replyTo });
+      // The manager gives a step that is not answered to another agent.
+      return canComputeNow(ctx, agent, flops, computed) ? computeThen(ctx, agent, flops, computed) : agent;
     },
   };
 }

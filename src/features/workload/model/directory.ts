@@ -18,7 +18,7 @@ export type Report = {
   readonly type: AgentType;
   /** For each job that it holds, the node that sent it. */
   readonly jobsFrom: readonly number[];
-  /** False while it is suspended or about to be stopped. */
+  /** False while it is suspended, about to be stopped, or cannot afford a job. */
   readonly isAccepting: boolean;
   readonly isThrottled: boolean;
   /** The share of the last two seconds in which it had a job running. */

@@ -44,6 +44,8 @@ export function rowsOf({ kind, size }: Job): number {
   return size * NEEDS[kind].reduce((sum, need) => sum + WORK[need].rows, 0);
 }
 
+export const LONGEST_JOB: Job = JOB_MIX.reduce((a, b) => (nominalUs(b) > nominalUs(a) ? b : a));
+
 export function nominalUs({ kind, size }: Job): number {
   return size * NEEDS[kind].reduce((sum, need) => sum + WORK[need].us, 0);
 }

@@ -4,11 +4,17 @@
  */
 
 import { type Context, exit } from "../../../engine/kernel/index.ts";
-import { type AgentRole, type AgentState, computeThen, roleState } from "../../../platform/cluster/index.ts";
+import {
+  type AgentRole,
+  type AgentState,
+  canComputeNow,
+  computeThen,
+  roleState,
+} from "../../../platform/cluster/index.ts";
 import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
 import { PROFILES, typeOfAgent } from "./agent-types.ts";
 import { JOBS_MAX, REPORT_EVERY_US, type Report } from "./directory.ts";
-import { evaluationSets, nominalUs, rowsOf, runJob } from "./jobs.ts";
+import { evaluationSets, type Job, LONGEST_JOB, nominalUs, rowsOf, runJob } from "./jobs.ts";
 import {
   type Assignment,
   envelope,
@@ -102,7 +108,7 @@ function tick(ctx: Context, agent: AgentState, before: Worker): Worker {
   const totals = totalsNow(ctx, before);
   const window = [...before.window, totals].slice(-USAGE_WINDOW_US / REPORT_EVERY_US);
   let worker: Worker = { ...before, serial, window };
-  if (agent.isSuspended) for (const one of before.queue) worker = giveBack(ctx, agent, worker, one);
+  if (!canWork(ctx, agent)) for (const one of before.queue) worker = giveBack(ctx, agent, worker, one);
   const report = reportOf(ctx, agent, worker);
   for (const to of [...onEveryNode(ctx, LOAD_BALANCER), { name: POOL_MANAGER, node: ctx.node }])
     tell(ctx, to, { is: "report", report });
@@ -118,9 +124,17 @@ function startNext(ctx: Context, agent: AgentState): AgentState {
   const { waitUs, jobs } = worker.totals;
   const totals = { ...worker.totals, waitUs: waitUs + nowUs - next.sinceUs, jobs: jobs + 1 };
   const busy = WORKER.withLive(agent, { ...worker, queue, totals, running: { ...next, sinceUs: nowUs } });
-  const durationUs = nominalUs(next.job) * PROFILES[typeOfAgent(agent.spec.index)].costFactor;
-  const flops = (durationUs * agent.spec.config.flopsPerSecond) / 1_000_000;
-  return computeThen(ctx, busy, flops, envelope({ is: "computed", assignment: next }));
+  return computeThen(ctx, busy, flopsOf(agent, next.job), envelope({ is: "computed", assignment: next }));
+}
+
+function flopsOf({ spec }: AgentState, job: Job): number {
+  const durationUs = nominalUs(job) * PROFILES[typeOfAgent(spec.index)].costFactor;
+  return (durationUs * spec.config.flopsPerSecond) / 1_000_000;
+}
+
+/** A balancer does not choose agents by a job's size, so an agent on a budget has to afford the longest. */
+function canWork(ctx: Context, agent: AgentState): boolean {
+  return !agent.isSuspended && canComputeNow(ctx, agent, flopsOf(agent, LONGEST_JOB));
 }
 
 function finish(ctx: Context, agent: AgentState, assignment: Assignment, sets: readonly Dataset[]): Worker {
@@ -169,7 +183,8 @@ function totalsNow(ctx: Context, { totals, running }: Worker): Totals {
   return { ...totals, atUs, busyUs: totals.busyUs + atUs - (running?.sinceUs ?? atUs) };
 }
 
-function reportOf(ctx: Context, { spec, isSuspended }: AgentState, worker: Worker): Report {
+function reportOf(ctx: Context, agent: AgentState, worker: Worker): Report {
+  const { spec } = agent;
   const now = totalsNow(ctx, worker);
   const then = worker.window[0] ?? now;
   const held = heldBy(worker);
@@ -179,7 +194,7 @@ function reportOf(ctx: Context, { spec, isSuspended }: AgentState, worker: Worke
     pid: ctx.self,
     type: typeOfAgent(spec.index),
     jobsFrom: held.map(({ balancer }) => balancer.node),
-    isAccepting: !isSuspended && (state === undefined || recordOf(state, spec.id).hold === null),
+    isAccepting: canWork(ctx, agent) && (state === undefined || recordOf(state, spec.id).hold === null),
     isThrottled: dutyCycleOf(state, spec.id) < 1,
     cpu: (now.busyUs - then.busyUs) / Math.max(REPORT_EVERY_US, now.atUs - then.atUs),
     memoryRows: held.reduce((sum, { job }) => sum + rowsOf(job), worker.leakedRows ?? 0),

@@ -25,6 +25,17 @@ export function chainRoles(given: readonly AgentRole[]): AgentRole | undefined {
       }
       return undefined;
     },
+    declineVote: (ctx, agent, proposal) =>
+      roles.reduce<ReturnType<NonNullable<AgentRole["declineVote"]>>>(
+        (declined, role) => declined ?? role.declineVote?.(ctx, agent, proposal),
+        undefined,
+      ),
+    mayCompute: (ctx, agent, work) => roles.every((role) => role.mayCompute?.(ctx, agent, work) !== false),
+    admitJob: (ctx, agent, work) =>
+      roles.reduce(
+        (last, role) => (last.isAdmitted ? (role.admitJob?.(ctx, last.agent, work) ?? last) : last),
+        { agent, isAdmitted: true },
+      ),
     beforeTrial(ctx, agent, candidate) {
       let chosen: { agent: AgentState; candidate: Candidate | undefined } = { agent, candidate };
       for (const role of roles)

@@ -84,6 +84,16 @@ export type JobResult =
   | { readonly kind: "role"; readonly message: Term }
   | { readonly kind: "turn"; readonly holder: Term };
 
+/** A computation that a role has asked for, and the message that it gets afterwards. */
+export type RoleWork = { readonly flops: number; readonly message: Term };
+
+export type Job = {
+  readonly leftUs: number;
+  readonly result: JobResult;
+  /** Present while the job waits to be admitted. */
+  readonly held?: RoleWork;
+};
+
 export type AgentState = LearnerState & {
   readonly spec: PlatformAgentSpec;
   readonly learnt: Checkpoint;
@@ -91,8 +101,8 @@ export type AgentState = LearnerState & {
   readonly origin: { readonly incarnation: number; readonly tasks: number } | null;
   /** The rest of the running task's outcome, beside `training`. */
   readonly pending: { readonly examples: number; readonly control: Track } | null;
-  /** The running job first. */
-  readonly jobs: readonly { readonly leftUs: number; readonly result: JobResult }[];
+  /** The running job first, and the held ones last. */
+  readonly jobs: readonly Job[];
   readonly validatedUs: number;
   /** The class or standardised value predicted for each validation row at the last validation. */
   readonly predictions: Uint8Array | Float32Array | null;

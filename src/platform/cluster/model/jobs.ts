@@ -8,7 +8,7 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { virtualDurationUs } from "../../mabeam/learning/index.ts";
-import type { AgentState, JobResult } from "./agent-state.ts";
+import type { AgentState, Job, JobResult } from "./agent-state.ts";
 
 /** The agent's message to itself at the end of a slice. */
 export const SLICE_OVER = "slice_over";
@@ -17,8 +17,15 @@ const SLICE_US = 10_000;
 
 export function queueJob(ctx: Context, state: AgentState, flops: number, result: JobResult): AgentState {
   const leftUs = virtualDurationUs(flops, state.spec.config.flopsPerSecond);
-  const next = { ...state, jobs: [...state.jobs, { leftUs, result }] };
-  return state.jobs.length === 0 ? spendSlice(ctx, next) : next;
+  const firstHeld = state.jobs.findIndex(isHeld);
+  const at = firstHeld < 0 ? state.jobs.length : firstHeld;
+  const next = { ...state, jobs: state.jobs.toSpliced(at, 0, { leftUs, result }) };
+  return at === 0 ? spendSlice(ctx, next) : next;
+}
+
+/** A held job does not run, and later ones pass it. */
+export function isHeld({ held }: Job): boolean {
+  return held !== undefined;
 }
 
 /** Handles `SLICE_OVER`. `finish` must not queue a job itself. */
@@ -33,7 +40,7 @@ export function continueJobs(
 
 function spendSlice(ctx: Context, state: AgentState): AgentState {
   const [job, ...rest] = state.jobs;
-  if (job === undefined) return state;
+  if (job === undefined || isHeld(job)) return state;
   const sliceUs = Math.min(SLICE_US, job.leftUs);
   ctx.spend(sliceUs);
   ctx.send(ctx.self, SLICE_OVER);

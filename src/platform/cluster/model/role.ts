@@ -6,9 +6,10 @@
 import type { Context, Module, Term } from "../../../engine/kernel/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import type { AgentSpec } from "../../mabeam/agents/index.ts";
+import { virtualDurationUs } from "../../mabeam/learning/index.ts";
 import type { Decision, Proposal } from "../../mabeam/variables/index.ts";
-import type { AgentState, Candidate, Checkpoint, Evaluation, TrialResult } from "./agent-state.ts";
-import { queueJob } from "./jobs.ts";
+import type { AgentState, Candidate, Checkpoint, Evaluation, RoleWork, TrialResult } from "./agent-state.ts";
+import { isHeld, queueJob } from "./jobs.ts";
 
 const AGENT_ROLE = "agent_role";
 
@@ -42,6 +43,20 @@ export interface AgentRole {
     candidate: Candidate,
   ): { readonly agent: AgentState; readonly candidate: Candidate | undefined };
   afterTrial?(ctx: Context, agent: AgentState, result: TrialResult): AgentState;
+  /** Before each measurement of a proposal, under any protocol. A reason makes the agent abstain instead. */
+  declineVote?(
+    ctx: Context,
+    agent: AgentState,
+    proposal: Proposal,
+  ): { readonly agent: AgentState; readonly reason: string } | undefined;
+  /** Whether `admitJob` would admit this work now. */
+  mayCompute?(ctx: Context, agent: AgentState, work: RoleWork): boolean;
+  /** Sees every `computeThen`, in order. A role that does not admit a job must call `admitHeldJobs` later, and is asked again then. */
+  admitJob?(
+    ctx: Context,
+    agent: AgentState,
+    work: RoleWork,
+  ): { readonly agent: AgentState; readonly isAdmitted: boolean };
   /** After the agent has measured a proposal. Undefined keeps its decision. A protocol that amends proposals calls it for each value it tries. */
   beforeVote?(
     ctx: Context,
@@ -81,7 +96,34 @@ export function roleOf(ctx: Context): AgentRole {
 
 /** Spends the virtual time of `flops` among the agent's other jobs, and then hands `message` to the role's `onMessage`. */
 export function computeThen(ctx: Context, agent: AgentState, flops: number, message: Term): AgentState {
-  return queueJob(ctx, agent, flops, { kind: "role", message });
+  const result = { kind: "role", message } as const;
+  if (roleOf(ctx).admitJob === undefined) return queueJob(ctx, agent, flops, result);
+  return admitHeldJobs(ctx, {
+    ...agent,
+    jobs: [...agent.jobs, { leftUs: 0, result, held: { flops, message } }],
+  });
+}
+
+/** False if `computeThen` would have to wait, as on a device with a low battery. Work with a deadline is better skipped then. */
+export function canComputeNow(ctx: Context, agent: AgentState, flops: number, message: Term = null): boolean {
+  return !agent.jobs.some(isHeld) && roleOf(ctx).mayCompute?.(ctx, agent, { flops, message }) !== false;
+}
+
+/** Spends the virtual time of a short computation in the running handler. Undefined if the agent cannot afford it now. */
+export function computeNow(ctx: Context, agent: AgentState, flops: number): AgentState | undefined {
+  if (!canComputeNow(ctx, agent, flops)) return undefined;
+  ctx.spend(virtualDurationUs(flops, agent.spec.config.flopsPerSecond));
+  return roleOf(ctx).admitJob?.(ctx, agent, { flops, message: null }).agent ?? agent;
+}
+
+/** Starts the held jobs in order, as far as the roles admit them. */
+export function admitHeldJobs(ctx: Context, before: AgentState): AgentState {
+  const job = before.jobs.find(isHeld);
+  if (job?.held === undefined) return before;
+  const { agent = before, isAdmitted = true } = roleOf(ctx).admitJob?.(ctx, before, job.held) ?? {};
+  if (!isAdmitted) return agent;
+  const rest = { ...agent, jobs: agent.jobs.filter((other) => other !== job) };
+  return admitHeldJobs(ctx, queueJob(ctx, rest, job.held.flops, job.result));
 }
 
 /** For a role that owns the model: begins a trial if one is due, as the end of a platform task does. */

@@ -74,6 +74,14 @@ function startMeasuring(ctx: Context, state: AgentState, proposal: Proposal): Ag
   const isSame = (other: Proposal): boolean =>
     other.id === proposal.id && keyOfValues(valuesOf(other)) === keyOfValues(valuesOf(proposal));
   if (state.jobs.some(({ result }) => result.kind === "vote" && isSame(result.proposal))) return state;
+  const declined = roleOf(ctx).declineVote?.(ctx, state, proposal);
+  if (declined !== undefined)
+    return submitVote(
+      ctx,
+      declined.agent,
+      { proposal, comparison: declined.reason },
+      judgementOf(declined.reason),
+    );
   const comparison = measureProposal(ctx, state, proposal);
   const flops = typeof comparison === "string" ? 0 : comparison.flops;
   return queueJob(ctx, state, flops, { kind: "vote", proposal, comparison });
@@ -92,14 +100,22 @@ export function finishVote(
   const ballot = { proposal, decision: own.decision, ...(measured[0] && { evaluation: measured[0] }) };
   const { agent = state, ...revised } = roleOf(ctx).beforeVote?.(ctx, state, ballot) ?? {};
   const judgement = reportedJudgement(behaviourOf(ctx, state.spec.id), { ...own, ...revised });
-  const voted =
-    proposal.protocol === undefined
-      ? voteInLog(ctx, agent, proposal, judgement)
-      : voteInSession(ctx, agent, proposal, ballotOf(agent, judgement, comparison));
+  const voted = submitVote(ctx, agent, { proposal, comparison }, judgement);
   const next = { ...voted, evaluations: [...state.evaluations, ...measured].slice(-VOTES_KEPT) };
   const wanted = changes.map(({ variable, value }) => ({ variable, value }));
   const data = { proposal: id, number, changes: wanted, ...judgement, ...measured[0] };
   return publishAsAgent(ctx, next, "agent.voted", data);
+}
+
+function submitVote(
+  ctx: Context,
+  agent: AgentState,
+  { proposal, comparison }: Pick<JobResult & { kind: "vote" }, "proposal" | "comparison">,
+  judgement: Judgement,
+): AgentState {
+  return proposal.protocol === undefined
+    ? voteInLog(ctx, agent, proposal, judgement)
+    : voteInSession(ctx, agent, proposal, ballotOf(agent, judgement, comparison));
 }
 
 function voteInLog(ctx: Context, state: AgentState, proposal: Proposal, judgement: Judgement): AgentState {

@@ -17,7 +17,7 @@ export type { EngineHooks } from "./engine.ts";
 export { createProtocolModules, PROTOCOL_ENGINE, protocolEngineChild } from "./engine.ts";
 export { PROTOCOL_EVENTS } from "./events.ts";
 export type { Ballot, Cluster, Profile } from "./messages.ts";
-export { COORDINATOR, keyOfValues, valuesOf } from "./messages.ts";
+export { COORDINATOR, keyOfValues, SESSION_TRANSPORTS, valuesOf } from "./messages.ts";
 export type { Participant, Self } from "./participant.ts";
 export {
   ballotOn,

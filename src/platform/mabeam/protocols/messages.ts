@@ -1,6 +1,13 @@
 /** What the participants of a session send each other. Every message is traced at both ends. */
 
-import { type Context, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  isTagged,
+  type Pid,
+  type RemoteName,
+  type Term,
+} from "../../../engine/kernel/index.ts";
+import { defineHook } from "../../foundation/hooks/index.ts";
 import { localView, traceReceived, traceSent } from "../coordination/index.ts";
 import type { Group, Input, Reply } from "../pbft/index.ts";
 import { findProposal, type Proposal, type VariableValue, type Vote } from "../variables/index.ts";
@@ -9,6 +16,10 @@ export const PROTOCOL = "$protocol";
 
 /** The session's process, as the sender and receiver of messages. */
 export const COORDINATOR = "coordinator";
+
+/** Offered each message that an agent is about to send in a session. One that returns true has taken over its delivery. */
+export const SESSION_TRANSPORTS =
+  defineHook<(ctx: Context, to: Pid | RemoteName, message: Term) => boolean>("session_transports");
 
 /** One value for each change of a proposal. */
 export type Values = readonly VariableValue[];
@@ -82,7 +93,7 @@ export function post(ctx: Context, sender: Sender, agents: readonly string[], me
   const sealed = seal(ctx, sender, agents, message);
   const receivers = new Set(agents);
   for (const { agent, node } of sender.proposal.electorate)
-    if (receivers.has(agent)) ctx.send({ name: agent, node }, sealed);
+    if (receivers.has(agent)) transmit(ctx, sender, { name: agent, node }, sealed);
 }
 
 export function postTo(
@@ -91,7 +102,13 @@ export function postTo(
   [name, pid]: readonly [string, Pid],
   message: Message,
 ): void {
-  ctx.send(pid, seal(ctx, sender, [name], message));
+  transmit(ctx, sender, pid, seal(ctx, sender, [name], message));
+}
+
+function transmit(ctx: Context, { name }: Sender, to: Pid | RemoteName, message: Term): void {
+  const isTaken =
+    name !== COORDINATOR && SESSION_TRANSPORTS.valuesIn(ctx).some((take) => take(ctx, to, message));
+  if (!isTaken) ctx.send(to, message);
 }
 
 /** A timer, as a message from the sender to itself. */

@@ -1,0 +1,34 @@
+/** A device's messages in protocol sessions. They pass through its role, which pays for each by its size, or drops it. */
+
+import type { Context, Pid, RemoteName, Term } from "../../../engine/kernel/index.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { AgentState } from "../../../platform/cluster/index.ts";
+import { budgetOf, sendingMjOf } from "./budgets.ts";
+import { type Device, freeMj, meterOf, setBattery, withDevice } from "./device.ts";
+import { IGNORES_BATTERY } from "./names.ts";
+
+/** Tag of an agent's `[TRANSMIT, to, message]` to itself. */
+export const TRANSMIT = "edge_transmit";
+
+export function radioTransport(parameters: Parameters) {
+  return (ctx: Context, to: Pid | RemoteName, message: Term): boolean => {
+    const isByRadio = to.node !== ctx.node && budgetOf(parameters, ctx.node) !== undefined;
+    if (isByRadio) ctx.send(ctx.self, [TRANSMIT, to, message]);
+    return isByRadio;
+  };
+}
+
+/** Sessions repeat their questions, so a dropped message is like one that the network has lost. */
+export function transmit(
+  ctx: Context,
+  agent: AgentState,
+  device: Device,
+  [, to, message]: readonly Term[],
+): AgentState {
+  const costMj = sendingMjOf(message);
+  if (costMj > freeMj(agent) && !ctx.hasDefect(IGNORES_BATTERY))
+    return withDevice(agent, { unsentMessages: device.unsentMessages + 1 });
+  ctx.send(to as Pid | RemoteName, message);
+  const billed = withDevice(agent, { messagesMj: device.messagesMj + costMj });
+  return setBattery(ctx, billed, meterOf(agent).batteryMj - costMj);
+}
