@@ -10,6 +10,7 @@ import {
   GEOGRAPHY,
   outsideClientsOn,
   type PlatformFeature,
+  RESERVED_AGENTS,
 } from "../../platform/cluster/index.ts";
 import type { HookValue } from "../../platform/foundation/hooks/index.ts";
 import { ACTIONS } from "./actions.ts";
@@ -112,7 +113,7 @@ export const FEATURE: PlatformFeature = {
     const layout = readLayout(parameters);
     return layout.ok ? undefined : layout.error;
   },
-  hooks: (setup) => [geographyOf(setup)],
+  hooks: (setup) => [geographyOf(setup), ...onDemandSettingsOf(setup).agents.map(RESERVED_AGENTS.add)],
   cluster: clusterOf,
   extraNode: () => ["root", "start", [CLIENT_SUPERVISOR, null]],
   network({ parameters }) {

@@ -3,9 +3,10 @@
 import { type ChildSpec, defineSupervisor } from "../../engine/otp/index.ts";
 import {
   type ClusterExtension,
+  type ClusterSetup,
   MAY_START_AGENT,
   type PlatformFeature,
-  type PlatformSetup,
+  RESERVED_AGENTS,
 } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
@@ -38,8 +39,8 @@ const CHILDREN: readonly ChildSpec[] = [
   ...[ORCHESTRATOR, POOL_MANAGER, LOAD_BALANCER].map(server),
 ];
 
-function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
-  const state = initialState(parameters);
+function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension {
+  const state = initialState(parameters, valuesOf(RESERVED_AGENTS));
   const supervisor = defineSupervisor(SUPERVISOR, (ctx) => {
     // The supervisor owns the table, so that the agents keep their policies and quotas while the pool manager restarts.
     ctx.tableNew(WORKLOAD, { access: "public" });
@@ -66,7 +67,7 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
       { name: LOAD_BALANCER, dependsOn: [] },
     ],
     machines: [createMachine(state)],
-    role: createWorkerRole(task.heldOut),
+    role: createWorkerRole(task.heldOut, state.reserved),
   };
 }
 

@@ -1,6 +1,7 @@
 /** The parameters of `agent-pools`, and the state that they start the log with. */
 
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import { agentName } from "../../platform/cluster/index.ts";
 import { byPool, typeOfAgent } from "./model/agent-types.ts";
 import { AUTO, RANGES, RESTART_POLICIES, STRATEGIES, TOPOLOGIES } from "./model/names.ts";
 import type { Settings, Variable, WorkloadState } from "./model/workload-state.ts";
@@ -33,11 +34,11 @@ function variable<V>(pinned: V | undefined, automatic: V): Variable<V> {
   return { value: pinned ?? automatic, version: 1, isPinned: pinned !== undefined, changedUs: 0 };
 }
 
-export function initialState(parameters: Parameters): WorkloadState {
+export function initialState(parameters: Parameters, reserved: readonly string[]): WorkloadState {
   const { nodes, agentsPerNode, poolSize, strategy, topology } = parameters;
-  const types = Array.from({ length: Number(nodes) * Number(agentsPerNode) }, (_, index) =>
-    typeOfAgent(index),
-  );
+  const types = Array.from({ length: Number(nodes) * Number(agentsPerNode) }, (_, index) => index)
+    .filter((index) => !reserved.includes(agentName(index)))
+    .map(typeOfAgent);
   const everybody = byPool((pool) => Math.max(1, types.filter((type) => type === pool).length));
   return {
     variables: {
@@ -56,5 +57,6 @@ export function initialState(parameters: Parameters): WorkloadState {
     agents: {},
     comparison: null,
     compared: [],
+    reserved,
   };
 }

@@ -66,6 +66,7 @@ export {
   computeNow,
   computeThen,
   MAY_START_AGENT,
+  mayShareModel,
   requestTrialIfDue,
   roleOf,
   roleState,
@@ -106,7 +107,7 @@ export {
   VALIDATION_SET,
 } from "./setup/cluster.ts";
 export { CLUSTER_EVENTS } from "./setup/events.ts";
-export { MAX_VOTERS, SUPERVISION_SETTINGS } from "./setup/hooks.ts";
+export { MAX_VOTERS, RESERVED_AGENTS, SUPERVISION_SETTINGS } from "./setup/hooks.ts";
 export { DEFAULT_NODES, PARAMETERS } from "./setup/parameters.ts";
 export {
   checkData,

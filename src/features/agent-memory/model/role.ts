@@ -60,10 +60,8 @@ export function memoryRole(imported: readonly Entry[]): AgentRole {
     },
     onMessage(ctx, message, agent) {
       if (!isTagged(message, MEMORY)) return undefined;
-      return saved(
-        ctx,
-        message[1] === "forget" ? updated(agent, { entries: [] }) : store(agent, message[2] as Entry),
-      );
+      if (message[1] === "forget") return saved(ctx, updated(agent, { entries: [] }));
+      return message[1] === "store" ? saved(ctx, store(agent, message[2] as Entry)) : undefined;
     },
     beforeTrial,
     afterTrial,

@@ -2,7 +2,13 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import { type Context, isTagged } from "../../../engine/kernel/index.ts";
-import { type AgentRole, type AgentState, computeThen, roleState } from "../../../platform/cluster/index.ts";
+import {
+  type AgentRole,
+  type AgentState,
+  canComputeNow,
+  computeThen,
+  roleState,
+} from "../../../platform/cluster/index.ts";
 import { heldAnswer, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
 import { AUTOML, SCALER_SEES_TEST, VALIDATES_ON_TEST } from "./names.ts";
 import { type Measurement, measure, type Pipeline } from "./pipeline.ts";
@@ -36,6 +42,7 @@ export const searchRole: AgentRole = {
     const { reply, flops } = work(ctx, agent, request.value);
     const charged = Math.min(flops, JOB_SECONDS_MAX * agent.spec.config.flopsPerSecond);
     const answer = heldAnswer(AUTOML, request, agent.spec.id, reply);
+    if (!canComputeNow(ctx, agent, charged, answer)) return agent;
     return computeThen(ctx, LAST_REQUEST.withLive(agent, request.id), charged, answer);
   },
 };

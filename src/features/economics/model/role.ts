@@ -12,6 +12,7 @@ import {
   canComputeNow,
   computeThen,
   modelsOf,
+  roleOf,
 } from "../../../platform/cluster/index.ts";
 import { runAsync, takeResult } from "../../../platform/mabeam/comms/index.ts";
 import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
@@ -58,7 +59,8 @@ function measure(ctx: Context, agent: AgentState, announcement: Announcement, se
   const valued = agent.isSuspended ? undefined : valueTraining(ctx, agent, setup.sample);
   // On a low battery, valuations would otherwise leave nothing for the training that they bid for.
   if (valued === undefined || !canComputeNow(ctx, agent, valued.flops)) return agent;
-  const model = setup.sharing === "market" ? ctx.now() : null;
+  // A buyer could not use a model where another role decides the weights.
+  const model = setup.sharing === "market" && !roleOf(ctx).ownsModel ? ctx.now() : null;
   const snapshots = model === null ? [] : [...trading.snapshots, { id: model, models: modelsOf(agent) }];
   const waiting = withTrading(agent, { announcement, snapshots: snapshots.slice(-SNAPSHOTS_KEPT) });
   return computeThen(ctx, waiting, valued.flops, [ECONOMY, MEASURED, { ...valued.valuation, model }]);

@@ -13,7 +13,7 @@ export const TRANSMIT = "edge_transmit";
 export function radioTransport(parameters: Parameters) {
   return (ctx: Context, to: Pid | RemoteName, message: Term): boolean => {
     const isByRadio = to.node !== ctx.node && budgetOf(parameters, ctx.node) !== undefined;
-    if (isByRadio) ctx.send(ctx.self, [TRANSMIT, to, message]);
+    if (isByRadio) ctx.send(ctx.self, [TRANSMIT, to as Term, message]);
     return isByRadio;
   };
 }

@@ -3,7 +3,7 @@
 import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import { reportDone } from "../../../engine/world/outcomes.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import { type AgentRole, type AgentState, admitHeldJobs } from "../../../platform/cluster/index.ts";
+import { type AgentRole, type AgentState, admitHeldJobs, roleOf } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import { changeOf } from "../../../platform/mabeam/variables/index.ts";
 import { type Budget, batchSizeOf, budgetOf } from "./budgets.ts";
@@ -126,9 +126,12 @@ export function edgeRole(parameters: Parameters): AgentRole {
       const counted = device.isOnline
         ? {}
         : { unsyncedTasks: unsyncedTasks + 1, offlineTasks: offlineTasks + 1 };
-      return spend(ctx, withMeter(agent, counted), "task");
+      // A role that owns the model trains in jobs of its own, which are paid already.
+      return roleOf(ctx).ownsModel
+        ? withMeter(agent, counted)
+        : spend(ctx, withMeter(agent, counted), "task");
     },
-    mayShare: (_ctx, agent) => deviceOf(agent) === undefined,
+    mayGossip: (_ctx, agent) => deviceOf(agent) === undefined,
     beforeTrial(ctx, agent, candidate) {
       const device = deviceOf(agent);
       if (device === undefined) return { agent, candidate };

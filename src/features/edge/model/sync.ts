@@ -3,10 +3,11 @@
  *
  * A sync sends the device's weights to an agent in the cloud, and both go on with the mean. A catch-up is over when a sync
  * that began after the link returned is answered, and the agent has applied every version that was committed by then.
+ * Where another feature forbids sharing models, a device syncs only to catch up, and sends no weights.
  */
 
 import { type Context, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
-import type { AgentState } from "../../../platform/cluster/index.ts";
+import { type AgentState, mayShareModel } from "../../../platform/cluster/index.ts";
 import { type CurrentRead, readCurrentAsync } from "../../../platform/foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { averageWeights } from "../../../platform/mabeam/learning/index.ts";
@@ -31,7 +32,9 @@ function weightsOf({ learnt }: AgentState): Weights {
 }
 
 /** Also into the outcome of a running task, which would otherwise overwrite the mean. */
-function merge(agent: AgentState, [theirs, control]: Weights): AgentState {
+function merge(agent: AgentState, received: Weights | null): AgentState {
+  if (received === null) return agent;
+  const [theirs, control] = received;
   const { learnt, training, pending } = agent;
   const mean = <T extends Pick<AgentState["learnt"], "model">>(holder: T, weights: Float32Array): T => ({
     ...holder,
@@ -50,8 +53,9 @@ export function answerSync(
   agent: AgentState,
   [, weights, sentUs, pid]: readonly Term[],
 ): AgentState {
-  ctx.send(pid as Pid, [SYNCED, weightsOf(agent), sentUs]);
-  return merge(agent, weights as Weights);
+  const isShared = weights !== null && mayShareModel(ctx, agent);
+  ctx.send(pid as Pid, [SYNCED, isShared ? weightsOf(agent) : null, sentUs]);
+  return isShared ? merge(agent, weights as Weights) : agent;
 }
 
 export function takeSync(
@@ -60,7 +64,7 @@ export function takeSync(
   [, weights, sentUs]: readonly Term[],
 ): AgentState {
   if (Number(sentUs) <= device.answeredUs) return agent;
-  const merged = withDevice(merge(agent, weights as Weights), { answeredUs: Number(sentUs) });
+  const merged = withDevice(merge(agent, weights as Weights | null), { answeredUs: Number(sentUs) });
   return withMeter(merged, { syncs: meterOf(agent).syncs + 1 });
 }
 
@@ -91,8 +95,8 @@ function isSyncDue(ctx: Context, agent: AgentState, device: Device): boolean {
   const ageUs = sentUs < 0 ? Number.POSITIVE_INFINITY : ctx.now() - sentUs;
   const isOpen = answeredUs < sentUs;
   if (isOpen && (ageUs < syncTimeoutUs(agent, budget) || ctx.hasDefect(SYNC_NEVER_RETRIED))) return false;
-  const isNeeded =
-    catchUp === null ? isOpen || agent.learnt.tasks > device.syncedTasks : answeredUs < catchUp.sinceUs;
+  const hasNews = agent.learnt.tasks > device.syncedTasks && mayShareModel(ctx, agent);
+  const isNeeded = catchUp === null ? isOpen || hasNews : answeredUs < catchUp.sinceUs;
   return isNeeded && ageUs >= syncPauseUs(agent, budget) && shortageOf(agent, budget, "sync") === undefined;
 }
 
@@ -105,7 +109,9 @@ export function syncIfDue(ctx: Context, agent: AgentState, device: Device): Agen
   const peer = peers.length === 0 ? undefined : peers[ctx.drawBetween(SYNC, 0, peers.length - 1)];
   if (peer === undefined) return agent;
   const sentUs = ctx.now();
-  ctx.send({ name: peer.agent, node: peer.node }, [SYNC, weightsOf(agent), sentUs, ctx.self]);
+  const weights = mayShareModel(ctx, agent) ? weightsOf(agent) : null;
+  ctx.send({ name: peer.agent, node: peer.node }, [SYNC, weights, sentUs, ctx.self]);
+  if (weights === null) return withDevice(agent, { sentUs });
   const syncBytes = device.syncBytes + syncBytesOf(agent);
   return withDevice(spend(ctx, agent, "sync"), { sentUs, syncBytes, syncedTasks: agent.learnt.tasks });
 }

@@ -9,6 +9,7 @@ import type { Context } from "../../../engine/kernel/index.ts";
 import {
   type AgentRole,
   type AgentState,
+  canComputeNow,
   computeThen,
   requestTrialIfDue,
   roleOf,
@@ -148,10 +149,12 @@ function takePart(
     examples: learnt.examples + steps * options.batchSize,
     lastLoss: own.diverged ? null : own.lossMean,
   };
-  saveAgent(ctx, trained);
   const answer = heldAnswer(FEDERATION, request, spec.id, update);
   const next = behaviour.includes("straggler") ? ["straggle", answer] : answer;
-  const queued = computeThen(ctx, { ...agent, learnt: trained }, own.flops + (control?.flops ?? 0), next);
+  const flops = own.flops + (control?.flops ?? 0);
+  if (!canComputeNow(ctx, agent, flops, next)) return agent;
+  saveAgent(ctx, trained);
+  const queued = computeThen(ctx, { ...agent, learnt: trained }, flops, next);
   if (localTrials) requestTrialIfDue(ctx, queued);
   return roles.afterTask?.(ctx, queued) ?? queued;
 }

@@ -1,6 +1,7 @@
 /** Which agent gets which job: the capability query, the topology, the overload filter, the strategy, and rebalancing. */
 
 import type { Context } from "../../../engine/kernel/index.ts";
+import { connectedMembers } from "../../../platform/cluster/index.ts";
 import type { Balancer } from "./balancer-state.ts";
 import { type DirectoryEntry, findAgents, JOBS_MAX } from "./directory.ts";
 import { type OpenJob, revise } from "./job-book.ts";
@@ -18,7 +19,7 @@ type Target = Candidate & Pick<DirectoryEntry, "pid">;
 /** The nodes to which this one sends jobs. The ring skips nodes that it cannot reach. */
 function neighbours(ctx: Context, topology: Topology): readonly number[] {
   if (topology === "local") return [ctx.node];
-  const peers = ctx.connectedNodes();
+  const peers = connectedMembers(ctx);
   if (topology === "mesh") return [ctx.node, ...peers];
   return [ctx.node, peers.find((node) => node > ctx.node) ?? peers[0] ?? ctx.node];
 }

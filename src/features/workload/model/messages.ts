@@ -8,6 +8,7 @@ import {
   type RemoteName,
   type Term,
 } from "../../../engine/kernel/index.ts";
+import { connectedMembers } from "../../../platform/cluster/index.ts";
 import type { Report } from "./directory.ts";
 import type { Job } from "./jobs.ts";
 import type { Command } from "./machine.ts";
@@ -55,5 +56,5 @@ export function tellSelfAfter(ctx: Context, us: number, message: Message): void 
 
 /** The server of this name on this node, and on every node that is connected. */
 export function onEveryNode(ctx: Context, name: string): readonly RemoteName[] {
-  return [ctx.node, ...ctx.connectedNodes()].map((node) => ({ name, node }));
+  return [ctx.node, ...connectedMembers(ctx)].map((node) => ({ name, node }));
 }

@@ -65,7 +65,7 @@ export function copyOf(team: TeamState): LocalCopy | undefined {
   const members = team.roster.flatMap((member): PoolMember[] => {
     const { agent, index, home, desired } = member;
     const status = statusOf(team, member);
-    if (status === "retired") return [];
+    if (status === "retired" || state?.reserved.includes(agent)) return [];
     const node = childOf(team.placement, agent)?.node ?? home;
     return [{ agent, type: typeOfAgent(index), node, status, isWanted: desired !== "stopped" }];
   });

@@ -57,17 +57,18 @@ const workerOf = (agent: AgentState): Worker => WORKER.live(agent) as Worker;
 
 const NEWEST_WEIGHT = 0.2;
 
-export function createWorkerRole(heldOut: Dataset): AgentRole {
+export function createWorkerRole(heldOut: Dataset, reserved: readonly string[]): AgentRole {
   const sets = evaluationSets(heldOut);
   return {
     onStart(ctx, agent) {
+      if (reserved.includes(agent.spec.id)) return agent;
       tell(ctx, ctx.self, { is: "tick", serial: 0 });
       const totals: Totals = { atUs: ctx.now(), busyUs: 0, waitUs: 0, jobs: 0 };
       const idle = { queue: [], running: null, pausedUntilUs: 0, slowdown: null, leakedRows: null };
       return WORKER.withLive(agent, { ...idle, serial: 0, totals, window: [totals], completed: 0 });
     },
     onMessage(ctx, term, agent) {
-      const message = messageIn(term);
+      const message = WORKER.live(agent) && messageIn(term);
       return message && startNext(ctx, WORKER.withLive(agent, handle(ctx, agent, message, sets)));
     },
   };

@@ -89,6 +89,8 @@ export type WorkloadState = {
   /** The comparison of strategies that is under way, and the node whose balancer runs it. */
   readonly comparison: { readonly node: number; readonly sinceUs: number } | null;
   readonly compared: readonly BatchResult[];
+  /** Agents that another feature starts and stops. They belong to no pool. */
+  readonly reserved: readonly string[];
 };
 
 /** A member of the roster that has not retired. */
@@ -122,6 +124,7 @@ export function recordOf({ agents }: WorkloadState, agent: string): AgentRecord 
 }
 
 export function policyOf(state: WorkloadState, agent: string): RestartPolicy {
+  if (state.reserved.includes(agent)) return "immediate";
   return recordOf(state, agent).policy ?? state.settings.restartPolicy;
 }
 

@@ -10,7 +10,7 @@ import { localView } from "../../mabeam/coordination/index.ts";
 import type { VariablesState } from "../../mabeam/variables/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import { backupsOf } from "../model/replicas.ts";
-import { roleOf } from "../model/role.ts";
+import { mayShareModel, roleOf } from "../model/role.ts";
 import { MODELS, mergeModels, startTask } from "../model/training.ts";
 import { LOAD_TIMEOUT_US } from "./data-service.ts";
 import { hotCall, type Operation, recordHotCall } from "./hot-call.ts";
@@ -58,8 +58,7 @@ export function* shareTask(ctx: Context, state: AgentState): Blocking<AgentState
   const { learnt, settings } = state;
   if (learnt.tasks % settings.replicateEveryTasks === 0)
     yield* hotCall(ctx, NOTIFY, [backupsOf(ctx), ["put", learnt]]);
-  const role = roleOf(ctx);
-  if (role.ownsModel || role.mayShare?.(ctx, state) === false) return state;
+  if (!mayShareModel(ctx, state) || roleOf(ctx).mayGossip?.(ctx, state) === false) return state;
   const view = yield* hotCall(ctx, READ_VARIABLES, null);
   const peer = view.ok ? choosePeer(ctx, state, view.value) : undefined;
   if (peer === undefined) return state;

@@ -18,6 +18,7 @@ export function chainRoles(given: readonly AgentRole[]): AgentRole | undefined {
     afterTrial: (ctx, first, result) => fold(first, (role, agent) => role.afterTrial?.(ctx, agent, result)),
     mayTrain: (ctx, agent) => roles.every((role) => role.mayTrain?.(ctx, agent) !== false),
     mayShare: (ctx, agent) => roles.every((role) => role.mayShare?.(ctx, agent) !== false),
+    mayGossip: (ctx, agent) => roles.every((role) => role.mayGossip?.(ctx, agent) !== false),
     onMessage(ctx, message, agent) {
       for (const role of roles) {
         const next = role.onMessage?.(ctx, message, agent);
@@ -32,7 +33,7 @@ export function chainRoles(given: readonly AgentRole[]): AgentRole | undefined {
       ),
     mayCompute: (ctx, agent, work) => roles.every((role) => role.mayCompute?.(ctx, agent, work) !== false),
     admitJob: (ctx, agent, work) =>
-      roles.reduce(
+      roles.reduce<{ agent: AgentState; isAdmitted: boolean }>(
         (last, role) => (last.isAdmitted ? (role.admitJob?.(ctx, last.agent, work) ?? last) : last),
         { agent, isAdmitted: true },
       ),

@@ -34,8 +34,10 @@ export interface AgentRole {
   /** False skips the training task that is due. */
   mayTrain?(ctx: Context, agent: AgentState): boolean;
   afterTask?(ctx: Context, agent: AgentState): AgentState;
-  /** False skips the exchange of models with a peer after a task. */
+  /** False forbids averaging the agent's model with its peers', by the platform and by other roles. */
   mayShare?(ctx: Context, agent: AgentState): boolean;
+  /** False skips only the platform's exchange of models after a task, for a role that has its own. */
+  mayGossip?(ctx: Context, agent: AgentState): boolean;
   /** A candidate of undefined counts as a failed trial, without its cost. */
   beforeTrial?(
     ctx: Context,
@@ -92,6 +94,11 @@ const NO_ROLE: AgentRole = {};
 
 export function roleOf(ctx: Context): AgentRole {
   return (ctx.code.get(AGENT_ROLE)?.callbacks as AgentRole | undefined) ?? NO_ROLE;
+}
+
+export function mayShareModel(ctx: Context, agent: AgentState): boolean {
+  const role = roleOf(ctx);
+  return role.ownsModel !== true && role.mayShare?.(ctx, agent) !== false;
 }
 
 /** Spends the virtual time of `flops` among the agent's other jobs, and then hands `message` to the role's `onMessage`. */

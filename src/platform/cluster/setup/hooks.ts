@@ -8,3 +8,6 @@ export const MAX_VOTERS = defineHook<number>("max_voters");
 
 /** Replace the distributed supervisor's settings. A later feature's win. */
 export const SUPERVISION_SETTINGS = defineHook<Partial<SupervisionConfig>>("supervision_settings");
+
+/** Agents that the adding feature starts and stops. Other features that start and stop agents leave these alone. */
+export const RESERVED_AGENTS = defineHook<string>("reserved_agents");
