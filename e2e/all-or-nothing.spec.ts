@@ -16,6 +16,6 @@ test("hours are sold one by one, then together", async ({ page }) => {
   await market.getByRole("combobox", { name: "Rule" }).selectOption("Combinatorial (VCG)");
   await runUntil(page, "15.5");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 15_500_000 && !playing);
-  await expect(market).toContainText(/Efficiency100\s%/);
+  await expect(market).toContainText(/Efficiency100%/);
   await expect(hours.getByText("unusable", { exact: true })).toHaveCount(0);
 });

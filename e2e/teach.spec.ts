@@ -94,7 +94,7 @@ test("questions on a run, a link and its QR code, two students, and what they sa
   await expect(panel.getByText(/^Line 3, .*: group \d \(.{4}\) has a typo\.$/)).toBeVisible();
   await expect(panel.getByRole("img", { name: "n5: 0, one of the other three: 1, nobody: 1" })).toBeVisible();
   await panel.getByRole("button", { name: "Table" }).first().click();
-  await expect(panel.getByRole("row", { name: /nobody 1 50 %/ })).toBeVisible();
+  await expect(panel.getByRole("row", { name: /nobody 1 50%/ })).toBeVisible();
   await panel.getByText("Answers by student").click();
   await expect(panel.getByRole("row", { name: /^Ben nobody 4$/i })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);

@@ -7,7 +7,7 @@ export function formatUs(us: number): string {
 }
 
 export function formatPercent(share: number): string {
-  return `${round3(100 * share)} %`;
+  return `${round3(100 * share)}%`;
 }
 
 /** Three significant digits without an exponent for everyday sizes. */

@@ -15,6 +15,7 @@ export type { Lanes } from "./lanes.ts";
 export { createLanes, lanesToHex, mix, mixNumber, mixString } from "./lanes.ts";
 export { nearestName } from "./nearest-name.ts";
 export { parseJson } from "./parse-json.ts";
+export { percentText } from "./percent.ts";
 export type { Prng } from "./prng.ts";
 export { createPrng, resumePrng } from "./prng.ts";
 export type { Result } from "./result.ts";

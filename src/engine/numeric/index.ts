@@ -48,6 +48,7 @@ export {
   utilisation,
 } from "./queueing.ts";
 export { rankTestP } from "./rank-test.ts";
+export { sum, sumBy } from "./sum.ts";
 export { cos, sin } from "./trigonometry.ts";
 export type { UniformSource } from "./uniform.ts";
 export { nextIndex, nextOpenUnit, shuffledIndices } from "./uniform.ts";

@@ -111,6 +111,7 @@ export type {
 } from "./supervisor/child-spec.ts";
 export type { DynamicOptions } from "./supervisor/dynamic-supervisor.ts";
 export { dynamicSupervisor } from "./supervisor/dynamic-supervisor.ts";
+export { namedServer, namedSupervisor } from "./supervisor/named-children.ts";
 export {
   decideAutoShutdown,
   decideRestart,

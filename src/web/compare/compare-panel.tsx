@@ -100,7 +100,7 @@ function stageText(stage: CompareStage): string {
     case "idle":
       return "";
     case "running":
-      return `Running both: ${stage.percent}\u00a0%`;
+      return `Running both: ${stage.percent}%`;
     case "ready":
       return "Both runs have reached the current time.";
     case "problem":

@@ -132,13 +132,13 @@ describe("the difference table", () => {
   };
   test("says units, points of percentages and what is unknown", () => {
     expect(plain(changeText(row(60, 90)))).toBe("+30 points");
-    expect(plain(relativeText(row(60, 90)))).toBe("+50 %");
+    expect(plain(relativeText(row(60, 90)))).toBe("+50%");
     expect(plain(changeText(row(40, 10, "ms")))).toBe("−30 ms");
     expect(changeText(row(5, 5))).toBe("same");
     expect(changeText(row(null, 5))).toBe("–");
     render(<DifferenceTable rows={[row(60, 90)]} atUs={8_000_000} />);
     expect(plain(screen.getByRole("row", { name: /Accuracy/ }).textContent)).toBe(
-      "Accuracy60 %90 %+30 points+50 %",
+      "Accuracy60%90%+30 points+50%",
     );
   });
 });

@@ -1,5 +1,7 @@
 /** The metrics of runs A and B at the compared time, and their difference. */
+
 import type { DifferenceRow } from "../../host/compare-protocol.ts";
+import { PlainTable } from "../parts/plain-table.tsx";
 import type { SpecDifference } from "../state/compare-messages.ts";
 import { formatCount, formatNumber, formatTime } from "../widgets/format.ts";
 
@@ -15,29 +17,19 @@ export function DifferenceTable({
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="compare-table" aria-label="Difference table" tabIndex={0}>
-      <table>
-        <caption>{`Metrics of both runs at ${formatTime(atUs)}`}</caption>
-        <thead>
-          <tr>
-            <th scope="col">metric</th>
-            <th scope="col">A</th>
-            <th scope="col">B</th>
-            <th scope="col">B − A</th>
-            <th scope="col">relative</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => (
-            <tr key={row.id} data-same={row.absolute === 0}>
-              <th scope="row">{row.title}</th>
-              <td>{figureText(row.a, row.unit)}</td>
-              <td>{figureText(row.b, row.unit)}</td>
-              <td>{changeText(row)}</td>
-              <td>{relativeText(row)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <PlainTable
+        caption={`Metrics of both runs at ${formatTime(atUs)}`}
+        rows={rows}
+        rowId={({ id }) => id}
+        rowData={({ absolute }) => ({ "data-same": absolute === 0 })}
+        columns={[
+          { title: "metric", cell: ({ title }) => title },
+          { title: "A", cell: ({ a, unit }) => figureText(a, unit) },
+          { title: "B", cell: ({ b, unit }) => figureText(b, unit) },
+          { title: "B − A", cell: (row) => changeText(row) },
+          { title: "relative", cell: (row) => relativeText(row) },
+        ]}
+      />
     </section>
   );
 }
@@ -45,25 +37,17 @@ export function DifferenceTable({
 /** What was changed, one line each. */
 export function SpecTable({ differences }: { readonly differences: readonly SpecDifference[] }) {
   return (
-    <table className="compare-spec">
-      <caption>Setting</caption>
-      <thead>
-        <tr>
-          <th scope="col">in the runs</th>
-          <th scope="col">A</th>
-          <th scope="col">B</th>
-        </tr>
-      </thead>
-      <tbody>
-        {differences.map(({ title, a, b }) => (
-          <tr key={title}>
-            <th scope="row">{title}</th>
-            <td>{a}</td>
-            <td>{b}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <PlainTable
+      className="compare-spec"
+      caption="Setting"
+      rows={differences}
+      rowId={({ title }) => title}
+      columns={[
+        { title: "in the runs", cell: ({ title }) => title },
+        { title: "A", cell: ({ a }) => a },
+        { title: "B", cell: ({ b }) => b },
+      ]}
+    />
   );
 }
 

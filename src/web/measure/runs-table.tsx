@@ -1,7 +1,9 @@
 /** Every single run of a measurement, each with the button that opens it: the keyboard's way to the dots. */
+
 import { useStore } from "zustand";
 import type { MetricFacts } from "../../analysis/experiments/metric-list.ts";
 import type { TrialOutcome } from "../../analysis/experiments/order.ts";
+import { PlainTable } from "../parts/plain-table.tsx";
 import { experimentStore } from "../state/experiment-store.ts";
 import { formatNumber, formatTime } from "../widgets/format.ts";
 import { writeValue } from "./messages.ts";
@@ -12,31 +14,30 @@ export function RunsTable({ outcomes, figure, onOpen }: OutcomesProps) {
   return (
     <details className="measure-runs">
       <summary>All runs ({outcomes.length})</summary>
-      <table className="measure-table">
-        <caption className="visually-hidden">All runs of this experiment</caption>
-        <thead>
-          <tr>
-            <th scope="col">Run</th>
-            <th scope="col" className="measure-number">
-              {facts?.title ?? "Events"}
-            </th>
-            <th scope="col">Invariants</th>
-          </tr>
-        </thead>
-        <tbody>
-          {outcomes.map((outcome) => (
-            <tr key={outcome.seed}>
-              <th scope="row">
-                <button type="button" className="button" onClick={() => onOpen(outcome.seed)}>
-                  Open seed {outcome.seed}
-                </button>
-              </th>
-              <td className="number measure-number">{writeFigure(outcome, facts)}</td>
-              <td>{verdictOf(outcome)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <PlainTable
+        className="measure-table"
+        caption="All runs of this experiment"
+        hidesCaption
+        rows={outcomes}
+        rowId={({ seed }) => seed}
+        columns={[
+          {
+            title: "Run",
+            cell: ({ seed }) => (
+              <button type="button" className="button" onClick={() => onOpen(seed)}>
+                Open seed {seed}
+              </button>
+            ),
+          },
+          {
+            title: facts?.title ?? "Events",
+            className: "measure-number",
+            cellClassName: "number",
+            cell: (outcome) => writeFigure(outcome, facts),
+          },
+          { title: "Invariants", cell: verdictOf },
+        ]}
+      />
     </details>
   );
 }

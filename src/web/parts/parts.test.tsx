@@ -73,7 +73,7 @@ test("charts offer their values as a table", () => {
     </>,
   );
   for (const button of screen.getAllByRole("button", { name: /Show as table/ })) fireEvent.click(button);
-  expect(rowTexts()).toEqual(["1.0 s53v2", "agentvalue", "first93 %"]);
+  expect(rowTexts()).toEqual(["1.0 s53v2", "agentvalue", "first93%"]);
 });
 
 test("a tree diagram is walked with the arrow keys, and survives the loss of the current node", () => {

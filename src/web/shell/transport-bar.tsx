@@ -183,7 +183,7 @@ export function VirtualTime() {
     <output className="transport-time data" aria-live="off" aria-label="Virtual time">
       {formatTime(nowUs)}
       {seekPercent === null ? null : (
-        <span className="transport-seek"> replaying {Math.round(seekPercent)} %</span>
+        <span className="transport-seek"> replaying {Math.round(seekPercent)}%</span>
       )}
     </output>
   );

@@ -1,5 +1,7 @@
 /** Who answered what, one student to a row; can be copied into a spreadsheet. */
+
 import { tabSeparated } from "../../engine/base/index.ts";
+import { PlainTable } from "../parts/plain-table.tsx";
 import { uiStore } from "../state/hooks.ts";
 import type { Student } from "../state/teach/class-list.ts";
 import type { Sheet } from "../state/teach/sheet.ts";
@@ -31,31 +33,19 @@ export function ClassTable({ sheet, students }: Props) {
     <details className="lesson-part">
       <summary>Answers by student</summary>
       <div className="bench-scroll">
-        <table className="bench-table">
-          <thead>
-            <tr>
-              <th scope="col">Name</th>
-              {sheet.questions.map(({ text }, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: questions have no other name than their place.
-                <th key={i} scope="col" title={text}>
-                  {`Question ${i + 1}`}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map(({ line, cells: [name, ...cells] }, row) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: several students can share a line and a name.
-              <tr key={row}>
-                <th scope="row">{name || `line ${line}`}</th>
-                {cells.map((cell, i) => (
-                  // biome-ignore lint/suspicious/noArrayIndexKey: one cell to each question.
-                  <td key={i}>{cell || "–"}</td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <PlainTable
+          className="bench-table"
+          rows={rows}
+          rowId={(_row, index) => index}
+          columns={[
+            { title: "Name", cell: ({ line, cells }) => cells[0] || `line ${line}` },
+            ...sheet.questions.map(({ text }, i) => ({
+              title: `Question ${i + 1}`,
+              hint: text,
+              cell: ({ cells }: (typeof rows)[number]) => cells[i + 1] || "–",
+            })),
+          ]}
+        />
       </div>
       <Button onPress={() => void copy()}>Copy for a spreadsheet</Button>
     </details>

@@ -1,5 +1,8 @@
 /** How a class has answered one question: a bar for each answer, and the same as a table. */
+
 import { useId, useState } from "react";
+import { percentText } from "../../engine/base/index.ts";
+import { PlainTable } from "../parts/plain-table.tsx";
 import { barsOf, isRightAnswer } from "../state/teach/class-list.ts";
 import type { Answer } from "../state/teach/result-code.ts";
 import type { Question } from "../state/teach/sheet.ts";
@@ -20,7 +23,6 @@ export function Histogram({ place, question, answers }: Props) {
   const verdicts = answers.map((answer) => isRightAnswer(question, answer));
   const right = verdicts.includes(true) || verdicts.includes(false) ? verdicts.filter(Boolean).length : null;
   const unit = question.kind === "number" && question.unit !== "" ? ` ${question.unit}` : "";
-  const percent = (count: number): string => `${given === 0 ? 0 : Math.round((100 * count) / given)} %`;
   return (
     <section className="histogram" aria-labelledby={id}>
       <div className="bench-row">
@@ -34,24 +36,23 @@ export function Histogram({ place, question, answers }: Props) {
         {right === null ? "" : `, ${right} correct`}
       </p>
       {isTable ? (
-        <table className="bench-table">
-          <thead>
-            <tr>
-              <th scope="col">Answer</th>
-              <th scope="col">Students</th>
-              <th scope="col">Share</th>
-            </tr>
-          </thead>
-          <tbody>
-            {bars.map(({ label, count, isRight }) => (
-              <tr key={label}>
-                <th scope="row">{`${label}${unit}${isRight === true ? " ✓" : ""}`}</th>
-                <td className="number">{count}</td>
-                <td className="number">{percent(count)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <PlainTable
+          className="bench-table"
+          rows={bars}
+          rowId={({ label }) => label}
+          columns={[
+            {
+              title: "Answer",
+              cell: ({ label, isRight }) => `${label}${unit}${isRight === true ? " ✓" : ""}`,
+            },
+            { title: "Students", cellClassName: "number", cell: ({ count }) => count },
+            {
+              title: "Share",
+              cellClassName: "number",
+              cell: ({ count }) => percentText(given === 0 ? 0 : count / given),
+            },
+          ]}
+        />
       ) : (
         <div
           role="img"

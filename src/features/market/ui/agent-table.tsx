@@ -1,5 +1,7 @@
 /** The agents of a market: what each has got and paid in the newest round, what it has gained so far, and whether it lies. */
+
 import type { Action } from "../../../host/protocol.ts";
+import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import type { MarketAgentRow } from "../view/market-assigns.ts";
 import { shadesWith, shadeText } from "./market-messages.ts";
@@ -15,41 +17,28 @@ export function AgentTable({ agents, selection, select, act }: AgentTableProps) 
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="market-agents" aria-label="Agents" tabIndex={0}>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">Agent</th>
-            <th scope="col">Bid strategy</th>
-            <th scope="col" className="market-aside">
-              Demand
-            </th>
-            <th scope="col">Won</th>
-            <th scope="col">Paid</th>
-            <th scope="col">Surplus</th>
-            <th scope="col" className="market-aside">
-              Balance
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {agents.map((agent, index) => (
-            <tr key={agent.name} data-selected={agent.pid !== null && agent.pid === selection}>
-              <th scope="row">
+      <PlainTable
+        rows={agents}
+        rowId={({ name }) => name}
+        rowData={({ pid }) => ({ "data-selected": pid !== null && pid === selection })}
+        columns={[
+          {
+            title: "Agent",
+            cell: (agent, index) => (
+              <>
                 <span className="market-key" style={{ background: `var(--series-${index + 1})` }} />
                 <AgentButton agent={agent} selection={selection} select={select} />
-              </th>
-              <td>
-                <Honesty agent={agent} act={act} />
-              </td>
-              <td className="market-aside">{formatCount(agent.wanted)}</td>
-              <td className="market-got">{formatCount(agent.units)}</td>
-              <td>{formatCount(agent.payment)}</td>
-              <td>{formatCount(agent.surplus)}</td>
-              <td className="market-aside">{formatCount(agent.balance)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+              </>
+            ),
+          },
+          { title: "Bid strategy", cell: (agent) => <Honesty agent={agent} act={act} /> },
+          { title: "Demand", className: "market-aside", cell: ({ wanted }) => formatCount(wanted) },
+          { title: "Won", cellClassName: "market-got", cell: ({ units }) => formatCount(units) },
+          { title: "Paid", cell: ({ payment }) => formatCount(payment) },
+          { title: "Surplus", cell: ({ surplus }) => formatCount(surplus) },
+          { title: "Balance", className: "market-aside", cell: ({ balance }) => formatCount(balance) },
+        ]}
+      />
     </section>
   );
 }

@@ -67,7 +67,7 @@ export function percentText(share: number | null): string {
 }
 
 export function shadeText(percent: number): string {
-  return percent === 0 ? "truthful" : `shade by ${percent}\u00a0%`;
+  return percent === 0 ? "truthful" : `shade by ${percent}%`;
 }
 
 /** What an agent can be told to say; one that is not in the list is listed too. */

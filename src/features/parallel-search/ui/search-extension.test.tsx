@@ -19,9 +19,9 @@ function renderSearches() {
 describe("teams that search", () => {
   test("say how far they are; the table twin has what is left to lose", () => {
     renderSearches();
-    expect(screen.getByRole("figure", { name: "Random search" }).textContent).toContain("regret 69\u00a0%");
+    expect(screen.getByRole("figure", { name: "Random search" }).textContent).toContain("regret 69%");
     expect(screen.getByRole("figure", { name: "Coordinated search" }).textContent).toContain(
-      "regret < 1\u00a0%",
+      "regret < 1%",
     );
     expect(screen.getByText("target not reached")).toBeDefined();
     expect(screen.getByText("reached after 4")).toBeDefined();
@@ -29,9 +29,9 @@ describe("teams that search", () => {
     const rows = screen.getAllByRole("row").map((row) => row.textContent);
     expect(rows).toEqual([
       "after trialRandom searchCoordinated search",
-      "1100\u00a0%90\u00a0%",
-      "299\u00a0%90\u00a0%",
-      "469\u00a0%< 1\u00a0%",
+      "1100%90%",
+      "299%90%",
+      "469%< 1%",
     ]);
   });
   test("the optimum is shown on request only, and a team leads to its notebook", async () => {

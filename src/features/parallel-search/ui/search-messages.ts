@@ -17,7 +17,7 @@ export function trialsNeeded({ regrets }: SearchRow): number | null {
 }
 
 export function percentText(share: number): string {
-  return `${share > 0 && share < 0.01 ? "< 1" : Math.round(share * 100)}\u00a0%`;
+  return `${share > 0 && share < 0.01 ? "< 1" : Math.round(share * 100)}%`;
 }
 
 export function standingText(search: SearchRow): string {

@@ -1,4 +1,5 @@
 /** The picture as tables: the servers, and the entries in the window, newest first. */
+import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import type { ConsensusAssigns } from "../view/consensus-assigns.ts";
 import { KIND_WORDS, progressLine, roleWord } from "./consensus-messages.ts";
 import { committedWords } from "./panels.tsx";
@@ -24,88 +25,60 @@ export function ConsensusTables({ assigns, onServer, onEntry }: ConsensusTablesP
 
 function ServerTable({ assigns, onServer }: Pick<ConsensusTablesProps, "assigns" | "onServer">) {
   return (
-    <table>
-      <caption>Servers</caption>
-      <thead>
-        <tr>
-          {[
-            "Server",
-            "Role",
-            "Term",
-            "Vote",
-            "Last index",
-            "Commit index",
-            "Applied",
-            "Replication progress",
-          ].map((title) => (
-            <th key={title} scope="col">
-              {title}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {assigns.order.map((id) => {
-          const server = assigns.servers[id];
-          if (server === undefined) return null;
-          return (
-            <tr key={id}>
-              <th scope="row">
-                <button type="button" className="cell-button data" onClick={() => onServer(id)}>
-                  {id}
-                </button>
-              </th>
-              <td>{roleWord(server)}</td>
-              <td>{server.term}</td>
-              <td>{server.votedFor ?? "–"}</td>
-              <td>{server.lastIndex}</td>
-              <td>{server.commitIndex}</td>
-              <td>{server.isFromDisk ? "–" : server.appliedIndex}</td>
-              <td>{progressLine(server) || "–"}</td>
-            </tr>
-          );
-        })}
-      </tbody>
-    </table>
+    <PlainTable
+      caption="Servers"
+      rows={assigns.order.flatMap((id) => {
+        const server = assigns.servers[id];
+        return server === undefined ? [] : [{ id, server }];
+      })}
+      rowId={({ id }) => id}
+      columns={[
+        {
+          title: "Server",
+          cell: ({ id }) => (
+            <button type="button" className="cell-button data" onClick={() => onServer(id)}>
+              {id}
+            </button>
+          ),
+        },
+        { title: "Role", cell: ({ server }) => roleWord(server) },
+        { title: "Term", cell: ({ server }) => server.term },
+        { title: "Vote", cell: ({ server }) => server.votedFor ?? "–" },
+        { title: "Last index", cell: ({ server }) => server.lastIndex },
+        { title: "Commit index", cell: ({ server }) => server.commitIndex },
+        { title: "Applied", cell: ({ server }) => (server.isFromDisk ? "–" : server.appliedIndex) },
+        { title: "Replication progress", cell: ({ server }) => progressLine(server) || "–" },
+      ]}
+    />
   );
 }
 
 function EntryTable({ assigns, onEntry }: Pick<ConsensusTablesProps, "assigns" | "onEntry">) {
   const { from, to } = assigns.window;
   return (
-    <table>
-      <caption>{`Entries ${from} to ${to}, newest first`}</caption>
-      <thead>
-        <tr>
-          {["Entry", "Term", "Kind", "Content", "Stored on", "Committed"].map((title) => (
-            <th key={title} scope="col">
-              {title}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {(assigns.rows ?? []).map((row) => (
-          <tr key={`${row.index}.${row.term}`}>
-            <th scope="row">
-              <button
-                type="button"
-                className="cell-button data"
-                onClick={() => onEntry(`${row.index}.${row.term}`)}
-              >
-                {row.index}
-              </button>
-            </th>
-            <td>{row.term}</td>
-            <td>{KIND_WORDS[row.kind]}</td>
-            <td className="cell-text" title={row.text}>
-              {row.text}
-            </td>
-            <td>{row.holders.join(" ")}</td>
-            <td>{committedWords(row)}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <PlainTable
+      caption={`Entries ${from} to ${to}, newest first`}
+      rows={assigns.rows ?? []}
+      rowId={({ index, term }) => `${index}.${term}`}
+      columns={[
+        {
+          title: "Entry",
+          cell: ({ index, term }) => (
+            <button type="button" className="cell-button data" onClick={() => onEntry(`${index}.${term}`)}>
+              {index}
+            </button>
+          ),
+        },
+        { title: "Term", cell: ({ term }) => term },
+        { title: "Kind", cell: ({ kind }) => KIND_WORDS[kind] },
+        {
+          title: "Content",
+          cellClassName: "cell-text",
+          cell: ({ text }) => <span title={text}>{text}</span>,
+        },
+        { title: "Stored on", cell: ({ holders }) => holders.join(" ") },
+        { title: "Committed", cell: (row) => committedWords(row) },
+      ]}
+    />
   );
 }

@@ -1,5 +1,7 @@
 /** The best trials as a table: what they were trained with, how well that reads, and which agent did it. */
+
 import { useState } from "react";
+import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { errorText, parameterText, STATE_WORDS, valueText } from "./study-messages.ts";
 import type { StudyPartProps } from "./study-plot.tsx";
@@ -19,38 +21,28 @@ export function StudyTable({ study, ranked, picked, onPick }: StudyPartProps) {
       </figcaption>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard. */}
       <section className="study-table" aria-label={title} tabIndex={0}>
-        <table>
-          <thead>
-            <tr>
-              <th scope="col">Trial</th>
-              <th scope="col">Validation error</th>
-              {study.order.map((name) => (
-                <th key={name} scope="col">
-                  {parameterText(name)}
-                </th>
-              ))}
-              <th scope="col">Agent</th>
-              <th scope="col">State</th>
-            </tr>
-          </thead>
-          <tbody>
-            {ranked.slice(0, isWhole ? ranked.length : SHOWN).map((trial) => (
-              <tr key={trial.number} data-picked={trial.number === picked}>
-                <th scope="row">
-                  <button type="button" aria-pressed={trial.number === picked} onClick={() => onPick(trial)}>
-                    {trial.number}
-                  </button>
-                </th>
-                <td>{errorText(trial.error)}</td>
-                {study.order.map((name, i) => (
-                  <td key={name}>{valueText(trial.values[i])}</td>
-                ))}
-                <td>{trial.agent}</td>
-                <td>{STATE_WORDS[trial.state]}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <PlainTable
+          rows={isWhole ? ranked : ranked.slice(0, SHOWN)}
+          rowId={({ number }) => number}
+          rowData={({ number }) => ({ "data-picked": number === picked })}
+          columns={[
+            {
+              title: "Trial",
+              cell: (trial) => (
+                <button type="button" aria-pressed={trial.number === picked} onClick={() => onPick(trial)}>
+                  {trial.number}
+                </button>
+              ),
+            },
+            { title: "Validation error", cell: ({ error }) => errorText(error) },
+            ...study.order.map((name, i) => ({
+              title: parameterText(name),
+              cell: ({ values }: (typeof ranked)[number]) => valueText(values[i]),
+            })),
+            { title: "Agent", cell: ({ agent }) => agent },
+            { title: "State", cell: ({ state }) => STATE_WORDS[state] },
+          ]}
+        />
       </section>
     </figure>
   );

@@ -34,7 +34,7 @@ test("says how far it is; who was stopped early comes after who was not", () => 
   renderStudy();
   const lens = screen.getByRole("region", { name: "Variables" });
   expect(lens.textContent).toContain("trials5 of 50");
-  expect(lens.textContent).toContain("best validation error3\u00a0%");
+  expect(lens.textContent).toContain("best validation error3%");
   const rows = within(screen.getByRole("region", { name: "Best trials" })).getAllByRole("rowheader");
   expect(rows.map((row) => row.textContent)).toEqual(["2", "1", "3"]);
   const importances = screen.getByRole("figure", { name: "Hyperparameter importance" });
@@ -55,7 +55,7 @@ test("a trial is picked in the table, among the dots, or by arrow keys from the 
     expect(setParams).toHaveBeenLastCalledWith({ trial: 3 });
   }
   const lines = screen.getByRole("slider", { name: "Trials, best first" });
-  expect(lines.getAttribute("aria-valuetext")).toBe("trial 2, 3\u00a0%");
+  expect(lines.getAttribute("aria-valuetext")).toBe("trial 2, 3%");
   fireEvent.keyDown(lines, { key: "ArrowRight" });
   expect(setParams).toHaveBeenLastCalledWith({ trial: 1 });
   fireEvent.keyDown(lines, { key: "End" });
@@ -76,7 +76,7 @@ describe("where its best settings are put to the vote", () => {
 
   test("the way there is seen before there is a proposal", () => {
     const { setParams } = renderStudy({}, { ...base, study });
-    expect(way().textContent).toContain("Trial 2, validation error 3\u00a0%");
+    expect(way().textContent).toContain("Trial 2, validation error 3%");
     expect(way().textContent).toContain("when the study finishes");
     fireEvent.click(screen.getByRole("button", { name: "Show variables" }));
     expect(setParams).toHaveBeenLastCalledWith({ part: "agreed" });

@@ -1,5 +1,7 @@
 /** The picture as tables: how the values are spread, and the cells that stand out. */
+
 import type { DensityAssigns, DensityProbe } from "../../../host/assigns/views.ts";
+import { PlainTable } from "../../parts/plain-table.tsx";
 import { formatCount } from "../../widgets/format.ts";
 import { MEASURE_TITLE, STATES, statesText, valueText } from "./density-messages.ts";
 
@@ -61,33 +63,27 @@ function quantileName(share: number): string {
 function TopCells({ density, onGo }: DensityTableProps) {
   const { measure, summary } = density;
   return (
-    <table>
-      <caption>Outlier cells</caption>
-      <thead>
-        <tr>
-          <th scope="col">Cell</th>
-          <th scope="col" className="number">
-            Alive
-          </th>
-          <th scope="col" className="number">
-            {measure === "state" ? "States" : "Range"}
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        {(summary?.cells ?? []).map((cell) => (
-          <tr key={`${cell.x} ${cell.y}`}>
-            <th scope="row">
-              <button type="button" className="density-go" onClick={() => onGo(cell)}>
-                {cell.count === 1 ? (cell.top?.pid ?? cell.first) : `${cell.first} …`}
-              </button>
-            </th>
-            <td className="number">{formatCount(cell.count)}</td>
-            <td className="number">{cellText(density, cell)}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <PlainTable
+      caption="Outlier cells"
+      rows={summary?.cells ?? []}
+      rowId={({ x, y }) => `${x} ${y}`}
+      columns={[
+        {
+          title: "Cell",
+          cell: (cell) => (
+            <button type="button" className="density-go" onClick={() => onGo(cell)}>
+              {cell.count === 1 ? (cell.top?.pid ?? cell.first) : `${cell.first} …`}
+            </button>
+          ),
+        },
+        { title: "Alive", className: "number", cell: ({ count }) => formatCount(count) },
+        {
+          title: measure === "state" ? "States" : "Range",
+          className: "number",
+          cell: (cell) => cellText(density, cell),
+        },
+      ]}
+    />
   );
 }
 

@@ -108,7 +108,7 @@ describe("a cell in words", () => {
   test("carries the unit of its measure", () => {
     expect(valueText("activity", 12.34)).toBe("12.3\u00a0messages/s");
     expect(valueText("age", 4.5)).toBe("4.50\u00a0s");
-    expect(valueText("busy", 3)).toBe("3\u00a0%");
+    expect(valueText("busy", 3)).toBe("3%");
   });
   test("a root scale gives small values room", () => {
     const scale = { max: 100, curve: "root", of: "mean", windowUs: null } as const;

@@ -73,7 +73,7 @@ export const WIDE_COLUMNS: readonly GridColumn<ProcessRow>[] = [
   column("mailbox", "9rem", (row) => <Mailbox length={row.mailbox} />),
   column("oldestAgeMs", "7.6rem", (row) => <Age ageMs={row.oldestAgeMs} />),
   column("handled", "6rem", (row) => formatCount(row.handled)),
-  column("busyPercent", "5.4rem", (row) => `${row.busyPercent.toFixed(1)}\u00a0%`),
+  column("busyPercent", "5.4rem", (row) => `${row.busyPercent.toFixed(1)}%`),
   column("restarts", "6.4rem", (row) => <Restarts count={row.restarts} />),
 ];
 

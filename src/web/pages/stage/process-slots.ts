@@ -7,6 +7,7 @@
  * Invariants (process-slots.test.ts): every slot lies inside the circle, no two slots are closer than the pitch,
  * drawn + counted = all.
  */
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Point } from "./plane.ts";
 
 /** At most this many slots, the "+n" included: more are not told apart at a glance. */
@@ -117,8 +118,4 @@ function glyphRadiusOf(pitch: number): number {
 
 function fraction(value: number | undefined): number {
   return (value ?? 0) - Math.floor(value ?? 0);
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }

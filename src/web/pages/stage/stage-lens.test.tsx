@@ -82,7 +82,7 @@ describe("what the stage tells", () => {
   test("links: open or cut, how late, how surely", () => {
     renderLens();
     expect(words("n2-n5")).toBe("link n2 – n5: cut, all messages dropped");
-    expect(words("n4-n5")?.replaceAll("\u00a0", " ")).toMatch(/up, \d ms one way, 10 % loss$/);
+    expect(words("n4-n5")?.replaceAll("\u00a0", " ")).toMatch(/up, \d ms one way, 10% loss$/);
   });
   test("the whole in one line", () => {
     renderLens();

@@ -3,11 +3,13 @@
  *
  * Every row selects its thing; its menu holds the same actions as in the picture.
  */
+
 import { Fragment, type ReactNode, useMemo } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import type { StageAssigns, StageNode } from "../../../host/assigns/views.ts";
 import { formatCount, formatNumber } from "../../widgets/format.ts";
 import { findIslands } from "./islands.ts";
-import { percent, roleWord } from "./stage-messages.ts";
+import { roleWord } from "./stage-messages.ts";
 import { countTraffic } from "./traffic.ts";
 import "./stage-list.css";
 
@@ -111,7 +113,7 @@ function nodeCells(node: StageNode, island: string | undefined, hasConsensus: bo
     inLog(node.term),
     inLog(node.commitIndex),
     inLog(node.logLength),
-    node.electionShare === null ? "–" : percent(node.electionShare),
+    node.electionShare === null ? "–" : percentText(node.electionShare),
     formatCount(node.processCount),
     formatCount(node.mailboxTotal),
   ];

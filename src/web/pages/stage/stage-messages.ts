@@ -109,11 +109,6 @@ export function plural(count: number, one: string, many = `${one}s`): string {
   return `${formatCount(count)} ${count === 1 ? one : many}`;
 }
 
-/** A share as whole percent. */
-export function percent(share: number): string {
-  return `${Math.round(share * 100)} %`;
-}
-
 function leaderWords(leaders: readonly string[]): string {
   if (leaders.length === 0) return "no leader";
   return leaders.length === 1 ? `leader ${leaders[0]}` : `leaders ${leaders.join(" and ")}`;

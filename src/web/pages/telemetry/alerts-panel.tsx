@@ -5,6 +5,7 @@
 
 import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../../../host/assigns/alerts.ts";
 import type { Action } from "../../../host/protocol.ts";
+import { PlainTable } from "../../parts/plain-table.tsx";
 import { Button } from "../../widgets/button.tsx";
 import { formatDuration, formatNumber, formatTime } from "../../widgets/format.ts";
 import { Icon } from "../../widgets/icon.tsx";
@@ -98,29 +99,31 @@ function Rules({ rules, act }: Pick<AlertsPanelProps, "act"> & { readonly rules:
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="alert-rules" aria-label="Rules" tabIndex={0}>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">Rule</th>
-            <th scope="col">Current</th>
-            <th scope="col">Threshold</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rules.map((rule) => (
-            <tr key={`${rule.target} ${rule.rule}`} data-open={rule.open > 0}>
-              <th scope="row">
+      <PlainTable
+        rows={rules}
+        rowId={({ target, rule }) => `${target} ${rule}`}
+        rowData={({ open }) => ({ "data-open": open > 0 })}
+        columns={[
+          {
+            title: "Rule",
+            cell: (rule) => (
+              <>
                 {rule.rule}
                 <span className="alert-why">{watchText(rule)}</span>
-              </th>
-              <td className="alert-value">{amountText(rule.value, rule.unit)}</td>
-              <td>
-                <ThresholdField key={rule.threshold} rule={rule} act={act} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+              </>
+            ),
+          },
+          {
+            title: "Current",
+            cellClassName: "alert-value",
+            cell: ({ value, unit }) => amountText(value, unit),
+          },
+          {
+            title: "Threshold",
+            cell: (rule) => <ThresholdField key={rule.threshold} rule={rule} act={act} />,
+          },
+        ]}
+      />
     </section>
   );
 }

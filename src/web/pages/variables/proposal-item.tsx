@@ -2,8 +2,10 @@
  * One proposal as a row of stages: proposed, voted, committed, applied. Each stage says in words how far it is; what
  * never happened stays visible as not reached.
  */
+
 import { Fragment, type ReactNode } from "react";
 import type { ProposalRow } from "../../../host/assigns/views.ts";
+import { PlainTable } from "../../parts/plain-table.tsx";
 import { formatDuration, formatTime } from "../../widgets/format.ts";
 import { AgentStages } from "./agent-stages.tsx";
 import { HealthWindow } from "./health-window.tsx";
@@ -95,24 +97,15 @@ function AgentDetails({ proposal }: { readonly proposal: ProposalRow }) {
   return (
     <details className="agent-details">
       <summary>Votes and measurements</summary>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">Agent</th>
-            <th scope="col">Stage</th>
-            <th scope="col">Measured</th>
-          </tr>
-        </thead>
-        <tbody>
-          {agents.map(([agent, { stage, score }]) => (
-            <tr key={agent}>
-              <th scope="row">{agent}</th>
-              <td>{stageWords(stage)}</td>
-              <td className="number">{scoreText(score)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <PlainTable
+        rows={agents}
+        rowId={([agent]) => agent}
+        columns={[
+          { title: "Agent", cell: ([agent]) => agent },
+          { title: "Stage", cell: ([, { stage }]) => stageWords(stage) },
+          { title: "Measured", cellClassName: "number", cell: ([, { score }]) => scoreText(score) },
+        ]}
+      />
     </details>
   );
 }
