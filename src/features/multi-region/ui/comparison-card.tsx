@@ -8,19 +8,38 @@ import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
+import { createJobBatch } from "../../../web/state/job-batch.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import type { PlacementJob } from "../jobs.ts";
 import type { Placement } from "../layout.ts";
+import { manifest } from "../manifest.ts";
 import { LEVELS } from "../model/names.ts";
 import type { Figures } from "../readings.ts";
 import { compact } from "../tables.ts";
 import type { RegionsData } from "../view/regions-view.ts";
-import { cancelComparison, compare, comparisonStore, keyOf } from "./comparison-store.ts";
 import { formatAvailability, formatCost } from "./format.ts";
 
 const [OUTAGE_US, RESTORED_US, RUN_US] = [8_000_000, 14_000_000, 20_000_000];
+
+const batch = createJobBatch<Figures>();
+
+/** A result depends only on its job, so it is kept by that for as long as the page lives. */
+function keyOf(job: PlacementJob): string {
+  return JSON.stringify(job);
+}
+
+function compare(jobs: readonly PlacementJob[]): Promise<void> {
+  const { id } = manifest;
+  return batch.start(
+    jobs.map((job) => ({
+      key: keyOf(job),
+      title: "A run",
+      order: { feature: id, scenario: id, parameters: job.parameters, job },
+    })),
+  );
+}
 
 type Row = Placement & { readonly job: PlacementJob; readonly figures: Figures | undefined };
 
@@ -64,7 +83,7 @@ export function ComparisonCard({
 }): ReactNode {
   const session = useSession();
   const seed = useRun((run) => run.seed) ?? 0;
-  const { results, pool, problem } = useStore(comparisonStore);
+  const { results, isRunning, problem } = useStore(batch.store);
   const [choice, setChoice] = useState(0);
   const faults = faultChoices(data);
   const inputs = [...faults.values()][choice] ?? [];
@@ -96,10 +115,10 @@ export function ComparisonCard({
           ))}
         </select>
         <Button
-          variant={pool === null ? "primary" : "plain"}
-          onPress={() => (pool === null ? void compare(missing) : cancelComparison())}
+          variant={isRunning ? "plain" : "primary"}
+          onPress={() => (isRunning ? batch.stop() : void compare(missing))}
         >
-          {pool === null ? "Measure" : "Cancel"}
+          {isRunning ? "Cancel" : "Measure"}
         </Button>
         <span role="status">{problem ?? `${rows.length - missing.length} of ${rows.length} measured`}</span>
       </div>

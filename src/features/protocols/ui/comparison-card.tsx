@@ -8,7 +8,7 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import type { ComparisonRow } from "../compare.ts";
 import type { CoordinationData } from "../view/assigns.ts";
-import { compareProtocols, comparisonStore, stopComparison } from "./comparison-store.ts";
+import { batch, compareProtocols, subjectStore } from "./comparison-store.ts";
 import { setupKey } from "./current-run.ts";
 import { PROTOCOL_TEXT, scoreLabel, scoreText } from "./protocol-text.ts";
 
@@ -43,7 +43,7 @@ function columnsFor(metric: CoordinationData["metric"]): readonly Column<Compari
 
 /** Whether the comparison is of the run that is open. */
 function useIsMeasured({ inputs }: CoordinationData): boolean {
-  const subject = useStore(comparisonStore, (state) => state.subject);
+  const subject = useStore(subjectStore, (state) => state.subject);
   const setup = useRun((run) => setupKey(run, inputs, subject?.seconds ?? 0));
   const hasOwnCode = useRunState(({ code }) => code !== undefined);
   return subject !== null && subject.setup === setup && !hasOwnCode;
@@ -51,7 +51,7 @@ function useIsMeasured({ inputs }: CoordinationData): boolean {
 
 export function CompareButton({ data }: { readonly data: CoordinationData }): ReactNode {
   const isMeasured = useIsMeasured(data);
-  const isRunning = useStore(comparisonStore, ({ pool }) => pool !== null) && isMeasured;
+  const isRunning = useStore(batch.store, (state) => state.isRunning) && isMeasured;
   const hasOwnCode = useRunState(({ code }) => code !== undefined);
   return (
     <Button
@@ -62,7 +62,7 @@ export function CompareButton({ data }: { readonly data: CoordinationData }): Re
           ? "Pool workers do not run your own code"
           : "Repeats this run, with your inputs, under each protocol"
       }
-      onPress={() => (isRunning ? stopComparison() : void compareProtocols(data))}
+      onPress={() => (isRunning ? batch.stop() : void compareProtocols(data))}
     >
       {isRunning ? "Stop comparing" : "Compare all protocols"}
     </Button>
@@ -70,7 +70,9 @@ export function CompareButton({ data }: { readonly data: CoordinationData }): Re
 }
 
 export function ComparisonCard({ data }: { readonly data: CoordinationData }): ReactNode {
-  const { subject, rows, pool, problem } = useStore(comparisonStore);
+  const { subject } = useStore(subjectStore);
+  const { results, isRunning, problem } = useStore(batch.store);
+  const rows = data.protocols.flatMap((protocol) => results[protocol] ?? []);
   const isMeasured = useIsMeasured(data);
   const metric = subject?.metric ?? "accuracy";
   const columns = useMemo(() => columnsFor(metric), [metric]);
@@ -86,7 +88,7 @@ export function ComparisonCard({ data }: { readonly data: CoordinationData }): R
         columns={columns}
         rows={rows}
         rowId={({ protocol }) => protocol}
-        empty={pool === null ? "No run has finished." : "Running…"}
+        empty={isRunning ? "Running…" : "No run has finished."}
       />
       <p className="coordination-note">
         Time, messages and fan-in (the most messages to one participant) are medians per decision. Raft's own

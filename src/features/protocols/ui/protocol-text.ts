@@ -1,5 +1,6 @@
 /** The names and rules of the protocols, and the team's score, as the page words them. */
 
+import { percentText } from "../../../engine/base/index.ts";
 import type { CoordinationData } from "../view/assigns.ts";
 
 export const PROTOCOL_TEXT: Readonly<
@@ -41,5 +42,5 @@ export function scoreLabel(metric: CoordinationData["metric"]): string {
 
 export function scoreText(metric: CoordinationData["metric"], score: number | null): string {
   if (score === null) return "–";
-  return metric === "r2" ? score.toFixed(3) : `${(100 * score).toFixed(1)}%`;
+  return metric === "r2" ? score.toFixed(3) : percentText(score, 1);
 }
