@@ -1,9 +1,9 @@
-// Finds a Chromium for the browser tests or, failing that, brings one.
+// Finds the installed browsers. If there is no Chromium for the browser tests, it brings one.
 //
 // Why in this order: a browser that somebody chose (CHROMIUM_PATH) comes first, then one the machine already has,
 // and only then a download, because downloads are slow and are shut off on many build machines. Each road may fail
 // without ending the search. Everything that touches the machine is a parameter, so the order itself is tested.
-import { existsSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { installed, run } from "./project.mjs";
 
@@ -46,6 +46,11 @@ const windowsPrograms = [
   "Microsoft\\Edge\\Application\\msedge.exe",
 ];
 
+const firefoxFiles = [
+  "/Applications/Firefox.app/Contents/MacOS/firefox",
+  "C:\\Program Files\\Mozilla Firefox\\firefox.exe",
+];
+
 const installAdvice = [
   "No Chromium was found and none could be installed. Any one of these helps:",
   "  - install Chromium, Google Chrome or Microsoft Edge with your system's package manager;",
@@ -77,14 +82,50 @@ export function installedBrowserPaths({ platform, env } = { platform: process.pl
       folders.flatMap((folder) => (folder ? [`${folder}\\${program}`] : [])),
     );
   }
-  const onPath = commandNames.flatMap((name) =>
-    (env["PATH"] ?? "")
-      .split(platform === process.platform ? delimiter : ":")
-      .flatMap((folder) => (folder ? [join(folder, name)] : [])),
-  );
+  const onPath = commandNames.flatMap((name) => pathsOf(name, { platform, env }));
   if (platform !== "darwin") return onPath;
   const folders = ["/Applications", ...(env["HOME"] ? [`${env["HOME"]}/Applications`] : [])];
   return [...folders.flatMap((folder) => macPrograms.map((program) => `${folder}/${program}`)), ...onPath];
+}
+
+/**
+ * Where the PATH would look for a program.
+ *
+ * @param {string} name
+ * @param {Surroundings} [surroundings]
+ * @returns {string[]}
+ */
+function pathsOf(name, { platform, env } = realMachine.surroundings) {
+  const folders = (env["PATH"] ?? "").split(platform === process.platform ? delimiter : ":");
+  return folders.flatMap((folder) =>
+    folder ? [join(folder, platform === "win32" ? `${name}.exe` : name)] : [],
+  );
+}
+
+/**
+ * The program file of another browser, or of Xvfb, if it is installed. FIREFOX_PATH and WEBKIT_PATH name another file.
+ * WebKit is the MiniBrowser of WebKitGTK (Debian: libwebkit2gtk-4.1-0).
+ *
+ * @param {"firefox" | "webkit" | "Xvfb"} name
+ * @returns {string | undefined}
+ */
+export function findProgram(name) {
+  if (name === "Xvfb") return pathsOf(name).find(existsSync);
+  if (name === "firefox")
+    return (
+      process.env["FIREFOX_PATH"] ??
+      [...pathsOf(name), ...pathsOf("firefox-esr"), ...firefoxFiles].find(existsSync)
+    );
+  /** @type {(folder: string, pattern: RegExp) => string[]} */
+  const below = (folder, pattern) =>
+    (existsSync(folder) ? readdirSync(folder) : [])
+      .filter((one) => pattern.test(one))
+      .map((one) => join(folder, one));
+  const miniBrowsers = ["/usr/lib", "/usr/libexec", "/usr/lib64"]
+    .flatMap((folder) => [folder, ...below(folder, /linux-gnu/)])
+    .flatMap((folder) => below(folder, /webkit2?gtk/))
+    .map((folder) => join(folder, "MiniBrowser"));
+  return process.env["WEBKIT_PATH"] ?? miniBrowsers.sort().findLast(existsSync);
 }
 
 /**

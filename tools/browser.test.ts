@@ -1,5 +1,14 @@
-import { describe, expect, it } from "vitest";
-import { findBrowser, installedBrowserPaths, installWithApt, launchArguments } from "./browser.mjs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import {
+  findBrowser,
+  findProgram,
+  installedBrowserPaths,
+  installWithApt,
+  launchArguments,
+} from "./browser.mjs";
 
 /** A machine that has exactly these files, and a log of what was asked of it. */
 function machineWith(files: readonly string[], env: Record<string, string> = { PATH: "/usr/bin:/opt/bin" }) {
@@ -161,4 +170,19 @@ describe("launchArguments", () => {
     expect(launchArguments(1000)).not.toContain("--no-sandbox");
     expect(launchArguments(1000)).toContain("--disable-background-networking");
   });
+});
+
+it("finds Firefox on the PATH, unless FIREFOX_PATH names another file", () => {
+  const folder = mkdtempSync(join(tmpdir(), "browsers-"));
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(folder, { recursive: true });
+  });
+  const file = join(folder, process.platform === "win32" ? "firefox-esr.exe" : "firefox-esr");
+  writeFileSync(file, "");
+  vi.stubEnv("PATH", folder);
+  vi.stubEnv("FIREFOX_PATH", undefined);
+  expect([findProgram("firefox"), findProgram("Xvfb")]).toEqual([file, undefined]);
+  vi.stubEnv("FIREFOX_PATH", "chosen");
+  expect(findProgram("firefox")).toBe("chosen");
 });

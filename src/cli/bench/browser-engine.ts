@@ -1,7 +1,7 @@
 /** A browser as an engine: its worker is the isolate. */
 
+import type { BrowserName } from "../browser/browser-command.ts";
 import { type BrowserSession, browserSession } from "../browser/browser-session.ts";
-import type { BrowserName } from "../browser/find-browser.ts";
 import type { WorkerTask } from "./bench.worker.ts";
 import { type Answer, type Engine, sampleOf } from "./engine.ts";
 import { processorTimeMs } from "./processor-time.ts";

@@ -1,7 +1,7 @@
 /** A running browser: started on a page, and ended with all the processes it has started. */
 
 import { type ChildProcess, execFile, spawn } from "node:child_process";
-import type { FoundBrowser } from "./find-browser.ts";
+import type { FoundBrowser } from "./browser-command.ts";
 
 export interface BrowserProcess {
   readonly pid: number | undefined;

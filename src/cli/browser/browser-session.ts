@@ -3,10 +3,10 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { type BrowserName, type FoundBrowser, findBrowser } from "./browser-command.ts";
 import { type BrowserProcess, startBrowser } from "./browser-process.ts";
 import { type BrowserServer, OPEN, type Served, serveBrowser } from "./browser-server.ts";
 import { builtWorker } from "./build-worker.ts";
-import { type BrowserName, type FoundBrowser, findBrowser } from "./find-browser.ts";
 
 export interface SessionOptions {
   readonly name: BrowserName;

@@ -2,8 +2,13 @@
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { readResources } from "../../api/resources.ts";
+import {
+  BROWSER_NAMES,
+  type BrowserName,
+  type FoundBrowser,
+  findBrowser,
+} from "../browser/browser-command.ts";
 import { type BrowserSession, browserSession } from "../browser/browser-session.ts";
-import { BROWSER_NAMES, type BrowserName, type FoundBrowser, findBrowser } from "../browser/find-browser.ts";
 import type { RunTask, TaskAnswer } from "./engines.worker.ts";
 import { perform, type RunAnswer } from "./perform.ts";
 import { type EngineRun, scenarioNamed } from "./run-list.ts";

@@ -1,12 +1,11 @@
 /**
- * Locates an installed browser and gives the arguments to start it headless.
+ * The arguments that start a browser headless; `tools/browser.mjs` finds its program file.
  *
- * CHROMIUM_PATH, FIREFOX_PATH and WEBKIT_PATH name another file. WebKit is the MiniBrowser of WebKitGTK (Debian:
- * libwebkit2gtk-4.1-0); it has no mode without a screen, so it is given one that nobody sees, Xvfb, where there is one.
+ * WebKit has no mode without a screen, so it is given a virtual one, Xvfb, where there is one.
  */
 
-import { existsSync, mkdtempSync, readdirSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { mkdtempSync } from "node:fs";
+import { join } from "node:path";
 import { requireCheckoutForBrowser } from "../checkout.ts";
 import { loadTool } from "./load-tool.ts";
 
@@ -26,15 +25,9 @@ export interface FoundBrowser {
 
 interface BrowserSearch {
   findBrowser(machine?: object): Promise<string>;
+  findProgram(name: "firefox" | "webkit" | "Xvfb"): string | undefined;
   launchArguments(): string[];
 }
-
-const FIREFOX_NAMES = ["firefox", "firefox-esr"];
-const FIREFOX_FILES = [
-  "/Applications/Firefox.app/Contents/MacOS/firefox",
-  "C:\\Program Files\\Mozilla Firefox\\firefox.exe",
-];
-const LIBRARY_FOLDERS = ["/usr/lib", "/usr/libexec", "/usr/lib64"];
 
 /** Undefined when this machine has none. With `mayInstall` a Chromium that is missing is brought. */
 export function findBrowser(
@@ -42,12 +35,13 @@ export function findBrowser(
   { mayInstall = false }: { readonly mayInstall?: boolean } = {},
 ): Promise<FoundBrowser | undefined> {
   requireCheckoutForBrowser();
-  if (name === "chromium") return findChromium(mayInstall);
-  return Promise.resolve(name === "firefox" ? findFirefox() : findWebkit());
+  return loadTool<BrowserSearch>("tools/browser.mjs").then((search) => {
+    if (name === "chromium") return findChromium(search, mayInstall);
+    return name === "firefox" ? findFirefox(search) : findWebkit(search);
+  });
 }
 
-async function findChromium(mayInstall: boolean): Promise<FoundBrowser | undefined> {
-  const search = await loadTool<BrowserSearch>("tools/browser.mjs");
+async function findChromium(search: BrowserSearch, mayInstall: boolean): Promise<FoundBrowser | undefined> {
   const never = (): Promise<boolean> => Promise.resolve(false);
   const machine = { download: never, installPackage: never, say: () => undefined };
   const isChosen = process.env["CHROMIUM_PATH"] !== undefined;
@@ -76,11 +70,8 @@ function foundOr(search: Promise<string>): Promise<string | undefined> {
   return search.catch(() => undefined);
 }
 
-function findFirefox(): FoundBrowser | undefined {
-  const file =
-    process.env["FIREFOX_PATH"] ??
-    FIREFOX_NAMES.map(fileOnPath).find((path) => path !== undefined) ??
-    FIREFOX_FILES.find(existsSync);
+function findFirefox(search: BrowserSearch): FoundBrowser | undefined {
+  const file = search.findProgram("firefox");
   if (file === undefined) return undefined;
   return {
     file,
@@ -94,36 +85,12 @@ function findFirefox(): FoundBrowser | undefined {
   };
 }
 
-function findWebkit(): FoundBrowser | undefined {
-  const file = process.env["WEBKIT_PATH"] ?? miniBrowserFiles().at(-1);
+function findWebkit(search: BrowserSearch): FoundBrowser | undefined {
+  const file = search.findProgram("webkit");
   if (file === undefined) return undefined;
   const browser: FoundBrowser = { file, args: (_folder, url) => ["--private", url], hidesVersion: true };
-  const screen = fileOnPath("Xvfb");
+  const screen = search.findProgram("Xvfb");
   if (screen !== undefined) return { ...browser, screen };
   const hasScreen = process.env["DISPLAY"] !== undefined || process.env["WAYLAND_DISPLAY"] !== undefined;
   return hasScreen ? browser : undefined;
-}
-
-/** `/usr/lib/x86_64-linux-gnu/webkit2gtk-4.1/MiniBrowser` on Debian, `/usr/libexec/webkit2gtk-4.1/…` elsewhere. */
-function miniBrowserFiles(): readonly string[] {
-  const folders = LIBRARY_FOLDERS.flatMap((folder) => [
-    folder,
-    ...subfolders(folder).filter((path) => /linux-gnu/.test(path)),
-  ]);
-  return folders
-    .flatMap((folder) => subfolders(folder).filter((path) => /webkit(2?gtk)[^/]*$/.test(path)))
-    .map((folder) => join(folder, "MiniBrowser"))
-    .filter(existsSync)
-    .sort();
-}
-
-function subfolders(folder: string): readonly string[] {
-  return existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
-}
-
-/** The file that a program's name stands for. */
-function fileOnPath(program: string): string | undefined {
-  const name = process.platform === "win32" ? `${program}.exe` : program;
-  const folders = (process.env["PATH"] ?? "").split(delimiter).filter((folder) => folder !== "");
-  return folders.map((folder) => join(folder, name)).find(existsSync);
 }
