@@ -4,6 +4,7 @@
  */
 
 import { WANDER_KINDS, type WanderKind, type WanderReport, wander } from "../analysis/timeline/wander.ts";
+import { sum } from "../engine/numeric/index.ts";
 
 /** Opens the run of a seed with inputs. */
 export type OpenSeed = (seed: number) => Parameters<typeof wander>[0]["open"];
@@ -39,7 +40,7 @@ export function travelEverywhere(plan: EverywherePlan): EverywhereResult {
   const reports: WanderReport[] = [];
   const differing: string[] = [];
   let moves = 0;
-  // Moves that make no sense where one is are not counted, so a few seeds more are needed than the sum says.
+  // Moves that make no sense where one is are not counted, so a few seeds more are needed than the total says.
   for (let seed = plan.firstSeed; moves < plan.moves; seed++) {
     const report = wander({
       open: plan.open(seed),
@@ -50,20 +51,20 @@ export function travelEverywhere(plan: EverywherePlan): EverywhereResult {
       budgetBytes: plan.budgetBytes,
     });
     reports.push(report);
-    moves += sumOf(WANDER_KINDS.map((kind) => report.made[kind]));
+    moves += sum(WANDER_KINDS.map((kind) => report.made[kind]));
     differing.push(...report.differing.map((text) => `seed ${seed}: ${text}`));
   }
-  const sum = (read: (report: WanderReport) => number): number => sumOf(reports.map(read));
+  const total = (read: (report: WanderReport) => number): number => sum(reports.map(read));
   return {
     scenario: plan.scenario,
     seeds: reports.length,
     moves,
     made: Object.fromEntries(
-      WANDER_KINDS.map((kind) => [kind, sum(({ made }) => made[kind])]),
+      WANDER_KINDS.map((kind) => [kind, total(({ made }) => made[kind])]),
     ) as unknown as WanderReport["made"],
-    compared: sum(({ compared }) => compared),
-    fresh: sum(({ fresh }) => fresh),
-    branches: sum(({ branches }) => branches),
+    compared: total(({ compared }) => compared),
+    fresh: total(({ fresh }) => fresh),
+    branches: total(({ branches }) => branches),
     wallS: Math.round((performance.now() - startMs) / 100) / 10,
     differing,
   };
@@ -82,8 +83,4 @@ export function everywhereText(result: EverywhereResult): string {
     ...differing.slice(0, TOLD_MAX),
     "",
   ].join("\n");
-}
-
-function sumOf(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0);
 }

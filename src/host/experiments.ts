@@ -20,6 +20,7 @@ import {
   shrinkHorizonUs,
   startShrink,
 } from "../analysis/experiments/shrink-steps.ts";
+import { sum } from "../engine/numeric/index.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import type { ExperimentPool } from "./experiment-pool.ts";
 import type { Reply } from "./protocol.ts";
@@ -177,8 +178,4 @@ async function finalResult(
   const { hash, events } = reply.value as TrialOutcome;
   const before = { atUs: untilUs, hash };
   return { ok: true, value: { ...found, inputs, faults: inputs, violation, before, events } };
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }

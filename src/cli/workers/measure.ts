@@ -1,5 +1,6 @@
 /** Times a sharded run interval by interval, in wall and CPU time. */
 
+import { sumBy } from "../../engine/numeric/index.ts";
 import type { WorldOrder } from "../../engine/world/shards/order.ts";
 import type { ShardMetrics } from "../../host/shard-server.ts";
 import { openSpreadWorld } from "../../host/shards.ts";
@@ -38,7 +39,7 @@ export async function openTimedWorld(order: WorldOrder): Promise<TimedWorld> {
       const wallMs = performance.now() - startedMs;
       const others = othersShare();
       const gained = (pick: (figures: ShardMetrics) => number): number =>
-        sum(after, pick) - sum(before, pick);
+        sumBy(after, pick) - sumBy(before, pick);
       const sample = {
         wallMs,
         cpuMs: highest(after.map(({ cpuMs }) => cpuMs)),
@@ -55,10 +56,6 @@ export async function openTimedWorld(order: WorldOrder): Promise<TimedWorld> {
     hash: world.hash,
     end: world.end,
   };
-}
-
-function sum(shards: readonly ShardMetrics[], pick: (figures: ShardMetrics) => number): number {
-  return shards.reduce((total, figures) => total + pick(figures), 0);
 }
 
 function highest(values: readonly (number | undefined)[]): number | undefined {

@@ -5,7 +5,14 @@
 
 import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
 import { type Distribution, recordValue, sampleDurationUs } from "../../../engine/numeric/index.ts";
-import { type ChildSpec, cast, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import {
+  type ChildSpec,
+  cast,
+  defineServer,
+  namedServer,
+  noreply,
+  started,
+} from "../../../engine/otp/index.ts";
 import { PROTOCOL_NAMES, type ProtocolName } from "./index.ts";
 import { NO_STUBS, type Stubs, type StubsByProtocol, storedStubs, storeStubs } from "./ticket-stubs.ts";
 
@@ -116,5 +123,5 @@ export const PEOPLE_MODULES: readonly Module[] = [people];
 
 /** The people at one node; to be started after the replicas. */
 export function peopleChild(args: PeopleArgs): ChildSpec {
-  return { id: PEOPLE, start: ["gen_server", "start_link", [PEOPLE, args, { name: PEOPLE }]] };
+  return namedServer(PEOPLE, args);
 }

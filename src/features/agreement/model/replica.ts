@@ -22,6 +22,7 @@ import {
   cast,
   defineServer,
   type InitResult,
+  namedServer,
   noreply,
   reply,
   replyTo,
@@ -137,5 +138,5 @@ export const REPLICA_MODULES: readonly Module[] = [
 
 /** The replica of a node that follows this protocol. */
 export function replicaChild(protocol: string, options: ReplicaOptions): ChildSpec {
-  return { id: protocol, start: ["gen_server", "start_link", [protocol, options, { name: protocol }]] };
+  return namedServer(protocol, options);
 }

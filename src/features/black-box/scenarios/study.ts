@@ -2,7 +2,12 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import type { Context, Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
+import {
+  type ChildSpec,
+  defineSupervisor,
+  namedServer,
+  PLATFORM_MODULES,
+} from "../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
@@ -27,7 +32,7 @@ import { en } from "../text/en.ts";
 const NODES = 4;
 
 function server(module: string, name: string, args: Term): ChildSpec {
-  return { id: name, start: ["gen_server", "start_link", [module, args, { name }]] };
+  return namedServer(name, args, module);
 }
 
 function childrenOf(node: number, { sampler, trials, workers }: Parameters): readonly ChildSpec[] {

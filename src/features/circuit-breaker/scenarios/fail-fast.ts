@@ -5,7 +5,7 @@
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
-import { defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
+import { defineSupervisor, namedServer, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
@@ -26,12 +26,9 @@ const shopRoot = defineSupervisor("shop_root", (_ctx, plan: ShopPlan) => [
       meterChild(),
       circuitChild(),
       poolChild(CONNECTIONS, { size: plan.connections }),
-      { id: "stock", start: ["gen_server", "start_link", ["shop_service", plan.stock, { name: "stock" }]] },
-      {
-        id: "reviews",
-        start: ["gen_server", "start_link", ["shop_service", plan.reviews, { name: "reviews" }]],
-      },
-      { id: "shop", start: ["gen_server", "start_link", ["shop", plan, { name: "shop" }]] },
+      namedServer("stock", plan.stock, "shop_service"),
+      namedServer("reviews", plan.reviews, "shop_service"),
+      namedServer("shop", plan),
     ],
   ],
 ]);

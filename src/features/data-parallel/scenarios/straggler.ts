@@ -5,7 +5,12 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import type { Module, Node } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
+import {
+  type ChildSpec,
+  defineSupervisor,
+  namedServer,
+  PLATFORM_MODULES,
+} from "../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Resources, Scenario, ScenarioChart } from "../../../engine/world/scenario.ts";
@@ -79,16 +84,10 @@ const CHARTS: readonly ScenarioChart[] = [
 ];
 
 const trainingRoot = defineSupervisor("training_root", (_ctx, [plan, workers]: Args) => {
-  const server: ChildSpec = {
-    id: PARAMETER_SERVER,
-    start: ["gen_server", "start_link", [PARAMETER_SERVER, plan as never, { name: PARAMETER_SERVER }]],
-  };
+  const server: ChildSpec = namedServer(PARAMETER_SERVER, plan as never);
   const team = workers.map((one): ChildSpec => {
     const name = workerName(one.worker);
-    return {
-      id: name,
-      start: ["gen_server", "start_link", [gradientWorkerModule.name, one as never, { name }]],
-    };
+    return namedServer(name, one as never, gradientWorkerModule.name);
   });
   return ["ok", [{ strategy: "rest_for_one", intensity: 10, period: 60 }, [server, ...team]]];
 });

@@ -1,7 +1,7 @@
 /** The processes of lanes as child specifications, and the owner of the table they note their figures in. */
 
 import type { Limits, Module } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, started } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineServer, namedServer, started } from "../../../engine/otp/index.ts";
 import type { LanePlan } from "./lane.ts";
 import { LANES } from "./lane-table.ts";
 import { SOURCE, type SourceArgs, sourceModule } from "./source.ts";
@@ -19,7 +19,7 @@ const meterModule = defineServer<null>(METER, {
 export const LOAD_MODULES: readonly Module[] = [meterModule, sourceModule, stationModule];
 
 export function loadMeterChild(): ChildSpec {
-  return { id: METER, start: ["gen_server", "start_link", [METER, null, { name: METER }]] };
+  return namedServer(METER);
 }
 
 /** Station first, then its source: under rest_for_one a new station gets a new source. */

@@ -15,7 +15,15 @@ import {
   work,
 } from "../../../engine/kernel/index.ts";
 import { type Distribution, sampleDurationUs } from "../../../engine/numeric/index.ts";
-import { type ChildSpec, cast, defineServer, noreply, reply, started } from "../../../engine/otp/index.ts";
+import {
+  type ChildSpec,
+  cast,
+  defineServer,
+  namedServer,
+  noreply,
+  reply,
+  started,
+} from "../../../engine/otp/index.ts";
 import { emptyLane, type LanePlan, withSent, withServed } from "./lane.ts";
 import { readLane, writeLane } from "./lane-table.ts";
 import { noteLook, noteOpened, noteSent, noteShown, PRICE_FIGURES } from "./price-figures.ts";
@@ -139,10 +147,7 @@ const figures = defineServer<null>(PRICE_FIGURES, {
 
 /** The owner of the table of figures; it has to be started first. */
 export function priceFiguresChild(): ChildSpec {
-  return {
-    id: PRICE_FIGURES,
-    start: ["gen_server", "start_link", [PRICE_FIGURES, null, { name: PRICE_FIGURES }]],
-  };
+  return namedServer(PRICE_FIGURES);
 }
 
 export const BOARD_MODULES: readonly Module[] = [server, crowd, figures];

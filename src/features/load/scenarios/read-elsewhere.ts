@@ -8,7 +8,12 @@ import { summaryIn } from "../../../analysis/catalog.ts";
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type Histogram, quantileOfHistogram } from "../../../engine/numeric/index.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
+import {
+  type ChildSpec,
+  defineSupervisor,
+  namedServer,
+  PLATFORM_MODULES,
+} from "../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Scenario, ScenarioChart } from "../../../engine/world/scenario.ts";
@@ -51,7 +56,7 @@ const board = defineSupervisor("board", (_ctx, { plan, words }: BoardArgs) => {
     [
       FLAGS,
       [
-        { id: name, start: ["gen_server", "start_link", ["price_server", kept, { name }]] },
+        namedServer(name, kept, "price_server"),
         {
           id: "people",
           start: ["gen_server", "start_link", ["price_crowd", { plan, words, people: 0 } as never, {}]],

@@ -5,7 +5,14 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import type { Context, Module, Term } from "../../../engine/kernel/index.ts";
-import { CORE_MODULES, defineServer, defineSupervisor, noreply, started } from "../../../engine/otp/index.ts";
+import {
+  CORE_MODULES,
+  defineServer,
+  defineSupervisor,
+  namedServer,
+  noreply,
+  started,
+} from "../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
@@ -64,10 +71,7 @@ const writer = defineServer<number>(WRITER, {
 
 const office = defineSupervisor("post_office", () => [
   "ok",
-  [
-    { strategy: "one_for_one", intensity: 3, period: 5 },
-    [{ id: WRITER, start: ["gen_server", "start_link", [WRITER, null, { name: WRITER }]] as const }],
-  ],
+  [{ strategy: "one_for_one", intensity: 3, period: 5 }, [namedServer(WRITER)]],
 ]);
 
 const MODULES: readonly Module[] = [...CORE_MODULES, ROOT, office, writer];

@@ -6,7 +6,7 @@
  */
 
 import type { ChildSpec } from "../../../engine/otp/index.ts";
-import { defineSupervisor } from "../../../engine/otp/index.ts";
+import { defineSupervisor, namedServer } from "../../../engine/otp/index.ts";
 import { TREASURY } from "./allowance.ts";
 import { type AuctioneerPlan, auctioneerModule } from "./auctioneer.ts";
 import { type BidderPlan, bidderModule } from "./bidder.ts";
@@ -21,14 +21,8 @@ const FIRST_CREDITS = 20_000;
 const ALLOWANCE = 1_500;
 const TREASURE = 1_000_000;
 
-const server = (
-  module: string,
-  plan: LedgerPlan | AuctioneerPlan | BidderPlan,
-  name = module,
-): ChildSpec => ({
-  id: name,
-  start: ["gen_server", "start_link", [module, plan as never, { name }]],
-});
+const server = (module: string, plan: LedgerPlan | AuctioneerPlan | BidderPlan, name = module): ChildSpec =>
+  namedServer(name, plan as never, module);
 
 const hall = defineSupervisor(MARKET_HALL, (_ctx, plan: AuctioneerPlan) => {
   const agents = plan.seats.map(({ name }) => [name, FIRST_CREDITS] as const);

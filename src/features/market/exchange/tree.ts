@@ -1,7 +1,7 @@
 /** The supervision trees of an exchange: its matching engine on one node, traders on the others. */
 
 import type { ChildSpec } from "../../../engine/otp/index.ts";
-import { defineSupervisor } from "../../../engine/otp/index.ts";
+import { defineSupervisor, namedServer } from "../../../engine/otp/index.ts";
 import { type EnginePlan, matchingEngineModule, type TraderSeat } from "./matching-engine.ts";
 import { MATCHING_ENGINE, TRADER } from "./names.ts";
 import { type TraderPlan, traderModule } from "./trader.ts";
@@ -13,10 +13,8 @@ export const TRADING_DESK = "trading_desk";
 const FIRST_CREDITS = 20_000;
 const FIRST_UNITS = 10;
 
-const server = (module: string, plan: EnginePlan | TraderPlan, name = module): ChildSpec => ({
-  id: name,
-  start: ["gen_server", "start_link", [module, plan as never, { name }]],
-});
+const server = (module: string, plan: EnginePlan | TraderPlan, name = module): ChildSpec =>
+  namedServer(name, plan as never, module);
 
 const FLAGS = { strategy: "one_for_one", intensity: 10, period: 10 } as const;
 

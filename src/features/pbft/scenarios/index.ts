@@ -2,7 +2,12 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
+import {
+  type ChildSpec,
+  defineSupervisor,
+  namedServer,
+  PLATFORM_MODULES,
+} from "../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
@@ -23,10 +28,7 @@ const DEFAULT_REPLICAS = 7;
 
 const supervisor = defineSupervisor("pbft_sup", (ctx, setup: Setup) => {
   const names = ctx.node === trainerNode(setup.replicas) ? [REPLICA, TRAINER] : [REPLICA];
-  const child = (name: string): ChildSpec => ({
-    id: name,
-    start: ["gen_server", "start_link", [name, setup, { name }]],
-  });
+  const child = (name: string): ChildSpec => namedServer(name, setup);
   return ["ok", [{ strategy: "one_for_one", intensity: 10, period: 5 }, names.map(child)]];
 });
 

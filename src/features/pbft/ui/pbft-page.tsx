@@ -1,6 +1,7 @@
 /** The PBFT page: one request as a message sequence with its quorums, the recent requests, and the replicas. */
 
 import { type ReactNode, useEffect, useRef } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import { formatUs } from "../../../host/format.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { LensProps } from "../../../web/lens.ts";
@@ -21,13 +22,14 @@ const PROPERTIES: Readonly<Record<string, string>> = {
   pbft_liveness: "Liveness",
 };
 
-function percent(share: number): string {
-  return `${(100 * share).toFixed(1)}%`;
-}
-
 const REQUEST_COLUMNS: readonly Column<RequestRow>[] = [
   { title: "Model", value: (row) => row.version, numeric: true, widthPx: 80 },
-  { title: "Accuracy", value: (row) => row.accuracy, render: (row) => percent(row.accuracy), numeric: true },
+  {
+    title: "Accuracy",
+    value: (row) => row.accuracy,
+    render: (row) => percentText(row.accuracy, 1),
+    numeric: true,
+  },
   {
     title: "Latency",
     value: (row) => row.waitedUs,
@@ -81,7 +83,7 @@ function statsOf({ summary, waitingS }: PbftAssigns): readonly Stat[] {
     },
     {
       label: "Promoted model",
-      value: promoted === null ? "–" : percent(promoted.accuracy),
+      value: promoted === null ? "–" : percentText(promoted.accuracy, 1),
       detail: promoted === null ? "none confirmed" : `accuracy of model ${promoted.version}`,
     },
   ];

@@ -1,5 +1,7 @@
 /** The Registry page's upper half: the backend of each node, the controls, and the test bench. */
+
 import type { ReactNode } from "react";
+import { sumBy } from "../../../engine/numeric/index.ts";
 import { LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
 import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
@@ -21,13 +23,9 @@ const PHASES = {
   cut_over: "switched, still revertible",
 } as const;
 
-function sum(statuses: readonly RegistryStatus[], pick: (status: RegistryStatus) => number): number {
-  return statuses.reduce((total, status) => total + pick(status), 0);
-}
-
 function hitRate(statuses: readonly RegistryStatus[]): number | null {
-  const reads = sum(statuses, ({ cacheHits, cacheMisses }) => cacheHits + cacheMisses);
-  return reads === 0 ? null : sum(statuses, ({ cacheHits }) => cacheHits) / reads;
+  const reads = sumBy(statuses, ({ cacheHits, cacheMisses }) => cacheHits + cacheMisses);
+  return reads === 0 ? null : sumBy(statuses, ({ cacheHits }) => cacheHits) / reads;
 }
 
 function healthText(status: RegistryStatus | null): string {
@@ -81,8 +79,8 @@ const REPORT_COLUMNS: readonly Column<RegistryData["reports"][number]>[] = [
 
 function statsOf(rows: readonly Row[]): readonly Stat[] {
   const statuses = rows.flatMap(({ status }) => status ?? []);
-  const operations = sum(statuses, (status) => Object.values(status.operations).reduce((a, b) => a + b, 0));
-  const bypassed = sum(statuses, (status) => status.operations.legacy ?? 0);
+  const operations = sumBy(statuses, (status) => Object.values(status.operations).reduce((a, b) => a + b, 0));
+  const bypassed = sumBy(statuses, (status) => status.operations.legacy ?? 0);
   const backends = [...new Set(statuses.map(({ active }) => active))];
   const healthy = statuses.filter(
     ({ active, health }) => active !== "legacy" && health.status === "healthy",
@@ -99,7 +97,7 @@ function statsOf(rows: readonly Row[]): readonly Stat[] {
       label: "Cache hit rate",
       value: percent(hitRate(statuses), 0),
       detail: counted(
-        sum(statuses, ({ cacheHits }) => cacheHits),
+        sumBy(statuses, ({ cacheHits }) => cacheHits),
         "hit",
       ),
       hint: "Only the optimised backend has a cache",
@@ -108,7 +106,7 @@ function statsOf(rows: readonly Row[]): readonly Stat[] {
       label: "Healthy backends",
       value: `${healthy}\u00a0/\u00a0${rows.length}`,
       detail: `${counted(
-        sum(statuses, ({ refused }) => refused),
+        sumBy(statuses, ({ refused }) => refused),
         "write",
       )} refused`,
       tone: healthy < rows.length ? "warning" : undefined,

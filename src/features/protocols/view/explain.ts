@@ -1,5 +1,6 @@
 /** How a session came to its verdict, in the terms of its protocol. */
 
+import { percentText } from "../../../engine/base/index.ts";
 import type { SessionReading } from "../../../platform/cluster/index.ts";
 import {
   agentsIn,
@@ -21,10 +22,6 @@ const STOP_RULES = {
   max_rounds: "the round limit was reached",
   deadline: "another round would have missed the deadline",
 } as const;
-
-function percent(share: number): string {
-  return `${(100 * share).toFixed(1)}%`;
-}
 
 function nats(millionths: number): string {
   return (millionths / 1_000_000).toFixed(3);
@@ -88,7 +85,7 @@ function explainWeights(
     rows: weights.map(({ agent, expertise, uncapped, weight }) => [
       agent,
       expertise.toFixed(2),
-      `${percent(weight / total)}${weight < uncapped ? " (capped)" : ""}`,
+      `${percentText(weight / total, 1)}${weight < uncapped ? " (capped)" : ""}`,
       voteOf(session, agent),
     ]),
   };
@@ -119,7 +116,7 @@ function explainRounds({ rounds, stoppedBy, settings }: Result<"refinement">, ta
       const before = rounds[at - 1];
       const similarity =
         before === undefined ? "–" : similarityOf(before, round, settings.convergence).toFixed(2);
-      return [`${at + 1}`, keyOfValues(round.values), percent(round.quality), similarity];
+      return [`${at + 1}`, keyOfValues(round.values), percentText(round.quality, 1), similarity];
     }),
   };
 }

@@ -1,7 +1,14 @@
 /** A server on each node that keeps the latest calls, so that a traceback outlives the process that it ended. */
 
 import { type Context, isTagged, type Node, type Pid, type Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, noreply, serverStateOf, started } from "../../../engine/otp/index.ts";
+import {
+  type ChildSpec,
+  defineServer,
+  namedServer,
+  noreply,
+  serverStateOf,
+  started,
+} from "../../../engine/otp/index.ts";
 import { processAt } from "../../../engine/world/process-at.ts";
 import type { Failure, Outcome } from "./contract.ts";
 import { CALL_LOG } from "./names.ts";
@@ -28,10 +35,7 @@ export type CallLog = {
   readonly lastFailure: (Failure & Pick<LoggedCall, "caller" | "atUs">) | null;
 };
 
-export const callLogChild: ChildSpec = {
-  id: CALL_LOG,
-  start: ["gen_server", "start_link", [CALL_LOG, null, { name: CALL_LOG }]],
-};
+export const callLogChild: ChildSpec = namedServer(CALL_LOG);
 
 export const callLogModule = defineServer<CallLog>(CALL_LOG, {
   init: () =>

@@ -2,7 +2,7 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "../../../engine/otp/index.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import { type Problem, studyOf } from "../../black-box/index.ts";
 import { STUDY } from "../../studies/index.ts";
@@ -17,7 +17,7 @@ import { en } from "../text/en.ts";
 const RESTARTS_PER_WORKER = 10;
 
 function server(module: string, name: string, args: Term): ChildSpec {
-  return { id: name, start: ["gen_server", "start_link", [module, args, { name }]] };
+  return namedServer(name, args, module);
 }
 
 /** Gives up on an objective that nearly always fails. */

@@ -1,7 +1,7 @@
 /** rate-limiting: three nodes with one algorithm each, the same limit and the same bursts. */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
-import { defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
+import { defineSupervisor, namedServer, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
@@ -18,10 +18,7 @@ const supervisor = defineSupervisor("gateway_sup", (_ctx, options: GatewayOption
   "ok",
   [
     { strategy: "rest_for_one", intensity: 10, period: 5 },
-    [
-      rateLimiterChild(),
-      { id: GATEWAY, start: ["gen_server", "start_link", [GATEWAY, options, { name: GATEWAY }]] },
-    ],
+    [rateLimiterChild(), namedServer(GATEWAY, options)],
   ],
 ]);
 

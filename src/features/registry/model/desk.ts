@@ -8,6 +8,7 @@ import {
   type ChildSpec,
   defineServer,
   type NoreplyResult,
+  namedServer,
   noreply,
   started,
 } from "../../../engine/otp/index.ts";
@@ -109,5 +110,5 @@ export const deskModule = defineServer<Desk>("desk", {
 });
 
 export function deskChild(desk: string): ChildSpec {
-  return { id: desk, start: ["gen_server", "start_link", ["desk", desk, { name: desk }]] };
+  return namedServer(desk, desk, "desk");
 }

@@ -10,6 +10,7 @@ import { type Context, isTagged, type Module, Pid, type Term } from "../../../en
 import {
   defineServer,
   defineSupervisor,
+  namedServer,
   noreply,
   PLATFORM_MODULES,
   started,
@@ -217,15 +218,15 @@ const townRoot = defineSupervisor("town", (_ctx, plan) => [
   [
     { strategy: "rest_for_one", intensity: 5, period: 60 },
     [
-      { id: "houses", start: ["gen_server", "start_link", ["houses", null, { name: "houses" }]] },
+      namedServer("houses"),
       {
         id: "districts",
         type: "supervisor",
         shutdown: "infinity",
         start: ["supervisor", "start_link", ["districts", null, { name: "districts" }]],
       },
-      { id: "builder", start: ["gen_server", "start_link", ["builder", plan, { name: "builder" }]] },
-      { id: "crier", start: ["gen_server", "start_link", ["crier", plan, { name: "crier" }]] },
+      namedServer("builder", plan),
+      namedServer("crier", plan),
     ],
   ],
 ]);

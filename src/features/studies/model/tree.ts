@@ -1,6 +1,6 @@
 /** The supervision trees of a study: its server on one node, agents on the others, each on its own. */
 
-import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "../../../engine/otp/index.ts";
 import { STUDY, STUDY_OWNER, TUNER } from "./names.ts";
 import { type StudyPlan, studyModule } from "./study-server.ts";
 import { type TunerPlan, tunerModule } from "./tuner.ts";
@@ -10,10 +10,8 @@ export const TUNER_ROOM = "tuner_room";
 
 const FLAGS = { strategy: "one_for_one", intensity: 10, period: 10 } as const;
 
-const server = (module: string, plan: StudyPlan | TunerPlan, name: string): ChildSpec => ({
-  id: name,
-  start: ["gen_server", "start_link", [module, plan as never, { name }]],
-});
+const server = (module: string, plan: StudyPlan | TunerPlan, name: string): ChildSpec =>
+  namedServer(name, plan as never, module);
 
 const studyRoom = defineSupervisor(STUDY_ROOM, (_ctx, plan: StudyPlan) => [
   "ok",
@@ -26,10 +24,7 @@ const tunerRoom = defineSupervisor(TUNER_ROOM, (_ctx, plans: readonly TunerPlan[
 ]);
 
 /** The owner of a study, beside it on a node whose agents agree on variables. */
-export const STUDY_OWNER_CHILD: ChildSpec = {
-  id: STUDY_OWNER,
-  start: ["gen_server", "start_link", [STUDY_OWNER, null, { name: STUDY_OWNER }]],
-};
+export const STUDY_OWNER_CHILD: ChildSpec = namedServer(STUDY_OWNER);
 
 /** All that a study runs, but for its datasets; list them in a scenario's code. */
 export const STUDY_MODULES = [studyRoom, tunerRoom, studyModule, tunerModule];

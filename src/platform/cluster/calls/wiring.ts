@@ -1,7 +1,7 @@
 /** What a node of the platform runs for Comms, the data guard and the hot calls. */
 
 import type { Module } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineSupervisor, namedSupervisor } from "../../../engine/otp/index.ts";
 import { CIRCUIT_EVENTS, circuitChild, circuitModule } from "../../foundation/circuit-breaker/index.ts";
 import { type PoolConfig, poolModule } from "../../foundation/pool/index.ts";
 import { RATE_LIMITS, rateLimiterChild, rateLimiterModule } from "../../foundation/rate-limiter/index.ts";
@@ -32,14 +32,7 @@ const guardSupervisor = defineSupervisor(DATA_GUARD, () => {
   return ["ok", [{ strategy: "one_for_one", intensity: 30, period: 10 }, children]];
 });
 
-export const CALL_CHILDREN: readonly ChildSpec[] = [
-  {
-    id: DATA_GUARD,
-    start: ["supervisor", "start_link", [DATA_GUARD, null, { name: DATA_GUARD }]],
-    type: "supervisor",
-  },
-  commsChild(),
-];
+export const CALL_CHILDREN: readonly ChildSpec[] = [namedSupervisor(DATA_GUARD), commsChild()];
 
 export const CALL_SERVICES: readonly ServiceSpec[] = [RATE_LIMITS, DATA_POOL, COMMS].map((name) => ({
   name,

@@ -1,7 +1,7 @@
 /** The supervisor of a node's Foundation: its services, their dependencies and their settings. */
 
 import type { Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "../../../engine/otp/index.ts";
 import { ALERT_EVENTS, ALERTS, alertsChild } from "../../foundation/alerts/index.ts";
 import { FOUNDATION_EVENTS } from "../../foundation/catalogue.ts";
 import { CACHE_TTL, CONFIG_EVENTS, type ConfigSchema } from "../../foundation/config/index.ts";
@@ -124,9 +124,9 @@ function childSpecs(options: FoundationOptions): readonly ChildSpec[] {
     }),
     managedRegistryChild(),
     eventStoreChild(),
-    worker(SERVICE_REGISTRY, services),
-    worker(CONFIG_SERVER, { schema, listeners: services.map(({ name }) => name) }),
-    worker(HEALTH_MONITOR, { services, nodes }),
+    namedServer(SERVICE_REGISTRY, services),
+    namedServer(CONFIG_SERVER, { schema, listeners: services.map(({ name }) => name) }),
+    namedServer(HEALTH_MONITOR, { services, nodes }),
     alertsChild({ rules: ALERT_RULES, everyUs: ALERTS_EVERY_US, pager: null }),
   ];
 }
@@ -139,8 +139,4 @@ function foundationSettings(nodes: number): ConfigSchema {
     { path: EVENT_RETENTION, title: "Events kept per node", type, initial: HOT_LIMIT, min: 100, max: 10_000 },
     { path: "cluster.nodes", title: "Nodes", type, initial: nodes, min: nodes, max: nodes, isReadOnly: true },
   ];
-}
-
-function worker(name: string, args: Term): ChildSpec {
-  return { id: name, start: ["gen_server", "start_link", [name, args, { name }]] };
 }

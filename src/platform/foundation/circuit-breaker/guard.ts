@@ -9,7 +9,7 @@
 
 import { err, type Result } from "../../../engine/base/index.ts";
 import type { Blocking, Context, Node, Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, started } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineServer, namedServer, started } from "../../../engine/otp/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { admit, type Breaker, type BreakerConfig, CLOSED_BREAKER, settle } from "./breaker.ts";
 import { CIRCUIT_EVENTS } from "./events.ts";
@@ -28,7 +28,7 @@ export const circuitModule = defineServer<null>(CIRCUITS, {
 
 /** The owner of the tables, to be put under a supervisor. */
 export function circuitChild(): ChildSpec {
-  return { id: CIRCUITS, start: ["gen_server", "start_link", [CIRCUITS, null, { name: CIRCUITS }]] };
+  return namedServer(CIRCUITS);
 }
 
 /** Runs `body` unless the breaker of this name is open. */

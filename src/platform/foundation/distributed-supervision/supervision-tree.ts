@@ -6,7 +6,7 @@
  */
 
 import type { Context, Module } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "../../../engine/otp/index.ts";
 import { COPY_KEEPER, copyKeeperModule, PLACED_CHILDREN } from "./copy-keeper.ts";
 import { distributedSupervisorModule } from "./distributed-supervisor.ts";
 import { PLACEMENT_MACHINE } from "./placement-machine.ts";
@@ -29,7 +29,7 @@ const placementSupervisorModule = defineSupervisor(
 );
 
 function worker(module: string, args: Partial<SupervisionConfig>): ChildSpec {
-  return { id: module, start: ["gen_server", "start_link", [module, args, { name: module }]] };
+  return namedServer(module, args);
 }
 
 /** Distributed supervision on a node, to be put under its root supervisor after the consensus server. */

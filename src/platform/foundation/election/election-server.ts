@@ -24,6 +24,7 @@ import {
   type From,
   type InitResult,
   type NoreplyResult,
+  namedServer,
   noreply,
   reply,
   replyTo,
@@ -186,5 +187,5 @@ export const electionModule: Module = defineServer<ElectionState>(ELECTION, {
 
 /** The election server of a node, to be put under its root supervisor; `bully` wants a failure detector before it. */
 export function electionChild(options: ElectionOptions): ChildSpec {
-  return { id: ELECTION, start: ["gen_server", "start_link", [ELECTION, options, { name: ELECTION }]] };
+  return namedServer(ELECTION, options);
 }

@@ -2,7 +2,7 @@
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Blocking, Context, Node, Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, cast, tryCall } from "../../../engine/otp/index.ts";
+import { type ChildSpec, cast, namedServer, tryCall } from "../../../engine/otp/index.ts";
 import type { StoredEvent, StoreEvent } from "./event.ts";
 import { type AppendError, EVENT_STORE, type EventStoreConfig } from "./event-store.ts";
 import { type EventPage, type EventQuery, queryRows } from "./query.ts";
@@ -45,8 +45,5 @@ export function readEvents(node: Node, query: EventQuery = {}): EventPage {
 
 /** The event store of a node, to be put under its root supervisor. */
 export function eventStoreChild(config: EventStoreConfig = {}): ChildSpec {
-  return {
-    id: EVENT_STORE,
-    start: ["gen_server", "start_link", [EVENT_STORE, config, { name: EVENT_STORE }]],
-  };
+  return namedServer(EVENT_STORE, config);
 }

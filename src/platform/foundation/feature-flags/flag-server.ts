@@ -13,7 +13,7 @@ import {
   sendFromOutside,
   type Term,
 } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineServer, namedServer, noreply, started } from "../../../engine/otp/index.ts";
 import { tryPersist } from "../service/index.ts";
 import { FEATURE_FLAGS, type FlagValue, type FlagValues, writeFlags } from "./flag-table.ts";
 
@@ -36,7 +36,7 @@ export function installFlags(ctx: Context, initial: FlagValues): void {
 
 export function flagServerChild(): ChildSpec {
   const name = FEATURE_FLAGS;
-  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
+  return namedServer(name);
 }
 
 export function takesFlags(node: Node): boolean {

@@ -25,6 +25,7 @@ import {
   type From,
   type InitResult,
   type NoreplyResult,
+  namedServer,
   noreply,
   reply,
   started,
@@ -155,5 +156,5 @@ export const membershipModule: Module = defineServer<MembershipState>(MEMBERSHIP
 
 /** The membership server of a node, to be put under its root supervisor. */
 export function membershipChild(config: MembershipConfig): ChildSpec {
-  return { id: MEMBERSHIP, start: ["gen_server", "start_link", [MEMBERSHIP, config, { name: MEMBERSHIP }]] };
+  return namedServer(MEMBERSHIP, config);
 }

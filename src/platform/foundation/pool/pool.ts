@@ -17,6 +17,7 @@ import {
   cast,
   defineServer,
   type From,
+  namedServer,
   noreply,
   replyTo,
   type ServerName,
@@ -60,7 +61,7 @@ function settled(ctx: Context, { state, granted }: PoolChange): PoolState {
 
 /** A pool under this local name. */
 export function poolChild(name: string, config: PoolConfig): ChildSpec {
-  return { id: name, start: ["gen_server", "start_link", [POOL, config, { name }]] };
+  return namedServer(name, config, POOL);
 }
 
 /** Does `body` while holding a slot; `err("pool_timeout")` when there was none within the time. */

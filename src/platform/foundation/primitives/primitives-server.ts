@@ -22,6 +22,7 @@ import {
   type From,
   type InitResult,
   type NoreplyResult,
+  namedServer,
   noreply,
   reply,
   replyTo,
@@ -266,5 +267,5 @@ export const primitivesModule: Module = defineServer<PrimitivesState>(PRIMITIVES
 
 /** Locks and barriers of a node, to be put under its root supervisor after the consensus server. */
 export function primitivesChild(): ChildSpec {
-  return { id: PRIMITIVES, start: ["gen_server", "start_link", [PRIMITIVES, null, { name: PRIMITIVES }]] };
+  return namedServer(PRIMITIVES);
 }

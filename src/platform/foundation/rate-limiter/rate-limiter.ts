@@ -4,7 +4,7 @@
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, started } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineServer, namedServer, started } from "../../../engine/otp/index.ts";
 import type { Limit, LimiterPolicy } from "./limiter.ts";
 import { LIMITER_POLICIES } from "./policies.ts";
 
@@ -19,7 +19,7 @@ export const rateLimiterModule = defineServer<null>(RATE_LIMITS, {
 });
 
 export function rateLimiterChild(): ChildSpec {
-  return { id: RATE_LIMITS, start: ["gen_server", "start_link", [RATE_LIMITS, null, { name: RATE_LIMITS }]] };
+  return namedServer(RATE_LIMITS);
 }
 
 export type RateCheck =

@@ -24,6 +24,7 @@ import {
   type From,
   type InitResult,
   type NoreplyResult,
+  namedServer,
   noreply,
   reply,
   started,
@@ -151,8 +152,5 @@ export const sharedDataModule: Module = defineServer<SharedDataState>(SHARED_DAT
 
 /** The data server of a node, to be put under its root supervisor. */
 export function sharedDataChild(config: SharedDataConfig): ChildSpec {
-  return {
-    id: SHARED_DATA,
-    start: ["gen_server", "start_link", [SHARED_DATA, config, { name: SHARED_DATA }]],
-  };
+  return namedServer(SHARED_DATA, config);
 }

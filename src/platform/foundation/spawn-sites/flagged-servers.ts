@@ -17,6 +17,7 @@ import {
   type ChildSpec,
   cast,
   defineServer,
+  namedServer,
   noreply,
   type StartOptions,
   type StartResult,
@@ -59,7 +60,7 @@ export function withFlags(children: readonly ChildSpec[], servers: readonly Flag
 
 /** Moves the servers when their flags change. It must start after their supervisor, `parent`, and not under it. */
 export function flaggedServersChild(plan: Plan): ChildSpec {
-  return { id: FLAGGED, start: ["gen_server", "start_link", [FLAGGED, plan, { name: FLAGGED }]] };
+  return namedServer(FLAGGED, plan);
 }
 
 function* startServer(ctx: Context, server: FlaggedServer, args: GenServerArgs): Blocking<StartResult> {

@@ -11,6 +11,7 @@ import {
   defineServer,
   defineSupervisor,
   enterServer,
+  namedSupervisor,
   noreply,
   started,
   stop,
@@ -67,7 +68,7 @@ export function spawnBare(ctx: Context, kind: string, state: Term, link = false)
 
 export function helperSupervisorChild(): ChildSpec {
   const name = HELPER_SUPERVISOR;
-  return { id: name, start: ["supervisor", "start_link", [name, null, { name }]], type: "supervisor" };
+  return namedSupervisor(name);
 }
 
 const helperSupervisor = defineSupervisor(HELPER_SUPERVISOR, () => [

@@ -4,7 +4,7 @@
  */
 
 import type { Context, Node } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, started } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineServer, namedServer, started } from "../../../engine/otp/index.ts";
 
 const TABLE = "meters";
 
@@ -16,7 +16,7 @@ export const meterModule = defineServer<null>(TABLE, {
 });
 
 export function meterChild(): ChildSpec {
-  return { id: TABLE, start: ["gen_server", "start_link", [TABLE, null, { name: TABLE }]] };
+  return namedServer(TABLE);
 }
 
 /** Adds to a line, and answers what it shows now; 0 while nothing is measured. Also a level may go up and down so. */

@@ -17,6 +17,8 @@ import type { Blocking, Context, Module, Term } from "../../../engine/kernel/ind
 import {
   type ChildSpec,
   defineSupervisor,
+  namedServer,
+  namedSupervisor,
   type StartResult,
   type SupervisorInit,
   startLink,
@@ -51,11 +53,7 @@ export type AgentNodeConfig = {
 
 /** Children for the root supervisor of a node, in start order; one_for_one suits them. */
 export function agentNodeChildren(config: AgentNodeConfig): readonly ChildSpec[] {
-  const layer: ChildSpec = {
-    id: AGENT_LAYER,
-    start: ["supervisor", "start_link", [AGENT_LAYER, config, { name: AGENT_LAYER }]],
-    type: "supervisor",
-  };
+  const layer: ChildSpec = namedSupervisor(AGENT_LAYER, config);
   if (config.consensus === null) return [layer];
   return [{ id: CONSENSUS, start: [VARIABLES_LOG, "start_link", [config.consensus as Term]] }, layer];
 }
@@ -67,14 +65,10 @@ const agentLayer = defineSupervisor(
     [
       { strategy: "rest_for_one", intensity: 5, period: 10 },
       [
-        server(AGENT_DIRECTORY, null),
-        server(AGENT_STATES, null),
-        server(VARIABLES, config.variables as Term),
-        config.supervisor ?? {
-          id: AGENTS,
-          start: ["supervisor", "start_link", [AGENTS, config, { name: AGENTS }]],
-          type: "supervisor",
-        },
+        namedServer(AGENT_DIRECTORY, null),
+        namedServer(AGENT_STATES, null),
+        namedServer(VARIABLES, config.variables as Term),
+        config.supervisor ?? namedSupervisor(AGENTS, config),
       ],
     ],
   ],
@@ -113,7 +107,3 @@ const variablesLog: Module = {
 
 /** The supervisors of the agent layer and the start of its log; list them in a scenario's code. */
 export const NODE_MODULES: readonly Module[] = [agentLayer, agentsSupervisor, variablesLog];
-
-function server(name: string, args: Term): ChildSpec {
-  return { id: name, start: ["gen_server", "start_link", [name, args, { name }]] };
-}

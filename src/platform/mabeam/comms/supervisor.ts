@@ -1,7 +1,7 @@
 /** The supervision tree, the code and the metric of Comms. */
 
 import type { Module } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "../../../engine/otp/index.ts";
 import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
 import { type HubLimits, hubModule } from "./hub.ts";
 import { COMMS, COMMS_HELPERS } from "./protocol.ts";
@@ -19,7 +19,7 @@ const commsSupervisor = defineSupervisor(SUPERVISOR, (_ctx, limits: HubLimits) =
       type: "supervisor",
       shutdown: 1_000,
     },
-    { id: COMMS, start: ["gen_server", "start_link", [COMMS, limits, { name: COMMS }]] },
+    namedServer(COMMS, limits),
   ];
   return ["ok", [{ strategy: "one_for_all", intensity: 30, period: 10 }, children]];
 });

@@ -4,7 +4,7 @@
  * methods begin there; two stay in the centre to show what that is worth.
  */
 
-import { cos, exp, sin } from "../../../engine/numeric/index.ts";
+import { cos, exp, sin, sum } from "../../../engine/numeric/index.ts";
 import type { Objective } from "./objective.ts";
 import { cond9, mixed7 } from "./settings.ts";
 
@@ -23,7 +23,6 @@ function numeric(
   return { id, space, optimum, value: (point) => value(names.map((name) => Number(point[name]))) };
 }
 
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const shifted = (x: readonly number[], half: number): number[] =>
   x.map((value, i) => value - (SHIFT[i] as number) * half);
 

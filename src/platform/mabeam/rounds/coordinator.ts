@@ -5,7 +5,7 @@
  */
 
 import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineServer, namedServer, noreply, started } from "../../../engine/otp/index.ts";
 import {
   handleLogMessage,
   type LogClient,
@@ -53,7 +53,7 @@ export type CoordinatorState<V extends Term = Term, A extends Term = Term> = {
 type Protocol = RoundProtocol<Term, Term>;
 
 export function coordinatorChild(name: string): ChildSpec {
-  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
+  return namedServer(name);
 }
 
 /** A user's request `[name, "configure", settings]` changes some settings. */
