@@ -19,7 +19,7 @@ export interface ChartReadoutProps {
 export function ChartReadout({ data, cursor, format, unit }: ChartReadoutProps) {
   const atS = useStore(cursor, (state) => state.atS);
   const readout = readoutAt(data, atS, format);
-  const suffix = readout.values.length > 1 || unit === "" ? "" : `\u00a0${unit}`;
+  const suffix = readout.values.length > 1 || unit === "" ? "" : `${unit === "%" ? "" : "\u00a0"}${unit}`;
   return (
     <dl className="chart-readout">
       <div className={readout.atCursor ? "chart-readout-time chart-readout-at" : "chart-readout-time"}>

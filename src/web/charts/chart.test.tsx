@@ -58,7 +58,7 @@ describe("Chart", () => {
     fireEvent.keyDown(screen.getByRole("slider", { name: "A: time cursor" }), { key: "Home" });
     const other = screen.getByRole("figure", { name: "B" });
     expect(plain(other.textContent)).toContain("att 0.0 s");
-    expect(plain(other.textContent)).toContain("40 %");
+    expect(plain(other.textContent)).toContain("40%");
     const speaking = [...container.querySelectorAll("[aria-live=polite]")].filter(
       (live) => live.textContent !== "",
     );

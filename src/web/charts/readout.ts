@@ -47,7 +47,7 @@ export function readoutAt(data: ChartData, atS: number | null, format: ValueForm
 export function readoutSentence(readout: Readout, unit: string): string {
   if (readout.timeS === null) return "no sample here";
   const parts = [...readout.values, ...readout.ghosts].map((value) => `${value.label} ${value.text}`);
-  const suffix = unit === "" ? "" : ` ${unit}`;
+  const suffix = unit === "" || unit === "%" ? unit : ` ${unit}`;
   return [`${secondsText(readout.timeS)}: ${parts.join(", ")}${suffix}`, ...readout.marks].join("; ");
 }
 

@@ -36,7 +36,7 @@ function compare(jobs: readonly PlacementJob[]): Promise<void> {
     jobs.map((job) => ({
       key: keyOf(job),
       title: "A run",
-      order: { feature: id, scenario: id, parameters: job.parameters, job },
+      order: { feature: id, scenario: job.scenario, parameters: job.parameters, job },
     })),
   );
 }

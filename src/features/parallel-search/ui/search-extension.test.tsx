@@ -20,19 +20,12 @@ describe("teams that search", () => {
   test("say how far they are; the table twin has what is left to lose", () => {
     renderSearches();
     expect(screen.getByRole("figure", { name: "Random search" }).textContent).toContain("regret 69%");
-    expect(screen.getByRole("figure", { name: "Coordinated search" }).textContent).toContain(
-      "regret < 1%",
-    );
+    expect(screen.getByRole("figure", { name: "Coordinated search" }).textContent).toContain("regret < 1%");
     expect(screen.getByText("target not reached")).toBeDefined();
     expect(screen.getByText("reached after 4")).toBeDefined();
     fireEvent.click(screen.getByRole("button", { name: /^Show as table/ }));
     const rows = screen.getAllByRole("row").map((row) => row.textContent);
-    expect(rows).toEqual([
-      "after trialRandom searchCoordinated search",
-      "1100%90%",
-      "299%90%",
-      "469%< 1%",
-    ]);
+    expect(rows).toEqual(["after trialRandom searchCoordinated search", "1100%90%", "299%90%", "469%< 1%"]);
   });
   test("the optimum is shown on request only, and a team leads to its notebook", async () => {
     vi.spyOn(HTMLElement.prototype, "clientWidth", "get").mockReturnValue(400);
