@@ -3,7 +3,9 @@
 import type { ViewName } from "./assigns/views.ts";
 import type {
   Action,
+  CarriedParameters,
   ExportFile,
+  FeatureChange,
   FrameMessage,
   HaltMessage,
   Hello,
@@ -51,6 +53,7 @@ export interface Client {
   unmount(view: ViewName): Promise<Reply>;
   journal(): Promise<Reply<Journal>>;
   exportRun(format: string): Promise<Reply<ExportFile>>;
+  changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>>;
   /** Inputs of the open branch, oldest first, those still to come included. */
   inputs(): readonly InputRecord[];
   /** What the open run was given beside scenario, seed and inputs: parameters and seeded bugs, where there are any. */

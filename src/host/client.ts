@@ -76,6 +76,8 @@ export function createClient(options: ClientOptions): Client {
     },
     journal: () => ask((api) => api.journal()),
     exportRun: (format) => ask((api) => api.exportRun(format)),
+    changeFeatures: (change) =>
+      askLink(memory, (api) => api.changeFeatures(change), { deadlineMs: FETCH_DEADLINE_MS }),
     inputs: () => memory.inputs,
     settings: () => settingsOf(memory.opened),
     reopen: (untilUs) => reopen(memory, options, untilUs),

@@ -7,7 +7,7 @@
 import { type Endpoint, type Remote, releaseProxy, wrap } from "comlink";
 import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
 import type { CompareApi, Variations } from "./compare-protocol.ts";
-import type { Parameters, Reply } from "./protocol.ts";
+import type { Reply } from "./protocol.ts";
 
 /** A `Worker`, or in tests a message port that can be ended. */
 export interface CompareWorker extends Endpoint {
@@ -15,8 +15,6 @@ export interface CompareWorker extends Endpoint {
 }
 
 export interface CompareClient extends CompareApi {
-  /** The parameters say whether the scenario comes from a user's code. */
-  variations(scenario: string, parameters?: Parameters): Promise<Reply<Variations>>;
   end(): void;
 }
 
@@ -55,7 +53,9 @@ export function createCompareClient(
     });
 
   return {
-    variations: (scenario) => ask((remote) => remote.variations(scenario).then(worded)),
+    variations: (scenario, parameters) =>
+      ask((remote) => remote.variations(scenario, parameters).then(worded)),
+    changeFeatures: (change) => ask((remote) => remote.changeFeatures(change)),
     open: (a, b) => ask((remote) => remote.open(a, b)),
     advance: (untilUs) => ask((remote) => remote.advance(untilUs)),
     facts: () => ask((remote) => remote.facts()),

@@ -10,6 +10,7 @@ import { differenceOf } from "../analysis/compare/difference.ts";
 import { type Divergence, Lockstep } from "../analysis/compare/divergence.ts";
 import { firstFieldDifference } from "../analysis/compare/field-difference.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { changeFeatures } from "./change-features.ts";
 import type {
   CompareApi,
   CompareFacts,
@@ -24,7 +25,7 @@ import type {
 import { CompareViewport } from "./compare-viewport.ts";
 import type { Driving } from "./live-view.ts";
 import { type LoadResource, openSpec } from "./open-spec.ts";
-import type { Reply } from "./protocol.ts";
+import type { CarriedParameters, FeatureChange, Parameters, Reply } from "./protocol.ts";
 import { defectProblem, variationsOf } from "./variations.ts";
 import { eventRow } from "./views/event-rows.ts";
 import { loadView } from "./views/index.ts";
@@ -55,8 +56,12 @@ export class CompareHost implements CompareApi {
     this.#options = options;
   }
 
-  async variations(scenario: string): Promise<Reply<Variations>> {
-    return variationsOf(scenario);
+  async variations(scenario: string, parameters?: Parameters): Promise<Reply<Variations>> {
+    return variationsOf(scenario, parameters);
+  }
+
+  async changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>> {
+    return changeFeatures(change);
   }
 
   async open(a: RunSpec, b: RunSpec): Promise<Reply> {

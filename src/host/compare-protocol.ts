@@ -16,7 +16,7 @@ import type {
   VariablesAssigns,
   ViewName,
 } from "./assigns/views.ts";
-import type { Reply, RunSettings } from "./protocol.ts";
+import type { CarriedParameters, FeatureChange, Parameters, Reply, RunSettings } from "./protocol.ts";
 
 export type { DifferenceRow, ParameterSpec };
 
@@ -81,7 +81,10 @@ export interface Look {
 }
 
 export interface CompareApi {
-  variations(scenario: string): Promise<Reply<Variations>>;
+  /** The parameters say which features the scenario has, and whether it comes from a user's code. */
+  variations(scenario: string, parameters?: Parameters): Promise<Reply<Variations>>;
+  /** The parameters that still apply with other features. */
+  changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>>;
   /** Opens both at their start, in place of what was compared before. */
   open(a: RunSpec, b: RunSpec): Promise<Reply>;
   /** Runs both towards `untilUs`, for about a tenth of a second; to be asked again until `atUs` has come there. */

@@ -86,6 +86,18 @@ export type Transport =
   | { readonly kind: "run_until"; readonly us: number }
   | { readonly kind: "speed"; readonly speed: number };
 
+export interface FeatureChange extends Pick<RunSettings, "parameters"> {
+  readonly scenario: string;
+  /** The ids of all features to add to the scenario, in place of those in `parameters`. */
+  readonly features: readonly string[];
+}
+
+export interface CarriedParameters {
+  readonly parameters: Parameters;
+  /** For each value that the new features do not allow, why it is back at its default. */
+  readonly resets: readonly string[];
+}
+
 /** A lens asks for its view with parameters (filters, sort, selection …) and sends events to it. */
 export interface MountRequest {
   readonly view: ViewName;
@@ -107,6 +119,8 @@ export interface WorkerApi {
   journal(): Promise<Reply<Journal>>;
   /** The run so far as a file for another program; `format` is an id of the catalogue of exports. */
   exportRun(format: string): Promise<Reply<ExportFile>>;
+  /** The parameters that still apply with other features. It opens no run. */
+  changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>>;
   /** The port on which frames are posted and acknowledged (`{ack: frameId}`). */
   connect(port: MessagePort): Promise<Reply>;
   ping(): Promise<Reply<number>>;

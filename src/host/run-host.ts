@@ -24,7 +24,9 @@ import { loadLanguage } from "./load-language.ts";
 import { openSpec } from "./open-spec.ts";
 import type {
   Action,
+  CarriedParameters,
   ExportFile,
+  FeatureChange,
   HaltMessage,
   Hello,
   InputRecord,
@@ -138,6 +140,10 @@ export class RunHost implements WorkerApi {
   async exportRun(format: string): Promise<Reply<ExportFile>> {
     const { exportOf } = await import("./run-export.ts");
     return this.#withDriver((driver) => exportOf(driver.run, format));
+  }
+
+  async changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>> {
+    return (await import("./change-features.ts")).changeFeatures(change);
   }
 
   async ping(): Promise<Reply<number>> {

@@ -20,7 +20,8 @@ export function startComparing(): CompareClient {
   };
   const latest = (): CompareClient => current?.client ?? clientFor();
   return {
-    variations: (scenario, parameters) => clientFor(parameters).variations(scenario),
+    variations: (scenario, parameters) => clientFor(parameters).variations(scenario, parameters),
+    changeFeatures: (change) => clientFor(change.parameters).changeFeatures(change),
     open: async (a, b) =>
       sandboxKeyOf(a.parameters) === sandboxKeyOf(b.parameters)
         ? clientFor(a.parameters).open(a, b)

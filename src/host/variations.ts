@@ -2,7 +2,8 @@
 
 import { loadScenario } from "../catalog/load-scenario.ts";
 import { findSeededBug, SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
-import { belongsToFile } from "../engine/world/scenario.ts";
+import { belongsToFile, type Parameters } from "../engine/world/scenario.ts";
+import { WITH_PARAMETER } from "../platform/cluster/index.ts";
 import type { Variations } from "./compare-protocol.ts";
 import type { Reply } from "./protocol.ts";
 
@@ -16,8 +17,8 @@ export function defectProblem(defects: readonly string[]): string | undefined {
 }
 
 /** Parameters of the scenario, and the seeded bugs that one of its checkers finds. */
-export async function variationsOf(id: string): Promise<Reply<Variations>> {
-  const found = await loadScenario(id);
+export async function variationsOf(id: string, given: Parameters = {}): Promise<Reply<Variations>> {
+  const found = await loadScenario(id, given);
   if (!found.ok) return found;
   const { parameters, checkers } = found.value;
   const watched = new Set(checkers.map((checker) => checker.id));
@@ -25,6 +26,9 @@ export async function variationsOf(id: string): Promise<Reply<Variations>> {
   const named = defects.map(({ id, description }) => ({ id, description }));
   return {
     ok: true,
-    value: { parameters: parameters.filter((spec) => !belongsToFile(spec)), defects: named },
+    value: {
+      parameters: parameters.filter((spec) => !belongsToFile(spec) && spec.name !== WITH_PARAMETER),
+      defects: named,
+    },
   };
 }

@@ -33,6 +33,7 @@ export function recordingSession(): Recorded<Session> {
     navigate: note("navigate"),
     openLink: accept("openLink"),
     openRun: note("openRun"),
+    setFeatures: note("setFeatures"),
     act: accept("act"),
     plan: accept("plan"),
     actFromInspector: accept("actFromInspector"),
@@ -87,6 +88,8 @@ export function recordingClient(
         ok: true,
         value: { fileName: "run.txt", mime: "text/plain", text: "" },
       }),
+    changeFeatures: (change) =>
+      answer("changeFeatures", [change], { ok: true, value: { parameters: {}, resets: [] } }),
     inputs: () => inputs,
     settings: () => ({}),
     reopen: (untilUs) => answer("reopen", [untilUs], DONE),

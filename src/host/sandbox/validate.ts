@@ -55,6 +55,7 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
   act: inputs.item,
   journal: v.object({ scenario: scenarioId, seed: time, parameters, inputs, untilUs: time, hash: text }),
   exportRun: exportFile,
+  changeFeatures: v.object({ parameters, resets: v.array(text) }),
   variations: v.object({ parameters: parameterSpecs, defects: v.array(v.object({ id: text })) }),
   advance: v.object(progress),
   facts: v.object({ ...progress, rows: v.array(v.object({})), a: curves, b: curves }),

@@ -97,7 +97,7 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
         () => ({ ok: false, error: "The sandbox could not be loaded; reload the page." }),
       ),
     onOpen: ({ scenario, seed, parameters }) =>
-      runStore.setState({ code: codeIn(parameters), opened: { scenario, seed } }),
+      runStore.setState({ code: codeIn(parameters), opened: { scenario, seed, with: parameters?.["with"] } }),
     afterPaint: (callback) => afterPaintAndPause(() => whenDrawn(callback)),
     onFrame(frame) {
       applyFrame(runStore, frame);

@@ -22,7 +22,8 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
   useRun((run) => run.seed);
   const a = comparison.readRun();
   const branches = useOtherBranches();
-  const groups = choiceGroups(a, choices, branches);
+  const features = useRun((run) => run.features) ?? null;
+  const groups = choiceGroups(a, choices, branches, features);
   const [chosen, setChosen] = useState(parameter === undefined ? null : `parameter ${parameter.name}`);
   const [typed, setTyped] = useState(parameter === undefined ? null : String(parameter.value));
   const [problem, setProblem] = useState<string | null>(null);
@@ -33,7 +34,7 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
   const problemId = useId();
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const variation = variationOf(choice, value, branches);
+    const variation = variationOf(choice, value, branches, features);
     if (typeof variation === "string") return setProblem(variation);
     setProblem(null);
     // The default choice changes when the parameters arrive; the form keeps showing what is being compared.

@@ -36,11 +36,13 @@ const close = () => compareStore.setState({ isOpen: false });
 export function ComparePanel() {
   const comparison = useComparison();
   const scenario = useRun((run) => run.scenario);
+  const features = useRun((run) => run.parameters["with"]);
   const panel = usePanelFocus(close);
   useCloseWithLens();
+  const system = scenario === null ? null : `${scenario} ${features}`;
   useEffect(() => {
-    if (scenario !== null) void comparison.learn();
-  }, [comparison, scenario]);
+    if (system !== null) void comparison.learn();
+  }, [comparison, system]);
   return (
     <main className="compare" ref={panel} tabIndex={-1} aria-labelledby="compare-title">
       <header className="compare-header">

@@ -1,9 +1,10 @@
 /** The changes that the compare form offers for run B, and the parsing of a choice and its value. */
 
-import type { TimelineAssigns } from "../../host/assigns/views.ts";
+import type { ActiveFeature, TimelineAssigns } from "../../host/assigns/views.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
 import { inputTitle } from "../state/compare-messages.ts";
 import type { Variation } from "../state/compare-store.ts";
+import { addedFeatures, featureChoices, toggled } from "../state/feature-choices.ts";
 import { parseSeed } from "../state/url-state.ts";
 
 export interface ChoiceGroup {
@@ -27,7 +28,9 @@ export function choiceGroups(
   a: RunSpec | null,
   choices: Variations | null,
   branches: readonly OtherBranch[] = [],
+  features: readonly ActiveFeature[] | null = null,
 ): readonly ChoiceGroup[] {
+  const switches = features === null ? [] : featureChoices(features, addedFeatures(features));
   const groups: ChoiceGroup[] = [
     {
       title: "Scenario parameter",
@@ -35,6 +38,15 @@ export function choiceGroups(
         id: `parameter ${name}`,
         text: title,
       })),
+    },
+    {
+      title: "Feature",
+      entries: switches
+        .filter(({ isFixed, conflict }) => !isFixed && conflict === undefined)
+        .map(({ id, title, isOn }) => ({
+          id: `feature ${id}`,
+          text: `${isOn ? "Without" : "With"}: ${title}`,
+        })),
     },
     { title: "Randomness", entries: [{ id: "seed", text: "Another seed" }] },
     {
@@ -81,6 +93,7 @@ export function variationOf(
   id: string,
   value: string,
   branches: readonly OtherBranch[] = [],
+  features: readonly ActiveFeature[] | null = null,
 ): Variation | string {
   const [kind, name = ""] = id.split(" ");
   if (kind === "seed") {
@@ -89,6 +102,7 @@ export function variationOf(
   }
   if (kind === "branch")
     return branches.find((branch) => branch.id === name) ?? "This branch no longer exists.";
+  if (kind === "feature") return { kind: "features", features: toggled(addedFeatures(features ?? []), name) };
   if (kind === "input") return { kind: "without_input", index: Number(name) };
   if (kind === "defect") return { kind: "defect", id: name };
   const text = value.trim();

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { BranchPanel } from "./branch-panel.tsx";
 import { DetailsPopover } from "./details-popover.tsx";
+import { FeaturesPopover } from "./features-popover.tsx";
 import { InvariantList } from "./invariant-list.tsx";
 import { MomentList } from "./moment-list.tsx";
 import { ParametersPopover } from "./parameters-popover.tsx";
@@ -15,6 +16,7 @@ const OVERLAYS = {
       <ScenarioGallery close={() => overlay.onOpenChange(false)} />
     </Popover>
   ),
+  features: FeaturesPopover,
   parameters: ParametersPopover,
   analyse: AnalyseMenu,
   learn: LearnMenu,

@@ -3,6 +3,7 @@
 import { type ReactNode, useState } from "react";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import { belongsToFile } from "../../engine/world/scenario.ts";
+import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { Form } from "../parts/form.tsx";
 import type { Field } from "../parts/form-fields.ts";
@@ -29,17 +30,16 @@ export function ParametersPopover(overlay: OverlayProps): ReactNode {
 function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   const session = useSession();
   const allSpecs = useRun((run) => run.parameterSpecs) ?? [];
-  const specs = allSpecs.filter((spec) => !belongsToFile(spec));
+  const specs = allSpecs.filter((spec) => !isChosenElsewhere(spec));
   const values = useRun((run) => run.parameters) ?? {};
   const seed = useRun((run) => run.seed) ?? 0;
   const isSeedHidden = useIsSeedHidden();
   const [resets, setResets] = useState(0);
   const restart = (parameters: Parameters, newSeed?: unknown): void => {
     close();
-    // Files are chosen on the scenario's own page, and stay.
-    const files = withoutDefaults(allSpecs.filter(belongsToFile), values);
+    const kept = withoutDefaults(allSpecs.filter(isChosenElsewhere), values);
     void session.openRun({
-      parameters: { ...files, ...parameters },
+      parameters: { ...kept, ...parameters },
       ...(typeof newSeed === "number" && { seed: newSeed }),
     });
   };
@@ -62,6 +62,11 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
       </Form>
     </>
   );
+}
+
+/** Files are chosen on the scenario's own page, and features in their own control. */
+function isChosenElsewhere(spec: ParameterSpec): boolean {
+  return belongsToFile(spec) || spec.name === WITH_PARAMETER;
 }
 
 function withoutDefaults(specs: readonly ParameterSpec[], values: Parameters): Parameters {

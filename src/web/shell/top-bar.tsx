@@ -1,4 +1,4 @@
-/** The top bar: the scenario and its parameters, search, and the tools. A narrow window has the tools in one menu. */
+/** The top bar: the scenario, its features and parameters, search, and the tools. A narrow window has the tools in one menu. */
 import type { ReactNode } from "react";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { toggleBreak } from "../state/ui-store.ts";
@@ -25,6 +25,7 @@ export function TopBar(): ReactNode {
         <span className="scenario-title">{title}</span>
         <Icon name="chevronDown" size={14} />
       </PopoverButton>
+      <FeaturesButton />
       <PopoverButton label="Parameters" overlay="parameters" className="button parameters-button">
         <Icon name="sliders" size={16} />
         <span>Parameters</span>
@@ -40,6 +41,22 @@ export function TopBar(): ReactNode {
         <JournalInput />
       </div>
     </header>
+  );
+}
+
+function FeaturesButton(): ReactNode {
+  const titles = useRun((run) => run.features)?.map(({ title }) => title);
+  if (titles === undefined) return null;
+  return (
+    <PopoverButton
+      label={titles.length === 0 ? "Features" : `Features ${titles.length}`}
+      hint={titles.join(", ") || "Add serving, security, Kubernetes and more to this run"}
+      overlay="features"
+      className="button features-button"
+    >
+      <Icon name="toggle" size={16} />
+      <span>Features</span> {titles.length === 0 ? null : <b>{titles.length}</b>}
+    </PopoverButton>
   );
 }
 

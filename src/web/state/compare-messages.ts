@@ -26,6 +26,8 @@ export function specDifferences(
   add("Seed", String(a.seed), String(b.seed));
   const specs = new Map((choices?.parameters ?? []).map((spec) => [spec.name, spec]));
   const names = new Set([...Object.keys(a.parameters ?? {}), ...Object.keys(b.parameters ?? {})]);
+  add("Features", String(a.parameters?.["with"] || "none"), String(b.parameters?.["with"] || "none"));
+  names.delete("with");
   for (const name of [...names].sort()) {
     const spec = specs.get(name);
     const valueIn = (run: RunSpec): string => String(run.parameters?.[name] ?? spec?.initial ?? "default");

@@ -17,6 +17,8 @@ import type { LensId } from "../pages/index.ts";
 /** The one thing that is different in B. */
 export type Variation =
   | { readonly kind: "parameter"; readonly name: string; readonly value: number | string | boolean }
+  /** These platform features in place of those that A adds to its scenario. */
+  | { readonly kind: "features"; readonly features: readonly string[] }
   | { readonly kind: "seed"; readonly seed: number }
   /** Without one intervention of A, by its place among them. */
   | { readonly kind: "without_input"; readonly index: number }
@@ -105,6 +107,8 @@ export function runWith(a: RunSpec, variation: Variation): RunSpec {
   switch (variation.kind) {
     case "parameter":
       return { ...a, parameters: { ...a.parameters, [variation.name]: variation.value } };
+    case "features":
+      return { ...a, parameters: { ...a.parameters, with: variation.features.toSorted().join("+") } };
     case "seed":
       return { ...a, seed: variation.seed };
     case "without_input":

@@ -5,7 +5,7 @@
  * Invariants
  * - Every start makes the answers of the one before void.
  * - While the run plays, its comparison follows a few times a second; at rest nothing is asked.
- * - Another scenario ends it; another seed, branch or intervention starts it anew with the same variation.
+ * - Another scenario or other features end it; another seed, branch or intervention starts it anew with the same variation.
  */
 
 import type { CompareClient } from "../../host/compare-client.ts";
@@ -33,6 +33,7 @@ export interface Comparison {
   stop(): void;
 }
 
+const DONE: Reply = { ok: true, value: null };
 const FOLLOW_MS = 300;
 const FACTS_EVERY_MS = 700;
 
@@ -101,7 +102,15 @@ async function open(options: ComparisonOptions, memory: Memory, variation: Varia
     sight: null,
     stage: { kind: "running", percent: 0 },
   });
-  const reply = await ask(options, memory, (client) => client.open(a, b));
+  const reply = await ask(options, memory, async (client) => {
+    if (variation.kind !== "features") return client.open(a, b);
+    // Only the worker knows which of A's parameters these features have.
+    const carried = await client.changeFeatures({ ...a, features: variation.features });
+    if (!carried.ok || mine !== memory.generation) return carried.ok ? DONE : carried;
+    const fitted = { ...b, parameters: carried.value.parameters };
+    options.store.setState({ b: fitted });
+    return client.open(a, fitted);
+  });
   if (mine !== memory.generation) return;
   if (reply.ok) await follow(options, memory, mine);
   else fail(options, memory, reply.error);
@@ -140,7 +149,12 @@ function onRun(options: ComparisonOptions, memory: Memory, { state, before }: Ru
   const { variation, stage, a, facts } = options.store.getState();
   const { run } = state.assigns;
   if (variation === null || a === null || stage.kind === "problem" || run === undefined) return;
-  if (run.scenario !== a.scenario) {
+  // The variation may name a parameter that is gone. Swapping A and B changes the features on purpose.
+  const hasOtherFeatures = run.features !== before.assigns.run?.features && variation.kind !== "run";
+  if (
+    run.scenario !== a.scenario ||
+    (hasOtherFeatures && run.parameters["with"] !== (a.parameters?.["with"] ?? ""))
+  ) {
     stop(options, memory);
     return;
   }
@@ -192,6 +206,7 @@ function isOtherRun({ assigns: now }: RunState, { assigns: before }: RunState): 
     (now.run?.events ?? 0) < (before.run?.events ?? 0) ||
     now.run?.seed !== before.run?.seed ||
     now.run?.scenario !== before.run?.scenario ||
+    now.run?.features !== before.run?.features ||
     now.timeline?.inputs !== before.timeline?.inputs ||
     now.timeline?.branch !== before.timeline?.branch
   );

@@ -61,7 +61,8 @@ export async function openAddress(
     { view: "timeline", params: {} },
     { view: "inspector", params: { target: selection, level } },
   ];
-  if (!report(await client.open(request, views))) return code !== undefined && showAnother();
+  if (!report(await client.open(request, views)))
+    return (code !== undefined || address.parameters?.["with"] !== undefined) && showAnother();
   uiStore.setState({ lens, selection });
   return true;
 }

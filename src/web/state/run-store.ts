@@ -35,7 +35,7 @@ export interface RunState {
   /** The reference of the open run's code. Unlike the assigns, it is known even if the run fails before its first frame. */
   readonly code?: string | undefined;
   /** The run that was opened last. Until its first frame arrives, the assigns are those of the run before. */
-  readonly opened?: { readonly scenario: string; readonly seed: number };
+  readonly opened?: { readonly scenario: string; readonly seed: number; readonly with?: unknown };
   /** The first live event has been painted, so optional code may be fetched. */
   readonly hasBeenLive: boolean;
 }

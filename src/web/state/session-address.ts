@@ -121,8 +121,11 @@ export function followAddress(options: SessionOptions): AddressFollower {
   };
 }
 
-function showsOpenedRun({ assigns: { run }, opened = run }: RunState): boolean {
-  return run !== undefined && run.scenario === opened?.scenario && run.seed === opened.seed;
+/** Features count, because they change the defaults of other parameters. */
+function showsOpenedRun({ assigns: { run }, opened }: RunState): boolean {
+  if (run === undefined || opened === undefined) return run !== undefined;
+  const hasFeatures = (run.parameters["with"] ?? "") === (opened.with ?? "");
+  return run.scenario === opened.scenario && run.seed === opened.seed && hasFeatures;
 }
 
 function resumePointOf(options: SessionOptions): ResumePoint | undefined {

@@ -59,6 +59,8 @@ export interface Session {
   openLink(address: Omit<Address, "display" | "lesson" | "carried">, isPlaying: boolean): Promise<boolean>;
   /** Opens another scenario, seed or set of parameters from its start. */
   openRun(run: RunChange): Promise<void>;
+  /** Starts the run again with these features besides the scenario's own. */
+  setFeatures(features: readonly string[]): Promise<void>;
   /** `forUs`: what lasts ends by itself after so long. False when it was refused (a notice says why). */
   act(action: Action, forUs?: number): Promise<boolean>;
   /** Makes these the interventions that are to come. */
@@ -119,6 +121,8 @@ export function createSession(options: SessionOptions): Session {
       const fresh = addressOfFreshRun(now, run);
       await open({ ...fresh, lens: lensAfter(now, fresh) });
     },
+    setFeatures: async (features) =>
+      (await import("./set-features.ts")).setFeatures(options, features, { open, report }),
     act: async (action, forUs) => report(await client.act(action, forUs)),
     plan: async (coming) => report(await client.plan(coming)),
     actFromInspector: (entry) => session.act(entry.action as unknown as Action),

@@ -1,9 +1,22 @@
 /** A run's parameters as the `set` field of a link. */
 
 import type { Parameters } from "../../host/protocol.ts";
+import { normalizeFeatureList } from "./feature-list.ts";
 
 export function writeSetting([name, value]: readonly [string, number | string | boolean]): string {
-  return `${encodeURIComponent(name)}:${encodeURIComponent(escapeBlanks(String(value)))}`;
+  const text = encodeURIComponent(escapeBlanks(String(value)));
+  return `${encodeURIComponent(name)}:${name === "with" ? text.replaceAll("%2B", "+") : text}`;
+}
+
+/** The parameters of a link. Its features may also be written on their own, as `with=serving+security`. */
+export function readParameters(
+  fields: ReadonlyMap<string, string>,
+  problems: string[],
+): { readonly parameters?: Parameters } {
+  const given = readSettings(fields.get("set"), problems);
+  if (!fields.has("with") && given.parameters?.["with"] === undefined) return given;
+  const lists = [given.parameters?.["with"], fields.get("with")].filter((list) => list !== undefined);
+  return { parameters: { ...given.parameters, with: normalizeFeatureList(lists.join("+")) } };
 }
 
 /** `set=taskEveryMs:2000;agentsPerNode:1`. Which names and values a scenario knows is the worker's to judge. */

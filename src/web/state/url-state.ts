@@ -34,7 +34,7 @@ import { readLinkFields } from "./link-fields.ts";
 import { writeLinkFiles } from "./link-files.ts";
 import { guardEnd, splitLink } from "./link-repair.ts";
 import { packInputs, unpackInputs } from "./packed-inputs.ts";
-import { decode, readSettings, writeSetting } from "./settings-codec.ts";
+import { decode, readParameters, writeSetting } from "./settings-codec.ts";
 import { parseSeconds, TIME_MAX_S, writeSeconds } from "./virtual-time.ts";
 
 export interface Address {
@@ -78,7 +78,7 @@ const SPEED_MAX = 100;
 export const LINK_LENGTH_MAX = 2_000;
 
 const KEYS: readonly string[] = [
-  ...["v", "seed", "lens", "sel", "t", "until", "speed", "set", "plant", "do", "x", "file"],
+  ...["v", "seed", "lens", "sel", "t", "until", "speed", "set", "with", "plant", "do", "x", "file"],
   ...DISPLAY_KEYS,
   ...LESSON_KEYS,
   ...CARRIED_KEYS,
@@ -145,7 +145,7 @@ export function parseAddress(
     untilUs: read("until", (text) => parseTime("until", text), fallback.untilUs),
     speed: read("speed", parseSpeed, fallback.speed),
     inputs: readInputs(fields, problems),
-    ...readSettings(fields.get("set"), problems),
+    ...readParameters(fields, problems),
     ...readDefects(fields.get("plant")),
     ...(fields.has("file") && { files: fields.get("file")?.split(".") ?? [] }),
     ...readDisplay(fields, problems),

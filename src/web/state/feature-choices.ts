@@ -1,0 +1,38 @@
+/** The features that the page offers to switch on or off in a run. */
+
+import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
+import type { ActiveFeature } from "../../host/assigns/views.ts";
+import { type FeatureSummary, whyInConflict } from "../../platform/cluster/index.ts";
+
+export interface FeatureChoice extends ActiveFeature {
+  readonly isOn: boolean;
+  /** Why it cannot be switched on beside the others. */
+  readonly conflict: string | undefined;
+}
+
+/** The ids of the features that a run has besides its scenario's own. */
+export function addedFeatures(active: readonly ActiveFeature[]): readonly string[] {
+  return active.filter(({ isFixed }) => !isFixed).map(({ id }) => id);
+}
+
+/** The scenario's own features come first. */
+export function featureChoices(
+  active: readonly ActiveFeature[],
+  added: readonly string[],
+  builtIn: readonly FeatureSummary[] = FEATURE_SUMMARIES,
+): readonly FeatureChoice[] {
+  const fixed = active.filter(({ isFixed }) => isFixed);
+  const optional = builtIn
+    .filter(({ id }) => fixed.every((one) => one.id !== id))
+    .map((feature) => ({ ...feature, isFixed: false }))
+    .sort((a, b) => a.title.localeCompare(b.title, "en"));
+  const on = [...fixed, ...optional.filter(({ id }) => added.includes(id))];
+  return [...fixed, ...optional].map((feature) => {
+    const isOn = on.includes(feature);
+    return { ...feature, isOn, conflict: isOn ? undefined : whyInConflict([...on, feature]) };
+  });
+}
+
+export function toggled(added: readonly string[], id: string): readonly string[] {
+  return added.includes(id) ? added.filter((other) => other !== id) : [...added, id];
+}
