@@ -87,7 +87,9 @@ test("reset only drops the edits when the run has the defaults", () => {
 test("every parameter that is not chosen with a file has a control that shows its default", () => {
   for (const { id, parameters } of SCENARIOS) {
     show(parameters);
-    for (const { title, initial } of parameters.filter((spec) => !belongsToFile(spec))) {
+    for (const { title, initial } of parameters.filter(
+      (spec) => !belongsToFile(spec) && spec.name !== "with",
+    )) {
       const control = screen.getByLabelText<HTMLInputElement>(title);
       expect(typeof initial === "boolean" ? control.checked : control.value, `${id}: ${title}`).toBe(
         typeof initial === "boolean" ? initial : String(initial),

@@ -1,0 +1,104 @@
+// Platform features on the page: the control, links, Compare, Measure and a user's own code.
+
+import { readFileSync } from "node:fs";
+import { expect, type Page, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { headless } from "./headless.ts";
+import { openPage, waitForRun } from "./page.ts";
+
+const PATIENT = { timeout: 90_000 };
+const SMALL = "nodes:3;agentsPerNode:1";
+test.setTimeout(240_000);
+
+const pageButton = (page: Page, name: string) =>
+  page.getByRole("navigation", { name: "Pages" }).getByRole("button", { name, exact: true });
+
+async function toggleFeatures(page: Page, ...titles: RegExp[]): Promise<void> {
+  await page.getByRole("button", { name: /^Features/ }).press("Enter");
+  for (const name of titles) await page.getByRole("switch", { name }).press("Space");
+  await page.getByRole("button", { name: "Apply and restart" }).press("Enter");
+}
+
+test("a switch brings a feature's code, page and parameters, and takes them away again", async ({ page }) => {
+  const fetched = new Set<string>();
+  page.on("request", (request) => fetched.add(/\/feature\.([^.]+)\./.exec(request.url())?.[1] ?? "platform"));
+  await openPage(page, `#/run/platform?set=${SMALL}&t=1`);
+  expect([...fetched]).toEqual(["platform"]);
+  await toggleFeatures(page, /^Federated/);
+  await pageButton(page, "Federation").click(PATIENT);
+  expect([...fetched]).toEqual(["platform", "federated"]);
+
+  await page.getByRole("button", { name: "Parameters" }).click();
+  const form = page.getByRole("form", { name: "Scenario parameters" });
+  await expect(form.getByLabel("Features")).toHaveCount(0);
+  await form.locator("summary", { hasText: /^Federated/ }).click();
+  await form.getByLabel("Poisoned agents").fill("1");
+  await page.keyboard.press("Enter");
+  await expect(page).toHaveURL(/with:federated.*:1(&|$)/);
+
+  await toggleFeatures(page, /^Federated/, /^Kubernetes/);
+  await expect(page).toHaveURL(new RegExp(`lens=overview.*set=with:kubernetes;${SMALL}$`), PATIENT);
+  await expect(pageButton(page, "Federation")).toHaveCount(0);
+  await page.getByRole("button", { name: /^Features/ }).click();
+  const edge = page.getByRole("switch", { name: /^Edge/ });
+  await expect(edge).toBeDisabled();
+  await expect(edge).toHaveAccessibleDescription(/cannot run together/);
+  expect(await axeFindings(page)).toEqual([]);
+});
+
+test("a link has the hash of the command line, also in a new worker, in Measure and in Compare", async ({
+  page,
+}) => {
+  const settings = ["--set", "nodes=3,agentsPerNode=1", "--until", "2s"];
+  const { hash } = headless("run", "platform", "--with", "federated,serving", ...settings);
+  await openPage(page, `#/run/platform?with=serving, federated&set=${SMALL}&t=2`);
+  const isThere = (run: { hashAtUs: number }) => run.hashAtUs === 2_000_000;
+  expect((await waitForRun(page, isThere)).hash).toBe(hash);
+  await expect(page).toHaveURL(/with:federated\+serving/);
+  await page.evaluate("window.mabeam.session.reopen(2_000_000)");
+  expect((await waitForRun(page, isThere)).hash).toBe(hash);
+
+  await page.keyboard.press("b");
+  const compare = page.getByRole("main", { name: "Compare" });
+  await compare.getByLabel("Change in B").selectOption("feature federated");
+  await compare.getByRole("button", { name: "Compare", exact: true }).click();
+  await expect(compare.getByText("Both runs have reached the current time.")).toBeVisible(PATIENT);
+  await expect(compare.getByRole("row", { name: "Features federated+serving serving" })).toBeVisible();
+  await page.keyboard.press("Escape");
+
+  await page.keyboard.press("m");
+  const measure = page.getByRole("complementary", { name: "Measure" });
+  await measure.getByLabel("Duration (s)").fill("2");
+  await measure.getByRole("button", { name: "Run 10 seeds" }).click(PATIENT);
+  await measure.getByText("All runs (10)").click(PATIENT);
+  await measure.getByRole("button", { name: "Open seed 42", exact: true }).click();
+  await expect(measure.getByRole("status").first()).toContainText(`hash ${hash}`, PATIENT);
+  await expect(measure.getByRole("status").first()).toContainText("the same state");
+});
+
+for (const [list, words] of [
+  ["serving+sering", /no feature "sering"/],
+  ["kubernetes+edge", /cannot run together/],
+] as const)
+  test(`with=${list} is explained, and the platform opens without features`, async ({ page }) => {
+    await openPage(page, `#/run/platform?with=${list}`);
+    await expect(page.getByText(words).first()).toBeVisible();
+  });
+
+test("a user's Python policy takes features in its sandbox", async ({ page }) => {
+  const file = "examples/voting-policy.py";
+  const { hash } = headless("run", file, "--with", "federated", "--until", "1s");
+  await openPage(page, "#/run/python-policy?t=0.1");
+  await page.getByRole("button", { name: "Edit code" }).click();
+  const editor = page.getByRole("complementary", { name: "Code editor" });
+  await editor
+    .locator("input[type=file]")
+    .setInputFiles({ name: "mine.py", mimeType: "text/plain", buffer: readFileSync(file) });
+  await expect(editor.getByRole("textbox", { name: "Code of mine.py" })).toBeVisible();
+  await editor.getByRole("button", { name: "Run", exact: true }).click();
+  await expect(page).toHaveURL(/code:/, PATIENT);
+  await toggleFeatures(page, /^Federated/);
+  await expect(pageButton(page, "Federation")).toBeVisible(PATIENT);
+  await page.evaluate(`window.mabeam.session.transport({ kind: "seek", us: 1_000_000 })`);
+  expect((await waitForRun(page, (run) => run.hashAtUs === 1_000_000 && !run.playing)).hash).toBe(hash);
+});
