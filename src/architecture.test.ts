@@ -53,7 +53,7 @@ const architecture: Architecture = {
       screen,
     ),
     "feature view": layer("features/[^/]+/view/", [...analysis, "feature", "host"], []),
-    feature: layer("features/", analysis),
+    feature: { ...layer("features/", analysis), npm: ["valibot"] },
     catalog: layer("catalog/", [...analysis, "feature", "feature view", "feature ui", "host", "web"], []),
     host: layer(
       "host/",

@@ -1,24 +1,48 @@
 /** The memory as a JSON file. The README describes the format. */
 
+import * as v from "valibot";
 import { decodeBytes, err, ok, parseJson, type Result } from "../../engine/base/index.ts";
-import { CAPACITY, type Entry, embed, GAIN_MAX, type Setting } from "./model/vector-store.ts";
+import { CAPACITY, type Entry, embed, GAIN_MAX } from "./model/vector-store.ts";
 
 const FORMAT = "mabeam-agent-memory";
 const VERSION = 1;
 const BYTES_MAX = 2_000_000;
 
-const SETTING_RANGES = { learningRate: [0.000_01, 1], momentum: [0, 0.99], batchSize: [4, 256] } as const;
 const NATS_MAX = 1e15;
 
-/** Each number of an entry, by its path. */
-const RANGES: readonly (readonly [path: string, range: readonly [number, number]])[] = [
-  ...["from", "to"].flatMap((side) =>
-    Object.entries(SETTING_RANGES).map(([name, range]) => [`${side}.${name}`, range] as const),
-  ),
-  ["loss", [0, NATS_MAX]],
-  ["gain", [-GAIN_MAX, GAIN_MAX]],
-  ["margin", [0, NATS_MAX]],
-];
+function number(min: number, max: number): v.GenericSchema<number> {
+  const message = `a number ${max === NATS_MAX ? `of at least ${min}` : `from ${min} to ${max}`}`;
+  return v.pipe(v.number(message), v.minValue(min, message), v.maxValue(max, message));
+}
+
+/** An object whose absent fields, even all of them, are reported with their own message. */
+function fields<Entries extends v.ObjectEntries>(
+  entries: Entries,
+): v.GenericSchema<unknown, v.InferOutput<v.ObjectSchema<Entries, undefined>>> {
+  const absent = Object.fromEntries(Object.keys(entries).map((key) => [key, undefined]));
+  return v.pipe(
+    v.unknown(),
+    v.transform((given) => ({ ...absent, ...(typeof given === "object" && given) })),
+    v.object(entries),
+  );
+}
+
+const SETTING = fields({
+  learningRate: number(0.000_01, 1),
+  momentum: number(0, 0.99),
+  batchSize: number(4, 256),
+});
+const ENTRY = fields({
+  from: SETTING,
+  to: SETTING,
+  loss: number(0, NATS_MAX),
+  gain: number(-GAIN_MAX, GAIN_MAX),
+  margin: number(0, NATS_MAX),
+});
+const DOCUMENT = fields({
+  version: v.literal(VERSION, String(VERSION)),
+  entries: v.array(v.unknown(), "a list"),
+});
 
 export function memoryDocument(entries: readonly Entry[]): object {
   return { format: FORMAT, version: VERSION, entries };
@@ -36,51 +60,34 @@ export function parseMemory(bytes: Uint8Array): Result<readonly Entry[]> {
   if (tooLarge !== undefined) return err(tooLarge);
   const document = readJson(decodeBytes(bytes).trim());
   if (!document.ok) return document;
-  const [format, version, entries] = ["format", "version", "entries"].map((key) =>
-    valueAt(document.value, key),
-  );
-  if (format !== FORMAT) return err(`this is not an exported agent memory: "format" must be "${FORMAT}"`);
-  if (version !== VERSION) return err(`"version" must be ${VERSION}; got ${shown(version)}`);
-  if (!Array.isArray(entries)) return err(`"entries" must be a list; got ${shown(entries)}`);
-  if (entries.length > CAPACITY)
-    return err(`a memory holds at most ${CAPACITY} entries; the file has ${entries.length}`);
-  for (const [i, entry] of entries.entries()) {
-    for (const [path, [min, max]] of RANGES) {
-      const value = valueAt(entry, path);
-      if (typeof value === "number" && value >= min && value <= max) continue;
-      const range = max === NATS_MAX ? `of at least ${min}` : `from ${min} to ${max}`;
-      return err(`entry ${i + 1}: "${path}" must be a number ${range}; got ${shown(value)}`);
-    }
+  if (!v.is(v.object({ format: v.literal(FORMAT) }), document.value))
+    return err(`this is not an exported agent memory: "format" must be "${FORMAT}"`);
+  const file = v.safeParse(DOCUMENT, document.value);
+  if (!file.success) return err(problemText(file.issues[0]));
+  const given = file.output.entries;
+  if (given.length > CAPACITY)
+    return err(`a memory holds at most ${CAPACITY} entries; the file has ${given.length}`);
+  const entries: Entry[] = [];
+  for (const [index, one] of given.entries()) {
+    const entry = v.safeParse(ENTRY, one);
+    if (!entry.success) return err(`entry ${index + 1}: ${problemText(entry.issues[0])}`);
+    entries.push({
+      id: `imported/${String(index + 1).padStart(3, "0")}`,
+      ...entry.output,
+      vector: embed(entry.output),
+    });
   }
-  return ok((entries as readonly Entry[]).map(cleanEntry));
+  return ok(entries);
 }
 
-function cleanEntry({ from, to, loss, gain, margin }: Entry, index: number): Entry {
-  const clean = ({ learningRate, momentum, batchSize }: Setting): Setting => ({
-    learningRate,
-    momentum,
-    batchSize,
-  });
-  const situation = { from: clean(from), to: clean(to), loss };
-  return {
-    id: `imported/${String(index + 1).padStart(3, "0")}`,
-    ...situation,
-    gain,
-    margin,
-    vector: embed(situation),
-  };
+function problemText(issue: v.BaseIssue<unknown>): string {
+  return `"${v.getDotPath(issue)}" must be ${issue.message}; got ${shown(issue.input)}`;
 }
 
 function readJson(text: string): Result<unknown> {
   if (text === "") return err("the file is empty");
   const json = parseJson(text);
   return json.ok ? json : err(`the file is not valid JSON (${json.error})`);
-}
-
-function valueAt(root: unknown, path: string): unknown {
-  return path
-    .split(".")
-    .reduce((value, key) => (value as Record<string, unknown> | null | undefined)?.[key], root);
 }
 
 function shown(value: unknown): string {

@@ -1,5 +1,6 @@
 /** Reads a tree from JSON, as the dump script, the Elixir importer and the editor write it. Every refusal names the process. */
 
+import * as v from "valibot";
 import { err, nearestName, ok, parseJson, type Result } from "../../../engine/base/index.ts";
 import type { Shutdown } from "../../../engine/otp/index.ts";
 import {
@@ -34,6 +35,13 @@ const DYNAMIC_CHILDREN_MAX = 20;
 const CHILD_KEYS = ["id", "type", "restart", "shutdown", "significant", "assumptions", "modules", "alive"];
 const WORKER_KEYS = [...CHILD_KEYS, "crashesPerMinute", "startMs", "dependsOn"];
 const SUPERVISOR_KEYS = [...CHILD_KEYS, "strategy", "intensity", "period", "autoShutdown", "children"];
+const WHOLE = v.pipe(v.number(), v.integer());
+const CHILD = v.looseObject({ id: v.union([v.string(), v.number()]) });
+const ROOT = v.looseObject({ children: v.unknown() });
+const SHUTDOWN = v.union([
+  v.picklist(["infinity", "brutal_kill"]),
+  v.pipe(WHOLE, v.minValue(0), v.maxValue(0xffff_ffff)),
+]);
 
 export function readTreeText(text: string, names?: TreeNames): Result<Tree> {
   if (text.length > TEXT_LENGTH_MAX) return err(`a tree may have at most ${TEXT_LENGTH_MAX / 1e6} MB`);
@@ -43,7 +51,7 @@ export function readTreeText(text: string, names?: TreeNames): Result<Tree> {
 
 /** `names` is filled with the names of the tree. */
 export function readTree(value: unknown, names: TreeNames = new TreeNames()): Result<Tree> {
-  if (!isFields(value) || !("children" in value))
+  if (!v.is(ROOT, value))
     return err('this is not a supervision tree: expected an object with "strategy" and "children"');
   if (value["id"] instanceof Object) return err('the "id" of the root must be text or a number');
   const given = Array.isArray(value["assumptions"]) ? value["assumptions"] : [];
@@ -70,8 +78,11 @@ function readProcess(fields: Fields, depth: number, reading: Reading): ProcessSp
     );
   if (!isSupervisor && fields["type"] === "supervisor")
     reading.assumptions.push(`${id} is a supervisor whose children are not known; it runs as one process.`);
-  const significant = fields["significant"] ?? false;
-  if (typeof significant !== "boolean") refuse(`${id}: significant must be true or false`);
+  const significant = read(
+    v.boolean(),
+    fields["significant"] ?? false,
+    `${id}: significant must be true or false`,
+  );
   const common = {
     id,
     restart: choice(id, fields, "restart", RESTART_TYPES),
@@ -88,30 +99,30 @@ function readProcess(fields: Fields, depth: number, reading: Reading): ProcessSp
 type Own<Spec> = Omit<Spec, "id" | "restart" | "shutdown" | "significant">;
 
 function workerFields(id: string, fields: Fields): Own<WorkerSpec> {
-  const dependsOn = fields["dependsOn"] ?? [];
-  if (!Array.isArray(dependsOn) || dependsOn.some((name) => typeof name !== "string"))
-    refuse(`${id}: dependsOn must be a list of ids`);
+  const dependsOn = read(
+    v.array(v.string()),
+    fields["dependsOn"] ?? [],
+    `${id}: dependsOn must be a list of ids`,
+  );
   return {
     type: "worker",
     crashesPerMinute: number(id, fields, "crashesPerMinute", [0, 0, CRASHES_PER_MINUTE_MAX]),
     startMs: number(id, fields, "startMs", [0, 0, START_MAX_MS]),
-    dependsOn: [...new Set<string>(dependsOn)],
+    dependsOn: [...new Set(dependsOn)],
   };
 }
 
 function supervisorFields(id: string, fields: Fields, depth: number, reading: Reading): Own<SupervisorSpec> {
   const strategy =
     fields["strategy"] === "simple_one_for_one" ? "dynamic" : choice(id, fields, "strategy", STRATEGIES);
-  const given = fields["children"] ?? [];
-  if (!Array.isArray(given)) refuse(`${id}: children must be a list`);
+  const given = read(v.array(v.unknown()), fields["children"] ?? [], `${id}: children must be a list`);
   const kept = strategy === "dynamic" ? given.slice(0, DYNAMIC_CHILDREN_MAX) : given;
   if (kept.length < given.length)
     reading.assumptions.push(
       `${id} has ${given.length} dynamic children; the first ${kept.length} are simulated.`,
     );
   const children = kept.map((child: unknown, i) => {
-    if (!isFields(child) || !["string", "number"].includes(typeof child["id"]))
-      refuse(`${id}: child ${i + 1} must be an object with an "id"`);
+    if (!v.is(CHILD, child)) refuse(`${id}: child ${i + 1} must be an object with an "id"`);
     return readProcess(child, depth + 1, reading);
   });
   const autoShutdown = strategy === "dynamic" ? "never" : choice(id, fields, "autoShutdown", AUTO_SHUTDOWNS);
@@ -162,26 +173,25 @@ function number(
 ): number {
   const isWhole = key !== "crashesPerMinute";
   const value = fields[key] ?? initial;
-  if (typeof value === "number" && value >= min && value <= max && (!isWhole || Number.isInteger(value)))
-    return value;
-  return refuse(
-    `${id}: ${key} must be a ${isWhole ? "whole " : ""}number from ${min} to ${max}; got ${shown(value)}`,
-  );
+  const kind = isWhole ? "whole number" : "number";
+  const schema = v.pipe(isWhole ? WHOLE : v.number(), v.minValue(min), v.maxValue(max));
+  return read(schema, value, `${id}: ${key} must be a ${kind} from ${min} to ${max}; got ${shown(value)}`);
 }
 
 function shutdownOf(id: string, value: unknown): Shutdown {
-  if (value === "infinity" || value === "brutal_kill") return value;
-  if (typeof value === "number" && Number.isInteger(value) && value >= 0 && value <= 0xffff_ffff)
-    return value;
-  return refuse(`${id}: shutdown must be milliseconds, brutal_kill or infinity; got ${shown(value)}`);
+  return read(
+    SHUTDOWN,
+    value,
+    `${id}: shutdown must be milliseconds, brutal_kill or infinity; got ${shown(value)}`,
+  );
+}
+
+function read<T>(schema: v.GenericSchema<T>, value: unknown, refusal: string): T {
+  return v.is(schema, value) ? value : refuse(refusal);
 }
 
 function shown(value: unknown): string {
   return typeof value === "object" ? "a list or object" : JSON.stringify(value).slice(0, 40);
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 function refuse(reason: string): never {

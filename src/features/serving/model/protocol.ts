@@ -1,5 +1,6 @@
 /** Requests, responses and errors as the JSON of the KServe V2 inference protocol. Tensors are named as in the ONNX export. */
 
+import * as v from "valibot";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { quoted } from "../../../engine/world/faults/tokens.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
@@ -11,6 +12,16 @@ import type { Inference, Rows } from "./replica.ts";
 const PIXELS = "pixels";
 const ROWS_MAX = 16;
 const NAMES_LISTED = 20;
+
+const LIST = v.array(v.unknown());
+const REQUEST = v.looseObject({ inputs: LIST });
+const TENSOR = v.object({ name: v.string(), shape: LIST, datatype: v.string(), data: LIST });
+const SHAPE = v.pipe(
+  v.array(v.pipe(v.number(), v.safeInteger(), v.minValue(1))),
+  v.minLength(1),
+  v.maxLength(2),
+);
+const OUTPUTS = v.array(v.object({ name: v.string() }));
 
 export type Response = {
   readonly status: number;
@@ -68,13 +79,13 @@ export function requestBody(text: string, id: string): string {
 export function parseRequest(body: string, task: LearningTask): Result<Encoded & Asked> {
   const request = parseJson(body);
   if (request === undefined) return err("the request is not valid JSON");
-  if (!isRecord(request) || !Array.isArray(request["inputs"]))
+  if (!v.is(REQUEST, request))
     return err(
       'the request needs "inputs", an array of tensors, or a number, text, boolean or null for each column',
     );
   const names = task.preprocessing?.columns.map(({ name }) => name) ?? [PIXELS];
   const tensors = new Map<string, Tensor>();
-  for (const input of request["inputs"]) {
+  for (const input of request.inputs) {
     const tensor = parseTensor(input, names);
     if (!tensor.ok) return tensor;
     if (tensors.has(tensor.value.name)) return err(`input ${quoted(tensor.value.name)} is given twice`);
@@ -97,11 +108,8 @@ export function parseRequest(body: string, task: LearningTask): Result<Encoded &
 }
 
 function parseOutputs(given: unknown, { heldOut }: LearningTask): Result<readonly string[]> {
-  const names = Array.isArray(given)
-    ? given.map((one) => (isRecord(one) ? one["name"] : undefined))
-    : [given];
-  if (!Array.isArray(given) || !names.every((name) => typeof name === "string"))
-    return err('"outputs" must be an array of objects with a "name"');
+  if (!v.is(OUTPUTS, given)) return err('"outputs" must be an array of objects with a "name"');
+  const names = given.map(({ name }) => name);
   const known = heldOut.target?.kind === "regression" ? ["value"] : ["label", "probabilities"];
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined)
@@ -110,21 +118,14 @@ function parseOutputs(given: unknown, { heldOut }: LearningTask): Result<readonl
 }
 
 function parseTensor(input: unknown, names: readonly string[]): Result<Tensor> {
-  const { name, shape, datatype, data } = isRecord(input) ? input : ({} as Record<string, unknown>);
-  if (
-    typeof name !== "string" ||
-    !Array.isArray(shape) ||
-    typeof datatype !== "string" ||
-    !Array.isArray(data)
-  )
-    return err('each input needs "name", "shape", "datatype" and "data"');
+  if (!v.is(TENSOR, input)) return err('each input needs "name", "shape", "datatype" and "data"');
+  const { name, shape, datatype, data } = input;
   const label = `input ${quoted(name)}`;
   if (!names.includes(name)) return err(`the model has no ${label}; it takes ${listed(names)}`);
   if (!isSupported(datatype)) return err(`${label} has the unsupported datatype ${quoted(datatype)}`);
-  if (shape.length < 1 || shape.length > 2 || !shape.every((size) => Number.isSafeInteger(size) && size > 0))
-    return err(`${label} needs a shape of one or two positive whole numbers`);
+  if (!v.is(SHAPE, shape)) return err(`${label} needs a shape of one or two positive whole numbers`);
   const values: unknown[] = data.flat();
-  if (values.length !== shape[0] * (shape[1] ?? 1))
+  if (values.length !== shape.reduce((count, size) => count * size))
     return err(`${label} has shape [${shape.join(", ")}] but ${values.length} values`);
   for (const value of values) {
     const problem = whyNotOfType(value, datatype);
