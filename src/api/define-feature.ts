@@ -2,7 +2,8 @@
 
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
-import type { PlatformFeature } from "../platform/cluster/index.ts";
+import { type PlatformFeature, variablesOfFeatures } from "../platform/cluster/index.ts";
+import type { VariableDefinition } from "../platform/mabeam/variable-definition/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 
 /**
@@ -29,15 +30,21 @@ interface FeatureDefinition {
   readonly parameters?: Parameters;
   /** Other defaults for the platform's parameters, such as `{ trialEveryTasks: 2 }`. */
   readonly defaults?: Parameters;
+  /** Variables that the cluster agrees on. Agents search, propose and vote on those that have a `measure`. */
+  readonly variables?: readonly VariableDefinition[];
 }
 
-const OPTIONS = ["id", "title", "summary", "parameters", "defaults"];
+const OPTIONS = ["id", "title", "summary", "parameters", "defaults", "variables"];
 
 /**
  * Defines a feature for `definePlatform`.
  *
  * @example
- * const small = defineFeature({ id: "small", defaults: { nodes: 1 } });
+ * const small = defineFeature({
+ *   id: "small",
+ *   defaults: { nodes: 1 },
+ *   variables: [{ name: "x", type: "float", min: 0, max: 10, initial: 9, measure: (x) => (x - 2) * (x - 2) }],
+ * });
  * (await runScenario(definePlatform({ features: [small] }), { until: "1s" })).scenario; // => "platform"
  */
 export function defineFeature(definition: FeatureDefinition): Feature {
@@ -56,7 +63,10 @@ export function defineFeature(definition: FeatureDefinition): Feature {
     summary,
     parameters: parameters.map(([name, initial]) => ({ name, title: name, initial })),
     defaults: parametersIn(definition, "defaults"),
+    variables: definition.variables ?? [],
   };
+  const variables = variablesOfFeatures([feature]);
+  if (!variables.ok) throw new Error(variables.error);
   return feature;
 }
 

@@ -10,6 +10,7 @@ import * as limiter from "../platform/foundation/rate-limiter/index.ts";
 import type { Module } from "./processes.ts";
 
 export { definePlatform } from "./define-platform.ts";
+export { readVariable } from "./read-variable.ts";
 
 /**
  * The code that `circuitChild` starts.

@@ -22,7 +22,7 @@ const OTP = words(`TIMEOUT defineStatem dynamicSupervisor keepState lookupKey ne
   registerKey startLink startRegistry startedIn statemChild stopServer supervisor taskAsync taskAwait work`);
 const PLATFORM =
   words(`checkRate circuitChild circuitModule definePlatform orLastAnswer poolChild poolModule rateLimiterChild
-  rateLimiterModule throughBreaker withSlot`);
+  rateLimiterModule readVariable throughBreaker withSlot`);
 const ALL = [...ROOT, ...TYPES, ...OTP, ...PLATFORM].sort();
 
 const sources = readdirSync("src/api").filter((file) => /(?<!\.test)\.ts$/.test(file));

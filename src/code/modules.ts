@@ -12,6 +12,7 @@ import { defineSupervisor, serverChild, supervisorChild } from "../api/superviso
 import { nearestName } from "../engine/base/index.ts";
 import type { Module } from "../engine/kernel/index.ts";
 import type { Guard } from "./guard.ts";
+import { guardVariable } from "./guard-variable.ts";
 
 /** An objective may be a real computation, such as training a small model. */
 const OBJECTIVE_ITERATIONS_MAX = 200_000_000;
@@ -60,8 +61,11 @@ function rootFor(guard: Guard): Exports {
     supervisorChild,
     defineChecker: (definition: Parameters<typeof defineChecker>[0]) =>
       Object.freeze(defineChecker({ ...definition, check: guard.wrap(definition?.check) })),
-    defineFeature: (definition: Parameters<typeof defineFeature>[0]) =>
-      Object.freeze(defineFeature(definition)),
+    defineFeature: (definition: Parameters<typeof defineFeature>[0]) => {
+      const given = definition?.variables;
+      const variables = Array.isArray(given) && { variables: given.map((one) => guardVariable(guard, one)) };
+      return Object.freeze(defineFeature({ ...definition, ...variables }));
+    },
     defineObjective: (definition: Parameters<typeof defineObjective>[0]) => {
       const value = guard.wrap(checkedForPurity(guard, "value", definition?.value), OBJECTIVE_ITERATIONS_MAX);
       return Object.freeze(defineObjective({ ...definition, value }));

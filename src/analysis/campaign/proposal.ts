@@ -6,12 +6,14 @@ import type { Scenario, ScenarioVariable } from "../../engine/world/scenario.ts"
 
 const LEARNING_RATE: ScenarioVariable = { name: "learning_rate", example: 0.01 };
 
-/** The learning rate wherever that name is accepted, because the name is hashed; otherwise the first variable. */
+/** A feature's variable if there is one. Else the learning rate wherever that name is accepted, because the name is hashed; otherwise the first variable. */
 export function proposedVariable({ variables = [] }: Scenario): ScenarioVariable {
   const takesRate = variables.some(
     ({ name, takesAnyName }) => name === LEARNING_RATE.name || takesAnyName === true,
   );
-  return takesRate ? LEARNING_RATE : (variables[0] ?? LEARNING_RATE);
+  return (
+    variables.find(({ values }) => values) ?? (takesRate ? LEARNING_RATE : (variables[0] ?? LEARNING_RATE))
+  );
 }
 
 /** From 1 to 999. */
@@ -24,6 +26,10 @@ export function proposalAt(
   scenario: Scenario,
   level: number,
 ): { readonly target: string; readonly value: ProposalValue } {
+  const listed = scenario.variables?.filter(({ values }) => values) ?? [];
+  const { name, values } = listed[level % listed.length] ?? {};
+  const value = values?.[Math.floor(level / listed.length) % values.length];
+  if (name !== undefined && value !== undefined) return { target: name, value };
   const { name: target, example } = proposedVariable(scenario);
   if (typeof example !== "number") return { target, value: example };
   return { target, value: Number.isInteger(example) ? level : level / 1_000 };

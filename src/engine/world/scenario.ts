@@ -69,6 +69,8 @@ export interface ScenarioVariable {
   readonly name: string;
   /** A valid value for forms to suggest. */
   readonly example: ProposalValue;
+  /** Valid values for campaigns, which propose such a variable in place of any other. */
+  readonly values?: readonly ProposalValue[];
   /** True where the receiver ignores the name, so that every name means this variable. */
   readonly takesAnyName?: boolean;
   /** True where it cannot be frozen, released or rolled back. */

@@ -39,7 +39,7 @@ export interface VersionRow {
 
 export interface VariableRow {
   readonly name: string;
-  readonly type: "float" | "integer" | "categorical" | "boolean";
+  readonly type: "float" | "integer" | "categorical" | "boolean" | "string" | "structured";
   readonly value: number | string | boolean;
   readonly initialValue: number | string | boolean;
   readonly bounds: string;
@@ -111,6 +111,8 @@ export interface AgentStage {
   readonly stage: "asked" | "accept" | "reject" | "abstain" | "applied" | "absent" | "unvoted";
   /** Measured change of held-out loss that led to the vote, in loss units; null when it did not measure. */
   readonly score: number | null;
+  /** Of a feature's variable. The score is then a share of the current measurement, and still negative if better. */
+  readonly metric?: { readonly name: string; readonly isMaximized: boolean };
 }
 
 /** Telemetry: metric cards and series, sampled once per virtual second (bounded window). */

@@ -5,8 +5,10 @@ import {
   type Change,
   changeOf,
   findProposal,
+  metricOf,
   type Proposal,
   readVariables,
+  type VariableMetric,
   variableOf,
 } from "../../platform/mabeam/variables/index.ts";
 import type { InspectorAssigns, InspectorSection } from "../assigns/views.ts";
@@ -85,7 +87,10 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
       { name: "Opened", value: opened, target: null },
       { name: "Decided after", value: took, target: null },
     ],
-    sections: [votesOf(proposal), transitionsOf(proposal)],
+    sections: [
+      votesOf(proposal, metricOf(readVariables(run.world.nodes), proposal)),
+      transitionsOf(proposal),
+    ],
     actions: [],
     why: times === undefined ? null : whyOf(context, times.opened),
   };
@@ -95,12 +100,18 @@ function changeText({ baseValue, value }: Change): string {
   return `${String(baseValue)} → ${String(value)}`;
 }
 
-function votesOf(proposal: Proposal): InspectorSection {
+function scoreText(score: number, metric: VariableMetric | undefined): string {
+  if (metric === undefined)
+    return `loss ${score < 0 ? "higher" : "lower"} by ${round3(Math.abs(score) * 1e-6)} nats`;
+  return `${metric.name} ${score < 0 ? "worse" : "better"} by ${round3(Math.abs(score) * 1e-4)}%`;
+}
+
+function votesOf(proposal: Proposal, metric: VariableMetric | undefined): InspectorSection {
   return {
     title: "Votes counted before the decision, in log order",
     rows: proposal.votes.map((vote) => ({
       text: `${vote.agent}: ${vote.decision}`,
-      detail: `loss ${vote.score < 0 ? "higher" : "lower"} by ${round3(Math.abs(vote.score) * 1e-6)} nats, log entry ${vote.index}`,
+      detail: `${scoreText(vote.score, metric)}, log entry ${vote.index}`,
       target: null,
     })),
     empty: "None yet: the agents are measuring.",

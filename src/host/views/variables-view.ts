@@ -6,6 +6,7 @@ import { readServer } from "../../platform/foundation/consensus/index.ts";
 import {
   agentsUp,
   findProposal,
+  metricOf,
   type Proposal,
   readVariables,
   type Variable,
@@ -41,7 +42,10 @@ function render(run: Run, hasConsensus: boolean): VariablesAssigns {
   return {
     endUs: Math.ceil(run.world.nowUs / AXIS_STEP_US) * AXIS_STEP_US,
     hasConsensus,
-    order: variables.map(({ spec }) => spec.name),
+    // Those that features measure come first, so that the page opens on one of them.
+    order: variables
+      .toSorted((a, b) => Number(!a.spec.metric) - Number(!b.spec.metric))
+      .map(({ spec }) => spec.name),
     variables: rows,
     proposals: state.proposals
       .slice(-PROPOSALS_MAX)
@@ -75,7 +79,7 @@ function rowOf(run: Run, variable: Variable, state: VariablesState): VariableRow
     bounds: boundsOf(spec),
     min: hasRange ? spec.min : null,
     max: hasRange ? spec.max : null,
-    choices: spec.type === "categorical" ? spec.choices : null,
+    choices: spec.type === "categorical" ? spec.choices.map(String) : null,
     version,
     applied: applied.length,
     agents: up.length,
@@ -95,13 +99,16 @@ function rollbackTo({ spec, history }: Variable, state: VariablesState): number 
 function boundsOf(spec: Variable["spec"]): string {
   switch (spec.type) {
     case "float":
-      return `${spec.min} to ${spec.max}${spec.scale === "log" ? ", log scale" : ""}`;
     case "integer":
-      return `${spec.min} to ${spec.max}`;
+      return `${spec.min} to ${spec.max}${spec.scale === "log" ? ", log scale" : ""}`;
     case "categorical":
       return spec.choices.join(", ");
     case "boolean":
       return "true or false";
+    case "string":
+      return "text";
+    case "structured":
+      return "JSON with the fields of the initial value";
   }
 }
 
@@ -111,9 +118,13 @@ function proposalRow(run: Run, proposal: Proposal, state: VariablesState): Propo
     proposal.votes.filter((vote) => vote.decision === decision).length;
   const stages: Record<string, AgentStage> = {};
   const [change] = proposal.changes;
+  const metric = metricOf(state, proposal);
   const switched = change && run.scoreboard.switchesTo(change.variable, change.version)?.agents;
   for (const elector of proposal.electorate)
-    stages[elector.agent] = stageOf(proposal, elector, switched ?? [], state);
+    stages[elector.agent] = {
+      ...stageOf(proposal, elector, switched ?? [], state),
+      ...(metric && { metric }),
+    };
   return {
     id: proposal.id,
     changes: proposal.changes.map(({ variable, baseVersion, baseValue, value }) => {

@@ -78,7 +78,7 @@ export { MODELS, mergeModels, modelsOf } from "./model/training.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
-export { describeAgentEvent, readStoredHistory } from "./readings/events.ts";
+export { describeAgentEvent, measuredText, readStoredHistory } from "./readings/events.ts";
 export { type PredictionsReading, readPredictions } from "./readings/predictions.ts";
 export {
   type ProposalReading,
@@ -128,3 +128,5 @@ export { BARE_TASKS, SUPERVISED_TASKS } from "./test-suites/benchmarks.ts";
 export { CLEAN_CYCLES, LEAKY_CYCLES } from "./test-suites/leaks.ts";
 export { readTests } from "./test-suites/read-tests.ts";
 export { SUITES, type Suite, TEST_MESSAGES, TEST_RUNNER, type TestResult } from "./test-suites/result.ts";
+export { variablesOfFeatures } from "./tuning/feature-variable.ts";
+export { changesForPolicy, currentValue } from "./tuning/values.ts";

@@ -154,9 +154,30 @@ function readReason(cursor: Cursor): string | undefined {
 
 function readValue(cursor: Cursor): ProposalValue | undefined {
   if (cursor.peek()?.kind === "number") return readNumber(cursor);
+  if (cursor.peek()?.raw === "{" || cursor.peek()?.raw === "[") return readJson(cursor);
   const word = cursor.take("word") ?? cursor.take("node");
   if (word === "true" || word === "false") return word === "true";
   return word ?? cursor.take("text") ?? cursor.fail("a value");
+}
+
+/** An object or array, whose keys need no quotes, as JSON text. */
+function readJson(cursor: Cursor): string | undefined {
+  let [text, depth] = ["", 0];
+  do {
+    const token = cursor.peek();
+    if (token === undefined) return cursor.fail("a closing bracket");
+    const isKey = token.kind !== "text" && cursor.peek(1)?.raw === ":";
+    text +=
+      isKey || token.kind === "text" ? JSON.stringify(isKey ? token.raw : token.value) : `${token.raw} `;
+    if (token.kind === "symbol") depth += Number("{[".includes(token.raw)) - Number("}]".includes(token.raw));
+    cursor.at++;
+  } while (depth > 0);
+  try {
+    return JSON.stringify(JSON.parse(text));
+  } catch {
+    cursor.at--;
+    return cursor.fail("valid JSON, with texts in quotes, before the closing bracket");
+  }
 }
 
 function readSetting(cursor: Cursor): string | undefined {

@@ -1,6 +1,6 @@
 /** How figures, proposals and votes are worded, on the pages and in the inspector. */
 
-import type { ProposalReading, VoteReading } from "../../../platform/cluster/index.ts";
+import { measuredText, type ProposalReading, type VoteReading } from "../../../platform/cluster/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 
 export function percent(share: number | null, digits = 1): string {
@@ -56,15 +56,21 @@ export function voteText(vote: VoteReading): string {
   const why =
     evaluation === null
       ? reason
-      : `${reason}: validation loss ${decimal(evaluation.currentLoss)} → ${decimal(evaluation.proposedLoss)} ± ${decimal(evaluation.margin)}`;
+      : evaluation.metric !== undefined
+        ? `${reason}: ${measuredText(evaluation)} ± ${Number(evaluation.margin.toPrecision(2))}`
+        : `${reason}: validation loss ${decimal(evaluation.currentLoss)} → ${decimal(evaluation.proposedLoss)} ± ${decimal(evaluation.margin)}`;
   const late = stage === "late" ? " after the decision" : "";
   return `${VOTE_WORDS[voteKind(vote)]}${late}${why ? ` (${why})` : ""}`;
 }
 
-/** The change of validation loss that the agent measured; negative is better. */
+/** The change of validation loss that the agent measured; negative is better. For a feature's variable, the change of its metric. */
 export function lossChangeText({ evaluation }: VoteReading): string {
   if (evaluation === null) return "";
   const change = evaluation.proposedLoss - evaluation.currentLoss;
+  if (evaluation.metric !== undefined) {
+    const signed = evaluation.metric.isMaximized ? -change : change;
+    return `${signed < 0 ? "−" : "+"}${Number(Math.abs(signed).toPrecision(2))}`;
+  }
   return `${change < 0 ? "−" : "+"}${Math.abs(change).toFixed(Math.abs(change) < 1 ? 3 : 1)}`;
 }
 

@@ -55,6 +55,9 @@ export function createOverviewView(): LiveView<"overview"> {
 
 function readOverview(run: Run, params: ViewParams): OverviewData {
   const { nodes, nowUs } = run.world;
+  const ofFeatures = run.world.scenario.features?.flatMap(({ variables = [] }) => variables) ?? [];
+  const shown = [...ofFeatures.map(({ name }) => name), ...OPTIMISED];
+  const values = readVariableValues(nodes);
   const agents = readAgents(nodes);
   const health = readHealth(nodes);
   const proposal = shownProposal(nodes, nowUs);
@@ -71,7 +74,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
       proposal !== null && isRecent(proposal, nowUs) ? proposal : null,
       readMetric(nodes),
     ),
-    variables: readVariableValues(nodes).filter(({ name }) => OPTIMISED.includes(name)),
+    variables: shown.flatMap((wanted) => values.filter(({ name }) => name === wanted)),
     proposal,
     events: notableEvents(nodes),
     predictions: predictionsOf(nodes, agents, textParam(params, "agent"), PREDICTIONS_SHOWN),

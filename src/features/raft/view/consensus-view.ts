@@ -182,7 +182,7 @@ function variablesIn(run: Run): ConsensusVariable[] {
           : spec.choices.join(", "),
       min: hasRange ? spec.min : null,
       max: hasRange ? spec.max : null,
-      choices: spec.type === "categorical" ? spec.choices : null,
+      choices: spec.type === "categorical" ? spec.choices.map(String) : null,
     };
   });
 }

@@ -5,6 +5,8 @@ import type { InputRecord } from "../../../engine/world/input.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
 import { clusterCode } from "../setup/cluster.ts";
+import { variablesOfFeatures } from "../tuning/feature-variable.ts";
+import { targetOf } from "../tuning/targets.ts";
 import type { PlatformFeature } from "./feature.ts";
 import { inOrder } from "./layout.ts";
 import { composeParameters, mergeNeeds } from "./parameters.ts";
@@ -49,6 +51,8 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
   const added = inOrder(given.filter(({ id }) => own.every((one) => one.id !== id)));
   const chosen = inOrder([...own, ...added]);
   const features = inOrder([...chosen, ...new Set(chosen.flatMap(({ needs = [] }) => needs))]);
+  const variables = variablesOfFeatures(features);
+  if (!variables.ok) return variables;
   const problem = whyInConflict(features) ?? whyNamesClash(base, features);
   if (problem !== undefined) return err(problem);
   const layered = (field: "defaults" | "campaignParameters"): Parameters =>
@@ -69,6 +73,7 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
     }),
     ...(preset.script && { script: preset.script }),
     parameters,
+    variables: [...variables.value.map(targetOf), ...(base.variables ?? [])],
     campaignParameters: { ...base.campaignParameters, ...layered("campaignParameters") },
     code(values, resources) {
       const missing = featureIdsIn(values[WITH_PARAMETER]).find((id) =>
@@ -119,6 +124,7 @@ function whyNamesClash(base: Scenario, features: readonly PlatformFeature[]): st
     const names = [
       ...(index === 0 ? [] : [`id "${part.id}"`]),
       ...(part.parameters ?? []).map(({ name }) => `parameter "${name}"`),
+      ...(part.variables ?? []).map(({ name }) => `variable "${name}"`),
       ...(part.actions ?? []).map(({ kind }) => `action "${kind}"`),
       ...(part.checkers ?? []).map(({ id }) => `invariant "${id}"`),
     ];

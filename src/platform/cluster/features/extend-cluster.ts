@@ -1,9 +1,11 @@
 /** Collects what a run's features add to the code and the supervision tree of the nodes. */
 
+import { mistake } from "../../../engine/base/index.ts";
 import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
 import { hookModules, valuesOf } from "../../foundation/hooks/index.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
+import { FEATURE_VARIABLES, type FeatureVariable, variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { chainRoles } from "./chain-roles.ts";
 import { EXTRA_NODES } from "./extra-nodes.ts";
 import type { ClusterExtension, PlatformFeature, PlatformSetup } from "./feature.ts";
@@ -17,6 +19,7 @@ export function extendCluster(
   readonly task: LearningTask;
   readonly extension: ClusterExtension;
   readonly guards: readonly MachineGuard[];
+  readonly variables: readonly FeatureVariable[];
 } {
   const wholeTask = learningTaskOf(parameters, resources);
   const task = features.reduce((rest, { reserveRows }) => reserveRows?.(rest) ?? rest, wholeTask);
@@ -26,7 +29,12 @@ export function extendCluster(
     task,
     wholeTask,
   });
-  const hooks = features.flatMap((feature) => feature.hooks?.(setupOf(feature)) ?? []);
+  const defined = variablesOfFeatures(features, parameters);
+  const variables = defined.ok ? defined.value : mistake(defined.error);
+  const hooks = [
+    ...variables.map(FEATURE_VARIABLES.add),
+    ...features.flatMap((feature) => feature.hooks?.(setupOf(feature)) ?? []),
+  ];
   const extraNodes = withExtraNode(features).map((feature) =>
     EXTRA_NODES.add({ feature: feature.id, node: layoutOf(feature, features, parameters).extraNode }),
   );
@@ -45,5 +53,5 @@ export function extendCluster(
     settings: parts.flatMap(({ settings = [] }) => settings),
     ...(role && { role }),
   };
-  return { task, extension, guards: valuesOf(MACHINE_GUARDS, hooks) };
+  return { task, extension, variables, guards: valuesOf(MACHINE_GUARDS, hooks) };
 }

@@ -25,6 +25,7 @@ import type { Hook, HookValue } from "../../foundation/hooks/index.ts";
 import type { ServiceSpec } from "../../foundation/service/index.ts";
 import type { Catalogue, MetricDefinition } from "../../foundation/telemetry/index.ts";
 import type { ReadTrainedModel } from "../../mabeam/learning/index.ts";
+import type { VariableDefinition } from "../../mabeam/variable-definition/index.ts";
 import type { Operation } from "../calls/hot-call.ts";
 import type { AgentRole } from "../model/role.ts";
 import type { LearningTask } from "../setup/task.ts";
@@ -89,6 +90,8 @@ export interface PlatformFeature extends FeatureSummary {
   /** What is wrong with the parameters or files, as a sentence. The platform's data has been checked by then. */
   readonly check?: (parameters: Parameters, resources: Resources) => string | undefined;
 
+  /** Variables on the platform's Raft log. Agents search and vote on those that have a `measure`. */
+  readonly variables?: readonly VariableDefinition[];
   /** Takes rows away from the platform and the other features, such as a test split. */
   readonly reserveRows?: (task: LearningTask) => LearningTask;
   /** Its values for the hooks of the platform. */

@@ -7,7 +7,7 @@ import type { AgentSpec, LearnerState, Plain, SavedAgent } from "../../mabeam/ag
 import type { CommsClient } from "../../mabeam/comms/index.ts";
 import type { BatchCursor, Comparison, PackedModel } from "../../mabeam/learning/index.ts";
 import type { Participant } from "../../mabeam/protocols/index.ts";
-import type { Proposal } from "../../mabeam/variables/index.ts";
+import type { Proposal, VariableMetric, VariableValue } from "../../mabeam/variables/index.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";
 
 /** See `settings.ts`. */
@@ -53,7 +53,10 @@ export type Checkpoint = SavedAgent & {
   readonly role?: Term;
 };
 
-/** What an agent measured for its vote: mean validation loss in nats after training with each value. */
+/**
+ * What an agent measured for its vote: mean validation loss in nats after training with each value. For a feature's variable
+ * it is the mean of its `metric`, negated if that is maximized, so that a lower loss is always better.
+ */
 export type Evaluation = {
   readonly proposal: string;
   /** Under a protocol, which may amend the proposal: the values that were measured. */
@@ -62,9 +65,27 @@ export type Evaluation = {
   readonly proposedLoss: number;
   /** Half-width of the 95% confidence interval of the difference. */
   readonly margin: number;
+  readonly metric?: VariableMetric;
 };
 
-export type Candidate = { readonly variable: string; readonly value: number; readonly baseVersion: number };
+/** A comparison by a feature's measure also has the measurements in their own unit. */
+export type MeasuredComparison = Comparison & { readonly measured?: Omit<Evaluation, "proposal" | "values"> };
+
+/** An agent's search on one version of a feature's variable. */
+export type SearchProgress = {
+  readonly version: number;
+  /** Counts its candidates. */
+  readonly attempt: number;
+  readonly rounds: number;
+  /** Trials that remain of the current round. */
+  readonly left: number;
+};
+
+export type Candidate = {
+  readonly variable: string;
+  readonly value: VariableValue;
+  readonly baseVersion: number;
+};
 
 export type TrialResult = {
   readonly kind: "trial";
@@ -79,8 +100,9 @@ export type TrialResult = {
 export type JobResult =
   | { readonly kind: "task" }
   | { readonly kind: "validation"; readonly report: { readonly [field: string]: Term } }
-  | { readonly kind: "vote"; readonly proposal: Proposal; readonly comparison: Comparison | string }
+  | { readonly kind: "vote"; readonly proposal: Proposal; readonly comparison: MeasuredComparison | string }
   | TrialResult
+  | { readonly kind: "variable_trial"; readonly trial: TrialResult }
   | { readonly kind: "role"; readonly message: Term }
   | { readonly kind: "turn"; readonly holder: Term };
 
@@ -108,6 +130,8 @@ export type AgentState = LearnerState & {
   readonly predictions: Uint8Array | Float32Array | null;
   /** Newest last. */
   readonly evaluations: readonly Evaluation[];
+  /** By variable; absent until the agent has searched on a feature's variable. */
+  readonly searches?: { readonly [variable: string]: SearchProgress };
   /** As last read. */
   readonly settings: AgentSettings;
   readonly client: ConfigClient;

@@ -49,6 +49,7 @@ import {
   shareTask,
   storeHeldEvents,
 } from "../calls/agent-calls.ts";
+import { finishVariableTrial, NEXT_TRIAL, searchVariables, tryNext } from "../tuning/search.ts";
 import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
 import { followRoster, refreshStatus } from "./follow-roster.ts";
 import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
@@ -141,6 +142,7 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
   if (client !== undefined) return { ...state, client };
   const result = takeResult(ctx, state.comms, message);
   if (result !== undefined) return onResult(ctx, state, result);
+  if (isTagged(message, NEXT_TRIAL)) return tryNext(ctx, state, String(message[1]));
   if (isTagged(message, "trial")) return onTurn(ctx, state, message);
   if (isTagged(message, VARIABLES)) {
     if (message[1] === "evaluate") return onEvaluate(ctx, state, message);
@@ -159,6 +161,8 @@ function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentSta
       return finishVote(ctx, state, result);
     case "trial":
       return finishTrial(ctx, state, result);
+    case "variable_trial":
+      return finishVariableTrial(ctx, state, result.trial);
     case "role":
       ctx.send(ctx.self, result.message);
       return state;
@@ -174,7 +178,7 @@ function* tick(ctx: Context, before: AgentState): Blocking<AgentState> {
   stayEnrolled(ctx, state);
   subscribeTo(ctx, rosterTopic(state.spec.id));
   const next = yield* refreshStatus(ctx, { ...state, events: syncEvents(ctx, state.events) });
-  return yield* beginTask(ctx, next);
+  return searchVariables(ctx, yield* beginTask(ctx, next));
 }
 
 /** The steps that contain a hot call, and so may have to wait. */

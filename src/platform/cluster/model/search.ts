@@ -15,7 +15,7 @@ import {
   roundTo2Digits,
 } from "../../mabeam/agents/index.ts";
 import { localView, proposeAsync } from "../../mabeam/coordination/index.ts";
-import { verdictOf } from "../../mabeam/learning/index.ts";
+import { type Comparison, verdictOf } from "../../mabeam/learning/index.ts";
 import {
   changeOf,
   checkValue,
@@ -69,21 +69,32 @@ export function startTrial(ctx: Context, before: AgentState): AgentState {
   return queueJob(ctx, state, comparison.flops, result);
 }
 
-export function finishTrial(ctx: Context, before: AgentState, result: TrialResult): AgentState {
+/** Tells the roles, the metrics and the event store of a trial that is over. */
+export function reportTrial(ctx: Context, before: AgentState, result: TrialResult): AgentState {
   const state = roleOf(ctx).afterTrial?.(ctx, before, result) ?? before;
   const { candidate, comparison } = result;
   const { variable, value } = candidate;
-  const proposer = state.spec.id;
   const verdict = verdictOf(comparison);
   const score = comparison.kind === "scored" ? comparison.score : 0;
-  record(ctx, "agent.trial_finished", { agent: proposer, variable, value, score, verdict });
-  const next = publishAsAgent(ctx, state, "agent.trial_finished", { variable, value, score, verdict });
+  record(ctx, "agent.trial_finished", { agent: state.spec.id, variable, value, score, verdict });
+  return publishAsAgent(ctx, state, "agent.trial_finished", { variable, value, score, verdict });
+}
+
+export function isWorthProposing(comparison: Comparison): boolean {
+  return comparison.kind === "scored" && comparison.score > PROPOSAL_MARGINS * comparison.margin;
+}
+
+export function finishTrial(ctx: Context, state: AgentState, result: TrialResult): AgentState {
+  const next = reportTrial(ctx, state, result);
+  const { candidate, comparison } = result;
+  const proposer = state.spec.id;
+  const score = comparison.kind === "scored" ? comparison.score : 0;
   if (state.isSuspended) return postponed(ctx, next, next.trials);
   if (score <= UNSTABLE_SCORE && result.raisesLearningRate) {
-    const changes = [{ variable: MAX_LEARNING_RATE, value: roundTo2Digits(value / 2) }];
+    const changes = [{ variable: MAX_LEARNING_RATE, value: roundTo2Digits(Number(candidate.value) / 2) }];
     proposeAsync(ctx, { changes, proposer });
   }
-  if (comparison.kind !== "scored" || score <= PROPOSAL_MARGINS * comparison.margin) return failed(ctx, next);
+  if (!isWorthProposing(comparison)) return failed(ctx, next);
   // Not if another proposal was opened meanwhile: two steps at once may overshoot.
   if (localView(ctx).opened === result.opened) proposeAsync(ctx, { changes: [candidate], proposer });
   return retryLater(ctx, { ...next, trials: { ...next.trials, failures: 0 } });

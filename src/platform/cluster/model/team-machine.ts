@@ -25,6 +25,7 @@ import {
   MACHINE_DEFECTS,
   NO_VARIABLES,
   type OpenCommand,
+  type VariableFunctions,
   type VariableValue,
 } from "../../mabeam/variables/index.ts";
 import { isElectorMoving, isPremature } from "./deferrals.ts";
@@ -47,13 +48,15 @@ export interface TeamLayout {
   /** Of a scenario that extends the platform. Each keeps its state under its name. */
   readonly machines: readonly StateMachine<Term>[];
   readonly guards: readonly MachineGuard[];
+  /** Of features' variables, by name. */
+  readonly functions: ReadonlyMap<string, VariableFunctions>;
 }
 
 /** The machine and its variants with a seeded bug, under the names of the variables machines that they extend. */
 export function createTeamMachines(layout: TeamLayout): readonly Module[] {
   const initial = initialTeam(layout);
   return [undefined, ...MACHINE_DEFECTS].map((defect) => {
-    const variables = createVariablesMachine(defect);
+    const variables = createVariablesMachine(defect, layout.functions);
     const machine: StateMachine<TeamState> = {
       name: variables.name,
       initial,

@@ -4,7 +4,7 @@
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
-import { castVote, judgementOf, measureProposal, sendVote, VOTES_KEPT } from "../../mabeam/agents/index.ts";
+import { castVote, judgementOf, sendVote, VOTES_KEPT } from "../../mabeam/agents/index.ts";
 import { RAFT_LOG, traceSent } from "../../mabeam/coordination/index.ts";
 import { type Comparison, verdictOf } from "../../mabeam/learning/index.ts";
 import {
@@ -21,7 +21,8 @@ import {
   valuesOf,
 } from "../../mabeam/protocols/index.ts";
 import type { Proposal } from "../../mabeam/variables/index.ts";
-import type { AgentState, Evaluation, JobResult } from "./agent-state.ts";
+import { measureChanges } from "../tuning/compare.ts";
+import type { AgentState, Evaluation, JobResult, MeasuredComparison } from "./agent-state.ts";
 import { queueJob } from "./jobs.ts";
 import { publishAsAgent } from "./publish.ts";
 import { roleOf } from "./role.ts";
@@ -82,7 +83,7 @@ function startMeasuring(ctx: Context, state: AgentState, proposal: Proposal): Ag
       { proposal, comparison: declined.reason },
       judgementOf(declined.reason),
     );
-  const comparison = measureProposal(ctx, state, proposal);
+  const comparison = measureChanges(ctx, state, proposal);
   const flops = typeof comparison === "string" ? 0 : comparison.flops;
   return queueJob(ctx, state, flops, { kind: "vote", proposal, comparison });
 }
@@ -152,11 +153,20 @@ function ballotOf(
 }
 
 /** Empty when there are no two losses to compare, as after a divergence. */
-function evaluationOf(proposal: Proposal, comparison: Comparison | string): Evaluation[] {
+function evaluationOf(proposal: Proposal, comparison: MeasuredComparison | string): Evaluation[] {
   if (typeof comparison === "string" || comparison.kind !== "scored") return [];
   const { baseLoss, score, margin } = comparison;
   if (baseLoss === undefined) return [];
   const [currentLoss, proposedLoss] = [baseLoss / MILLIONTHS, (baseLoss - score) / MILLIONTHS];
   const amended = proposal.protocol !== undefined && { values: keyOfValues(valuesOf(proposal)) };
-  return [{ proposal: proposal.id, currentLoss, proposedLoss, margin: margin / MILLIONTHS, ...amended }];
+  return [
+    {
+      proposal: proposal.id,
+      currentLoss,
+      proposedLoss,
+      margin: margin / MILLIONTHS,
+      ...comparison.measured,
+      ...amended,
+    },
+  ];
 }

@@ -2,6 +2,7 @@
 
 import { type Context, formatTerm, type Module, type Term } from "../../../engine/kernel/index.ts";
 import type { Decision, Proposal } from "../../mabeam/variables/index.ts";
+import { changesForPolicy } from "../tuning/values.ts";
 import type { Evaluation } from "./agent-state.ts";
 
 const VOTING_POLICY = "voting_policy";
@@ -41,11 +42,7 @@ export function withPolicy<J extends { readonly decision: Decision; readonly rea
   const vote = policy.vote({
     agent,
     proposer: proposal.proposer,
-    changes: proposal.changes.map(({ variable, baseValue, value }) => ({
-      variable,
-      from: baseValue,
-      to: value,
-    })),
+    changes: changesForPolicy(ctx, proposal),
     loss:
       evaluation === undefined
         ? null

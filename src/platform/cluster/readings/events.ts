@@ -2,6 +2,7 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { readEvents, type StoreEvent } from "../../foundation/event-store/index.ts";
+import type { Evaluation } from "../model/agent-state.ts";
 import { rebuildHistory, type Version } from "../model/variable-events.ts";
 import { proposerName } from "./proposals.ts";
 
@@ -22,6 +23,12 @@ function changesOf({ changes }: Data): string {
   return (changes as readonly Version[]).map(({ variable, value }) => `${variable} = ${value}`).join(" and ");
 }
 
+/** "hit rate 0.812 → 0.874": what an agent measured of a feature's variable, with the sign that the feature gave it. */
+export function measuredText({ metric, currentLoss, proposedLoss }: Evaluation): string {
+  const text = (loss: number): number => Number((metric?.isMaximized ? -loss : loss).toPrecision(4));
+  return `${metric?.name} ${text(currentLoss)} → ${text(proposedLoss)}`;
+}
+
 const SENTENCES: Readonly<Record<string, (source: string, data: Data) => string>> = {
   "agent.started": (agent, { node, from, tasks }) =>
     from === null
@@ -37,12 +44,13 @@ const SENTENCES: Readonly<Record<string, (source: string, data: Data) => string>
   "agent.trial_finished": (agent, { variable, value, verdict }) =>
     `${agent} tried ${variable} = ${value}: ${String(verdict).replace("_", " ")}`,
   "agent.voted": (agent, data) => {
-    const { decision, reason, currentLoss, proposedLoss } = data;
+    const { decision, reason, currentLoss, proposedLoss, metric } = data;
     const isWithinNoise = decision === "reject" && Number(proposedLoss) < Number(currentLoss);
+    const losses = `validation loss ${fixed(currentLoss, 2)} → ${fixed(proposedLoss, 2)}`;
     const why =
       currentLoss === undefined
         ? reason
-        : `validation loss ${fixed(currentLoss, 2)} → ${fixed(proposedLoss, 2)}${isWithinNoise ? ", no measurable gain" : ""}`;
+        : `${metric === undefined ? losses : measuredText(data as Evaluation)}${isWithinNoise ? ", no measurable gain" : ""}`;
     return `${agent} ${DECISIONS[String(decision)]} ${changesOf(data)} (${why})`;
   },
   "agent.applied": (agent, { variable, value, version }) =>

@@ -1,9 +1,9 @@
 /** What `run platform --summary` prints. The field names are a public format. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node, Term } from "../../../engine/kernel/index.ts";
 import { readTree } from "../../../engine/world/read-tree.ts";
 import type { ProtocolResult } from "../../mabeam/protocols/index.ts";
-import type { ProposalState, VariableValue } from "../../mabeam/variables/index.ts";
+import { decodeValue, type ProposalState, type VariableValue } from "../../mabeam/variables/index.ts";
 import { readAlertHistory, readConfig, readEventTotals, readHealth } from "../foundation/index.ts";
 import { readProposals, readVariableValues } from "./proposals.ts";
 import { takePlatformSample } from "./sample.ts";
@@ -19,7 +19,7 @@ export interface PlatformSummary {
   /** Mean validation accuracy (R² for regression) of the running agents, and of their control models; null when none is running. */
   readonly accuracy: number | null;
   readonly baselineAccuracy: number | null;
-  readonly variables: Readonly<Record<string, { readonly value: VariableValue; readonly version: number }>>;
+  readonly variables: Readonly<Record<string, { readonly value: Term; readonly version: number }>>;
   /** Oldest first. A proposal that changes several variables has a row for each. */
   readonly proposals: readonly {
     readonly variable: string;
@@ -44,7 +44,10 @@ export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
   const { emitted, stored } = readEventTotals(nodes);
   const { accuracy, baseline } = takePlatformSample(nodes);
   const { cacheHits, queued, drained } = readConfig(nodes);
-  const variables = readVariableValues(nodes).map(({ name, value, version }) => [name, { value, version }]);
+  const variables = readVariableValues(nodes).map(({ name, spec, value, version }) => [
+    name,
+    { value: decodeValue(spec, value), version },
+  ]);
   return {
     health: readHealth(nodes).health,
     orphans: nodes.flatMap((node) => node.slots.filter(readTree(node).isOrphan)).length,

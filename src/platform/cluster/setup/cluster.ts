@@ -65,6 +65,7 @@ import { flagsAtBoot } from "../stages/parameters.ts";
 import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
+import { FEATURE_VARIABLES } from "../tuning/feature-variable.ts";
 import { CLUSTER_EVENTS } from "./events.ts";
 import { MAX_VOTERS, SUPERVISION_SETTINGS } from "./hooks.ts";
 import { type PlatformParameters, typed } from "./parameters.ts";
@@ -133,7 +134,7 @@ function rootChildren(
   const [consensus, agentLayer] = agentNodeChildren({
     consensus: { members: nodes.slice(0, voters), learners: nodes.slice(voters), ...RAFT_TIMES },
     variables: {
-      specs: variableSpecs(parameters),
+      specs: [...variableSpecs(parameters), ...FEATURE_VARIABLES.valuesIn(ctx).map(({ spec }) => spec)],
       ...(parameters.protocol !== "majority" && { protocol: parameters.protocol }),
       deadlineTicks: Math.ceil((parameters.deadlineMs * 1_000) / TICK_US),
       isBatching: parameters.nodes * parameters.agentsPerNode > UNBATCHED_AGENTS_MAX,
@@ -223,7 +224,7 @@ export function clusterCode(
   features: readonly PlatformFeature[] = [],
 ): readonly Module[] {
   const parameters = typed(given);
-  const { task, extension, guards } = extendCluster(features, given, resources);
+  const { task, extension, guards, variables } = extendCluster(features, given, resources);
   const { nodes, agentsPerNode } = parameters;
   const added = withProtocolEngine(given, extension);
   const extended = [
@@ -233,6 +234,7 @@ export function clusterCode(
       agentsPerNode,
       childFor: (member) => agentChild(parameters, task, member),
       machines: added.machines ?? [],
+      functions: new Map(variables.map((one) => [one.spec.name, one])),
       guards,
     }),
   ];

@@ -9,7 +9,11 @@ import { type Change, moved, type Proposal } from "./proposal.ts";
 import { findProposal, type VariablesState, variableOf, withProposal } from "./replicated-state.ts";
 import { checkValue } from "./variable-spec.ts";
 
-export function applyConclude(state: VariablesState, command: ConcludeCommand, { index }: Place): Outcome {
+export function applyConclude(
+  state: VariablesState,
+  command: ConcludeCommand,
+  { index, functions }: Place,
+): Outcome {
   const proposal = findProposal(state, command.proposal);
   if (proposal === undefined) return refuse(state, "unknown_proposal", `no proposal ${command.proposal}`);
   const { id, number, protocol } = proposal;
@@ -20,7 +24,9 @@ export function applyConclude(state: VariablesState, command: ConcludeCommand, {
   const changes: Change[] = [];
   for (const [at, change] of proposal.changes.entries()) {
     const spec = variableOf(state, change.variable)?.spec;
-    const value = spec && checkValue(spec, command.values[at]);
+    // A rejected offer changes nothing, so it need not pass the validator.
+    const validate = command.verdict === "accepted" ? functions?.get(change.variable)?.validate : undefined;
+    const value = spec && checkValue(spec, command.values[at], validate);
     if (value?.ok !== true) return refuse(state, "invalid_value", value?.error ?? change.variable);
     const isAmended = value.value !== change.value;
     changes.push(isAmended ? { ...change, value: value.value, proposedValue: change.value } : change);

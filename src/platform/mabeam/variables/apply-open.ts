@@ -16,7 +16,7 @@ import {
   withProposal,
   withVariable,
 } from "./replicated-state.ts";
-import { checkValue, parseSpec, writeNumber } from "./variable-spec.ts";
+import { checkValue, parseSpec, type VariableFunctions, writeNumber } from "./variable-spec.ts";
 
 export function applyDeclare(state: VariablesState, { spec: given }: DeclareCommand, place: Place): Outcome {
   const spec = parseSpec(given);
@@ -112,10 +112,14 @@ function changeFor(
   if (variable === undefined) return err(unknownVariable(state, asked.variable));
   const forbidden = permission(state, variable, command);
   if (forbidden !== undefined) return err(forbidden);
-  const wanted = rebased(variable, asked);
-  const value = checkValue(variable.spec, wanted.value);
+  const functions = place.functions?.get(asked.variable) ?? {};
+  const wanted = rebased(variable, asked, functions);
+  const value = checkValue(variable.spec, wanted.value, functions.validate);
   if (!value.ok) return err(["invalid_value", value.error]);
-  const refusal = place.defect === "stale_base_accepted" ? undefined : timing(state, variable, wanted);
+  const refusal =
+    place.defect === "stale_base_accepted"
+      ? undefined
+      : timing(state, variable, { ...wanted, value: value.value });
   if (refusal !== undefined) return err(refusal);
   const { baseVersion } = wanted;
   return ok({
@@ -137,9 +141,18 @@ function permission(state: VariablesState, { spec }: Variable, command: OpenComm
 }
 
 /** Where there is no vote, the conflict rule turns a change against an outdated version into one against the current. */
-function rebased({ spec, value, version }: Variable, wanted: WantedChange): WantedChange {
+function rebased(
+  { spec, value, version }: Variable,
+  wanted: WantedChange,
+  { validate, merge }: VariableFunctions,
+): WantedChange {
   if (needsVote(spec) || wanted.baseVersion === version) return wanted;
-  return { ...wanted, baseVersion: version, value: resolveConflict(spec.conflictRule, value, wanted.value) };
+  // A feature's function is given only valid values.
+  const written = merge && checkValue(spec, wanted.value, validate);
+  const merged = written?.ok
+    ? merge?.(value, written.value)
+    : resolveConflict(spec.conflictRule, value, wanted.value);
+  return { ...wanted, baseVersion: version, value: merged };
 }
 
 function unknownVariable(state: VariablesState, asked: string): Refusal {

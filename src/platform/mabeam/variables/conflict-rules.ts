@@ -8,7 +8,8 @@
  * | `["custom", name]` | takes effect at once | is merged with the current value by the named function |
  *
  * A custom rule names its function because specifications travel through the log as data. The function sees two values
- * and nothing else, and its result is validated like any other value.
+ * and nothing else, and its result is validated like any other value. The name "function" stands for the variable's own
+ * `merge`, which is part of the servers' code.
  */
 
 import { isTagged, type Term } from "../../../engine/kernel/index.ts";
@@ -21,10 +22,11 @@ const MERGE_FUNCTIONS = {
 export type ConflictRule =
   | "consensus"
   | "last_write_wins"
-  | readonly ["custom", keyof typeof MERGE_FUNCTIONS];
+  | readonly ["custom", keyof typeof MERGE_FUNCTIONS | "function"];
 
 export function isConflictRule(term: Term): boolean {
-  if (isTagged(term, "custom")) return Object.hasOwn(MERGE_FUNCTIONS, String(term[1]));
+  if (isTagged(term, "custom"))
+    return term[1] === "function" || Object.hasOwn(MERGE_FUNCTIONS, String(term[1]));
   return term === "consensus" || term === "last_write_wins";
 }
 
@@ -36,5 +38,5 @@ export function needsVote({ conflictRule = "consensus" }: { readonly conflictRul
 /** The value that results from a write whose author did not know the current value. */
 export function resolveConflict(rule: ConflictRule | undefined, current: Term, written: Term): Term {
   if (typeof rule !== "object" || typeof current !== "number" || typeof written !== "number") return written;
-  return MERGE_FUNCTIONS[rule[1]](current, written);
+  return rule[1] === "function" ? written : MERGE_FUNCTIONS[rule[1]](current, written);
 }

@@ -46,19 +46,24 @@ export {
   agentsOf,
   agentsUp,
   findProposal,
+  metricOf,
   NO_VARIABLES,
+  RELATIVE_COST,
   variableOf,
   variablesOf,
 } from "./replicated-state.ts";
+export { structuredText } from "./structured.ts";
 export type {
   BooleanSpec,
   CategoricalSpec,
   FloatSpec,
   IntegerSpec,
+  VariableFunctions,
+  VariableMetric,
   VariableSpec,
   VariableValue,
 } from "./variable-spec.ts";
-export { checkValue, parseSpec, writeNumber } from "./variable-spec.ts";
+export { checkValue, decodeValue, parseSpec, roundToStep, writeNumber } from "./variable-spec.ts";
 export { applyEntry, createVariablesMachine, VARIABLES_MACHINES } from "./variables-machine.ts";
 export { foldNotice } from "./view.ts";
 export type { Decision, Elector, Rule, RuleName, Tally } from "./voting-rule.ts";

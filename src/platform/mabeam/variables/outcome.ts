@@ -3,6 +3,7 @@
 import type { MachineDefect } from "./defects.ts";
 import type { Proposal, Vote } from "./proposal.ts";
 import type { AgentRecord, Evidence, Variable, VariablesState } from "./replicated-state.ts";
+import type { VariableFunctions } from "./variable-spec.ts";
 
 /**
  * `ok` with what came of it, or `refused` with a code for programs and a sentence for people. A refusal changes
@@ -69,7 +70,12 @@ export type Outcome = {
 };
 
 /** Where and under which seeded bug a command is applied. */
-export type Place = { readonly index: number; readonly defect: MachineDefect | undefined };
+export type Place = {
+  readonly index: number;
+  readonly defect: MachineDefect | undefined;
+  /** By variable. */
+  readonly functions?: ReadonlyMap<string, VariableFunctions> | undefined;
+};
 
 export function done(state: VariablesState, notices: readonly Notice[], answer: Answer = ["ok"]): Outcome {
   return { state, answer, notices };

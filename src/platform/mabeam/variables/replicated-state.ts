@@ -6,7 +6,7 @@
  */
 
 import { isTerminal, type Proposal } from "./proposal.ts";
-import type { VariableSpec, VariableValue } from "./variable-spec.ts";
+import type { VariableMetric, VariableSpec, VariableValue } from "./variable-spec.ts";
 
 export type VersionRecord = {
   readonly version: number;
@@ -142,3 +142,15 @@ function trimmed(proposals: readonly Proposal[]): readonly Proposal[] {
   if (surplus <= 0) return proposals;
   return proposals.filter((proposal) => surplus <= 0 || !isTerminal(proposal.state) || surplus-- <= 0);
 }
+
+/** What the votes on a proposal score, as a share of its current measurement; undefined where that is the validation loss in nats. */
+export function metricOf(
+  state: VariablesState,
+  { changes }: Pick<Proposal, "changes">,
+): VariableMetric | undefined {
+  const metric = changes.map(({ variable }) => variableOf(state, variable)?.spec.metric).find(Boolean);
+  return metric && changes.length > 1 ? RELATIVE_COST : metric;
+}
+
+/** Of a proposal that changes variables with different measures. */
+export const RELATIVE_COST: VariableMetric = { name: "relative cost", isMaximized: false };

@@ -8,6 +8,7 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
 import { type ConflictRule, isConflictRule } from "./conflict-rules.ts";
+import { structuredText, TEXT_LENGTH_MAX, whyOtherShape } from "./structured.ts";
 
 /** A value of a universal variable. */
 export type VariableValue = number | string | boolean;
@@ -22,7 +23,19 @@ type Named = {
   readonly writers?: readonly Role[];
   /** How concurrent changes are resolved; see `conflict-rules.ts`. Default `consensus`. */
   readonly conflictRule?: ConflictRule;
+  /** What agents measure of it, where that is not their validation loss. Votes then score in millionths of the current measurement. */
+  readonly metric?: VariableMetric;
 };
+
+export type VariableMetric = { readonly name: string; readonly isMaximized: boolean };
+
+/** What the log cannot hold of a variable, because it is code. Every server has the same, and both are pure. */
+export interface VariableFunctions {
+  /** Why a value that fits the specification is refused. */
+  readonly validate?: (value: VariableValue) => string | undefined;
+  /** For the conflict rule `["custom", "function"]`. */
+  readonly merge?: (current: VariableValue, written: VariableValue) => Term;
+}
 
 /** An agent is a proposer that the log knows as one; every other proposer is a user. */
 export type Role = "agent" | "user";
@@ -34,11 +47,21 @@ export type FloatSpec = Named & {
   /** Steps are factors instead of differences; needs `min` above 0. Default linear. */
   readonly scale?: "linear" | "log";
 };
-export type IntegerSpec = Named & { readonly type: "integer"; readonly min: number; readonly max: number };
-export type CategoricalSpec = Named & { readonly type: "categorical"; readonly choices: readonly string[] };
+export type IntegerSpec = Named & {
+  readonly type: "integer";
+  readonly min: number;
+  readonly max: number;
+  readonly scale?: "linear" | "log";
+};
+export type CategoricalSpec = Named & {
+  readonly type: "categorical";
+  readonly choices: readonly (string | number)[];
+};
 export type BooleanSpec = Named & { readonly type: "boolean" };
+/** A structured value is JSON text; see `structured.ts`. */
+type TextSpec = Named & { readonly type: "string" | "structured" };
 
-export type VariableSpec = FloatSpec | IntegerSpec | CategoricalSpec | BooleanSpec;
+export type VariableSpec = FloatSpec | IntegerSpec | CategoricalSpec | BooleanSpec | TextSpec;
 
 const CHOICES_MAX = 64;
 
@@ -57,7 +80,22 @@ export function parseSpec(term: Term): Result<VariableSpec> {
 }
 
 /** The value when it fits the specification, or a sentence that says what it must be. */
-export function checkValue(spec: VariableSpec, value: Term): Result<VariableValue> {
+export function checkValue(
+  spec: VariableSpec,
+  value: Term,
+  validate?: VariableFunctions["validate"],
+): Result<VariableValue> {
+  const typed = checkType(spec, value);
+  const refusal = typed.ok ? validate?.(typed.value) : undefined;
+  return refusal === undefined ? typed : err(refusal);
+}
+
+/** The value as a feature's code sees it. */
+export function decodeValue({ type }: VariableSpec, value: VariableValue): Term {
+  return type === "structured" ? (JSON.parse(String(value)) as Term) : value;
+}
+
+function checkType(spec: VariableSpec, value: Term): Result<VariableValue> {
   switch (spec.type) {
     case "float":
       if (typeof value !== "number") return wrongType(spec.name, "a number", value);
@@ -69,14 +107,41 @@ export function checkValue(spec: VariableSpec, value: Term): Result<VariableValu
         return err(`${spec.name} must be a whole number; ${writeNumber(value)} is not`);
       }
       return inBounds(spec, value);
-    case "categorical": {
+    case "categorical":
+      return checkChoice(spec, value);
+    case "string":
       if (typeof value !== "string") return wrongType(spec.name, "a text", value);
-      if (spec.choices.includes(value)) return ok(value);
-      return err(`${spec.name} must be one of ${spec.choices.join(", ")}; "${value.slice(0, 40)}" is not`);
+      return value.length <= TEXT_LENGTH_MAX
+        ? ok(value)
+        : err(`${spec.name} must be at most ${TEXT_LENGTH_MAX} characters`);
+    case "structured": {
+      const text = structuredText(spec.name, value);
+      const model = structuredText(spec.name, spec.initial);
+      if (!text.ok || !model.ok) return text.ok ? model : text;
+      const problem = whyOtherShape(spec.name, JSON.parse(text.value), JSON.parse(model.value));
+      return problem === undefined ? text : err(problem);
     }
     case "boolean":
       return typeof value === "boolean" ? ok(value) : wrongType(spec.name, "true or false", value);
   }
+}
+
+/** Forms send every choice as text, and a plan reads a word without quotes in lower case. */
+function checkChoice({ name, choices }: CategoricalSpec, value: Term): Result<VariableValue> {
+  const text = typeof value === "object" ? undefined : String(value);
+  const choice =
+    choices.find((one) => String(one) === text) ?? choices.find((one) => String(one).toLowerCase() === text);
+  if (choice !== undefined) return ok(choice);
+  if (typeof value !== "string" && !choices.some((one) => typeof one === typeof value))
+    return wrongType(name, "a text", value);
+  return err(`${name} must be one of ${choices.join(", ")}; "${String(value).slice(0, 40)}" is not`);
+}
+
+/** Drops the digits that are less than a tenth or so of `step`. */
+export function roundToStep(value: number, step: number): number {
+  let digits = 2;
+  for (let size = Math.abs(value); size >= 10 * step && digits < 15; size /= 10) digits++;
+  return Number(value.toPrecision(digits));
 }
 
 /** Smallest magnitude that is written in plain decimals. */
@@ -103,20 +168,27 @@ function problemWithSpec(name: string, spec: { readonly [key: string]: Term }): 
     case "float":
       if (!isFiniteNumber(min) || !isFiniteNumber(max) || min >= max)
         return `${name}: min must be below max, both finite`;
-      if (scale !== undefined && scale !== "linear" && scale !== "log")
-        return `${name}: scale is linear or log`;
-      return scale === "log" && min <= 0 ? `${name}: a log scale needs min above 0` : undefined;
+      return problemWithScale(name, scale, min);
     case "integer":
       if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max) || (min as number) >= (max as number))
         return `${name}: min must be below max, both whole numbers`;
-      return undefined;
+      return problemWithScale(name, scale, min as number);
     case "categorical":
-      return areChoices(choices) ? undefined : `${name}: choices are 1 to ${CHOICES_MAX} different texts`;
+      return areChoices(choices)
+        ? undefined
+        : `${name}: choices are 1 to ${CHOICES_MAX} different texts or numbers`;
     case "boolean":
+    case "string":
+    case "structured":
       return undefined;
     default:
-      return `${name}: type is float, integer, categorical or boolean`;
+      return `${name}: type is float, integer, categorical, boolean, string or structured`;
   }
+}
+
+function problemWithScale(name: string, scale: Term, min: number): string | undefined {
+  if (scale !== undefined && scale !== "linear" && scale !== "log") return `${name}: scale is linear or log`;
+  return scale === "log" && min <= 0 ? `${name}: a log scale needs min above 0` : undefined;
 }
 
 function areRoles(roles: Term): boolean {
@@ -125,7 +197,10 @@ function areRoles(roles: Term): boolean {
 
 function areChoices(choices: Term): boolean {
   if (!Array.isArray(choices) || choices.length === 0 || choices.length > CHOICES_MAX) return false;
-  return choices.every((choice) => typeof choice === "string") && new Set(choices).size === choices.length;
+  return (
+    choices.every((choice) => typeof choice === "string" || isFiniteNumber(choice)) &&
+    new Set(choices.map(String)).size === choices.length
+  );
 }
 
 function isFiniteNumber(value: Term): value is number {

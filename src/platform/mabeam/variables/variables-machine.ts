@@ -26,10 +26,15 @@ import { parseCommand } from "./parse-command.ts";
 import { NO_VARIABLES, type VariablesState } from "./replicated-state.ts";
 
 /** One step of the machine. */
-export function applyEntry(state: VariablesState, entry: AppliedEntry, defect?: MachineDefect): Outcome {
+export function applyEntry(
+  state: VariablesState,
+  entry: AppliedEntry,
+  defect?: MachineDefect,
+  functions?: Place["functions"],
+): Outcome {
   const command = parseCommand(entry.command);
   if (!command.ok) return refuse(state, "malformed", command.error);
-  return applyCommand(state, command.value, { index: entry.index, defect });
+  return applyCommand(state, command.value, { index: entry.index, defect, functions });
 }
 
 function applyCommand(state: VariablesState, command: VariablesCommand, place: Place): Outcome {
@@ -90,11 +95,14 @@ function applyBatch(before: VariablesState, { commands }: BatchCommand, place: P
 }
 
 /** The machine, sound or with one seeded bug. */
-export function createVariablesMachine(defect?: MachineDefect): StateMachine<VariablesState> {
+export function createVariablesMachine(
+  defect?: MachineDefect,
+  functions?: Place["functions"],
+): StateMachine<VariablesState> {
   return {
     name: machineNameOf(defect),
     initial: NO_VARIABLES,
-    apply: (state, entry) => applyEntry(state, entry, defect),
+    apply: (state, entry) => applyEntry(state, entry, defect, functions),
   };
 }
 

@@ -91,8 +91,8 @@ function nextAgent(at: number | null, key: string, count: number): number | null
   return key === "End" ? count - 1 : null;
 }
 
-function agentSentence(agent: string, { stage, score }: AgentStage): string {
-  return `${agent} ${stageWords(stage)}; ${scoreText(score)}`;
+function agentSentence(agent: string, { stage, score, metric }: AgentStage): string {
+  return `${agent} ${stageWords(stage)}; ${scoreText(score, metric)}`;
 }
 
 function agentSummary(proposal: ProposalRow): string {

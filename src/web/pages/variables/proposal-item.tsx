@@ -103,7 +103,11 @@ function AgentDetails({ proposal }: { readonly proposal: ProposalRow }) {
         columns={[
           { title: "Agent", cell: ([agent]) => agent },
           { title: "Stage", cell: ([, { stage }]) => stageWords(stage) },
-          { title: "Measured", cellClassName: "number", cell: ([, { score }]) => scoreText(score) },
+          {
+            title: "Measured",
+            cellClassName: "number",
+            cell: ([, { score, metric }]) => scoreText(score, metric),
+          },
         ]}
       />
     </details>

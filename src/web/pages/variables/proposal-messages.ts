@@ -98,9 +98,11 @@ export function stageWords(stage: AgentStage["stage"]): string {
 }
 
 /** The measured change of held-out loss that led to the vote: lower is better. */
-export function scoreText(score: number | null): string {
+export function scoreText(score: number | null, metric?: AgentStage["metric"]): string {
   if (score === null) return "not measured";
-  const sign = score < 0 ? "−" : score > 0 ? "+" : "±";
+  const change = metric?.isMaximized ? -score : score;
+  const sign = change < 0 ? "−" : change > 0 ? "+" : "±";
   const word = score < 0 ? "better" : score > 0 ? "worse" : "equal";
+  if (metric !== undefined) return `${metric.name} ${sign}${Math.abs(100 * score).toFixed(2)}%, ${word}`;
   return `loss ${sign}${Math.abs(score).toFixed(4)}, ${word}`;
 }

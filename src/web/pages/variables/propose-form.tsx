@@ -5,7 +5,14 @@
 import { type FormEvent, type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
 import type { VariableRow } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
-import { choicesOf, parseOthers, parseProposal, type VariableValue, valueText } from "./variable-values.ts";
+import {
+  choicesOf,
+  isText,
+  parseOthers,
+  parseProposal,
+  type VariableValue,
+  valueText,
+} from "./variable-values.ts";
 
 const NOBODY: readonly VariableRow[] = [];
 
@@ -22,7 +29,11 @@ export function ProposeForm({ variable, others = NOBODY, onPropose, onClose }: P
   const id = useId();
   const field = useRef<HTMLInputElement & HTMLSelectElement>(null);
   const choices = choicesOf(variable);
-  const [text, setText] = useState(() => choices?.find((choice) => choice !== String(variable.value)) ?? "");
+  const [text, setText] = useState(() =>
+    isText(variable)
+      ? String(variable.value)
+      : (choices?.find((choice) => choice !== String(variable.value)) ?? ""),
+  );
   const [tried, setTried] = useState(false);
   const [more, setMore] = useState<Readonly<Record<string, string>>>({});
   const parsed = parseProposal(variable, text);
@@ -59,7 +70,13 @@ export function ProposeForm({ variable, others = NOBODY, onPropose, onClose }: P
     >
       <label htmlFor={id}>New value</label>
       {choices === null ? (
-        <input {...shared} className="data" type="text" inputMode="decimal" autoComplete="off" />
+        <input
+          {...shared}
+          className="data"
+          type="text"
+          inputMode={isText(variable) ? "text" : "decimal"}
+          autoComplete="off"
+        />
       ) : (
         <select {...shared}>
           {choices.map((choice) => (

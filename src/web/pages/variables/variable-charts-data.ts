@@ -6,7 +6,7 @@
 import type { VariableRow, VariablesAssigns } from "../../../host/assigns/views.ts";
 import type { RunCurves } from "../../../host/compare-protocol.ts";
 import { type ChartData, type ChartMark, LINEAR_FROM_ZERO } from "../../charts/chart-types.ts";
-import { choicesOf, isLogarithmic, type VariableValue } from "./variable-values.ts";
+import { choicesOf, isLogarithmic, isText, type VariableValue } from "./variable-values.ts";
 
 const US_PER_S = 1_000_000;
 const PERCENT = 100;
@@ -59,8 +59,8 @@ function versionMarks(history: History): ChartMark[] {
 
 export function historyData(assigns: VariablesAssigns, variable: VariableRow): ChartData {
   const steps = assigns.history.filter((step) => step.variable === variable.name);
-  const categories = choicesOf(variable);
-  const place = placeOf(variable);
+  const categories = categoriesOf(variable, steps);
+  const place = placeOf(categories);
   const timeS = steps.map((step) => step.atUs / US_PER_S);
   const values = steps.map((step) => place(step.value));
   // The value holds until now: the line is drawn to the end of the axis.
@@ -75,16 +75,26 @@ export function historyData(assigns: VariablesAssigns, variable: VariableRow): C
     lines: [{ id: variable.name, label: variable.name, values }],
     bands: [],
     marks: versionMarks(steps),
-    scale: { kind: isLogarithmic(variable) ? "log" : "linear", zeroBased: true, categories },
+    scale: {
+      kind: isLogarithmic(variable) ? "log" : "linear",
+      zeroBased: true,
+      categories: isText(variable)
+        ? (categories?.map((_, at) => `v${steps.find(({ value }) => place(value) === at)?.version}`) ?? null)
+        : categories,
+    },
     spanS: sharedSpan(assigns),
     axisCharsMin: 0,
     stepped: true,
   };
 }
 
+/** A text has no place on an axis, so its values stand in the order of their first use. */
+function categoriesOf(variable: VariableRow, steps: History): readonly string[] | null {
+  return isText(variable) ? [...new Set(steps.map(({ value }) => String(value)))] : choicesOf(variable);
+}
+
 /** Where a value stands on the axis: itself, or its place among the choices. */
-function placeOf(variable: VariableRow): (value: VariableValue) => number {
-  const categories = choicesOf(variable);
+function placeOf(categories: readonly string[] | null): (value: VariableValue) => number {
   return (value) => (categories === null ? Number(value) : categories.indexOf(String(value)));
 }
 
@@ -99,8 +109,8 @@ export function accuracyGhost({ variables: { accuracy } }: RunCurves) {
 /** The values of the same variable in the compared run. */
 export function historyGhost({ variables: { history } }: RunCurves, variable: VariableRow) {
   const steps = history.filter((step) => step.variable === variable.name);
-  if (steps.length === 0) return null;
-  const place = placeOf(variable);
+  if (steps.length === 0 || isText(variable)) return null;
+  const place = placeOf(choicesOf(variable));
   const lines = [{ id: variable.name, label: variable.name, values: steps.map((step) => place(step.value)) }];
   return { timeS: steps.map((step) => step.atUs / US_PER_S), lines };
 }

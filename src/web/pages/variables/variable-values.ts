@@ -6,6 +6,8 @@ import type { VariableRow } from "../../../host/assigns/views.ts";
 
 export type VariableValue = number | string | boolean;
 
+type Editable = Pick<VariableRow, "name" | "type" | "value" | "min" | "max" | "choices">;
+
 export type ParsedValue =
   | { readonly ok: true; readonly value: VariableValue }
   | { readonly ok: false; readonly message: string };
@@ -21,9 +23,9 @@ export function valueText(value: VariableValue): string {
 }
 
 /** What a typed text proposes for this variable, or why it cannot be proposed. */
-export function parseProposal(variable: VariableRow, text: string): ParsedValue {
+export function parseProposal(variable: Editable, text: string): ParsedValue {
   const parsed = parseByType(variable, text.trim());
-  if (parsed.ok && parsed.value === variable.value) {
+  if (parsed.ok && String(parsed.value) === String(variable.value)) {
     return refuse(`${variable.name} is ${valueText(variable.value)} already; propose another value.`);
   }
   return parsed;
@@ -47,7 +49,7 @@ export function parseOthers(
   return { ok: true, also };
 }
 
-function parseByType(variable: VariableRow, text: string): ParsedValue {
+function parseByType(variable: Editable, text: string): ParsedValue {
   switch (variable.type) {
     case "boolean":
       if (text !== "true" && text !== "false") return refuse("Choose true or false.");
@@ -57,13 +59,30 @@ function parseByType(variable: VariableRow, text: string): ParsedValue {
       if (!choices.includes(text)) return refuse(`Choose one of ${choices.join(", ")}.`);
       return { ok: true, value: text };
     }
+    case "string":
+      return { ok: true, value: text };
+    case "structured":
+      return parseJson(text);
     case "float":
     case "integer":
       return parseNumber(variable, text);
   }
 }
 
-function parseNumber({ type, min, max }: VariableRow, text: string): ParsedValue {
+function parseJson(text: string): ParsedValue {
+  try {
+    return { ok: true, value: JSON.stringify(JSON.parse(text)) };
+  } catch {
+    return refuse("Enter JSON, with names and texts in double quotes.");
+  }
+}
+
+/** The values of such a variable are edited, not typed anew. */
+export function isText({ type }: Pick<VariableRow, "type">): boolean {
+  return type === "string" || type === "structured";
+}
+
+function parseNumber({ type, min, max }: Editable, text: string): ParsedValue {
   if (text === "") return refuse("Enter a number.");
   const value = Number(text.replace("−", "-"));
   if (!Number.isFinite(value))
@@ -80,12 +99,18 @@ function refuse(message: string): ParsedValue {
 }
 
 /** The choices of a variable that has some; null for numbers. */
-export function choicesOf(variable: VariableRow): readonly string[] | null {
+export function choicesOf(variable: Editable): readonly string[] | null {
   if (variable.type === "boolean") return ["true", "false"];
   return variable.type === "categorical" ? (variable.choices ?? []) : null;
 }
 
 /** True when the history of this variable belongs on a logarithmic axis. */
-export function isLogarithmic({ type, min, max }: VariableRow): boolean {
-  return type === "float" && min !== null && max !== null && min > 0 && max / min >= LOG_RATIO_MIN;
+export function isLogarithmic({ type, min, max, bounds }: VariableRow): boolean {
+  return (
+    (type === "float" || bounds.endsWith("log scale")) &&
+    min !== null &&
+    max !== null &&
+    min > 0 &&
+    max / min >= LOG_RATIO_MIN
+  );
 }

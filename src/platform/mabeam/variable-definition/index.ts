@@ -1,0 +1,72 @@
+/**
+ * How a feature defines a variable. These types are public, and import nothing, so that the package's declarations do not
+ * take in those of the whole platform. `cluster/tuning` checks and runs the definitions.
+ */
+
+// biome-ignore lint/suspicious/noExplicitAny: a list of definitions cannot infer a type for each; callbacks annotate their own
+type Annotated = any;
+
+/** What an agent knows when it measures a value or looks for one. */
+export interface TuningContext {
+  /** Its name, such as "agent_03". */
+  readonly agent: string;
+  /** Its number, from 0. */
+  readonly agentIndex: number;
+  /** Uniform in [0, 1) and seeded by the run. The two values of a comparison get the same numbers. */
+  readonly random: () => number;
+  /** The values of all variables by name, the platform's included. */
+  readonly variables: Readonly<Record<string, Annotated>>;
+  readonly parameters: Readonly<Record<string, number | string | boolean>>;
+  /** Virtual time, for a workload that changes. */
+  readonly nowUs: number;
+}
+
+interface Common<T> {
+  /** Lower-case letters, digits and _. */
+  readonly name: string;
+  readonly initial: T;
+  /** Returns a reason or false to refuse a value, and undefined or true to allow it. It must be a pure function. */
+  readonly validate?: (value: T) => string | boolean | undefined;
+  /** Who may propose a value. Default: both. */
+  readonly writers?: readonly ("agent" | "user")[];
+  /**
+   * With "consensus" the agents vote; that is the default if there is a `measure`. With any other rule a change takes effect
+   * at once, and the rule merges one whose writer had not seen the current value. The default is then "last_write_wins".
+   */
+  readonly conflictRule?: "consensus" | "last_write_wins" | "min" | "max" | ((current: T, written: T) => T);
+  /** One measurement of a value by one agent, as a finite number. It may be noisy. Without it, agents do not search. */
+  readonly measure?: (value: T, context: TuningContext) => number;
+  /** The name of what `measure` returns, for the dashboard. Default "cost", or "score" if it is maximized. */
+  readonly metric?: string;
+  /** Default "minimize". */
+  readonly direction?: "minimize" | "maximize";
+  /** Measurements of each value in one comparison, from 1 to 1000. Default 8; 1 suits a measure without noise. */
+  readonly samples?: number;
+  /** The virtual time of one measurement. Default 1000. */
+  readonly costUs?: number;
+  /** The values to try next, in place of the built-in search. Strings and structured values have no other. */
+  readonly candidates?: (current: T, context: TuningContext) => readonly T[];
+  /** The mean number of task intervals between an agent's searches; 0 for none. Default: the platform's setting. */
+  readonly trialEveryTasks?: number;
+}
+
+interface NumberDefinition extends Common<number> {
+  readonly type: "float" | "integer";
+  readonly min: number;
+  readonly max: number;
+  /** With "log", steps are factors, and `min` must be above 0. Default "linear". */
+  readonly scale?: "linear" | "log";
+}
+
+interface ChoiceDefinition extends Common<Annotated> {
+  readonly type: "choice";
+  readonly choices: readonly (string | number)[];
+}
+
+export type VariableDefinition =
+  | NumberDefinition
+  | ChoiceDefinition
+  | (Common<boolean> & { readonly type: "boolean" })
+  | (Common<string> & { readonly type: "string" })
+  /** An object or array of JSON data. Every value must have the fields of `initial`, with the same types. */
+  | (Common<Annotated> & { readonly type: "structured" });
