@@ -10,7 +10,7 @@ import { readSetting } from "../../engine/world/faults/settings.ts";
 import type { World } from "../../engine/world/world.ts";
 import { type CoordinatorState, VARIABLES } from "../../platform/mabeam/coordination/index.ts";
 import type { OpenCommand } from "../../platform/mabeam/variables/index.ts";
-import { readVariables } from "../../platform/mabeam/variables/index.ts";
+import { readVariables, structuredText } from "../../platform/mabeam/variables/index.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { field } from "./facts.ts";
 
@@ -41,7 +41,7 @@ export function answersTo(note: InputNote, events: readonly DomainEvent[]): read
     (event) =>
       (event.name === "variables.proposal_opened" || event.name === "variables.proposal_refused") &&
       field(event, "proposer") === USER &&
-      `${String(field(event, "variable"))} = ${String(field(event, "value"))}` === wanted,
+      keyOf([{ variable: String(field(event, "variable")), value: field(event, "value") }]) === wanted,
   );
 }
 
@@ -92,6 +92,10 @@ function serverOn(node: World["nodes"][number]) {
 }
 
 function keyOf(settings: readonly Setting[]): string {
-  const names = settings.map(({ variable }) => variable);
-  return `${names.join(", ")} = ${settings.map(({ value }) => String(value)).join(", ")}`;
+  const values = settings.map(({ value }) => {
+    // The log sorts the keys of a structured value, and matches a choice without regard to case.
+    const text = structuredText("", value);
+    return (text.ok ? text.value : String(value)).toLowerCase();
+  });
+  return `${settings.map(({ variable }) => variable).join(", ")} = ${values.join(", ")}`;
 }

@@ -14,6 +14,7 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "gen-server.ts": "GenServer",
   "supervision-tree.ts": "Supervision tree",
   "voting-policy.ts": "Agent with a voting policy",
+  "own-variable.ts": "Agents tune a variable",
   "objective.ts": "Objective with a search space",
   "invariant.ts": "Invariant",
   "protocol-bug.ts": "Protocol with a bug",

@@ -1,6 +1,6 @@
 /** How figures, proposals and votes are worded, on the pages and in the inspector. */
 
-import { measuredText, type ProposalReading, type VoteReading } from "../../../platform/cluster/index.ts";
+import type { ProposalReading, VoteReading } from "../../../platform/cluster/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 
 export function percent(share: number | null, digits = 1): string {
@@ -50,15 +50,22 @@ export function voteKind({ stage, decision }: VoteReading): keyof typeof VOTE_WO
   return decision ?? (stage === "evaluating" ? stage : "silent");
 }
 
+function evaluationText({
+  metric,
+  currentLoss,
+  proposedLoss,
+  margin,
+}: NonNullable<VoteReading["evaluation"]>): string {
+  if (metric === undefined)
+    return `validation loss ${decimal(currentLoss)} → ${decimal(proposedLoss)} ± ${decimal(margin)}`;
+  const sign = metric.isMaximized ? -1 : 1;
+  return `${metric.name} ${rounded(sign * currentLoss)} → ${rounded(sign * proposedLoss)} ± ${Number(margin.toPrecision(2))}`;
+}
+
 /** "votes for (measured better: validation loss 0.210 → 0.190 ± 0.012)". */
 export function voteText(vote: VoteReading): string {
   const { evaluation, reason, stage } = vote;
-  const why =
-    evaluation === null
-      ? reason
-      : evaluation.metric !== undefined
-        ? `${reason}: ${measuredText(evaluation)} ± ${Number(evaluation.margin.toPrecision(2))}`
-        : `${reason}: validation loss ${decimal(evaluation.currentLoss)} → ${decimal(evaluation.proposedLoss)} ± ${decimal(evaluation.margin)}`;
+  const why = evaluation === null ? reason : `${reason}: ${evaluationText(evaluation)}`;
   const late = stage === "late" ? " after the decision" : "";
   return `${VOTE_WORDS[voteKind(vote)]}${late}${why ? ` (${why})` : ""}`;
 }

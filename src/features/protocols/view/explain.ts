@@ -42,7 +42,7 @@ export function explain(session: SessionReading): Explanation {
     case "hierarchical":
       return explainClusters(session, result);
     case "refinement":
-      return explainRounds(result, tally);
+      return explainRounds(result, tally, session.metric);
     case "negotiation":
       return {
         text: `An offer needs ${session.needed} in favour and no objection.`,
@@ -55,7 +55,7 @@ export function explain(session: SessionReading): Explanation {
         ]),
       };
     case "auction":
-      return explainBids(result);
+      return explainBids(result, session.metric);
     case "pbft":
       return explainVotes(session, `${tally} It takes ${result.quorum} in favour; f = ${result.tolerated}.`);
     case undefined:
@@ -106,12 +106,18 @@ function explainClusters({ votes }: SessionReading, { clusters }: Result<"hierar
   };
 }
 
-function explainRounds({ rounds, stoppedBy, settings }: Result<"refinement">, tally: string): Explanation {
+function explainRounds(
+  { rounds, stoppedBy, settings }: Result<"refinement">,
+  tally: string,
+  metric: SessionReading["metric"],
+): Explanation {
+  const winner = metric
+    ? `The winner improves the ${metric.name} most, by the agents' median. Gain is a share of its current value.`
+    : "The winner lowers the validation loss most, by the agents' median. Loss saved is the median of the same gain as a share of each agent's loss, so it can dip when the winner changes.";
   return {
     text: `Stopped because ${STOP_RULES[stoppedBy]}. Final vote: ${tally}`,
-    columns: ["Round", "Winner", "Loss saved", "Similarity"],
-    legend:
-      "The winner lowers the validation loss most, by the agents' median. Loss saved is the median of the same gain as a share of each agent's loss, so it can dip when the winner changes. Similarity is how alike the suggestions are to those of the round before, from 0 to 1.",
+    columns: ["Round", "Winner", metric ? "Gain" : "Loss saved", "Similarity"],
+    legend: `${winner} Similarity is how alike the suggestions are to those of the round before, from 0 to 1.`,
     rows: rounds.map((round, at) => {
       const before = rounds[at - 1];
       const similarity =
@@ -121,11 +127,11 @@ function explainRounds({ rounds, stoppedBy, settings }: Result<"refinement">, ta
   };
 }
 
-function explainBids({ bids }: Result<"auction">): Explanation {
+function explainBids({ bids }: Result<"auction">, metric: SessionReading["metric"]): Explanation {
   const sum = (sign: number): string =>
     nats(bids.reduce((total, { amount }) => total + Math.max(0, sign * amount), 0));
   return {
-    text: `Bids in nats of validation loss: ${sum(1)} for the change, ${sum(-1)} against it.`,
+    text: `Bids ${metric ? `as shares of the current ${metric.name}` : "in nats of validation loss"}: ${sum(1)} for the change, ${sum(-1)} against it.`,
     columns: ["Agent", "Side", "Bid", "Clarke tax"],
     rows: bids.map(({ agent, amount, tax }) => [
       agent,

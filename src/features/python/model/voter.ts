@@ -1,6 +1,6 @@
 /** The role by which an agent asks Python for its vote. The policy's state is in the agent, and a restart clears it. */
 
-import { type AgentRole, roleState } from "../../../platform/cluster/index.ts";
+import { type AgentRole, changesForPolicy, roleState } from "../../../platform/cluster/index.ts";
 import type { Decision } from "../../../platform/mabeam/variables/index.ts";
 import { callPython } from "./call.ts";
 import { NO_STATE } from "./contract.ts";
@@ -12,11 +12,7 @@ export const voterRole: AgentRole = {
     const ballot = {
       agent: agent.spec.id,
       proposer: proposal.proposer,
-      changes: proposal.changes.map(({ variable, baseValue, value }) => ({
-        variable,
-        from: baseValue,
-        to: value,
-      })),
+      changes: changesForPolicy(ctx, proposal),
       loss:
         evaluation === undefined
           ? null

@@ -179,7 +179,9 @@ function variablesIn(run: Run): ConsensusVariable[] {
         ? `${spec.min} to ${spec.max}`
         : spec.type === "boolean"
           ? "true or false"
-          : spec.choices.join(", "),
+          : spec.type === "categorical"
+            ? spec.choices.join(", ")
+            : "text",
       min: hasRange ? spec.min : null,
       max: hasRange ? spec.max : null,
       choices: spec.type === "categorical" ? spec.choices.map(String) : null,

@@ -24,7 +24,7 @@ function changesOf({ changes }: Data): string {
 }
 
 /** "hit rate 0.812 → 0.874": what an agent measured of a feature's variable, with the sign that the feature gave it. */
-export function measuredText({ metric, currentLoss, proposedLoss }: Evaluation): string {
+function measuredText({ metric, currentLoss, proposedLoss }: Evaluation): string {
   const text = (loss: number): number => Number((metric?.isMaximized ? -loss : loss).toPrecision(4));
   return `${metric?.name} ${text(currentLoss)} → ${text(proposedLoss)}`;
 }

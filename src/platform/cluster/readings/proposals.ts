@@ -9,13 +9,15 @@ import {
   resultOf,
   valuesOf,
 } from "../../mabeam/protocols/index.ts";
-import type {
-  Change,
-  Decision,
-  Proposal,
-  ProposalState,
-  VariableSpec,
-  VariableValue,
+import {
+  type Change,
+  type Decision,
+  metricOf,
+  type Proposal,
+  type ProposalState,
+  type VariableMetric,
+  type VariableSpec,
+  type VariableValue,
 } from "../../mabeam/variables/index.ts";
 import type { AgentState, Evaluation } from "../model/agent-state.ts";
 import { AGENT_MANAGER } from "../model/requests.ts";
@@ -78,6 +80,8 @@ export interface ProposalReading {
   readonly id: string;
   readonly number: number;
   readonly changes: readonly Change[];
+  /** What the voters measure, where that is not their validation loss. */
+  readonly metric?: VariableMetric;
   /** An agent's name, or "user". */
   readonly by: string;
   readonly state: ProposalState;
@@ -106,11 +110,13 @@ export function readProposals(
   const newest = team.proposals.toReversed().slice(0, limit);
   return newest.map((proposal) => {
     const { id, number, changes, proposer, state, votes, electorate } = proposal;
+    const metric = metricOf(team, proposal);
     const count = (decision: Decision): number => votes.filter((vote) => vote.decision === decision).length;
     return {
       id,
       number,
       changes,
+      ...(metric && { metric }),
       by: proposerName(proposer),
       state,
       protocol: (proposal.protocol ?? "majority") as ProtocolName,

@@ -61,6 +61,10 @@ export function historyData(assigns: VariablesAssigns, variable: VariableRow): C
   const steps = assigns.history.filter((step) => step.variable === variable.name);
   const categories = categoriesOf(variable, steps);
   const place = placeOf(categories);
+  // A text may be too long for the axis, which then names the first version that had it.
+  const labels = isText(variable)
+    ? categories?.map((text) => `as v${steps.find(({ value }) => value === text)?.version}`)
+    : undefined;
   const timeS = steps.map((step) => step.atUs / US_PER_S);
   const values = steps.map((step) => place(step.value));
   // The value holds until now: the line is drawn to the end of the axis.
@@ -78,9 +82,7 @@ export function historyData(assigns: VariablesAssigns, variable: VariableRow): C
     scale: {
       kind: isLogarithmic(variable) ? "log" : "linear",
       zeroBased: true,
-      categories: isText(variable)
-        ? (categories?.map((_, at) => `v${steps.find(({ value }) => place(value) === at)?.version}`) ?? null)
-        : categories,
+      categories: labels ?? categories,
     },
     spanS: sharedSpan(assigns),
     axisCharsMin: 0,

@@ -6,8 +6,6 @@ import type { VariableRow } from "../../../host/assigns/views.ts";
 
 export type VariableValue = number | string | boolean;
 
-type Editable = Pick<VariableRow, "name" | "type" | "value" | "min" | "max" | "choices">;
-
 export type ParsedValue =
   | { readonly ok: true; readonly value: VariableValue }
   | { readonly ok: false; readonly message: string };
@@ -16,14 +14,15 @@ const SIGNIFICANT_DIGITS = 4;
 /** Bounds further apart than this factor are read in orders of magnitude, not in equal steps. */
 const LOG_RATIO_MIN = 100;
 
-/** A value as written everywhere in this lens: at most four significant digits, names as they are. */
+/** A value as written everywhere in this lens: a fraction with at most four significant digits, names as they are. */
 export function valueText(value: VariableValue): string {
   if (typeof value !== "number") return String(value);
+  if (Number.isInteger(value)) return String(value).replace("-", "−");
   return String(Number(value.toPrecision(SIGNIFICANT_DIGITS))).replace("-", "−");
 }
 
 /** What a typed text proposes for this variable, or why it cannot be proposed. */
-export function parseProposal(variable: Editable, text: string): ParsedValue {
+export function parseProposal(variable: VariableRow, text: string): ParsedValue {
   const parsed = parseByType(variable, text.trim());
   if (parsed.ok && String(parsed.value) === String(variable.value)) {
     return refuse(`${variable.name} is ${valueText(variable.value)} already; propose another value.`);
@@ -49,7 +48,7 @@ export function parseOthers(
   return { ok: true, also };
 }
 
-function parseByType(variable: Editable, text: string): ParsedValue {
+function parseByType(variable: VariableRow, text: string): ParsedValue {
   switch (variable.type) {
     case "boolean":
       if (text !== "true" && text !== "false") return refuse("Choose true or false.");
@@ -69,7 +68,7 @@ function parseByType(variable: Editable, text: string): ParsedValue {
   }
 }
 
-function parseJson(text: string): ParsedValue {
+export function parseJson(text: string): ParsedValue {
   try {
     return { ok: true, value: JSON.stringify(JSON.parse(text)) };
   } catch {
@@ -82,7 +81,7 @@ export function isText({ type }: Pick<VariableRow, "type">): boolean {
   return type === "string" || type === "structured";
 }
 
-function parseNumber({ type, min, max }: Editable, text: string): ParsedValue {
+function parseNumber({ type, min, max }: VariableRow, text: string): ParsedValue {
   if (text === "") return refuse("Enter a number.");
   const value = Number(text.replace("−", "-"));
   if (!Number.isFinite(value))
@@ -99,7 +98,7 @@ function refuse(message: string): ParsedValue {
 }
 
 /** The choices of a variable that has some; null for numbers. */
-export function choicesOf(variable: Editable): readonly string[] | null {
+export function choicesOf(variable: VariableRow): readonly string[] | null {
   if (variable.type === "boolean") return ["true", "false"];
   return variable.type === "categorical" ? (variable.choices ?? []) : null;
 }
