@@ -65,7 +65,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     kind: "infer",
     role: "order",
     title: "Request a prediction",
-    what: "Sends an inference request to the gateway of the first running node.",
+    what: "Sends an inference request to the gateway of the first running node, or to the load balancer.",
     fields: [
       {
         name: "request",

@@ -7,9 +7,10 @@ import { turnsOf } from "../../engine/world/checkers/turns.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
 import { readServerState } from "../../platform/cluster/index.ts";
 import { applyLayers } from "../../platform/mabeam/learning/index.ts";
+import type { Balancer } from "./model/balancer.ts";
 import { errorRate, lateShare, TOLERANCE } from "./model/canary-analysis.ts";
 import type { Gateway } from "./model/gateway.ts";
-import { GATEWAY, MODEL_REGISTRY } from "./model/names.ts";
+import { BALANCER, GATEWAY, MODEL_REGISTRY } from "./model/names.ts";
 import { type ModelVersion, type Registry, versionIn } from "./model/registry.ts";
 import { REGISTRY_ROW } from "./model/registry-server.ts";
 import { HANDLER_DEADLINE_US } from "./model/request-handler.ts";
@@ -103,6 +104,21 @@ function isSameModel(a: ModelVersion, b: ModelVersion): boolean {
   return a === b || JSON.stringify(contentOf(a)) === JSON.stringify(contentOf(b));
 }
 
+const drainsBeforeStop: Checker = {
+  id: "serving_drains_before_stop",
+  title: "The load balancer lets a terminating node stop only when no request is waiting for that node.",
+  source: "Connection draining",
+  create: onChange(
+    BALANCER,
+    (node) => readServerState<Balancer>(node, BALANCER),
+    ({ drained, pending }, before) => {
+      if (drained === before.drained || drained.length === 0) return undefined;
+      const left = pending.find(({ node }) => drained.includes(node));
+      return left === undefined || `n${left.node + 1} may stop although request ${left.id} is waiting for it`;
+    },
+  ),
+};
+
 const versionsAreImmutable: Checker = {
   id: "serving_versions_immutable",
   title: "A version's weights never change, and a version that was rolled back never serves again.",
@@ -142,4 +158,5 @@ export const SERVING_CHECKERS: readonly Checker[] = [
   answersEveryRequest,
   versionsAreImmutable,
   promotionIsMeasured,
+  drainsBeforeStop,
 ];

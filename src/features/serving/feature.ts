@@ -6,6 +6,7 @@ import {
   type ClusterExtension,
   type ClusterSetup,
   MODEL_SOURCES,
+  outsideNode,
   type PlatformFeature,
   shapeFor,
 } from "../../platform/cluster/index.ts";
@@ -13,7 +14,9 @@ import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { poolChild, poolModule } from "../../platform/foundation/pool/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { SERVING_CHECKERS } from "./checkers.ts";
+import { deploymentHooks } from "./deployment.ts";
 import { manifest } from "./manifest.ts";
+import { balancerModule } from "./model/balancer.ts";
 import { createClient } from "./model/client.ts";
 import { createGateway } from "./model/gateway.ts";
 import {
@@ -81,13 +84,14 @@ function server(name: string): ChildSpec {
   return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
 }
 
-const supervisor = defineSupervisor(SUPERVISOR, () => [
+const supervisor = defineSupervisor(SUPERVISOR, (ctx) => [
   "ok",
   [
     { strategy: "one_for_one", intensity: 30, period: 10 },
     [
       poolChild(REPLICA_POOL, CONNECTIONS),
-      ...[MODEL_REGISTRY, ...REPLICA_NAMES, GATEWAY, CLIENT].map(server),
+      ...[MODEL_REGISTRY, ...REPLICA_NAMES, GATEWAY].map(server),
+      ...(outsideNode(ctx) === undefined ? [server(CLIENT)] : []),
     ],
   ],
 ]);
@@ -103,6 +107,7 @@ function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension
       supervisor,
       ...publishers,
       poolModule,
+      balancerModule,
       requestHandlerModule,
       createRegistryServer(shape),
       ...REPLICA_NAMES.map((name) => createReplica(name, batching)),
@@ -150,7 +155,9 @@ export const FEATURE: PlatformFeature = {
     canaryRequests: 10,
     warmUpTasks: 1,
   },
+  hooks: () => deploymentHooks(server),
   cluster,
+  readsExtraNodes: true,
   checkers: SERVING_CHECKERS,
   actions: ACTIONS,
   messages: en,

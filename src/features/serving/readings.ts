@@ -1,16 +1,18 @@
 /** Reads the registry, the traffic and the user's requests, for the page and for `--summary`. Reading never changes a run. */
 
-import type { Node } from "../../engine/kernel/index.ts";
-import { quantiles } from "../../engine/numeric/index.ts";
-import { MODEL_SOURCES, readServerState, readTeam } from "../../platform/cluster/index.ts";
+import { isDamaged, type Node } from "../../engine/kernel/index.ts";
+import { quantileOfHistogram, quantiles } from "../../engine/numeric/index.ts";
+import { MODEL_SOURCES, outsideNode, readServerState, readTeam } from "../../platform/cluster/index.ts";
+import type { Balancer, Totals } from "./model/balancer.ts";
 import { errorRate } from "./model/canary-analysis.ts";
 import type { Client, Exchange } from "./model/client.ts";
 import { type Gateway, WINDOW_US } from "./model/gateway.ts";
 import { type Outcome, talliesOf } from "./model/measurement.ts";
-import { CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "./model/names.ts";
+import { BALANCER, CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "./model/names.ts";
 import { type Registry, whyNotWanted } from "./model/registry.ts";
 import type { Replica } from "./model/replica.ts";
 import { candidateOf, type Machines } from "./model/source-publisher.ts";
+import { NO_TRAFFIC, type Traffic } from "./model/traffic.ts";
 
 /** As the most advanced Raft server has it; undefined while none is running. */
 export function readRegistry(nodes: readonly Node[]): Registry | undefined {
@@ -60,13 +62,42 @@ export function readExchanges(nodes: readonly Node[]): readonly (Exchange & { re
     .sort((a, b) => a.number - b.number);
 }
 
+/** Undefined where each node generates its own load. */
+function balancerNode(nodes: readonly Node[]): Node | undefined {
+  return nodes[0] && nodes[outsideNode(nodes[0]) ?? -1];
+}
+
+/** The load balancer's totals; while it is down, what it stored last. Undefined in a run without one. */
+export function readTraffic(nodes: readonly Node[]): Traffic | undefined {
+  const node = balancerNode(nodes);
+  if (node === undefined) return undefined;
+  const stored = node.disk.get(BALANCER);
+  const totals =
+    readServerState<Balancer>(node, BALANCER) ??
+    (isDamaged(stored) ? undefined : (stored as Totals | undefined));
+  return totals?.traffic ?? NO_TRAFFIC;
+}
+
+function quantileMs({ latencyUs }: Traffic, p: number): number | null {
+  return latencyUs.count === 0 ? null : Math.round(quantileOfHistogram(latencyUs, p) / 1_000);
+}
+
+function lastSecondOfClients(nodes: readonly Node[], nowUs: number): Omit<ServingSample, Track> | undefined {
+  const node = balancerNode(nodes);
+  if (node === undefined) return undefined;
+  const balancer = readServerState<Balancer>(node, BALANCER);
+  const traffic =
+    balancer && nowUs - balancer.windowStartUs <= 2 * WINDOW_US ? balancer.lastWindow : NO_TRAFFIC;
+  return { succeeded: traffic.latencyUs.count, failed: traffic.failed, p95Ms: quantileMs(traffic, 0.95) };
+}
+
 export interface TrackSample {
   readonly version: number | null;
   readonly error: number | null;
   readonly p95Ms: number | null;
 }
 
-/** The last whole second of every gateway. */
+/** The last whole second. The tracks are measured by the gateways, and the rest by the load balancer if there is one. */
 export type ServingSample = Readonly<Record<Track, TrackSample>> & {
   readonly succeeded: number;
   readonly failed: number;
@@ -97,6 +128,7 @@ export function takeServingSample(nodes: readonly Node[]): ServingSample {
     succeeded: outcomes.length - failed,
     failed,
     p95Ms: p95Ms(outcomes),
+    ...lastSecondOfClients(nodes, nowUs),
   };
 }
 
@@ -104,13 +136,27 @@ function sum<T>(items: readonly T[], pick: (item: T) => number): number {
   return items.reduce((total, item) => total + pick(item), 0);
 }
 
-/** The counts are those of the running gateways and replicas since they started. */
+function summarizeTraffic(traffic: Traffic): object {
+  const latencyMs = {
+    p50: quantileMs(traffic, 0.5),
+    p95: quantileMs(traffic, 0.95),
+    p99: quantileMs(traffic, 0.99),
+  };
+  return {
+    succeeded: traffic.latencyUs.count,
+    failed: traffic.failed,
+    failures: traffic.failures,
+    latencyMs,
+  };
+}
+
+/** Requests are counted by the load balancer over the whole run, and without one by the running gateways since they started. */
 export function summarizeServing(nodes: readonly Node[]): object {
   const registry = readRegistry(nodes);
   const gateways = readAll<Gateway>(nodes, GATEWAY);
   const replicas = TRACKS.flatMap((track) => readAll<Replica>(nodes, REPLICAS[track]));
   const batches = sum(replicas, (one) => one.batches);
-  const sample = takeServingSample(nodes);
+  const [sample, traffic] = [takeServingSample(nodes), readTraffic(nodes)];
   return {
     stable: sample.stable.version,
     canary: sample.canary.version,
@@ -120,6 +166,7 @@ export function summarizeServing(nodes: readonly Node[]): object {
     rollbacks: registry?.rollbacks ?? 0,
     succeeded: sum(gateways, (one) => one.succeeded),
     failed: sum(gateways, (one) => one.failed),
+    ...(traffic && summarizeTraffic(traffic)),
     meanBatchSize: batches === 0 ? null : sum(replicas, (one) => one.served) / batches,
     lastSecond: { succeeded: sample.succeeded, failed: sample.failed, p95Ms: sample.p95Ms },
     versions: registry?.history.map(({ measured: _measured, ...record }) => record) ?? [],

@@ -3,6 +3,7 @@
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import {
   CACHES_ROUTE,
+  DRAIN_DOES_NOT_WAIT,
   IGNORES_VERDICT,
   KEEPS_ONE_REQUEST,
   MIXES_UP_BATCH,
@@ -53,5 +54,15 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "serving_promotion_measured",
     scenario: "serving",
     plan: ["at 2 s: deploy a bad model", "at 6 s: deploy a bad model"],
+  },
+  {
+    id: DRAIN_DOES_NOT_WAIT,
+    component: "load balancer",
+    description:
+      "A terminating pod may stop as soon as it has left the endpoints, with requests still in flight.",
+    invariant: "Drain before stop",
+    checker: "serving_drains_before_stop",
+    scenario: "serving",
+    parameters: { with: "kubernetes", requestsPerSecond: 150 },
   },
 ];

@@ -1,11 +1,22 @@
-/** The callers of a node's gateway: a load generator that sends validation rows, and the user, whose requests are kept for the page. */
+/**
+ * The callers: a load generator that sends validation rows, and the user, whose requests are kept for the page. Each node has
+ * one for its own gateway, unless the deployment has a node for outside clients, where a single one calls the load balancer.
+ */
 
-import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  isTagged,
+  type Module,
+  type Ref,
+  type RemoteName,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import { ln } from "../../../engine/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { reportRefused } from "../../../engine/world/outcomes.ts";
+import { outsideNode } from "../../../platform/cluster/index.ts";
 import { WINDOW_US } from "./gateway.ts";
-import { CLIENT, GATEWAY } from "./names.ts";
+import { BALANCER, CLIENT, GATEWAY } from "./names.ts";
 import { errorResponse, type Response, requestBody } from "./protocol.ts";
 import { localRegistry } from "./registry-server.ts";
 import { type Attempt, HANDLER_DEADLINE_US } from "./request-handler.ts";
@@ -24,6 +35,8 @@ export type Exchange = {
     readonly response: Response;
     readonly attempts: readonly Attempt[];
     readonly atUs: number;
+    /** The node that the load balancer chose. */
+    readonly gateway?: number;
   } | null;
 };
 
@@ -40,21 +53,27 @@ export interface ClientConfig {
   readonly validationRows: number;
 }
 
+function isOutside(ctx: Context): boolean {
+  return outsideNode(ctx) !== undefined;
+}
+
+function entryOf(ctx: Context): RemoteName {
+  return { name: isOutside(ctx) ? BALANCER : GATEWAY, node: ctx.node };
+}
+
 export function createClient({ requestsPerSecond, nodes, validationRows }: ClientConfig): Module {
   /** Poisson arrivals. */
   const scheduleNext = (ctx: Context, state: Client): Client => {
     if (state.requestsPerSecond === 0) return { ...state, timer: null };
-    const gapS = (-ln((ctx.draw(CLIENT) + 1) / 2 ** 32) * nodes) / state.requestsPerSecond;
+    const generators = isOutside(ctx) ? 1 : nodes;
+    const gapS = (-ln((ctx.draw(CLIENT) + 1) / 2 ** 32) * generators) / state.requestsPerSecond;
     return { ...state, timer: ctx.startTimer(1 + Math.round(gapS * 1_000_000), ctx.self, "arrival") };
   };
   const handle = (ctx: Context, message: Term, state: Client): Client => {
     if (isTagged(message, "timeout") && message[1] === state.timer) {
       // Like a load balancer with a readiness probe, it sends nothing to a node that has no model.
-      if (localRegistry(ctx)?.stable != null)
-        ctx.send({ name: GATEWAY, node: ctx.node }, [
-          "sample",
-          ctx.drawBetween(CLIENT, 0, validationRows - 1),
-        ]);
+      if (isOutside(ctx) || localRegistry(ctx)?.stable != null)
+        ctx.send(entryOf(ctx), ["sample", ctx.drawBetween(CLIENT, 0, validationRows - 1)]);
       return scheduleNext(ctx, state);
     }
     if (isTagged(message, "set_load"))
@@ -70,15 +89,24 @@ export function createClient({ requestsPerSecond, nodes, validationRows }: Clien
 
 function send(ctx: Context, state: Client, number: number, text: string): Client {
   const request = requestBody(text, `request-${number}`);
-  ctx.send({ name: GATEWAY, node: ctx.node }, ["infer", ctx.self, number, request]);
-  const timeout = errorResponse(504, `the gateway on ${ctx.nodeName} did not answer; send the request again`);
+  ctx.send(entryOf(ctx), ["infer", ctx.self, number, request]);
+  const timeout = errorResponse(
+    504,
+    `the ${isOutside(ctx) ? "load balancer" : "gateway"} on ${ctx.nodeName} did not answer; send the request again`,
+  );
   ctx.sendAfter(TIMEOUT_US, ctx.self, ["response", number, timeout, []]);
   const exchange: Exchange = { number, request, sentUs: ctx.now(), answer: null };
   return { ...state, exchanges: [...state.exchanges, exchange].slice(-EXCHANGES_KEPT) };
 }
 
 function receive(ctx: Context, state: Client, message: readonly Term[]): Client {
-  const [, number, response, attempts] = message as readonly [string, number, Response, readonly Attempt[]];
+  const [, number, response, attempts, gateway] = message as readonly [
+    string,
+    number,
+    Response,
+    readonly Attempt[],
+    number?,
+  ];
   const open = state.exchanges.find((one) => one.number === number && one.answer === null);
   if (open === undefined) return state;
   const atUs = ctx.now();
@@ -88,6 +116,9 @@ function receive(ctx: Context, state: Client, message: readonly Term[]): Client 
     result: response.result,
   });
   if (response.status !== 200) reportRefused(ctx, number, `${response.result} (status ${response.status})`);
-  const answered = { ...open, answer: { response, attempts, atUs } };
+  const answered = {
+    ...open,
+    answer: { response, attempts, atUs, ...(gateway !== undefined && { gateway }) },
+  };
   return { ...state, exchanges: state.exchanges.map((one) => (one === open ? answered : one)) };
 }

@@ -31,6 +31,20 @@ export const SERVING_EVENTS = {
     measurements: [],
     metadata: ["reason"],
   },
+  "serving.requests_failing": {
+    description:
+      "Requests through the load balancer failed in the last second, after a second without failures.",
+    importance: 3,
+    measurements: ["count"],
+    metadata: [],
+  },
+  "serving.requests_recovered": {
+    description:
+      "All requests through the load balancer succeeded in the last second, after a second with failures.",
+    importance: 3,
+    measurements: [],
+    metadata: [],
+  },
   "serving.answered": {
     description: "A user's inference request got its response.",
     importance: 2,

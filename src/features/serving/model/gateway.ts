@@ -24,8 +24,10 @@ import { type Attempt, HANDLER_DEADLINE_US, REQUEST_HANDLER, type Route } from "
 
 export const WINDOW_US = 1_000_000;
 
-/** A user's request, or a row of the validation set from the load generator. */
-type Origin = ({ readonly client: Pid; readonly exchange: number } & Asked) | { readonly row: number };
+/** A user's request, or a row of the validation set from the load generator. Only a load balancer waits for the status of a row. */
+type Origin =
+  | ({ readonly client: Pid; readonly exchange: number } & Asked)
+  | { readonly row: number; readonly balancer?: readonly [Pid, id: number] };
 
 type InFlight = {
   readonly handler: Pid;
@@ -80,7 +82,8 @@ function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConf
   if (isTagged(message, "sample")) {
     const { features, featureCount } = config.task.heldOut;
     const row = message[1] as number;
-    return dispatch(ctx, state, { row }, [features.slice(row * featureCount, (row + 1) * featureCount)]);
+    const origin = message.length > 2 ? { row, balancer: message.slice(2) as [Pid, number] } : { row };
+    return dispatch(ctx, state, origin, [features.slice(row * featureCount, (row + 1) * featureCount)]);
   }
   if (isTagged(message, "infer")) {
     const [, client, exchange, body] = message as Term as readonly [string, Pid, number, string];
@@ -95,6 +98,8 @@ function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConf
     const { id, warnings, outputs, rows } = request.value;
     return dispatch(ctx, state, { client, exchange, id, warnings, ...(outputs && { outputs }) }, rows);
   }
+  if (isTagged(message, "health") && localRegistry(ctx)?.stable != null)
+    ctx.send(message[1] as Pid, ["healthy", ctx.node]);
   if (isTagged(message, "timeout") && message[1] === state.timer) return closeWindow(ctx, state, config);
   if (!isTagged(message, "handled") && !isTagged(message, "EXIT")) return state;
   const request = state.inFlight.find(({ handler }) => handler === message[1]);
@@ -121,8 +126,13 @@ function dispatch(ctx: Context, state: Gateway, origin: Origin, rows: Rows): Gat
   return { ...state, received: state.received + 1, inFlight, lastRoute: route };
 }
 
+function tellStatus(ctx: Context, balancer: readonly [Pid, number] | undefined, status: number): void {
+  if (balancer !== undefined) ctx.send(balancer[0], ["response", balancer[1], { status }]);
+}
+
 function reject(ctx: Context, state: Gateway, origin: Origin, response: Response): Gateway {
   if ("client" in origin) ctx.send(origin.client, ["response", origin.exchange, response, []]);
+  else tellStatus(ctx, origin.balancer, response.status);
   return { ...state, received: state.received + 1, failed: state.failed + 1 };
 }
 
@@ -138,7 +148,7 @@ function finish(
     const response =
       inference === null ? failureResponse(attempts) : inferenceResponse(task, inference, origin);
     ctx.send(origin.client, ["response", origin.exchange, response, attempts]);
-  }
+  } else tellStatus(ctx, origin.balancer, inference === null ? failureResponse(attempts).status : 200);
   const latencyUs = ctx.now() - sinceUs;
   const own = inference?.version === route.version ? inference.outputs[0] : undefined;
   const outcome: Outcome = {

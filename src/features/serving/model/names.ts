@@ -5,6 +5,7 @@ export const MODEL_REGISTRY = "model_registry";
 export const GATEWAY = "inference_gateway";
 export const CLIENT = "inference_client";
 export const SOURCE_PUBLISHER = "model_publisher";
+export const BALANCER = "load_balancer";
 export const REPLICAS = { stable: "stable_replica", canary: "canary_replica" } as const;
 
 export type Track = keyof typeof REPLICAS;
@@ -26,4 +27,5 @@ export const MIXES_UP_BATCH = "serving_mixes_up_batch";
 export const CACHES_ROUTE = "serving_caches_route";
 export const KEEPS_ONE_REQUEST = "serving_keeps_one_request";
 export const OVERWRITES_VERSION = "serving_overwrites_version";
+export const DRAIN_DOES_NOT_WAIT = "serving_drain_does_not_wait";
 export const IGNORES_VERDICT = "serving_ignores_verdict";

@@ -10,6 +10,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { tryCall } from "../../../engine/otp/index.ts";
+import { connectedMembers, outsideNode } from "../../../platform/cluster/index.ts";
 import { type GuardConfig, throughGuard } from "../../../platform/foundation/guard/index.ts";
 import { REPLICAS, type Track } from "./names.ts";
 import { localRegistry } from "./registry-server.ts";
@@ -73,16 +74,23 @@ function* attempt(ctx: Context, route: Route, node: number, rows: Rows): Blockin
   };
 }
 
+/** Behind a load balancer the own node comes first: the load is spread already, and other nodes may be far away or stopping. */
+function replicaOrder(ctx: Context): readonly number[] {
+  const rotated = (nodes: readonly number[]): readonly number[] => {
+    const start = ctx.drawBetween(REQUEST_HANDLER, 0, Math.max(0, nodes.length - 1));
+    return [...nodes.slice(start), ...nodes.slice(0, start)];
+  };
+  const peers = connectedMembers(ctx);
+  return outsideNode(ctx) === undefined ? rotated([ctx.node, ...peers]) : [ctx.node, ...rotated(peers)];
+}
+
 /** Sends `["handled", self, attempts]` to the gateway. Inference has no side effects, so a retry is safe. */
 function* handle(ctx: Context, gateway: Pid, first: Route, rows: Rows): Blocking<void> {
-  const nodes = [ctx.node, ...ctx.connectedNodes()];
-  const start = ctx.drawBetween(REQUEST_HANDLER, 0, nodes.length - 1);
+  const nodes = replicaOrder(ctx);
   const attempts: Attempt[] = [];
   let route = first;
   while (attempts.length < ATTEMPTS_MAX && attempts.at(-1)?.error !== null) {
-    attempts.push(
-      yield* attempt(ctx, route, nodes[(start + attempts.length) % nodes.length] as number, rows),
-    );
+    attempts.push(yield* attempt(ctx, route, nodes[attempts.length % nodes.length] as number, rows));
     const stable = localRegistry(ctx)?.stable;
     if (stable != null) route = { track: "stable", version: stable.version };
   }

@@ -10,5 +10,10 @@ export const en = {
   "serving.promoted": "Model version {version} was promoted: {reason}.",
   "serving.rolled_back": { operator: "Model version {version} was rolled back: {reason}.", importance: 3 },
   "serving.refused": "The model registry refused the request: {reason}.",
+  "serving.requests_failing": {
+    importance: 3,
+    operator: "{count:inference request|inference requests} failed in the last second.",
+  },
+  "serving.requests_recovered": { importance: 3, operator: "Inference requests succeed again." },
   "serving.answered": "Your inference request got status {status} after {latencyUs}: {result}.",
 } satisfies MessagesFor<typeof SERVING_EVENTS>;

@@ -105,6 +105,15 @@ function Serving({ assigns, act, playing, selection, select }: ServingProps): Re
   return (
     <Page label="Serving">
       <StatCards label="Summary" stats={statsOf(assigns)} />
+      {history.requests === null ? null : (
+        <TimeSeries
+          title="Requests"
+          hint="Counted at the load balancer, outside the cluster"
+          unit="/s"
+          lines={history.requests}
+          timeS={timeS}
+        />
+      )}
       <Grid columnMinPx={480}>
         <PredictCard {...{ assigns, act, playing }} />
         <CanaryCard {...{ assigns, act }} />

@@ -101,12 +101,13 @@ export function showExchange(
       },
     ] as const;
   });
-  // The client and its gateway share a node, so their messages take no time.
+  // Messages take no time where the client and its gateway share a node.
+  const crossed = answer?.gateway === undefined ? [] : attempts;
   const response = answer && {
     from: GATEWAY,
     to: CLIENT,
     kind: "response",
-    sentUs: answer.atUs,
+    sentUs: crossed.at(-1)?.endedUs ?? answer.atUs,
     receivedUs: answer.atUs,
   };
   return {
@@ -114,11 +115,11 @@ export function showExchange(
     answer: answerOf(exchange, classes),
     lanes: [
       { id: CLIENT, label: "You", note: "" },
-      { id: GATEWAY, label: "Gateway", note: `n${node + 1}` },
+      { id: GATEWAY, label: "Gateway", note: `n${(answer?.gateway ?? node) + 1}` },
       ...new Map(replicas).values(),
     ],
     messages: [
-      { from: CLIENT, to: GATEWAY, kind: "request", sentUs, receivedUs: sentUs },
+      { from: CLIENT, to: GATEWAY, kind: "request", sentUs, receivedUs: crossed[0]?.sentUs ?? sentUs },
       ...attempts.flatMap(arrowsOf),
       ...(response ? [response] : []),
     ],

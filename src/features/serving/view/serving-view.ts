@@ -4,7 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample, readServerState, taskOf } from "../../../platform/cluster/index.ts";
+import { featureSample, memberNodes, readServerState, taskOf } from "../../../platform/cluster/index.ts";
 import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
 import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, TOLERANCE } from "../model/canary-analysis.ts";
@@ -20,6 +20,7 @@ import {
   readExchanges,
   readRegistry,
   readSources,
+  readTraffic,
   type ServingSample,
   type SourceReading,
 } from "../readings.ts";
@@ -78,6 +79,8 @@ export interface ServingAssigns {
     readonly error: Lines;
     readonly latency: Lines;
     readonly succeeded: readonly number[];
+    /** As the clients outside the cluster see them; null if there are none. */
+    readonly requests: Lines | null;
     readonly markers: readonly { readonly atS: number; readonly label: string }[];
   };
 }
@@ -122,7 +125,9 @@ export function createServingView(): LiveView<"serving"> {
         rollbacks: registry?.rollbacks ?? 0,
         canRollBack: (registry?.canary ?? registry?.previous) != null,
         refusal: readAll<RegistryServer>(nodes, MODEL_REGISTRY)[0]?.refusal ?? null,
-        replicas: TRACKS.flatMap((track) => nodes.map((node) => replicaRow(nodes, node, track, registry))),
+        replicas: TRACKS.flatMap((track) =>
+          memberNodes(nodes).map((node) => replicaRow(nodes, node, track, registry)),
+        ),
         ...historyOf(run),
       };
       return { data };
@@ -162,6 +167,8 @@ function historyOf(run: Run): Pick<ServingAssigns, "history" | "lastSecond"> {
   const shown = shownSamples(run.samples);
   const samples = shown.map(({ custom }) => featureSample<ServingSample>(custom, manifest.id));
   const timeS = timeOf(shown);
+  const hasOutsideClients = readTraffic(run.world.nodes) !== undefined;
+  const succeeded = samples.map((sample) => sample.succeeded);
   const lines = (pick: (sample: ServingSample[Track]) => number | null): Lines => ({
     Stable: samples.map(({ stable }) => pick(stable)),
     Canary: samples.map(({ canary }) => pick(canary)),
@@ -171,8 +178,14 @@ function historyOf(run: Run): Pick<ServingAssigns, "history" | "lastSecond"> {
     history: {
       timeS,
       error: lines(({ error }) => (error === null ? null : Math.round(100 * error))),
-      latency: lines(({ p95Ms }) => p95Ms),
-      succeeded: samples.map(({ succeeded }) => succeeded),
+      latency: {
+        ...lines(({ p95Ms }) => p95Ms),
+        ...(hasOutsideClients && { "At the client": samples.map(({ p95Ms }) => p95Ms) }),
+      },
+      succeeded,
+      requests: hasOutsideClients
+        ? { Succeeded: succeeded, Failed: samples.map(({ failed }) => failed) }
+        : null,
       markers: samples.flatMap(({ stable: { version } }, i) =>
         version === null || version === samples[i - 1]?.stable.version
           ? []

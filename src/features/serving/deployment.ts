@@ -1,0 +1,31 @@
+/** What serving gives a feature that deploys the platform: clients outside the cluster, a readiness check, and draining. */
+
+import type { Blocking, Context } from "../../engine/kernel/index.ts";
+import { type ChildSpec, tryCall } from "../../engine/otp/index.ts";
+import { OUTSIDE_CLIENTS, outsideNode, PRE_STOP, READINESS_CHECKS } from "../../platform/cluster/index.ts";
+import type { HookValue } from "../../platform/foundation/hooks/index.ts";
+import { BALANCER, CLIENT, GATEWAY } from "./model/names.ts";
+import { localRegistry } from "./model/registry-server.ts";
+import { readTraffic } from "./readings.ts";
+
+/** The gateway is the last of a node's servers to start. */
+function hasLoadedModel(ctx: Context): boolean {
+  return ctx.whereis(GATEWAY) !== undefined && localRegistry(ctx)?.stable != null;
+}
+
+/** The node stops all the same if the load balancer cannot be reached. */
+function* drain(ctx: Context, timeoutUs: number): Blocking<void> {
+  yield* tryCall(ctx, { name: BALANCER, node: outsideNode(ctx) ?? ctx.node }, ctx.node, timeoutUs);
+}
+
+export function deploymentHooks(server: (name: string) => ChildSpec): readonly HookValue[] {
+  return [
+    OUTSIDE_CLIENTS.add({
+      children: [BALANCER, CLIENT].map(server),
+      balancer: BALANCER,
+      readFailed: (nodes) => readTraffic(nodes)?.failed ?? 0,
+    }),
+    READINESS_CHECKS.add(hasLoadedModel),
+    PRE_STOP.add(drain),
+  ];
+}
