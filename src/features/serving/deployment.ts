@@ -6,6 +6,7 @@ import { OUTSIDE_CLIENTS, outsideNode, PRE_STOP, READINESS_CHECKS } from "../../
 import type { HookValue } from "../../platform/foundation/hooks/index.ts";
 import { BALANCER, CLIENT, GATEWAY } from "./model/names.ts";
 import { localRegistry } from "./model/registry-server.ts";
+import { NO_TRAFFIC } from "./model/traffic.ts";
 import { readTraffic } from "./readings.ts";
 
 /** The gateway is the last of a node's servers to start. */
@@ -23,7 +24,10 @@ export function deploymentHooks(server: (name: string) => ChildSpec): readonly H
     OUTSIDE_CLIENTS.add({
       children: [BALANCER, CLIENT].map(server),
       balancer: BALANCER,
-      readFailed: (nodes) => readTraffic(nodes)?.failed ?? 0,
+      readFailed(nodes) {
+        const { failed, failures } = readTraffic(nodes) ?? NO_TRAFFIC;
+        return failed - failures.badRequest;
+      },
     }),
     READINESS_CHECKS.add(hasLoadedModel),
     PRE_STOP.add(drain),

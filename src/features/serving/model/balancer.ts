@@ -62,7 +62,9 @@ export type Balancer = Totals & {
   readonly lastWindow: Traffic;
 };
 
-const FAILURES: Readonly<Record<Exclude<FailureCause, "errorResponse">, readonly [number, string]>> = {
+const FAILURES: Readonly<
+  Record<Exclude<FailureCause, "serverError" | "badRequest">, readonly [number, string]>
+> = {
   noEndpoint: [503, "no node is ready for requests"],
   connection: [502, "the connection to the gateway was refused or closed"],
   timeout: [504, "the gateway did not answer in time"],
@@ -115,10 +117,11 @@ function takeResponse(ctx: Context, state: Balancer, [, id, response, attempts]:
   if (request === undefined) return state;
   const { caller, node, sentUs } = request;
   if (caller !== null) ctx.send(caller.client, ["response", caller.exchange, response, attempts, node]);
-  const isSuccess = (response as { readonly status: number }).status === 200;
+  const { status } = response as { readonly status: number };
+  const cause = status === 400 ? "badRequest" : "serverError";
   const latencyUs = ctx.now() - sentUs;
   return counted({ ...state, pending: state.pending.filter((other) => other !== request) }, (traffic) =>
-    isSuccess ? countSuccess(traffic, latencyUs) : countFailure(traffic, "errorResponse"),
+    status === 200 ? countSuccess(traffic, latencyUs) : countFailure(traffic, cause),
   );
 }
 

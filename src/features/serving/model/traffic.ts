@@ -2,7 +2,7 @@
 
 import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../engine/numeric/index.ts";
 
-export type FailureCause = "noEndpoint" | "connection" | "timeout" | "errorResponse";
+export type FailureCause = "noEndpoint" | "connection" | "timeout" | "serverError" | "badRequest";
 
 export type Traffic = {
   /** Of the requests that succeeded, from the client's send to its response. */
@@ -14,7 +14,7 @@ export type Traffic = {
 export const NO_TRAFFIC: Traffic = {
   latencyUs: EMPTY_HISTOGRAM,
   failed: 0,
-  failures: { noEndpoint: 0, connection: 0, timeout: 0, errorResponse: 0 },
+  failures: { noEndpoint: 0, connection: 0, timeout: 0, serverError: 0, badRequest: 0 },
 };
 
 export function countSuccess(traffic: Traffic, latencyUs: number): Traffic {

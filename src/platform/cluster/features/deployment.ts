@@ -40,7 +40,7 @@ export interface OutsideClient {
   readonly children: readonly ChildSpec[];
   /** The registered process that gets the endpoints. */
   readonly balancer: string;
-  /** For observers: the requests that have failed so far. */
+  /** For observers: the valid requests that have failed so far. */
   readFailed(nodes: readonly Node[]): number;
 }
 
