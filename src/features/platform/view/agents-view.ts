@@ -4,6 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
+  memberNodes,
   readAgentStates,
   readAgents,
   readMetric,
@@ -32,7 +33,9 @@ function readAgentsPage({ world: { nodes } }: Run, params: ViewParams): AgentsDa
   return {
     metric,
     agents,
-    nodesUp: nodes.filter(({ up }) => up).map(({ name }) => name),
+    nodesUp: memberNodes(nodes)
+      .filter(({ up }) => up)
+      .map(({ name }) => name),
     detail:
       chosen === undefined
         ? null

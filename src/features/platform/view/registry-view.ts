@@ -4,7 +4,12 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { formatTerm, type Term } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import type { BenchState } from "../../../platform/cluster/index.ts";
-import { REGISTRY_BENCH, readRegistryEntries, readServerState } from "../../../platform/cluster/index.ts";
+import {
+  memberNodes,
+  REGISTRY_BENCH,
+  readRegistryEntries,
+  readServerState,
+} from "../../../platform/cluster/index.ts";
 import { readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import type { RegistryData } from "./assigns.ts";
 import { createPacedReading } from "./paced-reading.ts";
@@ -19,7 +24,10 @@ function readRegistry({ world: { nodes } }: Run): RegistryData {
     const pairs = Object.entries(metadata).map(([key, value]) => `${key}: ${plainText(value as Term)}`);
     return { ...entry, metadata: pairs.join("; ") };
   });
-  const backends = nodes.map((node) => ({ node: node.name, status: readRegistryStatus(node) ?? null }));
+  const backends = memberNodes(nodes).map((node) => ({
+    node: node.name,
+    status: readRegistryStatus(node) ?? null,
+  }));
   const reports = nodes.flatMap((node) =>
     (readServerState<BenchState>(node, REGISTRY_BENCH)?.reports ?? []).map((one) => ({
       ...one,

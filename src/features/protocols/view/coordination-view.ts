@@ -85,7 +85,7 @@ function readCoordination(run: Run, wanted: number): CoordinationData | null {
     unvoted: readProposals(nodes, SESSIONS_TRACED)
       .filter(({ votes }) => votes.length === 0)
       .map(({ number, changes }) => ({ number, change: changeText(changes) })),
-    highlights: highlightsOf(sessions, nodes.length * Number(parameters["agentsPerNode"])),
+    highlights: highlightsOf(sessions, Number(parameters["nodes"]) * Number(parameters["agentsPerNode"])),
     shown: shown === undefined ? null : showSession(nodes, shown),
     inputs: portableInputs(run),
   };

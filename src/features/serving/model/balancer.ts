@@ -86,7 +86,7 @@ function abandon(
   isLost: (request: Pending) => boolean,
   cause: keyof typeof FAILURES,
 ): Balancer {
-  const rest = { ...state, pending: state.pending.filter((request) => !isLost(request)) };
+  const rest: Balancer = { ...state, pending: state.pending.filter((request) => !isLost(request)) };
   return state.pending.filter(isLost).reduce((now, { caller }) => refuse(ctx, now, caller, cause), rest);
 }
 

@@ -5,7 +5,7 @@ export const MODEL_REGISTRY = "model_registry";
 export const GATEWAY = "inference_gateway";
 export const CLIENT = "inference_client";
 export const SOURCE_PUBLISHER = "model_publisher";
-export const BALANCER = "load_balancer";
+export const BALANCER = "inference_balancer";
 export const REPLICAS = { stable: "stable_replica", canary: "canary_replica" } as const;
 
 export type Track = keyof typeof REPLICAS;

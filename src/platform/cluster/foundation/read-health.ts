@@ -12,6 +12,7 @@ import {
 } from "../../foundation/health/index.ts";
 import { type Metadata, readRegistry } from "../../foundation/process-registry/index.ts";
 import { type HealthStatus, readRestarts } from "../../foundation/service/index.ts";
+import { memberNodes } from "../features/extra-nodes.ts";
 
 export interface HealthReading {
   /** From 0 to 1. A node that does not report counts as 0, as all do during the first 0.1 s. */
@@ -72,7 +73,7 @@ function clusterHealth(nodes: readonly Node[]): ClusterHealth | undefined {
 }
 
 export function readHealth(nodes: readonly Node[]): HealthReading {
-  const rows = nodes.map((node) => {
+  const rows = memberNodes(nodes).map((node) => {
     const { score = 0, services = [], unresponsiveAgents = [] } = currentReport(node) ?? {};
     return { node: node.name, health: score, status: statusOfScore(score), services, unresponsiveAgents };
   });
@@ -84,7 +85,7 @@ export function readHealth(nodes: readonly Node[]): HealthReading {
 /** Every service of every node, in start order. */
 export function readServices(nodes: readonly Node[]): readonly ServiceRow[] {
   const specs = nodes.map(monitorOf).find((monitor) => monitor !== undefined)?.services ?? [];
-  return nodes.flatMap((node) => {
+  return memberNodes(nodes).flatMap((node) => {
     const report = currentReport(node);
     const unknown = { status: "unhealthy", reason: node.up ? "no health report" : "node is down" } as const;
     return specs.map(({ name, dependsOn }): ServiceRow => {
