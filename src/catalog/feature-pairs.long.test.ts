@@ -1,0 +1,85 @@
+/** Any two features either run together and both do their work, or are refused with a reason. */
+
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { Run } from "../analysis/run/run.ts";
+import { optionsFor } from "../dev/testkit/sim/open-run.ts";
+import { whyInConflict } from "../platform/cluster/index.ts";
+import { FEATURE_SUMMARIES } from "./summaries.ts";
+import { installTableReader } from "./table-reader.ts";
+
+installTableReader();
+
+/** Results in a feature's section of the summary, none of which a feature has that merely starts. */
+const HAS_WORKED = {
+  "agent-memory": ({ memory }) => memory.entries >= 2 && memory.trialsRun >= 1,
+  "agent-pools": ({ pools }) => pools.jobs.completed >= 20,
+  automl: ({ automl }) => automl?.best?.validationScore > 0.5,
+  "compute-market": ({ economy }) => economy?.agents.some(({ surplus }) => surplus > 0) === true,
+  edge: ({ devices }) => devices.some(({ syncs, battery }) => syncs > 0 && battery < 1),
+  federated: ({ federated }) => federated?.round >= 3 && federated.updates > 0 && federated.accuracy > 0.5,
+  kubernetes: ({ kubernetes }) => kubernetes?.ready >= 3 && kubernetes.tasksPerSecond > 0,
+  "ml-sessions": ({ sessions }) => sessions.filter(({ status }) => status === "completed").length >= 2,
+  "multi-region": ({ regions }) => regions.acknowledged >= 10 && regions.costPerHour.transfer > 0,
+  security: ({ security }) => security?.allowed >= 3 && security.auditEntries >= 3,
+  serving: ({ serving }) => serving?.succeeded >= 50,
+};
+
+const SECONDS_MAX = 30;
+const PAIRS = FEATURE_SUMMARIES.flatMap((first, i) =>
+  FEATURE_SUMMARIES.slice(i + 1).map((second) => [first, second]),
+);
+const ACCEPTED = PAIRS.filter((pair) => whyInConflict(pair) === undefined).map((pair) =>
+  pair.map(({ id }) => id),
+);
+
+/** The features that have not done their work within the time. */
+function idleFeatures(ids, options) {
+  const run = new Run({ ...options, isLean: true });
+  const { world } = run;
+  const stillIdle = (idle) => {
+    const summary = world.scenario.summarize(world.nodes, world);
+    return idle.filter((id) => !HAS_WORKED[id](summary));
+  };
+  run.advance(1_000, Number.POSITIVE_INFINITY);
+  let idle = stillIdle(ids);
+  expect(idle).toEqual(ids);
+  for (let second = 1; second <= SECONDS_MAX && idle.length > 0; second++) {
+    run.advance(second * 1_000_000, Number.POSITIVE_INFINITY);
+    expect(run.checks.firstViolation).toBeUndefined();
+    idle = stillIdle(idle);
+  }
+  return idle;
+}
+
+describe("features", { timeout: 300_000 }, () => {
+  it("conflict in at most five pairs", () => {
+    expect(FEATURE_SUMMARIES.map(({ id }) => id).sort()).toEqual(Object.keys(HAS_WORKED));
+    expect(PAIRS.length - ACCEPTED.length).toBeLessThanOrEqual(5);
+  });
+
+  it.each(ACCEPTED)("%s and %s both work, with the platform's defaults", (...ids) => {
+    expect(idleFeatures(ids, optionsFor("platform", 42, { with: ids.join("+") }))).toEqual([]);
+  });
+
+  /** Every accepted pair is part of one of these. */
+  const largestSets = FEATURE_SUMMARIES.filter(({ exclusive }) => exclusive !== undefined).map((first) =>
+    FEATURE_SUMMARIES.reduce(
+      (set, one) => (one === first || whyInConflict([...set, one]) !== undefined ? set : [...set, one]),
+      [first],
+    ).map(({ id }) => id),
+  );
+  const penguins = new Uint8Array(
+    readFileSync(new URL("../platform/mabeam/learning/data/penguins.csv", import.meta.url)),
+  );
+
+  it.each(largestSets.flatMap((ids) => ["species", "body_mass_g"].map((target) => [target, ids])))(
+    "all work on a user's table, predicting %s: %j",
+    (target, ids) => {
+      const options = optionsFor("platform", 42, { with: ids.join("+"), data: "table.csv", target });
+      const resources = { ...options.resources, "table.csv": penguins };
+      expect(options.scenario.checkFiles(options.parameters, resources)).toBeUndefined();
+      expect(idleFeatures(ids, { ...options, resources })).toEqual([]);
+    },
+  );
+});
