@@ -9,6 +9,7 @@ export { type Checker, type Cluster, defineChecker } from "./api/define-checker.
 export { defineFeature, type Feature } from "./api/define-feature.ts";
 export { defineObjective } from "./api/define-objective.ts";
 export { defineScenario, type Scenario } from "./api/define-scenario.ts";
+export type { AgentBehaviour, Service } from "./api/feature-options.ts";
 export { type FailingSeed, findFailingSeed } from "./api/find-failing-seed.ts";
 export { type Measurement, measureScenario } from "./api/measure-scenario.ts";
 export type { Blocking, Context, Module, Pid, Result, Term } from "./api/processes.ts";

@@ -1,7 +1,7 @@
-/** Public API: invariants over the state of named servers. */
+/** Public API: invariants over the state of processes and nodes, and over emitted events. */
 
-import type { Node } from "../engine/kernel/index.ts";
-import { serverStateOf, statemStateOf } from "../engine/otp/index.ts";
+import type { Node, Process } from "../engine/kernel/index.ts";
+import { serverModuleOf, serverStateOf, statemStateOf } from "../engine/otp/index.ts";
 import type {
   Checker as EngineChecker,
   RunningChecker,
@@ -9,8 +9,10 @@ import type {
 } from "../engine/world/checkers/checker.ts";
 import { Cell } from "../engine/world/checkers/memory/memory.ts";
 import { watch } from "../engine/world/checkers/watch.ts";
+import type { DomainEvent } from "../engine/world/domain-log.ts";
 import { refuseUnknown } from "./arguments.ts";
-import type { Term } from "./processes.ts";
+import { agentStatesOf } from "./features/agent-states.ts";
+import type { Pid, Term } from "./processes.ts";
 
 /**
  * A read-only view of all nodes at one moment, for checkers and metrics.
@@ -28,6 +30,46 @@ export interface Cluster {
    * For a state machine it is `{ state, data }`.
    */
   readonly statesOf: <State extends Term = Term>(name: string) => readonly (State | undefined)[];
+  /** The state of a feature's agent behaviour in each running agent that has it, by the agent's name. */
+  readonly agentStates: <State extends Term = Term>(featureId: string) => Readonly<Record<string, State>>;
+  /** The living processes of all nodes, named or not; with `module`, only those that run it. It looks at every process. */
+  readonly processes: <State extends Term = Term>(module?: string) => readonly ProcessFacts<State>[];
+  /** All nodes, n1 first. */
+  readonly nodes: () => readonly NodeFacts[];
+  /**
+   * What `ctx.emit` and `emitAgentEvent` have emitted since the last check, the platform's and OTP's events included, so a
+   * checker meets each event once. A metric gets the run's last 4,096.
+   */
+  readonly events: () => readonly EventFacts[];
+}
+
+interface ProcessFacts<State> {
+  readonly pid: Pid;
+  /** From 0. */
+  readonly node: number;
+  /** Its registered name. */
+  readonly name: string | undefined;
+  /** The module of a server, or else that of the function with which it was spawned. */
+  readonly module: string;
+  /** Undefined unless it is a server or a state machine that has started. */
+  readonly state: State | undefined;
+  readonly mailboxLength: number;
+}
+
+interface NodeFacts {
+  readonly name: string;
+  readonly status: "up" | "paused" | "down";
+  /** How often it has been started, from 1. */
+  readonly incarnation: number;
+  readonly processCount: number;
+}
+
+interface EventFacts {
+  readonly name: string;
+  /** From 0. */
+  readonly node: number;
+  readonly atUs: number;
+  readonly data: Term;
 }
 
 /**
@@ -84,35 +126,59 @@ const ABSENT_NAMES_MAX = 5;
 function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Memory>): RunningChecker {
   const { id, check } = definition;
   const memory = new Cell(definition.memory as Memory);
-  const hasReadClock = new Cell(false);
+  const hasReadWorld = new Cell(false);
   const hasFoundServer = new Cell(false);
   const absent = new Cell<readonly string[]>([]);
+  const eventsMet = new Cell(world.emitted?.count ?? 0);
+  // Of the check that is running; undefined while it has asked for no server.
+  let hasFound: boolean | undefined;
+  const asked = <T>(name: string, isPresent: boolean, answer: T): T => {
+    hasFound ||= isPresent;
+    if (hasFound) hasFoundServer.value = true;
+    else if (absent.value.length < ABSENT_NAMES_MAX && !absent.value.includes(name))
+      absent.value = [...absent.value, name];
+    return answer;
+  };
+  const read = <T>(answer: T): T => {
+    hasReadWorld.value = true;
+    return answer;
+  };
+  const cluster: Cluster = {
+    get nowUs() {
+      return read(world.nowUs);
+    },
+    statesOf<State extends Term>(name: string) {
+      const states = statesOf<State>(world.nodes, name);
+      return asked(
+        name,
+        states.some((state) => state !== undefined),
+        states,
+      );
+    },
+    agentStates<State extends Term>(featureId: string) {
+      const states = agentStatesOf<State>(world.nodes, featureId);
+      return asked(featureId, Object.keys(states).length > 0, states);
+    },
+    processes<State extends Term>(module?: string) {
+      const found = processesOf<State>(world.nodes, module);
+      return module === undefined ? read(found) : asked(module, found.length > 0, found);
+    },
+    nodes: () => read(world.nodes.map(factsOf)),
+    events: () => read((world.emitted?.since(eventsMet.value) ?? []).map(eventFactsOf)),
+  };
   return watch({
-    memory: [memory, hasReadClock, hasFoundServer, absent],
+    memory: [memory, hasReadWorld, hasFoundServer, absent, eventsMet],
     whyIdle() {
       if (hasFoundServer.value) return undefined;
       const names = absent.value.map((name) => JSON.stringify(name)).join(" or ");
       if (names !== "") return `no node ran a server named ${names}`;
-      // The clock alone is enough only for a check that has never asked for a server.
-      return hasReadClock.value ? undefined : "its check read neither statesOf nor nowUs";
+      // The clock, nodes and events alone are enough only for a check that has never asked for a server.
+      return hasReadWorld.value ? undefined : "its check read neither statesOf nor nowUs";
     },
     look(_node, compared) {
-      let hasFound: boolean | undefined;
-      const cluster: Cluster = {
-        get nowUs() {
-          hasReadClock.value = true;
-          return world.nowUs;
-        },
-        statesOf<State extends Term>(name: string) {
-          const states = statesOf<State>(world.nodes, name);
-          hasFound ||= states.some((state) => state !== undefined);
-          if (hasFound) hasFoundServer.value = true;
-          else if (absent.value.length < ABSENT_NAMES_MAX && !absent.value.includes(name))
-            absent.value = [...absent.value, name];
-          return states;
-        },
-      };
+      hasFound = undefined;
       const problem = check(cluster, memory);
+      eventsMet.value = world.emitted?.count ?? 0;
       if (hasFound !== false) compared();
       if (problem === undefined || typeof problem === "string") return problem;
       throw new Error(`the checker ${id} must return a message or undefined; got ${String(problem)}`);
@@ -120,18 +186,50 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
   });
 }
 
-export function clusterOf({ nodes, nowUs }: WorldView): Cluster {
-  return { nowUs, statesOf: (name) => statesOf(nodes, name) };
+export function clusterOf({ nodes, nowUs }: WorldView, emitted: WorldView["emitted"]): Cluster {
+  return {
+    nowUs,
+    statesOf: (name) => statesOf(nodes, name),
+    agentStates: (featureId) => agentStatesOf(nodes, featureId),
+    processes: (module) => processesOf(nodes, module),
+    nodes: () => nodes.map(factsOf),
+    events: () => (emitted?.since(0) ?? []).map(eventFactsOf),
+  };
 }
 
 function statesOf<State extends Term>(nodes: readonly Node[], name: string): readonly (State | undefined)[] {
-  return nodes.map((node) => stateOf(node, name) as State | undefined);
+  return nodes.map((node) => {
+    const pid = node.up ? node.names.get(name) : undefined;
+    const process = pid === undefined ? undefined : node.find(pid);
+    return (process && stateOf(process)) as State | undefined;
+  });
 }
 
-function stateOf(node: Node, name: string): Term {
-  const pid = node.up ? node.names.get(name) : undefined;
-  const process = pid === undefined ? undefined : node.find(pid);
-  if (process === undefined) return undefined;
+function stateOf(process: Process): Term {
   const machine = statemStateOf(process);
   return machine === undefined ? serverStateOf(process)?.state : { state: machine.state, data: machine.data };
+}
+
+function processesOf<State>(
+  nodes: readonly Node[],
+  wanted: string | undefined,
+): readonly ProcessFacts<State>[] {
+  const found: ProcessFacts<State>[] = [];
+  for (const node of nodes)
+    for (const process of node.up ? node.slots : []) {
+      if (process === undefined) continue;
+      const module = serverModuleOf(process) ?? statemStateOf(process)?.module ?? process.initialCall[0];
+      if (wanted !== undefined && module !== wanted) continue;
+      const { pid, name, mailboxLength } = process;
+      found.push({ pid, node: node.index, name, module, state: stateOf(process) as State, mailboxLength });
+    }
+  return found;
+}
+
+function factsOf({ name, up, paused, incarnation, processCount }: Node): NodeFacts {
+  return { name, status: up ? (paused ? "paused" : "up") : "down", incarnation, processCount };
+}
+
+function eventFactsOf({ name, node, atUs, data }: DomainEvent): EventFacts {
+  return { name, node, atUs, data };
 }

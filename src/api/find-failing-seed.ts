@@ -1,7 +1,7 @@
 /** Public API: searching for a seed with which random faults violate an invariant. */
 
 import { searchSerially, shrinkSerially } from "../analysis/experiments/seed-search-alone.ts";
-import { ALL_ACTIONS } from "../catalog/actions.ts";
+import { allActionsFor } from "../catalog/actions.ts";
 import { ensure } from "../engine/base/index.ts";
 import { planOfInputs } from "../engine/world/faults/plan.ts";
 import { writePlan } from "../engine/world/faults/plan-text.ts";
@@ -80,7 +80,7 @@ export async function findFailingSeed(
   const shrunk = original.isOfCampaign ? undefined : shrinkSerially(opened, order, found, resources);
   const { checker, text, atUs } = shrunk?.checks.firstViolation ?? original;
   const { seed, parameters } = found;
-  const faults = writePlan(planOfInputs(shrunk?.world.givenInputs() ?? found.inputs), ALL_ACTIONS);
+  const faults = writePlan(planOfInputs(shrunk?.world.givenInputs() ?? found.inputs), allActionsFor(opened));
   return {
     seed,
     checker,

@@ -90,8 +90,8 @@ export async function measureScenario(
   return { runs, metrics: Object.fromEntries([...samples].map(([name, all]) => [name, summaryOf(all)])) };
 }
 
-function ownMetrics({ world }: Run, { metrics = {} }: MeasureOptions): Record<string, number | null> {
-  const cluster = clusterOf(world);
+function ownMetrics({ world, domain }: Run, { metrics = {} }: MeasureOptions): Record<string, number | null> {
+  const cluster = clusterOf(world, domain);
   return Object.fromEntries(
     Object.entries(metrics).map(([name, read]) => {
       const value = read(cluster) ?? null;

@@ -1,7 +1,9 @@
 /**
- * The entry point `mabeam-live/platform`: circuit breaker, pool and rate limiter. Each has a module for a scenario's
- * `modules`, a child for its supervision tree, and functions that processes call. `definePlatform` runs the whole
- * multi-agent platform.
+ * The entry point `mabeam-live/platform`: `definePlatform`, and what the processes of its features can ask of the platform.
+ * In the examples, code after "In a process on the platform" runs in a service of a one-node platform that has started.
+ *
+ * The circuit breaker, pool and rate limiter fit into any scenario. Each has a module for a scenario's `modules`, a child
+ * for its supervision tree, and functions that processes call.
  */
 
 import * as breaker from "../platform/foundation/circuit-breaker/index.ts";
@@ -9,8 +11,13 @@ import * as pool from "../platform/foundation/pool/index.ts";
 import * as limiter from "../platform/foundation/rate-limiter/index.ts";
 import type { Module } from "./processes.ts";
 
+export { readConfig, readParameter, writeConfig } from "./configuration.ts";
 export { definePlatform } from "./define-platform.ts";
 export { readVariable } from "./read-variable.ts";
+export { emitAgentEvent, queryEvents, recordMetric } from "./events.ts";
+export { acquireLock, addToCounter, awaitBarrier, readCounter, releaseLock } from "./primitives.ts";
+export { proposeVariableChange } from "./proposals.ts";
+export { lookup, type PlatformResult, runInBackground, withServiceFallback } from "./services.ts";
 
 /**
  * The code that `circuitChild` starts.

@@ -1,6 +1,6 @@
 /** Validation of a run's settings, shared by the public API and the command line so that both accept the same. */
 
-import { ALL_ACTIONS } from "../catalog/actions.ts";
+import { allActionsFor } from "../catalog/actions.ts";
 import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
 import { err, type InputLimits, nearestName, ok, type Result } from "../engine/base/index.ts";
 import { compilePlan } from "../engine/world/faults/plan.ts";
@@ -42,8 +42,9 @@ export function inputsOfPlan(
     const problem = action.ok ? whyImpossible(world(), action.value) : undefined;
     return problem === undefined ? action : err(problem);
   };
-  const plan = readPlan(text, ALL_ACTIONS, { limits, resolve });
-  return plan.ok ? ok(compilePlan(plan.value, ALL_ACTIONS)) : plan;
+  const actions = allActionsFor(setup.scenario);
+  const plan = readPlan(text, actions, { limits, resolve });
+  return plan.ok ? ok(compilePlan(plan.value, actions)) : plan;
 }
 
 /** Why an action's target can never exist. */

@@ -11,7 +11,7 @@ import {
   type RunSetup,
   targetCheck,
 } from "../api/run-setup.ts";
-import { ALL_ACTIONS } from "../catalog/actions.ts";
+import { ALL_ACTIONS, allActionsFor } from "../catalog/actions.ts";
 import { findScenario } from "../catalog/scenarios.ts";
 import {
   decodeBytes,
@@ -25,7 +25,13 @@ import {
 } from "../engine/base/index.ts";
 import { contentHashOf } from "../engine/world/attachments.ts";
 import { describeAction, type InputRecord } from "../engine/world/input.ts";
-import { type Journal, otherEngineNote, parseJournal, parseSeed } from "../engine/world/journal.ts";
+import {
+  type Journal,
+  otherEngineNote,
+  parseInputs,
+  parseJournal,
+  parseSeed,
+} from "../engine/world/journal.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { codeIn } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
@@ -105,6 +111,9 @@ export function planOf(
   const setup = { ...configured.value, seed: seed.value };
   const faults = readFaults(values.get("faults"), limits, setup);
   if (!faults.ok) return faults;
+  // Only now is it known which actions the journal's code defines.
+  const replayed = parseInputs(recorded?.inputs ?? [], allActionsFor(setup.scenario));
+  if (!replayed.ok) return err(`${values.get("input")}: ${replayed.error}`);
   const same =
     recorded !== undefined &&
     contentHashOf(codeIn(parameters) ?? "") === contentHashOf(codeIn(recorded.parameters) ?? "") &&
@@ -116,7 +125,7 @@ export function planOf(
   return ok({
     ...setup,
     untilUs: untilUs.value,
-    inputs: [...(recorded?.inputs ?? []), ...faults.value].sort((a, b) => a.atUs - b.atUs),
+    inputs: [...replayed.value, ...faults.value].sort((a, b) => a.atUs - b.atUs),
     defects: defects.value,
     expectedHash: same && recorded.hash !== "" ? recorded.hash : undefined,
     events: same ? recorded.events : undefined,

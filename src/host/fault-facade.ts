@@ -2,12 +2,15 @@
 
 import { ALL_ACTIONS } from "../catalog/actions.ts";
 import { decodeText, err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
+import type { ActionSet } from "../engine/world/faults/action-set.ts";
+import type { ActionSpec } from "../engine/world/faults/action-spec.ts";
 import { type FaultFacts, faultsOf, makeFault } from "../engine/world/faults/catalogue.ts";
 import { bridge, chain, deafOrMute, majoritiesRing } from "../engine/world/faults/partition-shapes.ts";
 import { compilePlan, type FaultPlan, type PlannedFault } from "../engine/world/faults/plan.ts";
 import { planTooLarge, readPlanLines, writeFault } from "../engine/world/faults/plan-text.ts";
 import { parseNumber, parseTime } from "../engine/world/faults/quantities.ts";
 import type { PlannedInput } from "./check-plan.ts";
+import type { CustomAction } from "./input-facts.ts";
 
 export type { FaultFacts, FaultParameter } from "../engine/world/faults/catalogue.ts";
 
@@ -21,17 +24,17 @@ const SHAPES = {
 } as const;
 
 /** The inputs of a plan in order of time, each with its line. */
-function readInputs(text: string): Result<readonly PlannedInput[]> {
-  const lines = readPlanLines(text, ALL_ACTIONS);
+function readInputs(text: string, actions: ActionSet): Result<readonly PlannedInput[]> {
+  const lines = readPlanLines(text, actions);
   if (!lines.ok) return lines;
   const inputs = lines.value.flatMap(({ line, fault }) =>
-    compilePlan([fault], ALL_ACTIONS).map((input) => ({ ...input, line })),
+    compilePlan([fault], actions).map((input) => ({ ...input, line })),
   );
   return ok(inputs.sort((a, b) => a.atUs - b.atUs));
 }
 
 /** The text of a file. One over the limits is refused here, because a text area that holds it would freeze the page. */
-async function readPlanFile(file: Blob): Promise<Result<string>> {
+async function readPlanFile(file: Blob, actions: ActionSet): Promise<Result<string>> {
   if (file.size > INPUT_LIMITS.bytes) return err(planTooLarge(INPUT_LIMITS));
   let text: string;
   try {
@@ -42,25 +45,39 @@ async function readPlanFile(file: Blob): Promise<Result<string>> {
   // A short file is shown even when it is wrong, so that it can be corrected in place.
   const lines =
     text.split("\n", INPUT_LIMITS.inputs + 1).length > INPUT_LIMITS.inputs
-      ? readPlanLines(text, ALL_ACTIONS)
+      ? readPlanLines(text, actions)
       : undefined;
   return lines?.ok === false ? lines : ok(text);
 }
 
-const FAULTS = faultsOf(ALL_ACTIONS);
+/** The page only reads and writes such an action. The worker applies it. */
+function specOf(action: CustomAction): ActionSpec {
+  return { ...action, family: "custom", role: "fault", apply: () => undefined };
+}
+
+function facadeFor(actions: ActionSet) {
+  const faults = faultsOf(actions);
+  return {
+    faults,
+    shapes: SHAPES as Readonly<Record<string, (nodes: readonly string[]) => readonly string[]>>,
+    find: (id: string) => faults.find((fault) => fault.id === id),
+    make: (fault: FaultFacts, target: string, values?: Readonly<Record<string, unknown>>) =>
+      makeFault(actions, fault, target, values),
+    compile: (plan: FaultPlan) => compilePlan(plan, actions),
+    read: (text: string) => readInputs(text, actions),
+    readFile: (file: Blob) => readPlanFile(file, actions),
+    parseTime,
+    parseNumber,
+    // The run's inputs may arrive a frame before its actions do.
+    sentence: (fault: PlannedFault) =>
+      actions.find(fault.action.kind) === undefined ? `# ${fault.action.kind}` : writeFault(fault, actions),
+  };
+}
+
+export type FaultFacade = ReturnType<typeof facadeFor>;
 
 export const faultFacade = {
-  faults: FAULTS,
-  shapes: SHAPES as Readonly<Record<string, (nodes: readonly string[]) => readonly string[]>>,
-  find: (id: string) => FAULTS.find((fault) => fault.id === id),
-  make: (fault: FaultFacts, target: string, values?: Readonly<Record<string, unknown>>) =>
-    makeFault(ALL_ACTIONS, fault, target, values),
-  compile: (plan: FaultPlan) => compilePlan(plan, ALL_ACTIONS),
-  read: readInputs,
-  readFile: readPlanFile,
-  parseTime,
-  parseNumber,
-  sentence: (fault: PlannedFault) => writeFault(fault, ALL_ACTIONS),
+  ...facadeFor(ALL_ACTIONS),
+  /** The same with the actions of a user's features. */
+  with: (custom: readonly CustomAction[]): FaultFacade => facadeFor(ALL_ACTIONS.with(custom.map(specOf))),
 };
-
-export type FaultFacade = typeof faultFacade;

@@ -2,6 +2,7 @@
 
 import { type InputOutcome, outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
+import type { ActionSpec } from "../engine/world/faults/action-spec.ts";
 import { actionsOf } from "../engine/world/faults/core-actions.ts";
 import { describeAction } from "../engine/world/input.ts";
 
@@ -23,6 +24,8 @@ export interface VariableSuggestion {
   readonly example: number | string | boolean;
 }
 
+export type CustomAction = Pick<ActionSpec, "kind" | "title" | "what" | "target" | "fields" | "phrases">;
+
 /** Absent from the first render of a visit, which takes no inputs. */
 export interface InputFacts {
   /** The newest of the user's inputs that had no effect, oldest first. */
@@ -34,6 +37,8 @@ export interface InputFacts {
   readonly pending?: readonly InputRow[];
   /** The actions that the scenario supports. */
   readonly actionKinds?: readonly string[];
+  /** Those that a user's code defines, if any. */
+  readonly customActions?: readonly CustomAction[];
   readonly variables?: readonly VariableSuggestion[];
 }
 
@@ -51,6 +56,16 @@ export function inputFacts(run: Run): InputFacts {
       text: describeAction(one.action, actions),
       reason: "reason" in one ? one.reason : "",
     }));
+  const customActions = (scenario.actions ?? [])
+    .filter(({ family }) => family === "custom")
+    .map(({ kind, title, what, target, fields, phrases }) => ({
+      kind,
+      title,
+      what,
+      target,
+      fields,
+      phrases,
+    }));
   return {
     skipped: rowsOf(skipped),
     skippedCount: skipped.length,
@@ -58,6 +73,7 @@ export function inputFacts(run: Run): InputFacts {
     refusedCount: refused.length,
     pending: rowsOf(pending),
     actionKinds: actionsOf(scenario).kinds,
+    ...(customActions.length > 0 && { customActions }),
     variables: (scenario.variables ?? []).map(({ name, example }) => ({ name, example })),
   };
 }

@@ -1,7 +1,7 @@
 /** Loads the fault palette on demand. */
 
-import type { FaultFacade } from "./fault-facade.ts";
+import type { faultFacade } from "./fault-facade.ts";
 
-export async function loadFaults(): Promise<FaultFacade> {
+export async function loadFaults(): Promise<typeof faultFacade> {
   return (await import("./fault-facade.ts")).faultFacade;
 }

@@ -25,7 +25,7 @@ export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promi
   let inputs = parseInputs(spec.inputs, knownActions);
   if (!inputs.ok) {
     // A link or journal may hold another scenario's action, which is then reported as skipped.
-    knownActions = (await import("../catalog/actions.ts")).ALL_ACTIONS;
+    knownActions = (await import("../catalog/actions.ts")).allActionsFor(scenario);
     inputs = parseInputs(spec.inputs, knownActions);
   }
   if (!inputs.ok) return inputs;

@@ -1,9 +1,9 @@
 /** A user's TypeScript or Python file in a run: the file parameter `code`. A run that has it takes its scenario from that file. */
 
-import { isReference, referencesIn } from "../engine/world/attachments.ts";
+import { CODE_PARAMETER, isReference, referencesIn } from "../engine/world/attachments.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
 
-export const CODE_PARAMETER = "code";
+export { CODE_PARAMETER };
 
 export interface UserCode {
   readonly fileName: string;

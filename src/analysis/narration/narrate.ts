@@ -46,6 +46,10 @@ export function isNarrated(name: string, messages?: Messages): boolean {
   return messageOf(name, messages)?.importance !== undefined;
 }
 
+export function isPlatformEvent(name: string): boolean {
+  return messageOf(name, undefined) !== undefined;
+}
+
 /** The sentence for any event, narrated or not. */
 export function tellEvent(event: DomainEvent, nameOf: NameOf, level: Level, messages?: Messages): string {
   const english = messageOf(event.name, messages);

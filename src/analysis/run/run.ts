@@ -99,6 +99,7 @@ export class Run {
       options.checks === false ? [] : options.scenario.checkers,
       world,
       world.scenario.whyExpected,
+      this.domain,
     );
     if (options.checks !== false) world.observer = (node) => this.checks.afterEvent(node);
     for (const node of world.nodes) {

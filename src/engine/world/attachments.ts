@@ -52,3 +52,6 @@ export function attachmentsOf(parameters: Parameters, resources: Resources, byte
   }
   return attachments;
 }
+
+/** The file parameter that holds a user's scenario. */
+export const CODE_PARAMETER = "code";

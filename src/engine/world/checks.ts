@@ -57,11 +57,13 @@ export function createChecks(
   checkers: readonly Checker[],
   world: Omit<WorldView, "nowUs"> & { readonly nowUs?: number },
   whyExpected?: Scenario["whyExpected"],
+  emitted?: WorldView["emitted"],
 ): Checks {
   // A view of their own: checkers share their readers with all who have the same.
   const view: WorldView = {
     nodes: world.nodes,
     network: world.network,
+    emitted,
     get nowUs() {
       return world.nowUs ?? Math.max(...world.nodes.map(({ nowUs }) => nowUs));
     },

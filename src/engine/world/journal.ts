@@ -12,10 +12,10 @@ import {
   type Result,
   tooManyBytes,
 } from "../base/index.ts";
-import { type Attachments, attachmentsOf, isReference } from "./attachments.ts";
+import { type Attachments, attachmentsOf, CODE_PARAMETER, isReference } from "./attachments.ts";
 import { ENGINE_VERSION, ENGINES_WITH_SAME_MOMENTS } from "./engine.ts";
 import type { ActionSet } from "./faults/action-set.ts";
-import { type InputRecord, parseAction } from "./input.ts";
+import { type Action, type InputRecord, parseAction } from "./input.ts";
 import type { Parameters, ParameterValue } from "./scenario.ts";
 import type { World } from "./world.ts";
 
@@ -117,7 +117,7 @@ export function parseJournal(
   if (!parameters.ok) return parameters;
   const defects = fields["defects"] ?? [];
   if (!isNames(defects)) return err("journal.defects must be a list of names");
-  const inputs = parseInputs(listed, actions);
+  const inputs = parseInputs(listed, actions, CODE_PARAMETER in parameters.value);
   if (!inputs.ok) return inputs;
   const attachments = fields["attachments"];
   if (attachments !== undefined && !isAttachments(attachments))
@@ -146,7 +146,12 @@ export function otherEngineNote({ engine }: Pick<Journal, "engine">): string | u
   return `the journal was made by engine ${engine}, this is ${ENGINE_VERSION}: ${difference}`;
 }
 
-export function parseInputs(value: unknown, actions: ActionSet): Result<readonly InputRecord[]> {
+/** With `hasCode`, an unknown action is kept: the code may define it, and whoever loads the code parses the inputs again. */
+export function parseInputs(
+  value: unknown,
+  actions: ActionSet,
+  hasCode = false,
+): Result<readonly InputRecord[]> {
   if (!Array.isArray(value)) return err("journal.inputs must be a list");
   const inputs: InputRecord[] = [];
   for (const [i, item] of value.entries()) {
@@ -154,11 +159,17 @@ export function parseInputs(value: unknown, actions: ActionSet): Result<readonly
     if (!isTime(atUs)) return err(`journal.inputs[${i}].atUs must be a time in whole microseconds`);
     if (atUs < (inputs.at(-1)?.atUs ?? 0))
       return err(`journal.inputs[${i}] is earlier than the input before it`);
-    const parsed = parseAction(action, actions);
+    const isDeferred = hasCode && isPlainAction(action) && actions.find(action.kind) === undefined;
+    const parsed = isDeferred ? ok(action) : parseAction(action, actions);
     if (!parsed.ok) return err(`journal.inputs[${i}]: ${parsed.error}`);
     inputs.push({ atUs, action: parsed.value });
   }
   return ok(inputs);
+}
+
+function isPlainAction(value: unknown): value is Action {
+  const { kind, target } = (value ?? {}) as Partial<Action>;
+  return typeof kind === "string" && typeof target === "string" && parseParameters(value).ok;
 }
 
 function parseParameters(value: unknown): Result<Parameters> {

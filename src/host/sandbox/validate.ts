@@ -22,6 +22,26 @@ const inputs = v.array(v.object({ atUs: time, action: v.object({ kind: text, tar
 const parameterSpecs = v.array(v.object({ name: text, title: text, initial: scalar }));
 const violation = v.nullable(v.object({ atUs: number, text }));
 
+const field = v.object({
+  name: text,
+  title: text,
+  unit: text,
+  initial: scalar,
+  type: v.variant("is", [
+    v.object({ is: v.literal("number"), min: number, max: number }),
+    v.object({ is: v.literal("choice"), of: v.array(text) }),
+    v.object({ is: v.literal("value") }),
+  ]),
+});
+const customAction = v.strictObject({
+  kind: text,
+  title: text,
+  what: text,
+  target: v.picklist(["node", "agent"]),
+  fields: v.array(field),
+  phrases: v.tuple([v.strictObject({ words: text })]),
+});
+
 const STATUS = v.variant("kind", [
   v.object({ kind: v.literal("booted") }),
   v.object({ kind: v.literal("loaded"), scenario: scenarioId }),
@@ -169,6 +189,7 @@ const SHELL_VIEWS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.Gene
       inputs: v.array(v.object({ id: text, atUs: number, text })),
       invitation: v.nullable(v.object({ target: text, label: text })),
       outcome: v.nullable(v.object({ id: text, text })),
+      customActions: v.optional(v.array(customAction)),
     }),
   ],
   [

@@ -40,7 +40,10 @@ export function scenarioSeries(
     const lines = names.map((name) => [
       name,
       kind === "count"
-        ? perSecond(shown, (sample) => levelOf(sample, name) ?? 0)
+        ? // A count falls when a node loses its share, which leaves a gap.
+          perSecond(shown, (sample) => levelOf(sample, name) ?? 0).map((rate) =>
+            rate !== null && rate < 0 ? null : rate,
+          )
         : shown.map((sample) => levelOf(sample, name)),
     ]);
     const those = (areLimits: boolean) =>

@@ -78,7 +78,7 @@ export { MODELS, mergeModels, modelsOf } from "./model/training.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
-export { describeAgentEvent, readStoredHistory } from "./readings/events.ts";
+export { describeAgentEvent, isDescribedAgentEvent, readStoredHistory } from "./readings/events.ts";
 export { type PredictionsReading, readPredictions } from "./readings/predictions.ts";
 export {
   type ProposalReading,

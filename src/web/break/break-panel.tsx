@@ -4,11 +4,11 @@
  *
  * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it.
  */
-import { useEffect, useId, useState } from "react";
+import { useEffect, useId, useMemo, useState } from "react";
 import type { FaultFacade } from "../../host/fault-facade.ts";
 import { loadFaults } from "../../host/load-faults.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
-import { uiStore, useUi } from "../state/hooks.ts";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { usePanelFocus } from "../widgets/panel-focus.ts";
@@ -62,7 +62,8 @@ export function BreakPanel() {
 }
 
 function useFacade(): FaultFacade | null {
-  const [facade, setFacade] = useState<FaultFacade | null>(null);
+  const [facade, setFacade] = useState<Awaited<ReturnType<typeof loadFaults>> | null>(null);
+  const custom = useRun((run) => run.customActions);
   useEffect(() => {
     let isWanted = true;
     void loadFaults().then((loaded) => {
@@ -72,5 +73,5 @@ function useFacade(): FaultFacade | null {
       isWanted = false;
     };
   }, []);
-  return facade;
+  return useMemo(() => (custom ? (facade?.with(custom) ?? null) : facade), [facade, custom]);
 }

@@ -18,10 +18,12 @@ const FAMILIES: readonly (readonly [Family, string])[] = [
   ["process", "Process"],
   ["storage", "Storage"],
   ["load", "Load"],
+  ["custom", "Your actions"],
 ];
 
 export function PaletteTab({ facade }: { readonly facade: FaultFacade }) {
-  const [family, setFamily] = useState<Family>("network");
+  const hasCustom = facade.faults.some((fault) => fault.family === "custom");
+  const [family, setFamily] = useState<Family>(hasCustom ? "custom" : "network");
   const [draft, setDraft] = useState<Draft | null>(null);
   const wanted = useUi((state) => state.wantedFault);
   const kinds = useRun((run) => run.actionKinds);
@@ -43,7 +45,7 @@ export function PaletteTab({ facade }: { readonly facade: FaultFacade }) {
     <>
       <fieldset className="break-families">
         <legend className="visually-hidden">Fault category</legend>
-        {FAMILIES.map(([value, title]) => (
+        {FAMILIES.filter(([value]) => hasCustom || value !== "custom").map(([value, title]) => (
           <Button key={value} pressed={value === family} onPress={() => show(value)}>
             {title}
           </Button>

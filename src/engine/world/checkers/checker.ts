@@ -13,6 +13,7 @@
  */
 
 import type { EventId, Node } from "../../kernel/index.ts";
+import type { DomainLog } from "../domain-log.ts";
 import type { InputRecord } from "../input.ts";
 import type { Network } from "../network.ts";
 import type { Memory } from "./memory/memory.ts";
@@ -33,6 +34,8 @@ export interface WorldView {
   /** Liveness is promised only under conditions that these two tell; without them it is not judged. */
   readonly network?: Pick<Network, "peek"> | undefined;
   readonly inputs?: readonly InputRecord[] | undefined;
+  /** What processes have emitted, where somebody keeps it. */
+  readonly emitted?: Pick<DomainLog, "count" | "since"> | undefined;
 }
 
 /** A checker instance in one world. Its whole state can be captured and restored. */

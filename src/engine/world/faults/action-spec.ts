@@ -24,7 +24,8 @@ export type Affected = Pick<
   | "unclog"
 >;
 
-export type FaultFamily = "network" | "node" | "process" | "storage" | "load";
+/** `custom` is for the actions of a user's code, which the page learns from the worker. */
+export type FaultFamily = "network" | "node" | "process" | "storage" | "load" | "custom";
 export type TargetKind = "node" | "link" | "process" | "module" | "world" | "variable" | "agent";
 
 /** What a field may hold. Numbers have both ends included. */

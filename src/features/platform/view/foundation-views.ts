@@ -59,7 +59,7 @@ export function createEventsExtension(): ViewExtension<"events"> {
   return (run, params, { driving }) => ({ store: read(run, driving, params) });
 }
 
-function readStore({ world: { nodes } }: Run, params: ViewParams): StoreData {
+function readStore({ world: { nodes, scenario } }: Run, params: ViewParams): StoreData {
   const correlation = textParam(params, "correlation");
   const newest = readStoredEvents(nodes, {
     order: "descending",
@@ -69,6 +69,8 @@ function readStore({ world: { nodes } }: Run, params: ViewParams): StoreData {
     totals: readEventTotals(nodes),
     correlation,
     isProposal: readTeam(nodes).proposals.some(({ id }) => id === correlation),
-    rows: (correlation === "" ? newest : newest.toReversed()).map(storedEventRow),
+    rows: (correlation === "" ? newest : newest.toReversed()).map((event) =>
+      storedEventRow(event, scenario.messages),
+    ),
   };
 }

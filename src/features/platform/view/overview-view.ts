@@ -76,7 +76,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     ),
     variables: shown.flatMap((wanted) => values.filter(({ name }) => name === wanted)),
     proposal,
-    events: notableEvents(nodes),
+    events: notableEvents(run),
     predictions: predictionsOf(nodes, agents, textParam(params, "agent"), PREDICTIONS_SHOWN),
   };
 }
@@ -143,10 +143,10 @@ function clusterNodes(
 }
 
 /** Routine events fill the list only when there are too few others. */
-function notableEvents(nodes: readonly Node[]): readonly StoredEventRow[] {
+function notableEvents({ world: { nodes, scenario } }: Run): readonly StoredEventRow[] {
   return readStoredEvents(nodes, { order: "descending", limit: EVENTS_SEARCHED })
     .toSorted((a, b) => Number(ROUTINE_EVENTS.includes(a.type)) - Number(ROUTINE_EVENTS.includes(b.type)))
     .slice(0, EVENTS_SHOWN)
     .sort((a, b) => b.atUs - a.atUs)
-    .map(storedEventRow);
+    .map((event) => storedEventRow(event, scenario.messages));
 }

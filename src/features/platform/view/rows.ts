@@ -1,20 +1,27 @@
 /** Stored events and predictions in the form that several pages show them. */
 
-import { formatTerm, type Node } from "../../../engine/kernel/index.ts";
+import { tellEvent } from "../../../analysis/narration/narrate.ts";
+import { formatTerm, type Node, type Term } from "../../../engine/kernel/index.ts";
+import type { Messages } from "../../../engine/world/messages.ts";
 import type { AgentReading, NodeEvent } from "../../../platform/cluster/index.ts";
 import { describeAgentEvent, readPredictions } from "../../../platform/cluster/index.ts";
 import type { Predictions, StoredEventRow } from "./assigns.ts";
 
-export function storedEventRow(event: NodeEvent): StoredEventRow {
+export function storedEventRow(event: NodeEvent, messages: Messages | undefined): StoredEventRow {
   const { sequence, atUs, node, type, correlation } = event;
-  const text = describeAgentEvent(event) ?? describeServiceEvent(event);
+  const text = describeAgentEvent(event) ?? describeServiceEvent(event, messages);
   return { id: `${node}/${sequence}`, atUs, node, type, correlation, text };
 }
 
-function describeServiceEvent({ type, source, node, data }: NodeEvent): string {
-  if (type !== "config.updated") return `${source}: ${formatTerm(data)}`;
-  const { path, value } = data as Readonly<Record<string, unknown>>;
-  return `Setting changed on ${node}: ${path} = ${value}`;
+function describeServiceEvent(
+  { type, source, node, atUs, data }: NodeEvent,
+  messages: Messages | undefined,
+): string {
+  const fields = data as Readonly<Record<string, Term>>;
+  if (type === "config.updated") return `Setting changed on ${node}: ${fields["path"]} = ${fields["value"]}`;
+  if (!Object.hasOwn(messages?.en ?? {}, type)) return `${source}: ${formatTerm(data)}`;
+  const event = { name: type, atUs, node: Number(node.slice(1)) - 1, seq: 0, data: { source, ...fields } };
+  return tellEvent(event, String, "operator", messages);
 }
 
 /** Of the wanted agent; without one, of the first that has validated its model. */

@@ -68,7 +68,11 @@ const SENTENCES: Readonly<Record<string, (source: string, data: Data) => string>
   "roster.request_refused": (_, { reason }) => `Request refused: ${reason}`,
 };
 
+export function isDescribedAgentEvent(type: string): boolean {
+  return Object.hasOwn(SENTENCES, type);
+}
+
 /** Undefined for an event that is not from an agent or the agent manager. */
 export function describeAgentEvent({ type, source, data }: StoreEvent): string | undefined {
-  return SENTENCES[type]?.(source, data as Data);
+  return isDescribedAgentEvent(type) ? SENTENCES[type]?.(source, data as Data) : undefined;
 }

@@ -1,7 +1,7 @@
 /** The event store: a node's recent events in order, and the client-side buffer. */
 
 export type { EventFacts, EventProblem, StoredEvent, StoreEvent } from "./event.ts";
-export { createEvent, DATA_WEIGHT_MAX } from "./event.ts";
+export { createEvent, DATA_WEIGHT_MAX, problemWithEvent } from "./event.ts";
 export type { EventBuffer, OverflowPolicy } from "./event-buffer.ts";
 export { createEventBuffer, holdEvent, isStoreAvailable, offerEvent, syncEvents } from "./event-buffer.ts";
 export type { AppendError, EventStoreConfig } from "./event-store.ts";

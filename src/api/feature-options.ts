@@ -1,0 +1,161 @@
+/** Public API: the types of `defineFeature`'s options. They are declared here, apart from those of the platform. */
+
+import type { Checker } from "./define-checker.ts";
+import type { Context, Module, Term } from "./processes.ts";
+import type { ChildSpec } from "./supervisors.ts";
+
+export type Scalar = number | string | boolean;
+
+/** A parameter, setting or field: its default, or an object with the default and its limits. */
+export type ValueOption =
+  | Scalar
+  | {
+      readonly initial: Scalar;
+      readonly title?: string;
+      readonly min?: number;
+      readonly max?: number;
+      readonly isWhole?: boolean;
+      readonly choices?: readonly string[];
+    };
+
+export interface MetricOption {
+  /** A counter adds up, a gauge keeps the last value of each node, and a histogram gives quantiles. */
+  readonly kind: "counter" | "gauge" | "histogram";
+  readonly title?: string;
+  /** Such as "ms". */
+  readonly unit?: string;
+  /** An event that feeds it, in place of `recordMetric`. */
+  readonly event?: string;
+  /** The field of that event that holds the value. Without it, a counter counts the events. */
+  readonly field?: string;
+}
+
+/** Something that a user or a plan does to a service or an agent. Its functions must not wait. */
+export interface ActionOption<State> {
+  readonly title?: string;
+  /** One sentence: what happens. */
+  readonly summary?: string;
+  /** A number needs `min` and `max`. */
+  readonly fields?: Readonly<Record<string, ValueOption>>;
+  /** Its words in a plan, with `{target}` and every field in braces. Default: "NAME on {target} FIELD {FIELD} …". */
+  readonly phrase?: string;
+  /** False keeps it out of the random requests of campaigns. */
+  readonly inCampaigns?: boolean;
+  /** Why it cannot be done now, or undefined. */
+  whyRefused?(ctx: Context, fields: Readonly<Record<string, Scalar>>, state: State): string | undefined;
+  /** Gives the next state. */
+  run(ctx: Context, fields: Readonly<Record<string, Scalar>>, state: State): State;
+}
+
+/**
+ * A gen_server that runs on every node under its module's name: supervised, registered and health-checked.
+ *
+ * @example
+ * const service: Service<number> = {
+ *   server: counter,
+ *   args: 5,
+ *   health: (_ctx, count) => (count > 100 ? { status: "degraded", reason: "too high" } : undefined),
+ * };
+ * const scenario = definePlatform({ features: [defineFeature({ id: "counting", services: [service] })] });
+ * const options = { seeds: 1, until: "1s", parameters: { nodes: 1 } };
+ * const count = (cluster: Cluster) => cluster.statesOf<number>("counter")[0];
+ * (await measureScenario(scenario, { ...options, metrics: { count } })).metrics["count"]?.median; // => 5
+ */
+export interface Service<State> {
+  /** A result of `defineServer`. While one of its callbacks waits, it answers no health check. */
+  readonly server: Module;
+  /** For its `init`. */
+  readonly args?: Term;
+  /** Names of other services, which the Services page shows. */
+  readonly dependsOn?: readonly string[];
+  /** Undefined means healthy. A service that does not answer is unhealthy anyway. */
+  health?(
+    ctx: Context,
+    state: State,
+  ): { readonly status: "degraded" | "unhealthy"; readonly reason: string } | undefined;
+  /** Called with all settings, soon after the start and after every change. Gives the next state. */
+  onConfig?(ctx: Context, settings: Readonly<Record<string, Scalar>>, state: State): State;
+  /** By name. Their target is a node. */
+  readonly actions?: Readonly<Record<string, ActionOption<State>>>;
+}
+
+/** What a hook knows of its agent. */
+export interface AgentFacts {
+  /** Such as "agent_03". */
+  readonly name: string;
+  /** From 0. */
+  readonly index: number;
+  /** Training tasks so far. */
+  readonly tasks: number;
+  /** Of the last validation: the accuracy from 0 to 1 (R² for a regression), and the loss. Null before the first. */
+  readonly accuracy: number | null;
+  readonly validationLoss: number | null;
+}
+
+type Decision = "accept" | "reject" | "abstain";
+
+export interface AgentBallot {
+  readonly proposer: string;
+  readonly changes: readonly { readonly variable: string; readonly from: Term; readonly to: Term }[];
+  /** How the agent is about to vote, after measuring the proposal. */
+  readonly decision: Decision;
+}
+
+/**
+ * What a feature adds to the platform's agents. Hooks run in the agent's process and give the next state. They must not
+ * wait; see `runInBackground`.
+ *
+ * @example
+ * const agent: AgentBehaviour<number> = { state: 0, only: ["agent_02"], onStart: (_ctx, starts) => starts + 1 };
+ * const scenario = definePlatform({ features: [defineFeature({ id: "starts", agent })] });
+ * const options = { seeds: 1, until: "2s", parameters: { nodes: 1 } };
+ * const agents = (cluster: Cluster) => Object.keys(cluster.agentStates("starts")).length;
+ * (await measureScenario(scenario, { ...options, metrics: { agents } })).metrics["agents"]?.median; // => 1
+ */
+export interface AgentBehaviour<State> {
+  /** The first state. */
+  readonly state: State;
+  /** "live" (the default) ends with the process. "checkpoint" is saved with the model, and survives a crash or a move. */
+  readonly keep?: "live" | "checkpoint";
+  /** The agents that behave so. Default: all, also those added later. */
+  readonly only?: readonly string[] | ((agent: { readonly name: string; readonly index: number }) => boolean);
+  /** After every start and restart. */
+  onStart?(ctx: Context, state: State, agent: AgentFacts): State;
+  /** False skips the training task that is due. */
+  mayTrain?(ctx: Context, state: State, agent: AgentFacts): boolean;
+  afterTask?(ctx: Context, state: State, agent: AgentFacts): State;
+  /** Any message that is not the platform's: a timer, a background result, or one from another process. */
+  onMessage?(ctx: Context, message: Term, state: State, agent: AgentFacts): State;
+  /** What it leaves out stays as it is. The dashboard shows the reason beside the vote. */
+  onVote?(
+    ctx: Context,
+    ballot: AgentBallot,
+    state: State,
+    agent: AgentFacts,
+  ): { readonly state?: State; readonly decision?: Decision; readonly reason?: string } | undefined;
+  /** By name. Their target is an agent. */
+  readonly actions?: Readonly<Record<string, ActionOption<State>>>;
+}
+
+export interface PartOptions<AgentState> {
+  /** Fixed for a run, which may set them. `readParameter` reads one. */
+  readonly parameters?: Readonly<Record<string, ValueOption>>;
+  /** Settings of the config server, which change at run time, by dotted names. A number needs `min` and `max`. */
+  readonly settings?: Readonly<Record<string, ValueOption>>;
+  readonly agent?: AgentBehaviour<AgentState>;
+  /** A result of `defineServer` stands for a service without options. */
+  // biome-ignore lint/suspicious/noExplicitAny: each service has a state of its own type
+  readonly services?: readonly (Module | Service<any>)[];
+  /** Further code that its processes start or spawn. */
+  readonly modules?: readonly Module[];
+  /** Further supervised processes on every node, which are neither registered as services nor health-checked. */
+  readonly children?: readonly ChildSpec[];
+  /** Their servers run only if a feature asks for them here. */
+  readonly needs?: readonly ("lock" | "barrier" | "counter")[];
+  /** By dotted names. Each gets a chart, a line in the summary and a series in the exports. */
+  readonly metrics?: Readonly<Record<string, MetricOption>>;
+  /** A sentence for each of its events, with `{source}`, `{node}` and the event's fields in braces. */
+  readonly events?: Readonly<Record<string, string>>;
+  /** Its invariants. */
+  readonly checkers?: readonly Checker[];
+}

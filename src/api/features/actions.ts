@@ -1,0 +1,147 @@
+/** A feature's actions: each is a message to a service or an agent, whose handler reports the outcome. */
+
+import { ALL_ACTIONS } from "../../catalog/actions.ts";
+import { type Context, isTagged, type Node, sendFromOutside, type Term } from "../../engine/kernel/index.ts";
+import { type Action, type ActionKind, fieldOf } from "../../engine/world/faults/action.ts";
+import type { ActionSpec, Affected, FieldSpec } from "../../engine/world/faults/action-spec.ts";
+import { writePhrase } from "../../engine/world/faults/phrases.ts";
+import { readPhrase } from "../../engine/world/faults/read-phrase.ts";
+import { whyLostBy } from "../../engine/world/faults/request-action.ts";
+import { reportDone, reportRefused } from "../../engine/world/outcomes.ts";
+import { refuseUnknown } from "../arguments.ts";
+import type { ActionOption, Scalar } from "../feature-options.ts";
+import { entriesOf, nextState, requireTypes, withoutWaiting } from "./options.ts";
+import { fieldSpecs } from "./values.ts";
+
+const TAG = "$action";
+
+type Actions<State> = Readonly<Record<string, ActionOption<State>>> | undefined;
+type Fields = Readonly<Record<string, Scalar>>;
+
+export interface ActionRequest {
+  readonly kind: string;
+  readonly fields: Fields;
+  readonly inputSeq: number;
+}
+
+/** Without a service, the actions are the agents'. */
+export function actionSpecs<State>(
+  where: string,
+  actions: Actions<State>,
+  service?: string,
+): readonly ActionSpec[] {
+  return entriesOf(where, actions).map(([kind, option]) => {
+    const here = `${where}: ${kind}`;
+    if (!/^[a-z][a-z0-9_]{0,59}$/.test(kind))
+      throw new Error(`${where}: "${kind}" must be up to 60 lower-case letters, digits and _`);
+    if (ALL_ACTIONS.find(kind) !== undefined)
+      throw new Error(`${here} is a built-in action; choose another name`);
+    refuseUnknown(here, option, ["title", "summary", "fields", "phrase", "inCampaigns", "whyRefused", "run"]);
+    requireTypes(here, option, "string", ["title", "summary", "phrase"]);
+    requireTypes(here, option, "function", ["whyRefused"]);
+    if (typeof option.run !== "function") throw new Error(`${here} needs a run function`);
+    const fields = fieldSpecs(`${here}: fields`, option.fields);
+    const words =
+      option.phrase ??
+      [`${kind} on {target}`, ...fields.map(({ name }) => `${name.toLowerCase()} {${name}}`)].join(" ");
+    const spec: ActionSpec = {
+      kind: kind as ActionKind,
+      family: "custom",
+      role: "order",
+      title: option.title ?? kind,
+      what: option.summary ?? "",
+      target: service === undefined ? "agent" : "node",
+      fields,
+      phrases: [{ words }],
+      ...(option.inCampaigns === false && { samples: [] }),
+      whyMalformed: (action) => whyWrongType(action, fields),
+      ...delivery(fields, service),
+    };
+    checkPhrase(here, spec, words);
+    return spec;
+  });
+}
+
+function whyWrongType(action: Action, fields: readonly FieldSpec[]): string | undefined {
+  const wrong = fields.find(({ name, initial }) => typeof fieldOf(action, name) !== typeof initial);
+  return wrong && `${action.kind} needs a ${typeof wrong.initial} as ${wrong.name}`;
+}
+
+function delivery(fields: readonly FieldSpec[], service: string | undefined) {
+  const receivers = ({ nodes }: Affected, { target }: Action): readonly Node[] =>
+    nodes.filter(
+      (node) =>
+        node.up &&
+        node.names.has(service ?? target) &&
+        (service === undefined ? /^agent_\d+$/.test(target) : node.name === target),
+    );
+  return {
+    reportsOutcome: true,
+    whySkipped: (world, action) =>
+      receivers(world, action).length > 0
+        ? undefined
+        : service === undefined
+          ? `no agent named ${action.target} is running`
+          : `${service} is not running on ${action.target}`,
+    whyLost: (world, { target }, inputSeq) => whyLostBy(world, service ?? target, [TAG, inputSeq]),
+    apply(world, action, inputSeq) {
+      const values = Object.fromEntries(fields.map(({ name }) => [name, fieldOf(action, name) as Term]));
+      for (const node of receivers(world, action)) {
+        if (!node.paused) node.idleUntil(world.nowUs);
+        sendFromOutside(node, service ?? action.target, [TAG, [action.kind, values], inputSeq], inputSeq);
+      }
+    },
+  } satisfies Partial<ActionSpec>;
+}
+
+/** Plans are written and read with the same phrase, so an example has to come back as the same action. */
+function checkPhrase(where: string, spec: ActionSpec, words: string): void {
+  const holes = [...words.matchAll(/\{(\w*)\}/g)].map(([, name]) => name).sort();
+  const wanted = ["target", ...spec.fields.map(({ name }) => name)].sort();
+  if (holes.join() !== wanted.join() || !/^[a-z]/.test(words))
+    throw new Error(
+      `${where}: the phrase must begin with a lower-case word, and have each of ${wanted.map((name) => `{${name}}`).join(", ")} once`,
+    );
+  const values = Object.fromEntries(spec.fields.map(({ name, initial }) => [name, initial]));
+  const example = writePhrase(
+    { ...values, kind: spec.kind, target: spec.target === "node" ? "n1" : "agent_01" } as Action,
+    spec,
+  );
+  const read = readPhrase(example, ALL_ACTIONS.with([spec]));
+  if (!read.ok)
+    throw new Error(
+      `${where}: a plan cannot read "${example}"; use lower-case words between spaces (${read.error})`,
+    );
+  if (read.value.kind !== spec.kind)
+    throw new Error(
+      `${where}: "${example}" already means the action ${read.value.kind}; choose another phrase`,
+    );
+}
+
+/** Undefined for any message but a request for one of these actions. */
+export function requestIn<State>(message: Term, actions: Actions<State>): ActionRequest | undefined {
+  if (!isTagged(message, TAG)) return undefined;
+  const [kind, fields] = message[1] as readonly [string, Fields];
+  return Object.hasOwn(actions ?? {}, kind) ? { kind, fields, inputSeq: message[2] as number } : undefined;
+}
+
+export function isActionRequest(message: Term): boolean {
+  return isTagged(message, TAG);
+}
+
+export function runAction<State>(
+  ctx: Context,
+  actions: Actions<State>,
+  { kind, fields, inputSeq }: ActionRequest,
+  state: State,
+): State {
+  const action = actions?.[kind] as ActionOption<State>;
+  const refusal = withoutWaiting(`${kind}: whyRefused`, action.whyRefused?.(ctx, fields, state));
+  if (typeof refusal === "string") {
+    reportRefused(ctx, inputSeq, refusal);
+    return state;
+  }
+  const next = nextState(`${kind}: run`, action.run(ctx, fields, state), state);
+  reportDone(ctx, inputSeq);
+  return next;
+}

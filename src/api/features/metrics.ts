@@ -1,0 +1,74 @@
+/** A feature's metrics. They live in each node's telemetry, so cards, exports and alert rules treat them like the platform's. */
+
+import type { Node } from "../../engine/kernel/index.ts";
+import type { ScenarioChart } from "../../engine/world/scenario.ts";
+import { defineHook } from "../../platform/foundation/hooks/index.ts";
+import {
+  type MetricDefinition,
+  type MetricReading,
+  mergeMetrics,
+  quantilesOf,
+  readMetrics,
+} from "../../platform/foundation/telemetry/index.ts";
+import { refuseUnknown } from "../arguments.ts";
+import type { MetricOption } from "../feature-options.ts";
+import { whyBadEventName } from "./events.ts";
+import { DOTTED_NAME, entriesOf, requireTypes } from "./options.ts";
+
+/** Those that `recordMetric` feeds, by an event of this prefix that never enters the trace. */
+export const METRIC_NAMES = defineHook<string>("metric_names");
+export const METRIC_EVENT = "metric:";
+
+export function metricDefinitions(
+  where: string,
+  metrics: Readonly<Record<string, MetricOption>> | undefined,
+): readonly MetricDefinition[] {
+  return entriesOf(where, metrics).map(([id, option]) => {
+    refuseUnknown(`${where}: ${id}`, option, ["kind", "title", "unit", "event", "field"]);
+    requireTypes(`${where}: ${id}`, option, "string", ["title", "unit", "event", "field"]);
+    const problem = problemWith(id, option);
+    if (problem !== undefined) throw new Error(`${where}: ${problem}`);
+    const { kind, title = id, unit = "", event, field } = option;
+    const source =
+      event === undefined
+        ? { event: METRIC_EVENT + id, value: "value" }
+        : { event, ...(field && { value: field }) };
+    const hint = event === undefined ? `Recorded as ${id}.` : `From the event ${event}.`;
+    return { id, title, hint, kind, unit, ...source };
+  });
+}
+
+function problemWith(id: string, { kind, event, field }: MetricOption): string | undefined {
+  if (!DOTTED_NAME.test(id)) return `"${id}" must be lower-case words joined by dots, such as cache.hits`;
+  if (!["counter", "gauge", "histogram"].includes(kind))
+    return `the kind of ${id} must be counter, gauge or histogram`;
+  if (event === undefined) return field === undefined ? undefined : `${id} has a field but no event`;
+  return kind !== "counter" && field === undefined
+    ? `${id} needs the field of ${event} that holds its value`
+    : whyBadEventName(event);
+}
+
+/** A counter's total, a gauge's value by node, or a histogram's quantiles, over the nodes that are up. */
+function linesOf({ id, kind }: MetricDefinition, nodes: readonly Node[]): Readonly<Record<string, number>> {
+  const on = (node: Node): readonly MetricReading[] => readMetrics(node).filter((one) => one.id === id);
+  if (kind === "gauge")
+    return Object.fromEntries(nodes.flatMap((node) => on(node).map(({ value }) => [node.name, value])));
+  const [merged] = mergeMetrics(nodes.map(on));
+  return kind === "counter" ? { total: merged?.value ?? 0 } : ((merged && quantilesOf(merged)) ?? {});
+}
+
+export function chartOf(metric: MetricDefinition): ScenarioChart {
+  const { id, title, unit, kind } = metric;
+  const read = (nodes: readonly Node[]) => linesOf(metric, nodes);
+  if (kind !== "counter") return { id, title, unit, kind: "level", read };
+  return { id, title, unit: `${unit} per s`.trim(), kind: "count", read };
+}
+
+export function summarizeMetrics(metrics: readonly MetricDefinition[], nodes: readonly Node[]): object {
+  return Object.fromEntries(
+    metrics.map((metric) => {
+      const lines = linesOf(metric, nodes);
+      return [metric.id, metric.kind === "counter" ? lines["total"] : lines];
+    }),
+  );
+}

@@ -1,0 +1,84 @@
+/** Maps the options of `defineFeature` that are not about variables onto the contract of built-in features. */
+
+import type { Module, Term } from "../../engine/kernel/index.ts";
+import type { PlatformFeature } from "../../platform/cluster/index.ts";
+import type { PartOptions, Service } from "../feature-options.ts";
+import { actionSpecs } from "./actions.ts";
+import { ownRole } from "./agent.ts";
+import { DECLARED_EVENTS, eventMessages } from "./events.ts";
+import { chartOf, METRIC_EVENT, METRIC_NAMES, metricDefinitions, summarizeMetrics } from "./metrics.ts";
+import { NEEDS } from "./needs.ts";
+import { listOf } from "./options.ts";
+import { RUNTIME } from "./runtime.ts";
+import { ownService, SERVICE_NAMES } from "./services.ts";
+import { parameterSpecs, settingSpecs } from "./values.ts";
+
+export const PART_OPTIONS = [
+  "parameters",
+  "settings",
+  "agent",
+  "services",
+  "modules",
+  "children",
+  "needs",
+  "metrics",
+  "events",
+  "checkers",
+];
+
+export function partsOf(
+  options: PartOptions<Term> & { readonly id: string },
+): Omit<PlatformFeature, "id" | "title" | "summary"> {
+  const { id, agent } = options;
+  const at = (option: string): string => `feature ${id}: ${option}`;
+  const services = listOf(at("services"), options.services).map((one) =>
+    ownService(at("services"), one as Module | Service<Term>),
+  );
+  const role = agent === undefined ? undefined : ownRole(at("agent"), id, agent);
+  const modules = listOf(at("modules"), options.modules);
+  if (modules.some((module) => typeof module?.name !== "string"))
+    throw new Error(
+      `${at("modules")} must hold results of defineServer, or objects with a name and functions`,
+    );
+  const children = listOf(at("children"), options.children);
+  if (children.some((child) => !Array.isArray(child?.start)))
+    throw new Error(`${at("children")} must hold results of serverChild, supervisorChild and the like`);
+  const checkers = listOf(at("checkers"), options.checkers);
+  if (checkers.some((checker) => typeof checker?.create !== "function"))
+    throw new Error(`${at("checkers")} must hold results of defineChecker`);
+  const needs = listOf(at("needs"), options.needs).map((name) => {
+    const need = NEEDS.get(name);
+    if (need !== undefined) return need;
+    throw new Error(`${at("needs")} can list ${[...NEEDS.keys()].join(", ")}; got ${String(name)}`);
+  });
+  const settings = settingSpecs(at("settings"), options.settings);
+  const metrics = metricDefinitions(at("metrics"), options.metrics);
+  const hasProcesses = services.length + modules.length > 0 || role !== undefined;
+  const others = modules.filter(({ name }) => services.every(({ spec }) => spec.name !== name));
+  return {
+    parameters: parameterSpecs(at("parameters"), options.parameters),
+    needs: hasProcesses ? [RUNTIME, ...needs] : needs,
+    checkers,
+    actions: [
+      ...services.flatMap(({ actions }) => actions),
+      ...actionSpecs(at("agent: actions"), agent?.actions),
+    ],
+    messages: eventMessages(at("events"), options.events),
+    charts: metrics.map(chartOf),
+    hooks: () => [
+      ...services.map(({ spec }) => SERVICE_NAMES.add(spec.name)),
+      ...metrics.map(({ id: metric, event }) =>
+        event.startsWith(METRIC_EVENT) ? METRIC_NAMES.add(metric) : DECLARED_EVENTS.add(event),
+      ),
+    ],
+    cluster: () => ({
+      modules: [...services.map(({ module }) => module), ...others],
+      children: () => [...children, ...services.map(({ child }) => child)],
+      services: services.map(({ spec }) => spec),
+      metrics,
+      settings,
+      ...(role && { role }),
+    }),
+    ...(metrics.length > 0 && { summarize: (nodes) => ({ [id]: summarizeMetrics(metrics, nodes) }) }),
+  };
+}
