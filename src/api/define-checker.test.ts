@@ -77,3 +77,66 @@ describe("a checker that compares nothing", () => {
     expect(await findFailingSeed(scenario, { seeds: 2 })).toBeNull();
   });
 });
+
+describe("what a checker sees", () => {
+  const worker = defineServer<number>("worker", {
+    init(ctx, start: number) {
+      ctx.sendAfter(100_000, ctx.self, "tick");
+      return started(start);
+    },
+    handleInfo(ctx, _tick, count) {
+      ctx.emit("worker.ticked", count);
+      ctx.sendAfter(100_000, ctx.self, "tick");
+      return noreply(count + 1);
+    },
+  });
+  const scenarioWith = (checker: Checker) =>
+    defineScenario({
+      id: "workers",
+      nodes: 2,
+      modules: [worker],
+      children: [serverChild(worker, 7, { name: null })],
+      checkers: [checker],
+    });
+  const verdict = async (check: (cluster: Cluster) => string | undefined, faults = "") =>
+    (await runScenario(scenarioWith(defineChecker({ id: "mine", check })), { until: "1s", faults }))
+      .invariants[0];
+
+  it("includes unnamed processes", async () => {
+    const seen = await verdict((cluster) => {
+      const found = cluster.processes<number>("worker").find(({ state }) => state === 9);
+      return found && `${found.name} on node ${found.node}`;
+    });
+    expect(seen?.violation).toBe("undefined on node 0");
+    expect(await verdict((cluster) => cluster.processes("wroker")[0]?.module)).toMatchObject({
+      applicable: false,
+    });
+  });
+
+  it("includes the state of nodes", async () => {
+    const seen = await verdict((cluster) => {
+      const nodes = cluster.nodes().map(({ status, incarnation }) => `${status} ${incarnation}`);
+      return nodes[0] === "paused 2" ? nodes.join() : undefined;
+    }, "at 100 ms: crash n1 for 100 ms\nat 300 ms: crash n2\nat 400 ms: pause n1");
+    expect(seen?.violation).toBe("paused 2,down 1");
+  });
+
+  it("includes each emitted event once, also after a rewind", () => {
+    const tenth = defineChecker({
+      id: "tenth",
+      memory: [] as readonly unknown[],
+      check(cluster, seen) {
+        const ticks = cluster.events().filter(({ name, node }) => name === "worker.ticked" && node === 1);
+        seen.value = [...seen.value, ...ticks.map(({ data }) => data)];
+        return seen.value.length === 4 ? seen.value.join() : undefined;
+      },
+    });
+    const run = new Run(settingsOf(scenarioWith(tenth), {}));
+    run.advance(150_000, Number.POSITIVE_INFINITY);
+    const captured = run.capture();
+    run.advance(350_000, Number.POSITIVE_INFINITY);
+    run.restore(captured);
+    run.advance(1_000_000, Number.POSITIVE_INFINITY);
+    expect(run.checks.firstViolation?.text).toBe("7,8,9,10");
+  });
+});
