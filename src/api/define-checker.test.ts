@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import {
+  type Checker,
   type Cluster,
   defineChecker,
   defineScenario,
@@ -122,8 +123,8 @@ describe("what a checker sees", () => {
   });
 
   it("includes each emitted event once, also after a rewind", () => {
-    const tenth = defineChecker({
-      id: "tenth",
+    const fourth = defineChecker({
+      id: "fourth",
       memory: [] as readonly unknown[],
       check(cluster, seen) {
         const ticks = cluster.events().filter(({ name, node }) => name === "worker.ticked" && node === 1);
@@ -131,7 +132,7 @@ describe("what a checker sees", () => {
         return seen.value.length === 4 ? seen.value.join() : undefined;
       },
     });
-    const run = new Run(settingsOf(scenarioWith(tenth), {}));
+    const run = new Run(settingsOf(scenarioWith(fourth), {}));
     run.advance(150_000, Number.POSITIVE_INFINITY);
     const captured = run.capture();
     run.advance(350_000, Number.POSITIVE_INFINITY);

@@ -5,6 +5,9 @@ import type { Parameters } from "../engine/world/scenario.ts";
 import { type PlatformFeature, variablesOfFeatures } from "../platform/cluster/index.ts";
 import type { VariableDefinition } from "../platform/mabeam/variable-definition/index.ts";
 import { refuseUnknown } from "./arguments.ts";
+import type { PartOptions } from "./feature-options.ts";
+import { PART_OPTIONS, partsOf } from "./features/parts.ts";
+import type { Term } from "./processes.ts";
 
 /**
  * A part of the platform, made by `defineFeature`. It holds no state. Its other members are internal.
@@ -20,21 +23,19 @@ export interface Feature {
   readonly summary: string;
 }
 
-interface FeatureDefinition {
+interface FeatureDefinition<AgentState = unknown> extends PartOptions<AgentState> {
   /** Lower-case letters, digits, - and _. */
   readonly id: string;
   readonly title?: string;
   /** One sentence: what it adds to the platform. */
   readonly summary?: string;
-  /** Its own parameters, which a run may set, with their defaults. */
-  readonly parameters?: Parameters;
   /** Other defaults for the platform's parameters, such as `{ trialEveryTasks: 2 }`. */
   readonly defaults?: Parameters;
   /** Variables that the cluster agrees on. Agents search, propose and vote on those that have a `measure`. */
   readonly variables?: readonly VariableDefinition[];
 }
 
-const OPTIONS = ["id", "title", "summary", "parameters", "defaults", "variables"];
+const OPTIONS = ["id", "title", "summary", ...PART_OPTIONS, "defaults", "variables"];
 
 /**
  * Defines a feature for `definePlatform`.
@@ -47,7 +48,7 @@ const OPTIONS = ["id", "title", "summary", "parameters", "defaults", "variables"
  * });
  * (await runScenario(definePlatform({ features: [small] }), { until: "1s" })).scenario; // => "platform"
  */
-export function defineFeature(definition: FeatureDefinition): Feature {
+export function defineFeature<AgentState extends Term>(definition: FeatureDefinition<AgentState>): Feature {
   refuseUnknown("defineFeature", definition, OPTIONS);
   const { id, title = id, summary = "" } = definition;
   if (typeof id !== "string" || !/^[a-z][a-z0-9_-]{0,59}$/.test(id))
@@ -56,13 +57,12 @@ export function defineFeature(definition: FeatureDefinition): Feature {
     throw new Error(`"${id}" is the id of a built-in feature; choose another`);
   if (typeof title !== "string" || typeof summary !== "string")
     throw new Error(`feature ${id}: title and summary must be strings`);
-  const parameters = Object.entries(parametersIn(definition, "parameters"));
   const feature: PlatformFeature = {
     id,
     title,
     summary,
-    parameters: parameters.map(([name, initial]) => ({ name, title: name, initial })),
-    defaults: parametersIn(definition, "defaults"),
+    ...partsOf(definition),
+    defaults: defaultsIn(definition),
     variables: definition.variables ?? [],
   };
   const variables = variablesOfFeatures([feature]);
@@ -70,11 +70,11 @@ export function defineFeature(definition: FeatureDefinition): Feature {
   return feature;
 }
 
-function parametersIn(definition: FeatureDefinition, field: "parameters" | "defaults"): Parameters {
-  const values = definition[field] ?? {};
+function defaultsIn(definition: FeatureDefinition): Parameters {
+  const values = definition.defaults ?? {};
   const isValue = (value: unknown): boolean =>
     typeof value === "string" || typeof value === "boolean" || Number.isFinite(value);
   if (typeof values === "object" && !Array.isArray(values) && Object.values(values).every(isValue))
     return values;
-  throw new Error(`feature ${definition.id}: ${field} must be an object of numbers, strings and booleans`);
+  throw new Error(`feature ${definition.id}: defaults must be an object of numbers, strings and booleans`);
 }

@@ -181,6 +181,8 @@ describe("locks, barriers and counters", () => {
 });
 
 describe("outside the platform", () => {
+  const functions = { ...api };
+
   it.each([
     "lookup",
     "withServiceFallback",
@@ -199,7 +201,7 @@ describe("outside the platform", () => {
     "readCounter",
   ] as const)("%s says where it works", async (name) => {
     const server = scripted(function* (ctx) {
-      yield* (api[name] as unknown as (ctx: Context, name: string) => Blocking<void>)(ctx, "name");
+      yield* (functions[name] as unknown as (ctx: Context, name: string) => Blocking<void>)(ctx, "name");
     });
     const scenario = defineScenario({ id: "plain", modules: [server], children: [serverChild(server)] });
     await expect(runScenario(scenario)).rejects.toThrow(`${name} works only on the platform`);

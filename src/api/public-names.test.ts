@@ -16,14 +16,17 @@ const ROOT =
   words(`call cast defineChecker defineFeature defineObjective defineScenario defineServer defineSupervisor exit findFailingSeed
   isTagged listScenarios measureScenario noreply reply replyTo runScenario serverChild started stop supervisorChild tryCall`);
 const TYPES =
-  words(`Blocking Checker ChildSpec Cluster Context FailingSeed Feature From Measurement Module Pid Result
-  RunOptions RunReport Scenario Term`);
+  words(`AgentBehaviour Blocking Checker ChildSpec Cluster Context FailingSeed Feature From Measurement Module Pid Result
+  RunOptions RunReport Scenario Service Term`);
 const OTP = words(`TIMEOUT defineStatem dynamicSupervisor keepState lookupKey nextState receive receiveWithin
   registerKey startLink startRegistry startedIn statemChild stopServer supervisor taskAsync taskAwait work`);
 const PLATFORM =
   words(`checkRate circuitChild circuitModule definePlatform orLastAnswer poolChild poolModule rateLimiterChild
   rateLimiterModule readVariable throughBreaker withSlot`);
-const ALL = [...ROOT, ...TYPES, ...OTP, ...PLATFORM].sort();
+const ON_PLATFORM =
+  words(`acquireLock addToCounter awaitBarrier emitAgentEvent lookup proposeVariableChange queryEvents
+  readConfig readCounter readParameter recordMetric releaseLock runInBackground withServiceFallback writeConfig`);
+const ALL = [...ON_PLATFORM, "PlatformResult", ...ROOT, ...TYPES, ...OTP, ...PLATFORM].sort();
 
 const sources = readdirSync("src/api").filter((file) => /(?<!\.test)\.ts$/.test(file));
 const examples = new Map(sources.flatMap((file) => [...examplesIn(read(`src/api/${file}`))]));
@@ -36,7 +39,11 @@ async function execute(program: string): Promise<void> {
 
 describe("the public names", () => {
   it("are exactly the promised ones", () => {
-    expect([root, otp, platform].map((entry) => Object.keys(entry).sort())).toEqual([ROOT, OTP, PLATFORM]);
+    expect([root, otp, platform].map((entry) => Object.keys(entry).sort())).toEqual([
+      ROOT,
+      OTP,
+      [...PLATFORM, ...ON_PLATFORM].sort(),
+    ]);
     const exported = [...read("src/index.ts").matchAll(/^export (?:type )?\{([^}]*)\}/gm)];
     const names = exported.flatMap(([, list = ""]) => words(list.replace(/\btype\b|,/g, " ")));
     expect(names.sort()).toEqual([...ROOT, ...TYPES].sort());
@@ -57,6 +64,20 @@ describe("the public names", () => {
 
 describe("docs/api.md", () => {
   const page = read("docs/api.md");
+
+  it("lists exactly the members of Context", () => {
+    const type =
+      /export interface Context \{(.*?)\n\}/s.exec(read("src/engine/kernel/context.ts"))?.[1] ?? "";
+    const members = [...type.matchAll(/^ {2}(?:readonly )?(\w+)[(:]/gm)].map(([, name]) => name);
+    const rows = /^### The members of ctx\n(.*?)^#/ms.exec(page)?.[1]?.match(/^\| `[^|]*/gm) ?? [];
+    const listed = [...rows.join().matchAll(/`(\w+)/g)].map(([, name]) => name);
+    expect(members).toContain("sendAfter");
+    expect(listed.sort()).toEqual(members.sort());
+  });
+
+  it("names every function for the platform's processes", () => {
+    expect(ON_PLATFORM.filter((name) => !page.includes(`\`${name}(`))).toEqual([]);
+  });
 
   it("has examples that run, the first of which is examples/counter.mjs", async () => {
     const blocks = [...page.matchAll(/```js\n(.*?)```/gs)].map(([, code = ""]) => code);

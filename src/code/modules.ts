@@ -12,6 +12,7 @@ import { defineSupervisor, serverChild, supervisorChild } from "../api/superviso
 import { nearestName } from "../engine/base/index.ts";
 import type { Module } from "../engine/kernel/index.ts";
 import type { Guard } from "./guard.ts";
+import { guardProcesses } from "./guard-feature.ts";
 import { guardVariable } from "./guard-variable.ts";
 
 /** An objective may be a real computation, such as training a small model. */
@@ -64,7 +65,8 @@ function rootFor(guard: Guard): Exports {
     defineFeature: (definition: Parameters<typeof defineFeature>[0]) => {
       const given = definition?.variables;
       const variables = Array.isArray(given) && { variables: given.map((one) => guardVariable(guard, one)) };
-      return Object.freeze(defineFeature({ ...definition, ...variables }));
+      const processes = guardProcesses(guard, definition, (module) => guardModule(guard, module));
+      return Object.freeze(defineFeature({ ...definition, ...variables, ...processes }));
     },
     defineObjective: (definition: Parameters<typeof defineObjective>[0]) => {
       const value = guard.wrap(checkedForPurity(guard, "value", definition?.value), OBJECTIVE_ITERATIONS_MAX);

@@ -15,6 +15,8 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "supervision-tree.ts": "Supervision tree",
   "voting-policy.ts": "Agent with a voting policy",
   "own-variable.ts": "Agents tune a variable",
+  "own-agent.ts": "Your own agent behaviour",
+  "own-service.ts": "Your own service",
   "objective.ts": "Objective with a search space",
   "invariant.ts": "Invariant",
   "protocol-bug.ts": "Protocol with a bug",

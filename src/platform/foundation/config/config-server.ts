@@ -7,7 +7,7 @@
  * - A write is broadcast once; lost copies are repaired by anti-entropy with one peer at a time.
  */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { assert, err, ok, type Result } from "../../../engine/base/index.ts";
 import {
   type Context,
   getDoubleWritten,
@@ -74,6 +74,10 @@ const record = recorder(CONFIG_EVENTS);
 const server = defineServer<ConfigState>(CONFIG_SERVER, {
   init(ctx, args: ConfigArgs) {
     const stored = ctx.hasDefect(CONFIG_NOT_PERSISTED) ? undefined : getDoubleWritten(ctx, DISK_KEY);
+    const twice = args.schema.find(
+      ({ path }, i) => args.schema.findIndex((other) => other.path === path) < i,
+    );
+    assert(twice === undefined, `two settings are named "${twice?.path}"`);
     ctx.tableNew(CONFIG_SERVER);
     ctx.sendAfter(ANTI_ENTROPY_US, ctx.self, ["anti_entropy", 0]);
     const events = createEventBuffer(EVENTS_BUFFERED);
