@@ -115,7 +115,7 @@ export interface AgentBallot {
 export interface AgentBehaviour<State> {
   /** The first state. */
   readonly state: State;
-  /** "live" (the default) ends with the process. "checkpoint" is saved with the model, and survives a crash or a move. */
+  /** "live" (the default) ends with the process. "checkpoint" is saved with the model: it survives a restart or a move, and after the loss of a node returns to the last replicated checkpoint. */
   readonly keep?: "live" | "checkpoint";
   /** The agents that behave so. Default: all, also those added later. */
   readonly only?: readonly string[] | ((agent: { readonly name: string; readonly index: number }) => boolean);

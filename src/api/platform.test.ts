@@ -163,7 +163,7 @@ describe("locks, barriers and counters", () => {
     const faults = [
       "at 1 s: cut n1 from n2 for 2 s",
       "at 1 s: cut n1 from n3 for 2 s",
-      "at 1190 ms: fill the disk of n3 for 20 ms",
+      "at 1190 ms: disk of n3 is full for 20 ms",
     ];
     const { reports } = await runPlatform(scenario, { until: "6100ms", faults });
     expect(reports.map(({ data }) => data)).toEqual(["ok", "ok", "storage_failed", 1, 10, 10, 11, 11, 11]);

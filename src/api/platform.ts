@@ -13,10 +13,11 @@ import type { Module } from "./processes.ts";
 
 export { readConfig, readParameter, writeConfig } from "./configuration.ts";
 export { definePlatform } from "./define-platform.ts";
-export { readVariable } from "./read-variable.ts";
+
 export { emitAgentEvent, queryEvents, recordMetric } from "./events.ts";
 export { acquireLock, addToCounter, awaitBarrier, readCounter, releaseLock } from "./primitives.ts";
 export { proposeVariableChange } from "./proposals.ts";
+export { readVariable } from "./read-variable.ts";
 export { lookup, type PlatformResult, runInBackground, withServiceFallback } from "./services.ts";
 
 /**

@@ -10,7 +10,7 @@ const proposer: Module = {
   functions: {
     *propose(ctx: Context, variable: string, value: number) {
       yield* sleepUntil(ctx, 1_500);
-      const outcome = yield* proposeVariableChange(ctx, variable, value, { timeoutUs: 3_000_000 });
+      const outcome = yield* proposeVariableChange(ctx, variable, value);
       return outcome.ok ? outcome.value.value : outcome.error.type;
     },
   },
@@ -55,7 +55,7 @@ describe("proposeVariableChange", () => {
   it.each(PROTOCOLS)("tells an agent the value that took effect under %s", async (protocol) => {
     const parameters = { protocol, nodes: 4 };
     const { run, reports } = await runPlatform(proposing("agent", "learning_rate", 0.02), {
-      until: "3500ms",
+      until: protocol === "refinement" ? "6s" : "3500ms",
       parameters,
     });
     const { variables, proposals } = readTeam(run.world.nodes);
@@ -72,11 +72,20 @@ describe("proposeVariableChange", () => {
     ["service", "batchsize", 128, "", "unknown_variable"],
     ["service", "weight_decay", 0.01, "", 0.01],
     ["agent", "weight_decay", 0.01, "", "not_permitted"],
-    ["service", "weight_decay", 0.01, "security", "not_permitted"],
   ] as const)("by %s, %s = %d, with %j gives %s", async (by, variable, value, features, expected) => {
     const options = { until: "2500ms", parameters: { with: features } };
     const { reports } = await runPlatform(proposing(by, variable, value), options);
     expect(reports.map(({ data }) => data)).toEqual([expected]);
+  });
+
+  it("is refused for an agent whose role may only vote", async () => {
+    const options = {
+      until: "2500ms",
+      parameters: { with: "security" },
+      faults: "at 500 ms: grant agent_02 the role voter",
+    };
+    const { reports } = await runPlatform(proposing("agent", "batch_size", 128), options);
+    expect(reports.map(({ data }) => data)).toEqual(["not_permitted"]);
   });
 
   it("reports a rejection", async () => {

@@ -3,6 +3,7 @@
 import type { Context, Term } from "../../engine/kernel/index.ts";
 import { reportRefused } from "../../engine/world/outcomes.ts";
 import { type AgentRole, type AgentState, roleState } from "../../platform/cluster/index.ts";
+import { saveAgent } from "../../platform/mabeam/agents/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { AgentBehaviour, AgentFacts } from "../feature-options.ts";
 import { isActionRequest, requestIn, runAction } from "./actions.ts";
@@ -41,6 +42,7 @@ export function ownRole(where: string, featureId: string, behaviour: AgentBehavi
   const read = (agent: AgentState): Term => (isSaved ? slot.saved(agent.learnt) : slot.live(agent));
   const write = isSaved ? slot.withSaved : slot.withLive;
   const update = (
+    ctx: Context,
     hook: string,
     agent: AgentState,
     step: (state: Term, facts: AgentFacts) => Term,
@@ -48,7 +50,11 @@ export function ownRole(where: string, featureId: string, behaviour: AgentBehavi
     const state = read(agent);
     if (state === undefined) return agent;
     const next = nextState(`${where}: ${hook}`, step(state, factsOf(agent)), state);
-    return next === state ? agent : write(agent, next);
+    if (next === state) return agent;
+    const changed = write(agent, next);
+    // The agent itself saves only at the end of a task, before the hooks run.
+    if (isSaved) saveAgent(ctx, changed.learnt);
+    return changed;
   };
   const isChosen = ({ spec: { id: name, index } }: AgentState): boolean =>
     typeof only === "function" ? only({ name, index }) : (only?.includes(name) ?? true);
@@ -58,24 +64,26 @@ export function ownRole(where: string, featureId: string, behaviour: AgentBehavi
     if (request === undefined) return agent;
     if (read(agent) === undefined)
       reportRefused(ctx, request.inputSeq, `${agent.spec.id} does not run the behaviour of ${featureId}`);
-    return update(request.kind, agent, (state) => runAction(ctx, actions, request, state));
+    return update(ctx, request.kind, agent, (state) => runAction(ctx, actions, request, state));
   }
 
   return {
     onStart(ctx, agent) {
       if (!isChosen(agent)) return agent;
       const ready = read(agent) === undefined ? write(agent, first) : agent;
-      return update("onStart", ready, (state, facts) => behaviour.onStart?.(ctx, state, facts));
+      return update(ctx, "onStart", ready, (state, facts) => behaviour.onStart?.(ctx, state, facts));
     },
     mayTrain: (ctx, agent) =>
       read(agent) === undefined ||
       withoutWaiting(`${where}: mayTrain`, behaviour.mayTrain?.(ctx, read(agent), factsOf(agent))) !== false,
     afterTask: (ctx, agent) =>
-      update("afterTask", agent, (state, facts) => behaviour.afterTask?.(ctx, state, facts)),
+      update(ctx, "afterTask", agent, (state, facts) => behaviour.afterTask?.(ctx, state, facts)),
     onOtherMessage: (ctx, message, agent) =>
       isActionRequest(message)
         ? onRequest(ctx, message, agent)
-        : update("onMessage", agent, (state, facts) => behaviour.onMessage?.(ctx, message, state, facts)),
+        : update(ctx, "onMessage", agent, (state, facts) =>
+            behaviour.onMessage?.(ctx, message, state, facts),
+          ),
     beforeVote(ctx, agent, { proposal, decision }) {
       if (read(agent) === undefined || behaviour.onVote === undefined) return undefined;
       const changes = proposal.changes.map(({ variable, baseValue, value }) => ({
@@ -90,7 +98,7 @@ export function ownRole(where: string, featureId: string, behaviour: AgentBehavi
       );
       const chosen = vote.decision ?? decision;
       const reason = vote.reason || (chosen === decision ? undefined : `decided by ${featureId}`);
-      const next = update("onVote", agent, () => vote.state);
+      const next = update(ctx, "onVote", agent, () => vote.state);
       return { agent: next, decision: chosen, ...(reason && { reason: reason.slice(0, REASON_LENGTH_MAX) }) };
     },
   };

@@ -21,7 +21,5 @@ export function principalsOf({ security, roster }: SecuredState): readonly strin
 /** Null for a name that the cluster does not know. */
 export function roleOf({ security: { roles }, roster }: SecuredState, principal: string): Role | null {
   if (Object.hasOwn(roles, principal)) return roles[principal] ?? null;
-  // A process of a user's feature proposes as NAME@NODE.
-  if (/@n\d+$/.test(principal)) return "operator";
   return roster.some(({ agent }) => agent === principal) ? "agent" : null;
 }
