@@ -46,7 +46,7 @@ interface EventQuery {
  * @example
  * // In a process on the platform:
  * emitAgentEvent(ctx, "agent_01", "parameter_updated", { variable: "learning_rate", value: 0.01 });
- * yield* work(1_000);
+ * yield* receiveWithin(1_000, () => false);
  * const stored = queryEvents(ctx, { type: "parameter_updated" });
  * stored.ok && stored.value[0]?.source; // => "agent_01"
  */

@@ -95,12 +95,8 @@ export class Run {
     this.#isLean = options.isLean === true;
     this.world = new World(options);
     const { world } = this;
-    this.checks = createChecks(
-      options.checks === false ? [] : options.scenario.checkers,
-      world,
-      world.scenario.whyExpected,
-      this.domain,
-    );
+    const checkers = options.checks === false ? [] : options.scenario.checkers;
+    this.checks = createChecks(checkers, world, world.scenario.whyExpected, this.domain);
     if (options.checks !== false) world.observer = (node) => this.checks.afterEvent(node);
     for (const node of world.nodes) {
       node.onEmit = (name, data, seq) => this.#hear({ atUs: world.nowUs, node: node.index, seq, name, data });

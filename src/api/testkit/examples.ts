@@ -9,7 +9,7 @@
 const IN_PROCESS = "// In a process:\n";
 const ON_PLATFORM = "// In a process on the platform:\n";
 const DOCUMENTED =
-  /\/\*\*((?:(?!\*\/).)*)\*\/\s*export (?:declare |async )*(?:const|function|type|interface) (\w+)/gs;
+  /\/\*\*((?:(?!\*\/).)*)\*\/\s*export (?:declare |async )*(?:const|function\*?|type|interface) (\w+)/gs;
 
 /** The example of each documented export in a source or declaration file, by name. */
 export function examplesIn(source: string): Map<string, string> {
