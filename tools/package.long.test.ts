@@ -156,14 +156,20 @@ describe.each([
       );
     const examples = examplesOf(join(home, "lib/types/api"));
     expect(examples).toEqual(examplesOf(join(root, "src/api")));
-    const namesIn = (file: string) => [
-      ...examplesIn(readFileSync(join(root, "src/api", file), "utf8")).keys(),
-    ];
-    const [otp, platform] = [namesIn("otp.ts"), ["platform.ts", "define-platform.ts"].flatMap(namesIn)];
+    const namesIn = (file: string) => {
+      const source = readFileSync(join(root, "src/api", file), "utf8");
+      const passedOn = [...source.matchAll(/^export \{([^}]*)\} from/gm)].flatMap(
+        ([, list = ""]) => list.match(/\b(?!type\b)\w+/g) ?? [],
+      );
+      return [...examplesIn(source).keys(), ...passedOn];
+    };
+    const [otp, platform] = [namesIn("otp.ts"), namesIn("platform.ts")];
+    const imported = (names: readonly string[]) =>
+      names.map((known) => (/^[A-Z][a-z]/.test(known) ? `type ${known}` : known));
     const main = [...examples.keys()].filter((known) => !otp.includes(known) && !platform.includes(known));
-    const header = `import { ${main.map((known) => (/^[A-Z]/.test(known) ? `type ${known}` : known))} } from "mabeam-live";
+    const header = `import { ${imported(main)} } from "mabeam-live";
       import { ${otp} } from "mabeam-live/otp";
-      import { ${platform} } from "mabeam-live/platform";
+      import { ${imported(platform)} } from "mabeam-live/platform";
       declare const assert: { deepStrictEqual(actual: unknown, expected: unknown): void };
       // @ts-expect-error Fails to fail if the declarations resolve to any.
       void runScenario("id", { seed: "one" });\n`;

@@ -1,0 +1,80 @@
+/** A user's services and agent behaviour show on the dashboard without any UI code. */
+
+import { expect, type Page, test } from "playwright/test";
+import { openPage, waitForRun } from "./page.ts";
+
+const PATIENT = { timeout: 90_000 };
+test.setTimeout(300_000);
+
+function inPage<T>(page: Page, expression: string): Promise<T> {
+  return page.evaluate(`(({ session }) => ${expression})(window.mabeam)`);
+}
+
+async function runTemplate(page: Page, fileName: string): Promise<void> {
+  await openPage(page, "#/run/supervision-basics?t=0.1");
+  await page.getByRole("button", { name: "Edit code" }).click();
+  const editor = page.getByRole("complementary", { name: "Code editor" });
+  await editor.getByRole("combobox").selectOption(fileName);
+  await expect(editor.getByRole("status")).toContainText("No type errors", PATIENT);
+  await editor.getByRole("button", { name: "Run", exact: true }).click();
+  await waitForRun(page, (run) => "scenario" in run && run.scenario === "platform" && run.events > 0);
+  await editor.getByRole("button", { name: "Close the editor" }).click();
+}
+
+async function seek(page: Page, us: number): Promise<string> {
+  await inPage(page, `session.transport({ kind: "seek", us: ${us} })`);
+  return (await waitForRun(page, (run) => run.hashAtUs === us && !run.playing)).hash;
+}
+
+async function show(page: Page, title: string, text: string | RegExp): Promise<void> {
+  await page.getByRole("navigation").getByRole("button", { name: title }).click();
+  await expect(page.getByRole("main")).toContainText(text, PATIENT);
+  //SHOT
+}
+
+test("a service shows with its action, metrics and events, and links and journals replay it", async ({
+  page,
+  context,
+}) => {
+  await runTemplate(page, "own-service.ts");
+  await seek(page, 2_000_000);
+  await page.getByRole("button", { name: "Inject fault" }).click();
+  const panel = page.getByRole("complementary", { name: "Inject fault" });
+  await panel.getByRole("button", { name: /^Flush a cache/ }).click();
+  await panel.getByLabel("Target node").fill("n2");
+  await panel.getByLabel("Share in percent").fill("50");
+  await expect(panel).toContainText("now: flush 50 percent of the cache on n2");
+  //SHOT
+  await panel.getByRole("button", { name: "Inject now" }).click();
+  await panel.getByRole("button", { name: "Close the fault panel" }).click();
+  const hash = await seek(page, 5_000_000);
+  await show(page, "Services", /front_end.*Entries per cache/s);
+  await show(page, "Telemetry", "Cache hits");
+  await show(page, "Events", /The cache on n2 dropped \d+ entries/);
+
+  const link = await inPage<string>(page, "session.linkHash()");
+  const journal = await inPage<string>(page, 'session.exportRun("journal").then(({ text }) => text)');
+  for (const via of ["link", "journal"]) {
+    const other = await context.newPage();
+    await other.goto(`./${via === "link" ? link : "#/run/supervision-basics?t=0.1"}`);
+    if (via === "journal") {
+      await waitForRun(other, (run) => run.events > 0);
+      await inPage(other, `void session.importJournal(${JSON.stringify(journal)})`);
+    }
+    await other.getByRole("button", { name: "Run this code" }).click();
+    expect((await waitForRun(other, (run) => run.hashAtUs === 5_000_000)).hash).toBe(hash);
+    await other.close();
+  }
+});
+
+test("an agent's action is read from a plan, and its event is told", async ({ page }) => {
+  await runTemplate(page, "own-agent.ts");
+  await seek(page, 1_000_000);
+  await page.getByRole("button", { name: "Inject fault" }).click();
+  const panel = page.getByRole("complementary", { name: "Inject fault" });
+  await panel.getByRole("tab", { name: "Plan" }).click();
+  await panel.getByRole("textbox").fill("at 2 s: have agent_02 lower the rate");
+  await panel.getByRole("button", { name: "Apply" }).click();
+  await seek(page, 4_000_000);
+  await show(page, "Events", "agent_02 hit a plateau");
+});
