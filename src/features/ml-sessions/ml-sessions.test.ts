@@ -110,3 +110,12 @@ test("the log refuses a ninth running session, an unknown one, and a second end"
     "unknown_command",
   ]);
 });
+
+test("a device that cannot afford its steps declines them, so sessions end well before a step would time out twice", () => {
+  const device = { with: "edge", nodes: 4, agentsPerNode: 1, outages: 0, memoryKilobytes: 1 };
+  const options = optionsFor("ml-sessions", 1, { ...device, demoSessions: 1, sessionDeadlineMs: 1_500 });
+  const run = new Run({ ...options, isLean: true });
+  run.advance(4_000_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.firstViolation).toBeUndefined();
+  expect(readSessions(run.world.nodes)).toMatchObject([{ status: "completed" }]);
+});

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
+import type { Parameters } from "../../engine/world/scenario.ts";
 import { readAgents, readCalls } from "../../platform/cluster/index.ts";
 import { matches } from "./model/directory.ts";
 import { chooseAgent } from "./model/strategies.ts";
@@ -149,4 +150,35 @@ describe("the orchestrator", () => {
     expect(errorsAt(at(2.5))[1]).toBe("adaptation_failed");
     expect(errorsAt(at(4.5))).toEqual(["no_quorum", "no_quorum", "no_quorum"]);
   });
+});
+
+test("pools neither stop nor use the on-demand agents of multi-region", () => {
+  const at = open("", {
+    with: "multi-region",
+    agentsPerNode: 2,
+    poolSize: 1,
+    onDemandAgents: 2,
+    burstEveryS: 0,
+    idleTimeoutS: 60,
+  });
+  const { workers, hasProcess, traffic } = at(4);
+  expect(Object.keys(workers)).toEqual(["agent_01", "agent_02", "agent_03", "agent_04"]);
+  expect(Object.values(workers).filter(({ status }) => status === "standby")).toHaveLength(1);
+  expect(["agent_05", "agent_06"].map(hasProcess)).toEqual([true, true]);
+  expect(traffic.completed).toBeGreaterThan(0);
+});
+
+test("the preset's summary has the pools' fields at its top level, and other scenarios have them in a section", () => {
+  const summaryOf = (id: string, given: Parameters) => {
+    const options = optionsFor(id, 1, { ...QUIET, ...given });
+    const run = new Run({ ...options, isLean: true });
+    run.advance(1_000_000, Number.POSITIVE_INFINITY);
+    return options.scenario.summarize(run.world.nodes, options);
+  };
+  const { pools, ...platform } = summaryOf("platform", { with: "agent-pools", nodes: 3 });
+  expect(Object.keys(pools)).toContain("workers");
+  expect(Object.keys(summaryOf("agent-pools", {}))).toEqual([
+    ...Object.keys(pools),
+    ...Object.keys(platform),
+  ]);
 });

@@ -77,6 +77,16 @@ export function assignSteps(
   return { assignments, lost };
 }
 
+/** A step that its agent has declined times out at once. */
+export function withDeclined(
+  assignments: readonly Assignment[],
+  { key, agent }: Pick<Assignment, "key" | "agent">,
+): readonly Assignment[] {
+  return assignments.map((one) =>
+    one.key === key && one.agent === agent ? { ...one, sentUs: one.sentUs - STEP_TIMEOUT_US } : one,
+  );
+}
+
 /** One step at a time, so that a cancelled session wastes little. The choice is random, so that a hung agent is not asked for ever. */
 function idleAgent(
   ctx: Context,

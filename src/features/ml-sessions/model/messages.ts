@@ -22,6 +22,8 @@ export type Message =
       readonly replyTo: Pid;
     }
   | { readonly is: "computed"; readonly result: StepResult; readonly replyTo: Pid }
+  /** The agent cannot afford the step. */
+  | { readonly is: "declined"; readonly key: string; readonly agent: string }
   | { readonly is: "result"; readonly result: StepResult };
 
 /** What a user asks of the session manager. Without a deadline, the scenario's applies. */

@@ -19,8 +19,9 @@ export function createParticipantRole(data: SessionData, sharesModels: boolean):
       const { output, text, flops } = WORKFLOWS[kind].work(input, data, agent.learnt.model);
       const result = { key, agent: agent.spec.id, text, output };
       const computed = envelope({ is: "computed", result, replyTo });
-      // The manager gives a step that is not answered to another agent.
-      return canComputeNow(ctx, agent, flops, computed) ? computeThen(ctx, agent, flops, computed) : agent;
+      if (canComputeNow(ctx, agent, flops, computed)) return computeThen(ctx, agent, flops, computed);
+      ctx.send(replyTo, envelope({ is: "declined", key, agent: agent.spec.id }));
+      return agent;
     },
   };
 }

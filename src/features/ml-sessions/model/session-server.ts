@@ -20,7 +20,7 @@ import {
 import { childOf } from "../../../platform/foundation/distributed-supervision/index.ts";
 import type { SessionData } from "../kinds/data.ts";
 import { progressOf, WORKFLOWS } from "../kinds/index.ts";
-import { type Assignment, assignSteps, type DueStep, type Worker } from "./assignments.ts";
+import { type Assignment, assignSteps, type DueStep, type Worker, withDeclined } from "./assignments.ts";
 import { emitOutcome } from "./events.ts";
 import type { Command } from "./machine.ts";
 import { envelope, messageIn, type Request, type StepResult } from "./messages.ts";
@@ -188,6 +188,8 @@ function handleInfo(ctx: Context, term: Term, manager: Manager, setup: ManagerSe
   }
   const message = messageIn(term);
   if (message?.is === "result") return noreply(withResult(ctx, manager, message.result));
+  if (message?.is === "declined")
+    return noreply({ ...manager, drivenUs: null, assignments: withDeclined(manager.assignments, message) });
   if (message?.is !== "tick" || message.serial !== manager.serial) return noreply(manager);
   const serial = manager.serial + 1;
   ctx.sendAfter(TICK_US, ctx.self, envelope({ is: "tick", serial }));

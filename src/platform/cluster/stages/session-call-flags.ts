@@ -1,4 +1,9 @@
-/** The hot calls of servers that only some runs have: those of economics, coordination protocols and orchestration. */
+/**
+ * The hot calls of servers that only some runs have: those of economics, coordination protocols and orchestration.
+ *
+ * They are listed here and not by their features because they are the roadmap's: every run of the platform has each flag
+ * as a parameter and a choice of `switch`, and a stage sets them all.
+ */
 
 const phase = 2;
 
