@@ -1,11 +1,14 @@
 import { expect, test } from "vitest";
+import { Run } from "../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { ok } from "../../engine/base/index.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { readTableTask } from "../../platform/mabeam/tables/index.ts";
+import { platformPreset } from "../platform/index.ts";
+import { FEATURE } from "./feature.ts";
 import { summarizeSearch } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 
@@ -63,6 +66,15 @@ test("other test rows change the test score and nothing before it", () => {
   expect(at(scrambled, seconds).phase).toBe("test");
   expect(scrambled.world.hash()).toBe(clean.world.hash());
   expect(at(scrambled, 5).testScore).toBeLessThan(at(clean, 5).testScore - 0.3);
+});
+
+test("another agent trains the winner if its proposer cannot afford the fit", () => {
+  const isFullFit = (message) => message?.[2]?.payload?.kind === "result";
+  const role = { mayCompute: (_ctx, { spec }, { message }) => spec.index === 2 || !isFullFit(message) };
+  const budget = { id: "budget", title: "Budget", summary: "", cluster: () => ({ role }) };
+  const scenario = platformPreset({ features: [FEATURE, budget] });
+  const given = { ...QUICK, agentsPerNode: 3, rounds: 2, trialEveryTasks: 0 };
+  expect(at(new Run({ ...optionsFor("automl", 1, given), scenario }), 8).phase).toBe("done");
 });
 
 test("a table without room for a test split is refused", () => {

@@ -17,13 +17,13 @@ import { manifest } from "./manifest.ts";
 import { searchProtocol } from "./model/coordinator.ts";
 import { AUTOML, ROUNDS_MAX, SELECTIONS, type Selection } from "./model/names.ts";
 import { searchRole } from "./model/role.ts";
-import { HELD_OUT_ROWS_MIN, splitName, splitsOf } from "./model/splits.ts";
+import { HELD_OUT_ROWS_MIN, reserveTestRows, splitName, splitsIn } from "./model/splits.ts";
 import { readBestScore, summarizeSearch } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { bestPipelineSource, readBestPipeline } from "./trained-model.ts";
 
-function cluster({ parameters: { selection, rounds, phaseMs }, wholeTask }: PlatformSetup): ClusterExtension {
-  const splits = splitsOf(wholeTask.train, wholeTask.heldOut);
+function cluster({ parameters: { selection, rounds, phaseMs }, task }: PlatformSetup): ClusterExtension {
+  const splits = splitsIn(task);
   const protocol = searchProtocol(
     { selection: selection as Selection, rounds: Number(rounds) },
     Number(phaseMs),
@@ -56,10 +56,8 @@ export const FEATURE: PlatformFeature = {
   ],
   campaignParameters: { rounds: 3, phaseMs: 700 },
   check: whyTooSmall,
-  reserveRows: (task) => ({ ...task, heldOut: splitsOf(task.train, task.heldOut).validation }),
-  hooks: ({ wholeTask }) => [
-    MODEL_SOURCES.add(bestPipelineSource(splitsOf(wholeTask.train, wholeTask.heldOut).train)),
-  ],
+  reserveRows: reserveTestRows,
+  hooks: ({ task }) => [MODEL_SOURCES.add(bestPipelineSource(splitsIn(task).train))],
   cluster,
   checkers: CHECKERS,
   actions: ACTIONS,

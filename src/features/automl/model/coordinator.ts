@@ -49,10 +49,12 @@ export function searchProtocol(settings: Settings, phaseMs: number): RoundProtoc
     minUs: Math.round(phaseMs * 1_000),
     deadlineUs: (JOB_SECONDS_MAX + 1) * 1_000_000,
     isFinished: ({ phase }) => phase === "done",
-    invite({ phase, rounds }, agents) {
+    invite({ phase, rounds, declinedBy = [] }, agents) {
       if (phase !== "train") return phase === "test" ? [] : agents;
-      const proposer = agents.filter((agent) => agent === winnerOf(rounds.at(-1))?.agent);
-      return proposer.length > 0 ? proposer : agents.slice(0, 1);
+      const untried = agents.filter((agent) => !declinedBy.includes(agent));
+      if (untried.length === 0) return agents;
+      const proposer = untried.filter((agent) => agent === winnerOf(rounds.at(-1))?.agent);
+      return proposer.length > 0 ? proposer : untried.slice(0, 1);
     },
     conclude(ctx, { value, settings: current }, answers) {
       if (value.phase === "test") return tested(ctx, value);
@@ -136,8 +138,16 @@ function indexOfMost(ctx: Context, values: readonly number[]): number {
   return ctx.hasDefect(SELECTS_FIRST) ? 0 : values.indexOf(Math.max(...values));
 }
 
-function trained(search: Search, [answer]: Answers, settings: Settings): Search | undefined {
-  if (answer?.payload.kind !== "result") return undefined;
+function trained(
+  { declinedBy = [], ...search }: Search,
+  answers: Answers,
+  settings: Settings,
+): Search | undefined {
+  const answer = answers.find(({ payload }) => payload.kind === "result");
+  if (answer?.payload.kind !== "result") {
+    const added = answers.map(({ agent }) => agent).filter((agent) => !declinedBy.includes(agent));
+    return added.length === 0 ? undefined : { ...search, declinedBy: [...declinedBy, ...added] };
+  }
   const round = { ...(search.rounds.at(-1) as Round), score: answer.payload.score };
   const isImprovement = round.score > (resultsOf(search)[0]?.score ?? -1);
   return {

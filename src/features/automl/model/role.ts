@@ -42,8 +42,16 @@ export const searchRole: AgentRole = {
     const { reply, flops } = work(ctx, agent, request.value);
     const charged = Math.min(flops, JOB_SECONDS_MAX * agent.spec.config.flopsPerSecond);
     const answer = heldAnswer(AUTOML, request, agent.spec.id, reply);
-    if (!canComputeNow(ctx, agent, charged, answer)) return agent;
-    return computeThen(ctx, LAST_REQUEST.withLive(agent, request.id), charged, answer);
+    if (canComputeNow(ctx, agent, charged, answer))
+      return computeThen(ctx, LAST_REQUEST.withLive(agent, request.id), charged, answer);
+    // Only one agent is asked for the full fit, so the search would wait for this one for ever.
+    if (request.value.phase === "train")
+      sendIfAnswer(
+        ctx,
+        AUTOML,
+        heldAnswer(AUTOML, request, agent.spec.id, { kind: "declined", testRowsRead: 0 }),
+      );
+    return agent;
   },
 };
 

@@ -19,6 +19,8 @@ export type Reply = { readonly testRowsRead: number } & (
   /** For each shortlisted candidate. */
   | { readonly kind: "ballot"; readonly scores: readonly number[] }
   | { readonly kind: "result"; readonly score: number }
+  /** The agent cannot afford the full fit. */
+  | { readonly kind: "declined" }
 );
 
 export type Candidate = Proposal & {
@@ -47,6 +49,8 @@ export type Search = {
   /** Over all measurements that the search has used. */
   readonly testRowsRead: number;
   readonly testScore: number | null;
+  /** The agents that have declined to train the current winner; absent for none. */
+  readonly declinedBy?: readonly string[];
 };
 
 export const INITIAL_CREDITS = 100;

@@ -7,6 +7,7 @@
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
 import { shuffledIndices, type UniformSource } from "../../../engine/numeric/index.ts";
+import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
 import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
 
@@ -26,12 +27,31 @@ export function splitsOf(train: Dataset, heldOut: Dataset): Readonly<Record<Spli
   const validationRows = Math.ceil(heldOut.rows / 2);
   const all = Array.from({ length: heldOut.rows }, (_, row) => row);
   const marked = { ...heldOut, isTest: Uint8Array.from(all, (row) => (row < validationRows ? 0 : 1)) };
-  const unmarked = { ...train, isTest: new Uint8Array(train.rows) };
   return {
-    train: sampleOf(unmarked, TRAIN_ROWS_MAX, createPrng("automl training rows")),
+    train: trainingRowsOf(train),
     validation: pick(marked, all.slice(0, validationRows)),
     test: pick(marked, all.slice(validationRows)),
   };
+}
+
+/** The platform and the other features keep only the validation half of the held-out rows. */
+export function reserveTestRows(task: LearningTask): LearningTask {
+  const { validation, test } = splitsOf(task.train, task.heldOut);
+  return { ...task, heldOut: validation, reserved: { ...task.reserved, [splitName("test")]: test } };
+}
+
+/** Of a task that has been through `reserveTestRows`, and perhaps through other features' reservations. */
+export function splitsIn({ train, heldOut, reserved }: LearningTask): Readonly<Record<Split, Rows>> {
+  return {
+    train: trainingRowsOf(train),
+    validation: heldOut as Rows,
+    test: reserved?.[splitName("test")] as Rows,
+  };
+}
+
+function trainingRowsOf(train: Dataset): Rows {
+  const unmarked = { ...train, isTest: new Uint8Array(train.rows) };
+  return sampleOf(unmarked, TRAIN_ROWS_MAX, createPrng("automl training rows"));
 }
 
 export function splitName(split: string): string {

@@ -65,6 +65,7 @@ function keepingModel(role: AgentRole): AgentRole {
       : { ...next, learnt: { ...next.learnt, model, control } };
   return {
     ...role,
+    onOtherMessage: (ctx, message, agent) => kept(agent, role.onOtherMessage?.(ctx, message, agent) ?? agent),
     afterTask: (ctx, agent) => kept(agent, role.afterTask?.(ctx, agent) ?? agent),
     onMessage(ctx, message, agent) {
       const next = role.onMessage?.(ctx, message, agent);

@@ -21,13 +21,14 @@ export function extendCluster(
   readonly guards: readonly MachineGuard[];
   readonly variables: readonly FeatureVariable[];
 } {
-  const wholeTask = learningTaskOf(parameters, resources);
-  const task = features.reduce((rest, { reserveRows }) => reserveRows?.(rest) ?? rest, wholeTask);
+  const task = features.reduce(
+    (rest, { reserveRows }) => reserveRows?.(rest) ?? rest,
+    learningTaskOf(parameters, resources),
+  );
   const setupOf = (feature: PlatformFeature): PlatformSetup => ({
     ...layoutOf(feature, features, parameters),
     resources,
     task,
-    wholeTask,
   });
   const defined = variablesOfFeatures(features, parameters);
   const variables = defined.ok ? defined.value : mistake(defined.error);

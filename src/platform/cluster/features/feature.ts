@@ -43,8 +43,6 @@ export interface PlatformSetup extends FeatureLayout {
   readonly resources: Resources;
   /** The digits or the user's table, without the rows that a feature has reserved. */
   readonly task: LearningTask;
-  /** The same with all rows. */
-  readonly wholeTask: LearningTask;
 }
 
 export interface ClusterSetup extends PlatformSetup {
@@ -92,7 +90,7 @@ export interface PlatformFeature extends FeatureSummary {
 
   /** Variables on the platform's Raft log. Agents search and vote on those that have a `measure`. */
   readonly variables?: readonly VariableDefinition[];
-  /** Takes rows away from the platform and the other features, such as a test split. */
+  /** Takes rows away from the platform and the other features, such as a test split. It can keep them in `reserved`. */
   readonly reserveRows?: (task: LearningTask) => LearningTask;
   /** Its values for the hooks of the platform. */
   readonly hooks?: (setup: PlatformSetup) => readonly HookValue[];

@@ -46,6 +46,8 @@ export interface LearningTask {
   readonly heldOut: Dataset;
   /** Absent for the digits. */
   readonly preprocessing?: Preprocessing;
+  /** Rows that features have taken out of the other two sets, under names of their choice. */
+  readonly reserved?: Readonly<Record<string, Dataset>>;
 }
 
 function readGiven(parameters: Parameters, resources: Resources): Result<TableTask> | undefined {
