@@ -2,8 +2,10 @@
  * The rules of the codebase: who may import what, what deterministic code may not use, how long a file may be. The
  * table below is the one place where the layers are written down; docs/ARCHITECTURE.md explains them.
  */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { MANIFESTS } from "./catalog/generated/manifests.ts";
 import { checkTree, renderViolation } from "./dev/testkit/architecture/check-tree.ts";
 import type { Architecture, Layer } from "./dev/testkit/architecture/layers.ts";
 
@@ -53,7 +55,14 @@ const architecture: Architecture = {
       screen,
     ),
     "feature view": layer("features/[^/]+/view/", [...analysis, "feature", "host"], []),
+    "feature commands": layer(
+      "features/[^/]+/commands/",
+      [...analysis, "feature", "catalog", "host", "api", "cli"],
+      ["node:*"],
+    ),
     feature: { ...layer("features/", analysis), npm: ["valibot"] },
+    // The page must not reach the command line through the catalog.
+    "command catalog": layer("catalog/generated/commands\\.ts", ["feature commands", "cli"], []),
     catalog: layer("catalog/", [...analysis, "feature", "feature view", "feature ui", "host", "web"], []),
     host: layer(
       "host/",
@@ -72,11 +81,16 @@ const architecture: Architecture = {
       [...analysis, "feature", "catalog", "host", "api"],
       ["@lezer/*", "comlink", "sucrase"],
     ),
-    cli: layer("cli/", [...analysis, "catalog", "host", "dev", "api", "code"], ["node:*", "@nats-io/*"]),
+    cli: layer(
+      "cli/",
+      [...analysis, "catalog", "command catalog", "host", "dev", "api", "code"],
+      ["node:*", "@nats-io/*"],
+    ),
   },
   modules:
     /^src\/(engine\/(base|numeric|kernel|otp)|platform\/cluster|platform\/[^/]+\/[^/]+|features\/[^/]+)\//,
-  catalog: "catalog",
+  catalog: /^src\/catalog\//,
+  packages: Object.fromEntries(MANIFESTS.map(({ id, npm = [] }) => [`src/features/${id}/`, npm])),
   entryPoints: [
     "src/web/app/main.tsx",
     "src/host/sim.worker.ts",
@@ -162,6 +176,8 @@ describe("the checker", () => {
     ["layers", "src/analysis/campaign.ts", `import "../catalog/all.ts";`],
     ["layers", "src/host/views.ts", `import "../features/market/index.ts";`],
     ["layers", "src/engine/world/world.ts", `import "../../platform/foundation/consensus/index.ts";`],
+    ["layers", "src/catalog/more.ts", `import "./generated/commands.ts";`],
+    ["layers", "src/features/market/auction.ts", `import "./commands/index.ts";\nexport const a = 1;`],
     ["re-export", "src/engine/kernel/index.ts", `export { assert } from "../base/index.ts";`],
     ["npm", "src/engine/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
     ["npm", "src/engine/kernel/clock.ts", `import { a } from "node:fs";\nexport const clock = a;`],
@@ -178,6 +194,13 @@ describe("the checker", () => {
       ? { "src/engine/kernel/clock.test.ts": `import "../../cellar/wine.ts";` }
       : {};
     expect(violationsWith({ ...extra, [path]: `// Seeded.\n${code}` })).toEqual([`${rule} ${path}`]);
+  });
+
+  it("allows a package in the feature that declares it, and in no other", () => {
+    const code = `// Bids.\nimport "lodash";`;
+    const sources = new Map(["market", "serving"].map((id) => [`src/features/${id}/bids.ts`, code]));
+    const found = checkTree({ ...architecture, packages: { "src/features/market/": ["lodash"] } }, sources);
+    expect(found.map(({ rule, path }) => `${rule} ${path}`)).toEqual(["npm src/features/serving/bids.ts"]);
   });
 
   it("finds files that import each other", () => {

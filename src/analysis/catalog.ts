@@ -63,6 +63,8 @@ export interface FeatureManifest {
   /** Ids of scenarios that can be run by name, for benchmarks and campaigns, but are in no menu. */
   readonly unlistedScenarios?: readonly string[];
   readonly pages?: readonly PageEntry[];
+  /** The npm packages that its files may import besides those of their layer. The architecture test reads it. */
+  readonly npm?: readonly string[];
   /**
    * What its scenarios and its platform feature have for pages to show, such as "raft". They also provide the manifest's
    * id, and whatever provides that id inherits this list.

@@ -2,20 +2,21 @@
 
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { ALL_EXPORTS, FORMAT_IDS, findExport } from "../analysis/exports/exports.ts";
-import { isModelFormat, MODEL_FORMATS } from "../analysis/exports/formats.ts";
+import type { ExportFormat } from "../analysis/exports/export-format.ts";
+import { isModelFormat } from "../analysis/exports/formats.ts";
 import { exportMlflow, whyNoModel } from "../analysis/exports/model-exports.ts";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { ALL_FORMATS } from "../catalog/export-formats.ts";
+import { loadFeatureFormat } from "../catalog/load-format.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { exportOf } from "../host/run-export.ts";
 import { isFolder, namesFolder, outputFolder, outputPath, userPath } from "./files.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, runPlan } from "./run-plan.ts";
 import { fail, messageOf, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
 
-const FORMATS = [...ALL_EXPORTS, ...MODEL_FORMATS]
-  .map(({ id, opensIn }) => `  ${id.padEnd(24)}${opensIn}`)
-  .join("\n");
+const FORMAT_IDS = ALL_FORMATS.map(({ id }) => id);
+const FORMATS = ALL_FORMATS.map(({ id, opensIn }) => `  ${id.padEnd(24)}${opensIn}`).join("\n");
 
 const USAGE = `usage: mabeam export SCENARIO --format FORMAT [options]
 
@@ -45,27 +46,27 @@ export const exportCommand: Subcommand = {
     const isIntoFolder = isFolderWanted || (out !== undefined && namesFolder(out));
     const checked = isIntoFolder ? outputFolder("out", out ?? ".") : outputPath("out", out);
     if (!checked.ok) return fail(checked.error);
-    const run = openAndRun(parsed.value, id);
+    if (!FORMAT_IDS.includes(id)) return fail(`there is no format "${id}"; known: ${FORMAT_IDS.join(", ")}`);
+    const ofFeature = await loadFeatureFormat(id);
+    const run = openAndRun(parsed.value, isModelFormat(id) ? whyNoModel : ofFeature?.whyUnavailable);
     if (!run.ok) return fail(run.error);
-    return isFolderWanted ? deliverFolder(run.value, out) : deliverFile(run.value, id, out);
+    return isFolderWanted ? deliverFolder(run.value, out) : deliverFile(run.value, ofFeature ?? id, out);
   },
 };
 
-function openAndRun(options: ParsedOptions, id: string): Result<Run> {
-  const format = isModelFormat(id) ? undefined : findExport(id);
-  if (format?.ok === false) return format;
+function openAndRun(options: ParsedOptions, whyUnavailable: ExportFormat["whyUnavailable"]): Result<Run> {
   const plan = planOf(options);
   if (!plan.ok) return plan;
   const run = openPlan(plan.value, { checks: true });
-  const problem = isModelFormat(id) ? whyNoModel(run.world.scenario) : undefined;
+  const problem = whyUnavailable?.(run.world.scenario);
   if (problem !== undefined) return err(problem);
   runPlan(run, plan.value);
   for (const text of notesOf(plan.value, outcomesOf(run), run.world.nodes)) note(text);
   return ok(run);
 }
 
-function deliverFile(run: Run, id: string, out: string | undefined): number {
-  const file = exportOf(run, id);
+function deliverFile(run: Run, format: string | ExportFormat, out: string | undefined): number {
+  const file = exportOf(run, format);
   if (!file.ok) return fail(file.error);
   const { fileName, text, bytes } = file.value;
   // Binary data would garble a terminal.

@@ -3,11 +3,11 @@
  * with --json, and exits non-zero on failure. The formats are public interfaces.
  */
 
+import { COMMAND_LISTS } from "../catalog/generated/commands.ts";
 import { nearestName } from "../engine/base/index.ts";
 import { ENGINE_VERSION } from "../engine/world/engine.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import { alertsCommand } from "./alerts.ts";
-import { auditCommand } from "./audit.ts";
 import { benchCommand } from "./bench/bench.ts";
 import { campaignCommand } from "./campaign/campaign.ts";
 import { NeedsCheckout } from "./checkout.ts";
@@ -17,19 +17,23 @@ import { experimentsCommand } from "./experiments/experiments.ts";
 import { exportCommand } from "./export.ts";
 import { historyCommand } from "./history.ts";
 import { listCommand } from "./list.ts";
-import { manifestsCommand } from "./manifests.ts";
 import { VERSION } from "./nats/job.ts";
 import { workerCommand } from "./nats/worker-command.ts";
 import { optimiseCommand } from "./optimise.ts";
 import { raftCommand } from "./raft.ts";
-import { roadmapCommand } from "./roadmap/roadmap.ts";
 import { runCommand } from "./run.ts";
 import { serveCommand } from "./serve.ts";
 import { speedCommand } from "./speed.ts";
-import { studyCommand } from "./study.ts";
 import { fail, messageOf, type Subcommand } from "./subcommand.ts";
 import { travelCommand } from "./travel.ts";
 import { workersCommand } from "./workers/workers.ts";
+
+const OF_FEATURES = COMMAND_LISTS.flat();
+
+function withFollowers(subcommand: Subcommand): readonly Subcommand[] {
+  const followers = OF_FEATURES.filter(({ listedAfter }) => listedAfter === subcommand.name);
+  return [subcommand, ...followers.flatMap(withFollowers)];
+}
 
 const FOR_USERS: readonly Subcommand[] = [
   listCommand,
@@ -37,15 +41,12 @@ const FOR_USERS: readonly Subcommand[] = [
   serveCommand,
   exportCommand,
   campaignCommand,
-  roadmapCommand,
-  studyCommand,
   optimiseCommand,
   workerCommand,
   alertsCommand,
-  manifestsCommand,
   historyCommand,
-  auditCommand,
-];
+  ...OF_FEATURES.filter(({ listedAfter }) => listedAfter === undefined),
+].flatMap(withFollowers);
 
 const FOR_CONTRIBUTORS: readonly Subcommand[] = [
   conformanceCommand,

@@ -7,6 +7,8 @@ type Invariant = RunReport["invariants"][number];
 
 export interface RunText {
   readonly report: RunReport & { readonly hashMatchesJournal?: boolean };
+  /** The scenario's id with the features that were added to it. */
+  readonly name: string;
   readonly wallMs: number;
   /** The journal is of this engine version and has another hash. */
   readonly isHashWrong: boolean;
@@ -21,9 +23,9 @@ export interface RunText {
 
 export function runText(text: RunText): string {
   const { report, summary, statuses = [], details = [] } = text;
-  const { scenario, seed, invariants, events, virtualUs, hash } = report;
+  const { seed, invariants, events, virtualUs, hash } = report;
   const lines = [
-    `${scenario}, seed ${seed}: ${verdictOf(text)}`,
+    `${text.name}, seed ${seed}: ${verdictOf(text)}`,
     ...invariants.filter(isFinding).map(invariantLine),
     ...(summary === undefined ? [] : ["", ...summaryLines(summary), ""]),
     ...(statuses.length === 0

@@ -16,6 +16,7 @@ import {
   runPlan,
 } from "./run-plan.ts";
 import { runText } from "./run-text.ts";
+import { runName } from "./settings.ts";
 import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
 import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 
@@ -93,6 +94,7 @@ function execute(plan: Plan, flags: ReadonlySet<string>): number {
   const text = {
     ...{
       report,
+      name: runName(plan.scenario.id, plan.parameters),
       wallMs,
       summary,
       isHashWrong: isHashWrong(plan, hashMatches),
@@ -159,7 +161,8 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
     );
   const workers = `${choice.shards} worker${choice.shards === 1 ? "" : "s"}, ${rounds} windows`;
   const details = choice.why === undefined ? [workers] : [workers, choice.why];
-  const text = { report, wallMs, details, isHashWrong: isHashWrong(plan, hashMatches) };
+  const name = runName(scenario.id, parameters);
+  const text = { report, name, wallMs, details, isHashWrong: isHashWrong(plan, hashMatches) };
   print(flags.has("json") ? report : runText(text), notes);
   return text.isHashWrong ? 1 : 0;
 }

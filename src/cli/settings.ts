@@ -23,6 +23,12 @@ export function impliedScenario(values: Values): string | undefined {
   return ofFile ?? (values.has("with") ? "platform" : undefined);
 }
 
+/** "platform with federated,serving". */
+export function runName(scenario: string, parameters: Parameters): string {
+  const features = featureIdsIn(parameters[WITH_PARAMETER]);
+  return features.length === 0 ? scenario : `${scenario} with ${features.join()}`;
+}
+
 /** The parameters that the options give, with files still as paths. */
 export function settingsOf(values: Values): Result<Parameters> {
   const settings = parseSettings(values.get("set"));

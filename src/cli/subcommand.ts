@@ -8,6 +8,8 @@ export interface Subcommand {
   readonly name: string;
   readonly summary: string;
   readonly usage: string;
+  /** For a feature's subcommand: the one that it follows in the overview. Without it, it comes last. */
+  readonly listedAfter?: string;
   /** Exit code: 0 success, 1 the run failed, 2 the command was wrong. */
   readonly run: (args: readonly string[]) => Promise<number>;
 }

@@ -138,8 +138,8 @@ export class RunHost implements WorkerApi {
 
   /** Writing is one piece of work: the run waits meanwhile. Its code is fetched for the first export. */
   async exportRun(format: string): Promise<Reply<ExportFile>> {
-    const { exportOf } = await import("./run-export.ts");
-    return this.#withDriver((driver) => exportOf(driver.run, format));
+    const write = await (await import("./run-export.ts")).loadExporter(format);
+    return this.#withDriver((driver) => write(driver.run));
   }
 
   async changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>> {

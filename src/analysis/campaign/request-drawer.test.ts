@@ -32,6 +32,28 @@ it("every request of every scenario is drawn, with a target and values that the 
   expect([...kinds].filter((kind) => !drawn.has(kind))).toEqual([]);
 });
 
+it("the requests of an added feature are drawn more often than their share of all kinds", () => {
+  const run = openRun(
+    "platform",
+    1,
+    optionsFor("platform", 1, { with: "federated", nodes: 3, agentsPerNode: 1 }),
+  );
+  run.advance(1_500_000, Infinity);
+  const { scenario, parameters } = run.world;
+  const own = scenario.features[0].actions.map(({ kind }) => kind);
+  const seedsWithOwn = (given) =>
+    Array.from(
+      { length: 100 },
+      (_, seed) => new RequestDrawer({ seed, scenario, parameters: given }, 8e6, 250e3),
+    )
+      .filter(({ nextUs }) => nextUs < Infinity)
+      .map((drawer) =>
+        Array.from({ length: 20 }, () => drawer.injection(run.world)[0].arm(run.world)()).flat(),
+      )
+      .filter((actions) => actions.some(({ kind }) => own.includes(kind))).length;
+  expect(seedsWithOwn(parameters)).toBeGreaterThan(Math.max(35, 1.5 * seedsWithOwn({})));
+});
+
 it("a campaign fails a request that is never answered", () => {
   const options = optionsFor("letters", 1);
   const mute = {

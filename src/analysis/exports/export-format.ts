@@ -6,12 +6,20 @@
  * - The same run at the same moment gives the same bytes: no clock, no chance, no order that could differ.
  */
 
+import type { Scenario } from "../../engine/world/scenario.ts";
 import type { Run } from "../run/run.ts";
 import type { FormatFacts } from "./formats.ts";
 
-export interface ExportFormat extends FormatFacts {
+interface FormatWriter {
   readonly write: (run: Run) => string;
+  /** Why no run of this scenario can be written in the format. */
+  readonly whyUnavailable?: (scenario: Scenario) => string | undefined;
 }
+
+/** What a feature's `exports/index.ts` exports, by format id. */
+export type FormatWriters = Readonly<Record<string, FormatWriter>>;
+
+export interface ExportFormat extends FormatFacts, FormatWriter {}
 
 /** An export, written: what a person gets as a file. */
 export interface ExportFile {

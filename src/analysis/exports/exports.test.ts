@@ -12,7 +12,7 @@ import { giveInput } from "../../engine/world/give-input.ts";
 import { parseJournal } from "../../engine/world/journal.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
 import type { Run } from "../run/run.ts";
-import { EXPORTS, exportRun, findExport } from "./exports.ts";
+import { EXPORTS, exportRun } from "./exports.ts";
 import { nodePhases } from "./node-phases.ts";
 import { SHIVIZ_LINE } from "./shiviz.ts";
 import { readWindow } from "./trace-window.ts";
@@ -49,14 +49,10 @@ function write(id: string): string {
 }
 
 describe("the catalogue", () => {
-  test("names every format once, and a format that is not there with those that are", () => {
+  test("names every format once", () => {
     const ids = EXPORTS.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
     expect(new Set(EXPORTS.map(({ ending }) => ending)).size).toBe(ids.length);
-    const missing = findExport("pdf");
-    expect(missing.ok ? "" : missing.error).toBe(
-      `there is no format "pdf"; known: ${ids.join(", ")}, trials-csv, memory, onnx, mlflow`,
-    );
   });
 
   test("names the file after the run", () => {

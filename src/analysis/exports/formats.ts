@@ -14,6 +14,12 @@ export interface FormatFacts {
   readonly mime: string;
 }
 
+/** A format in a feature's `exports/formats.ts`. It applies to some runs only, so the feature's page offers it, not the menus. */
+export interface FeatureFormat extends FormatFacts {
+  /** Lists are sorted by it, across all features. */
+  readonly position: number;
+}
+
 const JSON_TYPE = "application/json";
 
 export const EXPORT_FORMATS = [
@@ -95,24 +101,6 @@ export const EXPORT_FORMATS = [
     mime: JSON_TYPE,
   },
 ] as const satisfies readonly FormatFacts[];
-
-/** Only for scenarios with a study, so it is offered on their pages and not in the menus. */
-export const TRIALS_FORMAT: FormatFacts = {
-  id: "trials-csv",
-  title: "Trials, CSV",
-  opensIn: "A study's trials, with the columns of Optuna's trials_dataframe: pandas",
-  ending: "-trials.csv",
-  mime: "text/csv",
-};
-
-/** Only for scenarios whose agents keep one. */
-export const MEMORY_FORMAT: FormatFacts = {
-  id: "memory",
-  title: "Agent memory, JSON",
-  opensIn: "Past trials as vectors: another run of agent-memory (--set memory=FILE)",
-  ending: "-memory.json",
-  mime: JSON_TYPE,
-};
 
 /** Only for scenarios that train a model. The MLflow folder is a zip wherever one file is needed. */
 export const MODEL_FORMATS = [

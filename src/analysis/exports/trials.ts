@@ -1,7 +1,19 @@
 /** A study's trials as CSV, with the columns of Optuna's `Study.trials_dataframe()`. */
 
-import type { ParameterValue, TrialRecord } from "../../engine/world/scenario.ts";
+import type { Parameters, ParameterValue } from "../../engine/world/scenario.ts";
 import { type CsvField, csvTable } from "./csv.ts";
+
+/** One trial of a hyperparameter study, for export. */
+export interface TrialRecord {
+  /** From 0. */
+  readonly number: number;
+  readonly state: string;
+  readonly value: number | null;
+  readonly beganUs: number | null;
+  readonly endedUs: number | null;
+  readonly params: Parameters;
+  readonly userAttrs?: Parameters;
+}
 
 const US_PER_DAY = 86_400_000_000;
 

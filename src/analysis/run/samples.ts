@@ -3,7 +3,15 @@
 import type { World } from "../../engine/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import { METRICS_TABLE, readMetrics, totalsOf } from "../../platform/foundation/telemetry/index.ts";
+import type { Scrape } from "../exports/scrape.ts";
 import type { Accuracy } from "./scoreboard.ts";
+
+declare module "../../engine/world/scenario.ts" {
+  interface Scenario {
+    /** Its metrics at each whole second, for Prometheus rules; kept in `Sample.scrape`. Must not touch the world. */
+    readonly scrape?: (world: World) => Scrape;
+  }
+}
 
 export interface Sample {
   readonly atUs: number;
@@ -21,7 +29,7 @@ export interface Sample {
   /** What `Scenario.sample` returned. */
   readonly custom: unknown;
   /** What `Scenario.scrape` returned. */
-  readonly scrape?: unknown;
+  readonly scrape?: Scrape;
   /** The lines of the scenario's own charts, by chart. */
   readonly charts: Readonly<Record<string, Readonly<Record<string, number>>>>;
 }

@@ -4,8 +4,9 @@ import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { embeddedFiles, JOURNAL_VERSION } from "../../engine/world/journal.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../../platform/cluster/index.ts";
+import { runName } from "../settings.ts";
 import { type Block, optionsOf, type SeedReport } from "./block.ts";
+import { drawnParameters } from "./draw.ts";
 import type { Plan } from "./plan.ts";
 
 export function journalText(block: Block, { outcome, small, drawn }: SeedReport): string {
@@ -24,8 +25,7 @@ export function failureText(
   const planted = plant === undefined ? "" : ` --plant ${plant.id}`;
   const protocol = drawn?.protocol === undefined ? "" : ` --set protocol=${drawn.protocol}`;
   const chosen = drawn === undefined ? "" : ` --with=${drawn.features.join()}${protocol}`;
-  const features = drawn?.features ?? featureIdsIn(parameters[WITH_PARAMETER]);
-  const name = features.length === 0 ? scenario : `${scenario} with ${features.join()}`;
+  const name = runName(scenario, drawn === undefined ? parameters : drawnParameters(drawn));
   // Time, text and faults are all those of the run that `journalText` saves.
   const { violation, faults, inputs, seed } = small?.outcome ?? outcome;
   const shrinking = small === undefined ? "" : `, ${faults.length} after shrinking`;

@@ -2,13 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import {
-  EXPORT_FORMATS,
-  MEMORY_FORMAT,
-  MODEL_FORMATS,
-  TRIALS_FORMAT,
-} from "../../analysis/exports/formats.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
+import { ALL_FORMATS } from "../../catalog/export-formats.ts";
 import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { RELEASES, readReleased, runCli } from "../../dev/testkit/released.ts";
@@ -68,10 +63,7 @@ describe.each(RELEASES)("the surface of release %s", (release) => {
   });
 
   it.each<[NameList, readonly string[]]>([
-    [
-      "exportFormats",
-      [...EXPORT_FORMATS, TRIALS_FORMAT, MEMORY_FORMAT, ...MODEL_FORMATS].map(({ id }) => id),
-    ],
+    ["exportFormats", ALL_FORMATS.map(({ id }) => id)],
     ["defects", SEEDED_BUGS.map(({ id }) => id)],
     ["actionKinds", ALL_ACTIONS.specs.map(({ kind }) => kind)],
     ["planPhrases", ALL_ACTIONS.specs.flatMap(({ phrases }) => phrases.map(({ words }) => words))],

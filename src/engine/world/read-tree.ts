@@ -6,22 +6,14 @@
  */
 
 import { formatTerm, type Node, Pid, type Process } from "../kernel/index.ts";
-import {
-  isSupervisor,
-  readSupervisor,
-  type SupervisedChild,
-  type SupervisorView,
-  serverModuleOf,
-} from "../otp/index.ts";
-
-export type TreeKind = "supervisor" | "worker" | "agent";
+import { isSupervisor, readSupervisor, type SupervisedChild, type SupervisorView } from "../otp/index.ts";
 
 export interface TreeRow {
   /** Ids from the root down; stable across restarts. */
   readonly path: string;
   readonly parentPath: string | undefined;
   readonly depth: number;
-  readonly kind: TreeKind;
+  readonly kind: "supervisor" | "worker";
   readonly label: string;
   readonly process: Process | undefined;
   /** How its supervisor sees it; undefined for the root. */
@@ -45,15 +37,6 @@ export interface Tree extends Supervision {
 
 /** Initial capacity; a node may have a million slots and ten supervised processes. */
 const SLOTS_USUAL = 64;
-
-/** Callback modules whose processes are agents. */
-const AGENT_MODULES: ReadonlySet<string> = new Set(["learner"]);
-
-export function kindOf(process: Process): TreeKind {
-  const module = serverModuleOf(process);
-  if (module !== undefined && AGENT_MODULES.has(module)) return "agent";
-  return isSupervisor(process) ? "supervisor" : "worker";
-}
 
 export function readSupervision(node: Node, supervisors: readonly Process[]): Supervision {
   const views = supervisors.map((process) => readSupervisor(process) as SupervisorView);
@@ -79,10 +62,10 @@ export function readTree(node: Node): Tree {
   ): void => {
     const label = child === undefined ? (process?.label ?? "?") : formatTerm(child.id, 40);
     const supervisor = views.get(process);
-    const kind =
-      process === undefined ? (child?.type === "supervisor" ? "supervisor" : "worker") : kindOf(process);
+    const supervises = process === undefined ? child?.type === "supervisor" : isSupervisor(process);
+    const kind = supervises ? "supervisor" : "worker";
     const path = `${parent?.path ?? node.name}/${label}`;
-    const row = {
+    const row: TreeRow = {
       path,
       parentPath: parent?.path,
       depth: (parent?.depth ?? 0) + 1,

@@ -79,18 +79,6 @@ export interface ScenarioVariable {
   readonly check?: (action: VariableAction) => string | undefined;
 }
 
-/** One trial of a hyperparameter study, for export. */
-export interface TrialRecord {
-  /** From 0. */
-  readonly number: number;
-  readonly state: string;
-  readonly value: number | null;
-  readonly beganUs: number | null;
-  readonly endedUs: number | null;
-  readonly params: Parameters;
-  readonly userAttrs?: Parameters;
-}
-
 /** Immutable data files by name, read by whoever hosts the world. */
 export type Resources = Readonly<Record<string, Uint8Array>>;
 
@@ -109,7 +97,7 @@ export interface Scenario extends ScenarioSummary {
   /** How long a write to disk takes to become durable, in µs; absent: no time. */
   readonly syncUs?: number;
   readonly parameters: readonly ParameterSpec[];
-  /** Cheaper settings for campaigns, where faults matter and fine learning does not. */
+  /** Cheaper settings for campaigns, where faults matter and the quality of results does not. */
   readonly campaignParameters?: Parameters;
   readonly resources: readonly string[];
   readonly charts?: readonly ScenarioChart[];
@@ -134,8 +122,6 @@ export interface Scenario extends ScenarioSummary {
   readonly checkpointBudgetBytes?: number;
   /** What the feature's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */
   readonly sample?: (nodes: readonly Node[]) => unknown;
-  /** Its metrics at each whole second, for Prometheus rules; kept in `Sample.scrape`. Must not touch the world. */
-  readonly scrape?: (world: World) => unknown;
   /**
    * A measurement over time that no single node can take. It is called after every event and input, so it must be cheap,
    * and returns the next immutable value of `world.measured`. Must not touch the world.
@@ -145,10 +131,6 @@ export interface Scenario extends ScenarioSummary {
   readonly summarize?: (nodes: readonly Node[], given: SummaryInput) => unknown;
   /** What makes its results less than they seem, as sentences; without nodes, what the parameters show. Must not touch the nodes. */
   readonly warnings?: (nodes: readonly Node[], parameters: Parameters) => readonly string[];
-  /** The trials of its study, where it has one. Must not touch the nodes. */
-  readonly trials?: (nodes: readonly Node[]) => readonly TrialRecord[];
-  /** What its agents remember, as JSON data, where they keep a memory. Must not touch the nodes. */
-  readonly memory?: (nodes: readonly Node[]) => unknown;
   /** What is wrong with the user's files or tables, as a sentence. Hosts ask before they call `code`. */
   readonly checkFiles?: (parameters: Parameters, resources: Resources) => string | undefined;
   /** How long its processes take to start, where the user sets that; campaigns allow restarts so much longer. */

@@ -1,11 +1,14 @@
 import { expect, test } from "vitest";
 import { exportRun } from "../../analysis/exports/exports.ts";
+import { loadFeatureFormat } from "../../catalog/load-format.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { readAgents } from "../../platform/cluster/index.ts";
 import { readEntries, readMemories, summarizeMemory } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
+
+const format = await loadFeatureFormat("memory");
 
 const { campaignParameters } = scenarioNamed("agent-memory");
 
@@ -42,12 +45,12 @@ test("an exported memory is imported whole, under any file name", () => {
   const source = openRun("agent-memory", 2);
   const withoutIds = (entries) => entries.map(({ id: _id, ...entry }) => entry);
   const entries = withoutIds(readEntries(at(source, 3)));
-  const { text } = exportRun(source, "memory").value;
+  const { text } = exportRun(source, format).value;
   const [first, second] = [importing(text), importing(text, "other.json")];
   expect(withoutIds(readEntries(at(first, 0.5)))).toEqual(entries);
   at(second, 0.5);
   expect(second.world.hash()).toBe(first.world.hash());
-  expect(exportRun(openRun("rate-limiting", 1), "memory").error).toContain("keep no memory");
+  expect(exportRun(openRun("rate-limiting", 1), format).error).toContain("keep no memory");
 });
 
 test("remembered failures skip a trial and turn a vote", () => {

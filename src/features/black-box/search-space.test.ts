@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
 import { exportRun } from "../../analysis/exports/exports.ts";
 import { Run } from "../../analysis/run/run.ts";
+import { loadFeatureFormat } from "../../catalog/load-format.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { checkSpace, pointAt, SAMPLERS, search } from "../../platform/mabeam/objectives/index.ts";
 import { studyOf } from "./index.ts";
+
+const format = await loadFeatureFormat("trials-csv");
 
 const auto = SAMPLERS.find(({ id }) => id === "auto");
 const SPACE = [
@@ -59,7 +62,7 @@ test("trials export with the columns of Optuna's trials_dataframe", () => {
     resources: {},
   });
   run.advance(1_000_000, Number.POSITIVE_INFINITY);
-  const lines = exportRun(run, "trials-csv").value.text.trim().split("\r\n");
+  const lines = exportRun(run, format).value.text.trim().split("\r\n");
   expect(lines[0]).toBe(
     "number,value,datetime_start,datetime_complete,duration,params_batch,params_fast,params_rate,state",
   );
@@ -67,7 +70,7 @@ test("trials export with the columns of Optuna's trials_dataframe", () => {
     /^0,3,(1970-01-01 00:00:00\.\d{6},){2}0 days 00:00:00\.\d{6},(\d+,True|,False),[\d.]+,COMPLETE$/,
   );
   expect(lines.at(-1)).toMatch(/^\d+,,1970[^,]*,,,.*,RUNNING$/);
-  expect(exportRun(openRun("rate-limiting", 1), "trials-csv")).toMatchObject({
+  expect(exportRun(openRun("rate-limiting", 1), format)).toMatchObject({
     error: expect.stringContaining("no study"),
   });
 });

@@ -4,7 +4,7 @@
  */
 
 import * as v from "valibot";
-import { EXPORT_FORMATS, MODEL_FORMATS, TRIALS_FORMAT } from "../../analysis/exports/formats.ts";
+import { ALL_FORMATS } from "../../catalog/export-formats.ts";
 import { applyPatch, type Patch } from "../diff.ts";
 import type { PortMessage } from "../protocol.ts";
 import type { SandboxRole, SandboxStatus } from "./protocol.ts";
@@ -58,9 +58,7 @@ const exportFile = v.pipe(
     bytes: v.optional(v.instance(Uint8Array)),
   }),
   v.check((file) =>
-    [...EXPORT_FORMATS, ...MODEL_FORMATS, TRIALS_FORMAT].some(
-      ({ ending, mime }) => file.fileName.endsWith(ending) && file.mime === mime,
-    ),
+    ALL_FORMATS.some(({ ending, mime }) => file.fileName.endsWith(ending) && file.mime === mime),
   ),
 );
 

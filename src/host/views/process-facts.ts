@@ -4,7 +4,8 @@
  */
 
 import type { Node, Process } from "../../engine/kernel/index.ts";
-import { kindOf, readTree, type TreeRow } from "../../engine/world/read-tree.ts";
+import { isSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
+import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
 import type { ProcessStatus } from "../assigns/views.ts";
 import { createNodeReading } from "./slow-reading.ts";
 
@@ -13,6 +14,14 @@ export function statusOf(process: Process): ProcessStatus {
   if (process.busy) return "running";
   if (process.queued) return "ready";
   return process.frame === undefined ? "waiting" : "blocked";
+}
+
+/** The callback module of the processes that are drawn as agents. */
+const AGENT_MODULE = "learner";
+
+export function kindOf(process: Process): ProcessFacts["kind"] {
+  if (serverModuleOf(process) === AGENT_MODULE) return "agent";
+  return isSupervisor(process) ? "supervisor" : "worker";
 }
 
 export interface ProcessFacts {
@@ -51,8 +60,15 @@ function readFactsInTree(node: Node): FactsInTree {
 
 function factsOfRow(node: Node, row: TreeRow, supervisor: Process | undefined): ProcessFacts {
   const process = row.process as Process;
-  const { label, kind, child } = row;
-  return { process, node: node.name, label, kind, restarts: child?.restarts ?? 0, supervisor };
+  const { label, child } = row;
+  return {
+    process,
+    node: node.name,
+    label,
+    kind: kindOf(process),
+    restarts: child?.restarts ?? 0,
+    supervisor,
+  };
 }
 
 /** Facts of one process. */

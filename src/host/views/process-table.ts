@@ -8,10 +8,9 @@
  */
 
 import type { Node, Process } from "../../engine/kernel/index.ts";
-import { kindOf } from "../../engine/world/read-tree.ts";
 import type { World } from "../../engine/world/world.ts";
 import type { ProcessColumn } from "../assigns/views.ts";
-import { type FactsInTree, factsInTree, statusOf } from "./process-facts.ts";
+import { type FactsInTree, factsInTree, kindOf, statusOf } from "./process-facts.ts";
 import { busyPercentOf, oldestMailUs } from "./process-figures.ts";
 import { createTextFilter, type TextFilter } from "./process-filter.ts";
 import { selectRange } from "./select-range.ts";

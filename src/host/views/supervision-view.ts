@@ -15,6 +15,7 @@ import {
 } from "../assigns/views.ts";
 import { type LiveView, textParam, type ViewParams } from "../live-view.ts";
 import { Family } from "./family.ts";
+import { kindOf } from "./process-facts.ts";
 import { focusOf } from "./supervision-focus.ts";
 import { SupervisionHistory } from "./supervision-history.ts";
 import { previewOf } from "./supervision-preview.ts";
@@ -188,7 +189,7 @@ function rowOf(
     id,
     parent: (parent === undefined ? undefined : ids.get(parent)) ?? node.name,
     depth: row.depth,
-    kind: row.kind,
+    kind: row.process === undefined ? row.kind : kindOf(row.process),
     label: lastPart(id),
     pid: process?.pid.toString() ?? null,
     state: stateOf(row),

@@ -28,13 +28,14 @@ export function checkImports(architecture: Architecture, file: SourceFile): Viol
 function checkPackage(architecture: Architecture, path: string, { specifier }: ImportEdge): Finding {
   const layer = rulesOf(architecture, path);
   if (layer === undefined) return undefined;
-  const isAllowed = layer.npm.some((name) =>
+  const allowed = [...layer.npm, ...(architecture.packages[moduleOf(architecture, path) ?? ""] ?? [])];
+  const isAllowed = allowed.some((name) =>
     name.endsWith("*")
       ? specifier.startsWith(name.slice(0, -1))
       : specifier === name || specifier.startsWith(`${name}/`),
   );
   if (isAllowed) return undefined;
-  const list = layer.npm.length === 0 ? "no package" : `only ${layer.npm.join(", ")}`;
+  const list = allowed.length === 0 ? "no package" : `only ${allowed.join(", ")}`;
   return ["npm", `${layerOf(architecture, path)} may import ${list}, not "${specifier}"`];
 }
 
@@ -57,7 +58,7 @@ function checkPath(
     return ["layers", `${from} may not import ${to}; it may import ${layer.imports.join(", ") || "nothing"}`];
   const module = moduleOf(architecture, target);
   const isOutside = module !== undefined && module !== moduleOf(architecture, path);
-  if (!isOutside || target === `${module}index.ts` || from === architecture.catalog) return undefined;
+  if (!isOutside || target === `${module}index.ts` || architecture.catalog.test(path)) return undefined;
   return ["entry-points", `import from ${module}index.ts instead of ${target}`];
 }
 

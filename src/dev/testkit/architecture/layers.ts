@@ -19,8 +19,10 @@ export interface Architecture {
   readonly layers: Readonly<Record<string, Layer>>;
   /** Matches the folder of a module: from outside, only its `index.ts` may be imported. */
   readonly modules: RegExp;
-  /** The layer that lists all features, and so may import any of their files. */
-  readonly catalog: string;
+  /** Matches the files that list all features, and so may import any of their files. */
+  readonly catalog: RegExp;
+  /** Packages that a module may import besides those of its layer, by its folder. */
+  readonly packages: Readonly<Record<string, readonly string[]>>;
   /** Files that are started by something other than an import. */
   readonly entryPoints: readonly string[];
 }

@@ -5,16 +5,11 @@ import type { Scenario } from "../../../engine/world/scenario.ts";
 import { platformPreset } from "../../platform/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";
-import { memoryDocument } from "../memory-file.ts";
-import { readEntries } from "../readings.ts";
 
 export const SCENARIOS: readonly Scenario[] = [
-  {
-    ...platformPreset({
-      summary: summaryIn(manifest, "agent-memory"),
-      features: [FEATURE],
-      defaults: { nodes: 3, trialEveryTasks: 3 },
-    }),
-    memory: (nodes) => memoryDocument(readEntries(nodes)),
-  },
+  platformPreset({
+    summary: summaryIn(manifest, "agent-memory"),
+    features: [FEATURE],
+    defaults: { nodes: 3, trialEveryTasks: 3 },
+  }),
 ];

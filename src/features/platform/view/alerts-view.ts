@@ -1,6 +1,5 @@
 /** The Alerts page: the platform's own alerts, and those of the user's Prometheus rules (parameters `rules`, the file's text, and `prometheus`, the version). */
 
-import type { Scrape } from "../../../analysis/exports/scrape.ts";
 import { type FiredAlert, type PendingAlert, RuleEvaluator } from "../../../analysis/promql/evaluator.ts";
 import { formatLabels } from "../../../analysis/promql/labels.ts";
 import { readRules } from "../../../analysis/promql/rules-file.ts";
@@ -42,7 +41,7 @@ export function createAlertsView(): LiveView<"alerts"> {
 }
 
 function metricsOf(sample: Sample | undefined): readonly MetricRow[] {
-  const byName = new Map((sample?.scrape as Scrape | undefined)?.metrics.map((one) => [one.name, one]));
+  const byName = new Map(sample?.scrape?.metrics.map((one) => [one.name, one]));
   const rows = [...byName.values()].map(({ name, type, labels, help }) => ({
     name,
     type,
@@ -69,7 +68,7 @@ function createRulesReader(
     const next = last === undefined ? 0 : samples.lastIndexOf(last) + 1;
     if (next === 0) evaluator = new RuleEvaluator(file.value);
     for (const { atUs, scrape } of samples.slice(next))
-      if (scrape !== undefined) evaluator.step(atUs / 1_000, scrape as Scrape);
+      if (scrape !== undefined) evaluator.step(atUs / 1_000, scrape);
     last = samples.at(-1);
     const alerts = evaluator.history
       .slice(-ALERTS_SHOWN)

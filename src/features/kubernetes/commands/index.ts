@@ -1,10 +1,11 @@
 /** `manifests`: prints the Kubernetes objects for the settings of the `kubernetes` scenario. */
 
-import { manifestsOf, PLACEHOLDER_IMAGE, settingsOf } from "../catalog/kubernetes.ts";
-import { findScenario } from "../catalog/scenarios.ts";
-import { resolveParameters } from "../engine/world/scenario.ts";
-import { parseSettings } from "./settings.ts";
-import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
+import { findScenario } from "../../../catalog/scenarios.ts";
+import { parseSettings } from "../../../cli/settings.ts";
+import { fail, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
+import { resolveParameters } from "../../../engine/world/scenario.ts";
+import { manifestsOf, PLACEHOLDER_IMAGE } from "../manifests.ts";
+import { settingsOf } from "../model/settings.ts";
 
 const USAGE = `usage: mabeam manifests [options]
 
@@ -13,9 +14,10 @@ Prints a headless Service, a StatefulSet, a PodDisruptionBudget and a Horizontal
   --set NAME=VALUE  a parameter of the kubernetes scenario, e.g. nodes=9,maxUnavailable=2
   --image NAME      your container image (default: the placeholder ${PLACEHOLDER_IMAGE})`;
 
-export const manifestsCommand: Subcommand = {
+const manifestsCommand: Subcommand = {
   name: "manifests",
   summary: "print the Kubernetes manifests of the kubernetes scenario",
+  listedAfter: "alerts",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, { values: ["image"], lists: ["set"], flags: [] });
@@ -33,3 +35,5 @@ export const manifestsCommand: Subcommand = {
     return 0;
   },
 };
+
+export const COMMANDS: readonly Subcommand[] = [manifestsCommand];

@@ -1,10 +1,12 @@
 /** `roadmap`: measures the roadmap's success criteria on the platform at one stage. */
 
 import { availableParallelism } from "node:os";
-import { evaluate, LAST_STAGE, planJobs, readRequest } from "../../catalog/roadmap.ts";
-import { ensure } from "../../engine/base/index.ts";
-import { NATS_OPTIONS, natsServerOf, natsUsage } from "../nats/options.ts";
-import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "../subcommand.ts";
+import { NATS_OPTIONS, natsServerOf, natsUsage } from "../../../cli/nats/options.ts";
+import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "../../../cli/subcommand.ts";
+import { ensure } from "../../../engine/base/index.ts";
+import { LAST_STAGE } from "../../../platform/cluster/index.ts";
+import { evaluate, planJobs } from "../measure/evaluate.ts";
+import { readRequest } from "../measure/request.ts";
 import { reportJson, reportTable } from "./report.ts";
 import { runJobs } from "./run-jobs.ts";
 
@@ -23,9 +25,10 @@ ${natsUsage(17)}
 
 Exit code 0 when everything was measured, whether or not the criteria are met.`;
 
-export const roadmapCommand: Subcommand = {
+const roadmapCommand: Subcommand = {
   name: "roadmap",
   summary: "measure the roadmap's success criteria on the platform at a stage",
+  listedAfter: "campaign",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, {
@@ -66,3 +69,5 @@ export const roadmapCommand: Subcommand = {
     return 0;
   },
 };
+
+export const COMMANDS: readonly Subcommand[] = [roadmapCommand];

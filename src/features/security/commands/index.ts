@@ -1,19 +1,21 @@
 /** `audit export` and `audit verify`: the audit log of a run as a file, and the check that such a file is untouched. */
 
 import { writeFileSync } from "node:fs";
-import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import { decodeBytes } from "../engine/base/index.ts";
+import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
+import { outputPath, readBytes } from "../../../cli/files.ts";
+import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, runPlan } from "../../../cli/run-plan.ts";
+import { fail, note, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
+import { decodeBytes } from "../../../engine/base/index.ts";
 import {
   AUDIT_FILE_BYTES_MAX,
   readAuditLog,
   verifyAuditFile,
   writeAuditFile,
-} from "../platform/security/audit/index.ts";
-import { outputPath, readBytes } from "./files.ts";
-import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, runPlan } from "./run-plan.ts";
-import { fail, note, parseOptions, type Subcommand } from "./subcommand.ts";
+} from "../../../platform/security/audit/index.ts";
+import { manifest } from "../manifest.ts";
 
 const USAGE = `usage: mabeam audit export security [options]
+       mabeam audit export platform --with security,… [options]
        mabeam audit verify FILE [--head HASH] [--json]
 
 export runs the scenario and writes its audit log as JSON Lines.
@@ -31,9 +33,10 @@ file that is no audit log.`;
 
 const EXIT_CODES = { intact: 0, tampered: 1, unreadable: 2 } as const;
 
-export const auditCommand: Subcommand = {
+const auditCommand: Subcommand = {
   name: "audit",
   summary: "export the security scenario's audit log, or verify such a file",
+  listedAfter: "history",
   usage: USAGE,
   async run([verb, ...args]) {
     if (verb === "export") return exportLog(args);
@@ -44,6 +47,8 @@ export const auditCommand: Subcommand = {
   },
 };
 
+export const COMMANDS: readonly Subcommand[] = [auditCommand];
+
 function exportLog(args: readonly string[]): number {
   const parsed = parseOptions(args, planOptions({ values: ["out"], flags: [] }));
   if (!parsed.ok) return fail(parsed.error);
@@ -52,7 +57,7 @@ function exportLog(args: readonly string[]): number {
   const plan = planOf(parsed.value);
   if (!plan.ok) return fail(plan.error);
   const { id, features } = plan.value.scenario;
-  if (id !== "security" && !features?.some((feature) => feature.id === "security"))
+  if (!features?.some((feature) => feature.id === manifest.platformFeature.id))
     return fail(`the scenario ${id} keeps no audit log; security does, and platform --with security`);
   const run = openPlan(plan.value, { checks: true, isLean: true });
   runPlan(run, plan.value);

@@ -1,6 +1,8 @@
 /** The output of `roadmap`, as JSON and as a table. */
 
-import { type Criterion, formatTarget, formatValue, type Verdict } from "../../catalog/roadmap.ts";
+import type { Criterion } from "../criteria/criterion.ts";
+import type { Verdict } from "../measure/evaluate.ts";
+import { formatTarget, formatValue } from "../measure/format.ts";
 
 export interface Row {
   readonly criterion: Criterion;

@@ -4,14 +4,11 @@
  * held-out digits right than they do with the start value on the same seed.
  */
 
-import { Run } from "../analysis/run/run.ts";
-import { readResources } from "../api/resources.ts";
-import { findScenario } from "../catalog/scenarios.ts";
-import { SEED_MAX } from "../engine/world/journal.ts";
-import { type Parameters, resolveParameters } from "../engine/world/scenario.ts";
-import { readVariables, variableOf } from "../platform/mabeam/variables/index.ts";
-import { startProgress } from "./progress.ts";
-import { type Configured, configure, impliedScenario } from "./settings.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import { readResources } from "../../../api/resources.ts";
+import { findScenario } from "../../../catalog/scenarios.ts";
+import { startProgress } from "../../../cli/progress.ts";
+import { type Configured, configure, impliedScenario } from "../../../cli/settings.ts";
 import {
   durationOption,
   fail,
@@ -19,7 +16,10 @@ import {
   parseOptions,
   type Subcommand,
   wholeNumbers,
-} from "./subcommand.ts";
+} from "../../../cli/subcommand.ts";
+import { SEED_MAX } from "../../../engine/world/journal.ts";
+import { type Parameters, resolveParameters } from "../../../engine/world/scenario.ts";
+import { readVariables, variableOf } from "../../../platform/mabeam/variables/index.ts";
 
 const USAGE = `usage: mabeam study [options]
 
@@ -40,9 +40,10 @@ const OPTIONS = {
 };
 const NO_TRIALS: Parameters = { trialEveryTasks: 0 };
 
-export const studyCommand: Subcommand = {
+const studyCommand: Subcommand = {
   name: "study",
   summary: "compare training with and without learning-rate voting over many seeds",
+  listedAfter: "roadmap",
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);
@@ -73,6 +74,8 @@ export const studyCommand: Subcommand = {
     });
   },
 };
+
+export const COMMANDS: readonly Subcommand[] = [studyCommand];
 
 interface Plan {
   readonly untilUs: number;

@@ -1,13 +1,16 @@
 /** Runs the roadmap's jobs on local threads, or on workers of other machines. */
 
-import type { JobOutcome } from "../../analysis/experiments/order.ts";
-import { type Job, jobKey, orderOf, type Readings, type Results } from "../../catalog/roadmap.ts";
-import { createExperimentPool } from "../../host/experiment-pool.ts";
-import { startExperimentThread } from "../experiments/threads.ts";
-import type { NatsServer } from "../nats/options.ts";
-import { runOnWorkers } from "../nats/remote.ts";
-import { startProgress } from "../progress.ts";
-import { note } from "../subcommand.ts";
+import type { JobOutcome } from "../../../analysis/experiments/order.ts";
+import { startExperimentThread } from "../../../cli/experiments/threads.ts";
+import type { NatsServer } from "../../../cli/nats/options.ts";
+import { runOnWorkers } from "../../../cli/nats/remote.ts";
+import { startProgress } from "../../../cli/progress.ts";
+import { note } from "../../../cli/subcommand.ts";
+import { createExperimentPool } from "../../../host/experiment-pool.ts";
+import type { Readings } from "../criteria/criterion.ts";
+import { jobKey, type Results } from "../measure/evaluate.ts";
+import type { Job } from "../measure/job.ts";
+import { orderOf } from "../measure/order.ts";
 
 type Hear = (outcome: JobOutcome, job: Job) => boolean;
 
