@@ -15,6 +15,7 @@ import {
   AGENT_VERBS,
   CONSOLE,
   type ConsoleRequest,
+  FORGE_UPDATES,
   FORGER,
   ROLES,
   type Role,
@@ -25,6 +26,8 @@ import {
 declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {
     forge_votes: { readonly value: ProposalValue };
+    tamper_votes: { readonly value: ProposalValue };
+    forge_updates: object;
     set_signatures: { readonly state: "on" | "off" };
     propose_as: { readonly user: string; readonly value: ProposalValue };
     manage_agent_as: { readonly user: string; readonly verb: (typeof AGENT_VERBS)[number] };
@@ -127,5 +130,31 @@ export const ACTIONS: readonly ActionSpec[] = [
     apply: (world, { principal, role }, inputSeq) =>
       ask(world, ADMIN, { verb: "grant", principal: String(principal), role }, inputSeq),
     narration: { en: ({ principal, role }, who) => `${who} granted ${principal} the role ${role}` },
+  }),
+  defineAction({
+    ...toConsole,
+    kind: "tamper_votes",
+    title: "Tamper with votes",
+    what: `The operator ${FORGER} proposes a value, and edits each agent's signed vote on its way, so that it is in favour.`,
+    target: "variable",
+    fields: [VALUE],
+    phrases: [{ words: "tamper with votes for {target} = {value}" }],
+    whyInvalid: whyNoVariable,
+    apply: (world, { target, value }, inputSeq) =>
+      ask(world, FORGER, { verb: "tamper", variable: target, value }, inputSeq),
+    narration: {
+      en: ({ value }, who, target) => `${who} had ${FORGER} tamper with votes for ${target} = ${value}`,
+    },
+  }),
+  defineAction({
+    ...toConsole,
+    kind: "forge_updates",
+    title: "Forge updates",
+    what: `In the next round of federated learning or AutoML, ${FORGER} answers in the name of every agent, with negated weights.`,
+    target: "world",
+    fields: [],
+    phrases: [{ words: "forge updates" }],
+    apply: (world, _action, inputSeq) => ask(world, FORGER, { verb: FORGE_UPDATES }, inputSeq),
+    narration: { en: (_action, who) => `${who} had ${FORGER} forge the next round's updates` },
   }),
 ];

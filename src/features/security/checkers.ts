@@ -9,11 +9,15 @@ import { watch } from "../../engine/world/checkers/watch.ts";
 import { processAt } from "../../engine/world/process-at.ts";
 import { readServerState } from "../../platform/cluster/index.ts";
 import { CONSENSUS, consensusStateOf } from "../../platform/foundation/consensus/index.ts";
+import { firstProblem } from "../../platform/mabeam/checkers/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../platform/mabeam/coordination/index.ts";
+import { uncastVoteIn, VOTES_WERE_CAST } from "../../platform/mabeam/protocols/index.ts";
 import { type AuditEntry, hashOfEntry, NO_HASH } from "../../platform/security/audit/index.ts";
+import { readLocalPolicy } from "./model/local-policy.ts";
 import { CLUSTER, type Role } from "./model/names.ts";
 import { isPermitted } from "./model/policy.ts";
 import { readSecured, type SecuredState } from "./model/state.ts";
+import { updatesAuthentic } from "./update-checker.ts";
 
 const VOTES_AUTHENTIC = "security_votes_authentic";
 
@@ -65,7 +69,7 @@ const votesAuthentic: Checker = {
   id: VOTES_AUTHENTIC,
   title: "Authenticity: every counted vote was cast by the agent that it names.",
   source: "the security policy",
-  create() {
+  create(world) {
     const cast = new AppendMap<string, string>();
     return watchLog({
       memory: [cast],
@@ -77,8 +81,15 @@ const votesAuthentic: Checker = {
           }
       },
       check(state, sinceIndex) {
-        const forged = votesSince(state, sinceIndex).find(
+        const fresh = votesSince(state, sinceIndex);
+        const concluded = new Set(
+          fresh.flatMap(({ proposal }) => (proposal.protocol === undefined ? [] : [proposal])),
+        );
+        const uncast = firstProblem([...concluded], (proposal) => uncastVoteIn(world.nodes, proposal));
+        if (uncast !== undefined) return uncast;
+        const forged = fresh.find(
           ({ proposal, vote }) =>
+            proposal.protocol === undefined &&
             !cast.has(`${proposal.id} ${vote.agent} ${vote.incarnation} ${vote.decision}`),
         );
         return (
@@ -154,9 +165,18 @@ const auditComplete: Checker = {
     watchLog({ check: (state, sinceIndex) => brokenLink(state, sinceIndex) ?? unaudited(state, sinceIndex) }),
 };
 
-export const SECURITY_CHECKERS: readonly Checker[] = [votesAuthentic, permissionsEnforced, auditComplete];
+export const SECURITY_CHECKERS: readonly Checker[] = [
+  votesAuthentic,
+  permissionsEnforced,
+  auditComplete,
+  updatesAuthentic,
+];
 
 export function whyForgeryExpected(checker: string, nodes: readonly Node[]): string | undefined {
-  const isOff = checker === VOTES_AUTHENTIC && readSecured(nodes)?.security.requiresSignatures === false;
+  const isOff =
+    checker === updatesAuthentic.id
+      ? nodes.some((node) => !readLocalPolicy(node).requiresSignatures)
+      : [VOTES_AUTHENTIC, VOTES_WERE_CAST].includes(checker) &&
+        readSecured(nodes)?.security.requiresSignatures === false;
   return isOff ? "signatures are off" : undefined;
 }

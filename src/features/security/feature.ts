@@ -1,20 +1,31 @@
 /** The platform behind access control: signatures, roles and an audit log. */
 
+import type { Parameters } from "../../engine/world/scenario.ts";
 import { MACHINE_GUARDS, type PlatformFeature } from "../../platform/cluster/index.ts";
 import { COMMAND_RULES, CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { VOTE_RULES } from "../../platform/mabeam/agents/index.ts";
 import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
+import { BALLOT_RULES } from "../../platform/mabeam/protocols/index.ts";
+import { ANSWER_RULES } from "../../platform/mabeam/rounds/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { SECURITY_CHECKERS, whyForgeryExpected } from "./checkers.ts";
 import { manifest } from "./manifest.ts";
+import { editVotes, FALSE_BALLOTS, FALSE_UPDATES } from "./model/attacks.ts";
 import { consoleModule } from "./model/console.ts";
+import type { Voting } from "./model/console-commands.ts";
 import { guarded } from "./model/guarded-machine.ts";
 import { CONSOLE } from "./model/names.ts";
 import { initialPolicy } from "./model/policy.ts";
+import { SIGNED_BALLOTS, SIGNED_UPDATES } from "./model/receivers.ts";
 import { signCommand, signVote } from "./model/signing.ts";
 import { readSecurity } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { outcome } from "./text/outcome.ts";
+
+function votingOf({ deadlineMs, protocol }: Parameters): Voting {
+  const deadlineTicks = Math.ceil((Number(deadlineMs) * 1_000) / TICK_US);
+  return protocol === "majority" ? { deadlineTicks } : { deadlineTicks, protocol: String(protocol) };
+}
 
 export const FEATURE: PlatformFeature = {
   ...manifest.platformFeature,
@@ -22,10 +33,15 @@ export const FEATURE: PlatformFeature = {
   hooks: ({ parameters }) => [
     VOTE_RULES.add(signVote),
     COMMAND_RULES.add(signCommand),
+    COMMAND_RULES.add(editVotes),
+    BALLOT_RULES.add(SIGNED_BALLOTS),
+    BALLOT_RULES.add(FALSE_BALLOTS),
+    ANSWER_RULES.add(SIGNED_UPDATES),
+    ANSWER_RULES.add(FALSE_UPDATES),
     MACHINE_GUARDS.add((inner) => guarded(inner, initialPolicy(parameters["signatures"] === "on"))),
   ],
   cluster: ({ parameters }) => ({
-    modules: [consoleModule(Math.ceil((Number(parameters["deadlineMs"]) * 1_000) / TICK_US))],
+    modules: [consoleModule(votingOf(parameters))],
     children: () => [
       { id: CONSOLE, start: ["gen_server", "start_link", [CONSOLE, null, { name: CONSOLE }]] },
     ],

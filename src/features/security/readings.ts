@@ -2,8 +2,13 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import type { Proposal } from "../../platform/mabeam/variables/index.ts";
+import type { AuditEntry } from "../../platform/security/audit/index.ts";
+import { NOT_PERMITTED } from "./model/access.ts";
+import { FALSE_REASONS } from "./model/attacks.ts";
 import { FORGER } from "./model/names.ts";
-import { readSecured } from "./model/state.ts";
+import type { Policy } from "./model/policy.ts";
+import { readSecured, type SecuredState } from "./model/state.ts";
+import { describeStep } from "./model/statements.ts";
 
 export interface ForgeryReading {
   readonly proposal: number;
@@ -15,6 +20,16 @@ export interface ForgeryReading {
   readonly outcome: Proposal["state"];
 }
 
+export interface ForgedUpdatesReading {
+  /** The round protocol, such as `federation`. */
+  readonly protocol: string;
+  /** Counted from 1. */
+  readonly step: number;
+  readonly forgedCounted: number;
+  readonly forgedDenied: number;
+  readonly realCounted: number;
+}
+
 export interface SecurityReading {
   readonly signatures: "on" | "off";
   readonly allowed: number;
@@ -24,6 +39,38 @@ export interface SecurityReading {
   readonly auditHead: string | null;
   /** The forger's proposals, oldest first. */
   readonly forgeries: readonly ForgeryReading[];
+  readonly verified: Policy["verified"];
+  /** The attacked steps that the audit log still covers, oldest first. */
+  readonly forgedUpdates: readonly ForgedUpdatesReading[];
+}
+
+/** Denied for its signature, not for its principal's role. */
+function isForgery({ outcome, reason }: AuditEntry): boolean {
+  return outcome === "denied" && !reason.startsWith(NOT_PERMITTED);
+}
+
+function readForgedUpdates({ security, audit }: SecuredState): readonly ForgedUpdatesReading[] {
+  const [oldest] = audit;
+  const coveredFrom = oldest === undefined || oldest.number === 1 ? 0 : oldest.logIndex;
+  return security.attackedSteps
+    .filter(({ logIndex }) => logIndex >= coveredFrom)
+    .map(({ name, step }) => {
+      const entries = audit.filter(
+        ({ action, resources, detail }) =>
+          action === "update" && resources[0] === name && detail === describeStep(step),
+      );
+      const denied = entries.filter(isForgery);
+      const allowed = entries.filter(({ outcome }) => outcome === "allowed");
+      // The forged update of an agent arrives first, so the real one counts only after that was denied.
+      const real = allowed.filter((one) => denied.some(({ principal }) => principal === one.principal));
+      return {
+        protocol: name,
+        step: step + 1,
+        forgedCounted: allowed.length - real.length,
+        forgedDenied: denied.length,
+        realCounted: real.length,
+      };
+    });
 }
 
 /** Null while no Raft server is running. */
@@ -34,14 +81,17 @@ export function readSecurity(nodes: readonly Node[]): SecurityReading | null {
   const forgeries = proposals
     .filter(({ proposer }) => proposer === FORGER)
     .map(({ number, changes, votes, transitions, state: outcome }): ForgeryReading => {
-      // No agent can have voted in the entry that opened the proposal.
-      const openedAt = transitions[0]?.index;
-      const real = votes.filter(({ index }) => index !== openedAt);
+      // Votes that are forged in the entry that opens the proposal come before it has a number.
+      const isAboutIt = ({ logIndex, detail }: AuditEntry): boolean =>
+        logIndex === transitions[0]?.index || detail.endsWith(` proposal ${number}`);
+      const real = votes.filter(
+        ({ reason }) => reason !== FALSE_REASONS.forge && reason !== FALSE_REASONS.tamper,
+      );
       return {
         proposal: number,
         change: changes.map(({ variable, value }) => `${variable} = ${value}`).join(", "),
         forgedCounted: votes.length - real.length,
-        forgedDenied: audit.filter((one) => one.logIndex === openedAt && one.outcome === "denied").length,
+        forgedDenied: audit.filter((one) => isForgery(one) && one.action === "vote" && isAboutIt(one)).length,
         realFor: real.filter(({ decision }) => decision === "accept").length,
         realAgainst: real.filter(({ decision }) => decision === "reject").length,
         outcome: outcome === "active" || outcome === "settled" ? "accepted" : outcome,
@@ -54,6 +104,8 @@ export function readSecurity(nodes: readonly Node[]): SecurityReading | null {
     ...security.totals,
     auditEntries: last?.number ?? 0,
     auditHead: last?.hash ?? null,
+    verified: security.verified,
     forgeries,
+    forgedUpdates: readForgedUpdates(state),
   };
 }

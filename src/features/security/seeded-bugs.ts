@@ -27,4 +27,13 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Audit",
     checker: "security_audit_chain",
   },
+  {
+    ...IN_GUARD,
+    id: DEFECTS.ignoresUpdateCheck,
+    description: "The round coordinator audits a forged update as denied, and counts it anyway.",
+    invariant: "Authentic updates",
+    checker: "security_updates_authentic",
+    parameters: { with: "federated", nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, localSteps: 2 },
+    plan: ["at 1500 ms: forge updates"],
+  },
 ];

@@ -1,18 +1,41 @@
 /** The access decision: authentication by signature, then authorisation by role. */
 
+import type { Term } from "../../../engine/kernel/index.ts";
 import type { AuditRecord } from "../../../platform/security/audit/index.ts";
 import { isSignedBy, publicKeyOf } from "../../../platform/security/signatures/index.ts";
 import { DEFECTS, type Defect } from "./names.ts";
 import { isPermitted } from "./policy.ts";
-import { type AccessRequest, statementOf } from "./requests.ts";
-import { principalsOf, roleOf, type SecuredState } from "./state.ts";
+import { type AccessRequest, isBody, statementOf } from "./requests.ts";
+import { type Authority, principalsOf, roleOf } from "./state.ts";
+
+export const NOT_PERMITTED = "not permitted for the role";
 
 export type Decision = Pick<AuditRecord, "role" | "outcome" | "reason" | "signature"> & {
   /** The request is taken to come from its principal. */
   readonly isAuthentic: boolean;
 };
 
-export function decide(state: SecuredState, request: AccessRequest, defect: Defect | undefined): Decision {
+/** An audit record before it has its place in the Raft log. */
+export type Decided = Omit<AuditRecord, "logIndex">;
+
+export function isDecided(term: Term): term is Decided {
+  if (!isBody(term) || Object.keys(term).length !== 8) return false;
+  const { principal, action, resources, detail, reason, role, signature, outcome } = term;
+  const texts = [principal, action, detail, reason, role ?? "", signature ?? ""];
+  const isDecision = outcome === "allowed" || outcome === "denied";
+  return (
+    isDecision && Array.isArray(resources) && [...texts, ...resources].every((one) => typeof one === "string")
+  );
+}
+
+export function recordOf(
+  { principal, action, resources, detail }: AccessRequest,
+  { isAuthentic: _, ...decision }: Decision,
+): Decided {
+  return { principal, action, resources, detail, ...decision };
+}
+
+export function decide(state: Authority, request: AccessRequest, defect: Defect | undefined): Decision {
   const { principal, action, resources, credentials } = request;
   const { requiresSignatures } = state.security;
   const role = roleOf(state, principal);
@@ -30,7 +53,7 @@ export function decide(state: SecuredState, request: AccessRequest, defect: Defe
     isAuthentic: true,
   };
   if (defect !== DEFECTS.skipsRoles && !isPermitted(role, action, resources))
-    return { ...known, outcome: "denied", reason: `not permitted for the role ${role}` };
+    return { ...known, outcome: "denied", reason: `${NOT_PERMITTED} ${role}` };
   return {
     ...known,
     outcome: "allowed",
@@ -39,7 +62,7 @@ export function decide(state: SecuredState, request: AccessRequest, defect: Defe
 }
 
 function whyNotAuthentic(
-  state: SecuredState,
+  state: Authority,
   { principal, action, body, credentials }: AccessRequest,
   defect: Defect | undefined,
 ): string | undefined {

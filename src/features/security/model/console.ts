@@ -1,5 +1,6 @@
 /**
- * The security console of a node: submits named users' requests one at a time, and where its node leads, reports denials.
+ * The security console of a node: submits named users' requests one at a time, and its node's decisions on ballots and updates.
+ * It keeps the node's copy of the policy and, where its node leads, reports denials.
  * It enforces nothing. If it dies, access control goes on, and its successor is given the open requests.
  */
 
@@ -23,8 +24,12 @@ import {
   type VariablesState,
 } from "../../../platform/mabeam/variables/index.ts";
 import { type AuditEntry, describeRequest } from "../../../platform/security/audit/index.ts";
-import { commandFor } from "./console-commands.ts";
+import { commandFor, proposalIdOf, type Voting } from "./console-commands.ts";
+import { keepPolicy } from "./local-policy.ts";
 import { CONSOLE, type ConsoleRequest, SECURITY, WAIT_MAX_US } from "./names.ts";
+import { EMPTY_OUTBOX, handleOutboxMessage, type Outbox, tickOutbox } from "./outbox.ts";
+import type { Policy } from "./policy.ts";
+import type { SecuredState } from "./state.ts";
 
 const TICK_US = 250_000;
 
@@ -32,38 +37,42 @@ type Request = readonly [user: string, request: ConsoleRequest];
 
 export type Console = {
   readonly log: LogClient;
+  readonly outbox: Outbox;
   /** The request that ended last. `id` is that of its proposal, if it made one. */
   readonly finished: {
     readonly inputSeq: number;
-    readonly id: string;
+    readonly id: string | null;
     readonly refusal: string | null;
   } | null;
 };
 
-export function consoleModule(deadlineTicks: number): Module {
+export function consoleModule(voting: Voting): Module {
   return defineServer<Console>(CONSOLE, {
     init(ctx) {
       ctx.send(ctx.self, "tick");
       const log = openLog(ctx, CONSOLE, { topics: [SECURITY], timeoutUs: TICK_US, isOneAtATime: true });
-      return started<Console>({ log, finished: null });
+      return started<Console>({ log, outbox: EMPTY_OUTBOX, finished: null });
     },
     handleInfo(ctx, message, state) {
-      const prepare = preparing(ctx, deadlineTicks);
-      if (message === "tick") ctx.sendAfter(TICK_US, ctx.self, "tick");
-      const step =
-        message === "tick"
-          ? tickLog(ctx, state.log, prepare)
-          : handleLogMessage(ctx, state.log, message, prepare);
+      const prepare = preparing(ctx, voting);
+      if (message === "tick") {
+        ctx.sendAfter(TICK_US, ctx.self, "tick");
+        const outbox = tickOutbox(ctx, state.outbox, TICK_US);
+        return noreply(onLog(ctx, { ...state, outbox }, tickLog(ctx, state.log, prepare)));
+      }
+      const outbox = handleOutboxMessage(state.outbox, message);
+      if (outbox !== undefined) return noreply({ ...state, outbox });
+      const step = handleLogMessage(ctx, state.log, message, prepare);
       return noreply(step === undefined ? state : onLog(ctx, state, step));
     },
   });
 }
 
-function preparing(ctx: Context, deadlineTicks: number): Prepare {
+function preparing(ctx: Context, voting: Voting): Prepare {
   return ({ message, sinceUs }, id) => {
     const [user, request] = message as Request;
     const view = localView(ctx);
-    if (isReady(view, request)) return { command: commandFor(view, request, { user, ...id, deadlineTicks }) };
+    if (isReady(view, request)) return { command: commandFor(view, request, { user, ...id, ...voting }) };
     return ctx.now() - sinceUs < WAIT_MAX_US ? undefined : { refusal: "the variable did not become free" };
   };
 }
@@ -78,21 +87,24 @@ function isReady(view: VariablesState, request: ConsoleRequest): boolean {
 }
 
 function onLog(ctx: Context, state: Console, { log, news, answers }: LogStep): Console {
-  if (news?.kind === "notice" && log.isLeader && isTagged(news.body, SECURITY)) {
-    const entry = news.body[1] as AuditEntry;
-    const { principal, outcome, reason } = entry;
-    if (outcome === "denied")
+  if (news?.kind === "state") keepPolicy(ctx, (news.body as SecuredState).security);
+  if (news?.kind === "notice" && isTagged(news.body, SECURITY)) {
+    const [, entry, policy] = news.body as readonly [string, AuditEntry | null, Policy];
+    keepPolicy(ctx, policy);
+    if (log.isLeader && entry?.outcome === "denied") {
+      const { principal, reason } = entry;
       ctx.emit("security.denied", { principal, request: describeRequest(entry), reason });
+    }
   }
   return answers.reduce((next, one) => finish(ctx, next, one), { ...state, log });
 }
 
-function finish(ctx: Context, state: Console, { request, inputSeq, sequence, answer }: Answered): Console {
+function finish(ctx: Context, state: Console, { request, inputSeq, command, answer }: Answered): Console {
   const [principal] = request as Request;
   const reason = refusalIn(answer);
   if (reason !== undefined) ctx.emit("security.failed", { principal, reason });
   return {
     ...state,
-    finished: { inputSeq, id: `${state.log.session}:${sequence}`, refusal: reason ?? null },
+    finished: { inputSeq, id: proposalIdOf(command), refusal: reason ?? null },
   };
 }

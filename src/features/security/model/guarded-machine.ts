@@ -11,13 +11,27 @@ import {
   DEFERRED,
   type StateMachine,
 } from "../../../platform/foundation/consensus/index.ts";
+import type { BallotTopic } from "../../../platform/mabeam/protocols/index.ts";
+import { openStepsIn } from "../../../platform/mabeam/rounds/index.ts";
 import { findProposal, parseCommand, variablesOf } from "../../../platform/mabeam/variables/index.ts";
-import { type AuditRecord, appendEntry } from "../../../platform/security/audit/index.ts";
-import { decide } from "./access.ts";
-import { ADMIN, CLUSTER, DEFECTS, type Defect, FORGER, type PolicyChange, ROLES, SECURITY } from "./names.ts";
-import type { Policy } from "./policy.ts";
-import { bodyOf, requestOf } from "./requests.ts";
+import { type AuditEntry, appendEntry } from "../../../platform/security/audit/index.ts";
+import { type Decided, decide, isDecided, recordOf } from "./access.ts";
+import {
+  ADMIN,
+  CLUSTER,
+  DEFECTS,
+  type Defect,
+  FORGE_UPDATES,
+  FORGER,
+  type PolicyChange,
+  RECORD,
+  ROLES,
+  SECURITY,
+} from "./names.ts";
+import { counted, type Policy } from "./policy.ts";
+import { type Body, bodyOf, requestOf } from "./requests.ts";
 import { roleOf, type SecuredState } from "./state.ts";
+import { ballotRequest } from "./statements.ts";
 
 type Machine = StateMachine<SecuredState>;
 
@@ -29,13 +43,14 @@ export function guarded(unguarded: StateMachine<TeamState>, policy: Policy): Sta
     initial: { ...inner.initial, security: policy, audit: [] },
     apply(before, entry) {
       const defect = Object.values(DEFECTS).find((id) => entry.hasDefect?.(id));
-      const turn: Turn = { state: before, notices: [], logIndex: entry.index, defect };
+      const turn: Turn = { state: before, entries: [], logIndex: entry.index, defect };
       const applied = applyGuarded(turn, inner, entry);
       // A deferred request is submitted again, and audited then.
       if (applied.answer === DEFERRED) return { state: before, answer: DEFERRED, notices: [] };
       turn.state = applied.state;
       auditVersions(turn, before);
-      return { state: turn.state, answer: applied.answer, notices: [...turn.notices, ...applied.notices] };
+      const notices = turn.entries.map((one) => [SECURITY, one, turn.state.security]);
+      return { state: turn.state, answer: applied.answer, notices: [...notices, ...applied.notices] };
     },
   };
   return machine as unknown as StateMachine<TeamState>;
@@ -43,12 +58,14 @@ export function guarded(unguarded: StateMachine<TeamState>, policy: Policy): Sta
 
 interface Turn {
   state: SecuredState;
-  readonly notices: Term[];
+  /** What this log entry has added to the audit log; null for a change of the policy that is not audited. */
+  readonly entries: (AuditEntry | null)[];
   readonly logIndex: number;
   readonly defect: Defect | undefined;
 }
 
 function applyGuarded(turn: Turn, inner: Machine, entry: AppliedEntry): Applied<SecuredState> {
+  if (isTagged(entry.command, FORGE_UPDATES)) return applyAttack(turn);
   const parsed =
     bodyOf(entry.command) === undefined && !Array.isArray(entry.command)
       ? parseCommand(entry.command)
@@ -64,6 +81,8 @@ function applyGuarded(turn: Turn, inner: Machine, entry: AppliedEntry): Applied<
     const answer = Array.isArray(entry.command) ? ["refused", reason] : ["refused", "not_permitted", reason];
     return { state: turn.state, answer, notices: [] };
   }
+  if (isTagged(command, SECURITY) && bodyOf(command)?.["verb"] === RECORD)
+    return applyRecords(turn, bodyOf(command)?.["records"]);
   if (isTagged(command, SECURITY)) return applyPolicyChange(turn.state, command[1] as PolicyChange);
   return inner.apply(turn.state, { ...entry, command });
 }
@@ -92,35 +111,74 @@ function applyBatch(
 function admit(turn: Turn, command: Term): { readonly commands: readonly Term[]; readonly reason: string } {
   const request = requestOf(turn.state, command);
   if (request === undefined) return { commands: [command], reason: "" };
-  const { principal, action, resources, detail, body } = request;
-  const { isAuthentic, ...decision } = decide(turn.state, request, turn.defect);
-  const { outcome, reason } = decision;
-  audit(turn, { principal, action, resources, detail, ...decision });
-  count(turn, outcome === "allowed");
+  const { body } = request;
+  const decision = decide(turn.state, request, turn.defect);
+  const { outcome, reason, isAuthentic } = decision;
+  const ballots = outcome === "allowed" ? ballotsIn(turn, body) : [];
+  const denied = ballots.filter((ballot) => ballot.outcome === "denied");
+  if (denied.length > 0) {
+    const refusal = "it counts a ballot that was denied";
+    for (const ballot of denied) audit(turn, ballot);
+    audit(turn, { ...recordOf(request, decision), outcome: "denied", reason: refusal });
+    return { commands: [], reason: refusal };
+  }
+  for (const decided of [...ballots, recordOf(request, decision)]) audit(turn, decided);
   if (outcome === "allowed") return { commands: [command], reason };
   // An elector without the right to vote abstains. Refused, it would try again and hold the proposal up until its deadline.
   const abstains = isAuthentic && body["kind"] === "vote";
   return { commands: abstains ? [{ ...body, decision: "abstain", score: 0, reason }] : [], reason };
 }
 
-function audit(turn: Turn, record: Omit<AuditRecord, "logIndex">): void {
+/** Verifies the ballots in a session's result, so that the log need not take the coordinator's word for them. */
+function ballotsIn({ state, defect }: Turn, body: Body): readonly Decided[] {
+  const parsed = body["kind"] === "conclude" ? parseCommand(body) : undefined;
+  if (!parsed?.ok || parsed.value.kind !== "conclude") return [];
+  const { votes } = parsed.value;
+  const values = parsed.value.values as BallotTopic["values"];
+  const proposal = findProposal(state, parsed.value.proposal);
+  if (proposal?.state !== "open") return [];
+  return votes.map((ballot) => {
+    const request = ballotRequest(ballot, { proposal, agent: ballot.agent, values });
+    return recordOf(request, decide(state, request, defect));
+  });
+}
+
+function applyRecords(turn: Turn, records: Term): Applied<SecuredState> {
+  const isValid = Array.isArray(records) && records.every(isDecided);
+  if (isValid) for (const decided of records) audit(turn, decided);
+  return { state: turn.state, answer: isValid ? ["ok"] : ["refused", "malformed records"], notices: [] };
+}
+
+const ATTACKS_KEPT = 20;
+
+/** The step after the open one, whose updates no coordinator has yet. */
+function applyAttack(turn: Turn): Applied<SecuredState> {
+  const { state, logIndex } = turn;
+  const open = openStepsIn(state);
+  if (open.length === 0)
+    return {
+      state,
+      answer: ["refused", "no feature of this run sends updates; add federated or automl"],
+      notices: [],
+    };
+  const known = state.security.attackedSteps;
+  const added = open
+    .map(({ name, step }) => ({ name, step: step + 1, logIndex }))
+    .filter(({ name, step }) => !known.some((one) => one.name === name && one.step === step));
+  const security = { ...state.security, attackedSteps: [...known, ...added].slice(-ATTACKS_KEPT) };
+  turn.entries.push(null);
+  return { state: { ...state, security }, answer: ["ok"], notices: [] };
+}
+
+function audit(turn: Turn, decided: Decided): void {
   const { state, logIndex, defect } = turn;
-  const whole = { logIndex, ...record };
+  const whole = { logIndex, ...decided };
   const log =
     defect === DEFECTS.unchained
       ? [...state.audit, ...appendEntry([], whole)]
       : appendEntry(state.audit, whole);
-  turn.state = { ...state, audit: log };
-  turn.notices.push([SECURITY, log.at(-1)]);
-}
-
-function count(turn: Turn, isAllowed: boolean): void {
-  const { security } = turn.state;
-  const { allowed, denied, unverified } = security.totals;
-  const totals = isAllowed
-    ? { allowed: allowed + 1, denied, unverified: unverified + (security.requiresSignatures ? 0 : 1) }
-    : { allowed, denied: denied + 1, unverified };
-  turn.state = { ...turn.state, security: { ...security, totals } };
+  turn.state = { ...state, audit: log, security: counted(state.security, decided) };
+  turn.entries.push(log.at(-1) ?? null);
 }
 
 function auditVersions(turn: Turn, before: SecuredState): void {

@@ -5,6 +5,12 @@ export const CONSOLE = "security_console";
 /** The policy's field in the replicated state, and the tag of its commands and of audit notices. */
 export const SECURITY = "security";
 
+/** The tag of the command with which the forger picks the steps to attack. It is a fault, so no permission covers it. */
+export const FORGE_UPDATES = "forge_updates";
+
+/** The verb with which a node puts its own decisions into the audit log, and the tag with which its console gets them. */
+export const RECORD = "record";
+
 /** The user behind the platform's own controls. */
 export const ADMIN = "person";
 /** The services of the nodes, when they act on their own. */
@@ -29,12 +35,14 @@ export const WAIT_MAX_US = 15_000_000;
 /** The console's requests are `[user, ConsoleRequest]`. */
 export type ConsoleRequest =
   | PolicyChange
-  | ({ readonly verb: "propose" | "forge" } & Change)
+  | ({ readonly verb: "propose" | "forge" | "tamper" } & Change)
+  | { readonly verb: typeof FORGE_UPDATES }
   | { readonly verb: (typeof AGENT_VERBS)[number]; readonly agent: string };
 
 export const DEFECTS = {
   trustsAttachedKey: "security_trusts_attached_key",
   skipsRoles: "security_skips_roles",
   unchained: "security_audit_unchained",
+  ignoresUpdateCheck: "security_counts_denied_updates",
 } as const;
 export type Defect = (typeof DEFECTS)[keyof typeof DEFECTS];

@@ -1,5 +1,6 @@
 /** Role-based access control: what each role may do to which variables and agents. Whatever is not listed is denied. */
 
+import type { AuditRecord } from "../../../platform/security/audit/index.ts";
 import { ADMIN, CLUSTER, FORGER, type Role } from "./names.ts";
 
 export interface Permission {
@@ -14,7 +15,11 @@ const VOTE: Permission = { actions: ["vote"], resources: "any" };
 export const PERMISSIONS: Readonly<Record<Role, readonly Permission[]>> = {
   viewer: [],
   voter: [VOTE],
-  agent: [VOTE, { actions: ["propose"], resources: "any", except: ["weight_decay"] }],
+  agent: [
+    VOTE,
+    { actions: ["update"], resources: "any" },
+    { actions: ["propose"], resources: "any", except: ["weight_decay"] },
+  ],
   operator: [
     { actions: ["propose"], resources: TUNED },
     { actions: ["suspend", "resume"], resources: "any" },
@@ -28,7 +33,13 @@ export type Policy = {
   readonly roles: { readonly [principal: string]: Role };
   /** Of all requests so far. `unverified` counts those allowed while signatures were off. */
   readonly totals: { readonly allowed: number; readonly denied: number; readonly unverified: number };
+  /** Allowed with a valid signature. */
+  readonly verified: { readonly proposals: number; readonly votes: number; readonly updates: number };
+  /** The newest steps of round protocols whose updates the forger attacks. */
+  readonly attackedSteps: readonly AttackedStep[];
 };
+
+export type AttackedStep = { readonly name: string; readonly step: number; readonly logIndex: number };
 
 export function initialPolicy(requiresSignatures: boolean): Policy {
   const roles = {
@@ -38,7 +49,39 @@ export function initialPolicy(requiresSignatures: boolean): Policy {
     bob: "viewer",
     [FORGER]: "operator",
   } as const;
-  return { requiresSignatures, roles, totals: { allowed: 0, denied: 0, unverified: 0 } };
+  const totals = { allowed: 0, denied: 0, unverified: 0 };
+  return {
+    requiresSignatures,
+    roles,
+    totals,
+    verified: { proposals: 0, votes: 0, updates: 0 },
+    attackedSteps: [],
+  };
+}
+
+const COUNTED_AS = new Map<string, keyof Policy["verified"]>([
+  ["propose", "proposals"],
+  ["vote", "votes"],
+  ["update", "updates"],
+]);
+
+export function counted(
+  policy: Policy,
+  { action, outcome, signature }: Omit<AuditRecord, "logIndex">,
+): Policy {
+  if (outcome === "applied") return policy;
+  const { totals, verified } = policy;
+  if (outcome === "denied") return { ...policy, totals: { ...totals, denied: totals.denied + 1 } };
+  const kind = signature === null ? undefined : COUNTED_AS.get(action);
+  return {
+    ...policy,
+    totals: {
+      ...totals,
+      allowed: totals.allowed + 1,
+      unverified: totals.unverified + (signature === null ? 1 : 0),
+    },
+    verified: kind === undefined ? verified : { ...verified, [kind]: verified[kind] + 1 },
+  };
 }
 
 export function isPermitted(role: Role | null, action: string, wanted: readonly string[]): boolean {

@@ -37,7 +37,7 @@ const INTERNAL_KINDS: readonly Term[] = [
   "batch",
 ];
 
-function isBody(term: Term): term is Body {
+export function isBody(term: Term): term is Body {
   return typeof term === "object" && term !== null && !Array.isArray(term);
 }
 
@@ -74,7 +74,7 @@ export function signed(command: Term, principal: string, nonce: string, keyOwner
   return Array.isArray(command) ? [command[0], { ...body, credentials }] : { ...body, credentials };
 }
 
-function credentialsOf({ credentials }: Body): Credentials | undefined {
+export function credentialsOf({ credentials }: Body): Credentials | undefined {
   const isWhole =
     isBody(credentials) &&
     ["principal", "nonce", "publicKey", "signature"].every((field) => typeof credentials[field] === "string");
@@ -94,7 +94,9 @@ export function requestOf(state: VariablesState, command: Term): AccessRequest |
 
 type Wanted = Pick<AccessRequest, "action" | "resources" | "detail">;
 
-function onCluster({ verb, agent, principal, role, state }: Body): Wanted {
+function onCluster({ verb, agent, principal, role, state, records }: Body): Wanted {
+  if (Array.isArray(records))
+    return { action: String(verb), resources: [], detail: `${records.length} of a node's decisions` };
   const resource = agent ?? principal;
   return {
     action: String(verb),

@@ -9,6 +9,8 @@ import { findProposal } from "../../../platform/mabeam/variables/index.ts";
 import { ACTIONS } from "../actions.ts";
 import type { Console } from "../model/console.ts";
 import { CONSOLE } from "../model/names.ts";
+import { readSecured } from "../model/state.ts";
+import { describeStep } from "../model/statements.ts";
 import { readSecurity } from "../readings.ts";
 
 export const outcome: NonNullable<Messages["outcome"]> = (world, record) => {
@@ -22,8 +24,9 @@ export const outcome: NonNullable<Messages["outcome"]> = (world, record) => {
   if (result === undefined)
     return world.requests.isOpen(number) ? waiting(`Submitted: ${request}.`) : undefined;
   if (result.refusal !== null) return final(`Refused: ${request} (${result.refusal}).`);
-  return action.kind === "forge_votes"
-    ? forgeryOutcome(world.nodes, result.id)
+  if (action.kind === "forge_updates") return updatesOutcome(world.nodes);
+  return action.kind === "forge_votes" || action.kind === "tamper_votes"
+    ? forgeryOutcome(world.nodes, result.id ?? "")
     : final(`Allowed: ${request}.`);
 };
 
@@ -37,4 +40,21 @@ function forgeryOutcome(nodes: readonly Node[], id: string): ReturnType<typeof f
   if (forgedCounted > 0 && state === "accepted")
     return { ...final(`The forgery succeeded. ${text}`), isFailure: true };
   return state === "open" ? waiting(text) : final(text);
+}
+
+function updatesOutcome(nodes: readonly Node[]): ReturnType<typeof final> {
+  const state = readSecured(nodes);
+  const newest =
+    state?.security.attackedSteps.filter((one, _, all) => one.logIndex === all.at(-1)?.logIndex) ?? [];
+  const attacks = readSecurity(nodes)?.forgedUpdates.slice(-newest.length) ?? [];
+  const counted = attacks.reduce((sum, { forgedCounted }) => sum + forgedCounted, 0);
+  const denied = attacks.reduce((sum, { forgedDenied }) => sum + forgedDenied, 0);
+  if (counted + denied === 0) return waiting("The forger waits for the next round's updates.");
+  const text = `Forged updates: ${counted} counted, ${denied} denied.`;
+  // A node reports a step's decisions within a tick, so they are complete once a later step has any.
+  const isOver = attacks.every(({ protocol, step }) =>
+    state?.audit.some(({ resources, detail }) => resources[0] === protocol && detail === describeStep(step)),
+  );
+  const outcome = isOver ? final : waiting;
+  return counted > 0 ? { ...outcome(`The forgery succeeded. ${text}`), isFailure: true } : outcome(text);
 }

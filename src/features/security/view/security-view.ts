@@ -1,6 +1,7 @@
 /** Reads the policy and the audit log into what the Security page shows. */
 
 import type { LiveView } from "../../../host/live-view.ts";
+import { openStepsIn } from "../../../platform/mabeam/rounds/index.ts";
 import type { AuditEntry } from "../../../platform/security/audit/index.ts";
 import type { Role } from "../model/names.ts";
 import { principalsOf, readSecured, roleOf, type SecuredState } from "../model/state.ts";
@@ -9,6 +10,8 @@ import { readSecurity, type SecurityReading } from "../readings.ts";
 export interface SecurityData extends SecurityReading {
   readonly values: Readonly<Record<string, string>>;
   readonly agents: readonly string[];
+  /** A feature of the run sends updates in rounds. */
+  readonly hasRounds: boolean;
   readonly principals: readonly { readonly name: string; readonly role: Role | null }[];
   readonly audit: readonly AuditEntry[];
 }
@@ -26,6 +29,7 @@ export function createSecurityView(): LiveView<"security"> {
     render({ world: { nodes } }) {
       const state = readSecured(nodes);
       const isKnown =
+        state?.security === shownState?.security &&
         state?.audit === shownState?.audit &&
         state?.proposals === shownState?.proposals &&
         state?.variables === shownState?.variables;
@@ -41,6 +45,7 @@ export function createSecurityView(): LiveView<"security"> {
                 Object.entries(state.variables).map(([name, { value }]) => [name, String(value)]),
               ),
               agents: state.roster.map(({ agent }) => agent),
+              hasRounds: openStepsIn(state).length > 0,
               principals: principalsOf(state).map((name) => ({ name, role: roleOf(state, name) })),
               audit: state.audit,
             };
