@@ -1,5 +1,6 @@
 /** What named users and the forger can do. Parsers load this file for every scenario, so it imports only names of the model. */
 
+import type { NoFields } from "../../engine/world/faults/action.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -27,7 +28,7 @@ declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {
     forge_votes: { readonly value: ProposalValue };
     tamper_votes: { readonly value: ProposalValue };
-    forge_updates: object;
+    forge_updates: NoFields;
     set_signatures: { readonly state: "on" | "off" };
     propose_as: { readonly user: string; readonly value: ProposalValue };
     manage_agent_as: { readonly user: string; readonly verb: (typeof AGENT_VERBS)[number] };

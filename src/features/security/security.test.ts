@@ -139,7 +139,7 @@ test("unsigned, altered, replayed and malformed commands are denied", () => {
   ]);
 });
 
-test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker }) => {
+test.each(SEEDED_BUGS.filter(({ plan }) => plan === undefined))("$checker finds $id", ({ id, checker }) => {
   expect(after(5, {}, "", [id]).broken).toBe(checker);
 });
 

@@ -20,5 +20,5 @@ export function localPolicy(ctx: Context): Policy {
 
 /** For observers. */
 export function readLocalPolicy(node: Node): Policy {
-  return (node.tables.get(CONSOLE)?.get(ROW) as Policy | undefined) ?? STRICT;
+  return (node.tables.get(CONSOLE)?.rows.get(ROW) as Policy | undefined) ?? STRICT;
 }

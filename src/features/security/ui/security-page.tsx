@@ -12,6 +12,7 @@ import type { ForgeryReading } from "../readings.ts";
 import type { SecurityData } from "../view/security-view.ts";
 import { AccessForms, RolesCard } from "./access-cards.tsx";
 import { AuditCard } from "./audit-card.tsx";
+import { UpdatesCard } from "./updates-card.tsx";
 import "./security-page.css";
 
 /** So low that training stops. The second is for when the first is in force already. */
@@ -43,6 +44,8 @@ function statsOf({
   allowed,
   denied,
   unverified,
+  verified,
+  hasRounds,
   auditEntries,
   auditHead,
   values,
@@ -57,6 +60,11 @@ function statsOf({
     },
     { label: "Requests allowed", value: `${allowed}`, detail: `${unverified} without verification` },
     { label: "Requests denied", value: `${denied}`, detail: "by signature or role" },
+    {
+      label: "Votes verified",
+      value: `${verified.votes}`,
+      detail: `${verified.proposals} proposals${hasRounds ? `, ${verified.updates} updates` : ""}`,
+    },
     {
       label: "Learning rate",
       value: values["learning_rate"] ?? "–",
@@ -84,12 +92,12 @@ export function Lens({ assigns: { data }, act }: LensProps<"security">): ReactNo
   return (
     <Page
       label="Security"
-      lead="Every proposal, vote and order is checked for its signature and its sender's role, and recorded in a hash-chained audit log."
+      lead="Every proposal, vote, update and order is checked for its signature and its sender's role, and recorded in a hash-chained audit log."
     >
       <StatCards label="Summary" stats={statsOf(data)} />
       <Card
         title="Forged votes"
-        hint={`${FORGER} proposes a useless learning rate, and votes for it in every agent's name`}
+        hint={`${FORGER} proposes a useless learning rate, and votes for it in every agent's name or edits their votes`}
       >
         <div className="security-controls">
           <Button onPress={() => act({ kind: "set_signatures", target: "network", state })}>
@@ -100,6 +108,9 @@ export function Lens({ assigns: { data }, act }: LensProps<"security">): ReactNo
             onPress={() => act({ kind: "forge_votes", target: "learning_rate", value })}
           >
             Forge votes
+          </Button>
+          <Button onPress={() => act({ kind: "tamper_votes", target: "learning_rate", value })}>
+            Tamper with votes
           </Button>
         </div>
         <Table
@@ -112,10 +123,11 @@ export function Lens({ assigns: { data }, act }: LensProps<"security">): ReactNo
         />
         {data.forgeries.some(({ forgedCounted }) => forgedCounted > 0) ? (
           <p className="part-hint">
-            Counting stops at a majority, so the remaining forged votes are not needed.
+            Counting may stop at a majority, so the remaining forged votes are not needed.
           </p>
         ) : null}
       </Card>
+      {data.hasRounds ? <UpdatesCard attacks={data.forgedUpdates} act={act} /> : null}
       <AuditCard audit={data.audit} />
       <RolesCard principals={data.principals} />
       <AccessForms data={data} act={act} />

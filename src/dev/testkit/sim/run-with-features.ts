@@ -1,0 +1,34 @@
+/** A run of the platform with features and a plan, advanced to a given time. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import { scriptOf } from "../../../engine/world/fault-script.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { PlatformFeature } from "../../../platform/cluster/index.ts";
+import { openRun, optionsFor } from "./open-run.ts";
+
+interface Extras {
+  readonly plan?: string;
+  readonly defects?: readonly string[];
+  /** A feature of the test's own, which comes after the others. */
+  readonly own?: Partial<PlatformFeature>;
+}
+
+export function platformAfter(
+  seconds: number,
+  parameters: Parameters,
+  { plan = "", defects = [], own }: Extras = {},
+): Run {
+  const options = optionsFor("platform", 1, parameters);
+  const feature = { id: "own", title: "Own", summary: "", order: 100, ...own };
+  const extended = own && options.scenario.withFeatures?.([...(options.scenario.features ?? []), feature]);
+  if (extended?.ok === false) throw new Error(extended.error);
+  const scenario = extended?.value ?? options.scenario;
+  const run = openRun("platform", 1, {
+    ...options,
+    scenario,
+    defects,
+    inputs: scriptOf(plan, scenario.actions ?? []),
+  });
+  run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
+  return run;
+}
