@@ -30,3 +30,14 @@ test("forged votes count only with signatures off, and an edited audit log is de
   await expect(page.getByText("entry 1 (line 2) has been edited")).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });
+
+test("edited ballots and forged updates are denied beside federated learning", async ({ page }) => {
+  const set = "agentsPerNode:1;trialEveryTasks:0;protocol:pbft;stragglers:0;dropoutPercent:0;with:federated";
+  await openPage(page, `#/run/security?seed=1&speed=2&set=${set}`);
+  await page.getByRole("button", { name: "Forge updates", exact: true }).press("Enter");
+  const rounds = page.getByLabel("Attacked rounds");
+  await expect(rounds.getByText("0 counted, 3 denied", { exact: true })).toBeVisible(SLOW);
+  await page.getByRole("button", { name: "Tamper with votes", exact: true }).press("Enter");
+  await expect(page.getByText(/Forged votes: 0 counted, [1-9] denied/).first()).toBeVisible(SLOW);
+  expect(await axeFindings(page)).toEqual([]);
+});

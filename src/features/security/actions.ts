@@ -1,6 +1,5 @@
 /** What named users and the forger can do. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import type { NoFields } from "../../engine/world/faults/action.ts";
 import {
   type ActionSpec,
   type Affected,

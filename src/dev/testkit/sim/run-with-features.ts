@@ -1,10 +1,10 @@
 /** A run of the platform with features and a plan, advanced to a given time. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { PlatformFeature } from "../../../platform/cluster/index.ts";
-import { openRun, optionsFor } from "./open-run.ts";
+import { optionsFor } from "./open-run.ts";
+import { playFeatures } from "./play-features.ts";
 
 interface Extras {
   readonly plan?: string;
@@ -23,12 +23,7 @@ export function platformAfter(
   const extended = own && options.scenario.withFeatures?.([...(options.scenario.features ?? []), feature]);
   if (extended?.ok === false) throw new Error(extended.error);
   const scenario = extended?.value ?? options.scenario;
-  const run = openRun("platform", 1, {
-    ...options,
-    scenario,
-    defects,
-    inputs: scriptOf(plan, scenario.actions ?? []),
-  });
+  const { run } = playFeatures(parameters, plan, 1, { scenario, defects });
   run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
   return run;
 }

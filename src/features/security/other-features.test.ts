@@ -1,0 +1,71 @@
+import { expect, test } from "vitest";
+import { platformAfter } from "../../dev/testkit/sim/run-with-features.ts";
+import { proposeAsync } from "../../platform/mabeam/coordination/index.ts";
+import { readSecured } from "./model/state.ts";
+
+/** Fails if anything was denied. */
+function after(seconds, parameters, extras = {}) {
+  const run = platformAfter(
+    seconds,
+    { with: "security", nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, ...parameters },
+    extras,
+  );
+  const state = readSecured(run.world.nodes);
+  expect(run.checks.firstViolation).toBeUndefined();
+  expect(state.audit.filter(({ outcome }) => outcome === "denied")).toEqual([]);
+  const verified = state.audit.filter(({ signature }) => signature !== null);
+  return { state, verified: verified.map(({ principal, action }) => `${principal} ${action}`) };
+}
+
+test("the pool manager scales its pools, as the cluster", () => {
+  const { state, verified } = after(
+    3,
+    { with: "security+agent-pools" },
+    { plan: "at 1 s: scale the pools to 5" },
+  );
+  expect(state.roster.length).toBeGreaterThan(3);
+  expect(verified).toContain("cluster add");
+});
+
+test("a region's gateway stops idle agents, as the cluster", () => {
+  const { state, verified } = after(4, { with: "security+multi-region", idleTimeoutS: 0.5 });
+  expect(state.roster.map(({ desired }) => desired)).toContain("stopped");
+  expect(verified).toContain("cluster stop");
+});
+
+test.each(["majority", "auction"])("an agent that is added later votes under %s", (protocol) => {
+  const plan =
+    "at 1 s: add an agent\nat 2 s: stop agent_01\nat 2 s: stop agent_02\nat 3 s: propose momentum = 0.5";
+  const { verified } = after(4.2, { protocol }, { plan });
+  expect(verified).toEqual(expect.arrayContaining(["person add", "person propose", "agent_04 vote"]));
+});
+
+const TTL = {
+  name: "ttl",
+  type: "integer",
+  min: 1,
+  max: 1_000,
+  initial: 900,
+  measure: (ttl) => Math.abs(ttl - 100),
+};
+
+test("agents tune a user's variable", () => {
+  const { state, verified } = after(5, { trialEveryTasks: 1 }, { own: { variables: [TTL] } });
+  expect(state.variables.ttl.value).toBeLessThan(900);
+  expect(verified.some((one) => /agent_\d+ propose/.test(one))).toBe(true);
+});
+
+test("a user's code proposes under a name of its own, as the cluster", () => {
+  const afterTask = (ctx, agent) => {
+    if (agent.spec.id === "agent_01" && agent.learnt.tasks === 2)
+      proposeAsync(ctx, { changes: [{ variable: "ttl", value: 100 }], proposer: "cache_service" });
+    return agent;
+  };
+  const { state, verified } = after(
+    4,
+    {},
+    { own: { variables: [TTL], cluster: () => ({ role: { afterTask } }) } },
+  );
+  expect(state.variables.ttl.value).toBe(100);
+  expect(verified).toContain("cluster propose");
+});
