@@ -11,7 +11,8 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 const PAGES = [
   "README.md",
   ...readdirSync("docs")
-    .filter((name) => name.endsWith(".md"))
+    // src/cli/tutorial.long.test.ts writes the tutorial's files and runs its commands.
+    .filter((name) => name.endsWith(".md") && name !== "tutorial.md")
     .map((name) => `docs/${name}`),
 ];
 const COMMAND = /^(?:npx mabeam|mabeam) ([^#>|]*)(.*)$/;

@@ -67,7 +67,7 @@ describe("the templates", () => {
     const source = example("protocol-bug.ts");
     expect((await findFailingSeed(load(source), { seeds: 8 }))?.checker).toBe("charged_once");
     const fix = '    if (state.charged.includes(order)) return reply("ok", state);\n';
-    expect(readFileSync("docs/tutorial.md", "utf8")).toContain(fix);
+    expect(readFileSync("docs/tutorial-protocol.md", "utf8")).toContain(fix);
     const fixed = source.replace('    return reply("ok"', `${fix}$&`);
     expect(await findFailingSeed(load(fixed), { seeds: 8 })).toBeNull();
   });

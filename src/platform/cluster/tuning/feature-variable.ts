@@ -39,6 +39,7 @@ export function variablesOfFeatures(
   const all: FeatureVariable[] = [];
   for (const { id, variables = [] } of features) {
     if (!Array.isArray(variables)) return err(`feature ${id}: variables must be an array`);
+    const first = all.length;
     for (const definition of variables) {
       const spec = specOf(definition);
       if (!spec.ok) return err(`feature ${id}: ${spec.error}`);
@@ -46,7 +47,7 @@ export function variablesOfFeatures(
       const variable = withFunctions({ definition, spec: spec.value, owner }, parameters);
       const refusal = variable.validate?.(spec.value.initial);
       if (refusal !== undefined) return err(`${owner}: validate refuses the initial value: ${refusal}`);
-      if (all.some((one) => one.definition.name === definition.name && variables.includes(one.definition)))
+      if (all.slice(first).some((one) => one.spec.name === definition.name))
         return err(`${owner} is defined twice`);
       all.push(variable);
     }
