@@ -11,12 +11,17 @@
 export const workerChunks = [
   { name: "engine", tags: ["$initial"], test: /\/src\/(?!host\/sim\.worker)/ },
   // What nearly every scenario is made of.
-  { name: "runtime", test: /\/src\/engine\/(base|kernel|otp|world\/checkers)\// },
+  {
+    name: "runtime",
+    test: /\/src\/(engine\/(base|kernel|otp|world\/checkers)\/|analysis\/(catalog|run\/invitations)\.|platform\/cluster\/features\/summary\.)/,
+  },
   // What the default scenario needs for its first event.
   {
     name: "services",
     test: /\/src\/platform\/(foundation|mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables))\//,
   },
+  // The running platform. By its name it counts towards the budget of features/platform.
+  { name: "feature.platform.cluster", test: /\/src\/platform\/cluster\// },
   // The default scenario scrapes its metrics, and must not load the rule evaluator for that.
   { name: "scrape", test: /\/src\/analysis\/exports\/scrape\./ },
   { name: "inspector", test: /\/src\/host\/views\/(inspect|why-)/ },
