@@ -85,20 +85,21 @@ for (const [list, words] of [
     await expect(page.getByText(words).first()).toBeVisible();
   });
 
-test("a user's Python policy takes features in its sandbox", async ({ page }) => {
-  const file = "examples/voting-policy.py";
-  const { hash } = headless("run", file, "--with", "federated", "--until", "1s");
-  await openPage(page, "#/run/python-policy?t=0.1");
-  await page.getByRole("button", { name: "Edit code" }).click();
-  const editor = page.getByRole("complementary", { name: "Code editor" });
-  await editor
-    .locator("input[type=file]")
-    .setInputFiles({ name: "mine.py", mimeType: "text/plain", buffer: readFileSync(file) });
-  await expect(editor.getByRole("textbox", { name: "Code of mine.py" })).toBeVisible();
-  await editor.getByRole("button", { name: "Run", exact: true }).click();
-  await expect(page).toHaveURL(/code:/, PATIENT);
-  await toggleFeatures(page, /^Federated/);
-  await expect(pageButton(page, "Federation")).toBeVisible(PATIENT);
-  await page.evaluate(`window.mabeam.session.transport({ kind: "seek", us: 1_000_000 })`);
-  expect((await waitForRun(page, (run) => run.hashAtUs === 1_000_000 && !run.playing)).hash).toBe(hash);
-});
+for (const name of ["voting-policy.py", "own-variable.ts"])
+  test(`a user's ${name} takes features in its sandbox`, async ({ page }) => {
+    const file = `examples/${name}`;
+    const { hash } = headless("run", file, "--with", "federated", "--until", "1s");
+    await openPage(page, "#/run/python-policy?t=0.1");
+    await page.getByRole("button", { name: "Edit code" }).click();
+    const editor = page.getByRole("complementary", { name: "Code editor" });
+    await editor
+      .locator("input[type=file]")
+      .setInputFiles({ name, mimeType: "text/plain", buffer: readFileSync(file) });
+    await expect(editor.getByRole("textbox", { name: `Code of ${name}` })).toBeVisible();
+    await editor.getByRole("button", { name: "Run", exact: true }).click();
+    await expect(page).toHaveURL(/code:/, PATIENT);
+    await toggleFeatures(page, /^Federated/);
+    await expect(pageButton(page, "Federation")).toBeVisible(PATIENT);
+    await page.evaluate(`window.mabeam.session.transport({ kind: "seek", us: 1_000_000 })`);
+    expect((await waitForRun(page, (run) => run.hashAtUs === 1_000_000 && !run.playing)).hash).toBe(hash);
+  });

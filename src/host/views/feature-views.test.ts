@@ -1,9 +1,11 @@
 /** Scenarios built on the platform share its processes, but each has its own samples and role state. */
 
 import { expect, test } from "vitest";
+import { Run } from "../../analysis/run/run.ts";
+import { PLATFORM_FEATURE_FOLDERS } from "../../catalog/generated/folders.ts";
 import { FEATURE_VIEWS } from "../../catalog/generated/views.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { createView, loadView, loadViewExtensions } from "./index.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
@@ -19,3 +21,20 @@ test.each(PRESETS)("the view of every feature renders a run of $id", async ({ id
       expect.soft(() => createView(name).render(run, DRIVING, {}), `${name} at ${atUs} µs`).not.toThrow();
   }
 });
+
+test.each([...PLATFORM_FEATURE_FOLDERS])(
+  "the views of %s show it when it is added to the platform",
+  async (id, folder) => {
+    const views = Object.keys(FEATURE_VIEWS[folder]?.views ?? {});
+    await Promise.all(views.map(loadView));
+    const [off, on] = ["", id].map((list) => {
+      const run = new Run(optionsFor("platform", 42, { with: list, nodes: 3, agentsPerNode: 1 }));
+      run.advance(1_000_000, Number.POSITIVE_INFINITY);
+      return run;
+    });
+    for (const name of views)
+      expect(createView(name).render(on, DRIVING, {}), name).not.toEqual(
+        createView(name).render(off, DRIVING, {}),
+      );
+  },
+);

@@ -1,10 +1,11 @@
 /** Runs a draft in place of the open run, and finds the line that an error names. */
 
 import { featureOf } from "../../catalog/folders.ts";
+import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
-import { CODE_PARAMETER, type UserCode } from "../../host/user-code.ts";
+import { CODE_PARAMETER, codeIn, type UserCode } from "../../host/user-code.ts";
 import { firstPageOf, pagesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { specOfHash } from "../state/run-spec.ts";
@@ -29,9 +30,17 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   const lens = run?.scenario === scenario && pagesOf(run).includes(shown) ? shown : firstPageOf(scenario);
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
-  const kept = isBuiltOn ? specOfHash(session.linkHash(), runStore)?.parameters : {};
-  const parameters = { ...kept, [CODE_PARAMETER]: reference };
-  const isOpen = await session.openLink({ ...fresh, seed: run?.seed ?? fresh.seed, lens, parameters }, true);
+  const kept = (isBuiltOn && specOfHash(session.linkHash(), runStore)?.parameters) || {};
+  const open = (given: Parameters): Promise<boolean> => {
+    const parameters = { ...given, [CODE_PARAMETER]: reference };
+    return session.openLink({ ...fresh, seed: run?.seed ?? fresh.seed, lens, parameters }, true);
+  };
+  // It may have removed a feature, though, whose parameters are then refused. Only the files stay in that case.
+  const files = Object.entries(kept).filter(([name]) =>
+    run?.parameterSpecs.some((spec) => spec.name === name && belongsToFile(spec)),
+  );
+  const mayBeStale = codeIn(kept) !== undefined && files.length < Object.keys(kept).length;
+  const isOpen = (await open(kept)) || (mayBeStale && (await open(Object.fromEntries(files))));
   if (isOpen) return { reference };
   // The session gives its reason as a notice, which the editor may cover.
   const reason = uiStore.getState().notices.findLast(({ tone }) => tone === "problem")?.text;

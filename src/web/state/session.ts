@@ -126,9 +126,7 @@ export function createSession(options: SessionOptions): Session {
     act: async (action, forUs) => report(await client.act(action, forUs)),
     plan: async (coming) => report(await client.plan(coming)),
     actFromInspector: (entry) => session.act(entry.action as unknown as Action),
-    async transport(command) {
-      report(await client.transport(command));
-    },
+    transport: async (command) => void report(await client.transport(command)),
     async goOn(us, isAtOnce) {
       report(await client.transport({ kind: isAtOnce ? "seek" : "run_until", us }));
     },

@@ -83,6 +83,9 @@ function readPage({ world: { nodes, network, parameters }, samples }: Run): Devi
 export function createDevicesView(): LiveView<"devices"> {
   return {
     name: "devices",
-    render: (run) => ({ data: run.world.scenario.id === manifest.id ? readPage(run) : null }),
+    render(run) {
+      const isOn = run.world.scenario.features?.some(({ id }) => id === manifest.platformFeature.id) === true;
+      return { data: isOn ? readPage(run) : null };
+    },
   };
 }
