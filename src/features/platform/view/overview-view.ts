@@ -35,6 +35,9 @@ const OPTIMISED = ["learning_rate", "momentum", "batch_size"];
 /** A vote is over in a fraction of a second, so its result stays on the agents for a while; the user's stays longer. */
 const VOTES_SHOWN_US = { agent: 3_000_000, user: 15_000_000 };
 
+/** It is in the picture, but has no health report. */
+const EXTRA_NODE: ClusterNode = { services: null, agents: [] };
+
 const PREDICTIONS_SHOWN = 10;
 const EVENTS_SHOWN = 4;
 const EVENTS_SEARCHED = 100;
@@ -68,12 +71,15 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     figures: figuresOf(run, agents, health),
     history: readHistory(run, OPTIMISED),
     leaderPid: readLeader(nodes)?.process.pid.toString() ?? null,
-    nodes: clusterNodes(
-      agents,
-      health,
-      proposal !== null && isRecent(proposal, nowUs) ? proposal : null,
-      readMetric(nodes),
-    ),
+    nodes: {
+      ...Object.fromEntries(nodes.map(({ name }) => [name, EXTRA_NODE])),
+      ...clusterNodes(
+        agents,
+        health,
+        proposal !== null && isRecent(proposal, nowUs) ? proposal : null,
+        readMetric(nodes),
+      ),
+    },
     variables: shown.flatMap((wanted) => values.filter(({ name }) => name === wanted)),
     proposal,
     events: notableEvents(run),
