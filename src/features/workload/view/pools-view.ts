@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample } from "../../../platform/cluster/index.ts";
+import { featureSample, memberNodes } from "../../../platform/cluster/index.ts";
 import { manifest } from "../manifest.ts";
 import { AGENT_TYPES, CAPABILITIES } from "../model/agent-types.ts";
 import { type AgentQuery, HEALTH_STATES, matches } from "../model/directory.ts";
@@ -80,7 +80,7 @@ export function createPoolsView(): LiveView<"pools"> {
   return {
     name: "pools",
     render(run, _driving, params) {
-      const { nodes } = run.world;
+      const nodes = memberNodes(run.world.nodes);
       const copy = readCopy(nodes);
       if (copy === undefined) return { data: null };
       const newest = run.samples.at(-1);

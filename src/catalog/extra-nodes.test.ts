@@ -1,0 +1,23 @@
+// The pages of all features in a healthy run with two extra nodes, which are no members of the platform.
+
+import { expect, test } from "vitest";
+import { playFeatures, SMALL_SERVICE } from "../dev/testkit/sim/play-features.ts";
+import { foldersOf } from "./folders.ts";
+import { FEATURE_VIEWS } from "./generated/views.ts";
+import { FEATURE_SUMMARIES } from "./summaries.ts";
+
+test("no page takes an extra node for a member that is in trouble", async () => {
+  const features = FEATURE_SUMMARIES.map(({ id }) => id).filter((id) => id !== "edge");
+  const { run, summaryAt } = playFeatures({ ...SMALL_SERVICE, with: features.join("+") }, "");
+  summaryAt(4);
+  expect(run.world.nodes).toHaveLength(5);
+  const loaders = foldersOf({ scenario: "platform", features: run.world.scenario.features }).flatMap(
+    (folder) => Object.entries(FEATURE_VIEWS[folder]?.views ?? {}),
+  );
+  const pages = {};
+  for (const [name, load] of loaders) pages[name] = (await load())().render(run, { playing: false }, {});
+  const mentioning = Object.keys(pages).filter((name) => /\bn[45]\b/.test(JSON.stringify(pages[name])));
+  expect(mentioning.sort()).toEqual(["overview", "regions"]);
+  expect(JSON.stringify(pages.pools)).not.toContain("down or stalled");
+  expect(pages.services.data.services.filter(({ status }) => status !== "healthy")).toEqual([]);
+}, 60_000);
