@@ -30,6 +30,17 @@ const builtInLoaders = new Map([
   ["lesson-measures.ts", "MEASURE_LOADERS"],
 ]);
 
+/** Features whose views show only their own scenarios, on which no user's file can build. */
+const viewsOfBuiltInScenarios = [
+  "agreement",
+  "alerts",
+  "load",
+  "market",
+  "own-tree",
+  "pbft",
+  "rate-limiting",
+];
+
 /**
  * A sandbox runs only the scenario of the user's file, so the built-in scenarios and lessons stay out of its script.
  *
@@ -38,6 +49,8 @@ const builtInLoaders = new Map([
 const withoutBuiltInScenarios = {
   name: "without-built-in-scenarios",
   load(id) {
+    if (viewsOfBuiltInScenarios.some((feature) => id.endsWith(`/src/features/${feature}/view/index.ts`)))
+      return "export const VIEWS = {};";
     const name = builtInLoaders.get(id.split("/src/catalog/generated/")[1] ?? "");
     return name && `export const ${name} = {};`;
   },

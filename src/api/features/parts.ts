@@ -1,7 +1,7 @@
 /** Maps the options of `defineFeature` that are not about variables onto the contract of built-in features. */
 
-import type { Module, Term } from "../../engine/kernel/index.ts";
-import type { PlatformFeature } from "../../platform/cluster/index.ts";
+import type { Module, Node, Term } from "../../engine/kernel/index.ts";
+import { type PlatformFeature, summarizePlatform } from "../../platform/cluster/index.ts";
 import type { PartOptions, Service } from "../feature-options.ts";
 import { actionSpecs } from "./actions.ts";
 import { ownRole } from "./agent.ts";
@@ -79,6 +79,13 @@ export function partsOf(
       settings,
       ...(role && { role }),
     }),
-    ...(metrics.length > 0 && { summarize: (nodes) => ({ [id]: summarizeMetrics(metrics, nodes) }) }),
+    ...(metrics.length > 0 && {
+      summarize: (nodes) => ({ [sectionName(id, nodes)]: summarizeMetrics(metrics, nodes) }),
+    }),
   };
+}
+
+/** A section would replace a field of the platform's summary that has its name. */
+function sectionName(id: string, nodes: readonly Node[]): string {
+  return id in summarizePlatform(nodes) ? `${id}Feature` : id;
 }
