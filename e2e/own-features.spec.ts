@@ -29,7 +29,6 @@ async function seek(page: Page, us: number): Promise<string> {
 async function show(page: Page, title: string, text: string | RegExp): Promise<void> {
   await page.getByRole("navigation").getByRole("button", { name: title }).click();
   await expect(page.getByRole("main")).toContainText(text, PATIENT);
-  //SHOT
 }
 
 test("a service shows with its action, metrics and events, and links and journals replay it", async ({
@@ -44,13 +43,14 @@ test("a service shows with its action, metrics and events, and links and journal
   await panel.getByLabel("Target node").fill("n2");
   await panel.getByLabel("Share in percent").fill("50");
   await expect(panel).toContainText("now: flush 50 percent of the cache on n2");
-  //SHOT
   await panel.getByRole("button", { name: "Inject now" }).click();
   await panel.getByRole("button", { name: "Close the fault panel" }).click();
+  // The page lists the newest events only.
+  await inPage(page, 'session.transport({ kind: "seek", us: 2_001_000 })');
+  await show(page, "Events", /The cache on n2 dropped \d+ entries/);
   const hash = await seek(page, 5_000_000);
   await show(page, "Services", /front_end.*Entries per cache/s);
   await show(page, "Telemetry", "Cache hits");
-  await show(page, "Events", /The cache on n2 dropped \d+ entries/);
 
   const link = await inPage<string>(page, "session.linkHash()");
   const journal = await inPage<string>(page, 'session.exportRun("journal").then(({ text }) => text)');
