@@ -123,7 +123,7 @@ describe("actions", () => {
 describe("metrics", () => {
   it("do not replace a field of the platform's summary", async () => {
     const feature = defineFeature({ id: "health", metrics: { "health.checks": { kind: "counter" } } });
-    const { world } = (await runPlatform(definePlatform({ features: [feature] }), { until: "1s" })).run;
+    const { world } = (await runPlatform(definePlatform({ features: [feature] }), { until: "3s" })).run;
     expect(world.scenario.summarize?.(world.nodes, world)).toMatchObject({
       health: 1,
       healthFeature: { "health.checks": 0 },

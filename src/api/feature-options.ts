@@ -94,7 +94,7 @@ export interface AgentFacts {
 
 type Decision = "accept" | "reject" | "abstain";
 
-export interface AgentBallot {
+interface AgentBallot {
   readonly proposer: string;
   readonly changes: readonly { readonly variable: string; readonly from: Term; readonly to: Term }[];
   /** How the agent is about to vote, after measuring the proposal. */

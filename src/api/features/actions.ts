@@ -18,7 +18,7 @@ const TAG = "$action";
 type Actions<State> = Readonly<Record<string, ActionOption<State>>> | undefined;
 type Fields = Readonly<Record<string, Scalar>>;
 
-export interface ActionRequest {
+interface ActionRequest {
   readonly kind: string;
   readonly fields: Fields;
   readonly inputSeq: number;

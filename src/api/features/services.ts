@@ -30,7 +30,7 @@ export const SERVICE_NAMES = defineHook<string>("own_services");
 /** A later failure to start may be the effect of an injected fault. */
 const BOOT_US = 50_000;
 
-export interface OwnService {
+interface OwnService {
   readonly module: Module;
   readonly child: ChildSpec;
   readonly spec: ServiceSpec;

@@ -15,7 +15,7 @@ import {
 import { openScenario, settingsOf } from "../options.ts";
 import { receiveWithin } from "../otp.ts";
 
-export interface Report {
+interface Report {
   readonly node: number;
   readonly atMs: number;
   readonly data: unknown;
