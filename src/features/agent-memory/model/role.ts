@@ -83,7 +83,9 @@ const beforeTrial: NonNullable<AgentRole["beforeTrial"]> = (ctx, before, candida
   return { agent: saved(ctx, counted(agent, "trialsSkipped")), candidate: undefined };
 };
 
-const afterTrial: NonNullable<AgentRole["afterTrial"]> = (ctx, before, { comparison }) => {
+const afterTrial: NonNullable<AgentRole["afterTrial"]> = (ctx, before, { candidate, comparison }) => {
+  // A trial of a feature's variable may end while that of a hyperparameter, whose situation is kept, still waits.
+  if (!isTrainingOption(before, candidate)) return before;
   const situation = MEMORY_STATE.live(before);
   const agent = counted(MEMORY_STATE.withLive(before, null), "trialsRun");
   if (situation == null || comparison.kind !== "scored") return agent;
@@ -133,6 +135,11 @@ function situationOf(agent: AgentState, changes: readonly Change[]): Situation |
   }
   const loss = agent.learnt.validationLoss;
   return from && to && loss !== null ? { from: settingOf(from), to: settingOf(to), loss } : undefined;
+}
+
+function isTrainingOption(agent: AgentState, { variable, value }: Change): boolean {
+  const options = optionsOf(agent);
+  return options !== undefined && optionsWith(options, variable, value) !== undefined;
 }
 
 function settingOf({ learningRate, momentum, batchSize }: StepOptions): Setting {

@@ -1,0 +1,56 @@
+// A user's variable beside the built-in features that watch or limit an agent's trials.
+
+import { expect, test } from "vitest";
+import { Run } from "../analysis/run/run.ts";
+import { optionsFor } from "../dev/testkit/sim/open-run.ts";
+import type { Parameters } from "../engine/world/scenario.ts";
+import { readEntries } from "../features/agent-memory/readings.ts";
+import { readDevices } from "../features/edge/readings.ts";
+import { defineFeature } from "./define-feature.ts";
+
+function runWith(id: string, parameters: Parameters, measure: (agent: string) => void = () => {}) {
+  const variable = {
+    name: "flat",
+    type: "integer",
+    min: 1,
+    max: 100,
+    initial: 10,
+    costUs: 10_000,
+    trialEveryTasks: 1,
+  };
+  const flat = defineFeature({
+    id: "flat",
+    variables: [
+      {
+        ...variable,
+        measure: (_value, { agent }) => {
+          measure(agent);
+          return 1;
+        },
+      },
+    ],
+  });
+  const options = optionsFor(id, 1, { agentsPerNode: 1, taskEveryMs: 300, ...parameters });
+  const run = new Run({ ...options, scenario: options.scenario.withFeatures([flat]).value, isLean: true });
+  run.advance(4_000_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.firstViolation).toBeUndefined();
+  return run.world.nodes;
+}
+
+test("the memory does not take its trials for those of a hyperparameter", () => {
+  const entries = readEntries(runWith("agent-memory", { trialEveryTasks: 1 }));
+  expect(entries.length).toBeGreaterThan(0);
+  // Only the flat variable is measured without any noise.
+  expect(entries.filter(({ gain, margin }) => gain === 0 && margin === 0)).toEqual([]);
+});
+
+test.each([
+  [5_000, true],
+  [50, false],
+])("a device with %i mJ measures it: %s", (batteryMillijoules, isMeasured) => {
+  const measurers = new Set<string>();
+  const device = { nodes: 4, outages: 0, trialEveryTasks: 0, batteryMillijoules, chargeMilliwatts: 0 };
+  const nodes = runWith("edge", device, (agent) => measurers.add(agent));
+  expect(measurers.has("agent_04")).toBe(isMeasured);
+  expect(readDevices(nodes)[0].declined > 0).toBe(!isMeasured);
+});
