@@ -20,11 +20,11 @@ function after(seconds, parameters, extras = {}) {
 test("the pool manager scales its pools, as the cluster", () => {
   const { state, verified } = after(
     3,
-    { with: "security+agent-pools" },
-    { plan: "at 1 s: scale the pools to 5" },
+    { with: "security+agent-pools", agentsPerNode: 3 },
+    { plan: "at 1 s: scale the pools to 1" },
   );
-  expect(state.roster.length).toBeGreaterThan(3);
-  expect(verified).toContain("cluster add");
+  expect(state.roster.map(({ desired }) => desired)).toContain("stopped");
+  expect(verified).toContain("cluster stop");
 });
 
 test("a region's gateway stops idle agents, as the cluster", () => {
@@ -35,9 +35,10 @@ test("a region's gateway stops idle agents, as the cluster", () => {
 
 test.each(["majority", "auction"])("an agent that is added later votes under %s", (protocol) => {
   const plan =
-    "at 1 s: add an agent\nat 2 s: stop agent_01\nat 2 s: stop agent_02\nat 3 s: propose momentum = 0.5";
+    "at 1 s: add an agent\nat 1 s: add an agent\nat 2 s: stop agent_01\nat 2 s: stop agent_02\nat 3 s: propose learning_rate = 0.00001";
   const { verified } = after(4.2, { protocol }, { plan });
-  expect(verified).toEqual(expect.arrayContaining(["person add", "person propose", "agent_04 vote"]));
+  expect(verified).toEqual(expect.arrayContaining(["person add", "person propose"]));
+  expect(verified.some((one) => /agent_0[45] vote/.test(one))).toBe(true);
 });
 
 const TTL = {
