@@ -81,17 +81,22 @@ export function readSecurity(nodes: readonly Node[]): SecurityReading | null {
   const forgeries = proposals
     .filter(({ proposer }) => proposer === FORGER)
     .map(({ number, changes, votes, transitions, state: outcome }): ForgeryReading => {
-      // Votes that are forged in the entry that opens the proposal come before it has a number.
-      const isAboutIt = ({ logIndex, detail }: AuditEntry): boolean =>
-        logIndex === transitions[0]?.index || detail.endsWith(` proposal ${number}`);
+      // No agent can have voted in the entry that opened the proposal.
+      const openedAt = transitions[0]?.index;
       const real = votes.filter(
-        ({ reason }) => reason !== FALSE_REASONS.forge && reason !== FALSE_REASONS.tamper,
+        ({ index, reason }) =>
+          index !== openedAt && reason !== FALSE_REASONS.forge && reason !== FALSE_REASONS.tamper,
+      );
+      const denied = audit.filter((one) =>
+        one.logIndex === openedAt
+          ? one.outcome === "denied"
+          : isForgery(one) && one.action === "vote" && one.detail.endsWith(` proposal ${number}`),
       );
       return {
         proposal: number,
         change: changes.map(({ variable, value }) => `${variable} = ${value}`).join(", "),
         forgedCounted: votes.length - real.length,
-        forgedDenied: audit.filter((one) => isForgery(one) && one.action === "vote" && isAboutIt(one)).length,
+        forgedDenied: denied.length,
         realFor: real.filter(({ decision }) => decision === "accept").length,
         realAgainst: real.filter(({ decision }) => decision === "reject").length,
         outcome: outcome === "active" || outcome === "settled" ? "accepted" : outcome,
