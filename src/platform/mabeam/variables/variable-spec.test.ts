@@ -49,9 +49,15 @@ describe("parseSpec", () => {
     [{ name: "Learning rate" }, "a variable needs a name of lower-case letters, digits and _"],
     [{ min: 2 }, "learning_rate: min must be below max, both finite"],
     [{ min: 0 }, "learning_rate: a log scale needs min above 0"],
-    [{ type: "complex" }, "learning_rate: type is float, integer, categorical or boolean"],
+    [
+      { type: "complex" },
+      "learning_rate: type is float, integer, categorical, boolean, string or structured",
+    ],
     [{ initial: 7 }, "the initial value does not fit: learning_rate must be between 1e-5 and 1; 7 is above"],
-    [{ type: "categorical", choices: ["a", "a"] }, "learning_rate: choices are 1 to 64 different texts"],
+    [
+      { type: "categorical", choices: ["a", "a"] },
+      "learning_rate: choices are 1 to 64 different texts or numbers",
+    ],
   ];
   it.each(broken)("refuses %o", (change, error) => {
     expect(parseSpec({ ...learningRate, ...change } as unknown as Term)).toEqual({ ok: false, error });

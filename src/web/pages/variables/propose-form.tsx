@@ -25,21 +25,21 @@ export interface ProposeFormProps {
   readonly onClose: () => void;
 }
 
+function suggestionFor(variable: VariableRow): string {
+  const current = String(variable.value);
+  return isText(variable) ? current : (choicesOf(variable)?.find((choice) => choice !== current) ?? "");
+}
+
 export function ProposeForm({ variable, others = NOBODY, onPropose, onClose }: ProposeFormProps) {
   const id = useId();
   const field = useRef<HTMLInputElement & HTMLSelectElement>(null);
   const choices = choicesOf(variable);
-  const [text, setText] = useState(() =>
-    isText(variable)
-      ? String(variable.value)
-      : (choices?.find((choice) => choice !== String(variable.value)) ?? ""),
-  );
+  const [text, setText] = useState(() => suggestionFor(variable));
   const [tried, setTried] = useState(false);
   const [more, setMore] = useState<Readonly<Record<string, string>>>({});
   const parsed = parseProposal(variable, text);
   const together = parseOthers(others, more);
-  const problem = !parsed.ok ? parsed.message : together.ok ? null : together.message;
-  const error = tried ? problem : null;
+  const error = !tried ? null : !parsed.ok ? parsed.message : together.ok ? null : together.message;
   useEffect(() => field.current?.focus(), []);
   const submit = (event?: FormEvent) => {
     event?.preventDefault();

@@ -7,6 +7,7 @@ import type { VariableRow, VariablesAssigns } from "../../../host/assigns/views.
 import { Button } from "../../widgets/button.tsx";
 import { ProposeForm } from "./propose-form.tsx";
 import { type VariableValue, valueText } from "./variable-values.ts";
+import "./variable-table.css";
 
 export interface VariableTableProps {
   readonly assigns: VariablesAssigns;
