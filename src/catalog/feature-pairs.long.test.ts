@@ -63,12 +63,11 @@ describe("features", { timeout: 300_000 }, () => {
   });
 
   /** Every accepted pair is part of one of these. */
-  const largestSets = FEATURE_SUMMARIES.filter(({ exclusive }) => exclusive !== undefined).map((first) =>
-    FEATURE_SUMMARIES.reduce(
-      (set, one) => (one === first || whyInConflict([...set, one]) !== undefined ? set : [...set, one]),
-      [first],
-    ).map(({ id }) => id),
-  );
+  const largestSets = FEATURE_SUMMARIES.filter(({ exclusive }) => exclusive !== undefined).map((first) => {
+    const set = [first];
+    for (const one of FEATURE_SUMMARIES) if (one !== first && !whyInConflict([...set, one])) set.push(one);
+    return set.map(({ id }) => id);
+  });
   const penguins = new Uint8Array(
     readFileSync(new URL("../platform/mabeam/learning/data/penguins.csv", import.meta.url)),
   );
