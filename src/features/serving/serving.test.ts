@@ -4,7 +4,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { campaignSetup } from "../../catalog/seeded-bug-setup.ts";
 import { columnFeeds, expectClose, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
@@ -200,9 +200,9 @@ describe("requests", () => {
   );
 });
 
-test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker }) => {
-  const options = optionsFor("serving", 1);
-  const run = new Run({ ...options, defects: [id], inputs: campaignSetup(options.scenario, [id]).planned });
+test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker, ...bug }) => {
+  const { parameters, planned } = campaignSetup(scenarioNamed("serving", bug.parameters), [id]);
+  const run = new Run({ ...optionsFor("serving", 1, parameters), defects: [id], inputs: planned });
   run.advance(6 * SECOND, Number.POSITIVE_INFINITY);
   expect(run.checks.firstViolation?.checker).toBe(checker);
 });
