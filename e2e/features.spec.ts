@@ -81,7 +81,8 @@ for (const [list, words] of [
   ["kubernetes+edge", /cannot run together/],
 ] as const)
   test(`with=${list} is explained, and the platform opens without features`, async ({ page }) => {
-    await openPage(page, `#/run/platform?with=${list}`);
+    await page.goto(`./#/run/platform?with=${list}`);
+    await waitForRun(page, (run) => !run.playing);
     await expect(page.getByText(words).first()).toBeVisible();
   });
 
