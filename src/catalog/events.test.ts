@@ -5,14 +5,20 @@ import { type Context, createCode, Node, receive } from "../engine/kernel/index.
 import { defineSupervisor, OTP_MODULES } from "../engine/otp/index.ts";
 import { CLIENT_EVENTS } from "../engine/world/client-events.ts";
 import { ALERT_EVENTS } from "../platform/foundation/alerts/index.ts";
-import { COORDINATION_EVENTS, FOUNDATION_EVENTS } from "../platform/foundation/catalogue.ts";
+import { FOUNDATION_EVENTS } from "../platform/foundation/catalogue.ts";
 import { FOUNDATION_MODULES, foundationChildren } from "../platform/foundation/children.ts";
 import { CIRCUIT_EVENTS } from "../platform/foundation/circuit-breaker/index.ts";
 import { CONFIG_EVENTS } from "../platform/foundation/config/index.ts";
+import { DETECTOR_EVENTS } from "../platform/foundation/detectors/index.ts";
+import { PLACEMENT_EVENTS } from "../platform/foundation/distributed-supervision/index.ts";
+import { ELECTION_EVENTS } from "../platform/foundation/election/index.ts";
 import { HEALTH_EVENTS } from "../platform/foundation/health/index.ts";
 import { MANAGED_REGISTRY_EVENTS } from "../platform/foundation/managed-registry/index.ts";
+import { MEMBERSHIP_EVENTS } from "../platform/foundation/membership/index.ts";
+import { PRIMITIVE_EVENTS } from "../platform/foundation/primitives/index.ts";
 import { readRegistry, register } from "../platform/foundation/process-registry/index.ts";
 import { SERVICE_EVENTS } from "../platform/foundation/service/index.ts";
+import { SHARED_DATA_EVENTS } from "../platform/foundation/shared-data/index.ts";
 import {
   type Catalogue,
   composeCatalogue,
@@ -20,6 +26,16 @@ import {
   readMetrics,
   STANDARD_METRICS,
 } from "../platform/foundation/telemetry/index.ts";
+
+/** What the services emit that a platform starts where it wants them: who is alive, who leads, who runs what where. */
+const COORDINATION_EVENTS: Catalogue = composeCatalogue(
+  DETECTOR_EVENTS,
+  MEMBERSHIP_EVENTS,
+  ELECTION_EVENTS,
+  PLACEMENT_EVENTS,
+  PRIMITIVE_EVENTS,
+  SHARED_DATA_EVENTS,
+);
 
 describe("the foundation of a node", () => {
   test("starts under a root supervisor, and its own events feed its metrics", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { answerLine, conformance } from "./conformance.ts";
+import { answerLine } from "./conformance.ts";
 
 test("answers each scenario on a line of its own, and what it cannot run with an error", () => {
   const scenario = {
@@ -21,7 +21,7 @@ test("answers each scenario on a line of its own, and what it cannot run with an
     JSON.stringify({ id: "two" }),
     "{",
   ];
-  expect(Array.from(conformance(lines), (line) => JSON.parse(line))).toEqual([
+  expect(lines.flatMap((line) => answerLine(line) ?? []).map(({ line }) => JSON.parse(line))).toEqual([
     {
       id: "one",
       trace: {

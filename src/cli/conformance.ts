@@ -28,14 +28,6 @@ export function answerLine(line: string): Answer | undefined {
   }
 }
 
-/** Answers the lines one by one. */
-export function* conformance(lines: Iterable<string>): Iterable<string> {
-  for (const line of lines) {
-    const answer = answerLine(line);
-    if (answer !== undefined) yield answer.line;
-  }
-}
-
 type Fields = { readonly [key: string]: unknown };
 
 function isObject(value: unknown): value is Fields {

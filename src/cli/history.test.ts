@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { readHistory } from "../analysis/linearizability/operation-lines.ts";
+import { readHistory } from "../dev/testkit/linearizability/read-history.ts";
 import { historyCommand } from "./history.ts";
 
 let out = "";

@@ -4,10 +4,10 @@ import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { runThatFinds } from "../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { AGREEMENT_DEFECTS } from "../../features/agreement/model/index.ts";
-import { MARKET_DEFECTS } from "../../features/market/auction/index.ts";
-import { EXCHANGE_DEFECTS } from "../../features/market/exchange/index.ts";
-import { STUDY_DEFECTS } from "../../features/studies/model/index.ts";
-import { ALERT_DEFECTS } from "../../platform/foundation/alerts/index.ts";
+import * as auctionDefects from "../../features/market/auction/defects.ts";
+import * as exchangeDefects from "../../features/market/exchange/defects.ts";
+import * as studyDefects from "../../features/studies/model/defects.ts";
+import * as alertDefects from "../../platform/foundation/alerts/defects.ts";
 import { RAFT_DEFECTS } from "../../platform/foundation/consensus/index.ts";
 import { DETECTOR_DEFECTS } from "../../platform/foundation/detectors/index.ts";
 import { PLACEMENT_DEFECTS } from "../../platform/foundation/distributed-supervision/index.ts";
@@ -16,11 +16,23 @@ import { SWIM_DEFECTS } from "../../platform/foundation/membership/index.ts";
 import { LOCK_IGNORES_LEASE } from "../../platform/foundation/primitives/index.ts";
 import { DEAD_HOLDERS, TWO_HOLDERS } from "../../platform/foundation/process-registry/index.ts";
 import { KEEPS_LOST_NAME, MISSES_CHANGE } from "../../platform/foundation/replicated-registry/index.ts";
-import { SHARED_DATA_DEFECTS } from "../../platform/foundation/shared-data/index.ts";
-import { VARIABLE_DEFECTS } from "../../platform/mabeam/variables/index.ts";
+import {
+  FORGETS_INCARNATION,
+  KEEPS_OLD_VERSION,
+  MACHINE_DEFECTS,
+  READS_COPY,
+} from "../../platform/mabeam/variables/defects.ts";
 import { Nemesis } from "./nemesis.ts";
 import { replaySeed, runSeed, type SeedOptions } from "./seed-run.ts";
 import { shrink } from "./shrink.ts";
+
+const SHARED_DATA_DEFECTS = [
+  "counter_merges_by_adding",
+  "counter_forgets_on_restart",
+  "counter_takes_last_heard",
+] as const;
+
+const VARIABLE_DEFECTS = [...MACHINE_DEFECTS, KEEPS_OLD_VERSION, FORGETS_INCARNATION, READS_COPY] as const;
 
 const SECOND = 1_000_000;
 
@@ -43,10 +55,10 @@ describe("the catalogue of planted defects", () => {
       MISSES_CHANGE,
       ...ofServices,
       ...ofShared,
-      ...MARKET_DEFECTS,
-      ...EXCHANGE_DEFECTS,
-      ...ALERT_DEFECTS,
-      ...STUDY_DEFECTS,
+      ...Object.values(auctionDefects),
+      ...Object.values(exchangeDefects),
+      ...Object.values(alertDefects),
+      ...Object.values(studyDefects),
       ...AGREEMENT_DEFECTS,
       DEAD_HOLDERS,
     ];

@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { readHistory } from "../../dev/testkit/linearizability/read-history.ts";
 import type { Json } from "../../engine/world/client-events.ts";
 import type { Operation } from "./operation.ts";
-import { readHistory, writeHistory, writeOperation } from "./operation-lines.ts";
+import { writeHistory, writeOperation } from "./operation-lines.ts";
 
 const json = fc.jsonValue({ maxDepth: 2 }).map((value) => JSON.parse(JSON.stringify(value)) as Json);
 const operations: fc.Arbitrary<Operation> = fc

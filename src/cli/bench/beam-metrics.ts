@@ -24,11 +24,6 @@ export function parseMetric(line: string): BeamMetric | undefined {
   return { metric, median, low: low ?? median, high: high ?? median, cpu };
 }
 
-/** What tools/beam is asked for to measure these shapes, in their order and each once. */
-export function beamNamesFor(ids: readonly string[]): readonly string[] {
-  return Array.from(new Set(ids.flatMap((id) => nameFor(id) ?? [])));
-}
-
 /** What tools/beam is asked for to measure a shape. */
 export function nameFor(id: string): string | undefined {
   return BEAM_SHAPES[id]?.metric.split(".")[0];

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { BENCH_CASES } from "../../dev/bench/index.ts";
 import { BEAM_SHAPES } from "./beam-cases.ts";
-import { beamNamesFor, beamValue, parseMetric } from "./beam-metrics.ts";
+import { beamValue, nameFor, parseMetric } from "./beam-metrics.ts";
 import { titleOf } from "./browser-engine.ts";
 import type { Engine } from "./engine.ts";
 import { differingShapes, type Figure, figureOf } from "./figures.ts";
@@ -136,8 +136,13 @@ describe("the BEAM beside us", () => {
     }
   });
 
-  test("is asked once for several shapes of one source", () => {
-    expect(beamNamesFor(["table_lookup", "table_insert", "network", "ring"])).toEqual(["ets", "ring"]);
+  test("is asked for one name for several shapes of one source", () => {
+    expect(["table_lookup", "table_insert", "network", "ring"].map(nameFor)).toEqual([
+      "ets",
+      "ets",
+      undefined,
+      "ring",
+    ]);
   });
 
   test("prints a metric per line; remarks are passed over", () => {

@@ -6,8 +6,8 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
+import type { ConformanceCase } from "../testkit/conformance/compare.ts";
 import { compareTraces } from "../testkit/conformance/compare.ts";
-import type { ConformanceCase } from "./json.ts";
 import { type Machine, runScenario } from "./run-case.ts";
 
 const SUITES: Readonly<Record<string, number>> = {

@@ -23,14 +23,6 @@ export interface Scenario {
   readonly steps: readonly { readonly p?: string; readonly ops?: readonly Op[]; readonly advance?: number }[];
 }
 
-export interface ConformanceCase {
-  readonly id: string;
-  readonly suite: string;
-  readonly tags?: readonly string[];
-  readonly scenario: Scenario;
-  readonly expect?: ScenarioTrace;
-}
-
 export function isRecord(value: Json | undefined): value is JsonRecord {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }

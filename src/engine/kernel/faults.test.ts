@@ -1,6 +1,7 @@
 // What a node makes of a bad disk, a bad clock and callbacks that fail on purpose.
 
 import { describe, expect, it, test } from "vitest";
+import { nodeLanes } from "../../dev/testkit/node-lanes.ts";
 import { lanesToHex } from "../base/index.ts";
 import {
   type Context,
@@ -14,7 +15,6 @@ import {
   limitFromOutside,
   type Module,
   Node,
-  nodeLanes,
   Pid,
   Raise,
   type RemoteSignal,

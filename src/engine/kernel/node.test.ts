@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { nodeLanes } from "../../dev/testkit/node-lanes.ts";
 import { lanesToHex } from "../base/index.ts";
 import {
   become,
@@ -12,7 +13,6 @@ import {
   type Limits,
   type Module,
   Node,
-  nodeLanes,
   type Pid,
   peerDown,
   type RemoteSignal,

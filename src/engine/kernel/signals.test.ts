@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { nodeLanes } from "../../dev/testkit/node-lanes.ts";
 import { lanesToHex } from "../base/index.ts";
 import {
   become,
@@ -8,7 +9,6 @@ import {
   error,
   type Module,
   Node,
-  nodeLanes,
   type Pid,
   Raise,
   receive,

@@ -3,7 +3,7 @@
  * streams. Together with the running hash of events, it decides whether two runs are identical.
  */
 
-import { createLanes, type Lanes, mix, mixNumber, mixString } from "../base/index.ts";
+import { type Lanes, mix, mixNumber, mixString } from "../base/index.ts";
 import { TIMEOUT } from "./code.ts";
 import { mixTerm } from "./digest.ts";
 import type { Later } from "./later.ts";
@@ -69,13 +69,6 @@ function mixFaults(lanes: Lanes, node: Node): void {
     mixTerm(lanes, [after, kind, to as Term, from, body]);
   for (const { module, point, serial, left } of node.armedFaults)
     mixTerm(lanes, [module, point, serial, left]);
-}
-
-/** Digest of one node alone, for finding which node diverged first. */
-export function nodeLanes(node: Node): Lanes {
-  const lanes = createLanes(node.index);
-  mixNode(lanes, node);
-  return lanes;
 }
 
 function mixEntry(lanes: Lanes, key: string, value: Term): void {

@@ -50,7 +50,6 @@ export class Ref {
   }
 }
 
-export type Atom = string;
 export type TypedField = Float64Array | Float32Array | Int32Array | Uint32Array | Uint16Array | Uint8Array;
 export type Term =
   | string

@@ -1,8 +1,7 @@
 /**
  * 95% confidence intervals, so that screens and lessons never compare bare means.
  *
- * Means use Student's t, because the usual sample is ten seeds. Proportions (accuracy, success rate) use the Wilson score
- * interval, which stays within [0, 1] and is valid at 0 and 1. For a paired comparison, take the interval of the
+ * Means use Student's t, because the usual sample is ten seeds. For a paired comparison, take the interval of the
  * differences.
  */
 
@@ -40,24 +39,6 @@ export function meanIntervalOfMoments(moments: Moments): Interval {
   }
   const halfWidth = (studentT975(count - 1) * deviationOf(moments)) / Math.sqrt(count);
   return { count, estimate: mean, low: mean - halfWidth, high: mean + halfWidth };
-}
-
-/** 95 % interval of a share: `successes` out of `trials` (Wilson 1927). Without trials it is [0, 1]. */
-export function shareInterval(successes: number, trials: number): Interval {
-  assert(Number.isInteger(successes) && Number.isInteger(trials), "successes and trials are integers");
-  assert(successes >= 0 && successes <= trials, "successes lie between 0 and the number of trials");
-  if (trials === 0) return { count: 0, estimate: 0, low: 0, high: 1 };
-  const share = successes / trials;
-  const z2 = Z * Z;
-  const centre = (share + z2 / (2 * trials)) / (1 + z2 / trials);
-  const spread =
-    (Z * Math.sqrt((share * (1 - share)) / trials + z2 / (4 * trials * trials))) / (1 + z2 / trials);
-  return {
-    count: trials,
-    estimate: share,
-    low: successes === 0 ? 0 : centre - spread,
-    high: successes === trials ? 1 : centre + spread,
-  };
 }
 
 /**

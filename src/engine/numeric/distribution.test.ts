@@ -3,7 +3,6 @@ import { describe, expect, test } from "vitest";
 import { createPrng } from "../base/index.ts";
 import type { Distribution } from "./index.ts";
 import {
-  checkDistribution,
   deviationOf,
   meanOf,
   momentsOf,
@@ -67,18 +66,6 @@ test("durations are whole microseconds, never negative, never beyond the safe in
     expect(Number.isSafeInteger(durationUs) && durationUs >= 0).toBe(true);
   }
   expect(sampleDurationUs({ kind: "constant", value: 1e300 }, prng)).toBe(Number.MAX_SAFE_INTEGER);
-});
-
-test("impossible parameters are refused with the reason", () => {
-  expect(checkDistribution({ kind: "uniform", low: 2, high: 1 })).toEqual({
-    ok: false,
-    error: "uniform: low must not exceed high",
-  });
-  expect(checkDistribution({ kind: "exponential", mean: -1 }).ok).toBe(false);
-  expect(checkDistribution({ kind: "normal", mean: Number.NaN, deviation: 1 }).ok).toBe(false);
-  expect(checkDistribution({ kind: "lognormal", median: 5, sigma: Number.POSITIVE_INFINITY }).ok).toBe(false);
-  for (const distribution of KINDS)
-    expect(checkDistribution(distribution)).toEqual({ ok: true, value: distribution });
 });
 
 describe("uniform draws", () => {

@@ -8,8 +8,7 @@
  * Latencies are usually `shifted_exponential` (propagation delay plus queueing) or `lognormal` (a long tail).
  */
 
-import type { Result } from "../base/index.ts";
-import { assert, err, ok, unreachable } from "../base/index.ts";
+import { assert, unreachable } from "../base/index.ts";
 import { exp } from "./exp.ts";
 import { ln } from "./ln.ts";
 import { normalQuantile } from "./normal.ts";
@@ -28,12 +27,6 @@ export type Distribution =
   | { readonly kind: "shifted_exponential"; readonly shift: number; readonly mean: number }
   | { readonly kind: "normal"; readonly mean: number; readonly deviation: number }
   | { readonly kind: "lognormal"; readonly median: number; readonly sigma: number };
-
-/** Validates the parameters of a distribution that comes from outside, such as a configuration. */
-export function checkDistribution(distribution: Distribution): Result<Distribution> {
-  const problem = problemOf(distribution);
-  return problem === undefined ? ok(distribution) : err(`${distribution.kind}: ${problem}`);
-}
 
 /** The value below which a share `p` of the distribution lies, 0 < p < 1. */
 export function quantileOf(distribution: Distribution, p: number): number {
@@ -94,35 +87,4 @@ export function sampleDurationUs(distribution: Distribution, source: UniformSour
   }
   const durationUs = Math.round(quantileOf(distribution, openUnitOf(high, low)));
   return Math.min(Math.max(durationUs, 0), Number.MAX_SAFE_INTEGER);
-}
-
-function problemOf(distribution: Distribution): string | undefined {
-  switch (distribution.kind) {
-    case "constant":
-      return finite("value", distribution.value);
-    case "uniform":
-      return (
-        finite("low", distribution.low) ??
-        finite("high", distribution.high) ??
-        (distribution.low <= distribution.high ? undefined : "low must not exceed high")
-      );
-    case "exponential":
-      return notNegative("mean", distribution.mean);
-    case "shifted_exponential":
-      return finite("shift", distribution.shift) ?? notNegative("mean", distribution.mean);
-    case "normal":
-      return finite("mean", distribution.mean) ?? notNegative("deviation", distribution.deviation);
-    case "lognormal":
-      return notNegative("median", distribution.median) ?? notNegative("sigma", distribution.sigma);
-    default:
-      return unreachable(distribution);
-  }
-}
-
-function finite(name: string, value: number): string | undefined {
-  return Number.isFinite(value) ? undefined : `${name} must be a finite number`;
-}
-
-function notNegative(name: string, value: number): string | undefined {
-  return Number.isFinite(value) && value >= 0 ? undefined : `${name} must be a finite number, 0 or more`;
 }

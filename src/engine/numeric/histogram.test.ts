@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { histogramOf } from "../../dev/testkit/histogram-of.ts";
 import { createPrng } from "../base/index.ts";
 import type { Histogram } from "./index.ts";
 import {
   barsOf,
   EMPTY_HISTOGRAM,
-  histogramOf,
   meanOfHistogram,
   mergeHistograms,
   quantileOfHistogram,

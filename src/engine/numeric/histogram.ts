@@ -56,13 +56,6 @@ export function recordValue(histogram: Histogram, value: number): Histogram {
   };
 }
 
-/** Histogram of a list. */
-export function histogramOf(values: ArrayLike<number>): Histogram {
-  let histogram = EMPTY_HISTOGRAM;
-  for (let i = 0; i < values.length; i++) histogram = recordValue(histogram, values[i] as number);
-  return histogram;
-}
-
 /** The histogram of both sets together. */
 export function mergeHistograms(a: Histogram, b: Histogram): Histogram {
   if (a.count === 0) return b;

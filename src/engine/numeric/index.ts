@@ -8,18 +8,15 @@ export {
   timesLower,
 } from "./cholesky.ts";
 export type { Interval } from "./confidence.ts";
-export { meanInterval, meanIntervalOfMoments, shareInterval, studentT975 } from "./confidence.ts";
+export { meanInterval, meanIntervalOfMoments, studentT975 } from "./confidence.ts";
 export { dot, euclideanNorm, interpolate, isBounded } from "./dense.ts";
 export type { Distribution } from "./distribution.ts";
-export { checkDistribution, meanOf, quantileOf, sample, sampleDurationUs } from "./distribution.ts";
-export { selectLttb, selectMinMax } from "./downsample.ts";
+export { meanOf, quantileOf, sample, sampleDurationUs } from "./distribution.ts";
 export { exp, power } from "./exp.ts";
-export { numericFingerprint } from "./fingerprint.ts";
 export type { Histogram } from "./histogram.ts";
 export {
   barsOf,
   EMPTY_HISTOGRAM,
-  histogramOf,
   isPowerOfTwo,
   meanOfHistogram,
   mergeHistograms,
@@ -38,15 +35,7 @@ export {
 } from "./moments.ts";
 export { normalCdf, normalDensity, normalQuantile } from "./normal.ts";
 export { median, quantileOfSorted, quantiles, sortedCopy } from "./order-statistics.ts";
-export type { DoomedCall } from "./queueing.ts";
-export {
-  backlogAfter,
-  ceilingPerSecond,
-  firstDoomedCall,
-  lossShare,
-  meanWaitUs,
-  utilisation,
-} from "./queueing.ts";
+export { backlogAfter, ceilingPerSecond, lossShare, meanWaitUs, utilisation } from "./queueing.ts";
 export { rankTestP } from "./rank-test.ts";
 export { sum, sumBy } from "./sum.ts";
 export { cos, sin } from "./trigonometry.ts";

@@ -1,13 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import {
-  backlogAfter,
-  ceilingPerSecond,
-  firstDoomedCall,
-  lossShare,
-  meanWaitUs,
-  utilisation,
-} from "./queueing.ts";
+import { firstDoomedCall } from "../../dev/testkit/doomed-call.ts";
+import { backlogAfter, ceilingPerSecond, lossShare, meanWaitUs, utilisation } from "./queueing.ts";
 
 const SERVICE_US = 2_000;
 

@@ -1,17 +1,28 @@
 // Reference values: 300-bit arithmetic (mpmath), rounded to the nearest double.
+
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import {
-  cos,
-  exp,
-  ln,
-  normalCdf,
-  normalDensity,
-  normalQuantile,
-  numericFingerprint,
-  power,
-  sin,
-} from "./index.ts";
+import { createLanes, lanesToHex, mixNumber } from "../base/index.ts";
+import { cos, exp, ln, normalCdf, normalDensity, normalQuantile, power, sin } from "./index.ts";
+
+const ARGUMENTS = 2000;
+
+/** A hash of a few thousand results of every special function, which changes if any bit of them does. */
+function numericFingerprint(): string {
+  const lanes = createLanes();
+  for (let i = 1; i < ARGUMENTS; i++) {
+    const u = i / ARGUMENTS;
+    mixNumber(lanes, exp(1490 * (u - 0.5)));
+    mixNumber(lanes, exp(u - 0.5));
+    mixNumber(lanes, ln(u));
+    mixNumber(lanes, ln(exp(1400 * (u - 0.5))));
+    mixNumber(lanes, sin(2000 * u));
+    mixNumber(lanes, cos(2000 * u));
+    mixNumber(lanes, normalCdf(16 * (u - 0.5)));
+    mixNumber(lanes, normalQuantile(u));
+  }
+  return lanesToHex(lanes);
+}
 
 /** Distance in units in the last place of the expected value. */
 function ulps(actual: number, expected: number): number {

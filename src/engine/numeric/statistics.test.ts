@@ -15,7 +15,6 @@ import {
   quantileOfSorted,
   quantiles,
   sample,
-  shareInterval,
   sortedCopy,
   studentT975,
   varianceOf,
@@ -117,16 +116,6 @@ describe("95 % intervals", () => {
     }
     expect(covered / 2000).toBeGreaterThan(0.935);
     expect(covered / 2000).toBeLessThan(0.965);
-  });
-
-  test("a share stays inside [0, 1] and is honest at the ends", () => {
-    const accuracy = shareInterval(580, 600);
-    expect(accuracy.low).toBeCloseTo(0.94909, 4);
-    expect(accuracy.high).toBeCloseTo(0.97829, 4);
-    expect(shareInterval(0, 20).low).toBe(0);
-    expect(shareInterval(0, 20).high).toBeCloseTo(0.1611, 4);
-    expect(shareInterval(20, 20).high).toBe(1);
-    expect(shareInterval(0, 0)).toEqual({ count: 0, estimate: 0, low: 0, high: 1 });
   });
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { otpWorld, workerSpec } from "../../dev/testkit/otp-world.ts";
-import { defineSupervisor, OTP_EVENTS, type OtpEvent, supervisor } from "./index.ts";
+import { defineSupervisor, OTP_EVENTS, supervisor } from "./index.ts";
 
 test("every emitted event is declared, and has the declared fields", () => {
   const children = [
@@ -28,7 +28,7 @@ test("every emitted event is declared, and has the declared fields", () => {
   for (const [event, data] of world.log) {
     if (!event.startsWith("otp.")) continue;
     told.add(event);
-    const { measurements, metadata } = OTP_EVENTS[event as OtpEvent];
+    const { measurements, metadata } = OTP_EVENTS[event as keyof typeof OTP_EVENTS];
     expect(Object.keys(data as object).sort(), event).toEqual([...measurements, ...metadata].sort());
   }
   const others = Object.keys(OTP_EVENTS).filter((event) => event !== "otp.application_stopped");

@@ -68,5 +68,3 @@ export const OTP_EVENTS = {
     metadata: ["name", "pid", "reason"],
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
-
-export type OtpEvent = keyof typeof OTP_EVENTS;

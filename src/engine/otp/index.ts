@@ -5,7 +5,7 @@ export type { Application } from "./application/application-start.ts";
 export type { MapEntry } from "./boxed-terms.ts";
 export { BINARY, binaryText, listItems, listTerm, mapEntries } from "./boxed-terms.ts";
 export { CORE_MODULES } from "./core-modules.ts";
-export type { DomainEvent, OtpEvent } from "./events.ts";
+export type { DomainEvent } from "./events.ts";
 export { OTP_EVENTS } from "./events.ts";
 export { agent } from "./gen-server/agent.ts";
 export type { ServerCallbacks } from "./gen-server/gen-server.ts";
@@ -63,8 +63,6 @@ export {
   keepState,
   keepStateAndData,
   nextState,
-  repeatState,
-  repeatStateAndData,
   startedIn,
   stopAndReply,
 } from "./gen-statem/statem-results.ts";

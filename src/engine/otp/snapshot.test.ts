@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { nodeLanes } from "../../dev/testkit/node-lanes.ts";
 import { lanesToHex } from "../base/index.ts";
 import {
   type Blocking,
@@ -6,7 +7,6 @@ import {
   createCode,
   type Module,
   Node,
-  nodeLanes,
   type Pid,
   receive,
   receiveWithin,

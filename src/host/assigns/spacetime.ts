@@ -97,14 +97,12 @@ export interface SpacetimeEvent {
 }
 
 export interface SpacetimeFocus extends SpacetimeEvent {
-  /** Per line the sequence of the first event this one could have influenced; SPACETIME_NEVER: none. */
+  /** Per line the sequence of the first event this one could have influenced; 2³¹−1 if there is none. */
   readonly future: readonly number[];
   readonly before: number;
   readonly after: number;
   readonly concurrent: number;
 }
-
-export const SPACETIME_NEVER = 0x7fffffff;
 
 /** The second of two events. */
 export interface SpacetimePair extends SpacetimeEvent {

@@ -21,7 +21,7 @@ import {
   takeSnapshot,
 } from "../../../engine/kernel/index.ts";
 import { type AgentView, readAgent } from "../../../platform/mabeam/agents/index.ts";
-import { readVariables, type VariablesView } from "../../../platform/mabeam/coordination/index.ts";
+import { readVariables, type VariablesView } from "./read-variables.ts";
 import { configOf, createTeamCode, type TeamOptions } from "./team-code.ts";
 
 const LATENCY_MIN_US = 2_000;

@@ -8,6 +8,7 @@
 import {
   isRecord,
   type Json,
+  type Scenario,
   type ScenarioTrace,
   type StepTrace,
   type TraceEvent,
@@ -138,4 +139,12 @@ function stable(value: Json | undefined): string {
   if (!isRecord(value)) return JSON.stringify(value) ?? "null";
   const keys = Object.keys(value).sort();
   return `{${keys.map((key) => `${JSON.stringify(key)}:${stable(value[key])}`).join(",")}}`;
+}
+
+export interface ConformanceCase {
+  readonly id: string;
+  readonly suite: string;
+  readonly tags?: readonly string[];
+  readonly scenario: Scenario;
+  readonly expect?: ScenarioTrace;
 }

@@ -12,7 +12,6 @@
  * short key and is compared exactly. The numbers belong to one model value; make one per decision.
  */
 
-import { createContents } from "../../../analysis/linearizability/models/contents.ts";
 import {
   canonical,
   isCompleted,
@@ -21,6 +20,7 @@ import {
 } from "../../../analysis/linearizability/operation.ts";
 import type { SequentialModel } from "../../../analysis/linearizability/sequential-model.ts";
 import type { Json } from "../../../engine/world/client-events.ts";
+import { createContents } from "./contents.ts";
 
 /** Content by list name, as numbers of the model; lists that are empty are not there. Names are in order. */
 export type ListsState = readonly (readonly [list: string, content: number])[];

@@ -13,7 +13,6 @@
  * and changes nothing.
  */
 
-import { type Contents, createContents } from "../../../analysis/linearizability/models/contents.ts";
 import {
   canonical,
   isCompleted,
@@ -22,6 +21,7 @@ import {
 } from "../../../analysis/linearizability/operation.ts";
 import { numberIn, type SequentialModel } from "../../../analysis/linearizability/sequential-model.ts";
 import type { Json } from "../../../engine/world/client-events.ts";
+import { type Contents, createContents } from "./contents.ts";
 
 /** The values of all versions, as a content. */
 export type VersionedState = number;

@@ -1,13 +1,13 @@
 /** Callbacks that are plain, act, and lead to a wait only afterwards: a restore in the middle of it repeats nothing. */
 
 import { expect, it } from "vitest";
+import { nodeLanes } from "../../../dev/testkit/node-lanes.ts";
 import { lanesToHex } from "../../base/index.ts";
 import { armFault } from "../../kernel/fault-points.ts";
 import {
   type Context,
   createCode,
   Node,
-  nodeLanes,
   receive,
   receiveWithin,
   restoreSnapshot,

@@ -3,10 +3,10 @@ import { describe, expect, test } from "vitest";
 import { withActor } from "../../../dev/testkit/manual/actor.ts";
 import { type Pranks, pranks, withMonkey } from "../../../dev/testkit/manual/monkey.ts";
 import { pause, takeAll, tell } from "../../../dev/testkit/manual/play.ts";
+import { nodeLanes } from "../../../dev/testkit/node-lanes.ts";
 import {
   type Context,
   EVENT_KIND,
-  nodeLanes,
   restoreSnapshot,
   STACK,
   type Term,

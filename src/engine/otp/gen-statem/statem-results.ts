@@ -91,21 +91,6 @@ export function keepStateAndData(
   return ["keep_state_and_data", actions];
 }
 
-/** `{repeat_state, Data, Actions}`: as `keepState`, with the enter call again. */
-export function repeatState<D extends Term>(
-  data: D,
-  actions: readonly Action[] = NONE,
-): readonly ["repeat_state", D, readonly Action[]] {
-  return ["repeat_state", data, actions];
-}
-
-/** `{repeat_state_and_data, Actions}`. */
-export function repeatStateAndData(
-  actions: readonly Action[] = NONE,
-): readonly ["repeat_state_and_data", readonly Action[]] {
-  return ["repeat_state_and_data", actions];
-}
-
 /** `{stop_and_reply, Reason, Replies, Data}`: the replies leave before `terminate` runs. */
 export function stopAndReply<D extends Term>(
   reason: Term,

@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { nodeLanes } from "../../../dev/testkit/node-lanes.ts";
 import { type OtpWorld, otpWorld, workerSpec } from "../../../dev/testkit/otp-world.ts";
 import { lanesToHex } from "../../base/index.ts";
-import { nodeLanes, Pid, restoreSnapshot, type Term, takeSnapshot } from "../../kernel/index.ts";
+import { Pid, restoreSnapshot, type Term, takeSnapshot } from "../../kernel/index.ts";
 import {
   type ChildSpec,
   defineSupervisor,

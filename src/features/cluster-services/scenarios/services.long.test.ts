@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Run, SECOND_US } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import { expectedStepUs } from "../../data-parallel/model/index.ts";
+import { expectedStepUs } from "../../data-parallel/testkit/expected-step.ts";
 
 type Lines = Readonly<Record<string, number>>;
 

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { expectedStepUs, type Gathered, type Gathering, gather } from "./gathering.ts";
+import { expectedStepUs } from "../testkit/expected-step.ts";
+import { type Gathered, type Gathering, gather } from "./gathering.ts";
 
 const WAYS: readonly Gathering[] = ["synchronous", "one_backup", "asynchronous"];
 

@@ -11,6 +11,3 @@ export const OVERSELLS = "auctioneer_oversells";
 
 /** Winners pay for every unit they have asked for, not only for those they get. */
 export const CHARGES_WANTED = "auctioneer_charges_wanted";
-
-/** All names that may be switched on in a run. */
-export const MARKET_DEFECTS = [LOSES_PAYMENTS, BOOKS_AGAIN, OVERSELLS, CHARGES_WANTED] as const;

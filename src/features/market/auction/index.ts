@@ -7,7 +7,6 @@ export { readBidder } from "./bidder.ts";
 export type { Accounts, Book } from "./book.ts";
 export { openBook, post, totalOf } from "./book.ts";
 export type { PricePoint } from "./clock.ts";
-export { MARKET_DEFECTS } from "./defects.ts";
 export { MARKET_EVENTS } from "./events.ts";
 export { drawJobs, VALUE_MAX } from "./jobs.ts";
 export type { LedgerState } from "./ledger.ts";

@@ -11,6 +11,3 @@ export const MISSES_EQUAL_PRICE = "exchange_misses_equal_price";
 
 /** A new order is put before all others of its side, whatever its price. */
 export const JUMPS_QUEUE = "exchange_jumps_queue";
-
-/** All names that may be switched on in a run. */
-export const EXCHANGE_DEFECTS = [SHORTS_SELLER, REPEATS_LETTER, MISSES_EQUAL_PRICE, JUMPS_QUEUE] as const;

@@ -1,7 +1,6 @@
 /** A continuous double auction for future GPU hours. */
 
 export type { Clearing, Trade } from "./clearing.ts";
-export { EXCHANGE_DEFECTS } from "./defects.ts";
 export { EXCHANGE_EVENTS } from "./events.ts";
 export type { EngineState, TraderSeat } from "./matching-engine.ts";
 export { readEngine } from "./matching-engine.ts";

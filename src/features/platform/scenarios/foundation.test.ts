@@ -3,7 +3,13 @@
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
-import { messageFromOutside, type Node, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  messageFromOutside,
+  type Node,
+  type Pid,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import {
   CORE_MODULES,
   defineServer,
@@ -33,13 +39,13 @@ import {
   withServiceBehaviour,
 } from "../../../platform/cluster/index.ts";
 import { REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
+import { readSettings } from "../../../platform/foundation/config/config-client.ts";
 import {
   CONFIG_NOT_PERSISTED,
   CONFIG_NOT_VALIDATED,
   type ConfigClient,
   createConfigClient,
   handleConfigMessage,
-  readSetting,
 } from "../../../platform/foundation/config/index.ts";
 import {
   createEvent,
@@ -47,8 +53,20 @@ import {
   type EventBuffer,
   offerEvent,
 } from "../../../platform/foundation/event-store/index.ts";
+import type { SettingValue } from "../../../platform/foundation/service/index.ts";
 import { readMetrics } from "../../../platform/foundation/telemetry/index.ts";
 import { AGENT_MODULES, agentNodeChildren } from "../../../platform/mabeam/agents/index.ts";
+
+/** One setting, or `fallback` while neither the server nor the cache has it. */
+function readSetting<V extends SettingValue>(
+  ctx: Context,
+  client: ConfigClient,
+  path: string,
+  fallback: V,
+): readonly [ConfigClient, V] {
+  const [next, settings] = readSettings(ctx, client);
+  return [next, (settings.ok ? (settings.value[path] as V | undefined) : undefined) ?? fallback];
+}
 
 const SECOND = 1_000_000;
 

@@ -6,7 +6,6 @@
  * the moment shown, and nothing of a branch that is not open.
  */
 
-import { eventIdText } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Timeline } from "../../../analysis/timeline/timeline.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
@@ -172,8 +171,4 @@ export function committedUsOf({ commits }: History, index: number): number | nul
     else low = middle + 1;
   }
   return commits[low]?.atUs ?? null;
-}
-
-export function newsId(event: DomainEvent): string {
-  return eventIdText(event.node, event.seq);
 }

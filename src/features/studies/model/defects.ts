@@ -8,6 +8,3 @@ export const FORGETS_RESULTS = "study_forgets_results";
 
 /** A study that has ended gives its newest trial for its best. */
 export const PROPOSES_NEWEST = "study_proposes_newest";
-
-/** All names that may be switched on in a run. */
-export const STUDY_DEFECTS = [COUNTS_LATE_REPORTS, FORGETS_RESULTS, PROPOSES_NEWEST] as const;

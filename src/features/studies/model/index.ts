@@ -1,6 +1,5 @@
 /** Hyperparameter studies: the tuning agents, and the server that keeps their trials. */
 
-export { STUDY_DEFECTS } from "./defects.ts";
 export { DIGITS_SPACE, spaceOf } from "./digits-space.ts";
 export { STUDY_EVENTS } from "./events.ts";
 export { STUDY, STUDY_OWNER } from "./names.ts";

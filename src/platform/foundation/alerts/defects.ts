@@ -5,6 +5,3 @@ export const CALLS_AGAIN = "alerts_call_again";
 
 /** An alert that is over is dropped from the book without being resolved. */
 export const DROPS_ALERTS = "alerts_dropped";
-
-/** All names that may be switched on in a run. */
-export const ALERT_DEFECTS = [CALLS_AGAIN, DROPS_ALERTS] as const;

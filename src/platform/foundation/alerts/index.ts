@@ -7,7 +7,6 @@ export { ALERTS, readAlerts } from "./alerts-state.ts";
 export { ring } from "./bell.ts";
 export type { Alert, AlertBook, ResolvedAlert, Silence } from "./book.ts";
 export { ALERT_CHECKERS } from "./checkers.ts";
-export { ALERT_DEFECTS } from "./defects.ts";
 export { ALERT_EVENTS } from "./events.ts";
 export type { AlertsReading } from "./read-alerts.ts";
 export { readAlertServers, thresholdsOf, valuesOf } from "./read-alerts.ts";

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { histogramOf, meanOfHistogram, quantileOfHistogram } from "../../../engine/numeric/index.ts";
+import { histogramOf } from "../../../dev/testkit/histogram-of.ts";
+import { meanOfHistogram, quantileOfHistogram } from "../../../engine/numeric/index.ts";
 import type { AlertRule, Measure } from "./rule.ts";
 import { nothingBy, readWindow, type Total, together, withinWindow } from "./window.ts";
 

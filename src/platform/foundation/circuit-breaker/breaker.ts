@@ -27,14 +27,6 @@ export type BreakerConfig = {
 /** The error rate is that of the newest calls, so that the state of a busy breaker stays small. */
 const OUTCOMES_KEPT = 100;
 
-/** Five failures within a minute, a trial after half a minute. */
-export const BREAKER_DEFAULTS: BreakerConfig = {
-  failuresMax: 5,
-  windowUs: 60_000_000,
-  openUs: 30_000_000,
-  trials: 1,
-};
-
 export type Breaker = {
   readonly phase: "closed" | "open" | "half_open";
   /** When this phase began; while half-open, when the last trial was admitted. */

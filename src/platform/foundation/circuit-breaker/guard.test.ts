@@ -4,8 +4,16 @@ import { expect, test } from "vitest";
 import { otpWorld } from "../../../dev/testkit/otp-world.ts";
 import { ok } from "../../../engine/base/index.ts";
 import { call, startLink } from "../../../engine/otp/index.ts";
-import { BREAKER_DEFAULTS } from "./breaker.ts";
+import type { BreakerConfig } from "./breaker.ts";
 import { circuitModule, throughBreaker } from "./guard.ts";
+
+/** Five failures within a minute, a trial after half a minute. */
+const BREAKER_DEFAULTS: BreakerConfig = {
+  failuresMax: 5,
+  windowUs: 60_000_000,
+  openUs: 30_000_000,
+  trials: 1,
+};
 
 test("a body that exits counts as a failure, and the exit reaches the caller", () => {
   const world = otpWorld([circuitModule]);

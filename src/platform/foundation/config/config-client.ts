@@ -90,17 +90,6 @@ export function readSettings(
   return [inMode(ctx, client, "expired"), err(error)];
 }
 
-/** One setting, or `fallback` while neither the server nor the cache has it. */
-export function readSetting<V extends SettingValue>(
-  ctx: Context,
-  client: ConfigClient,
-  path: string,
-  fallback: V,
-): readonly [ConfigClient, V] {
-  const [next, settings] = readSettings(ctx, client);
-  return [next, (settings.ok ? (settings.value[path] as V | undefined) : undefined) ?? fallback];
-}
-
 /** Sends a change to the server, or queues it. The owner must pass its messages to `handleConfigMessage`. */
 export function writeSetting(
   ctx: Context,

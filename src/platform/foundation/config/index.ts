@@ -7,7 +7,6 @@ export {
   CONFIG_REQUESTS,
   createConfigClient,
   handleConfigMessage,
-  readSetting,
   readSettings,
   writeSetting,
 } from "./config-client.ts";

@@ -89,8 +89,3 @@ export function* changeMembership(
 export function transferLeadership(ctx: Context, to: number): void {
   cast(ctx, CONSENSUS, ["transfer_leadership", to]);
 }
-
-/** Lets the server of this node stand for election now. It wins only if the others hear no leader. */
-export function campaign(ctx: Context): void {
-  cast(ctx, CONSENSUS, ["campaign"]);
-}

@@ -1,14 +1,7 @@
 /** The Raft replicated log: a consensus server per node, its client API, and read-only views. */
 
 export { CONSENSUS_ACTIONS } from "./actions.ts";
-export {
-  campaign,
-  changeMembership,
-  readCurrent,
-  readLocal,
-  submit,
-  transferLeadership,
-} from "./blocking-client.ts";
+export { changeMembership, readCurrent, readLocal, submit, transferLeadership } from "./blocking-client.ts";
 export { RAFT_CHECKERS } from "./checkers/index.ts";
 export { LIVENESS_TIMEOUTS, livenessOf } from "./checkers/liveness.ts";
 export { lastRequestWins } from "./checkers/request-order.ts";
@@ -48,7 +41,6 @@ export type {
   AppendRequest,
   Envelope,
   RaftMessage,
-  RaftMessageKind,
   SnapshotRequest,
   VoteReply,
   VoteRequest,

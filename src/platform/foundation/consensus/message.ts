@@ -75,7 +75,4 @@ export type RaftMessage =
   | SnapshotRequest
   | TimeoutNow;
 
-/** Kinds of messages between servers, for views that classify traffic. */
-export type RaftMessageKind = RaftMessage["kind"];
-
 export type Envelope = { readonly to: number; readonly message: RaftMessage };

@@ -26,9 +26,14 @@ import {
   stopChild,
   whichChildren,
 } from "./supervision-client.ts";
-import { DISTRIBUTED_SUPERVISOR, SUPERVISION_DEFAULTS, takeoverBoundUs } from "./supervision-state.ts";
+import { DISTRIBUTED_SUPERVISOR, SUPERVISION_DEFAULTS, type SupervisionConfig } from "./supervision-state.ts";
 import { DISTRIBUTED_SUPERVISION_MODULES, distributedSupervisionChild } from "./supervision-tree.ts";
 import { copyViolationOf, leaseViolationOf, placementViolationOf } from "./supervision-violation.ts";
+
+/** Within this time after the loss of a node its children run elsewhere, if a majority is left; `electionUs`: of the log. */
+function takeoverBoundUs({ leaseUs, graceUs, renewUs }: SupervisionConfig, electionUs: number): number {
+  return electionUs + leaseUs + graceUs + 2 * renewUs;
+}
 
 type WorkerArgs = {
   readonly id: string;

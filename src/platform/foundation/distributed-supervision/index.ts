@@ -16,7 +16,6 @@ export {
   PLACEMENT_DEFECTS,
   SUPERVISION_DEFAULTS,
   supervisionRefusal,
-  takeoverBoundUs,
 } from "./supervision-state.ts";
 export {
   DISTRIBUTED_SUPERVISION_MODULES,

@@ -59,14 +59,6 @@ function isCount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 1;
 }
 
-/** Within this time after the loss of a node its children run elsewhere, if a majority is left; `electionUs`: of the log. */
-export function takeoverBoundUs(
-  { leaseUs, graceUs, renewUs }: SupervisionConfig,
-  electionUs: number,
-): number {
-  return electionUs + leaseUs + graceUs + 2 * renewUs;
-}
-
 /**
  * A copy of a child on this node; one per child, from the order to start it until its end is known.
  *

@@ -6,7 +6,7 @@
  * - A term has at most one leader, even across restarts, and a node's term increases with every leader change. So a term is a
  *   fencing token.
  * - A stable network has exactly one leader, known to every member.
- * - When the leader dies or resigns, the connected members (for `terms`: a majority) elect another within `electionBoundUs`.
+ * - When the leader dies or resigns, the connected members (for `terms`: a majority) elect another in bounded time.
  *
  * During a partition, `bully` has a leader on each side, and `terms` has none on a minority side. `terms` never has two leaders
  * at once while clocks run at one rate and no node is paused. With `bully`, a second leader is harmless only at resources that
@@ -93,14 +93,6 @@ export function electionRefusal(config: ElectionConfig): string | undefined {
   if (!isCount(patienceMaxUs, patienceMinUs)) return "patienceMaxUs: at least patienceMinUs";
   if (!isCount(config.answerUs, 1)) return "answerUs: a whole number of µs from 1";
   return isCount(config.abstainUs, 0) ? undefined : "abstainUs: a whole number of µs from 0";
-}
-
-/**
- * How long the members that reach each other may be without a leader after they have lost one, when no more than one
- * attempt comes to nothing (two that stand at once, or one that dies meanwhile). Delays of messages are below `answerUs`.
- */
-export function electionBoundUs({ patienceMaxUs, answerUs, beatUs }: ElectionConfig): number {
-  return 2 * (patienceMaxUs + 2 * answerUs) + beatUs;
 }
 
 function isCount(value: number, min: number): boolean {

@@ -10,7 +10,7 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { detectorChild, failureDetectorModule } from "../detectors/index.ts";
 import { type ElectionView, elected, readElection, resign, subscribeLeader } from "./election-client.ts";
-import { ELECTION_DEFAULTS, electionBoundUs } from "./election-protocol.ts";
+import { ELECTION_DEFAULTS, type ElectionConfig } from "./election-protocol.ts";
 import { electionChild, electionModule } from "./election-server.ts";
 import { ELECTION, type ProtocolName } from "./election-state.ts";
 import {
@@ -22,6 +22,14 @@ import {
 } from "./election-violation.ts";
 import { ELECTION_EVENTS } from "./events.ts";
 import { OPEN_FENCE, pass } from "./fence.ts";
+
+/**
+ * How long the members that reach each other may be without a leader after they have lost one, when no more than one
+ * attempt comes to nothing (two that stand at once, or one that dies meanwhile). Delays of messages are below `answerUs`.
+ */
+function electionBoundUs({ patienceMaxUs, answerUs, beatUs }: ElectionConfig): number {
+  return 2 * (patienceMaxUs + 2 * answerUs) + beatUs;
+}
 
 /** Functions that tests run as processes. */
 const LAB = {

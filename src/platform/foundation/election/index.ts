@@ -12,12 +12,7 @@ export type {
   ElectionStep,
   Leadership,
 } from "./election-protocol.ts";
-export {
-  ELECTION_DEFAULTS,
-  ELECTION_DEFECTS,
-  electionBoundUs,
-  electionRefusal,
-} from "./election-protocol.ts";
+export { ELECTION_DEFAULTS, ELECTION_DEFECTS, electionRefusal } from "./election-protocol.ts";
 export type { ElectionOptions } from "./election-server.ts";
 export { electionChild, electionModule } from "./election-server.ts";
 export type { ProtocolName } from "./election-state.ts";

@@ -1,22 +1,22 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BOOT } from "../../../dev/testkit/boot.ts";
-import { lanesToHex } from "../../../engine/base/index.ts";
+import { nodeLanes } from "../../../dev/testkit/node-lanes.ts";
+import { err, lanesToHex, type Result } from "../../../engine/base/index.ts";
 import {
   type Blocking,
   type Context,
   createCode,
   Node,
-  nodeLanes,
   type Pid,
   receiveWithin,
   restoreSnapshot,
   type Term,
   takeSnapshot,
 } from "../../../engine/kernel/index.ts";
-import { defineSupervisor, OTP_MODULES, supervisor } from "../../../engine/otp/index.ts";
+import { defineSupervisor, OTP_MODULES, supervisor, tryCall } from "../../../engine/otp/index.ts";
+import type { AppendError } from "./event-store.ts";
 import {
-  appendEvents,
   breadcrumbs,
   correlationChain,
   createEvent,
@@ -35,6 +35,16 @@ import {
   storeEvents,
   syncEvents,
 } from "./index.ts";
+
+/** Stores a batch, all or nothing, and waits for the sequence of its last event. */
+function* appendEvents(
+  ctx: Context,
+  events: readonly StoreEvent[],
+): Blocking<Result<number, AppendError | readonly ["unavailable", Term]>> {
+  const answer = yield* tryCall(ctx, EVENT_STORE, ["append", events]);
+  if (!answer.ok) return err(["unavailable", answer.error]);
+  return answer.value as Result<number, AppendError>;
+}
 
 type Script = (ctx: Context, say: (answer: unknown) => void) => Blocking<void>;
 

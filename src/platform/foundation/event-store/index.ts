@@ -9,14 +9,7 @@ export { EVENT_STORE, eventStoreModule, HOT_LIMIT } from "./event-store.ts";
 export { EVENT_STORE_EVENTS } from "./events.ts";
 export type { EventPage, EventQuery } from "./query.ts";
 export { breadcrumbs } from "./query.ts";
-export {
-  appendEvents,
-  correlationChain,
-  eventStoreChild,
-  queryEvents,
-  readEvents,
-  storeEvents,
-} from "./store-client.ts";
+export { correlationChain, eventStoreChild, queryEvents, readEvents, storeEvents } from "./store-client.ts";
 export {
   createEventTable,
   EVENT_RETENTION,

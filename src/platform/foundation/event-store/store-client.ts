@@ -1,25 +1,15 @@
 /** Storing events and asking for them, from processes of the store's node; and reading them as an observer. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import type { Blocking, Context, Node, Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, cast, namedServer, tryCall } from "../../../engine/otp/index.ts";
+import type { Context, Node } from "../../../engine/kernel/index.ts";
+import { type ChildSpec, cast, namedServer } from "../../../engine/otp/index.ts";
 import type { StoredEvent, StoreEvent } from "./event.ts";
-import { type AppendError, EVENT_STORE, type EventStoreConfig } from "./event-store.ts";
+import { EVENT_STORE, type EventStoreConfig } from "./event-store.ts";
 import { type EventPage, type EventQuery, queryRows } from "./query.ts";
 
 /** Hands events to the store and goes on at once; without a store they are lost (see `offerEvent`). */
 export function storeEvents(ctx: Context, events: readonly StoreEvent[]): void {
   cast(ctx, EVENT_STORE, ["store", events]);
-}
-
-/** Stores a batch, all or nothing, and waits for the sequence of its last event. */
-export function* appendEvents(
-  ctx: Context,
-  events: readonly StoreEvent[],
-): Blocking<Result<number, AppendError | readonly ["unavailable", Term]>> {
-  const answer = yield* tryCall(ctx, EVENT_STORE, ["append", events]);
-  if (!answer.ok) return err(["unavailable", answer.error]);
-  return answer.value as Result<number, AppendError>;
 }
 
 /** One page of events, read without a message. */

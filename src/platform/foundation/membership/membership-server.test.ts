@@ -9,6 +9,7 @@ import {
   takeSnapshot,
 } from "../../../engine/kernel/index.ts";
 import { MEMBERSHIP_EVENTS } from "./events.ts";
+import { isPresent } from "./member.ts";
 import {
   leave,
   type MembershipView,
@@ -23,12 +24,17 @@ import {
   membershipChild,
   membershipModule,
 } from "./membership-server.ts";
-import {
-  completenessViolationOf,
-  incarnationViolationOf,
-  membershipViolationOf,
-} from "./membership-violation.ts";
-import { completeSwimConfig, detectionBoundUs, SWIM_DEFECTS } from "./swim-config.ts";
+import { incarnationViolationOf, membershipViolationOf } from "./membership-violation.ts";
+import { completeSwimConfig, SWIM_DEFECTS } from "./swim-config.ts";
+import { detectionBoundUs } from "./testkit/detection-bound.ts";
+
+/** M3: `down` are nodes that have been down, or cut off from the view's node, for longer than `detectionBoundUs`. */
+function completenessViolationOf(view: MembershipView, down: readonly number[]): string | undefined {
+  const missed = view.members.find((member) => down.includes(member.node) && isPresent(member));
+  return missed === undefined
+    ? undefined
+    : `M3: n${view.node + 1} still takes n${missed.node + 1} for ${missed.status}`;
+}
 
 /** Functions that tests run as processes. */
 const LAB = {

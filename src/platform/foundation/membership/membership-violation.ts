@@ -8,7 +8,7 @@
  * M4  Every suspicion has an end, by which the suspect has refuted or is dead.
  */
 
-import { isPresent, memberOf, supersedes } from "./member.ts";
+import { memberOf, supersedes } from "./member.ts";
 import type { MembershipView } from "./membership-client.ts";
 
 /** M1 and M4, between two looks at one server. */
@@ -38,12 +38,4 @@ export function incarnationViolationOf(views: readonly MembershipView[]): string
     }
   }
   return undefined;
-}
-
-/** M3: `down` are nodes that have been down, or cut off from the view's node, for longer than `detectionBoundUs`. */
-export function completenessViolationOf(view: MembershipView, down: readonly number[]): string | undefined {
-  const missed = view.members.find((member) => down.includes(member.node) && isPresent(member));
-  return missed === undefined
-    ? undefined
-    : `M3: n${view.node + 1} still takes n${missed.node + 1} for ${missed.status}`;
 }

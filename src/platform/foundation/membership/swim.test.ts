@@ -2,8 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Member, type MemberStatus, memberOf, type Saying, supersedes } from "./member.ts";
 import { swimStep } from "./swim.ts";
-import { completeSwimConfig, detectionBoundUs, type SwimOptions, swimRefusal } from "./swim-config.ts";
+import { completeSwimConfig, type SwimOptions, swimRefusal } from "./swim-config.ts";
 import { createSwim, type Swim, type SwimEffects, type SwimInput, type SwimMessage } from "./swim-state.ts";
+import { detectionBoundUs } from "./testkit/detection-bound.ts";
 
 const PERIOD_US = 200_000;
 

@@ -2,10 +2,24 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type OtpWorld, otpWorld } from "../../../dev/testkit/otp-world.ts";
 import { ok } from "../../../engine/base/index.ts";
-import { type Context, error, Ref, receiveWithin } from "../../../engine/kernel/index.ts";
-import { call, startLink } from "../../../engine/otp/index.ts";
-import { poolModule, readPool, withSlot } from "./pool.ts";
-import { claimSlot, emptyPool, type PoolConfig, returnSlot } from "./pool-state.ts";
+import { type Context, error, type Process, Ref, receiveWithin } from "../../../engine/kernel/index.ts";
+import { call, serverStateOf, startLink } from "../../../engine/otp/index.ts";
+import { poolModule, withSlot } from "./pool.ts";
+import { claimSlot, emptyPool, type PoolConfig, type PoolState, returnSlot } from "./pool-state.ts";
+
+interface PoolReading {
+  readonly size: number;
+  readonly held: number;
+  readonly waiting: number;
+}
+
+/** How full a pool is, read without asking it. */
+function readPool(process: Process): PoolReading | undefined {
+  const server = serverStateOf(process);
+  if (server?.module !== poolModule.name) return undefined;
+  const { config, held, waiting } = server.state as PoolState;
+  return { size: config.size, held: held.length, waiting: waiting.length };
+}
 
 const PATIENCE_US = 1_000;
 

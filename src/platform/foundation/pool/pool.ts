@@ -4,14 +4,7 @@
  */
 
 import { err, type Result } from "../../../engine/base/index.ts";
-import {
-  type Blocking,
-  type Context,
-  isTagged,
-  type Process,
-  type Ref,
-  type Term,
-} from "../../../engine/kernel/index.ts";
+import { type Blocking, type Context, isTagged, type Ref, type Term } from "../../../engine/kernel/index.ts";
 import {
   type ChildSpec,
   cast,
@@ -21,7 +14,6 @@ import {
   noreply,
   replyTo,
   type ServerName,
-  serverStateOf,
   started,
   tryCall,
 } from "../../../engine/otp/index.ts";
@@ -84,18 +76,4 @@ export function* withSlot<T>(
     // A caller that catches the exception lives on, so the pool's monitor would never free the slot.
     cast(ctx, pool, ["return", ticket]);
   }
-}
-
-export interface PoolReading {
-  readonly size: number;
-  readonly held: number;
-  readonly waiting: number;
-}
-
-/** How full a pool is, read without asking it. */
-export function readPool(process: Process): PoolReading | undefined {
-  const server = serverStateOf(process);
-  if (server?.module !== POOL) return undefined;
-  const { config, held, waiting } = server.state as PoolState;
-  return { size: config.size, held: held.length, waiting: waiting.length };
 }

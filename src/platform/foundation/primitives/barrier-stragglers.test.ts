@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { CALM_NETWORK } from "../../../dev/testkit/raft/cluster.ts";
 import { ServiceCluster } from "../../../dev/testkit/raft/service-cluster.ts";
 import { type Context, receiveWithin } from "../../../engine/kernel/index.ts";
-import { awaitBarrier, PRIMITIVE_MODULES, primitivesChild } from "./index.ts";
+import { awaitBarrier, primitivesChild } from "./index.ts";
+import { PRIMITIVE_MODULES } from "./testkit/modules.ts";
 
 const ARRIVALS_MS = [50, 75, 180, 60, 200];
 

@@ -1,11 +1,5 @@
 /** Coordination primitives: locks with leases and fencing tokens, barriers, and several state machines on one log. */
 
-import type { Module } from "../../../engine/kernel/index.ts";
-import { BARRIER_MACHINE } from "./barrier-machine.ts";
-import { composeMachines } from "./composite.ts";
-import { LOCK_MACHINE } from "./lock-machine.ts";
-import { primitivesModule } from "./primitives-server.ts";
-
 export type { BarrierState } from "./barrier-machine.ts";
 export { BARRIER, BARRIER_MACHINE } from "./barrier-machine.ts";
 export type { Claim } from "./claim.ts";
@@ -19,12 +13,3 @@ export type { BarrierError, HeldLock, LockError, PrimitivesView } from "./primit
 export { acquireLock, awaitBarrier, readPrimitives, releaseLock } from "./primitives-client.ts";
 export { LOCK_IGNORES_LEASE, PRIMITIVES, primitivesChild, primitivesModule } from "./primitives-server.ts";
 export { holderViolationOf, overstayViolationOf, tokenViolationOf } from "./primitives-violation.ts";
-
-/** Locks and barriers on one log: `machine: "primitives_machine"`. */
-const MACHINE = composeMachines("primitives_machine", [LOCK_MACHINE as never, BARRIER_MACHINE as never]);
-
-/** Code a node needs beside the behaviours and the consensus server. */
-export const PRIMITIVE_MODULES: readonly Module[] = [
-  primitivesModule,
-  { name: MACHINE.name, callbacks: MACHINE },
-];

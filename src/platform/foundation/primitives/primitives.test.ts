@@ -16,13 +16,13 @@ import {
   holderViolationOf,
   LOCK_IGNORES_LEASE,
   overstayViolationOf,
-  PRIMITIVE_MODULES,
   PRIMITIVES,
   type PrimitivesView,
   primitivesChild,
   readPrimitives,
   releaseLock,
 } from "./index.ts";
+import { PRIMITIVE_MODULES } from "./testkit/modules.ts";
 
 const SECOND = 1_000_000;
 

@@ -34,7 +34,6 @@ export {
   getMetadata,
   isRegistered,
   registerAll,
-  registryStatistics,
   startLinkVia,
 } from "./registry-conveniences.ts";
 export { DEAD_HOLDERS } from "./registry-server.ts";

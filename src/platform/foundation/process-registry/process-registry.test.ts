@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { BOOT } from "../../../dev/testkit/boot.ts";
+import { nodeLanes } from "../../../dev/testkit/node-lanes.ts";
 import { lanesToHex } from "../../../engine/base/index.ts";
 import {
   type Blocking,
@@ -7,7 +8,6 @@ import {
   createCode,
   exitFromOutside,
   Node,
-  nodeLanes,
   type Pid,
   receive,
   receiveWithin,
@@ -37,7 +37,6 @@ import {
   register,
   registerAll,
   registryChild,
-  registryStatistics,
   startLinkVia,
   TWO_HOLDERS,
   unregister,
@@ -266,7 +265,6 @@ describe.each(BACKENDS)("on the %s backend", (backend) => {
         say(found.ok && found.value.map(({ key }) => key));
         say([yield* getMetadata(ctx, "prod", "a"), yield* getMetadata(ctx, "prod", "z")]);
         say([yield* isRegistered(ctx, "test", "a"), yield* isRegistered(ctx, "test", "b")]);
-        say(yield* registryStatistics(ctx));
       },
       { backend },
     );
@@ -278,16 +276,6 @@ describe.each(BACKENDS)("on the %s backend", (backend) => {
         { ok: false, error: "not_found" },
       ],
       [true, false],
-      {
-        ok: true,
-        value: {
-          total: 3,
-          namespaces: [
-            ["prod", 2],
-            ["test", 1],
-          ],
-        },
-      },
     ]);
   });
 

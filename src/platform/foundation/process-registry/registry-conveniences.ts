@@ -5,15 +5,7 @@ import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
 import { type StartResult, startLink } from "../../../engine/otp/index.ts";
 import type { Metadata, RegistryEntry } from "./entry.ts";
 import type { RegisterError, Registered } from "./registration.ts";
-import {
-  countEntries,
-  listEntries,
-  listNamespaces,
-  lookup,
-  type Registration,
-  register,
-  type Unavailable,
-} from "./registry-client.ts";
+import { listEntries, lookup, type Registration, register, type Unavailable } from "./registry-client.ts";
 
 export function* getMetadata(
   ctx: Context,
@@ -47,21 +39,6 @@ export function* registerAll(
   const results: Result<Registered, RegisterError | Unavailable>[] = [];
   for (const registration of registrations) results.push(yield* register(ctx, registration));
   return results;
-}
-
-type Statistics = { readonly total: number; readonly namespaces: readonly (readonly [string, number])[] };
-
-/** How many names are held, in all and in each namespace. */
-export function* registryStatistics(ctx: Context): Blocking<Result<Statistics, Unavailable>> {
-  const names = yield* listNamespaces(ctx);
-  if (!names.ok) return names;
-  const namespaces: (readonly [string, number])[] = [];
-  for (const namespace of names.value) {
-    const count = yield* countEntries(ctx, namespace);
-    if (!count.ok) return count;
-    namespaces.push([namespace, count.value]);
-  }
-  return ok({ total: namespaces.reduce((sum, [, count]) => sum + count, 0), namespaces });
 }
 
 /** Starts a gen_server under a name of this registry, as a `via` tuple does. A server that does not get the name is killed. */

@@ -5,7 +5,6 @@ import type { Blocking, Context, Process, Term } from "../../../engine/kernel/in
 import { serverStateOf, tryCall } from "../../../engine/otp/index.ts";
 import { SHARED_DATA, type SharedDataState } from "./data-server.ts";
 import type { Item, Kind } from "./kinds.ts";
-import type { VectorClock } from "./vector-clock.ts";
 
 /** `unavailable`: the local server did not answer; the operation may or may not have happened. */
 export type SharedDataError =
@@ -25,20 +24,7 @@ export function count(
   return ask(ctx, ["update", name, kind, ["add", by]]);
 }
 
-/** What a register holds: more than one value when writers knew nothing of each other. */
-export type RegisterValue = { readonly values: readonly Term[]; readonly context: VectorClock };
-
-/** Writes in place of what was read with this context, and beside what was not. */
-export function writeShared(
-  ctx: Context,
-  name: string,
-  value: Term,
-  context: VectorClock,
-): Blocking<Result<RegisterValue, SharedDataError>> {
-  return ask(ctx, ["update", name, "register", ["write", value, context as unknown as Term]]);
-}
-
-/** The value of a counter, or a `RegisterValue`, as this node knows it. */
+/** The value of a counter or register as this node knows it. */
 export function readShared(ctx: Context, name: string): Blocking<Result<Term, SharedDataError>> {
   return ask(ctx, ["read", name]);
 }

@@ -39,13 +39,6 @@ export const SHARED_DATA = "shared_data";
 /** Where a node keeps its actor and what it knew when it changed something last. */
 const DISK_KEY = "shared_data/own";
 
-/** Seeded bugs of this module, to show that the checkers find them. */
-export const SHARED_DATA_DEFECTS = [
-  "counter_merges_by_adding",
-  "counter_forgets_on_restart",
-  "counter_takes_last_heard",
-] as const;
-
 /** `nodes`: indexes of all that share the data, the own one among them. */
 export type SharedDataConfig = {
   readonly nodes: readonly number[];

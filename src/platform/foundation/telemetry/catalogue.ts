@@ -50,16 +50,3 @@ export function composeCatalogue(...parts: readonly Catalogue[]): Catalogue {
   }
   return all;
 }
-
-const UNITS: readonly (readonly [ending: string, unit: string])[] = [
-  ["Us", "µs"],
-  ["Ms", "ms"],
-  ["Seconds", "s"],
-  ["Bytes", "bytes"],
-  ["Share", "share"],
-];
-
-/** The unit a measurement's name ends with; empty for a plain number. */
-export function unitOf(measurement: string): string {
-  return UNITS.find(([ending]) => measurement.endsWith(ending))?.[1] ?? "";
-}

@@ -1,28 +1,25 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { histogramOf } from "../../../dev/testkit/histogram-of.ts";
+import { nodeLanes } from "../../../dev/testkit/node-lanes.ts";
 import { lanesToHex } from "../../../engine/base/index.ts";
 import {
-  type Blocking,
   type Context,
   createCode,
-  error,
   exitFromOutside,
   Node,
-  nodeLanes,
   restoreSnapshot,
   type Term,
   takeSnapshot,
   work,
 } from "../../../engine/kernel/index.ts";
-import { histogramOf, quantileOfHistogram } from "../../../engine/numeric/index.ts";
+import { quantileOfHistogram } from "../../../engine/numeric/index.ts";
 import { call, OTP_MODULES } from "../../../engine/otp/index.ts";
 import {
   type Catalogue,
   composeCatalogue,
-  execute,
   type MetricDefinition,
   type MetricReading,
-  measure,
   mergeMetrics,
   OPEN_SPANS_MAX,
   quantilesOf,
@@ -33,7 +30,6 @@ import {
   SERIES_PER_METRIC_MAX,
   telemetryModule,
   totalsOf,
-  unitOf,
 } from "./index.ts";
 
 const EVENTS = {
@@ -220,42 +216,6 @@ describe("record", () => {
     ]);
     expect(emitted).toHaveLength(3);
   });
-
-  test("execute takes numbers and words apart", () => {
-    const { emitted } = world([(ctx) => execute(ctx, "job.finished", { durationMs: 2 }, { agent: "a1" })]);
-    expect(emitted).toEqual([["job.finished", { agent: "a1", durationMs: 2 }]]);
-  });
-});
-
-describe("measure", () => {
-  const span = { finished: "job.finished", failed: "job.failed" };
-  const measured = (body: () => Blocking<unknown>) => {
-    const module = {
-      name: "m",
-      functions: { main: (ctx: Context) => measure(ctx, span, { agent: "a1" }, body) },
-    };
-    const node = new Node({ index: 0, seed: 1, code: createCode([module]) });
-    const emitted: [string, Term][] = [];
-    node.onEmit = (event, data) => emitted.push([event, data]);
-    node.boot(["m", "main", []], 0);
-    while (node.step());
-    return emitted;
-  };
-
-  test("records how long the work took in virtual time", () => {
-    const emitted = measured(function* () {
-      yield* work(2_500);
-    });
-    expect(emitted).toEqual([["job.finished", { agent: "a1", durationMs: 2.5 }]]);
-  });
-
-  test("records a crash and lets it go on", () => {
-    // biome-ignore lint/correctness/useYield: it crashes at once
-    const emitted = measured(function* () {
-      error("badarg");
-    });
-    expect(emitted).toEqual([["job.failed", { agent: "a1", durationMs: 0, reason: ["badarg", "$stack"] }]]);
-  });
 });
 
 describe("aggregates", () => {
@@ -363,15 +323,5 @@ describe("a catalogue", () => {
     expect(() => composeCatalogue(EVENTS, other)).toThrow("job.failed");
     expect(() => composeCatalogue({ Done: EVENTS["job.failed"] })).toThrow("Done");
     expect(Object.keys(composeCatalogue(EVENTS, EVENTS))).toEqual(["job.finished", "job.failed"]);
-  });
-
-  test("knows units by the end of a measurement's name", () => {
-    expect(["waitedUs", "durationMs", "sizeBytes", "lossShare", "term"].map(unitOf)).toEqual([
-      "µs",
-      "ms",
-      "bytes",
-      "share",
-      "",
-    ]);
   });
 });

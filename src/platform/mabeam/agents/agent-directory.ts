@@ -10,7 +10,7 @@
  * - Incarnations of an agent only grow, and survive the node: they are on its disk.
  */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, type Result } from "../../../engine/base/index.ts";
 import {
   type Context,
   getDoubleWritten,
@@ -80,12 +80,6 @@ function handleCall(
       const watched = [...state.watched.filter(({ agent }) => agent !== spec.id), { ref, agent: spec.id }];
       return reply(incarnation, { watched });
     }
-    case "register":
-      return reply(register(ctx, subject as AgentSpec) as Term, state);
-    case "move":
-      return reply(move(ctx, subject as string, extra as AgentEvent) as Term, state);
-    case "forget":
-      return reply(forget(ctx, subject as string) as Term, state);
     default:
       return reply(err("unknown_request"), state);
   }
@@ -126,14 +120,6 @@ function enter(ctx: Context, spec: AgentSpec, pid: Pid): number {
   return incarnation;
 }
 
-function register(ctx: Context, spec: AgentSpec): Result<AgentStatus> {
-  const known = lookUpAgent(ctx, spec.id);
-  if (known !== undefined) return err(`${spec.id} is ${known.status} already`);
-  const never = { pid: null, isWanted: false, incarnation: 0, restarts: 0, lastReason: null };
-  put(ctx, { spec, status: "registered", ...never });
-  return ok("registered");
-}
-
 function move(ctx: Context, agent: string, event: AgentEvent): Result<AgentStatus> {
   const entry = lookUpAgent(ctx, agent);
   if (entry === undefined) return err(`there is no agent ${agent} on ${ctx.nodeName}`);
@@ -141,14 +127,6 @@ function move(ctx: Context, agent: string, event: AgentEvent): Result<AgentStatu
   const isWanted = entry.isWanted && event !== "stop" && event !== "retire";
   if (status.ok) put(ctx, { ...entry, status: status.value, isWanted });
   return status;
-}
-
-function forget(ctx: Context, agent: string): Result<AgentStatus> {
-  const entry = lookUpAgent(ctx, agent);
-  if (entry === undefined) return err(`there is no agent ${agent} on ${ctx.nodeName}`);
-  if (entry.pid !== null) return err(`${agent} is ${entry.status}: stop it first`);
-  ctx.tableDelete(AGENT_DIRECTORY, agent);
-  return ok("stopped");
 }
 
 function noteEnd(ctx: Context, agent: string, reason: Term): void {

@@ -1,13 +1,5 @@
 /** Supervised learning agents, their directory, their saved state, and the tree they live in. */
 
-export {
-  registerAgent,
-  resumeAgent,
-  startAgent,
-  stopAgent,
-  suspendAgent,
-  unregisterAgent,
-} from "./agent-control.ts";
 export type { AgentEntry } from "./agent-directory.ts";
 export { AGENT_DIRECTORY, listAgents, lookUpAgent } from "./agent-directory.ts";
 export type { AgentSpec, Capability } from "./agent-spec.ts";
@@ -24,7 +16,7 @@ export { LEARNER_PACE } from "./learner-config.ts";
 export type { LearnerState } from "./learner-state.ts";
 export { initialModelOf, newLearnt, optionsOf, optionsWith, VOTES_KEPT } from "./learner-state.ts";
 export type { AgentEvent, AgentStatus } from "./lifecycle.ts";
-export { hasProcess, nextStatus } from "./lifecycle.ts";
+export { nextStatus } from "./lifecycle.ts";
 export { AGENT_MODULES } from "./modules.ts";
 export type { AgentNodeConfig } from "./node-children.ts";
 export { AGENTS, agentNodeChildren } from "./node-children.ts";

@@ -1,6 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type AgentEvent, type AgentStatus, hasProcess, nextStatus } from "./lifecycle.ts";
+import { type AgentEvent, type AgentStatus, nextStatus } from "./lifecycle.ts";
+
+/** True while a process of the agent is or may be there. */
+function hasProcess(status: AgentStatus): boolean {
+  return status !== "registered" && status !== "stopped" && status !== "failed";
+}
 
 const events = fc.constantFrom<AgentEvent>(
   "start",

@@ -77,11 +77,6 @@ export function nextStatus(status: AgentStatus, event: AgentEvent): Result<Agent
   return err(`an agent that is ${status} cannot ${VERBS[event]}; possible: ${possible}`);
 }
 
-/** True while a process of the agent is or may be there. */
-export function hasProcess(status: AgentStatus): boolean {
-  return status !== "registered" && status !== "stopped" && status !== "failed";
-}
-
 const VERBS: Readonly<Record<AgentEvent, string>> = {
   start: "start",
   started: "have started",

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from "vitest";
+import type { ProposalView } from "../../../dev/testkit/agents/read-variables.ts";
 import { Team } from "../../../dev/testkit/agents/team.ts";
 import type { TeamOptions } from "../../../dev/testkit/agents/team-code.ts";
 import { resumePrng } from "../../../engine/base/index.ts";
-import type { ProposalView } from "../coordination/index.ts";
 import { readDirectory } from "./read-agent.ts";
 
 const SECOND = 1_000_000;

@@ -20,8 +20,6 @@ export {
   createCoordinationMonitor,
 } from "./participant-monitor.ts";
 export type { ProposeRequest, RequestedChange } from "./propose.ts";
-export type { AgentStage, ElectorView, ProposalView, VariablesView } from "./read-variables.ts";
-export { readVariables } from "./read-variables.ts";
 export type { ReadLevel, ReadResult, ReadValue } from "./reads.ts";
 export { read } from "./reads.ts";
 export type { Phase, SessionStatus, SessionTrace, TracedMessage } from "./session-trace.ts";

@@ -55,16 +55,6 @@ function square(value: number): number {
   return value * value;
 }
 
-/** The cross-entropy of each row, in nats: what a paired comparison of two models needs. */
-export function lossesOf(model: Model | PackedModel, dataset: Dataset): Float64Array {
-  checkFit(model, dataset);
-  return lossesOfRows(
-    borrowWorkspace(model, dataset),
-    dataset,
-    Uint32Array.from({ length: dataset.rows }, (_, row) => row),
-  );
-}
-
 /** The cross-entropy of each of the chosen rows under the model in the workspace. */
 export function lossesOfRows(work: Workspace, dataset: Dataset, chosen: Uint32Array): Float64Array {
   const losses = new Float64Array(chosen.length);

@@ -11,7 +11,7 @@ export type { DigitsError } from "./digits-format.ts";
 export { decodeDigits, PIXEL_MAX, splitDigits } from "./digits-format.ts";
 export { digitsOf } from "./digits-module.ts";
 export type { Evaluation } from "./evaluation.ts";
-export { emptyPredictions, evaluate, lossesOf } from "./evaluation.ts";
+export { emptyPredictions, evaluate } from "./evaluation.ts";
 export type { Push, SharedModel } from "./gradient.ts";
 export { pushOf, withPushes } from "./gradient.ts";
 export { applyLayers, flopsOfLayers } from "./inference.ts";
@@ -24,7 +24,6 @@ export {
   DIGITS_SHAPE,
   initModel,
   packModel,
-  unpackModel,
   WEIGHT_MAX,
   weightCount,
 } from "./model.ts";

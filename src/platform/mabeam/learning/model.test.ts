@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { lossesOf } from "../../../dev/testkit/learning/losses.ts";
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Dataset, Model, PackedModel } from "./index.ts";
 import {
@@ -8,15 +9,18 @@ import {
   compareValues,
   evaluate,
   initModel,
-  lossesOf,
   packModel,
   startBatches,
   trainOnRows,
   trainSteps,
-  unpackModel,
   WEIGHT_MAX,
   weightCount,
 } from "./index.ts";
+
+/** The model in double precision, each number exactly the same. */
+function unpackModel({ shape, weights, velocity }: PackedModel): Model {
+  return { shape, weights: new Float64Array(weights), velocity: new Float64Array(velocity) };
+}
 
 /** Not a multiple of eight, so that every path of the hidden sums is taken. */
 const SHAPE = { inputs: 7, hidden: 11, outputs: 3 };

@@ -84,11 +84,6 @@ export function packModel({ shape, weights, velocity }: Model): PackedModel {
   return { shape, weights: new Float32Array(weights), velocity: new Float32Array(velocity) };
 }
 
-/** The model in double precision, each number exactly the same. */
-export function unpackModel({ shape, weights, velocity }: PackedModel): Model {
-  return { shape, weights: new Float64Array(weights), velocity: new Float64Array(velocity) };
-}
-
 /**
  * Gossip averaging: (1 − weight) · mine + weight · theirs, in the precision of mine; the momentum stays my own. Both must have
  * one shape and, to be useful, descend from one initial model: the units of independently drawn networks do not correspond.

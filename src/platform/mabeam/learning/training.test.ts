@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { lossesOf } from "../../../dev/testkit/learning/losses.ts";
 import { createLanes, createPrng, lanesToHex, mixNumber } from "../../../engine/base/index.ts";
 import type { Dataset, Model } from "./index.ts";
 import {
@@ -9,7 +10,6 @@ import {
   drawRows,
   evaluate,
   initModel,
-  lossesOf,
   packModel,
   shard,
   splitDigits,

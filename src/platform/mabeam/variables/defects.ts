@@ -31,14 +31,6 @@ export const FORGETS_INCARNATION = "agent_incarnation_forgotten";
 /** A linearizable read that takes the copy of its node for the truth. */
 export const READS_COPY = "read_from_copy";
 
-/** All names that may be switched on in a run. */
-export const VARIABLE_DEFECTS = [
-  ...MACHINE_DEFECTS,
-  KEEPS_OLD_VERSION,
-  FORGETS_INCARNATION,
-  READS_COPY,
-] as const;
-
 const MACHINE = "variables_machine";
 
 /** Name of the machine module with one seeded bug, or of the sound one. */

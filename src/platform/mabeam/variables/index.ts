@@ -30,7 +30,6 @@ export {
   MACHINE_DEFECTS,
   machineNameFor,
   READS_COPY,
-  VARIABLE_DEFECTS,
 } from "./defects.ts";
 export { VARIABLE_EVENTS } from "./events.ts";
 export type { Guard, HealthReport } from "./guard.ts";

@@ -86,13 +86,3 @@ function partnerTowards(scene: Scene, mark: number, direction: 1 | -1): number {
   }
   return best;
 }
-
-/** The other ends of all messages of a mark. */
-export function partnersOf(scene: Scene, mark: number): number[] {
-  const partners: number[] = [];
-  for (let i = 0; i < scene.messages.length; i += 2) {
-    if (scene.messages[i] === mark) partners.push(scene.messages[i + 1] as number);
-    else if (scene.messages[i + 1] === mark) partners.push(scene.messages[i] as number);
-  }
-  return partners;
-}

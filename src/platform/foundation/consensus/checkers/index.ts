@@ -18,9 +18,6 @@ import { oneVote, termMonotonic } from "./term-and-vote.ts";
 import { leaderUndisturbed } from "./undisturbed.ts";
 import { voteFreshness } from "./vote-freshness.ts";
 
-export type { DefectCase } from "./defects.ts";
-export { RAFT_DEFECT_CASES } from "./defects.ts";
-
 /**
  * All of them, in the order of the invariants R1 … R19, R21, R24 … R26. Only R12 goes before R11: who has lost a committed entry
  * has a log that ends too early, too.

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Cluster } from "../../../../dev/testkit/raft/cluster.ts";
+import { RAFT_DEFECT_CASES } from "../../../../dev/testkit/raft/defect-cases.ts";
 import { runStorm } from "../../../../dev/testkit/raft/storm.ts";
 import { EVENT_KIND, type Node, type Pid, type Process } from "../../../../engine/kernel/index.ts";
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
@@ -16,7 +17,7 @@ import {
 } from "../index.ts";
 import { appendEntries, EMPTY_LOG } from "../log.ts";
 import { ALL_CHANGES } from "./change-bits.ts";
-import { RAFT_CHECKERS, RAFT_DEFECT_CASES } from "./index.ts";
+import { RAFT_CHECKERS } from "./index.ts";
 
 const PATIENCE_MS = 60_000;
 

@@ -3,7 +3,7 @@
  * message loss that exposes it.
  */
 
-import type { RaftDefect } from "../raft-config.ts";
+import type { RaftDefect } from "../../../platform/foundation/consensus/raft-config.ts";
 
 export interface DefectCase {
   readonly defect: RaftDefect;

@@ -2,6 +2,7 @@
 
 import type { Process } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
+import { type CoordinatorState, VARIABLES } from "../../../platform/mabeam/coordination/coordinator-state.ts";
 import {
   type AgentRecord,
   agentsOf,
@@ -10,8 +11,7 @@ import {
   type ProposalState,
   type Variable,
   variablesOf,
-} from "../variables/index.ts";
-import { type CoordinatorState, VARIABLES } from "./coordinator-state.ts";
+} from "../../../platform/mabeam/variables/index.ts";
 
 /** How far an elector has come with a proposal. */
 export type AgentStage = "asked" | "voted" | "switched";

@@ -1,0 +1,12 @@
+/** The digest of a node's state, for tests that compare two runs. */
+
+import { createLanes, type Lanes } from "../../engine/base/index.ts";
+import type { Node } from "../../engine/kernel/node.ts";
+import { mixNode } from "../../engine/kernel/state-digest.ts";
+
+/** Digest of one node alone, for finding which node diverged first. */
+export function nodeLanes(node: Node): Lanes {
+  const lanes = createLanes(node.index);
+  mixNode(lanes, node);
+  return lanes;
+}
