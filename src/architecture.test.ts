@@ -60,7 +60,7 @@ const architecture: Architecture = {
       [...analysis, "feature", "catalog", "host", "api", "cli"],
       ["node:*"],
     ),
-    feature: { ...layer("features/", analysis), npm: ["valibot"] },
+    feature: layer("features/", analysis),
     // The page must not reach the command line through the catalog.
     "command catalog": layer("catalog/generated/commands\\.ts", ["feature commands", "cli"], []),
     catalog: layer("catalog/", [...analysis, "feature", "feature view", "feature ui", "host", "web"], []),

@@ -4,6 +4,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 
 export const manifest = {
   id: "agent-memory",
+  npm: ["valibot"],
   title: "Agent memory",
   platformFeature: {
     id: "agent-memory",

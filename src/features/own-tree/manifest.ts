@@ -4,6 +4,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 
 export const manifest = {
   id: "own-tree",
+  npm: ["valibot"],
   title: "Your supervision tree",
   scenarios: [
     {

@@ -4,6 +4,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 
 export const manifest = {
   id: "serving",
+  npm: ["valibot"],
   title: "Model serving",
   platformFeature: {
     id: "serving",
