@@ -88,6 +88,28 @@ describe("proposeVariableChange", () => {
     expect(reports.map(({ data }) => data)).toEqual(["not_permitted"]);
   });
 
+  it("takes and gives a structured value as data, as does onVote", async () => {
+    const service = scripted(function* (ctx) {
+      yield* sleepUntil(ctx, 1_500);
+      const outcome = yield* proposeVariableChange(ctx, "retry", { tries: 2 });
+      report(ctx, outcome.ok && outcome.value.value);
+    });
+    const feature = defineFeature({
+      id: "mine",
+      variables: [
+        { name: "retry", type: "structured", initial: { tries: 9 }, measure: ({ tries }) => tries },
+      ],
+      services: [service],
+      agent: { state: null, onVote: (ctx, { changes }) => report(ctx, changes) },
+    });
+    const options = { until: "2500ms", parameters: { nodes: 1 } };
+    const { reports } = await runPlatform(definePlatform({ features: [feature] }), options);
+    expect(reports.map(({ data }) => data)).toEqual([
+      [{ variable: "retry", from: { tries: 9 }, to: { tries: 2 } }],
+      { tries: 2 },
+    ]);
+  });
+
   it("reports a rejection", async () => {
     const { reports } = await runPlatform(proposing("service", "batch_size", 128, "reject"), {
       until: "2500ms",

@@ -3,6 +3,7 @@
 import { err, ok } from "../engine/base/index.ts";
 import { receiveWithin } from "../engine/kernel/index.ts";
 import { tryCall } from "../engine/otp/index.ts";
+import { decodedValue } from "../platform/cluster/index.ts";
 import { localView, type ProposeResult, VARIABLES } from "../platform/mabeam/coordination/index.ts";
 import {
   changeOf,
@@ -13,18 +14,19 @@ import {
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import { requireName, requirePlatform } from "./features/on-platform.ts";
 import { SERVICE_NAMES } from "./features/services.ts";
-import type { Blocking, Context } from "./processes.ts";
+import type { Blocking, Context, Term } from "./processes.ts";
 import type { PlatformResult } from "./services.ts";
 
-type Value = number | string | boolean;
-
-type Consensus = {
+type Consensus<Value> = {
   /** The proposal's id, which is also the correlation id of its events. */
   readonly proposal: string;
   /** The value that took effect. A protocol that negotiates may have amended it. */
   readonly value: Value;
   readonly version: number;
 };
+
+/** An amended value is not the literal that was proposed. */
+type Widened<Value> = Value extends number ? number : Value;
 
 const TIMEOUT_US = 30_000_000;
 const TIMEOUT_MAX_US = 600_000_000;
@@ -47,12 +49,12 @@ const ENDINGS: Readonly<Record<string, string>> = {
  * const outcome = yield* proposeVariableChange(ctx, "learning_rate", 0.03);
  * outcome.ok && outcome.value.version; // => 2
  */
-export function* proposeVariableChange(
+export function* proposeVariableChange<Value extends Term>(
   ctx: Context,
   variable: string,
   value: Value,
   options: { readonly timeoutUs?: number } = {},
-): Blocking<PlatformResult<Consensus>> {
+): Blocking<PlatformResult<Consensus<Widened<Value>>>> {
   requirePlatform(ctx, "proposeVariableChange");
   requireName("proposeVariableChange", "the variable's name", variable);
   refuseUnknown("proposeVariableChange", options, ["timeoutUs"]);
@@ -67,7 +69,8 @@ export function* proposeVariableChange(
   const id = answer[0] === "ok" ? answer[1] : answer[1] && `${answer[1].session}:${answer[1].sequence}`;
   while (id !== null && ctx.now() < deadlineUs) {
     const proposal = findProposal(localView(ctx), id);
-    if (proposal !== undefined && !isUndecidedOrPending(proposal.state)) return outcomeOf(proposal, variable);
+    if (proposal !== undefined && !isUndecidedOrPending(proposal.state))
+      return outcomeOf(ctx, proposal, variable);
     yield* receiveWithin(Math.min(POLL_US, deadlineUs - ctx.now()), () => false);
   }
   return err({
@@ -76,10 +79,14 @@ export function* proposeVariableChange(
   });
 }
 
-function outcomeOf(proposal: Proposal, variable: string): PlatformResult<Consensus> {
+function outcomeOf<Value>(
+  ctx: Context,
+  proposal: Proposal,
+  variable: string,
+): PlatformResult<Consensus<Value>> {
   const { id, number, state } = proposal;
   const { value, version = 0 } = changeOf(proposal, variable) ?? {};
-  if (version > 0) return ok({ proposal: id, value: value as Value, version });
+  if (version > 0) return ok({ proposal: id, value: decodedValue(ctx, variable, value) as Value, version });
   return err({ type: state, message: `proposal ${number} on ${variable} ${ENDINGS[state]}` });
 }
 

@@ -123,8 +123,8 @@ describe("the catalogue", () => {
   });
 });
 
-/** Literal names in `emit("…"`, `record(ctx, "…"` and their like. */
+/** Literal names in `emit("…"`, `record(ctx, "…"` and their like. `recordHotCall` takes the id of a call instead. */
 function emittedIn(source: string): string[] {
-  const call = /\b(?:emit\(\s*|(?:record\w*|execute)\(\s*ctx,\s*)"([^"]+)"/g;
+  const call = /\b(?:emit\(\s*|(?:record(?!HotCall)\w*|execute)\(\s*ctx,\s*)"([^"]+)"/g;
   return Array.from(source.matchAll(call), (match) => match[1] as string);
 }

@@ -2,7 +2,12 @@
 
 import type { Context, Term } from "../../engine/kernel/index.ts";
 import { reportRefused } from "../../engine/world/outcomes.ts";
-import { type AgentRole, type AgentState, roleState } from "../../platform/cluster/index.ts";
+import {
+  type AgentRole,
+  type AgentState,
+  changesForPolicy,
+  roleState,
+} from "../../platform/cluster/index.ts";
 import { saveAgent } from "../../platform/mabeam/agents/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { AgentBehaviour, AgentFacts } from "../feature-options.ts";
@@ -86,12 +91,7 @@ export function ownRole(where: string, featureId: string, behaviour: AgentBehavi
           ),
     beforeVote(ctx, agent, { proposal, decision }) {
       if (read(agent) === undefined || behaviour.onVote === undefined) return undefined;
-      const changes = proposal.changes.map(({ variable, baseValue, value }) => ({
-        variable,
-        from: baseValue,
-        to: value,
-      }));
-      const ballot = { proposer: proposal.proposer, changes, decision };
+      const ballot = { proposer: proposal.proposer, changes: changesForPolicy(ctx, proposal), decision };
       const vote = checkedVote(
         `${where}: onVote`,
         behaviour.onVote(ctx, ballot, read(agent), factsOf(agent)),

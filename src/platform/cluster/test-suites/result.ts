@@ -8,8 +8,6 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { taskAsync, taskAwait } from "../../../engine/otp/index.ts";
-import type { MessagesFor } from "../../../engine/world/messages.ts";
-import type { Catalogue } from "../../foundation/telemetry/index.ts";
 
 /** Module and registered name. */
 export const TEST_RUNNER = "test_runner";
@@ -30,19 +28,6 @@ export type TestResult = Outcome & {
   readonly run: number;
   readonly atUs: number;
 };
-
-export const TEST_EVENTS = {
-  "test.finished": {
-    description: "A test of the platform's own suites has a verdict.",
-    importance: 1,
-    measurements: [],
-    metadata: ["suite", "test", "verdict"],
-  },
-} as const satisfies Catalogue;
-
-export const TEST_MESSAGES = {
-  "test.finished": { operator: "Test “{test}” of the {suite} suite: {verdict}." },
-} as const satisfies MessagesFor<typeof TEST_EVENTS>;
 
 export function report(ctx: Context, outcome: Outcome): void {
   ctx.send(TEST_RUNNER, ["outcome", outcome]);

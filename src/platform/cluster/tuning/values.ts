@@ -5,14 +5,14 @@ import { localView } from "../../mabeam/coordination/index.ts";
 import { decodeValue, type Proposal, type VariableValue, variableOf } from "../../mabeam/variables/index.ts";
 import { FEATURE_VARIABLES } from "./feature-variable.ts";
 
-function decoded(ctx: Context, name: string, value: VariableValue | undefined): Term {
+export function decodedValue(ctx: Context, name: string, value: VariableValue | undefined): Term {
   const own = FEATURE_VARIABLES.valuesIn(ctx).find(({ spec }) => spec.name === name);
   return own === undefined ? value : decodeValue(own.spec, value ?? own.spec.initial);
 }
 
 /** The newest value that this node knows. Until it knows one, a feature's variable has its initial value. */
 export function currentValue(ctx: Context, name: string): Term {
-  return decoded(ctx, name, variableOf(localView(ctx), name)?.value);
+  return decodedValue(ctx, name, variableOf(localView(ctx), name)?.value);
 }
 
 /** A proposal as voting policies get it. */
@@ -22,7 +22,7 @@ export function changesForPolicy(
 ): readonly { readonly variable: string; readonly from: Term; readonly to: Term }[] {
   return changes.map(({ variable, baseValue, value }) => ({
     variable,
-    from: decoded(ctx, variable, baseValue),
-    to: decoded(ctx, variable, value),
+    from: decodedValue(ctx, variable, baseValue),
+    to: decodedValue(ctx, variable, value),
   }));
 }

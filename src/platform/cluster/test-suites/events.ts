@@ -1,0 +1,12 @@
+/** The event of the test runner. */
+
+import type { Catalogue } from "../../foundation/telemetry/index.ts";
+
+export const TEST_EVENTS = {
+  "test.finished": {
+    description: "A test of the platform's own suites has a verdict.",
+    importance: 1,
+    measurements: [],
+    metadata: ["suite", "test", "verdict"],
+  },
+} as const satisfies Catalogue;
