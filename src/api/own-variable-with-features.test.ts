@@ -1,4 +1,4 @@
-// A user's variable beside the built-in features that watch or limit an agent's trials.
+// A user's variable beside the built-in features that watch or limit trials and proposals.
 
 import { expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
@@ -6,7 +6,10 @@ import { optionsFor } from "../dev/testkit/sim/open-run.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
 import { readEntries } from "../features/agent-memory/readings.ts";
 import { readDevices } from "../features/edge/readings.ts";
+import { createCoordinationView } from "../features/protocols/view/coordination-view.ts";
 import { defineFeature } from "./define-feature.ts";
+import { definePlatform } from "./define-platform.ts";
+import { runTuning } from "./testkit/tuning.ts";
 
 function runWith(id: string, parameters: Parameters, measure: (agent: string) => void = () => {}) {
   const variable = {
@@ -53,4 +56,43 @@ test.each([
   const nodes = runWith("edge", device, (agent) => measurers.add(agent));
   expect(measurers.has("agent_04")).toBe(isMeasured);
   expect(readDevices(nodes)[0].declined > 0).toBe(!isMeasured);
+});
+
+const policies = definePlatform({
+  features: [
+    defineFeature({
+      id: "policies",
+      defaults: { trialEveryTasks: 0 },
+      variables: [
+        {
+          name: "eviction",
+          type: "choice",
+          choices: ["fifo", "lru"],
+          initial: "fifo",
+          measure: (one) => one.length,
+        },
+        { name: "is_pinned", type: "boolean", initial: false, writers: ["agent"] },
+      ],
+    }),
+  ],
+});
+
+test("an operator may propose it, unless only agents may write it", async () => {
+  const faults = [
+    "at 1100 ms: have bob propose eviction = lru",
+    "at 1200 ms: have alice propose eviction = lru",
+    "at 1300 ms: have alice propose is_pinned = true",
+    "at 1400 ms: have alice propose max_learning_rate = 0.5",
+  ];
+  const options = { parameters: { with: "security" }, faults, until: "2500ms" };
+  const { report, currentOf, violations } = await runTuning(policies, options);
+  expect(violations).toEqual([]);
+  expect(report.refused.map(({ atUs }) => atUs)).toEqual([1_100_000, 1_300_000, 1_400_000]);
+  expect(["eviction", "is_pinned", "max_learning_rate"].map(currentOf)).toEqual(["lru", false, 1]);
+});
+
+test("the Coordination page offers it if agents vote on it", async () => {
+  const { run } = await runTuning(policies, { until: "1s" });
+  const { variables } = createCoordinationView().render(run, { playing: false }, {}).data;
+  expect(variables.map(({ name }) => name)).toEqual(["learning_rate", "momentum", "batch_size", "eviction"]);
 });

@@ -1,6 +1,7 @@
 /** The Coordination page: how the agents decide, message by message, and what each protocol costs. */
 import type { ReactNode } from "react";
 import type { LensProps } from "../../../web/lens.ts";
+import { parseBySpec } from "../../../web/pages/variables/variable-values.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
@@ -17,16 +18,6 @@ import { ExplanationCard, Highlights, SequenceCard, SessionsCard } from "./sessi
 import "./coordination.css";
 
 type Props = LensProps<"coordination">;
-
-const PROPOSAL_FIELDS: readonly Field[] = [
-  {
-    name: "variable",
-    label: "Variable",
-    type: "choice",
-    choices: ["learning_rate", "momentum", "batch_size"],
-  },
-  { name: "value", label: "Value", type: "number", min: 0 },
-];
 
 function statsOf({ costs, metric, accuracy }: CoordinationData): readonly Stat[] {
   const { decided, expired, decisionMs, messages, fanIn } = costs;
@@ -75,6 +66,29 @@ function Toolbar({ data }: { readonly data: CoordinationData }): ReactNode {
   );
 }
 
+function ProposalForm({
+  variables,
+  act,
+}: Pick<CoordinationData, "variables"> & Pick<Props, "act">): ReactNode {
+  return (
+    <Form
+      label="Proposal"
+      fields={[
+        { name: "variable", label: "Variable", type: "choice", choices: variables.map(({ name }) => name) },
+        { name: "value", label: "Value", type: "text" },
+      ]}
+      values={{ variable: "learning_rate", value: "0.9" }}
+      submitLabel="Propose"
+      onSubmit={({ variable, value }) => {
+        const spec = variables.find(({ name }) => name === variable);
+        if (spec === undefined) return "The cluster has not declared its variables yet.";
+        const parsed = parseBySpec(spec, String(value));
+        return parsed.ok ? act({ kind: "propose", target: spec.name, value: parsed.value }) : parsed.message;
+      }}
+    />
+  );
+}
+
 function Experiments({ data, act }: { readonly data: CoordinationData } & Pick<Props, "act">): ReactNode {
   const { agents, behaviours } = data;
   const byzantine = agents.filter(({ behaviour }) => behaviour !== "correct");
@@ -85,15 +99,7 @@ function Experiments({ data, act }: { readonly data: CoordinationData } & Pick<P
   return (
     <Grid>
       <Card title="Start a session" hint="Try a value that is far too large">
-        <Form
-          label="Proposal"
-          fields={PROPOSAL_FIELDS}
-          values={{ variable: "learning_rate", value: 0.9 }}
-          submitLabel="Propose"
-          onSubmit={({ variable, value }) =>
-            act({ kind: "propose", target: String(variable), value: Number(value) })
-          }
-        />
+        <ProposalForm variables={data.variables} act={act} />
       </Card>
       <Card
         title="Byzantine agents"
@@ -148,7 +154,7 @@ export function Lens({ assigns: { data }, act, params, setParams }: Props): Reac
       {shown === null ? (
         <Card title="No session yet">
           <p className="coordination-note">
-            A session starts when an agent, or you, proposes a new value for a hyperparameter.
+            A session starts when an agent, or you, proposes a new value for a variable.
           </p>
         </Card>
       ) : (

@@ -5,6 +5,7 @@ import type { SessionCosts } from "../../../platform/cluster/index.ts";
 import type { TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { Behaviour, ProtocolName } from "../../../platform/mabeam/protocols/index.ts";
+import type { VariableSpec } from "../../../platform/mabeam/variables/index.ts";
 
 export interface SessionRow {
   readonly number: number;
@@ -59,6 +60,8 @@ export interface CoordinationData {
   readonly protocols: readonly ProtocolName[];
   readonly behaviours: readonly Behaviour[];
   readonly agents: readonly { readonly agent: string; readonly behaviour: Behaviour }[];
+  /** Those that change by a vote, and so in a session. */
+  readonly variables: readonly VariableSpec[];
   readonly costs: SessionCosts;
   readonly metric: Metric;
   readonly accuracy: number | null;

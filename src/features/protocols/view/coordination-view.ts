@@ -72,12 +72,16 @@ function readCoordination(run: Run, wanted: number): CoordinationData | null {
     sessions.find(({ number }) => number === wanted) ??
     sessions.find(({ messages }) => messages.length > 0) ??
     sessions[0];
-  const members = readTeam(nodes).roster.filter(({ desired }) => desired !== "retired");
+  const { roster, variables } = readTeam(nodes);
+  const members = roster.filter(({ desired }) => desired !== "retired");
   return {
     protocol,
     protocols: PROTOCOLS,
     behaviours: AGENT_BEHAVIOURS,
     agents: members.map(({ agent }) => ({ agent, behaviour: readBehaviour(nodes, agent) })),
+    variables: Object.values(variables)
+      .map(({ spec }) => spec)
+      .filter(({ conflictRule = "consensus" }) => conflictRule === "consensus"),
     costs: costsOf(sessions),
     metric: readMetric(nodes),
     accuracy: takePlatformSample(nodes).accuracy?.mean ?? null,

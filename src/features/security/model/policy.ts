@@ -9,7 +9,8 @@ export interface Permission {
   readonly except?: readonly string[];
 }
 
-const TUNED = ["learning_rate", "momentum", "batch_size"];
+/** An operator may propose the tuned hyperparameters and the variables of features, but not these. */
+const NOT_FOR_OPERATORS = ["weight_decay", "max_learning_rate"];
 const VOTE: Permission = { actions: ["vote"], resources: "any" };
 
 export const PERMISSIONS: Readonly<Record<Role, readonly Permission[]>> = {
@@ -21,7 +22,7 @@ export const PERMISSIONS: Readonly<Record<Role, readonly Permission[]>> = {
     { actions: ["propose"], resources: "any", except: ["weight_decay"] },
   ],
   operator: [
-    { actions: ["propose"], resources: TUNED },
+    { actions: ["propose"], resources: "any", except: NOT_FOR_OPERATORS },
     { actions: ["suspend", "resume"], resources: "any" },
   ],
   admin: [{ actions: "any", resources: "any" }],

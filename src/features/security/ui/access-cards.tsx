@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { LensProps } from "../../../web/lens.ts";
+import { parseBySpec } from "../../../web/pages/variables/variable-values.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid } from "../../../web/parts/page.tsx";
@@ -56,7 +57,7 @@ interface FormsProps extends Pick<LensProps<"security">, "act"> {
   readonly data: SecurityData;
 }
 
-export function AccessForms({ data: { principals, agents, values }, act }: FormsProps): ReactNode {
+export function AccessForms({ data: { principals, agents, variables }, act }: FormsProps): ReactNode {
   const user = choice("user", "User", USERS);
   return (
     <Grid columnMinPx={300}>
@@ -65,14 +66,22 @@ export function AccessForms({ data: { principals, agents, values }, act }: Forms
           label="Propose as a user"
           fields={[
             user,
-            choice("target", "Variable", Object.keys(values)),
-            { name: "value", label: "Value", type: "number" },
+            choice(
+              "target",
+              "Variable",
+              variables.map(({ name }) => name),
+            ),
+            { name: "value", label: "Value", type: "text" },
           ]}
-          values={{ user: "bob", target: "momentum", value: 0.7 }}
+          values={{ user: "bob", target: "momentum", value: "0.7" }}
           submitLabel="Propose"
-          onSubmit={({ user, target, value }) =>
-            act({ kind: "propose_as", user: String(user), target: String(target), value: Number(value) })
-          }
+          onSubmit={({ user, target, value }) => {
+            const spec = variables.find(({ name }) => name === target);
+            if (spec === undefined) return "The cluster has not declared its variables yet.";
+            const parsed = parseBySpec(spec, String(value));
+            if (!parsed.ok) return parsed.message;
+            return act({ kind: "propose_as", user: String(user), target: spec.name, value: parsed.value });
+          }}
         />
       </Card>
       <Card title="Manage an agent as a user">

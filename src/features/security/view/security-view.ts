@@ -2,6 +2,7 @@
 
 import type { LiveView } from "../../../host/live-view.ts";
 import { openStepsIn } from "../../../platform/mabeam/rounds/index.ts";
+import type { VariableSpec } from "../../../platform/mabeam/variables/index.ts";
 import type { AuditEntry } from "../../../platform/security/audit/index.ts";
 import type { Role } from "../model/names.ts";
 import { principalsOf, readSecured, roleOf, type SecuredState } from "../model/state.ts";
@@ -9,6 +10,7 @@ import { readSecurity, type SecurityReading } from "../readings.ts";
 
 export interface SecurityData extends SecurityReading {
   readonly values: Readonly<Record<string, string>>;
+  readonly variables: readonly VariableSpec[];
   readonly agents: readonly string[];
   /** A feature of the run sends updates in rounds. */
   readonly hasRounds: boolean;
@@ -44,6 +46,7 @@ export function createSecurityView(): LiveView<"security"> {
               values: Object.fromEntries(
                 Object.entries(state.variables).map(([name, { value }]) => [name, String(value)]),
               ),
+              variables: Object.values(state.variables).map(({ spec }) => spec),
               agents: state.roster.map(({ agent }) => agent),
               hasRounds: openStepsIn(state).length > 0,
               principals: principalsOf(state).map((name) => ({ name, role: roleOf(state, name) })),

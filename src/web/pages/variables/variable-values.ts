@@ -3,12 +3,15 @@
  * that says what to do; the worker judges again.
  */
 import type { VariableRow } from "../../../host/assigns/views.ts";
+import type { VariableSpec } from "../../../platform/mabeam/variables/index.ts";
 
 export type VariableValue = number | string | boolean;
 
 export type ParsedValue =
   | { readonly ok: true; readonly value: VariableValue }
   | { readonly ok: false; readonly message: string };
+
+type ValueType = Pick<VariableRow, "type" | "min" | "max" | "choices">;
 
 const SIGNIFICANT_DIGITS = 4;
 /** Bounds further apart than this factor are read in orders of magnitude, not in equal steps. */
@@ -48,7 +51,14 @@ export function parseOthers(
   return { ok: true, also };
 }
 
-function parseByType(variable: VariableRow, text: string): ParsedValue {
+/** For a form with one text field that serves variables of every type. */
+export function parseBySpec(spec: VariableSpec, text: string): ParsedValue {
+  const { min = null, max = null } = "min" in spec ? spec : {};
+  const choices = "choices" in spec ? spec.choices.map(String) : null;
+  return parseByType({ type: spec.type, min, max, choices }, text.trim());
+}
+
+function parseByType(variable: ValueType, text: string): ParsedValue {
   switch (variable.type) {
     case "boolean":
       if (text !== "true" && text !== "false") return refuse("Choose true or false.");
@@ -81,7 +91,7 @@ export function isText({ type }: Pick<VariableRow, "type">): boolean {
   return type === "string" || type === "structured";
 }
 
-function parseNumber({ type, min, max }: VariableRow, text: string): ParsedValue {
+function parseNumber({ type, min, max }: ValueType, text: string): ParsedValue {
   if (text === "") return refuse("Enter a number.");
   const value = Number(text.replace("−", "-"));
   if (!Number.isFinite(value))

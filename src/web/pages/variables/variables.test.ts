@@ -10,7 +10,7 @@ import {
   votesSentence,
 } from "./proposal-messages.ts";
 import { accuracyData, historyData } from "./variable-charts-data.ts";
-import { isLogarithmic, parseProposal, valueText } from "./variable-values.ts";
+import { isLogarithmic, parseBySpec, parseProposal, valueText } from "./variable-values.ts";
 
 const assigns = variablesFixture();
 
@@ -127,4 +127,16 @@ describe("the charts of the variables", () => {
     expect(data.scale.categories).toEqual(["sgd", "momentum", "adam"]);
     expect(data.lines[0]?.values).toEqual([2, 2]);
   });
+});
+
+test.each([
+  [{ type: "integer", min: 1, max: 9 }, " 3 ", { value: 3 }],
+  [{ type: "integer", min: 1, max: 9 }, "10", { message: "Too large: the highest allowed value is 9." }],
+  [{ type: "boolean" }, "false", { value: false }],
+  [{ type: "boolean" }, "yes", { message: "Choose true or false." }],
+  [{ type: "categorical", choices: ["lru", 2] }, "3", { message: "Choose one of lru, 2." }],
+  [{ type: "string" }, "12", { value: "12" }],
+  [{ type: "structured" }, '{ "a": 1 }', { value: '{"a":1}' }],
+])("a text field for %j reads %j", (spec, text, expected) => {
+  expect(parseBySpec(spec, text)).toMatchObject(expected);
 });
