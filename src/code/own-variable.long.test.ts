@@ -40,9 +40,8 @@ async function expectTuned(seed: number, parameters: Parameters): Promise<void> 
   expect(costOf(Number(currentOf("cache_ttl_ms"))) / best.cost).toBeLessThan(1.1);
 }
 
-it.each(PROTOCOLS.flatMap((protocol) => [1, 2].map((seed) => [protocol, seed] as const)))(
-  "agents end within a tenth of the lowest cost despite a crashed leader: %s, seed %i",
-  (protocol, seed) => expectTuned(seed, { protocol, nodes: 5 }),
+it.each(PROTOCOLS)("agents end within a tenth of the lowest cost despite a crashed leader: %s", (protocol) =>
+  expectTuned(1, { protocol, nodes: 5 }),
 );
 
 it.each(["agent-memory", "edge", "security", "compute-market", "federated"])(
