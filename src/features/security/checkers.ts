@@ -14,7 +14,7 @@ import { type CoordinatorState, VARIABLES } from "../../platform/mabeam/coordina
 import { uncastVoteIn, VOTES_WERE_CAST } from "../../platform/mabeam/protocols/index.ts";
 import { type AuditEntry, hashOfEntry, NO_HASH } from "../../platform/security/audit/index.ts";
 import { readLocalPolicy } from "./model/local-policy.ts";
-import { CLUSTER, type Role } from "./model/names.ts";
+import { CLUSTER, type Role, SEND_BALLOT } from "./model/names.ts";
 import { isPermitted } from "./model/policy.ts";
 import { readSecured, type SecuredState } from "./model/state.ts";
 import { updatesAuthentic } from "./update-checker.ts";
@@ -110,7 +110,7 @@ const permissionsEnforced: Checker = {
       check(state, sinceIndex) {
         const wrong = entriesSince(state, sinceIndex).find(
           ({ outcome, role, action, resources }) =>
-            outcome === "allowed" && !isPermitted(role as Role | null, action, resources),
+            outcome === "allowed" && !isPermitted(role as Role | null, action === SEND_BALLOT ? "vote" : action, resources),
         );
         return (
           wrong &&

@@ -14,7 +14,8 @@ function after(seconds, parameters, extras = {}) {
   expect(run.checks.firstViolation).toBeUndefined();
   expect(state.audit.filter(({ outcome }) => outcome === "denied")).toEqual([]);
   const verified = state.audit.filter(({ signature }) => signature !== null);
-  return { state, verified: verified.map(({ principal, action }) => `${principal} ${action}`) };
+  const summary = run.world.scenario.summarize(run.world.nodes, run.world);
+  return { state, summary, verified: verified.map(({ principal, action }) => `${principal} ${action}`) };
 }
 
 test("the pool manager scales its pools, as the cluster", () => {
@@ -31,6 +32,22 @@ test("a region's gateway stops idle agents, as the cluster", () => {
   const { state, verified } = after(4, { with: "security+multi-region", idleTimeoutS: 0.5 });
   expect(state.roster.map(({ desired }) => desired)).toContain("stopped");
   expect(verified).toContain("cluster stop");
+});
+
+test.each(["majority", "refinement"])("a device's vote is signed and paid for under %s", (protocol) => {
+  const devices = { with: "security+edge", nodes: 4, cloudNodes: 1, outages: 0, memoryKilobytes: 1_000 };
+  const parameters = { ...devices, batteryMillijoules: 5_000, protocol, protocolRounds: 1 };
+  const { verified, summary } = after(4.5, parameters, { plan: "at 1 s: propose learning_rate = 0.05" });
+  const voters = summary.devices.filter(({ agent }) => verified.includes(`${agent} vote`));
+  expect(voters.length).toBeGreaterThanOrEqual(2);
+  for (const { messagesMj } of voters) expect(messagesMj).toBeGreaterThan(0);
+});
+
+test("agents with a memory remember their trials, and their proposals and votes are verified", () => {
+  const { verified, summary } = after(4, { with: "security+agent-memory", trialEveryTasks: 1 });
+  expect(summary.memory.trialsRun).toBeGreaterThan(0);
+  expect(verified.some((one) => /agent_\d+ propose/.test(one))).toBe(true);
+  expect(verified.some((one) => /agent_\d+ vote/.test(one))).toBe(true);
 });
 
 test.each(["majority", "auction"])("an agent that is added later votes under %s", (protocol) => {

@@ -65,6 +65,33 @@ test.each(PROTOCOLS)("%s: with signatures off, both attacks change the variables
 
 const PROPOSE = "at 1 s: propose learning_rate = 0.00001";
 
+test.each(["refinement", "negotiation", "weighted", "hierarchical"])(
+  "%s: whatever a receiver has accepted is audited once, in every round",
+  (protocol) => {
+    const accepted = new Set();
+    const watch = (_ctx, { credentials }) => accepted.add(credentials.signature).size > 0;
+    const own = { hooks: () => [BALLOT_RULES.add({ accepts: watch })] };
+    const parameters = { protocol, agentsPerNode: 2, clusterSize: 3 };
+    const { state, reading, broken } = after(4.5, parameters, { plan: PROPOSE, own });
+    expect(broken).toBeUndefined();
+    const [{ votes }] = state.proposals;
+    const audited = state.audit.filter(({ action }) => action === "ballot").map(({ signature }) => signature);
+    expect(audited.sort()).toEqual([...accepted].sort());
+    if (protocol !== "hierarchical") expect(audited.length).toBeGreaterThan(votes.length);
+    expect(votes.length).toBeGreaterThan(0);
+    expect(reading.verified.votes).toBe(votes.length);
+  },
+);
+
+test("a ballot is audited even if its session ends without a result", () => {
+  const plan = `at 0.5 s: grant agent_02 the role viewer\nat 0.5 s: grant agent_03 the role viewer\n${PROPOSE}`;
+  const { state } = after(3.5, { protocol: "pbft", deadlineMs: 1_500 }, { plan });
+  expect(state.proposals).toMatchObject([{ state: "expired" }]);
+  expect(state.audit.filter(({ action }) => action === "ballot")).toMatchObject([
+    { principal: "agent_01", outcome: "allowed", detail: "reject proposal 1 at 0.00001" },
+  ]);
+});
+
 test("a representative verifies the ballots of its cluster", () => {
   const parameters = { protocol: "hierarchical", agentsPerNode: 2, clusterSize: 3 };
   const own = {

@@ -27,6 +27,7 @@ import {
   RECORD,
   ROLES,
   SECURITY,
+  SEND_BALLOT,
 } from "./names.ts";
 import { counted, type Policy } from "./policy.ts";
 import { type Body, bodyOf, requestOf } from "./requests.ts";
@@ -145,8 +146,14 @@ function ballotsIn({ state, defect }: Turn, body: Body): readonly Decided[] {
 
 function applyRecords(turn: Turn, records: Term): Applied<SecuredState> {
   const isValid = Array.isArray(records) && records.every(isDecided);
-  if (isValid) for (const decided of records) audit(turn, decided);
+  if (isValid) for (const decided of records) if (!isKnownBallot(turn.state, decided)) audit(turn, decided);
   return { state: turn.state, answer: isValid ? ["ok"] : ["refused", "malformed records"], notices: [] };
+}
+
+/** One ballot arrives at each representative on its way, and again in each round that asks about the same values. */
+function isKnownBallot({ audit: log }: SecuredState, { action, signature }: Decided): boolean {
+  if (action !== SEND_BALLOT || signature === null) return false;
+  return log.some((entry) => entry.signature === signature && entry.action === action);
 }
 
 const ATTACKS_KEPT = 20;

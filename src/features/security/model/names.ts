@@ -18,6 +18,9 @@ export const CLUSTER = "cluster";
 export const FORGER = "mallory";
 export const USERS = ["alice", "bob", FORGER, ADMIN] as const;
 
+/** The audited action of a ballot or profile that a receiver has accepted. It takes the permission to vote. */
+export const SEND_BALLOT = "ballot";
+
 export const ROLES = ["viewer", "voter", "agent", "operator", "admin"] as const;
 export type Role = (typeof ROLES)[number];
 

@@ -9,18 +9,20 @@ import type { BallotRule } from "../../../platform/mabeam/protocols/index.ts";
 import type { AnswerRule } from "../../../platform/mabeam/rounds/index.ts";
 import { type Decided, decide, recordOf } from "./access.ts";
 import { localPolicy } from "./local-policy.ts";
-import { CONSOLE, DEFECTS, RECORD } from "./names.ts";
+import { CONSOLE, DEFECTS, RECORD, SEND_BALLOT } from "./names.ts";
 import type { AccessRequest } from "./requests.ts";
 import type { Authority } from "./state.ts";
 import { ballotRequest, updateRequest, withSignature } from "./statements.ts";
 
-/** An accepted ballot is audited later, when the guard verifies it again in the session's result. */
+/** A result holds only the last round's ballots, and a session may end without one, so each is audited where it arrives. */
 export const SIGNED_BALLOTS: BallotRule = {
   outgoing: (ballot, topic) => withSignature(ballot, ballotRequest(ballot, topic)),
   accepts(ctx, ballot, topic) {
     const decided = decideHere(ctx, ballotRequest(ballot, topic), topic.proposal.electorate);
-    if (decided.outcome === "denied") report(ctx, decided);
-    return decided.outcome === "allowed";
+    const isAllowed = decided.outcome === "allowed";
+    const detail = topic.values === null ? decided.detail : `${decided.detail} at ${topic.values.join(", ")}`;
+    report(ctx, isAllowed ? { ...decided, action: SEND_BALLOT, detail } : decided);
+    return isAllowed;
   },
 };
 
