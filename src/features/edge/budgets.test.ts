@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
-import { computeThen, readProposals, readServerState } from "../../platform/cluster/index.ts";
+import { computeThen, readProposals, readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
 import { energyMjOf } from "./model/budgets.ts";
 import { meterOf } from "./model/device.ts";
@@ -23,13 +23,14 @@ function open(parameters, { plan = "", defects = [], features = undefined } = {}
     const agent = readServerState(nodes[3], "agent_04");
     const violated = run.checks.firstViolation?.checker;
     const [proposal] = readProposals(nodes);
-    return { agent, device: readDevices(nodes)[0], mj: meterOf(agent).batteryMj, proposal, violated };
+    const votes = readTeam(nodes).proposals[0]?.votes;
+    return { votes, agent, device: readDevices(nodes)[0], mj: meterOf(agent).batteryMj, proposal, violated };
   };
 }
 
 describe.each(PROTOCOLS)("under %s", (protocol) => {
   // No task is due during the vote, so all that the battery loses is the vote's.
-  const idle = { protocol, taskEveryMs: 10_000, batteryMillijoules: 5_000 };
+  const idle = { protocol, meteredVotes: true, taskEveryMs: 10_000, batteryMillijoules: 5_000 };
   const plan = "at 1.5 s: propose learning_rate = 0.05";
 
   test("a device pays for each measurement and for what it sends", () => {
@@ -40,16 +41,16 @@ describe.each(PROTOCOLS)("under %s", (protocol) => {
     expect(agent.evaluations.length).toBeGreaterThan(0);
     const sentMj = before.mj - mj - agent.evaluations.length * energyMjOf(agent, "comparison");
     expect(sentMj).toBeCloseTo(device.messagesMj);
-    expect(sentMj > 0.1).toBe(protocol !== "majority");
+    expect(sentMj).toBeGreaterThan(protocol === "majority" ? 0.01 : 0.1);
   });
 
-  test("with an empty battery it measures nothing, and sends nothing in a session", () => {
+  test("with an empty battery it measures nothing, and sends nothing", () => {
     const { agent, device, mj, proposal, violated } = open(idle, {
       plan: `at 1 s: set the battery of agent_04 to 0 %\n${plan}`,
     })(5.5);
     expect(violated).toBeUndefined();
     expect([mj, agent.evaluations.length]).toEqual([0, 0]);
-    expect(device.unsentMessages > 0).toBe(protocol !== "majority");
+    expect(device.unsentMessages).toBeGreaterThan(0);
     expect(proposal.for + proposal.against).toBe(3);
   });
 
@@ -61,6 +62,26 @@ describe.each(PROTOCOLS)("under %s", (protocol) => {
     expect(device.declined).toBeGreaterThan(0);
     expect(open(small, { plan, defects: ["edge_ignores_memory"] })(2.5).violated).toBe("edge_memory_budget");
   });
+});
+
+test("a majority vote that the battery has held back is sent once it has charged", () => {
+  const parameters = { meteredVotes: true, cloudNodes: 2, taskEveryMs: 10_000, batteryMillijoules: 5_000 };
+  const plan = `at 1 s: set the battery of agent_04 to 0 %
+    at 1 s: set the battery of agent_03 to 0 %
+    at 1.5 s: propose learning_rate = 0.05
+    at 2.5 s: set the battery of agent_04 to 1 %`;
+  const at = open(parameters, { plan });
+  const voters = (seconds: number) => at(seconds).votes.map(({ agent }) => agent).sort();
+  expect(voters(2.4)).toEqual(["agent_01", "agent_02"]);
+  expect(voters(7.2)).toEqual(["agent_01", "agent_02", "agent_04"]);
+});
+
+test.each([
+  ["edge", {}, false],
+  ["edge", { with: "security" }, true],
+  ["platform", { with: "edge" }, true],
+])("%s with %o meters majority votes: %s", (id, given, isMetered) => {
+  expect(optionsFor(id, 1, given).parameters.meteredVotes).toBe(isMetered);
 });
 
 test.each(["weighted", "pbft"])(

@@ -8,13 +8,12 @@ import {
   type PlatformFeature,
   SUPERVISION_SETTINGS,
 } from "../../platform/cluster/index.ts";
-import { SESSION_TRANSPORTS } from "../../platform/mabeam/protocols/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { BUDGET_CHECKERS } from "./checkers/budgets.ts";
 import { CATCH_UP_CHECKERS } from "./checkers/catch-up.ts";
 import { manifest } from "./manifest.ts";
 import { budgetOf } from "./model/budgets.ts";
-import { radioTransport } from "./model/radio.ts";
+import { radioTransports } from "./model/radio.ts";
 import { edgeRole } from "./model/role.ts";
 import { readDevices, takeEdgeSample } from "./readings.ts";
 import { en } from "./text/en.ts";
@@ -32,6 +31,7 @@ const PARAMETERS: readonly ParameterSpec[] = [
   { name: "offlineS", title: "Time offline (s)", initial: 6, min: 0.1, max: 3_600 },
   whole("outages", "Outages of each device", [0, 1_000, 1_000]),
   whole("cloudNodes", "Nodes in the cloud; the others are devices", [1, 3, 5]),
+  { name: "meteredVotes", title: "Sending a majority vote costs energy", initial: true },
 ];
 
 /** The devices' first outages are spread over one period online. */
@@ -77,7 +77,7 @@ export const FEATURE: PlatformFeature = {
     MAX_VOTERS.add(Number(parameters["cloudNodes"])),
     // An unreachable node keeps its agents, so that offline training is not lost.
     SUPERVISION_SETTINGS.add({ failoverUs: NEVER_US, graceUs: NEVER_US }),
-    SESSION_TRANSPORTS.add(radioTransport(parameters)),
+    ...radioTransports(parameters),
   ],
   cluster: ({ parameters }) => ({ role: edgeRole(parameters) }),
   network: ({ parameters }) => ({

@@ -29,10 +29,10 @@ export type Device = {
   readonly syncBytes: number;
   /** What has been paid towards the first held job. */
   readonly prepaidMj: number;
-  /** Spent on other features' jobs, and on messages of protocol sessions. */
+  /** Spent on other features' jobs, and on sending votes and messages of protocol sessions. */
   readonly jobsMj: number;
   readonly messagesMj: number;
-  /** Messages of protocol sessions for which the battery was too low. */
+  /** Those messages for which the battery was too low. */
   readonly unsentMessages: number;
 };
 

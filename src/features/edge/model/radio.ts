@@ -1,24 +1,32 @@
-/** A device's messages in protocol sessions. They pass through its role, which pays for each by its size, or drops it. */
+/** A device's votes and its messages in protocol sessions. They pass through its role, which pays for each by its size, or drops it. */
 
 import type { Context, Pid, RemoteName, Term } from "../../../engine/kernel/index.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { AgentState } from "../../../platform/cluster/index.ts";
+import type { HookValue } from "../../../platform/foundation/hooks/index.ts";
+import { deliverVote, VOTE_TRANSPORTS } from "../../../platform/mabeam/agents/index.ts";
+import type { AgentVote } from "../../../platform/mabeam/coordination/index.ts";
+import { SESSION_TRANSPORTS } from "../../../platform/mabeam/protocols/index.ts";
 import { budgetOf, sendingMjOf } from "./budgets.ts";
 import { type Device, freeMj, meterOf, setBattery, withDevice } from "./device.ts";
 import { IGNORES_BATTERY } from "./names.ts";
 
-/** Tag of an agent's `[TRANSMIT, to, message]` to itself. */
+/** Tag of an agent's `[TRANSMIT, to, message]` to itself. `to` is null for a vote, which goes to the Raft log. */
 export const TRANSMIT = "edge_transmit";
 
-export function radioTransport(parameters: Parameters) {
-  return (ctx: Context, to: Pid | RemoteName, message: Term): boolean => {
-    const isByRadio = to.node !== ctx.node && budgetOf(parameters, ctx.node) !== undefined;
+export function radioTransports(parameters: Parameters): readonly HookValue[] {
+  const take = (ctx: Context, to: Pid | RemoteName | null, message: Term): boolean => {
+    const isByRadio = to?.node !== ctx.node && budgetOf(parameters, ctx.node) !== undefined;
     if (isByRadio) ctx.send(ctx.self, [TRANSMIT, to as Term, message]);
     return isByRadio;
   };
+  return [
+    SESSION_TRANSPORTS.add(take),
+    VOTE_TRANSPORTS.add((ctx, vote) => parameters["meteredVotes"] === true && take(ctx, null, vote)),
+  ];
 }
 
-/** Sessions repeat their questions, so a dropped message is like one that the network has lost. */
+/** Whoever has asked repeats the question, so a dropped message is like one that the network has lost. */
 export function transmit(
   ctx: Context,
   agent: AgentState,
@@ -28,7 +36,8 @@ export function transmit(
   const costMj = sendingMjOf(message);
   if (costMj > freeMj(agent) && !ctx.hasDefect(IGNORES_BATTERY))
     return withDevice(agent, { unsentMessages: device.unsentMessages + 1 });
-  ctx.send(to as Pid | RemoteName, message);
+  if (to === null) deliverVote(ctx, message as AgentVote);
+  else ctx.send(to as Pid | RemoteName, message);
   const billed = withDevice(agent, { messagesMj: device.messagesMj + costMj });
   return setBattery(ctx, billed, meterOf(agent).batteryMj - costMj);
 }

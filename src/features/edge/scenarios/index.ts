@@ -11,6 +11,7 @@ export const SCENARIOS: readonly Scenario[] = [
     summary: summaryIn(manifest, "edge"),
     features: [FEATURE],
     defaults: { nodes: 6, agentsPerNode: 1 },
+    defaultsAlone: { meteredVotes: false },
     // Without other features' jobs, only a smaller battery runs low within a campaign run.
     campaignParameters: { batteryMillijoules: 160, chargeMilliwatts: 10 },
   }),

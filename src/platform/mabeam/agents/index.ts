@@ -29,9 +29,11 @@ export { postponed, roundTo2Digits } from "./trials.ts";
 export {
   castVote,
   compareUntimed,
+  deliverVote,
   judgementOf,
   measureProposal,
   sendVote,
   VOTE_RULES,
+  VOTE_TRANSPORTS,
   type VoteRule,
 } from "./voting.ts";

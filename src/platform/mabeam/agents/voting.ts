@@ -25,8 +25,17 @@ export type VoteRule = (vote: AgentVote) => AgentVote;
 /** Each rule gets what the one before it returned. The command rules of the log's client follow. */
 export const VOTE_RULES = defineHook<VoteRule>("vote_rules");
 
-export function sendVote(ctx: Context, vote: AgentVote): void {
-  cast(ctx, VARIABLES, ["vote", VOTE_RULES.valuesIn(ctx).reduce((sent, rule) => rule(sent), vote)]);
+/** Offered each vote after the rules. One that returns true has taken it over, and passes it to `deliverVote` or drops it. */
+export const VOTE_TRANSPORTS = defineHook<(ctx: Context, vote: AgentVote) => boolean>("vote_transports");
+
+export function sendVote(ctx: Context, own: AgentVote): void {
+  const vote = VOTE_RULES.valuesIn(ctx).reduce((sent, rule) => rule(sent), own);
+  if (!VOTE_TRANSPORTS.valuesIn(ctx).some((take) => take(ctx, vote))) deliverVote(ctx, vote);
+}
+
+/** The node's variables server submits it to the log, and asks the agent again as long as it has none. */
+export function deliverVote(ctx: Context, vote: AgentVote): void {
+  cast(ctx, VARIABLES, ["vote", vote]);
 }
 
 /** Evaluates the proposal and votes; asked again, it repeats its vote. */
