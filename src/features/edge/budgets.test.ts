@@ -71,7 +71,10 @@ test("a majority vote that the battery has held back is sent once it has charged
     at 1.5 s: propose learning_rate = 0.05
     at 2.5 s: set the battery of agent_04 to 1 %`;
   const at = open(parameters, { plan });
-  const voters = (seconds: number) => at(seconds).votes.map(({ agent }) => agent).sort();
+  const voters = (seconds: number) =>
+    at(seconds)
+      .votes.map(({ agent }) => agent)
+      .sort();
   expect(voters(2.4)).toEqual(["agent_01", "agent_02"]);
   expect(voters(7.2)).toEqual(["agent_01", "agent_02", "agent_04"]);
 });

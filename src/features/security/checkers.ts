@@ -110,7 +110,8 @@ const permissionsEnforced: Checker = {
       check(state, sinceIndex) {
         const wrong = entriesSince(state, sinceIndex).find(
           ({ outcome, role, action, resources }) =>
-            outcome === "allowed" && !isPermitted(role as Role | null, action === SEND_BALLOT ? "vote" : action, resources),
+            outcome === "allowed" &&
+            !isPermitted(role as Role | null, action === SEND_BALLOT ? "vote" : action, resources),
         );
         return (
           wrong &&
