@@ -1,6 +1,6 @@
 /** The platform's agents have to buy their training time and each other's models. */
 
-import { type ChildSpec, defineSupervisor } from "../../engine/otp/index.ts";
+import { defineSupervisor, namedServer, namedSupervisor } from "../../engine/otp/index.ts";
 import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
@@ -30,17 +30,11 @@ import { en } from "./text/en.ts";
 
 const SERVERS = [MARKET_DATA, REPUTATION, PRICING_CALCULATOR, AUCTION_MANAGER];
 
-function supervisorChild(name: string): ChildSpec {
-  return { id: name, start: ["supervisor", "start_link", [name, null, { name }]], type: "supervisor" };
-}
-
 const economySupervisor = defineSupervisor(ECONOMY, () => {
-  const servers = SERVERS.map(
-    (name): ChildSpec => ({ id: name, start: ["gen_server", "start_link", [name, null, { name }]] }),
-  );
+  const servers = SERVERS.map((name) => namedServer(name));
   return [
     "ok",
-    [{ strategy: "one_for_one", intensity: 30, period: 10 }, [supervisorChild(ECONOMY_TASKS), ...servers]],
+    [{ strategy: "one_for_one", intensity: 30, period: 10 }, [namedSupervisor(ECONOMY_TASKS), ...servers]],
   ];
 });
 
@@ -57,7 +51,7 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
       auctionModule,
       bidderModule,
     ],
-    children: () => [supervisorChild(ECONOMY)],
+    children: () => [namedSupervisor(ECONOMY)],
     services: SERVERS.map((name) => ({ name, dependsOn: name === PRICING_CALCULATOR ? [] : [CONSENSUS] })),
     machines: [createEconomyMachine(settingsOf(parameters))],
     operations: [READ_MARKET, SCAN_REPUTATIONS],

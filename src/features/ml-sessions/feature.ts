@@ -1,5 +1,6 @@
 /** The platform's agents also work together in sessions. */
 
+import { namedServer } from "../../engine/otp/index.ts";
 import type { ParameterSpec } from "../../engine/world/scenario.ts";
 import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
@@ -40,7 +41,7 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
   });
   return {
     modules: [manager, { name: SESSION_DATA, callbacks: data }],
-    children: () => [{ id: name, start: ["gen_server", "start_link", [name, null, { name }]] }],
+    children: () => [namedServer(name)],
     services: [{ name, dependsOn: [CONSENSUS] }],
     machines: [SESSIONS_MACHINE],
     role: createParticipantRole(data, parameters["shareModels"] === true),

@@ -1,8 +1,9 @@
 /** The sessions of a running cluster in words, for the page and `--summary`. Reading changes nothing. */
 
 import type { Node } from "../../engine/kernel/index.ts";
+import { sum } from "../../engine/numeric/index.ts";
 import { readServerState, readTeam } from "../../platform/cluster/index.ts";
-import { formatScore, isRegression, type SessionData, sum } from "./kinds/data.ts";
+import { formatScore, isRegression, type SessionData } from "./kinds/data.ts";
 import { WORKFLOWS } from "./kinds/index.ts";
 import { inWords, type Kind, SESSION_MANAGER } from "./model/names.ts";
 import {

@@ -1,7 +1,7 @@
 /** multi-region: the platform's nodes are placed in zones, and one further node is their client. */
 
 import { mistake } from "../../engine/base/index.ts";
-import { type ChildSpec, defineSupervisor } from "../../engine/otp/index.ts";
+import { defineSupervisor, namedServer } from "../../engine/otp/index.ts";
 import type { ParameterSpec } from "../../engine/world/scenario.ts";
 import {
   agentName,
@@ -49,10 +49,6 @@ const PARAMETERS: readonly ParameterSpec[] = [
   },
 ];
 
-function server(name: string): ChildSpec {
-  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
-}
-
 /** The last agents of the roster; one always stays on. */
 function onDemandSettingsOf({ parameters, extraNode }: FeatureLayout): OnDemandSettings {
   const number = (name: string): number => Number(parameters[name]);
@@ -91,10 +87,13 @@ function clusterOf(setup: FeatureLayout): ClusterExtension {
       dispatcherModule(onDemand),
       defineSupervisor(CLIENT_SUPERVISOR, (ctx) => [
         "ok",
-        [{ intensity: 10, period: 5 }, [...clients.map(server), ...outsideClientsOn(ctx)]],
+        [
+          { intensity: 10, period: 5 },
+          [...clients.map((name) => namedServer(name)), ...outsideClientsOn(ctx)],
+        ],
       ]),
     ],
-    children: () => [server(REGION_GATEWAY)],
+    children: () => [namedServer(REGION_GATEWAY)],
     machines: [writesMachine],
     role: onDemandRole(onDemand),
   };

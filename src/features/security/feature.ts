@@ -1,5 +1,6 @@
 /** The platform behind access control: signatures, roles and an audit log. */
 
+import { namedServer } from "../../engine/otp/index.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 import { MACHINE_GUARDS, type PlatformFeature } from "../../platform/cluster/index.ts";
 import { COMMAND_RULES, CONSENSUS } from "../../platform/foundation/consensus/index.ts";
@@ -42,9 +43,7 @@ export const FEATURE: PlatformFeature = {
   ],
   cluster: ({ parameters }) => ({
     modules: [consoleModule(votingOf(parameters))],
-    children: () => [
-      { id: CONSOLE, start: ["gen_server", "start_link", [CONSOLE, null, { name: CONSOLE }]] },
-    ],
+    children: () => [namedServer(CONSOLE)],
     services: [{ name: CONSOLE, dependsOn: [CONSENSUS] }],
   }),
   checkers: SECURITY_CHECKERS,

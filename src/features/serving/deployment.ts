@@ -1,7 +1,7 @@
 /** What serving gives a feature that deploys the platform: clients outside the cluster, a readiness check, and draining. */
 
 import type { Blocking, Context } from "../../engine/kernel/index.ts";
-import { type ChildSpec, tryCall } from "../../engine/otp/index.ts";
+import { namedServer, tryCall } from "../../engine/otp/index.ts";
 import { OUTSIDE_CLIENTS, outsideNode, PRE_STOP, READINESS_CHECKS } from "../../platform/cluster/index.ts";
 import type { HookValue } from "../../platform/foundation/hooks/index.ts";
 import { BALANCER, CLIENT, GATEWAY } from "./model/names.ts";
@@ -19,10 +19,10 @@ function* drain(ctx: Context, timeoutUs: number): Blocking<void> {
   yield* tryCall(ctx, { name: BALANCER, node: outsideNode(ctx) ?? ctx.node }, ctx.node, timeoutUs);
 }
 
-export function deploymentHooks(server: (name: string) => ChildSpec): readonly HookValue[] {
+export function deploymentHooks(): readonly HookValue[] {
   return [
     OUTSIDE_CLIENTS.add({
-      children: [BALANCER, CLIENT].map(server),
+      children: [BALANCER, CLIENT].map((name) => namedServer(name)),
       balancer: BALANCER,
       readFailed(nodes) {
         const { failed, failures } = readTraffic(nodes) ?? NO_TRAFFIC;

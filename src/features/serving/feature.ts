@@ -1,6 +1,6 @@
 /** Model serving as a feature of the platform: a registry of versions, and a gateway and replicas on every node. */
 
-import { type ChildSpec, defineSupervisor } from "../../engine/otp/index.ts";
+import { defineSupervisor, namedServer, namedSupervisor } from "../../engine/otp/index.ts";
 import type { ParameterSpec } from "../../engine/world/scenario.ts";
 import {
   type ClusterExtension,
@@ -80,18 +80,14 @@ const SUPERVISOR = "serving_sup";
 const CONNECTIONS = { size: 64, overflowMax: 0 };
 const REPLICA_NAMES = Object.values(REPLICAS);
 
-function server(name: string): ChildSpec {
-  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
-}
-
 const supervisor = defineSupervisor(SUPERVISOR, (ctx) => [
   "ok",
   [
     { strategy: "one_for_one", intensity: 30, period: 10 },
     [
       poolChild(REPLICA_POOL, CONNECTIONS),
-      ...[MODEL_REGISTRY, ...REPLICA_NAMES, GATEWAY].map(server),
-      ...(outsideNode(ctx) === undefined ? [server(CLIENT)] : []),
+      ...[MODEL_REGISTRY, ...REPLICA_NAMES, GATEWAY].map((name) => namedServer(name)),
+      ...(outsideNode(ctx) === undefined ? [namedServer(CLIENT)] : []),
     ],
   ],
 ]);
@@ -118,14 +114,7 @@ function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension
         validationRows: task.heldOut.rows,
       }),
     ],
-    children: () => [
-      {
-        id: SUPERVISOR,
-        start: ["supervisor", "start_link", [SUPERVISOR, null, { name: SUPERVISOR }]],
-        type: "supervisor",
-      },
-      ...publishers.map(({ name }) => server(name)),
-    ],
+    children: () => [namedSupervisor(SUPERVISOR), ...publishers.map(({ name }) => namedServer(name))],
     services: [
       ...[MODEL_REGISTRY, ...publishers.map(({ name }) => name)].map((name) => ({
         name,
@@ -155,7 +144,7 @@ export const FEATURE: PlatformFeature = {
     canaryRequests: 10,
     warmUpTasks: 1,
   },
-  hooks: () => deploymentHooks(server),
+  hooks: deploymentHooks,
   cluster,
   readsExtraNodes: true,
   checkers: SERVING_CHECKERS,

@@ -1,7 +1,7 @@
 /** Reads the registry, the traffic and the user's requests, for the page and for `--summary`. Reading never changes a run. */
 
 import { isDamaged, type Node } from "../../engine/kernel/index.ts";
-import { quantileOfHistogram, quantiles } from "../../engine/numeric/index.ts";
+import { quantileOfHistogram, quantiles, sumBy } from "../../engine/numeric/index.ts";
 import { MODEL_SOURCES, outsideNode, readServerState, readTeam } from "../../platform/cluster/index.ts";
 import type { Balancer, Totals } from "./model/balancer.ts";
 import { errorRate } from "./model/canary-analysis.ts";
@@ -132,10 +132,6 @@ export function takeServingSample(nodes: readonly Node[]): ServingSample {
   };
 }
 
-function sum<T>(items: readonly T[], pick: (item: T) => number): number {
-  return items.reduce((total, item) => total + pick(item), 0);
-}
-
 function summarizeTraffic(traffic: Traffic): object {
   const latencyMs = {
     p50: quantileMs(traffic, 0.5),
@@ -155,7 +151,7 @@ export function summarizeServing(nodes: readonly Node[]): object {
   const registry = readRegistry(nodes);
   const gateways = readAll<Gateway>(nodes, GATEWAY);
   const replicas = TRACKS.flatMap((track) => readAll<Replica>(nodes, REPLICAS[track]));
-  const batches = sum(replicas, (one) => one.batches);
+  const batches = sumBy(replicas, (one) => one.batches);
   const [sample, traffic] = [takeServingSample(nodes), readTraffic(nodes)];
   return {
     stable: sample.stable.version,
@@ -164,10 +160,10 @@ export function summarizeServing(nodes: readonly Node[]): object {
     offers: readSources(nodes),
     promotions: registry?.promotions ?? 0,
     rollbacks: registry?.rollbacks ?? 0,
-    succeeded: sum(gateways, (one) => one.succeeded),
-    failed: sum(gateways, (one) => one.failed),
+    succeeded: sumBy(gateways, (one) => one.succeeded),
+    failed: sumBy(gateways, (one) => one.failed),
     ...(traffic && summarizeTraffic(traffic)),
-    meanBatchSize: batches === 0 ? null : sum(replicas, (one) => one.served) / batches,
+    meanBatchSize: batches === 0 ? null : sumBy(replicas, (one) => one.served) / batches,
     lastSecond: { succeeded: sample.succeeded, failed: sample.failed, p95Ms: sample.p95Ms },
     versions: registry?.history.map(({ measured: _measured, ...record }) => record) ?? [],
     responses: readExchanges(nodes).map(({ answer }) => ({

@@ -1,6 +1,6 @@
 /** The platform's agents also work off a stream of jobs, in pools that grow and shrink. */
 
-import { type ChildSpec, defineSupervisor } from "../../engine/otp/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer, namedSupervisor } from "../../engine/otp/index.ts";
 import {
   type ClusterExtension,
   type ClusterSetup,
@@ -26,17 +26,13 @@ import { en } from "./text/en.ts";
 
 const SUPERVISOR = "workload_sup";
 
-function server(name: string): ChildSpec {
-  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
-}
-
 const CHILDREN: readonly ChildSpec[] = [
   {
     id: ORCHESTRATOR_TASKS,
     start: ["task_supervisor", "start_link", [{ name: ORCHESTRATOR_TASKS }]],
     type: "supervisor",
   },
-  ...[ORCHESTRATOR, POOL_MANAGER, LOAD_BALANCER].map(server),
+  ...[ORCHESTRATOR, POOL_MANAGER, LOAD_BALANCER].map((name) => namedServer(name)),
 ];
 
 function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension {
@@ -54,13 +50,7 @@ function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension
       poolManagerModule,
       createLoadBalancer(Number(parameters["nodes"]), state),
     ],
-    children: () => [
-      {
-        id: SUPERVISOR,
-        start: ["supervisor", "start_link", [SUPERVISOR, null, { name: SUPERVISOR }]],
-        type: "supervisor",
-      },
-    ],
+    children: () => [namedSupervisor(SUPERVISOR)],
     services: [
       { name: ORCHESTRATOR, dependsOn: [] },
       { name: POOL_MANAGER, dependsOn: [CONSENSUS] },

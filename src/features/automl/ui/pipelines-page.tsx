@@ -1,6 +1,7 @@
 /** The Pipelines page: what each round proposed and selected, and the test score. */
 
 import { type ReactNode, useMemo, useState } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
@@ -25,7 +26,7 @@ const PHASES: Readonly<Record<SearchSummary["phase"], string>> = {
 
 function formatScore(score: number | null | undefined, metric: Metric): string {
   if (score == null) return "–";
-  return metric === "r2" ? score.toFixed(3) : `${(100 * score).toFixed(1)}%`;
+  return metric === "r2" ? score.toFixed(3) : percentText(score, 1);
 }
 
 function scoreColumn<R>(title: string, value: (row: R) => number | null, metric: Metric): Column<R> {

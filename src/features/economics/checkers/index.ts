@@ -1,5 +1,6 @@
 /** The invariants of the economy. Those of the markets for slots are in `slots.ts`. */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { totalOf } from "../../market/index.ts";
 import { BETTING_POOLS, balanceOf, ESCROW, MONEY_SUPPLY, STAKES } from "../rules/ledger.ts";
@@ -7,7 +8,7 @@ import { LISTING_ROUNDS } from "../rules/marketplace.ts";
 import { poolOf } from "../rules/predictions.ts";
 import { tenderScore } from "../rules/procurement.ts";
 import { passesGate } from "../rules/reputation.ts";
-import { sum, traderOf } from "../rules/state.ts";
+import { traderOf } from "../rules/state.ts";
 import { economyChecker } from "./economy-checker.ts";
 import { auctionIsSound, makerIsCovered, resaleClears, trainingIsPaid } from "./slots.ts";
 

@@ -1,6 +1,7 @@
 /** Invariants of the markets for training slots. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
 import { watch } from "../../../engine/world/checkers/watch.ts";
@@ -8,7 +9,7 @@ import { type AgentState, readServerState } from "../../../platform/cluster/inde
 import { worthOf } from "../../market/index.ts";
 import { readEconomy } from "../readings/economy.ts";
 import { INVENTORY_MAX } from "../rules/market-maker.ts";
-import { type Economy, sum } from "../rules/state.ts";
+import type { Economy } from "../rules/state.ts";
 import { economyChecker, joinEconomyChanges } from "./economy-checker.ts";
 
 export const auctionIsSound = economyChecker(

@@ -1,8 +1,8 @@
 /** Mechanisms that allocate and price: VCG, multi-objective allocation, dynamic allocation and dynamic pricing. */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import { type Demand, gainFromReport, mechanismOf, optimalWelfare, welfare } from "../../market/index.ts";
 import { RESERVE_PRICE } from "../rules/slot-auction.ts";
-import { sum } from "../rules/state.ts";
 import { type IncentiveMechanism, type Instance, maxBy, type Participant } from "./instance.ts";
 
 const MISREPORT_PERCENTS = [25, 50, 75, 90, 99, 110, 150, 300];

@@ -1,7 +1,6 @@
 /** Mechanisms against cheating: effort revelation, collusion resistance, and staking with slashing. */
 
-import { median } from "../../../engine/numeric/index.ts";
-import { sum } from "../rules/state.ts";
+import { median, sum } from "../../../engine/numeric/index.ts";
 import { firstValue, type IncentiveMechanism, maxBy } from "./instance.ts";
 
 const EFFORT_PERCENTS = [0, 25, 50, 75, 100];

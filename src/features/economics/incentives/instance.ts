@@ -1,8 +1,9 @@
 /** The instance on which the incentive mechanisms are checked: the agents of one round, with what they measured. */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Demand } from "../../market/index.ts";
 import { reputationOf } from "../rules/reputation.ts";
-import { type Economy, type Submission, sum, type Verdict } from "../rules/state.ts";
+import type { Economy, Submission, Verdict } from "../rules/state.ts";
 
 export type Participant = {
   readonly agent: string;

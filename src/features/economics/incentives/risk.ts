@@ -1,6 +1,6 @@
 /** Mechanisms against losses: insurance, and protection from a cascade of defaults. */
 
-import { sum } from "../rules/state.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { firstValue, type IncentiveMechanism, maxBy } from "./instance.ts";
 
 /** The insurer's own capital, as a share of all the value that agents want insured. */

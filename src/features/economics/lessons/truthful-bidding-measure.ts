@@ -3,9 +3,9 @@
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { readEconomy, type TraderReading } from "../readings/economy.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
-import { sum } from "../rules/state.ts";
 import { biddingAt, OVERBID_PERCENT, SCENARIO, SHADE_PERCENT, UNTIL_US } from "./truthful-bidding-setup.ts";
 
 /** Shorter than a round, so that each is seen. */

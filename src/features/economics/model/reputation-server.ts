@@ -1,12 +1,13 @@
 /** The reputation server of a node: maintains a table of scores from the replicated ratings and penalties. */
 
 import type { Blocking, Context, Module } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { hotCall, type Operation } from "../../../platform/cluster/index.ts";
 import { handleLogMessage, type LogClient } from "../../../platform/foundation/consensus/index.ts";
 import { REPUTATION } from "../names.ts";
 import { allReputations } from "../rules/reputation.ts";
-import { type ByAgent, type Economy, sum } from "../rules/state.ts";
+import type { ByAgent, Economy } from "../rules/state.ts";
 import { economyOf, followEconomy, readRow } from "./follow-log.ts";
 
 const SCAN_US_PER_RATING = 50;

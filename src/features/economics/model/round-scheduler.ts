@@ -4,6 +4,7 @@
  */
 
 import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { defineServer, type NoreplyResult, noreply, reply, started } from "../../../engine/otp/index.ts";
 import { handleLogMessage, type LogClient, reserveId } from "../../../platform/foundation/consensus/index.ts";
 import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
@@ -11,7 +12,7 @@ import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { agentsUp } from "../../../platform/mabeam/variables/index.ts";
 import { AUCTION_MANAGER } from "../names.ts";
 import { poolOf } from "../rules/predictions.ts";
-import { type Economy, sum } from "../rules/state.ts";
+import type { Economy } from "../rules/state.ts";
 import { AUCTION, closeAuction, isDeadlineOf, type OpenAuction, openAuction, withBid } from "./auction.ts";
 import { economyOf, followEconomy } from "./follow-log.ts";
 import { startTask } from "./tasks.ts";

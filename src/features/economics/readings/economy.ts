@@ -1,13 +1,14 @@
 /** The economy of a running cluster, and each agent's place in it. Reading never changes a run. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { readAgents, readTeam } from "../../../platform/cluster/index.ts";
 import { type Demand, efficiency } from "../../market/index.ts";
 import type { Conduct } from "../names.ts";
 import { balanceOf } from "../rules/ledger.ts";
 import { economyIn } from "../rules/machine.ts";
 import { passesGate, penaltyOf, reputationOf } from "../rules/reputation.ts";
-import { type Economy, type Offence, sum, type Trader, traderOf } from "../rules/state.ts";
+import { type Economy, type Offence, type Trader, traderOf } from "../rules/state.ts";
 
 export interface TraderReading
   extends Pick<Trader, "slots" | "surplus" | "misreportGain" | "stake" | "washTrades"> {

@@ -1,10 +1,11 @@
 /** The economy's figures for each second of a run, and for `run --summary`. The summary's field names are a public format. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { totalOf } from "../../market/index.ts";
 import { balanceOf, ENDOWMENT, FEES, MARKET_MAKER } from "../rules/ledger.ts";
 import { forecastOf, poolOf } from "../rules/predictions.ts";
-import { type ByAgent, type Economy, type Outcome, sum } from "../rules/state.ts";
+import type { ByAgent, Economy, Outcome } from "../rules/state.ts";
 import { type Prices, pricesOf, readEconomy, readTraders, type TraderReading } from "./economy.ts";
 
 export interface EconomySample extends Prices {

@@ -4,9 +4,10 @@
  * Invariant: a bet counts only if the log has it before the entry that decided the proposal. Later ones are refunded.
  */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import { BETTING_POOLS, pay, tryPay } from "./ledger.ts";
-import { type Bet, type Economy, type Prediction, type Resolution, sum } from "./state.ts";
+import type { Bet, Economy, Prediction, Resolution } from "./state.ts";
 
 const RESOLVED_KEPT = 12;
 

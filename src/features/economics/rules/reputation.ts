@@ -4,17 +4,9 @@
  * Invariant: penalties are part of the history and do not decay, so neither time nor good ratings erase one.
  */
 
-import { power } from "../../../engine/numeric/index.ts";
+import { power, sum } from "../../../engine/numeric/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
-import {
-  type ByAgent,
-  type Economy,
-  type History,
-  type Offence,
-  sum,
-  traderOf,
-  updateTrader,
-} from "./state.ts";
+import { type ByAgent, type Economy, type History, type Offence, traderOf, updateTrader } from "./state.ts";
 
 /** Below it, an agent may neither sell nor audit. */
 export const REPUTATION_MIN = 0.25;

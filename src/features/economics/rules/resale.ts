@@ -1,11 +1,12 @@
 /** The resale market. A few slots are granted free in turn, and whoever values one less than another agent sells it. */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import { worthOf } from "../../market/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import { MARKET_MAKER, tryPay } from "./ledger.ts";
 import { makerQuotes, observeTrades, type Quote } from "./market-maker.ts";
 import { clearCall, matchContinuously } from "./matching.ts";
-import { type BidResult, type Economy, sum, type Trade, updateTrader } from "./state.ts";
+import { type BidResult, type Economy, type Trade, updateTrader } from "./state.ts";
 
 /** `held` counts the slots of this round, with the granted one. */
 type Holder = BidResult & { readonly isGranted: boolean; readonly held: number };

@@ -174,7 +174,3 @@ export function updateTrader(
   const trader = traderOf(economy, agent);
   return { ...economy, traders: { ...economy.traders, [agent]: { ...trader, ...change(trader) } } };
 }
-
-export function sum(amounts: readonly number[]): number {
-  return amounts.reduce((total, amount) => total + amount, 0);
-}

@@ -1,5 +1,7 @@
 /** The Auctions page: what each agent bids for training slots, what it gets, and what that does to its accuracy. */
+
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -12,15 +14,7 @@ import { formatCount } from "../../../web/widgets/format.ts";
 import { BID_PERCENT_MAX, RULES } from "../names.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import type { ComputeMarketData, OrderRow } from "../view/assigns.ts";
-import {
-  idOf,
-  NoEconomy,
-  numberColumn,
-  percent,
-  progressStat,
-  titledChoice,
-  twoDigits,
-} from "./page-elements.tsx";
+import { idOf, NoEconomy, numberColumn, progressStat, titledChoice, twoDigits } from "./page-elements.tsx";
 
 function demandColumn(title: string, field: "values" | "bids"): Column<TraderReading> {
   const render = ({ last }: TraderReading): string =>
@@ -49,7 +43,14 @@ function traderColumns(score: Column<TraderReading>): readonly Column<TraderRead
   ];
 }
 
-const CLASSIFIER_COLUMNS = traderColumns(numberColumn("Accuracy", 92, (row) => row.accuracy, percent));
+const CLASSIFIER_COLUMNS = traderColumns(
+  numberColumn(
+    "Accuracy",
+    92,
+    (row) => row.accuracy,
+    (share) => percentText(share, 1),
+  ),
+);
 const REGRESSION_COLUMNS = traderColumns(numberColumn("R²", 92, (row) => row.accuracy, twoDigits));
 
 const ORDER_COLUMNS: readonly Column<OrderRow>[] = [
@@ -70,7 +71,7 @@ function statsOf({ progress, summary, moneySupply }: ComputeMarketData): readonl
     },
     {
       label: "Auction efficiency",
-      value: efficiency === null ? "–" : percent(efficiency),
+      value: efficiency === null ? "–" : percentText(efficiency, 1),
       detail: "of the best possible total value",
     },
     {
@@ -109,7 +110,8 @@ function Comparison({
   if (truthful.length === 0 || others.length === 0) return null;
   const figures = (group: readonly TraderReading[]): string => {
     const scores = group.flatMap(({ accuracy }) => accuracy ?? []);
-    const score = scores.length === 0 ? "–" : (isRegression ? twoDigits : percent)(mean(scores));
+    const format = isRegression ? twoDigits : (share: number) => percentText(share, 1);
+    const score = scores.length === 0 ? "–" : format(mean(scores));
     const count = (field: "slots" | "surplus"): string =>
       formatCount(Math.round(mean(group.map((one) => one[field]))));
     return `${isRegression ? "R²" : "accuracy"} ${score}, ${count("slots")} slots, surplus ${count("surplus")}`;

@@ -1,5 +1,7 @@
 /** The Marketplace page: models for sale, the sellers' reputations, the auction of audits, and the prediction markets. */
+
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
@@ -12,15 +14,7 @@ import type { TraderReading } from "../readings/economy.ts";
 import type { PredictionReading } from "../readings/summary.ts";
 import type { ClosedContract, Listing } from "../rules/state.ts";
 import type { MarketplaceData, TenderRow } from "../view/assigns.ts";
-import {
-  idOf,
-  NoEconomy,
-  numberColumn,
-  percent,
-  progressStat,
-  titledChoice,
-  twoDigits,
-} from "./page-elements.tsx";
+import { idOf, NoEconomy, numberColumn, progressStat, titledChoice, twoDigits } from "./page-elements.tsx";
 
 const spaced = (name: string): string => name.replaceAll("_", " ");
 
@@ -76,7 +70,12 @@ const PREDICTION_COLUMNS: readonly Column<PredictionReading>[] = [
   numberColumn("Proposal", 88, (row) => row.proposal),
   { title: "Change", value: ({ question }) => question, widthPx: 220 },
   numberColumn("Bets", 64, (row) => row.bets),
-  numberColumn("Forecast of acceptance", 184, (row) => row.forecast, percent),
+  numberColumn(
+    "Forecast of acceptance",
+    184,
+    (row) => row.forecast,
+    (share) => percentText(share, 1),
+  ),
   { title: "Outcome", value: ({ outcome }) => outcome },
   numberColumn("Pool", 72, (row) => row.pool),
   numberColumn("Paid out", 88, (row) => row.paidOut),

@@ -22,10 +22,6 @@ export function numberColumn<Row>(
   return { title, value, render, widthPx, numeric: true };
 }
 
-export function percent(share: number): string {
-  return `${(100 * share).toFixed(1)}%`;
-}
-
 export function twoDigits(value: number): string {
   return value.toFixed(2);
 }

@@ -1,6 +1,7 @@
 /** The Federation page: attack the global model, and compare aggregation rules. */
 
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form } from "../../../web/parts/form.tsx";
@@ -36,7 +37,7 @@ const COLUMNS: readonly Column<ClientRow>[] = [
   {
     title: "Weights used",
     value: (row) => row.usedShare,
-    render: ({ usedShare }) => (usedShare === null ? "–" : `${Math.round(100 * usedShare)}%`),
+    render: ({ usedShare }) => (usedShare === null ? "–" : percentText(usedShare)),
     numeric: true,
     widthPx: 120,
   },
@@ -68,7 +69,7 @@ function statsOf({ summary, isRegression, clients, updates, isShort }: Federated
   return [
     {
       label: isRegression ? "Global model R²" : "Global model accuracy",
-      value: isRegression ? accuracy.toFixed(3) : `${(100 * accuracy).toFixed(1)}%`,
+      value: isRegression ? accuracy.toFixed(3) : percentText(accuracy, 1),
       detail: "on the validation rows",
     },
     {

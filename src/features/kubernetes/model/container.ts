@@ -10,7 +10,7 @@ import {
   type Term,
   TIMEOUT,
 } from "../../../engine/kernel/index.ts";
-import { defineSupervisor, supervisor } from "../../../engine/otp/index.ts";
+import { defineSupervisor, namedServer, supervisor } from "../../../engine/otp/index.ts";
 import { outsideClientsOn, PRE_STOP } from "../../../platform/cluster/index.ts";
 import { type KubeletArgs, SIGTERM } from "./kubelet.ts";
 import { KUBELET } from "./names.ts";
@@ -21,10 +21,7 @@ export const serverSupervisor: Module = defineSupervisor(
   "kubernetes_sup",
   (ctx, [name, args]: readonly [string, Term]) => [
     "ok",
-    [
-      { intensity: 10, period: 5 },
-      [{ id: name, start: ["gen_server", "start_link", [name, args, { name }]] }, ...outsideClientsOn(ctx)],
-    ],
+    [{ intensity: 10, period: 5 }, [namedServer(name, args), ...outsideClientsOn(ctx)]],
   ],
 );
 

@@ -1,7 +1,7 @@
 /** The rows that sessions work on, and a model's outputs and scores on them. */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import { nextIndex } from "../../../engine/numeric/index.ts";
+import { createPrng, percentText } from "../../../engine/base/index.ts";
+import { nextIndex, sum } from "../../../engine/numeric/index.ts";
 import { type LearningTask, shapeFor } from "../../../platform/cluster/index.ts";
 import {
   applyLayers,
@@ -42,7 +42,7 @@ export function isRegression({ targets }: Dataset): boolean {
 }
 
 export function formatScore(score: number, dataset: Dataset): string {
-  return isRegression(dataset) ? `R² ${score.toFixed(3)}` : `${(100 * score).toFixed(1)}%`;
+  return isRegression(dataset) ? `R² ${score.toFixed(3)}` : percentText(score, 1);
 }
 
 /** Row by row: the probability of each class, or the one standardised value. */
@@ -55,12 +55,6 @@ export function predict(model: PackedModel, dataset: Dataset): Float32Array {
     outputs.set(isRegression(dataset) ? logits : softmax(logits), row * classCount);
   }
   return outputs;
-}
-
-export function sum(values: Iterable<number>): number {
-  let total = 0;
-  for (const value of values) total += value;
-  return total;
 }
 
 export function predictedClass(outputs: Float32Array, row: number, { classCount }: Dataset): number {

@@ -1,8 +1,9 @@
 /** An ensemble by soft voting: every agent predicts with its own model, and the predictions are averaged. */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
 import type { Outcome } from "../model/session.ts";
-import { flopsOfScoring, formatScore, isRegression, predict, predictedClass, scoreOf, sum } from "./data.ts";
+import { flopsOfScoring, formatScore, isRegression, predict, predictedClass, scoreOf } from "./data.ts";
 import { TOO_FEW_AGENTS, type Workflow } from "./workflow.ts";
 
 interface Member {

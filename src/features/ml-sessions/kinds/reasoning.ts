@@ -4,9 +4,9 @@
  */
 
 import { createPrng } from "../../../engine/base/index.ts";
-import { median, shuffledIndices } from "../../../engine/numeric/index.ts";
+import { median, shuffledIndices, sum } from "../../../engine/numeric/index.ts";
 import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
-import { flopsOfScoring, isRegression, predict, predictedClass, sum } from "./data.ts";
+import { flopsOfScoring, isRegression, predict, predictedClass } from "./data.ts";
 import { TOO_FEW_AGENTS, type Workflow } from "./workflow.ts";
 
 const ROWS = 4;

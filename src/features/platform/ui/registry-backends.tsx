@@ -1,6 +1,7 @@
 /** The Registry page's upper half: the backend of each node, the controls, and the test bench. */
 
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
 import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
@@ -10,7 +11,6 @@ import { Card, Grid } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import type { RegistryData } from "../view/assigns.ts";
-import { percent } from "../view/messages.ts";
 import { counted, Status, timeColumn } from "./page-elements.tsx";
 
 type Row = RegistryData["backends"][number];
@@ -38,7 +38,7 @@ function healthText(status: RegistryStatus | null): string {
 function migrationText({ migration, progress, compared }: RegistryStatus): string | null {
   if (migration === null) return null;
   const { from, to, phase, copied, total } = migration;
-  const figure = phase === "copying" ? `${copied} of ${total}` : percent(progress, 0);
+  const figure = phase === "copying" ? `${copied} of ${total}` : percentText(progress);
   return `${from} → ${to}: ${PHASES[phase]} ${figure}${phase === "comparing" ? `, ${compared} so far` : ""}`;
 }
 
@@ -64,7 +64,7 @@ const COLUMNS: readonly Column<Row>[] = [
   {
     title: "Hit rate",
     value: ({ status }) => status && hitRate([status]),
-    render: ({ status }) => percent(status?.active === "optimised" ? hitRate([status]) : null, 0),
+    render: ({ status }) => percentText(status?.active === "optimised" ? hitRate([status]) : null),
     numeric: true,
     widthPx: 88,
   },
@@ -95,7 +95,7 @@ function statsOf(rows: readonly Row[]): readonly Stat[] {
     },
     {
       label: "Cache hit rate",
-      value: percent(hitRate(statuses), 0),
+      value: percentText(hitRate(statuses)),
       detail: counted(
         sumBy(statuses, ({ cacheHits }) => cacheHits),
         "hit",
@@ -113,7 +113,7 @@ function statsOf(rows: readonly Row[]): readonly Stat[] {
     },
     {
       label: "Delegated",
-      value: percent(operations === 0 ? null : 1 - bypassed / operations, 0),
+      value: percentText(operations === 0 ? null : 1 - bypassed / operations),
       detail: `of ${counted(operations, "operation")}`,
       hint: "The share of operations that reached a backend instead of the legacy stores",
     },

@@ -1,11 +1,8 @@
 /** How figures, proposals and votes are worded, on the pages and in the inspector. */
 
+import { percentText } from "../../../engine/base/index.ts";
 import type { ProposalReading, VoteReading } from "../../../platform/cluster/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-
-export function percent(share: number | null, digits = 1): string {
-  return share === null ? "–" : `${(100 * share).toFixed(digits)}%`;
-}
 
 export function decimal(value: number | null): string {
   return value === null ? "–" : value.toFixed(3);
@@ -18,7 +15,12 @@ export function rounded(value: number): string {
 
 /** How a model's score is named, written and charted. */
 export const METRICS = {
-  accuracy: { name: "accuracy", text: percent, unit: "%", scale: 100 },
+  accuracy: {
+    name: "accuracy",
+    text: (share: number | null) => percentText(share, 1),
+    unit: "%",
+    scale: 100,
+  },
   r2: { name: "R²", text: decimal, unit: "", scale: 1 },
 } as const satisfies Record<Metric, unknown>;
 

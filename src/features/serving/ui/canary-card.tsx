@@ -1,5 +1,7 @@
 /** The newest canary against the stable version, with the buttons that start and end one. */
+
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -13,21 +15,23 @@ const FLAW_HINTS: readonly (readonly [Flaw, string])[] = [
   ["corrupt", "A copy of the stable version with half of its weights missing"],
 ];
 
-export function percent(share: number | null): string {
-  return share === null ? "–" : `${Math.round(100 * share)}%`;
-}
-
 const COLUMNS: readonly Column<TrackRow>[] = [
   { title: "Track", value: ({ track }) => (track === "stable" ? "Stable" : "Canary"), widthPx: 80 },
   { title: "Requests", value: (row) => row.requests, numeric: true, widthPx: 90 },
   {
     title: "Error",
     value: (row) => row.error,
-    render: (row) => percent(row.error),
+    render: (row) => percentText(row.error),
     numeric: true,
     widthPx: 70,
   },
-  { title: "Late", value: (row) => row.late, render: (row) => percent(row.late), numeric: true, widthPx: 70 },
+  {
+    title: "Late",
+    value: (row) => row.late,
+    render: (row) => percentText(row.late),
+    numeric: true,
+    widthPx: 70,
+  },
 ];
 
 /** The two newest canaries, so that a verdict stays on screen when an agent starts the next one at once. */

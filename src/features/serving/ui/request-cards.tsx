@@ -1,5 +1,7 @@
 /** The user's request: its input, the prediction, its way through the cluster, and both JSON bodies. */
+
 import { type ReactNode, useCallback, useState } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import { formatUs } from "../../../host/format.ts";
 import { MessageSequence } from "../../../web/parts/message-sequence.tsx";
 import { Card } from "../../../web/parts/page.tsx";
@@ -61,7 +63,7 @@ function Prediction({
         <div key={label} className="serving-class">
           <span>{label}</span>
           <i style={{ scale: `${probability} 1` }} />
-          <span className="number">{`${Math.round(100 * probability)}%`}</span>
+          <span className="number">{percentText(probability)}</span>
         </div>
       ))}
       <p className="part-hint">{`From ${servedBy} in ${formatUs(latencyUs)}`}</p>

@@ -1,5 +1,7 @@
 /** The Serving page: try the model, release versions, and watch traffic, registry and replicas. */
+
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
@@ -10,7 +12,7 @@ import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { CANARY_PERCENT, REQUESTS_PER_SECOND_MAX } from "../model/names.ts";
 import type { ReplicaRow, ServingAssigns } from "../view/serving-view.ts";
-import { CanaryCard, percent } from "./canary-card.tsx";
+import { CanaryCard } from "./canary-card.tsx";
 import type { ServingProps } from "./props.ts";
 import { RegistryCards } from "./registry-cards.tsx";
 import { BodiesCard, PredictCard, SequenceCard } from "./request-cards.tsx";
@@ -56,7 +58,8 @@ function statsOf({
     succeeded === 0 && settings.requestsPerSecond >= 10 && history.succeeded.some((count) => count > 0);
   const isSlow = p95Ms !== null && p95Ms > rules.latencyObjectiveMs;
   const score = stable?.score ?? null;
-  const scoreText = inputs.classes.length === 0 ? `R² ${score?.toFixed(2)}` : `accuracy ${percent(score)}`;
+  const scoreText =
+    inputs.classes.length === 0 ? `R² ${score?.toFixed(2)}` : `accuracy ${percentText(score)}`;
   const origin = offers.find(({ source }) => stable?.source.startsWith(`${source} (`))?.source;
   return [
     {

@@ -2,7 +2,7 @@
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
-import { median } from "../../../engine/numeric/index.ts";
+import { median, sum } from "../../../engine/numeric/index.ts";
 import { type AgentType, byPool, hasAll } from "./agent-types.ts";
 import { askAgents, askAgentsAndBalancers, type Coordination, type Measurements } from "./coordination.ts";
 import { NEEDS } from "./jobs.ts";
@@ -27,10 +27,6 @@ const TARGET_UTILISATION = 0.6;
 const SHRINK_UTILISATION = 0.45;
 /** A waiting job counts as this share of an agent. */
 const WAITING_JOB_WEIGHT = 0.1;
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
-}
 
 function inMs(us: number): string {
   return `${Math.round(us / 1_000)} ms`;

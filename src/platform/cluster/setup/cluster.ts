@@ -1,7 +1,12 @@
 /** The code and the supervision tree of the platform's nodes. The README has the diagram. */
 
 import type { Context, Mfa, Module, Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../engine/otp/index.ts";
+import {
+  type ChildSpec,
+  defineSupervisor,
+  namedServer,
+  PLATFORM_MODULES,
+} from "../../../engine/otp/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
@@ -159,17 +164,13 @@ function rootChildren(
     }),
     ...CALL_CHILDREN,
     consensus,
-    server(AGENT_REPLICAS),
-    server(AGENT_MANAGER),
+    namedServer(AGENT_REPLICAS),
+    namedServer(AGENT_MANAGER),
     agentLayer,
-    server(COORDINATION_MONITOR),
-    server(TEST_RUNNER),
-    server(REGISTRY_BENCH),
+    namedServer(COORDINATION_MONITOR),
+    namedServer(TEST_RUNNER),
+    namedServer(REGISTRY_BENCH),
   ];
-}
-
-function server(name: string): ChildSpec {
-  return { id: name, start: ["gen_server", "start_link", [name, null, { name }]] };
 }
 
 function agentChild(

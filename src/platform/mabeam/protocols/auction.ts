@@ -4,10 +4,10 @@
  */
 
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { type Ballot, valuesOf } from "./messages.ts";
 import { ballotsOf, poll } from "./poll.ts";
 import type { Conclusion, Session } from "./session.ts";
-import { sumOf } from "./weights.ts";
 
 export type AuctionResult = {
   readonly protocol: "auction";
@@ -29,7 +29,7 @@ export function* auction(ctx: Context, session: Session): Blocking<Conclusion<Au
   const amounts = ballots.map(bidOf);
   const taxes = clarkeTaxes(amounts);
   const bids = ballots.map(({ agent }, at) => ({ agent, amount: amounts[at] ?? 0, tax: taxes[at] ?? 0 }));
-  const verdict = sumOf(amounts) > 0 ? "accepted" : "rejected";
+  const verdict = sum(amounts) > 0 ? "accepted" : "rejected";
   return { verdict, values, ballots, result: { protocol: "auction", bids } };
 }
 
@@ -41,6 +41,6 @@ function bidOf({ decision, score, margin }: Ballot): number {
 
 /** An agent whose bid turns the outcome owes what that costs the others. */
 export function clarkeTaxes(amounts: readonly number[]): readonly number[] {
-  const total = sumOf(amounts);
+  const total = sum(amounts);
   return amounts.map((amount) => (total > 0 === total - amount > 0 ? 0 : Math.abs(total - amount)));
 }

@@ -1,6 +1,7 @@
 /** The invariants of the protocols. Each is checked on the results that the Raft log holds. */
 
 import type { Node, Process } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
@@ -12,7 +13,6 @@ import { verdictByQuorum } from "./pbft-session.ts";
 import { equalWeights, verdictByWeight } from "./poll.ts";
 import { type ProtocolResult, resultOf } from "./run-session.ts";
 import { stopRuleOf } from "./stop-rules.ts";
-import { sumOf } from "./weights.ts";
 
 const source = "Coordination protocols";
 
@@ -99,7 +99,7 @@ function verdictByRule(result: ProtocolResult, { electorate, votes }: Proposal):
       return verdictOf(2 * accepts > electorate.length && result.offers.at(-1)?.objectors.length === 0);
     case "auction":
       if (2 * votes.length <= electorate.length) return undefined;
-      return verdictOf(sumOf(result.bids.map(({ amount }) => amount)) > 0);
+      return verdictOf(sum(result.bids.map(({ amount }) => amount)) > 0);
   }
 }
 
@@ -124,7 +124,7 @@ const capHolds = resultChecker(
   (result) => {
     if (result.protocol !== "weighted") return undefined;
     const weights = result.weights.map(({ weight }) => weight);
-    const [largest, total] = [Math.max(...weights), sumOf(weights)];
+    const [largest, total] = [Math.max(...weights), sum(weights)];
     if (100 * largest <= result.capPercent * total || largest === Math.min(...weights)) return undefined;
     return `one agent has ${((100 * largest) / total).toFixed(1)}% of the weight; the cap is ${result.capPercent}%`;
   },

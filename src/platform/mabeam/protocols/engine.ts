@@ -19,6 +19,8 @@ import {
   type ChildSpec,
   defineServer,
   defineSupervisor,
+  namedServer,
+  namedSupervisor,
   noreply,
   started,
   taskSupervisor,
@@ -171,17 +173,14 @@ const protocolSupervisor = defineSupervisor(PROTOCOL_SUPERVISOR, (_ctx, settings
         start: ["task_supervisor", "start_link", [{ name: SESSION_SUPERVISOR }]],
         type: "supervisor",
       },
-      {
-        id: PROTOCOL_ENGINE,
-        start: ["gen_server", "start_link", [PROTOCOL_ENGINE, settings, { name: PROTOCOL_ENGINE }]],
-      },
+      namedServer(PROTOCOL_ENGINE, settings),
     ],
   ],
 ]);
 
 export function protocolEngineChild(settings: ProtocolSettings): ChildSpec {
   const name = PROTOCOL_SUPERVISOR;
-  return { id: name, start: ["supervisor", "start_link", [name, settings, { name }]], type: "supervisor" };
+  return namedSupervisor(name, settings);
 }
 
 /** The engine, its supervisor and its sessions; list them in a scenario's code. */

@@ -1,9 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { sum } from "../../../engine/numeric/index.ts";
 import { rangeOf, valuesAt } from "./amendment.ts";
 import { clarkeTaxes } from "./auction.ts";
 import { agentsIn, clustersOf, verdictIn } from "./clusters.ts";
-import { capWeights, entropyBitsOf, giniOf, sumOf, weightOf } from "./weights.ts";
+import { capWeights, entropyBitsOf, giniOf, weightOf } from "./weights.ts";
 
 test("the weight grows with expertise, from 0.1 to 2", () => {
   expect([0, 0.3, 0.5, 0.7, 0.9, 1].map(weightOf)).toEqual([100, 300, 600, 1_050, 1_858, 2_000]);
@@ -19,7 +20,7 @@ test("the cap holds against the new total, and keeps the order of the weights", 
       const largest = Math.max(...capped);
       expect(capped).toEqual(given.map((weight) => Math.min(weight, largest)));
       expect(Math.min(...capped)).toBeGreaterThan(0);
-      expect(100 * largest <= cap * sumOf(capped) || new Set(capped).size === 1).toBe(true);
+      expect(100 * largest <= cap * sum(capped) || new Set(capped).size === 1).toBe(true);
     }),
     { seed: 1 },
   );

@@ -1,13 +1,14 @@
 /** Weighted voting: agents report on their training, get a weight for their expertise, and then vote. */
 
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { localView } from "../coordination/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { CAPS_IN_ONE_PASS } from "./defects.ts";
 import { valuesOf } from "./messages.ts";
 import { poll, vote } from "./poll.ts";
 import type { Conclusion, Session } from "./session.ts";
-import { capWeights, entropyBitsOf, expertiseOf, giniOf, sumOf, weightOf } from "./weights.ts";
+import { capWeights, entropyBitsOf, expertiseOf, giniOf, weightOf } from "./weights.ts";
 
 export type WeightedResult = {
   readonly protocol: "weighted";
@@ -44,7 +45,7 @@ export function* weighted(ctx: Context, session: Session): Blocking<Conclusion<W
   });
   const uncapped = expertise.map(weightOf);
   const capped = ctx.hasDefect(CAPS_IN_ONE_PASS)
-    ? uncapped.map((weight) => Math.min(weight, Math.floor((sumOf(uncapped) * capPercent) / 100)))
+    ? uncapped.map((weight) => Math.min(weight, Math.floor((sum(uncapped) * capPercent) / 100)))
     : capWeights(uncapped, capPercent);
   const electorate = proposal.electorate.map((elector, at) => ({ ...elector, weight: capped[at] ?? 1 }));
   const outcome = yield* vote(ctx, session, valuesOf(proposal), electorate);
@@ -62,5 +63,5 @@ function trackRecordOf(agent: string, proposals: readonly Proposal[]): number {
     const wasAccepted = transitions.some(({ state }) => state === "accepted");
     return own === undefined ? [] : [Number((own.decision === "accept") === wasAccepted)];
   });
-  return (sumOf(agreed) + 1) / (agreed.length + 2);
+  return (sum(agreed) + 1) / (agreed.length + 2);
 }

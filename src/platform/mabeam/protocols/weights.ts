@@ -1,6 +1,6 @@
 /** The arithmetic of weighted voting: expertise, the fairness cap, and how unequal the weights are. */
 
-import { ln, power } from "../../../engine/numeric/index.ts";
+import { ln, power, sum } from "../../../engine/numeric/index.ts";
 
 /** Each from 0 to 1. */
 export type ExpertiseFactors = {
@@ -24,17 +24,13 @@ export function weightOf(expertise: number): number {
   return Math.round(UNITS_PER_WEIGHT * Math.max(0.1, weight));
 }
 
-export function sumOf(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0);
-}
-
 /**
  * Lowers the largest weights until none is more than `capPercent` of the new total. Lowering one shrinks the total,
  * which can push the next over the cap. Where even equal shares exceed the cap, all weights become equal.
  */
 export function capWeights(weights: readonly number[], capPercent: number): readonly number[] {
   const largestFirst = weights.toSorted((a, b) => b - a);
-  let rest = sumOf(weights);
+  let rest = sum(weights);
   for (const [capped, weight] of largestFirst.entries()) {
     if (capped * capPercent >= 100) break;
     const limit = Math.floor((capPercent * rest) / (100 - capped * capPercent));
@@ -48,11 +44,11 @@ export function capWeights(weights: readonly number[], capPercent: number): read
 export function giniOf(weights: readonly number[]): number {
   const count = weights.length;
   const ranked = weights.toSorted((a, b) => a - b).map((weight, rank) => (2 * rank + 1 - count) * weight);
-  return sumOf(ranked) / (count * sumOf(weights));
+  return sum(ranked) / (count * sum(weights));
 }
 
 /** Shannon entropy of the shares: log₂ n when they are equal. */
 export function entropyBitsOf(weights: readonly number[]): number {
-  const total = sumOf(weights);
-  return sumOf(weights.map((weight) => (weight / total) * ln(total / weight))) / Math.LN2;
+  const total = sum(weights);
+  return sum(weights.map((weight) => (weight / total) * ln(total / weight))) / Math.LN2;
 }
