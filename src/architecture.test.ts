@@ -101,20 +101,44 @@ const architecture: Architecture = {
     "src/api/platform.ts",
     "src/dev/testkit/setup.ts",
   ],
+  // src/catalog/messages.test.ts searches the sources for event catalogues.
+  discoveredExports: /_EVENTS$/,
+  keptExports: {
+    // These mirror OTP's API, and tests compare them with the real one.
+    "src/engine/otp/application/": ["application"],
+    "src/engine/otp/gen-server/": [
+      ...["abcast", "sendRequestInto", "receiveAnyResponse", "checkAnyResponse"],
+      ...["stopReply", "sys"],
+    ],
+    "src/engine/otp/gen-statem/": ["genStatem", "keepStateAndData", "stopAndReply"],
+    // The specification asks for stored history, error context and causal order, which no process reads yet.
+    "src/platform/cluster/readings/": ["readStoredHistory"],
+    "src/platform/foundation/event-store/": ["breadcrumbs", "correlationChain"],
+    "src/platform/foundation/shared-data/": ["compareClocks"],
+    // The only clients of requests that these servers answer.
+    "src/platform/foundation/detectors/": ["suspicionLevels"],
+    "src/platform/foundation/distributed-supervision/": ["stopChild", "whichChildren"],
+    "src/platform/foundation/election/": ["elected", "resign", "subscribeLeader"],
+    "src/platform/foundation/membership/": ["members", "leave", "subscribeMembers"],
+    "src/platform/mabeam/comms/": ["unsubscribeFrom"],
+  },
 };
 
-/** Every TypeScript file under src/, by its path from the top folder. AssemblyScript is another language. */
-function allSources(): Map<string, string> {
-  const names = readdirSync("src", { recursive: true, encoding: "utf8" });
-  const paths = names
-    .map((name) => `src/${name.replaceAll("\\", "/")}`)
-    .filter((path) => /\.tsx?$/.test(path) && !path.includes("/assembly/"));
+/** Every source file in some folders, by its path from the top folder. AssemblyScript is another language. */
+function sourcesIn(...folders: readonly string[]): Map<string, string> {
+  const paths = folders
+    .flatMap((folder) =>
+      readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`.replaceAll("\\", "/")),
+    )
+    .filter((path) => /\.(tsx?|mjs)$/.test(path) && !path.includes("/assembly/"));
   return new Map(paths.sort().map((path) => [path, readFileSync(path, "utf8")]));
 }
 
 describe("the codebase", () => {
   it("follows its architecture", () => {
-    expect(checkTree(architecture, allSources()).map(renderViolation)).toEqual([]);
+    expect(checkTree(architecture, sourcesIn("src"), sourcesIn("tools", "e2e")).map(renderViolation)).toEqual(
+      [],
+    );
   });
 });
 
@@ -201,6 +225,56 @@ describe("the checker", () => {
     const sources = new Map(["market", "serving"].map((id) => [`src/features/${id}/bids.ts`, code]));
     const found = checkTree({ ...architecture, packages: { "src/features/market/": ["lodash"] } }, sources);
     expect(found.map(({ rule, path }) => `${rule} ${path}`)).toEqual(["npm src/features/serving/bids.ts"]);
+  });
+
+  const CLOCK = "src/engine/kernel/clock.ts";
+  const TEST = "src/engine/kernel/clock.test.ts";
+  const INDEX = "src/engine/kernel/index.ts";
+  const MAIN = "src/cli/main.ts";
+  const passedOn = { [CLOCK]: "export const a = 1;", [INDEX]: `export { a } from "./clock.ts";` };
+  const testing = { [TEST]: `import { a } from "./clock.ts";` };
+  it.each([
+    ["a name that nobody imports", { [CLOCK]: "export const a = 1; a;" }, [CLOCK]],
+    ["a type that nothing names", { [CLOCK]: "export type A = 1;" }, [CLOCK]],
+    ["a re-export that nobody imports", passedOn, [CLOCK, INDEX]],
+    ["a declaration that only tests use", { [CLOCK]: "export const a = 1; other.a;", ...testing }, [CLOCK]],
+    ["a function that only calls itself", { [CLOCK]: "export const a = () => a();", ...testing }, [CLOCK]],
+    ["a name that only a key repeats", { [CLOCK]: "export const a = 1; f({ a: 2 });", ...testing }, [CLOCK]],
+    ["a name that is kept in another folder", { [CLOCK]: "export const sys = 1;" }, [CLOCK]],
+    ["no event catalogue", { [CLOCK]: "export const CLOCK_EVENTS = {};" }, []],
+    [
+      "no name of a module whose type is imported",
+      { ...passedOn, [MAIN]: `import type * as All from "../engine/kernel/index.ts";` },
+      [],
+    ],
+    ["no kept name", { "src/engine/otp/gen-server/sys.ts": "export const sys = 1;" }, []],
+    [
+      "no name of a namespace import",
+      { ...passedOn, [MAIN]: `import * as all from "../engine/kernel/index.ts"; all.a;` },
+      [],
+    ],
+    [
+      "a name that a lazy import leaves aside",
+      { ...passedOn, [MAIN]: `import("../engine/kernel/index.ts").b;` },
+      [CLOCK, INDEX],
+    ],
+    [
+      "no name that is imported",
+      { ...passedOn, [MAIN]: `import { a } from "../engine/kernel/index.ts";` },
+      [],
+    ],
+    ["no name of a lazy import", { ...passedOn, [MAIN]: `import("../engine/kernel/index.ts").a;` }, []],
+    [
+      "no name that a loader hands on",
+      { ...passedOn, [MAIN]: `() => import("../engine/kernel/index.ts");` },
+      [],
+    ],
+    ["no public name", { ...passedOn, "src/index.ts": `export { a } from "./engine/kernel/index.ts";` }, []],
+    ["no inner function with a test", { [CLOCK]: "export const a = 1; f({ a });", ...testing }, []],
+    ["no type of a signature", { [CLOCK]: "export type A = 1; let a: A;" }, []],
+  ])("finds among the exports %s", (_what, files, paths) => {
+    const found = checkTree(architecture, new Map(Object.entries(files)), new Map());
+    expect(found.filter(({ rule }) => rule === "unused-export").map(({ path }) => path)).toEqual(paths);
   });
 
   it("finds files that import each other", () => {

@@ -1,14 +1,16 @@
 /** The architecture checker: a pure function from the table of layers and the sources to the violations. */
+import { checkExports } from "./export-rules.ts";
 import { checkCycles, checkModuleCycles, checkUnused } from "./graph-rules.ts";
 import { checkImports, checkReexports } from "./import-rules.ts";
 import { type Architecture, isTest, layerOf, type Sources, type Violation } from "./layers.ts";
 import { checkPurity } from "./purity-rules.ts";
 import { checkShape } from "./shape-rules.ts";
-import { readSource } from "./syntax.ts";
+import { readSource, type SourceFile } from "./syntax.ts";
 
-/** All violations, ordered by path and line. */
-export function checkTree(architecture: Architecture, sources: Sources): Violation[] {
-  const files = [...sources].map(([path, text]) => readSource(path, text));
+/** All violations, ordered by path and line. With `outside`, the files elsewhere that import from the tree, also unused exports. */
+export function checkTree(architecture: Architecture, sources: Sources, outside?: Sources): Violation[] {
+  const read = (texts: Sources): SourceFile[] => [...texts].map(([path, text]) => readSource(path, text));
+  const files = read(sources);
   const violations = [
     ...files.flatMap((file) => [
       ...checkLayer(architecture, file.path),
@@ -20,6 +22,7 @@ export function checkTree(architecture: Architecture, sources: Sources): Violati
     ...checkCycles(files),
     ...checkModuleCycles(architecture, files),
     ...checkUnused(architecture, files),
+    ...(outside === undefined ? [] : checkExports(architecture, files, read(outside))),
   ];
   return violations.sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : a.line - b.line));
 }

@@ -25,6 +25,10 @@ export interface Architecture {
   readonly packages: Readonly<Record<string, readonly string[]>>;
   /** Files that are started by something other than an import. */
   readonly entryPoints: readonly string[];
+  /** Matches the names of declarations that are found by their name instead of an import. */
+  readonly discoveredExports: RegExp;
+  /** Names that stay exported although the product does not use them, by folder. */
+  readonly keptExports: Readonly<Record<string, readonly string[]>>;
 }
 
 /** Source text by path. */
