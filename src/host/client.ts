@@ -26,7 +26,7 @@ import {
 import { codeIn } from "./user-code.ts";
 import { type Call, createLink, type Patience, type WorkerLike, type WorkerLink } from "./worker-link.ts";
 
-export type { Client, ClientOptions, ClientStatus };
+export type { Client, ClientStatus };
 
 /** What the client remembers of the run; survives the worker. */
 interface Memory {

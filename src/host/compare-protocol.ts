@@ -18,7 +18,7 @@ import type {
 } from "./assigns/views.ts";
 import type { CarriedParameters, FeatureChange, Parameters, Reply, RunSettings } from "./protocol.ts";
 
-export type { DifferenceRow, ParameterSpec };
+export type { DifferenceRow };
 
 /** All that a run is a function of. */
 export interface RunSpec extends RunSettings {

@@ -27,7 +27,7 @@ export interface LessonFacade {
   rest(): void;
 }
 
-export function lessonFacadeOver(pool: ExperimentPool): LessonFacade {
+function lessonFacadeOver(pool: ExperimentPool): LessonFacade {
   return {
     lessons: LESSONS,
     grade,

@@ -24,7 +24,7 @@ export interface Experiments {
   readonly measureModes: (order: Omit<ModeOrder, "resources">) => Promise<ModeMetrics>;
 }
 
-export function experimentsOver(pool: ExperimentPool): Experiments {
+function experimentsOver(pool: ExperimentPool): Experiments {
   return {
     pool,
     figures: METRICS,

@@ -36,7 +36,7 @@ export function aim(target: TargetKind, world: World, prng: Prng): string | unde
 }
 
 /** A node that runs. */
-export function aimAtNode(world: World, prng: Prng): Node | undefined {
+function aimAtNode(world: World, prng: Prng): Node | undefined {
   const well = world.nodes.filter((node) => node.up && !node.paused);
   const drawn = well[prng.nextBelow(Math.max(1, well.length))];
   if (prng.nextBelow(LEADER_EVERY) !== 0) return drawn;

@@ -69,7 +69,7 @@ export class Convergence {
 }
 
 /** Everything that is not as it should be in a world without faults. */
-export function complaintsOf(world: World): readonly Complaint[] {
+function complaintsOf(world: World): readonly Complaint[] {
   // A world of one node may lose it by the scenario's own faults; nobody would start it again.
   if (world.nodes.length === 1 && world.nodes[0]?.up === false) return [];
   const startUpUs = world.scenario.startUpUs?.(world.parameters, world.resources) ?? 0;

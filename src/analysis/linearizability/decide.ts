@@ -15,7 +15,7 @@ import type { SequentialModel } from "./sequential-model.ts";
 import { evidenceText, type Verdict } from "./verdict.ts";
 
 /** Steps of the model in one decision unless said: some seconds. */
-export const STEPS_MAX = 5_000_000;
+const STEPS_MAX = 5_000_000;
 
 export interface DecideOptions {
   /** Budget of the decision; default `STEPS_MAX`. */

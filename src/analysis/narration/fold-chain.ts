@@ -88,7 +88,7 @@ const PLAIN: Partial<Readonly<Record<Level, RoutineWords>>> = {
   },
 };
 
-export function foldText(hidden: readonly TraceRecord[], level: Level): string {
+function foldText(hidden: readonly TraceRecord[], level: Level): string {
   const counts = new Map<EventKind, number>();
   for (const { kind } of hidden) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   const order = [...counts].sort(([a, n], [b, m]) => m - n || a - b);

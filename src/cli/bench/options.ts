@@ -56,7 +56,7 @@ export function readOptions(args: readonly string[]): Result<BenchOptions> {
 }
 
 /** The shapes of these ids, or all; or which id there is none of. */
-export function shapesNamed(ids: readonly string[] | undefined): Result<readonly BenchCase[]> {
+function shapesNamed(ids: readonly string[] | undefined): Result<readonly BenchCase[]> {
   if (ids === undefined) return ok(BENCH_CASES);
   const unknown = ids.find((id) => !BENCH_CASES.some((shape) => shape.id === id));
   if (unknown !== undefined) {

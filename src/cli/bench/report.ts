@@ -13,7 +13,7 @@ import { remarks, renderTable, tableRows } from "./table.ts";
  * Version of the JSON format: 2 = {version, method, beam, engines, rows, differing} or, for slopes, {version, method,
  * slopes}. `engines` are the figures as measured, `rows` the same beside the BEAM and the goals.
  */
-export const FORMAT_VERSION = 2;
+const FORMAT_VERSION = 2;
 
 export interface Report {
   readonly json: object;

@@ -9,7 +9,7 @@ import { optionsOf, timeUs } from "./operation.ts";
 import { raiseJson } from "./raise-json.ts";
 import type { World } from "./world.ts";
 
-export const FIXTURE = "fixture";
+const FIXTURE = "fixture";
 const FIXTURE_SUPERVISOR = "fixture_supervisor";
 
 type SupArgs = { readonly path: string; readonly incarnation: number; readonly spec: JsonRecord };

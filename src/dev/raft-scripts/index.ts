@@ -2,5 +2,4 @@
 
 export type { ScriptAnswer } from "./answer-line.ts";
 export { ScriptRun } from "./answer-line.ts";
-export type { ScriptResult } from "./commands.ts";
-export type { Observation, ObservedProgress, ObservedServer } from "./observation.ts";
+export type { ObservedServer } from "./observation.ts";

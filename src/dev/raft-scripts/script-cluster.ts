@@ -18,7 +18,7 @@ import {
 } from "../../platform/foundation/consensus/index.ts";
 
 /** One tick of a script in µs: a heartbeat is one, the shortest election timeout three. */
-export const TICK_US = 100_000;
+const TICK_US = 100_000;
 const ELECTION_TICKS = 3;
 
 export interface ScriptServer {

@@ -22,7 +22,7 @@ export interface ArmedFault {
   readonly left: number;
 }
 
-export const INJECTED = "injected_fault";
+const INJECTED = "injected_fault";
 
 /** Arms a fault on this node. False when the module has no callback of that kind. */
 export function armFault(node: Node, fault: ArmedFault): boolean {

@@ -5,7 +5,6 @@ export type {
   Become,
   Blocking,
   Code,
-  EnterLoop,
   FunctionResult,
   Loop,
   Mfa,
@@ -13,7 +12,6 @@ export type {
   ProcessFunction,
   Receive,
   Request,
-  Work,
 } from "./code.ts";
 export {
   answerTo,
@@ -31,13 +29,13 @@ export {
   untilEvent,
   work,
 } from "./code.ts";
-export type { Context, SpawnOptions, TableOptions } from "./context.ts";
+export type { Context, SpawnOptions } from "./context.ts";
 export { DAMAGED, isDamaged } from "./damaged.ts";
 export { mixTerm, ORDER_FIELD } from "./digest.ts";
 export type { DiskMode, StorageFate } from "./disk.ts";
 export { getDoubleWritten, putDoubleWritten } from "./double-written-record.ts";
 export type { FaultPoint } from "./fault-points.ts";
-export { FAULT_POINTS, INJECTED } from "./fault-points.ts";
+export { FAULT_POINTS } from "./fault-points.ts";
 export {
   disarmFromOutside,
   doubleFromOutside,
@@ -51,8 +49,7 @@ export {
   setDisk,
   slowDown,
 } from "./faults-from-outside.ts";
-export type { Later } from "./later.ts";
-export type { LimitPolicy, Limits } from "./limits.ts";
+export type { Limits } from "./limits.ts";
 export { Node } from "./node.ts";
 export {
   crashNode,
@@ -70,7 +67,7 @@ export type { AliasMode, Process } from "./process.ts";
 export type { RaiseClass } from "./raise.ts";
 export { error, exit, exitReasonOf, Raise, raiseThrow, STACK } from "./raise.ts";
 export { Rows } from "./rows.ts";
-export type { RemoteSignal, SignalKind, Transmit } from "./signal.ts";
+export type { RemoteSignal, SignalKind } from "./signal.ts";
 export { SIGNAL } from "./signal.ts";
 export type { NodeSnapshot } from "./snapshot.ts";
 export { restoreSnapshot, takeSnapshot } from "./snapshot.ts";

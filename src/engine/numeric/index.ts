@@ -24,7 +24,6 @@ export {
   recordValue,
 } from "./histogram.ts";
 export { ln } from "./ln.ts";
-export type { Moments } from "./moments.ts";
 export {
   addToMoments,
   deviationOf,
@@ -35,7 +34,7 @@ export {
 } from "./moments.ts";
 export { normalCdf, normalDensity, normalQuantile } from "./normal.ts";
 export { median, quantileOfSorted, quantiles, sortedCopy } from "./order-statistics.ts";
-export { backlogAfter, ceilingPerSecond, lossShare, meanWaitUs, utilisation } from "./queueing.ts";
+export { backlogAfter, lossShare, meanWaitUs } from "./queueing.ts";
 export { rankTestP } from "./rank-test.ts";
 export { sum, sumBy } from "./sum.ts";
 export { cos, sin } from "./trigonometry.ts";

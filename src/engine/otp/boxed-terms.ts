@@ -5,7 +5,7 @@
 
 import { Pid, Ref, type Term } from "../kernel/index.ts";
 
-export const LIST = "$list";
+const LIST = "$list";
 export const BINARY = "$string";
 export const MAP = "$map";
 

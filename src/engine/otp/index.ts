@@ -1,7 +1,6 @@
 /** Entry point of `otp`: behaviours on the simulated BEAM, with OTP's names and semantics. */
 
 export { application } from "./application/application.ts";
-export type { Application } from "./application/application-start.ts";
 export type { MapEntry } from "./boxed-terms.ts";
 export { BINARY, binaryText, listItems, listTerm, mapEntries } from "./boxed-terms.ts";
 export { CORE_MODULES } from "./core-modules.ts";
@@ -11,14 +10,11 @@ export { agent } from "./gen-server/agent.ts";
 export type { ServerCallbacks } from "./gen-server/gen-server.ts";
 export { defineServer } from "./gen-server/gen-server.ts";
 export { CALL_TIMEOUT_US, call, cast, replyTo, stopServer, tryCall } from "./gen-server/server-call.ts";
-export type { EnterOptions } from "./gen-server/server-enter.ts";
 export { enterServer } from "./gen-server/server-enter.ts";
-export type { Everywhere, ManyReplies } from "./gen-server/server-many.ts";
 export { abcast, multiCall } from "./gen-server/server-many.ts";
-export type { OwnName, ServerName } from "./gen-server/server-name.ts";
-export type { Response, ResponseTimeout } from "./gen-server/server-request.ts";
+export type { ServerName } from "./gen-server/server-name.ts";
 export { checkResponse, receiveResponse, sendRequest, waitResponse } from "./gen-server/server-request.ts";
-export type { Handled, LabelledResponse, RequestSet } from "./gen-server/server-request-set.ts";
+export type { LabelledResponse, RequestSet } from "./gen-server/server-request-set.ts";
 export {
   checkAnyResponse,
   receiveAnyResponse,
@@ -38,27 +34,13 @@ export { ignore, noreply, reply, started, stop, stopInit, stopReply } from "./ge
 export type { StartOptions } from "./gen-server/server-start.ts";
 export { start, startLink, startMonitor } from "./gen-server/server-start.ts";
 export { serverModuleOf, serverStateOf } from "./gen-server/server-state.ts";
-export type { ServerStatus } from "./gen-server/sys.ts";
 export { sys } from "./gen-server/sys.ts";
 export type {
   EventHandler,
-  StateFunction,
   StateFunctions,
-  StatemCallbacks,
 } from "./gen-statem/gen-statem.ts";
 export { defineStatem } from "./gen-statem/gen-statem.ts";
 export { genStatem } from "./gen-statem/statem-client.ts";
-export type {
-  Action,
-  EnterAction,
-  EventType,
-  ReplyAction,
-  StatemEvent,
-  StatemInit,
-  StatemResult,
-  TimeoutAction,
-  TimeoutType,
-} from "./gen-statem/statem-results.ts";
 export {
   keepState,
   keepStateAndData,
@@ -66,7 +48,6 @@ export {
   startedIn,
   stopAndReply,
 } from "./gen-statem/statem-results.ts";
-export type { SetTimeout, StatemState } from "./gen-statem/statem-state.ts";
 export { statemStateOf } from "./gen-statem/statem-state.ts";
 export { mapTerm } from "./map-term.ts";
 export { OTP_MODULES } from "./modules.ts";
@@ -97,13 +78,11 @@ export {
 } from "./registry/registry-names.ts";
 export type { RegistryStart } from "./registry/registry-server.ts";
 export { startRegistry } from "./registry/registry-server.ts";
-export type { Entry as RegistryEntry, RegistryKind } from "./registry/registry-tables.ts";
 export { sameTerm } from "./same-term.ts";
 export type {
   AutoShutdown,
   ChildSpec,
   ChildType,
-  Modules,
   RestartType,
   Shutdown,
 } from "./supervisor/child-spec.ts";
@@ -116,7 +95,7 @@ export {
   enterRestart,
   restartGroup,
 } from "./supervisor/restart-decision.ts";
-export type { BackOff, RestartDelay } from "./supervisor/restart-delay.ts";
+export type { RestartDelay } from "./supervisor/restart-delay.ts";
 export type { SupervisorInit } from "./supervisor/supervisor.ts";
 export { defineSupervisor } from "./supervisor/supervisor.ts";
 export type { ChildCounts, ChildListing } from "./supervisor/supervisor-client.ts";
@@ -124,10 +103,9 @@ export { supervisor } from "./supervisor/supervisor-client.ts";
 export type { Strategy, SupFlags } from "./supervisor/supervisor-flags.ts";
 export type { SupervisedChild, SupervisorView } from "./supervisor/supervisor-view.ts";
 export { isSupervisor, readSupervisor } from "./supervisor/supervisor-view.ts";
-export type { Task, TaskOutcome } from "./task/task.ts";
+export type { Task } from "./task/task.ts";
 export { taskAsync, taskAwait, taskIgnore, taskShutdown, taskStart, taskYield } from "./task/task.ts";
 export { taskAwaitMany, taskYieldMany } from "./task/task-many.ts";
-export type { StreamItem, StreamOptions, StreamResult } from "./task/task-stream.ts";
 export { taskStream } from "./task/task-stream.ts";
 export type { TaskOptions } from "./task/task-supervisor.ts";
 export { taskSupervisor } from "./task/task-supervisor.ts";

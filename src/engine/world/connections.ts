@@ -11,7 +11,7 @@ import type { World } from "./world.ts";
 /** A world, or one shard of it. */
 type Connected = Pick<World, "nodes" | "network" | "controls" | "nowUs">;
 
-export const NET_TICK_US = 1_000_000;
+const NET_TICK_US = 1_000_000;
 export const CRASH_NOTICE_US = 50_000;
 const CONNECT_US = 20_000;
 

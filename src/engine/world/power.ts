@@ -12,7 +12,7 @@ import type { Controls } from "./controls.ts";
 
 const POWER = "$power";
 
-export const POWER_DELAY_US = CRASH_NOTICE_US;
+const POWER_DELAY_US = CRASH_NOTICE_US;
 
 export interface PowerCommand {
   readonly sentUs: number;

@@ -25,12 +25,9 @@ export type {
   DensityMeasure,
   DensityProbe,
   DensityProcess,
-  DensityRaster,
   DensityScale,
-  DensitySummary,
-  DensityWorld,
 } from "./density.ts";
-export { DENSITY_MEASURES, DENSITY_STATE_STEP, DENSITY_STATES } from "./density.ts";
+export { DENSITY_MEASURES, DENSITY_STATE_STEP } from "./density.ts";
 export type { EventRow, EventsAssigns, Level, WhyAssigns, WhyFold, WhyStep } from "./events.ts";
 export type { InspectorAction, InspectorAssigns, InspectorSection } from "./inspector.ts";
 export type {
@@ -48,7 +45,6 @@ export type {
 export type { SpacetimeAssigns } from "./spacetime.ts";
 export type {
   ExitPreview,
-  GiveUp,
   Incarnation,
   PreviewMark,
   RestartBudget,

@@ -7,7 +7,7 @@ export interface SeriesStyle {
   readonly dash: string;
 }
 
-export const GHOST_DASH = "4 3";
+const GHOST_DASH = "4 3";
 /** How the lines of a compared run look, whichever they are. */
 export const GHOST_STYLE: SeriesStyle = { colour: "var(--text-hint)", dash: GHOST_DASH };
 

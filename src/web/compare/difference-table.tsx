@@ -51,7 +51,7 @@ export function SpecTable({ differences }: { readonly differences: readonly Spec
   );
 }
 
-export function figureText(value: number | null, unit: string): string {
+function figureText(value: number | null, unit: string): string {
   if (value !== null && Number.isInteger(value) && Math.abs(value) < COUNT_MAX && unit === "")
     return formatCount(value);
   return formatNumber(value, unit);

@@ -76,7 +76,7 @@ interface ValueProps {
 }
 
 /** A value with the mark it has in the picture. */
-export function Value({ mark, name, value, children }: ValueProps) {
+function Value({ mark, name, value, children }: ValueProps) {
   const { language } = useLesson();
   return (
     <div>

@@ -40,7 +40,7 @@ export function Sections({ sections }: { readonly sections: readonly InspectorSe
 }
 
 /** Text that selects another thing, or plain text when it names none. */
-export function Door({ target, children }: { readonly target: string | null; readonly children: ReactNode }) {
+function Door({ target, children }: { readonly target: string | null; readonly children: ReactNode }) {
   if (target === null) return children;
   return (
     <button type="button" className="door" onClick={() => select(uiStore, target)}>

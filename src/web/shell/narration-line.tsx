@@ -78,7 +78,7 @@ function Told({ text, language }: { readonly text: string; readonly language: La
 }
 
 /** The newest line of importance 2 or more; undefined when there is none. */
-export function latestSentence(lines: readonly Line[]): Line | undefined {
+function latestSentence(lines: readonly Line[]): Line | undefined {
   return lines.findLast((line) => line.importance >= IMPORTANCE_MIN);
 }
 

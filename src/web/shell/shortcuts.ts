@@ -204,7 +204,7 @@ export function togglePlay({ session, runStore }: Pick<ShortcutContext, "session
   if (run !== undefined) void session.transport({ kind: run.playing ? "pause" : "play" });
 }
 
-export function nextTheme(uiStore: UiStore): void {
+function nextTheme(uiStore: UiStore): void {
   const order = ["system", "light", "dark"] as const;
   const at = order.indexOf(uiStore.getState().themeChoice);
   uiStore.setState({ themeChoice: order[(at + 1) % order.length] ?? "system" });

@@ -178,7 +178,7 @@ function laneAt({ lanes }: Lanes, y: number, us: number): Lane | null {
 }
 
 /** What a press at this place would do, or what is there. */
-export function tipWords({ us, mark, lane, isKnown }: Probe): string {
+function tipWords({ us, mark, lane, isKnown }: Probe): string {
   if (lane !== null) return `Branch ${lane.name}, reached ${formatTime(lane.toUs)}: click to open it`;
   if (mark !== null) return markWords(mark.mark, mark.count);
   return isKnown ? formatTime(us) : `${formatTime(us)}, not simulated yet: click to run to here`;

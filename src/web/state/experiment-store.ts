@@ -101,7 +101,7 @@ export interface ExperimentActions {
 
 export type ExperimentStore = StoreApi<ExperimentState>;
 
-export const NO_EXPERIMENTS: ExperimentState = {
+const NO_EXPERIMENTS: ExperimentState = {
   isOpen: false,
   tab: "seeds",
   facade: null,
@@ -115,7 +115,7 @@ export const NO_EXPERIMENTS: ExperimentState = {
   modes: null,
 };
 
-export function createExperimentStore(): ExperimentStore {
+function createExperimentStore(): ExperimentStore {
   return createStore<ExperimentState>(() => NO_EXPERIMENTS);
 }
 

@@ -148,7 +148,7 @@ export function withoutDefaults(address: Address, { runStore }: SessionOptions):
 }
 
 /** Another place to look at: what the browser's Back undoes. Time and interventions are undone by other keys. */
-export function isElsewhere(one: Address, other: Address): boolean {
+function isElsewhere(one: Address, other: Address): boolean {
   return one.lens !== other.lens || !isSameRun(one, other);
 }
 

@@ -5,10 +5,10 @@ import { isTest, isTestkit, type Violation } from "./layers.ts";
 import { isNode, nameOf, type SourceFile, walk } from "./syntax.ts";
 
 /** Longest file that still holds one idea; the aim is 60 to 150. Tests and their fixtures may be longer. */
-export const FILE_LINES_MAX = 300;
+const FILE_LINES_MAX = 300;
 
 /** Longest function that can be seen at one look. Tests and their fixtures may be longer. */
-export const FUNCTION_LINES_MAX = 70;
+const FUNCTION_LINES_MAX = 70;
 
 /** Words that name no thing: a file called so collects whatever has no home. */
 const EMPTY_WORDS = new Set("util utils common helper helpers misc manager managers stuff".split(" "));

@@ -11,7 +11,7 @@ import {
 const NAMES = ["n1", "n2", "n3", "n4", "n5"];
 
 /** Cells by index, from 1 on, as the view packs them. */
-export function packCells(cells: readonly string[]): Record<string, string> {
+function packCells(cells: readonly string[]): Record<string, string> {
   const chunks: Record<string, string> = {};
   for (let first = 0; first < cells.length; first += CONSENSUS_CHUNK) {
     const chunk = Array.from({ length: CONSENSUS_CHUNK }, (_, i) => cells[first + i] ?? "");

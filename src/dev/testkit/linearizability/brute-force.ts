@@ -10,7 +10,7 @@ import type { SequentialModel } from "../../../analysis/linearizability/sequenti
 import { assert } from "../../../engine/base/index.ts";
 
 /** Operations it takes: 8! orders is what a test can wait for. */
-export const BRUTE_FORCE_MAX = 8;
+const BRUTE_FORCE_MAX = 8;
 
 /** Whether some order of all completed and any of the unknown operations respects the times and the model. */
 export function isLinearizable<S>(history: readonly Operation[], model: SequentialModel<S>): boolean {

@@ -20,7 +20,7 @@ import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { actionOf, type Targets } from "../sim/any-action.ts";
 
-export const STORM_NODES = 6;
+const STORM_NODES = 6;
 
 type StormState = {
   readonly echoes: readonly Ref[];

@@ -43,7 +43,7 @@ import { handleCast, handleInfo, terminate } from "./supervisor-reactions.ts";
 import { shownPid } from "./supervisor-requests.ts";
 import type { SupervisorState } from "./supervisor-state.ts";
 
-export const DYNAMIC_SUPERVISOR = "dynamic_supervisor";
+const DYNAMIC_SUPERVISOR = "dynamic_supervisor";
 
 export type DynamicOptions = StartOptions & {
   /** Restarts allowed within `maxSeconds`; 3 unless said. */
@@ -67,7 +67,7 @@ type Settings = Pick<DynamicOptions, "extraArguments" | "strategy"> & {
 
 type Answer = CallResult<SupervisorState>;
 
-export function startDynamicSupervisor(ctx: Context, options: DynamicOptions = {}): Blocking<StartResult> {
+function startDynamicSupervisor(ctx: Context, options: DynamicOptions = {}): Blocking<StartResult> {
   return startKind(ctx, DYNAMIC_SUPERVISOR, options);
 }
 

@@ -29,7 +29,7 @@ export type RestartWait = {
 };
 
 /** Tag of the timer's message. */
-export const RESTART_DELAY = "$restart_delay";
+const RESTART_DELAY = "$restart_delay";
 
 const DRAW_RANGE = 2 ** 32;
 

@@ -33,7 +33,7 @@ import { answerRequest } from "./supervisor-requests.ts";
 import type { SupervisorState } from "./supervisor-state.ts";
 
 /** Name of the behaviour's module and of its servers' callback module. */
-export const SUPERVISOR = "supervisor";
+const SUPERVISOR = "supervisor";
 
 export type SupervisorInit =
   | readonly ["ok", readonly [flags: SupFlags, children: readonly ChildSpec[]]]

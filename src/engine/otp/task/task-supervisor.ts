@@ -29,7 +29,7 @@ import {
 import type { SupervisorState } from "../supervisor/supervisor-state.ts";
 import { checkWork, handWork, TASK, type Task } from "./task.ts";
 
-export const TASK_SUPERVISOR = "task_supervisor";
+const TASK_SUPERVISOR = "task_supervisor";
 
 export type TaskOptions = {
   readonly restart?: RestartType;
@@ -38,7 +38,7 @@ export type TaskOptions = {
   readonly label?: string;
 };
 
-export function startTaskSupervisor(
+function startTaskSupervisor(
   ctx: Context,
   options: Omit<DynamicOptions, "extraArguments" | "strategy"> = {},
 ): Blocking<StartResult> {

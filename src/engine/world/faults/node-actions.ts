@@ -15,7 +15,7 @@ import { scheduleConnects, takeDown } from "../connections.ts";
 import { type ActionSpec, type Affected, choiceField, defineAction, numberField } from "./action-spec.ts";
 import { nodeIndexOf } from "./targets.ts";
 
-export const STORAGE_FATES = ["lost_unsynced", "kept", "torn", "corrupt", "wiped"] as const;
+const STORAGE_FATES = ["lost_unsynced", "kept", "torn", "corrupt", "wiped"] as const;
 const STORAGE = choiceField("storage", "Disk state after the crash", STORAGE_FATES, true);
 const DISK_CLAUSE = { storage: ["disk ", ""] } as const;
 

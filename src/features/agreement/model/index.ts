@@ -1,6 +1,5 @@
 /** One stock sold by several replicas, under protocols with different guarantees. */
 
-export type { AgreementDefect } from "./protocol.ts";
 export { AGREEMENT_DEFECTS } from "./protocol.ts";
 export type { ProtocolName } from "./protocol-names.ts";
 export { PROTOCOL_NAMES, STRICT_PROTOCOLS } from "./protocol-names.ts";

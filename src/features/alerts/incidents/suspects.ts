@@ -7,7 +7,7 @@
 import type { Action } from "../../../engine/world/faults/action.ts";
 
 /** The faults that can be behind an alert, by their names in the catalogue. */
-export const TROUBLES = [
+const TROUBLES = [
   "slow_node",
   "suspend_process",
   "flood_process",
@@ -24,7 +24,7 @@ export const NOTHING: Suspect = "nothing";
 /** `calls`, of all servers at once; or one thing of one server, such as `n3.mail`. */
 export type LookId = string;
 export const ALL_CALLS: LookId = "calls";
-export const SIDES = ["mail", "work", "line"] as const;
+const SIDES = ["mail", "work", "line"] as const;
 export type Side = (typeof SIDES)[number];
 
 export function suspectsAmong(servers: readonly string[]): readonly Suspect[] {

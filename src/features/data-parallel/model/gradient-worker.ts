@@ -12,7 +12,7 @@ import {
 } from "../../../platform/mabeam/learning/index.ts";
 import { PARAMETER_SERVER, workerName } from "./parameter-server.ts";
 
-export const GRADIENT_WORKER = "gradient_worker";
+const GRADIENT_WORKER = "gradient_worker";
 
 /** A team is complete before anybody begins. */
 const JOIN_AFTER_US = 1_000;

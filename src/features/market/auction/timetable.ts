@@ -4,7 +4,7 @@
  */
 
 /** From one round to the next. */
-export const ROUND_US = 1_000_000;
+const ROUND_US = 1_000_000;
 /** So long after the call a sealed bid counts: many times what a message takes. */
 export const BIDDING_US = 200_000;
 /** So long a called price runs. The most prices there can be fit into a round. */

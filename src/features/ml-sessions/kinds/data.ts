@@ -74,7 +74,7 @@ export function scoreOf(outputs: Float32Array, dataset: Dataset): number {
   return residual < total ? 1 - residual / total : 0;
 }
 
-export const BATCH_SIZE = 32;
+const BATCH_SIZE = 32;
 
 /** A new model, trained on `steps` random batches. After a divergence it is the untrained one. */
 export function trainNewModel(

@@ -10,7 +10,7 @@ import type { StateMachine } from "../../../platform/foundation/consensus/index.
 import { ENDS_AGAIN, ML_SESSIONS } from "./names.ts";
 import type { Outcome, Session, SessionsState, Step } from "./session.ts";
 
-export const ACTIVE_MAX = 8;
+const ACTIVE_MAX = 8;
 const ENDED_KEPT = 24;
 
 export type Command =

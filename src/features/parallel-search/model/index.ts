@@ -1,6 +1,5 @@
 /** A team of agents searches for the best value of one variable. */
 
-export { SEARCH_EVENTS } from "./events.ts";
 export { NOTEBOOK, type Notebook, notebookModule, notebookName, readNotebook } from "./notebook.ts";
 export { lossAt } from "./objective.ts";
 export { SEARCHER, searcherModule } from "./searcher.ts";

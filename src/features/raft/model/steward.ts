@@ -4,7 +4,7 @@ import { become, type Context, type Module, receiveWithin } from "../../../engin
 import type { ChildSpec } from "../../../engine/otp/index.ts";
 import { changeMembership, type MembershipChange } from "../../../platform/foundation/consensus/index.ts";
 
-export const STEWARD = "membership_steward";
+const STEWARD = "membership_steward";
 
 /** Each step is one change of membership; `everyUs` lie between the end of one and the beginning of the next. */
 export type Rota = {

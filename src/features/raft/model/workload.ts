@@ -30,7 +30,7 @@ import {
 } from "../../../platform/foundation/consensus/index.ts";
 import { type Registers, registerIn } from "./register-machine.ts";
 
-export const REGISTER_CLIENT = "register_client";
+const REGISTER_CLIENT = "register_client";
 
 /** What one client is told. */
 export type ClientConfig = {

@@ -17,7 +17,7 @@ export const KIND_WORDS: Readonly<Record<ConsensusEntryKind, string>> = {
   expiry: "session expiry",
 };
 
-export const STATE_WORDS: Readonly<Record<CellState, string>> = {
+const STATE_WORDS: Readonly<Record<CellState, string>> = {
   committed: "committed",
   open: "not committed",
   conflict: "in conflict with the leader's log",

@@ -12,7 +12,7 @@ import type { ConfigurationReading, Lane } from "./consensus-reading.ts";
 export const nameOf = (node: number): string => `n${node + 1}`;
 
 /** "n1", "n1 and n2", "n1, n2 and n3". */
-export function listed(names: readonly string[]): string {
+function listed(names: readonly string[]): string {
   if (names.length <= 1) return names[0] ?? "nobody";
   return `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 }
@@ -24,7 +24,7 @@ function groupsOf({ voters, outgoing = [] }: ConfigurationReading): readonly (re
   return outgoing.length === 0 ? [voters] : [voters, outgoing];
 }
 
-export function isQuorumOf(configuration: ConfigurationReading, holds: (id: number) => boolean): boolean {
+function isQuorumOf(configuration: ConfigurationReading, holds: (id: number) => boolean): boolean {
   return groupsOf(configuration).every((group) => group.filter(holds).length >= majorityOf(group));
 }
 
@@ -86,7 +86,7 @@ function reachedBy({ lanes, network }: Situation, id: number): (other: number) =
 }
 
 /** Whether this server, were it to lead, could commit. */
-export function canCommit(situation: Situation, id: number): boolean {
+function canCommit(situation: Situation, id: number): boolean {
   const { lanes, configuration } = situation;
   return acts(lanes[id]?.node) && isQuorumOf(configuration, reachedBy(situation, id));
 }

@@ -10,7 +10,7 @@ import type { ModelShape, StepOptions } from "../../../platform/mabeam/learning/
 import { DIGITS_SHAPE } from "../../../platform/mabeam/learning/index.ts";
 import type { Point, Space } from "../../../platform/mabeam/objectives/index.ts";
 
-export const DIGITS_SPACE: Space = [
+const DIGITS_SPACE: Space = [
   { name: "learning_rate", type: "float", low: 0.001, high: 1, log: true },
   { name: "momentum", type: "float", low: 0, high: 0.99 },
   { name: "batch_size", type: "int", low: 8, high: 256, log: true },

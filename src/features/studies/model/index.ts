@@ -1,8 +1,7 @@
 /** Hyperparameter studies: the tuning agents, and the server that keeps their trials. */
 
-export { DIGITS_SPACE, spaceOf } from "./digits-space.ts";
-export { STUDY_EVENTS } from "./events.ts";
-export { STUDY, STUDY_OWNER } from "./names.ts";
+export { spaceOf } from "./digits-space.ts";
+export { STUDY } from "./names.ts";
 export { PRUNERS, type PrunerName } from "./pruners.ts";
 export { studyOwnerModule } from "./study-owner.ts";
 export type { StudyPlan, StudyState } from "./study-server.ts";

@@ -11,7 +11,7 @@ import { tell } from "./messages.ts";
 import { POOL_MANAGER, STRATEGIES, type Strategy } from "./names.ts";
 import type { BatchResult, WorkloadState } from "./workload-state.ts";
 
-export const BATCH_JOBS = 30;
+const BATCH_JOBS = 30;
 
 /** For agents on standby to start, and for the other nodes' jobs to finish. */
 const WARM_UP_US = 2_500_000;

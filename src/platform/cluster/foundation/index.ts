@@ -11,5 +11,4 @@ export type { EventTotals, NodeEvent } from "./read-events.ts";
 export { readEventTotals, readStoredEvents } from "./read-events.ts";
 export type { HealthReading, RegistryRow, ServiceRow } from "./read-health.ts";
 export { readHealth, readRegistryEntries, readServices } from "./read-health.ts";
-export type { FoundationOptions } from "./supervisor.ts";
 export { platformFoundationChildren } from "./supervisor.ts";

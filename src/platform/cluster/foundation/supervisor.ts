@@ -42,7 +42,7 @@ import { ALERT_RULES } from "./alert-rules.ts";
 export const FOUNDATION = "foundation";
 
 /** Seeded bug: the services start in the order in which they are listed. */
-export const IGNORES_DEPENDENCIES = "foundation_ignores_dependencies";
+const IGNORES_DEPENDENCIES = "foundation_ignores_dependencies";
 
 export type FoundationOptions = {
   /** Size of the cluster. */

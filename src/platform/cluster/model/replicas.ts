@@ -25,7 +25,7 @@ import type { Checkpoint } from "./agent-state.ts";
 export const AGENT_REPLICAS = "agent_replicas";
 
 /** Seeded bug: a starting agent looks only at what its own node has saved. */
-export const IGNORES_REPLICAS = "agent_ignores_replicas";
+const IGNORES_REPLICAS = "agent_ignores_replicas";
 
 const REPLICA_BARRIER = "replica_barrier";
 const BACKUP_NODES = 2;

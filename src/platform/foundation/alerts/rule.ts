@@ -37,7 +37,7 @@ export type AlertRule = {
 };
 
 /** The subject of a rule over all series. */
-export const EVERYTHING = "all";
+const EVERYTHING = "all";
 
 /** Whom an alert is about: the label values of a series. */
 export function subjectOf({ over }: AlertRule, labels: Labels): string {

@@ -54,7 +54,7 @@ export function* throughBreaker<T>(
   }
 }
 
-export function readBreaker(ctx: Context, name: string): Breaker {
+function readBreaker(ctx: Context, name: string): Breaker {
   return (ctx.tableGet(CIRCUITS, name) as Breaker | undefined) ?? CLOSED_BREAKER;
 }
 

@@ -1,6 +1,6 @@
 /** Circuit breakers, with a cached fallback. */
 
-export type { Breaker, BreakerConfig } from "./breaker.ts";
+export type { BreakerConfig } from "./breaker.ts";
 export { CIRCUIT_EVENTS } from "./events.ts";
 export type { Answer } from "./guard.ts";
 export { breakerOn, circuitChild, circuitModule, orLastAnswer, throughBreaker } from "./guard.ts";

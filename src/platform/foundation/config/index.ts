@@ -1,7 +1,7 @@
 /** Runtime settings: the config server of each node, and a client that keeps working while it is down. */
 
 export { configIsValid, configSurvivesRestart } from "./checkers.ts";
-export type { ConfigClient, DeadLetter } from "./config-client.ts";
+export type { ConfigClient } from "./config-client.ts";
 export {
   CACHE_TTL,
   CONFIG_REQUESTS,
@@ -10,7 +10,6 @@ export {
   readSettings,
   writeSetting,
 } from "./config-client.ts";
-export type { ConfigState } from "./config-server.ts";
 export {
   CONFIG_NOT_PERSISTED,
   CONFIG_NOT_VALIDATED,
@@ -20,4 +19,4 @@ export {
 } from "./config-server.ts";
 export { CONFIG_EVENTS } from "./events.ts";
 export type { ConfigSchema, SettingSpec } from "./schema.ts";
-export { checkUpdate, defaultsOf } from "./schema.ts";
+export { checkUpdate } from "./schema.ts";

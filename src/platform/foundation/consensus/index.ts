@@ -5,24 +5,18 @@ export { changeMembership, readCurrent, readLocal, submit, transferLeadership } 
 export { RAFT_CHECKERS } from "./checkers/index.ts";
 export { LIVENESS_TIMEOUTS, livenessOf } from "./checkers/liveness.ts";
 export { lastRequestWins } from "./checkers/request-order.ts";
-export type { CurrentRead, LocalRead, ReadOptions, ReadResult, Submit, SubmitResult } from "./client.ts";
+export type { CurrentRead, LocalRead, ReadOptions, SubmitResult } from "./client.ts";
 export { logTimeUs, readCurrentAsync, submitAsync, subscribe } from "./client.ts";
 export { consensusModule } from "./consensus-server.ts";
-export { COMMIT_KEY, entryKey, META_KEY } from "./durable.ts";
+export { META_KEY } from "./durable.ts";
 export type {
-  CommandEntry,
   Configuration,
-  ConfigurationAt,
-  ConfigurationEntry,
   LogEntry,
-  NoopEntry,
   Order,
-  Proposal,
   Snapshot,
 } from "./entry.ts";
 export { RAFT_EVENTS } from "./events.ts";
-export type { RaftLog } from "./log.ts";
-export { EMPTY_LOG, entryAt, firstDifference, lastIndexOf, lastTermOf, termAt, truncateFrom } from "./log.ts";
+export { entryAt, lastIndexOf, truncateFrom } from "./log.ts";
 export type { Answered, LogClient, LogStep } from "./log-client.ts";
 export {
   handleLogMessage,
@@ -34,27 +28,22 @@ export {
   submitOnce,
   tickLog,
 } from "./log-client.ts";
-export type { ChangeRefusal, MembershipChange, Transition } from "./membership.ts";
+export type { MembershipChange, Transition } from "./membership.ts";
 export { refusalOfChange } from "./membership.ts";
 export type {
-  AppendReply,
-  AppendRequest,
   Envelope,
   RaftMessage,
-  SnapshotRequest,
-  VoteReply,
-  VoteRequest,
 } from "./message.ts";
-export { DUPLICATE, refusalIn } from "./ordering.ts";
+export { refusalIn } from "./ordering.ts";
 export { COMMAND_RULES, type CommandRule } from "./outgoing.ts";
-export { configurationAt, isQuorum, isVoter, quorumIndex } from "./quorum.ts";
-export type { RaftConfig, RaftDefect, RaftOptions } from "./raft-config.ts";
-export { RAFT_DEFAULTS, RAFT_DEFECTS } from "./raft-config.ts";
-export type { Durable, Progress, RaftState, Role } from "./raft-state.ts";
+export { configurationAt, isVoter, quorumIndex } from "./quorum.ts";
+export type { RaftOptions } from "./raft-config.ts";
+export { RAFT_DEFECTS } from "./raft-config.ts";
+export type { Durable, RaftState } from "./raft-state.ts";
 export { configurationBefore, createRaft, leaderOf, nextTickUs } from "./raft-state.ts";
 export type { RaftView } from "./raft-view.ts";
 export { readRaft } from "./raft-view.ts";
-export type { PendingRead, ReadBy, ReadRequest, ReadyRead } from "./reading.ts";
+export type { ReadyRead } from "./reading.ts";
 export type { ServerReading } from "./readings/cluster.ts";
 export {
   readConfiguration,
@@ -66,16 +55,12 @@ export {
 export type { OpenEntry } from "./readings/open-entries.ts";
 export { committedOn, readEntryTerm, readOpenEntries } from "./readings/open-entries.ts";
 export { reachedFrom, readQuorum } from "./readings/quorum.ts";
-export type { Replicated } from "./replicated.ts";
-export { applyEntry, initialReplicated } from "./replicated.ts";
 export type { CommandId, Prepare, RequestQueue } from "./request-queue.ts";
 export { hold, NO_REQUESTS, release, settle } from "./request-queue.ts";
 export { CONSENSUS, type ConsensusArgs, type ConsensusState, machineOf } from "./server-state.ts";
-export { SESSION_TTL_US, SESSION_WINDOW } from "./sessions.ts";
 export type { Applied, AppliedEntry, StateMachine } from "./state-machine.ts";
 export { DEFERRED } from "./state-machine.ts";
 export { consensusStateOf } from "./state-of.ts";
 export type { RaftInput } from "./step.ts";
 export { step } from "./step.ts";
-export type { Effects, Moment, RoleChange, Step, StepDownReason, Writes } from "./turn.ts";
-export type { ServedRead, WaitingRead } from "./waiting-reads.ts";
+export type { Effects } from "./turn.ts";

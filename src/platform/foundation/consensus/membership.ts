@@ -70,7 +70,7 @@ function sorted(group: readonly number[]): readonly number[] {
 }
 
 /** The configuration that the changes lead to: directly, or by way of a joint one when more than one voter changes. */
-export function changed(
+function changed(
   before: Configuration,
   changes: readonly MembershipChange[],
   transition: Transition = "auto",

@@ -74,7 +74,7 @@ export type RaftConfig = {
 };
 
 /** Fields that have a default, and the default. */
-export const RAFT_DEFAULTS = {
+const RAFT_DEFAULTS = {
   heartbeatUs: 100_000,
   electionTimeoutMinUs: 400_000,
   electionTimeoutMaxUs: 800_000,

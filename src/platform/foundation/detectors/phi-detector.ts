@@ -48,7 +48,7 @@ function level(policy: PhiPolicy, arrivals: PhiArrivals, nowUs: number): number 
 }
 
 /** φ itself: 0 when a heartbeat has just come, at most PHI_MAX. */
-export function phiOf(policy: PhiPolicy, arrivals: PhiArrivals, nowUs: number): number {
+function phiOf(policy: PhiPolicy, arrivals: PhiArrivals, nowUs: number): number {
   const silenceUs = nowUs - arrivals.lastUs;
   if (silenceUs <= 0) return 0;
   const { intervalsUs, sumUs, deviationUs } = arrivals;

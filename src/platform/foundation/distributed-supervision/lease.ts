@@ -16,7 +16,7 @@ import { mayRunCopies, ownOf, type SupervisionState, watchedOf } from "./supervi
 const record = recorder(PLACEMENT_EVENTS);
 
 /** Hands a command to the log; its answer comes with `tag`, if at all. */
-export function submitPlacement(
+function submitPlacement(
   ctx: Context,
   state: SupervisionState,
   command: readonly Term[],

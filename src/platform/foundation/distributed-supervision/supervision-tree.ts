@@ -13,7 +13,7 @@ import { PLACEMENT_MACHINE } from "./placement-machine.ts";
 import { DISTRIBUTED_SUPERVISOR, type SupervisionConfig } from "./supervision-state.ts";
 
 /** Module and local name of the supervisor. */
-export const PLACEMENT_SUPERVISOR = "placement_sup";
+const PLACEMENT_SUPERVISOR = "placement_sup";
 
 const placementSupervisorModule = defineSupervisor(
   PLACEMENT_SUPERVISOR,
@@ -43,7 +43,7 @@ export function distributedSupervisionChild(config: Partial<SupervisionConfig> =
 }
 
 /** The state machine as a module, for a log that replicates nothing else: `machine: "placement"`. */
-export const placementMachineModule: Module = { name: PLACEMENT_MACHINE.name, callbacks: PLACEMENT_MACHINE };
+const placementMachineModule: Module = { name: PLACEMENT_MACHINE.name, callbacks: PLACEMENT_MACHINE };
 
 /** Code a node needs beside the behaviours and the consensus server. */
 export const DISTRIBUTED_SUPERVISION_MODULES: readonly Module[] = [

@@ -6,7 +6,7 @@ import type { Leadership } from "./election-protocol.ts";
 import { dueUsOf, ELECTION, type ElectionState, leadershipOf, type ProtocolName } from "./election-state.ts";
 
 /** How long `elected` waits for a leader unless told otherwise. */
-export const ELECTED_TIMEOUT_US = 3_000_000;
+const ELECTED_TIMEOUT_US = 3_000_000;
 
 /** How long the answer to a request whose time is up may take from the local server. */
 const GRACE_US = 10_000;

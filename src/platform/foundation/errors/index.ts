@@ -1,4 +1,4 @@
 /** Typed errors and their retry strategies. */
 
-export type { ErrorType, PlatformError, RetryStrategy } from "./platform-error.ts";
+export type { ErrorType, PlatformError } from "./platform-error.ts";
 export { platformError, retryDelayUs } from "./platform-error.ts";

@@ -1,13 +1,13 @@
 /** The event store: a node's recent events in order, and the client-side buffer. */
 
-export type { EventFacts, EventProblem, StoredEvent, StoreEvent } from "./event.ts";
+export type { StoredEvent, StoreEvent } from "./event.ts";
 export { createEvent, DATA_WEIGHT_MAX, problemWithEvent } from "./event.ts";
 export type { EventBuffer, OverflowPolicy } from "./event-buffer.ts";
 export { createEventBuffer, holdEvent, isStoreAvailable, offerEvent, syncEvents } from "./event-buffer.ts";
-export type { AppendError, EventStoreConfig } from "./event-store.ts";
+export type { EventStoreConfig } from "./event-store.ts";
 export { EVENT_STORE, eventStoreModule, HOT_LIMIT } from "./event-store.ts";
 export { EVENT_STORE_EVENTS } from "./events.ts";
-export type { EventPage, EventQuery } from "./query.ts";
+export type { EventQuery } from "./query.ts";
 export { breadcrumbs } from "./query.ts";
 export { correlationChain, eventStoreChild, queryEvents, readEvents, storeEvents } from "./store-client.ts";
 export {

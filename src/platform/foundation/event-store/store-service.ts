@@ -29,7 +29,7 @@ import { NEWEST_ROW, OLDEST_ROW } from "./query.ts";
 export const EVENT_RETENTION = "events.retention";
 
 /** Seeded bug: a restarted store numbers its events from 1 again. */
-export const FORGETS_SEQUENCE = "event_store_forgets_sequence";
+const FORGETS_SEQUENCE = "event_store_forgets_sequence";
 
 /** Feeds metrics only; it would be too frequent for the trace. */
 const APPENDED = "event_store.appended";

@@ -8,7 +8,7 @@ import type { Context, Pid } from "../../../engine/kernel/index.ts";
 import { type HealthCheck, isService, tellService } from "../service/index.ts";
 
 /** Seeded bug: a probe never times out. */
-export const IGNORES_TIMEOUT = "health_ignores_timeout";
+const IGNORES_TIMEOUT = "health_ignores_timeout";
 
 /** `restarts` counts the agent's restarts after a crash. */
 export type WatchedAgent = { readonly name: string; readonly pid: Pid | null; readonly restarts: number };

@@ -16,7 +16,7 @@ import { type BackendHealth, HEALTHY_BACKEND, putRoute, type Route } from "./rou
 import type { States } from "./switchable-backend.ts";
 
 /** Seeded bug: every health check fails. */
-export const ABANDONS_HEALTHY = "registry_abandons_healthy_backend";
+const ABANDONS_HEALTHY = "registry_abandons_healthy_backend";
 
 const FAILURES_MAX = 3;
 const DEAD_SHARE_DEGRADED = 0.1;

@@ -12,4 +12,3 @@ export { COUNTERS_TABLE } from "./route.ts";
 export type { RegistryStatus } from "./status.ts";
 export { readRegistryStatus } from "./status.ts";
 export { managedRegistryChild, managedRegistryModules } from "./supervisor.ts";
-export type { RegistryPolicy } from "./switchable-backend.ts";

@@ -23,7 +23,7 @@ import {
 import { isSameAnswer, type States } from "./switchable-backend.ts";
 
 /** Seeded bug: the cut-over waits neither for the copy nor for the comparison. */
-export const CUTS_OVER_EARLY = "registry_cuts_over_early";
+const CUTS_OVER_EARLY = "registry_cuts_over_early";
 
 const ENTRIES_PER_STEP = 8;
 export const COMPARE_US = 1_000_000;

@@ -19,7 +19,7 @@ import { bySerial, createPartitionedBackend } from "./partitioned-backend.ts";
 import { increment } from "./route.ts";
 
 /** Seeded bug: writes leave the cache as it is. */
-export const STALE_CACHE = "registry_stale_cache";
+const STALE_CACHE = "registry_stale_cache";
 
 export const CACHE_TTL_US = 300_000_000;
 

@@ -35,7 +35,7 @@ export type SwimConfig = {
 };
 
 /** Fields that have a default, and the default. */
-export const SWIM_DEFAULTS = {
+const SWIM_DEFAULTS = {
   periodUs: 200_000,
   pingTimeoutUs: 50_000,
   relays: 3,

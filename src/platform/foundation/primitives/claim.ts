@@ -16,8 +16,8 @@ import { LOCK } from "./lock-machine.ts";
 
 /** Least time between two ticks of the log, and how many a claim lasts without a renewal. */
 export const TICK_US = 400_000;
-export const LEASE_TICKS = 4;
-export const LEASE_US = TICK_US * LEASE_TICKS;
+const LEASE_TICKS = 4;
+const LEASE_US = TICK_US * LEASE_TICKS;
 
 /**
  * `asking`: the log has not answered yet. `waiting`: in the queue, or at the barrier. `held`: a lock is. `ending`: nobody

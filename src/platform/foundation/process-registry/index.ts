@@ -1,6 +1,6 @@
 /** The process registry: namespaced process names with metadata, on a pluggable backend. */
 
-export type { LostName, Place, RegistryBackend, RegistryReads, Replication, Routing } from "./backend.ts";
+export type { LostName, Place, RegistryBackend, Replication, Routing } from "./backend.ts";
 export type { BackendName } from "./backends/backend-module.ts";
 export { backendModule, backendNamed, backendsIn } from "./backends/backend-module.ts";
 export { MAP_BACKEND } from "./backends/map-backend.ts";
@@ -14,9 +14,8 @@ export { hasMetadata, isHeld } from "./entry.ts";
 export { REGISTRY_EVENTS } from "./events.ts";
 export { addPlace, dropPlace, HOLDERS_TABLE } from "./holders.ts";
 export { REGISTRY_MODULES } from "./modules.ts";
-export type { RegisterError, Registered } from "./registration.ts";
 export { freeName, TWO_HOLDERS } from "./registration.ts";
-export type { Registration, Unavailable } from "./registry-client.ts";
+export type { Registration } from "./registry-client.ts";
 export {
   countEntries,
   findByMetadata,
@@ -41,5 +40,4 @@ export type { RegistryState } from "./registry-state.ts";
 export { PROCESS_REGISTRY } from "./registry-state.ts";
 export type { RegistryConfig } from "./registry-supervisor.ts";
 export { REGISTRY_SUPERVISOR, registryChild } from "./registry-supervisor.ts";
-export type { Holder, RegistryView } from "./registry-view.ts";
 export { readHolders, readRegistry } from "./registry-view.ts";

@@ -1,5 +1,4 @@
 /** Rate limiters: sliding log, fixed window and token bucket. */
 
 export type { Limit } from "./limiter.ts";
-export type { RateCheck } from "./rate-limiter.ts";
 export { checkRate, RATE_LIMITS, rateLimiterChild, rateLimiterModule } from "./rate-limiter.ts";

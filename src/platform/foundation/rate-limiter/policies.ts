@@ -11,7 +11,7 @@ const NEVER_US = Number.POSITIVE_INFINITY;
 /** When the calls of the last window were. */
 type Log = readonly number[];
 
-export const slidingLog: LimiterPolicy<Log> = {
+const slidingLog: LimiterPolicy<Log> = {
   name: "sliding_log",
   burst: 1,
   take(state, { calls, windowUs }, nowUs) {
@@ -25,7 +25,7 @@ export const slidingLog: LimiterPolicy<Log> = {
 
 type Window = readonly [number: number, used: number];
 
-export const fixedWindow: LimiterPolicy<Window> = {
+const fixedWindow: LimiterPolicy<Window> = {
   name: "fixed_window",
   burst: 2,
   take(state, { calls, windowUs }, nowUs) {
@@ -41,7 +41,7 @@ export const fixedWindow: LimiterPolicy<Window> = {
 /** Whole tokens and a part of the next, in units of 1 / `windowUs` token: each µs adds `calls` units, so nothing is rounded. */
 type Bucket = readonly [tokens: number, part: number, atUs: number];
 
-export const tokenBucket: LimiterPolicy<Bucket> = {
+const tokenBucket: LimiterPolicy<Bucket> = {
   name: "token_bucket",
   burst: 2,
   take(state, { calls, windowUs }, nowUs) {

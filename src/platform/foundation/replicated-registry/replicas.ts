@@ -56,7 +56,7 @@ export function isAt({ namespace, key }: RegistryEntry, place: Place): boolean {
 }
 
 /** Order of claims, best first: the oldest registration, then the lower node, then the earlier number. */
-export function compareClaims(a: Claim, b: Claim): number {
+function compareClaims(a: Claim, b: Claim): number {
   return a.entry.registeredUs - b.entry.registeredUs || a.node - b.node || a.entry.serial - b.entry.serial;
 }
 

@@ -37,7 +37,7 @@ export const KEEPS_LOST_NAME = "registry_keeps_lost_name";
 export const MISSES_CHANGE = "registry_misses_change";
 
 /** How often a version is told, and after which silence a peer is away, in µs. */
-export const BEAT_US = 250_000;
+const BEAT_US = 250_000;
 const AWAY_US = 1_000_000;
 
 type Peer = { readonly node: number; readonly heardUs: number; readonly isPresent: boolean };

@@ -14,7 +14,7 @@ import { asService, SERVICE_REGISTRY, type ServiceSpec, tellService } from "../s
 import { lookupService, SERVICE_NAMES } from "./discovery.ts";
 
 /** Seeded bug: a service that was announced as ready stays so for ever. */
-export const KEEPS_DEAD_SERVICE = "service_registry_keeps_dead";
+const KEEPS_DEAD_SERVICE = "service_registry_keeps_dead";
 
 const RETRY_US = 500_000;
 

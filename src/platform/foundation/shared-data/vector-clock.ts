@@ -35,7 +35,7 @@ export function mergeClocks(a: VectorClock, b: VectorClock): VectorClock {
 }
 
 /** Whether `a` knows everything that `b` knows. */
-export function covers(a: VectorClock, b: VectorClock): boolean {
+function covers(a: VectorClock, b: VectorClock): boolean {
   return b.every(([actor, count]) => countOf(a, actor) >= count);
 }
 

@@ -2,7 +2,6 @@
 
 export type { FlaggedServer } from "./flagged-servers.ts";
 export { FLAGGED_SERVER_MODULES, flaggedServersChild, withFlags } from "./flagged-servers.ts";
-export type { WorkOutcome } from "./isolated-work.ts";
 export { defineCoordinator, runIsolated } from "./isolated-work.ts";
 export {
   defineHelper,

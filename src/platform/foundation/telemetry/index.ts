@@ -1,24 +1,20 @@
 /** Telemetry: the event catalogue, recording, and the metrics that events feed. */
 
-export type { Catalogue, EventData, EventName, EventSpec } from "./catalogue.ts";
+export type { Catalogue } from "./catalogue.ts";
 export { composeCatalogue } from "./catalogue.ts";
 export { TELEMETRY_EVENTS } from "./events.ts";
 export { addToMeter, meterChild, meterModule, meterOf, setMeter } from "./meters.ts";
-export type { MetricDefinition, MetricKind } from "./metric.ts";
+export type { MetricDefinition } from "./metric.ts";
 export {
   OPEN_SPANS_MAX,
   RETENTION_US,
   SERIES_PER_METRIC_MAX,
-  UNKNOWN_EVENTS,
-  UNUSABLE_VALUES,
 } from "./metric.ts";
 export { feedEvent, METRICS_TABLE, seriesHere } from "./metric-table.ts";
 export { PLATFORM_METRICS } from "./platform-metrics.ts";
 export type { MetricReading } from "./read-metrics.ts";
 export { definedMetrics, mergeMetrics, quantilesOf, readMetrics, totalsOf } from "./read-metrics.ts";
-export type { Recorder } from "./record.ts";
 export { record, recorder } from "./record.ts";
 export type { Labels, Series } from "./series.ts";
 export { STANDARD_METRICS } from "./standard-metrics.ts";
-export type { TelemetryConfig } from "./telemetry-server.ts";
 export { TELEMETRY, telemetryChild, telemetryModule } from "./telemetry-server.ts";

@@ -2,7 +2,7 @@
 
 export type { AgentEntry } from "./agent-directory.ts";
 export { AGENT_DIRECTORY, listAgents, lookUpAgent } from "./agent-directory.ts";
-export type { AgentSpec, Capability } from "./agent-spec.ts";
+export type { AgentSpec } from "./agent-spec.ts";
 export { childSpecOf } from "./agent-spec.ts";
 export type { SavedAgent } from "./agent-states.ts";
 export { ACCURACIES, AGENT_STATES, saveAgent } from "./agent-states.ts";
@@ -15,11 +15,11 @@ export type { LearnerConfig } from "./learner-config.ts";
 export { LEARNER_PACE } from "./learner-config.ts";
 export type { LearnerState } from "./learner-state.ts";
 export { initialModelOf, newLearnt, optionsOf, optionsWith, VOTES_KEPT } from "./learner-state.ts";
-export type { AgentEvent, AgentStatus } from "./lifecycle.ts";
+export type { AgentStatus } from "./lifecycle.ts";
 export { nextStatus } from "./lifecycle.ts";
 export { AGENT_MODULES } from "./modules.ts";
 export type { AgentNodeConfig } from "./node-children.ts";
-export { AGENTS, agentNodeChildren } from "./node-children.ts";
+export { agentNodeChildren } from "./node-children.ts";
 export type { Plain } from "./plain.ts";
 export { stayEnrolled } from "./presence.ts";
 export type { AgentView } from "./read-agent.ts";

@@ -31,7 +31,7 @@ import { type AgentSpec, childSpecOf } from "./agent-spec.ts";
 import { AGENT_STATES } from "./agent-states.ts";
 
 /** Registered name of the supervisor of a node's agents. */
-export const AGENTS = "agents";
+const AGENTS = "agents";
 const AGENT_LAYER = "agent_layer";
 const VARIABLES_LOG = "variables_log";
 

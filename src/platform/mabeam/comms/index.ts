@@ -10,15 +10,11 @@ export {
   notify,
   publicationOf,
   publishTo,
-  request,
   subscribeTo,
   unsubscribeFrom,
 } from "./messaging.ts";
-export type { Outcome } from "./protocol.ts";
 export {
   COMMS,
   COMMS_HELPER,
-  CONCURRENT_REQUESTS,
-  SUPERVISED_ASYNC_REQUESTS,
 } from "./protocol.ts";
 export { COMMS_MODULES, commsChild, REQUEST_DURATION } from "./supervisor.ts";

@@ -39,7 +39,7 @@ export function notify(ctx: Context, recipients: readonly ServerName[], message:
   for (const to of recipients) cast(ctx, to, message);
 }
 
-export function subscribersOf(ctx: Context, topic: string): readonly Pid[] {
+function subscribersOf(ctx: Context, topic: string): readonly Pid[] {
   return ctx.tableExists(COMMS) ? ((ctx.tableGet(COMMS, topic) ?? []) as readonly Pid[]) : [];
 }
 

@@ -1,13 +1,12 @@
 /** The variables server of a node, and what its agents and observers use of it. */
 
 export { COORDINATION_HELPERS } from "./carriers.ts";
-export type { CurrentValue, ProposeResult } from "./client.ts";
-export { current, localView, propose, proposeAsync, rollBack } from "./client.ts";
+export type { ProposeResult } from "./client.ts";
+export { current, localView, propose, proposeAsync } from "./client.ts";
 export type { CoordinatorState, VariablesArgs } from "./coordinator-state.ts";
 export { TICK_US, VARIABLES } from "./coordinator-state.ts";
 export { COORDINATION_HEALTH_EVENTS } from "./events.ts";
 export type {
-  AgentApplied,
   AgentAway,
   AgentHealth,
   AgentJoin,
@@ -19,8 +18,8 @@ export {
   COORDINATION_MONITOR,
   createCoordinationMonitor,
 } from "./participant-monitor.ts";
-export type { ProposeRequest, RequestedChange } from "./propose.ts";
-export type { ReadLevel, ReadResult, ReadValue } from "./reads.ts";
+export type { ProposeRequest } from "./propose.ts";
+export type { ReadLevel } from "./reads.ts";
 export { read } from "./reads.ts";
 export type { Phase, SessionStatus, SessionTrace, TracedMessage } from "./session-trace.ts";
 export {

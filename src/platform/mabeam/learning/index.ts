@@ -2,17 +2,14 @@
 
 export type { BatchCursor } from "./batches.ts";
 export { drawRows, startBatches } from "./batches.ts";
-export type { Comparison, ComparisonOptions, Verdict } from "./comparison.ts";
+export type { Comparison, ComparisonOptions } from "./comparison.ts";
 export { compareValues, SCORE_MAX, verdictOf } from "./comparison.ts";
 export { flopsOfForward, flopsOfStep, virtualDurationUs } from "./cost.ts";
-export type { Dataset, Target } from "./dataset.ts";
+export type { Dataset } from "./dataset.ts";
 export { shard, takeRows } from "./dataset.ts";
-export type { DigitsError } from "./digits-format.ts";
 export { decodeDigits, PIXEL_MAX, splitDigits } from "./digits-format.ts";
 export { digitsOf } from "./digits-module.ts";
-export type { Evaluation } from "./evaluation.ts";
 export { emptyPredictions, evaluate } from "./evaluation.ts";
-export type { Push, SharedModel } from "./gradient.ts";
 export { pushOf, withPushes } from "./gradient.ts";
 export { applyLayers, flopsOfLayers } from "./inference.ts";
 export type { DecisionTree, ForestLayer, Layer, NeighboursLayer } from "./layers.ts";
@@ -42,7 +39,7 @@ export type { Metric, TableSettings, TableTask, TaskDescription } from "./table-
 export { describeTask, metricOf, provideTableReader, tableTaskOf } from "./table-reader.ts";
 export type { ClassScores, Predictor, ReadTrainedModel, TrainedModel } from "./trained-model.ts";
 export { layersOf, softmax } from "./trained-model.ts";
-export type { StepOptions, Training, TrainOptions } from "./training.ts";
+export type { StepOptions, Training } from "./training.ts";
 export { trainOnRows, trainSteps } from "./training.ts";
 export type { Workspace } from "./workspace.ts";
 export { computeIn } from "./workspace.ts";

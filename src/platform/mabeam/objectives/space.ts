@@ -13,7 +13,7 @@ import { gridSize, gridValue, onGrid } from "./grid.ts";
 import type { NumberParameter, Parameter, Point, Space, Value } from "./parameter.ts";
 import type { Place } from "./trial.ts";
 
-export type { Parameter, Point, Space, Value } from "./parameter.ts";
+export type { Parameter, Point, Space } from "./parameter.ts";
 
 /** `place` has a coordinate from 0 to 1 for each parameter. Throws if the space is invalid. */
 export function pointAt(space: Space, place: Place): Point {

@@ -5,7 +5,6 @@ export { tallyReply } from "./client.ts";
 export {
   createGroup,
   type Group,
-  logSize,
   membersOf,
   primaryOf,
   quorumSize,

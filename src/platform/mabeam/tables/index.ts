@@ -1,6 +1,5 @@
 /** Users' CSV files as learning tasks. It brings papaparse, so the page loads it only when there is a file. */
 
-export type { ColumnType } from "./column-types.ts";
 export type { ColumnPreview, TablePreview } from "./preview.ts";
 export { previewOf } from "./preview.ts";
 export type { Table } from "./read-table.ts";

@@ -6,21 +6,12 @@ export {
   variablesService,
 } from "./actions.ts";
 export type {
-  AckCommand,
-  ActivateCommand,
-  AgentDownCommand,
-  AgentUpCommand,
   ConcludeCommand,
-  DeclareCommand,
-  ExpireCommand,
-  FreezeCommand,
   HealthCommand,
   OpenCommand,
-  RollbackCommand,
   VariablesCommand,
   VoteCommand,
   WantedChange,
-  WithdrawCommand,
 } from "./command.ts";
 export { needsVote } from "./conflict-rules.ts";
 export type { MachineDefect } from "./defects.ts";
@@ -32,14 +23,14 @@ export {
   READS_COPY,
 } from "./defects.ts";
 export { VARIABLE_EVENTS } from "./events.ts";
-export type { Guard, HealthReport } from "./guard.ts";
+export type { Guard } from "./guard.ts";
 export { complainersOf, guardVerdict } from "./guard.ts";
-export type { Answer, Notice, NoticeEvent, RefusalCode } from "./outcome.ts";
+export type { Notice, RefusalCode } from "./outcome.ts";
 export { parseCommand } from "./parse-command.ts";
-export type { Ack, Change, Proposal, ProposalState, Vote } from "./proposal.ts";
+export type { Change, Proposal, ProposalState, Vote } from "./proposal.ts";
 export { changeOf, isTerminal, isUndecidedOrPending } from "./proposal.ts";
 export { readVariables } from "./read-cluster-variables.ts";
-export type { AgentRecord, Evidence, Variable, VariablesState, VersionRecord } from "./replicated-state.ts";
+export type { AgentRecord, Variable, VariablesState, VersionRecord } from "./replicated-state.ts";
 export {
   agentOf,
   agentsOf,
@@ -53,8 +44,6 @@ export {
 } from "./replicated-state.ts";
 export { structuredText } from "./structured.ts";
 export type {
-  BooleanSpec,
-  CategoricalSpec,
   FloatSpec,
   IntegerSpec,
   VariableFunctions,
@@ -62,8 +51,8 @@ export type {
   VariableSpec,
   VariableValue,
 } from "./variable-spec.ts";
-export { checkValue, decodeValue, parseSpec, roundToStep, writeNumber } from "./variable-spec.ts";
+export { checkValue, decodeValue, parseSpec, roundToStep } from "./variable-spec.ts";
 export { applyEntry, createVariablesMachine, VARIABLES_MACHINES } from "./variables-machine.ts";
 export { foldNotice } from "./view.ts";
-export type { Decision, Elector, Rule, RuleName, Tally } from "./voting-rule.ts";
-export { RULE_NAMES, tallyOf, VOTING_RULES, verdictOfTally } from "./voting-rule.ts";
+export type { Decision, Elector, RuleName } from "./voting-rule.ts";
+export { tallyOf, VOTING_RULES, verdictOfTally } from "./voting-rule.ts";

@@ -17,7 +17,7 @@ type FieldsOf<K extends VariablesCommand["kind"]> = Exclude<
 >;
 
 /** Variables that one proposal may change together. */
-export const CHANGES_MAX = 16;
+const CHANGES_MAX = 16;
 
 const isCount = (value: Term): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 const isPositive = (value: Term): boolean => isCount(value) && value !== 0;

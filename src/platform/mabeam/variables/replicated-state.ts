@@ -65,7 +65,7 @@ export type VariablesState = {
 
 export const PROPOSALS_KEPT = 200;
 export const VERSIONS_KEPT = 100;
-export const EVIDENCE_KEPT = 100;
+const EVIDENCE_KEPT = 100;
 
 export const NO_VARIABLES: VariablesState = {
   variables: {},

@@ -9,4 +9,4 @@ export {
   hashOfEntry,
   NO_HASH,
 } from "./audit-log.ts";
-export { AUDIT_LOG, readAuditLog } from "./read-audit-log.ts";
+export { readAuditLog } from "./read-audit-log.ts";

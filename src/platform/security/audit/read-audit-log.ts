@@ -5,7 +5,7 @@ import { readVariables } from "../../mabeam/variables/index.ts";
 import type { AuditEntry } from "./audit-log.ts";
 
 /** Its field in the replicated state. */
-export const AUDIT_LOG = "audit";
+const AUDIT_LOG = "audit";
 
 /** As the most advanced Raft server has it; undefined if none is running, or the scenario keeps no audit log. */
 export function readAuditLog(nodes: readonly Node[]): readonly AuditEntry[] | undefined {

@@ -5,7 +5,7 @@
 import type { ChartBand, ChartData, ChartLine } from "../chart-types.ts";
 
 /** More points than this cannot be told apart on a chart of this size. */
-export const POINTS_MAX = 400;
+const POINTS_MAX = 400;
 
 /** The data with at most about `pointsMax` samples; the first and the last one always stay. */
 export function thinData(data: ChartData, pointsMax: number = POINTS_MAX): ChartData {

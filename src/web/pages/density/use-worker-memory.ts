@@ -21,7 +21,7 @@ const EVERY_MS = 5_000;
 const WORKER_SCOPE = "DedicatedWorkerGlobalScope";
 
 /** The browser's own measurement; undefined where it is not offered. */
-export function memoryMeasure(): Measure | undefined {
+function memoryMeasure(): Measure | undefined {
   const { measureUserAgentSpecificMemory: measure } = performance as {
     measureUserAgentSpecificMemory?: Measure;
   };

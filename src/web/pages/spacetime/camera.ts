@@ -20,7 +20,7 @@ export interface Extent {
 }
 
 /** Pixels left free at both ends. */
-export const END_PX = 18;
+const END_PX = 18;
 /** The deepest zoom: a microsecond, a layer. */
 const SCALE_MAX: Readonly<Record<Axis, number>> = { time: 8, order: 72 };
 /** At first a layer has so many pixels, and about so many marks are in view. */

@@ -13,7 +13,7 @@ import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
 import { formatCount, formatTime } from "../../widgets/format.ts";
 
 /** "n1 · message · t 12.345 s". */
-export function headOf(event: SpacetimeEvent, lines: readonly SpacetimeLine[]): string {
+function headOf(event: SpacetimeEvent, lines: readonly SpacetimeLine[]): string {
   return `${lineName(lines[event.line])} · ${event.kind} · ${formatTime(event.atUs)}`;
 }
 
@@ -33,14 +33,14 @@ export function clockParts(
   });
 }
 
-export function clockText(clock: readonly number[], lines: readonly SpacetimeLine[]): string {
+function clockText(clock: readonly number[], lines: readonly SpacetimeLine[]): string {
   return clockParts(clock, lines)
     .map(({ id, seq }) => `${id} ${seq}`)
     .join(" · ");
 }
 
 /** What an event is to the selected one. */
-export function relationTo(focus: SpacetimeFocus, event: SpacetimeEvent): SpacetimeRelation {
+function relationTo(focus: SpacetimeFocus, event: SpacetimeEvent): SpacetimeRelation {
   if (event.at === focus.at) return "same";
   const seq = seqOf(event);
   if (seq <= (focus.clock[event.line] ?? 0)) return "before";

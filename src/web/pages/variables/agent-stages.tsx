@@ -64,7 +64,7 @@ export function AgentStages({ proposal }: AgentStagesProps) {
 }
 
 /** The hexagon of one stage: dashed asked, empty unvoted, ringed accept, filled applied, crossed reject, barred abstain, dot absent. */
-export function AgentHexagon({ stage }: { readonly stage: AgentStage["stage"] }) {
+function AgentHexagon({ stage }: { readonly stage: AgentStage["stage"] }) {
   const half = SIZE / 2;
   return (
     <svg

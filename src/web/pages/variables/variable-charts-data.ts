@@ -14,7 +14,7 @@ const PERCENT = 100;
 type History = VariablesAssigns["history"];
 
 /** Time span of both charts in virtual seconds, up to the present; null before anything was recorded. */
-export function sharedSpan(assigns: VariablesAssigns): readonly [number, number] | null {
+function sharedSpan(assigns: VariablesAssigns): readonly [number, number] | null {
   const times = [...assigns.accuracy, ...assigns.history].map((point) => point.atUs / US_PER_S);
   if (times.length === 0) return null;
   return [Math.min(...times), assigns.endUs / US_PER_S];

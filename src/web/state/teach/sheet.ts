@@ -47,11 +47,11 @@ export interface Sheet {
   readonly questions: readonly Question[];
 }
 
-export const SHEET_VERSION = 2;
+const SHEET_VERSION = 2;
 export const QUESTIONS_MAX = 12;
 export const OPTIONS_MAX = 10;
 /** Values a number question can have; more make the codes long and the histogram empty. */
-export const STEPS_MAX = 10_000;
+const STEPS_MAX = 10_000;
 
 export function writeSheet({ title, intro, questions }: Sheet): string {
   const head = intro ? `${writeWords(title)}:${writeWords(intro)}` : writeWords(title);

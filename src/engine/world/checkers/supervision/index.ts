@@ -6,8 +6,6 @@ import type { Checker } from "../checker.ts";
 import { noOrphan } from "./no-orphan.ts";
 import { treeChecker } from "./settled.ts";
 
-export { noOrphan };
-
 /** S2 and S3: after a restart is over, every child that must run does. */
 export const permanentChildrenRun = treeChecker({
   id: "permanent_children_run",
@@ -37,7 +35,7 @@ export const intensityKept = treeChecker({
 });
 
 /** S2: whoever is restarted takes along the siblings that were started after it, or all of them. */
-export const groupsRestart = treeChecker({
+const groupsRestart = treeChecker({
   id: "restart_group",
   title: "Restart strategy: one_for_all and rest_for_one restart the affected siblings.",
   source: "OTP supervisor, restart strategies (S2)",
@@ -58,7 +56,7 @@ export const groupsRestart = treeChecker({
 });
 
 /** S3: a temporary child is never started again. */
-export const temporaryStayAway = treeChecker({
+const temporaryStayAway = treeChecker({
   id: "temporary_children_stay_away",
   title: "Temporary children: a temporary child is never restarted.",
   source: "OTP supervisor, restart types (S3)",

@@ -4,9 +4,6 @@ import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { deadHoldNothing } from "./dead-hold-nothing.ts";
 import { oneHolder } from "./one-holder.ts";
 
-export { deadHoldNothing } from "./dead-hold-nothing.ts";
-export { oneHolder } from "./one-holder.ts";
-
 export { registryChanges } from "./registry-changes.ts";
 export { SHARED_NAME_CHECKERS } from "./shared-names.ts";
 
