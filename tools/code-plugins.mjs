@@ -57,6 +57,30 @@ const withoutBuiltInScenarios = {
 };
 
 /**
+ * In a single script a dynamic import saves no download, but makes the bundler wrap every module behind it in a lazy
+ * initialiser. Static imports are 3% smaller.
+ *
+ * @type {import("vite").Plugin}
+ */
+const staticImports = {
+  name: "static-imports",
+  enforce: "post",
+  transform: {
+    filter: { id: /\/src\/.*\.ts$/, code: "import(" },
+    handler(source) {
+      /** @type {string[]} */
+      const imports = [];
+      const code = source.replace(/\bimport\(("\.[^"]+")\)/g, (_call, path) => {
+        const name = `__imported${imports.length}`;
+        imports.push(`import * as ${name} from ${path};`);
+        return `Promise.resolve(${name})`;
+      });
+      return [code, ...imports].join("\n");
+    },
+  },
+};
+
+/**
  * The engine and the loader as one string: a sandbox can fetch nothing, so the page posts it its program.
  *
  * @param {import("vite").Rolldown.InputOptions} rolldownOptions those of the page
@@ -69,7 +93,7 @@ export function sandboxScript(rolldownOptions) {
       root,
       configFile: false,
       logLevel: "warn",
-      plugins: [assembled(), withoutBuiltInScenarios],
+      plugins: [assembled(), withoutBuiltInScenarios, staticImports],
       build: {
         write: false,
         target: "es2022",
