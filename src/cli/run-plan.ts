@@ -149,14 +149,14 @@ export function openPlan(plan: RunPlan, how: Pick<RunOptions, "checks" | "isLean
 }
 
 /** Carries the run to where the plan ends. Slices end between instants, so they do not change the hash. */
-export function runPlan(run: Run, { untilUs, events }: RunPlan): void {
+export function runPlan(run: Run, { untilUs, events, expectedHash }: RunPlan): void {
   const progress = startProgress(untilUs / 1e6, "virtual s");
   for (let atUs = SLICE_US; process.stderr.isTTY && atUs < untilUs && !run.stopped; atUs += SLICE_US) {
     run.advance(atUs, Number.POSITIVE_INFINITY);
     progress.update(atUs / 1e6);
   }
   if (events === undefined) run.advance(untilUs, Number.POSITIVE_INFINITY);
-  else run.advanceTo(untilUs, events);
+  else run.advanceTo(untilUs, events, expectedHash);
   progress.clear();
 }
 

@@ -167,11 +167,14 @@ export class Run {
     return marks;
   }
 
-  /** Runs up to the very event at which a run was left: `events` handled by `untilUs`. */
-  advanceTo(untilUs: number, events: number): void {
+  /** Runs to where a run was left: `events` handled by `untilUs`. Controls are no events, so `hash` decides on those. */
+  advanceTo(untilUs: number, events: number, hash?: string): void {
     this.advance(untilUs - 1, Number.POSITIVE_INFINITY);
     const { world } = this;
-    const isDue = (): boolean => world.events < events || world.controls.isRetryAt(untilUs);
+    const isDue = (): boolean =>
+      world.events < events ||
+      world.controls.isRetryAt(untilUs) ||
+      (hash !== undefined && world.controls.nextUs === untilUs && world.hash() !== hash);
     while (isDue() && world.nextTimeUs() <= untilUs && !this.stopped && this.step());
     if (world.nextTimeUs() > untilUs) world.runUntil(untilUs, 1);
   }

@@ -159,17 +159,21 @@ export function parseInputs(
     if (!isTime(atUs)) return err(`journal.inputs[${i}].atUs must be a time in whole microseconds`);
     if (atUs < (inputs.at(-1)?.atUs ?? 0))
       return err(`journal.inputs[${i}] is earlier than the input before it`);
-    const isDeferred = hasCode && isPlainAction(action) && actions.find(action.kind) === undefined;
-    const parsed = isDeferred ? ok(action) : parseAction(action, actions);
+    const isDeferred = hasCode && hasKind(action) && actions.find(action.kind) === undefined;
+    const parsed = isDeferred ? plainAction(action) : parseAction(action, actions);
     if (!parsed.ok) return err(`journal.inputs[${i}]: ${parsed.error}`);
     inputs.push({ atUs, action: parsed.value });
   }
   return ok(inputs);
 }
 
-function isPlainAction(value: unknown): value is Action {
-  const { kind, target } = (value ?? {}) as Partial<Action>;
-  return typeof kind === "string" && typeof target === "string" && parseParameters(value).ok;
+function hasKind(value: unknown): value is Action {
+  return typeof (value as Partial<Action> | null | undefined)?.kind === "string";
+}
+
+function plainAction(action: Action): Result<Action> {
+  if (typeof action.target === "string" && parseParameters(action).ok) return ok(action);
+  return err(`${action.kind.slice(0, 60)} needs a target, and fields that are numbers, strings or booleans`);
 }
 
 function parseParameters(value: unknown): Result<Parameters> {

@@ -110,6 +110,40 @@ describe("inputs", () => {
     }
   });
 
+  test.each([0, 1, 2])(
+    "a journal that ends after %i inputs of its last instant replays to there",
+    (applied) => {
+      const inputs = ["n1-n2", "n1-n3"].map((target) => ({
+        atUs: 100_001,
+        action: { kind: "cut_link", target },
+      }));
+      const [played, replayed] = [1, 2].map(() => openRun("learning-cluster", 9, { inputs }));
+      played.advance(100_000, ALL);
+      for (let i = 0; i < applied; i++) played.step();
+      const { events, hash } = journalOf(played.world);
+      replayed.advanceTo(100_001, events, hash);
+      expect([replayed.world.applied, replayed.world.hash()]).toEqual([applied, hash]);
+    },
+  );
+
+  test.each([{ target: "n1", percent: [1] }, { percent: 1 }])(
+    "a journal with code refuses an own action with %j",
+    (fields) => {
+      const inputs = [{ atUs: 1, action: { kind: "flush", ...fields } }];
+      const journal = {
+        journal: 1,
+        scenario: "platform",
+        seed: 1,
+        parameters: { code: "a.ts" },
+        inputs,
+        untilUs: 1,
+      };
+      expect(parseJournal(JSON.stringify(journal), ALL_ACTIONS).error).toBe(
+        "journal.inputs[0]: flush needs a target, and fields that are numbers, strings or booleans",
+      );
+    },
+  );
+
   test.each([
     [{ kind: "crash_node", target: "n9" }, 'there is no node "n9"; nodes are n1 to n5'],
     [{ kind: "restart_node", target: "n1" }, "n1 is up; crash it first"],
