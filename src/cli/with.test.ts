@@ -70,6 +70,13 @@ it("a feature's export format and subcommand work wherever it is active, and onl
   expect(await output(`audit export --with security ${SMALL}`)).toMatch(/^\{.*\}\n/);
 });
 
+it("an unknown export format is refused with all formats, the features' too", async () => {
+  const { exitCode, stderr } = await cli("export platform --format pdf");
+  expect(exitCode).toBe(2);
+  const known = /there is no format "pdf"; known: (.*)/.exec(stderr)?.[1].split(", ");
+  expect(known).toEqual(expect.arrayContaining(["journal", "trials-csv", "memory", "onnx", "mlflow"]));
+});
+
 it("the overview lists each feature's subcommands once", () => {
   const names = SUBCOMMANDS.map(({ name }) => name);
   expect(new Set(names).size).toBe(names.length);

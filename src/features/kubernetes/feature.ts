@@ -1,6 +1,6 @@
 /** kubernetes: each node of the platform is a pod, and one further node is the control plane. */
 
-import { sendFromOutside } from "../../engine/kernel/index.ts";
+import type { Node } from "../../engine/kernel/index.ts";
 import { cast } from "../../engine/otp/index.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { type AgentRole, ORCHESTRATOR, type PlatformFeature } from "../../platform/cluster/index.ts";
@@ -10,7 +10,8 @@ import { manifest } from "./manifest.ts";
 import { containerModule, serverSupervisor } from "./model/container.ts";
 import { controlPlaneModule } from "./model/control-plane.ts";
 import { kubeletModule, TASK_DONE } from "./model/kubelet.ts";
-import { CONTROL_PLANE, KUBELET, OUTAGE, PODS_MAX } from "./model/names.ts";
+import { CONTROL_PLANE, KUBELET, PODS_MAX } from "./model/names.ts";
+import { recordOutage } from "./model/outages.ts";
 import { PARAMETERS, scaledUs, settingsOf } from "./model/settings.ts";
 import { measureQuorum, readQuorumTime } from "./quorum.ts";
 import { readCluster, sampleOf, summarizeCluster } from "./readings.ts";
@@ -37,11 +38,7 @@ export const FEATURE: PlatformFeature = {
   hooks: ({ extraNode }) => [
     ORCHESTRATOR.add({
       node: extraNode,
-      onOutage(nodes, outage, inputSeq) {
-        const node = nodes[extraNode];
-        if (node?.up === true)
-          sendFromOutside(node, CONTROL_PLANE, [OUTAGE, outage.nodes, outage.isOver], inputSeq);
-      },
+      onOutage: (nodes, outage) => recordOutage(nodes[extraNode] as Node, outage.nodes, outage.isOver),
     }),
   ],
   cluster: () => ({

@@ -56,7 +56,7 @@ function onDomain(verb: string, kind: "crash_node" | "restart_node") {
       const outage = { nodes: nodesIn(world, domain), isOver: kind === "restart_node" };
       for (const node of outage.nodes) applyInput(world, { kind, target: `n${node + 1}` }, inputSeq);
       for (const orchestrator of ORCHESTRATOR.valuesIn(world.nodes[0] as Node))
-        orchestrator.onOutage(world.nodes, outage, inputSeq);
+        orchestrator.onOutage(world.nodes, outage);
     },
   } as const;
 }

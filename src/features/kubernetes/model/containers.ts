@@ -9,6 +9,7 @@ import type { Context } from "../../../engine/kernel/index.ts";
 import { switchNode } from "../../../engine/world/power.ts";
 import { type Cluster, type Pod, type PodStatus, podOf, withPod } from "./cluster.ts";
 import { KUBELET, type Probe, podName } from "./names.ts";
+import { withMachineBack } from "./outages.ts";
 import { NODE_MONITOR_GRACE_SECONDS, PROBE_TIMEOUT_SECONDS, type Settings, scaledUs } from "./settings.ts";
 
 const BACK_OFF_SECONDS = 10;
@@ -40,17 +41,11 @@ export function takeStatus(ctx: Context, cluster: Cluster, status: PodStatus): C
   if (status.isReady && pod.status?.isReady !== true) ctx.emit("k8s.pod_ready", { pod: podName(ordinal) });
   if (incarnation === known) return withPod(cluster, next);
   const container = { incarnation, startedUs: ctx.now() };
-  // A new container proves that its zone is back, also if the end of the outage went unheard.
-  const reachable = cluster.stranded?.includes(ordinal) ? withOutage(cluster, [ordinal], true) : cluster;
+  const reachable = withMachineBack(ctx, cluster, ordinal);
   if (pod.container === null) return withPod(reachable, { ...next, container });
   const restarts = pod.restarts + 1;
   ctx.emit("k8s.container_restarted", { pod: podName(ordinal), restarts });
   return withPod(reachable, { ...next, container, restarts, failures: pod.failures + 1 });
-}
-
-export function withOutage(cluster: Cluster, ordinals: readonly number[], isOver: boolean): Cluster {
-  const others = (cluster.stranded ?? []).filter((ordinal) => !ordinals.includes(ordinal));
-  return { ...cluster, stranded: isOver ? others : [...others, ...ordinals] };
 }
 
 export function runContainers(ctx: Context, cluster: Cluster): Cluster {

@@ -14,10 +14,11 @@ import { reportDone } from "../../../engine/world/outcomes.ts";
 import { ENDPOINTS, OUTSIDE_CLIENTS, outsideNode } from "../../../platform/cluster/index.ts";
 import { autoscale } from "./autoscaler.ts";
 import { type Cluster, initialCluster, isAvailable, type PodStatus, votersReporting } from "./cluster.ts";
-import { runContainers, takeStatus, withOutage } from "./containers.ts";
+import { runContainers, takeStatus } from "./containers.ts";
 import { drain } from "./eviction.ts";
-import { CONTROL_PLANE, type Command, KUBECTL, OUTAGE } from "./names.ts";
+import { CONTROL_PLANE, type Command, KUBECTL } from "./names.ts";
 import { beginOperation, endOperations } from "./operations.ts";
+import { readOutages } from "./outages.ts";
 import { quorumOf, type Settings } from "./settings.ts";
 import { rollUpdate, scale, schedule } from "./stateful-set.ts";
 
@@ -30,6 +31,7 @@ const TICK_US = 100_000;
 export type ControlPlane = { readonly cluster: Cluster; readonly timer: Ref };
 
 const CONTROLLERS = [
+  readOutages,
   autoscale,
   scale,
   schedule,
@@ -92,8 +94,6 @@ function handle(ctx: Context, message: Term, state: ControlPlane): ControlPlane 
   const { cluster, timer } = state;
   if (isTagged(message, POD_STATUS))
     return { timer, cluster: takeStatus(ctx, cluster, message[1] as PodStatus) };
-  if (isTagged(message, OUTAGE))
-    return { timer, cluster: stored(ctx, withOutage(cluster, message[1] as number[], message[2] === true)) };
   if (isTagged(message, KUBECTL)) {
     const changed = stored(ctx, obey(ctx, cluster, message[1] as Command));
     reportDone(ctx, Number(message[2]));

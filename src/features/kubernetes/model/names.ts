@@ -24,9 +24,6 @@ export const PODS_MAX = 12;
 /** Tag of the message `[KUBECTL, Command, inputSeq]`. */
 export const KUBECTL = "kubectl";
 
-/** Tag of `[OUTAGE, ordinals, isOver]`: the machines of these pods are gone, or back. */
-export const OUTAGE = "outage";
-
 /** Workers are numbered from 1. */
 export type Command =
   | { readonly verb: "roll_out"; readonly probe: Probe | null }

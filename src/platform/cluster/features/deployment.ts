@@ -26,7 +26,6 @@ export interface Orchestrator {
   onOutage(
     nodes: readonly Node[],
     outage: { readonly nodes: readonly number[]; readonly isOver: boolean },
-    inputSeq: number,
   ): void;
 }
 
