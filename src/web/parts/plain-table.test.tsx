@@ -1,0 +1,16 @@
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, it } from "vitest";
+import { PlainTable } from "./plain-table.tsx";
+
+it("marks column and row headers, and keeps a hidden caption for screen readers", () => {
+  const columns = [
+    { title: "Name", cell: (name) => name },
+    { title: "Rank", cell: (_, index) => index + 1, className: "number", cellClassName: "muted" },
+  ];
+  const table = <PlainTable caption="Agents" hidesCaption columns={columns} rows={["<a>"]} rowId={String} />;
+  expect(renderToStaticMarkup(table)).toBe(
+    '<table><caption class="visually-hidden">Agents</caption>' +
+      '<thead><tr><th scope="col">Name</th><th scope="col" class="number">Rank</th></tr></thead>' +
+      '<tbody><tr><th scope="row">&lt;a&gt;</th><td class="number muted">1</td></tr></tbody></table>',
+  );
+});

@@ -1,0 +1,52 @@
+import { beforeEach, expect, it, vi } from "vitest";
+import { createJobBatch } from "./job-batch.ts";
+
+const workers = vi.hoisted(() => []);
+
+vi.mock("../../host/start-experiment-worker.ts", () => ({
+  startExperimentWorker() {
+    const worker = { isEnded: false, id: 0, hear: undefined };
+    workers.push(worker);
+    return {
+      post: ({ id }) => Object.assign(worker, { id }),
+      listen: (hear) => Object.assign(worker, { hear }),
+      onDeath() {},
+      end: () => Object.assign(worker, { isEnded: true }),
+    };
+  },
+}));
+
+beforeEach(() => {
+  workers.length = 0;
+  vi.stubGlobal("navigator", { hardwareConcurrency: 4 });
+  return vi.unstubAllGlobals;
+});
+
+const jobs = (...keys: string[]) => keys.map((key) => ({ key, title: `Job ${key}`, order: {} }));
+const finish = ({ id, hear }, result) => hear({ kind: "done", id, outcome: { result } });
+
+it("keeps the results of the other jobs when one fails, and then ends its workers", async () => {
+  const { store, start } = createJobBatch();
+  const done = start(jobs("a", "b"));
+  expect(store.getState().isRunning).toBe(true);
+  workers[0].hear({ kind: "failed", id: workers[0].id, error: "no such run" });
+  finish(workers[1], 2);
+  await done;
+  expect(store.getState()).toEqual({
+    results: { b: 2 },
+    isRunning: false,
+    problem: "Job a failed: no such run",
+  });
+  expect(workers.map(({ isEnded }) => isEnded)).toEqual([true, true]);
+});
+
+it("a batch that is replaced reports no failure, and does not stop its successor", async () => {
+  const { store, start } = createJobBatch();
+  const [first, second] = [start(jobs("a")), start(jobs("b"))];
+  await first;
+  expect(workers.map(({ isEnded }) => isEnded)).toEqual([true, false]);
+  expect(store.getState()).toEqual({ results: {}, isRunning: true, problem: null });
+  finish(workers[1], 2);
+  await second;
+  expect(store.getState().results).toEqual({ b: 2 });
+});
