@@ -9,6 +9,7 @@ import type { Run } from "../analysis/run/run.ts";
 import { quantileOf } from "./bench/statistics.ts";
 import { startProgress } from "./progress.ts";
 import { openPlan, planOf } from "./run-plan.ts";
+import { runName } from "./settings.ts";
 import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
 
 const USAGE = `usage: mabeam speed SCENARIO [options]
@@ -46,7 +47,10 @@ export const speedCommand: Subcommand = {
     const checked = openPlan(plan.value, { checks: true, isLean: true });
     const bare = openPlan(plan.value, { checks: false, isLean: true });
     const report = measureSpeed(checked, bare, plan.value.untilUs);
-    process.stdout.write(`${parsed.value.flags.has("json") ? JSON.stringify(report) : asText(report)}\n`);
+    const name = runName(report.scenario, checked.world.parameters);
+    process.stdout.write(
+      `${parsed.value.flags.has("json") ? JSON.stringify(report) : asText(name, report)}\n`,
+    );
     return report.violation === null && report.isEqual ? 0 : 1;
   },
 };
@@ -81,7 +85,7 @@ function timeMs(run: Run, untilUs: number): number {
   return performance.now() - startedMs;
 }
 
-function asText(report: ReturnType<typeof measureSpeed>): string {
+function asText(name: string, report: ReturnType<typeof measureSpeed>): string {
   if (report.violation !== null)
     return `Nothing was measured, because an invariant is violated: ${report.violation}`;
   const spread = (quartiles: readonly number[]): string => {
@@ -89,7 +93,7 @@ function asText(report: ReturnType<typeof measureSpeed>): string {
     return `${median} (${low} to ${high})`;
   };
   return [
-    `${report.scenario}: ${report.events} events in ${report.untilUs / 1e6} virtual s; median (interquartile range) of ${LEGS} intervals`,
+    `${name}: ${report.events} events in ${report.untilUs / 1e6} virtual s; median (interquartile range) of ${LEGS} intervals`,
     `  with all checkers  ${spread(report.timesRealTime)} times real time, ${Math.round(report.timesRealTimeInAll)} overall`,
     `  checkers cost      ${spread(report.checkersPercent)} % of event throughput`,
     `  hash               ${report.isEqual ? "the same" : "DIFFERENT"} without them`,

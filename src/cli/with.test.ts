@@ -59,6 +59,10 @@ it("the text summary has a section for each feature", async () => {
   for (const section of ["federated", "memory", "config"]) expect(text).toContain(`\n${section}:\n  `);
 });
 
+it("speed names the features that it measured", async () => {
+  expect(await output(`speed --with serving ${SMALL}`)).toMatch(/^platform with serving: \d+ events/);
+});
+
 it("a feature's export format and subcommand work wherever it is active, and only there", async () => {
   expect(JSON.parse(await output(`export --with agent-memory --format memory ${SMALL}`))).toHaveProperty(
     "entries",
