@@ -340,6 +340,17 @@ describe("journal", () => {
     expect(texts(uiStore)).toEqual(["Journal replayed to t 8 s: the same state, hash abc."]);
   });
 
+  test.each([
+    ["kubernetes+serving", "pods"],
+    ["serving", "overview"],
+  ])("with the features %s, imported on the Pods page, opens on %s", async (features, lens) => {
+    const { session, uiStore } = setUp("#/run/kubernetes");
+    await session.begin();
+    const parameters = { with: features };
+    await session.importJournal(JSON.stringify({ ...journal, scenario: "platform", parameters }));
+    expect(uiStore.getState().lens).toBe(lens);
+  });
+
   test("a different state is not hidden", async () => {
     const { session, uiStore, show } = setUp();
     await session.begin();

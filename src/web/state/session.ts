@@ -218,7 +218,8 @@ async function importJournal(
   const { untilUs, hash, ...run } = parsed.value;
   const { parameters: _replaced, defects: _planted, ...now } = currentAddress(options);
   const address = { ...now, ...run, selection: null, atUs: untilUs, untilUs: null };
-  if (await open(address)) compareHash(runStore, uiStore, { untilUs, hash });
+  if (await open({ ...address, lens: lensThatApplies(address) }))
+    compareHash(runStore, uiStore, { untilUs, hash });
 }
 
 /** Another scenario or seed from its start. Parameters and defects stay with their scenario, and so does the selection. */
@@ -248,6 +249,13 @@ function lensAfter(now: Address, fresh: Address): LensId {
   if (fresh.scenario === now.scenario) return now.lens;
   const isKept = now.lens !== firstPageOf(now.scenario) && pagesOf(fresh).includes(now.lens);
   return isKept ? now.lens : firstPageOf(fresh.scenario);
+}
+
+/** The features of a user's code are not known before it has run, so its page stays. */
+function lensThatApplies({ scenario, parameters, lens }: Address): LensId {
+  const added = String(parameters?.["with"] ?? "").match(/[\w-]+/g);
+  const pages = pagesOf({ scenario, features: added?.map((id) => ({ id })) });
+  return pages.includes(lens) || codeIn(parameters) !== undefined ? lens : firstPageOf(scenario);
 }
 
 /** Pauses a playing run while the page is hidden, and only such a run plays on afterwards. */
