@@ -35,8 +35,7 @@ const OPTIMISED = ["learning_rate", "momentum", "batch_size"];
 /** A vote is over in a fraction of a second, so its result stays on the agents for a while; the user's stays longer. */
 const VOTES_SHOWN_US = { agent: 3_000_000, user: 15_000_000 };
 
-/** It is in the picture, but has no health report. */
-const EXTRA_NODE: ClusterNode = { services: null, agents: [] };
+const EXTRA_NODE: ClusterNode = { services: null, agents: [], isExtra: true };
 
 const PREDICTIONS_SHOWN = 10;
 const EVENTS_SHOWN = 4;

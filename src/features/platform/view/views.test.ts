@@ -35,6 +35,14 @@ function show<V extends "overview" | "agents" | "registry" | "services" | "alert
   return create().render(run, driving, params);
 }
 
+test("the overview tells a feature's extra node from a member without a health report", () => {
+  const { nodes } = show(createOverviewView, openPlatform({ nodes: 3, with: "kubernetes" })).data;
+  expect([nodes["n3"], nodes["n4"]].map((node) => [node?.services, node?.isExtra])).toEqual([
+    [null, undefined],
+    [null, true],
+  ]);
+});
+
 describe("three seconds after the user's proposal", () => {
   let run: Run;
   const classes = new Set<number>();
