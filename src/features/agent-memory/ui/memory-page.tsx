@@ -52,7 +52,7 @@ export function Lens({ assigns: { data } }: LensProps<"agent-memory">): ReactNod
   return (
     <EmptyState
       title="These agents keep no memory"
-      reason="Open the scenario “Vector memory for agents” to use this page."
+      reason="Switch on the feature “Agent memory” to use this page."
     />
   );
 }

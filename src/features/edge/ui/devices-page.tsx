@@ -153,7 +153,10 @@ function BudgetsForm(): ReactNode {
 export function Lens({ assigns: { data }, ...props }: LensProps<"devices">): ReactNode {
   if (data !== null) return <Devices data={data} {...props} />;
   return (
-    <EmptyState title="There are no devices" reason="Open the scenario “Edge agents” to use this page." />
+    <EmptyState
+      title="There are no devices"
+      reason="Switch on the feature “Edge devices” to use this page."
+    />
   );
 }
 

@@ -63,7 +63,7 @@ function statsOf({
     {
       label: "Votes verified",
       value: `${verified.votes}`,
-      detail: `${verified.proposals} proposals${hasRounds ? `, ${verified.updates} updates` : ""}`,
+      detail: `proposals: ${verified.proposals}${hasRounds ? `, updates: ${verified.updates}` : ""}`,
     },
     {
       label: "Learning rate",

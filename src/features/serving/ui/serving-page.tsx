@@ -93,7 +93,7 @@ export function Lens({ assigns: { data }, ...props }: LensProps<"serving">): Rea
   return (
     <EmptyState
       title="No model is being served"
-      reason="Open the scenario “Model serving with canary releases” to use this page."
+      reason="Switch on the feature “Model serving” to use this page."
     />
   );
 }
