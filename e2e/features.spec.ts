@@ -42,7 +42,7 @@ test("a switch brings a feature's code, page and parameters, and takes them away
   await page.getByRole("button", { name: /^Features/ }).click();
   const edge = page.getByRole("switch", { name: /^Edge/ });
   await expect(edge).toBeDisabled();
-  await expect(edge).toHaveAccessibleDescription(/cannot run together/);
+  await expect(edge).toHaveAccessibleDescription(/Switch Kubernetes off first/);
   expect(await axeFindings(page)).toEqual([]);
 });
 

@@ -9,7 +9,7 @@ export const manifest = {
     id: "edge",
     title: "Edge devices",
     summary: "Some nodes are devices with little memory, bandwidth and battery.",
-    exclusive: ["what machines the nodes are"],
+    exclusive: ["whether a node is a pod or a device"],
   },
   scenarios: [
     {

@@ -9,7 +9,7 @@ export const manifest = {
     id: "kubernetes",
     title: "Kubernetes",
     summary: "Runs the nodes as pods, with probes, rollouts, drains and an autoscaler.",
-    exclusive: ["what machines the nodes are"],
+    exclusive: ["whether a node is a pod or a device"],
   },
   scenarios: [
     {

@@ -17,7 +17,7 @@ export const manifest = {
       group: "Operations",
       summary:
         "Roles and Ed25519 signatures guard the agents' proposals and votes. An insider forges votes: switch signatures off, and they count.",
-      keywords: ["security", "RBAC", "Ed25519", "audit", "hash chain"],
+      keywords: ["security", "signed votes", "RBAC", "Ed25519", "audit", "hash chain"],
       position: 96,
       defaultSpeed: 1,
       opensWith: "security",

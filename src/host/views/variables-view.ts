@@ -77,6 +77,7 @@ function rowOf(run: Run, variable: Variable, state: VariablesState): VariableRow
     value,
     initialValue: spec.initial,
     bounds: boundsOf(spec),
+    ...(spec.metric && { hasOwnMetric: true }),
     min: hasRange ? spec.min : null,
     max: hasRange ? spec.max : null,
     choices: spec.type === "categorical" ? spec.choices.map(String) : null,

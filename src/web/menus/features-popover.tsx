@@ -43,7 +43,7 @@ function FeaturesForm({ close }: { readonly close: () => void }): ReactNode {
         <button type="submit" className="button button-primary">
           Apply and restart
         </button>
-        <p>Your data and parameters stay.</p>
+        <p>Your data and the parameters that you set stay. A feature may change other defaults.</p>
       </div>
     </form>
   );

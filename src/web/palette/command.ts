@@ -227,7 +227,17 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
       id: "editor",
       group: "Page",
       text: "Edit code",
-      keywords: ["editor", "TypeScript", "own code", "template"],
+      keywords: [
+        "editor",
+        "TypeScript",
+        "own code",
+        "template",
+        "example",
+        "own variable",
+        "cache TTL",
+        "own agent",
+        "own service",
+      ],
       run: () => uiStore.setState({ editorOpen: true }),
     },
     {

@@ -8,7 +8,7 @@ test("fixed features come first and once, and conflicts follow what is switched 
   const fixed = [feature("d"), feature("mine", "y")].map((one) => ({ ...one, isFixed: true }));
   const states = (added: string[]) =>
     featureChoices(fixed, added, BUILT_IN).map(({ id, isOn, conflict }) => conflict ?? `${id} ${isOn}`);
-  const ofC = "mine and c cannot run together: both decide y";
+  const ofC = "Cannot run with mine: both decide y";
   expect(states([])).toEqual(["d true", "mine true", "a false", "b false", ofC]);
-  expect(states(["b"]).slice(2)).toEqual(["b and a cannot run together: both decide x", "b true", ofC]);
+  expect(states(["b"]).slice(2)).toEqual(["Switch b off first: both decide x", "b true", ofC]);
 });

@@ -29,8 +29,14 @@ export function featureChoices(
   const on = [...fixed, ...optional.filter(({ id }) => added.includes(id))];
   return [...fixed, ...optional].map((feature) => {
     const isOn = on.includes(feature);
-    return { ...feature, isOn, conflict: isOn ? undefined : whyInConflict([...on, feature]) };
+    const rival = isOn ? undefined : on.find((one) => whyInConflict([one, feature]) !== undefined);
+    return { ...feature, isOn, conflict: rival && conflictText(feature, rival) };
   });
+}
+
+function conflictText({ exclusive = [] }: ActiveFeature, rival: ActiveFeature): string {
+  const shared = exclusive.find((what) => rival.exclusive?.includes(what));
+  return `${rival.isFixed ? `Cannot run with ${rival.title}` : `Switch ${rival.title} off first`}: both decide ${shared}`;
 }
 
 export function toggled(added: readonly string[], id: string): readonly string[] {

@@ -12,6 +12,7 @@ import { HealthWindow } from "./health-window.tsx";
 import {
   appliedCount,
   proposalStages,
+  proposerText,
   type StageProgress,
   scoreText,
   skewSentence,
@@ -51,7 +52,7 @@ export function ProposalItem({ proposal, selected, onSelect }: ProposalItemProps
       <ol className="proposal-stages">
         <Stage title="Proposed" progress="done">
           <span className="number">{formatTime(proposal.openedAtUs)}</span>
-          <span>{`by ${proposal.proposer}`}</span>
+          <span>{`by ${proposerText(proposal.proposer)}`}</span>
           <span>{`on ${proposal.changes.map((change) => `v${change.baseVersion}`).join(", ")}`}</span>
         </Stage>
         <Stage title="Voted" progress={stages.voted}>

@@ -106,3 +106,8 @@ export function scoreText(score: number | null, metric?: AgentStage["metric"]): 
   if (metric !== undefined) return `${metric.name} ${sign}${Math.abs(100 * score).toFixed(2)}%, ${word}`;
   return `loss ${sign}${Math.abs(score).toFixed(4)}, ${word}`;
 }
+
+/** The variables server calls the user "person". */
+export function proposerText(proposer: string): string {
+  return proposer === "person" ? "you" : proposer;
+}

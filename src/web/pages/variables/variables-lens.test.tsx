@@ -195,3 +195,15 @@ describe("before anything has happened", () => {
     location.hash = "";
   });
 });
+
+test("a feature's variable is charted by itself, not against the model's accuracy", () => {
+  const assigns = variablesFixture();
+  const [name] = assigns.order;
+  const variables = { ...assigns.variables, [name]: { ...assigns.variables[name], hasOwnMetric: true } };
+  renderLens({ assigns: { ...assigns, variables } });
+  expect(screen.getByRole("heading", { name: `Value of ${name}` })).toBeDefined();
+  expect(screen.queryByRole("heading", { name: "Held-out accuracy" })).toBeNull();
+  cleanup();
+  renderLens();
+  expect(screen.getByRole("heading", { name: "Held-out accuracy" })).toBeDefined();
+});

@@ -58,7 +58,11 @@ export function Agreement({ assigns, selection, select, act, params, setParams }
           onFilter={(variable) => setParams({ ...params, filter: variable })}
         />
         <div className="variables-side">
-          <VariableCharts assigns={assigns} variable={shown} />
+          {shown?.hasOwnMetric ? (
+            <HistoryChart assigns={assigns} variable={shown} />
+          ) : (
+            <VariableCharts assigns={assigns} variable={shown} />
+          )}
           {shown === undefined ? null : (
             <VersionList assigns={assigns} variable={shown} select={select} act={act} />
           )}

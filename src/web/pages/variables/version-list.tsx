@@ -2,13 +2,14 @@
  * The versions of one variable, newest first: when each came, who wanted it, and what brought an earlier value back.
  * Beside it an operator's two orders: take the newest change back, and allow no new proposals.
  */
+
 import { useId } from "react";
 import type { VariableRow, VariablesAssigns, VersionRow } from "../../../host/assigns/views.ts";
 import type { LensProps } from "../../lens.ts";
 import { Button } from "../../widgets/button.tsx";
 import { formatTime } from "../../widgets/format.ts";
 import { useGlide } from "../../widgets/use-glide.ts";
-import { skewSentence } from "./proposal-messages.ts";
+import { proposerText, skewSentence } from "./proposal-messages.ts";
 import { valueText } from "./variable-values.ts";
 import "./rollout.css";
 
@@ -83,7 +84,8 @@ function Why({ version, assigns, select }: WhyProps) {
 
 function whyText({ rollback, proposal, version }: VersionRow, proposer: string | undefined): string {
   if (proposal === null) return "initial value";
-  if (rollback === null) return proposer === undefined ? "accepted" : `accepted, proposed by ${proposer}`;
+  if (rollback === null)
+    return proposer === undefined ? "accepted" : `accepted, proposed by ${proposerText(proposer)}`;
   const who = rollback.reason === "guard" ? "the rollback guard" : "an operator";
   return `${who} rolled back v${version - 1}: value of v${rollback.to}`;
 }
