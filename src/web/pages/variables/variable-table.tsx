@@ -9,6 +9,9 @@ import { ProposeForm } from "./propose-form.tsx";
 import { type VariableValue, valueText } from "./variable-values.ts";
 import "./variable-table.css";
 
+/** A longer value is set in the size of the other cells. */
+const LARGE_LENGTH_MAX = 12;
+
 export interface VariableTableProps {
   readonly assigns: VariablesAssigns;
   /** The variable whose history is drawn. */
@@ -90,7 +93,9 @@ function VariableLine({ row, shown, open, onShow, onToggle }: LineProps) {
         </button>
         <span className="variable-type">{row.type}</span>
       </th>
-      <td className="variable-value data">{valueText(row.value)}</td>
+      <td className="variable-value data" data-long={valueText(row.value).length > LARGE_LENGTH_MAX}>
+        {valueText(row.value)}
+      </td>
       <td data-title="initial" className="data">
         {valueText(row.initialValue)}
       </td>
