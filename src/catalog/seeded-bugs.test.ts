@@ -14,7 +14,7 @@ test("every checker is the target of a seeded bug", () => {
 
 test("the plan and the parameters of each bug fit its scenario", () => {
   for (const { id, plan = [], ...bug } of SEEDED_BUGS) {
-    const scenario = scenarioNamed(bug.scenario);
+    const scenario = scenarioNamed(bug.scenario, bug.parameters);
     const { parameters, planned } = campaignSetup(scenario, [id]);
     expect(planned.length, id).toBeGreaterThanOrEqual(plan.length);
     expect(resolveParameters(scenario, parameters), id).toMatchObject({ ok: true });
