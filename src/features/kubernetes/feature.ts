@@ -45,6 +45,7 @@ export const FEATURE: PlatformFeature = {
     modules: [containerModule, serverSupervisor, kubeletModule, controlPlaneModule],
     role: countsTasks,
   }),
+  extraNodeTitle: "control plane",
   extraNode: ({ parameters }) => [
     "root",
     "start",

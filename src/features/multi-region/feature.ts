@@ -114,6 +114,7 @@ export const FEATURE: PlatformFeature = {
   },
   hooks: (setup) => [geographyOf(setup), ...onDemandSettingsOf(setup).agents.map(RESERVED_AGENTS.add)],
   cluster: clusterOf,
+  extraNodeTitle: "outside client",
   extraNode: () => ["root", "start", [CLIENT_SUPERVISOR, null]],
   network({ parameters }) {
     const layout = readLayout(parameters);

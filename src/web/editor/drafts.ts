@@ -14,7 +14,7 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "gen-server.ts": "GenServer",
   "supervision-tree.ts": "Supervision tree",
   "voting-policy.ts": "Agent with a voting policy",
-  "own-variable.ts": "Agents tune a variable",
+  "own-variable.ts": "Agents tune a variable (cache TTL)",
   "own-agent.ts": "Your own agent behaviour",
   "own-service.ts": "Your own service",
   "objective.ts": "Objective with a search space",

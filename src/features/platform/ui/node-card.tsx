@@ -26,7 +26,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps): ReactNode 
   const { services } = content;
   const state = status === "up" ? role : status;
   const isDegraded = services !== null && services.healthy < services.total;
-  const noReport = content.isExtra ? "outside the cluster" : "no health report";
+  const noReport = content.extraTitle ?? "no health report";
   const health = services === null ? noReport : `${services.healthy}/${services.total} services`;
   const style = {
     ...card,

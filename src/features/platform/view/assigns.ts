@@ -85,8 +85,8 @@ export interface ClusterNode {
   /** Null without a current health report. */
   readonly services: { readonly healthy: number; readonly total: number } | null;
   readonly agents: readonly AgentFigure[];
-  /** A feature's extra node, such as a control plane. It never reports its health. */
-  readonly isExtra?: true;
+  /** Of a feature's extra node, such as "control plane". It never reports its health. */
+  readonly extraTitle?: string;
 }
 
 export interface AgentFigure extends Pick<AgentReading, "agent" | "status"> {

@@ -6,6 +6,7 @@ import { type LiveView, textParam, type ViewParams } from "../../../host/live-vi
 import { createStageView } from "../../../host/views/stage-view.ts";
 import {
   type AgentReading,
+  extraNodeOf,
   type HealthReading,
   type PlatformSample,
   type ProposalReading,
@@ -34,8 +35,6 @@ const OPTIMISED = ["learning_rate", "momentum", "batch_size"];
 
 /** A vote is over in a fraction of a second, so its result stays on the agents for a while; the user's stays longer. */
 const VOTES_SHOWN_US = { agent: 3_000_000, user: 15_000_000 };
-
-const EXTRA_NODE: ClusterNode = { services: null, agents: [], isExtra: true };
 
 const PREDICTIONS_SHOWN = 10;
 const EVENTS_SHOWN = 4;
@@ -71,7 +70,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     history: readHistory(run, OPTIMISED),
     leaderPid: readLeader(nodes)?.process.pid.toString() ?? null,
     nodes: {
-      ...Object.fromEntries(nodes.map(({ name }) => [name, EXTRA_NODE])),
+      ...extraNodes(run),
       ...clusterNodes(
         agents,
         health,
@@ -154,4 +153,12 @@ function notableEvents({ world: { nodes, scenario } }: Run): readonly StoredEven
     .slice(0, EVENTS_SHOWN)
     .sort((a, b) => b.atUs - a.atUs)
     .map((event) => storedEventRow(event, scenario.messages));
+}
+
+function extraNodes({ world: { nodes, scenario } }: Run): Readonly<Record<string, ClusterNode>> {
+  const cards = (scenario.features ?? []).flatMap(({ id, extraNodeTitle, title }) => {
+    const node = extraNodeOf(nodes, id);
+    return node ? [[node.name, { services: null, agents: [], extraTitle: extraNodeTitle ?? title }]] : [];
+  });
+  return Object.fromEntries(cards);
 }

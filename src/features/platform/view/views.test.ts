@@ -37,9 +37,9 @@ function show<V extends "overview" | "agents" | "registry" | "services" | "alert
 
 test("the overview tells a feature's extra node from a member without a health report", () => {
   const { nodes } = show(createOverviewView, openPlatform({ nodes: 3, with: "kubernetes" })).data;
-  expect([nodes["n3"], nodes["n4"]].map((node) => [node?.services, node?.isExtra])).toEqual([
+  expect([nodes["n3"], nodes["n4"]].map((node) => [node?.services, node?.extraTitle])).toEqual([
     [null, undefined],
-    [null, true],
+    [null, "control plane"],
   ]);
 });
 

@@ -97,6 +97,8 @@ export interface PlatformFeature extends FeatureSummary {
   readonly cluster?: (setup: ClusterSetup) => ClusterExtension;
   /** The first process of one further node, which is no part of the platform's cluster or health. */
   readonly extraNode?: (layout: FeatureLayout) => Mfa;
+  /** What pages call that node, in two or three words. */
+  readonly extraNodeTitle?: string;
   /** For a feature that runs processes on the extra node of another. */
   readonly readsExtraNodes?: boolean;
   /** The first process of a platform node, given the one that it has to start. */
