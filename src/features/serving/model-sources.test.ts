@@ -93,7 +93,10 @@ test.each(["species", "body_mass_g"])(
       columnFeeds(best.preprocessing, rows),
     );
     expectPredictions(label ?? value, best, rows);
-    expect([data.validationRows, data.reservedRows]).toEqual([automl.rows.validation, automl.rows.test]);
+    expect([data.validationRows - data.reservedRows, data.reservedRows]).toEqual([
+      automl.rows.validation,
+      automl.rows.test,
+    ]);
   },
 );
 

@@ -29,7 +29,7 @@ export function taskSentence({
       ? `Regression of ${target}, scored by R²,`
       : `Classification of ${target} (${classes.length} classes)`;
   const reserved =
-    reservedRows === undefined ? "" : ` Another ${formatCount(reservedRows)} are kept for testing.`;
+    reservedRows === undefined ? "" : ` Of those, ${formatCount(reservedRows)} are kept for testing.`;
   return `${goal} from ${counted(columns.length, "column")}: ${formatCount(trainingRows)} training and ${formatCount(validationRows)} validation rows.${reserved}`;
 }
 

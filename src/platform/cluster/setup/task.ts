@@ -94,7 +94,7 @@ export function describeData(
   if (!whole?.ok) return undefined;
   const { train, heldOut } = taskOf(nodes[0]);
   const reservedRows = whole.value.train.rows + whole.value.heldOut.rows - train.rows - heldOut.rows;
-  return { ...describeTask({ ...whole.value, train, heldOut }), ...(reservedRows > 0 && { reservedRows }) };
+  return { ...describeTask(whole.value), ...(reservedRows > 0 && { reservedRows }) };
 }
 
 export function shapeFor({ featureCount, classCount }: Dataset): ModelShape {

@@ -34,7 +34,7 @@ export interface TaskDescription {
   readonly inputs: number;
   readonly trainingRows: number;
   readonly validationRows: number;
-  /** Rows that a feature keeps from training and validation, such as a test split. Absent for none. */
+  /** How many of the validation rows a feature keeps for a final test. */
   readonly reservedRows?: number;
   readonly notes: readonly string[];
 }
