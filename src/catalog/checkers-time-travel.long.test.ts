@@ -2,23 +2,36 @@ import { describe, expect, it } from "vitest";
 import { runSeed } from "../analysis/campaign/seed-run.ts";
 import type { RunOptions } from "../analysis/run/run.ts";
 import { CheckedWorld } from "../dev/testkit/sim/checked-world.ts";
-import { optionsFor } from "../dev/testkit/sim/open-run.ts";
+import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { createChecks } from "../engine/world/checks.ts";
 import { SCENARIOS } from "./scenarios.ts";
 
 const SECOND = 1_000_000;
 const CUTS = 8;
 
+/** Checkers that apply only beside another feature. They must have something to look at in that combination. */
+const IN_COMBINATION = [
+  { scenario: "serving", added: "kubernetes", checker: "serving_drains_before_stop" },
+  { scenario: "security", added: "federated", checker: "security_updates_authentic" },
+];
+
+const RUNS = [
+  ...SCENARIOS.map(({ id }) => [id, id, ""]),
+  ...IN_COMBINATION.map(({ scenario, added }) => [`${scenario} with ${added}`, scenario, added]),
+];
+
 /** A short stormy run of a scenario, to be replayed from its inputs. */
-function stormOf(scenario: string, seed: number): { options: RunOptions; events: number } {
+function stormOf(scenario: string, added: string, seed: number): { options: RunOptions; events: number } {
   const phases = { faultsUs: 3 * SECOND, healthyUs: SECOND, meanGapUs: SECOND / 4 };
-  const options = { ...optionsFor(scenario, seed), defects: [], ...phases };
+  const features = added === "" ? {} : { with: added };
+  const parameters = { ...scenarioNamed(scenario, features).campaignParameters, ...features };
+  const options = { ...optionsFor(scenario, seed, parameters), defects: [], ...phases };
   const { inputs, events } = runSeed(options);
   return { options: { ...options, inputs }, events };
 }
 
-describe.each(SCENARIOS.map(({ id }) => id))("the checkers of %s", (id) => {
-  const { options, events } = stormOf(id, 7);
+describe.each(RUNS)("the checkers of %s", (_title, id, added) => {
+  const { options, events } = stormOf(id, added, 7);
   const straight = new CheckedWorld(options);
   const moments = Array.from({ length: CUTS }, (_, i) => {
     straight.runToEvent(Math.floor((events * (i + 0.37)) / CUTS));
@@ -28,7 +41,9 @@ describe.each(SCENARIOS.map(({ id }) => id))("the checkers of %s", (id) => {
   const end = straight.checks.states();
 
   it("have something to look at", () => {
-    for (const { id, checked } of end) expect([id, checked > 0]).toEqual([id, true]);
+    const idle = IN_COMBINATION.filter((one) => one.scenario === id && one.added !== added);
+    const withoutChecks = end.filter(({ checked }) => checked === 0).map((checker) => checker.id);
+    expect(withoutChecks).toEqual(idle.map(({ checker }) => checker));
   });
 
   it("count from any moment on as they did the first time, backwards and forwards", () => {
@@ -54,21 +69,25 @@ describe.each(SCENARIOS.map(({ id }) => id))("the checkers of %s", (id) => {
   });
 
   it("put back to the beginning have forgotten everything: another story contradicts nothing", () => {
-    const { options: otherOptions, events: otherEvents } = stormOf(id, 8);
+    const { options: otherOptions, events: otherEvents } = stormOf(id, added, 8);
     const other = new CheckedWorld(otherOptions);
     const first = new CheckedWorld(options);
     const nodes = Array.from(first.world.nodes);
     let watched = first.world;
-    const checks = createChecks(options.scenario.checkers, {
-      nodes,
-      network: { peek: (from, to) => watched.network.peek(from, to) },
-      get nowUs() {
-        return watched.nowUs;
+    const checks = createChecks(
+      options.scenario.checkers,
+      {
+        nodes,
+        network: { peek: (from, to) => watched.network.peek(from, to) },
+        get nowUs() {
+          return watched.nowUs;
+        },
+        get inputs() {
+          return watched.inputs;
+        },
       },
-      get inputs() {
-        return watched.inputs;
-      },
-    });
+      options.scenario.whyExpected,
+    );
     const beginning = checks.capture();
     first.world.observer = (node) => checks.afterEvent(node);
     first.runToEvent(events);
