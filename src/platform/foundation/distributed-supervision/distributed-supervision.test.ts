@@ -30,7 +30,7 @@ import { DISTRIBUTED_SUPERVISOR, SUPERVISION_DEFAULTS, type SupervisionConfig } 
 import { DISTRIBUTED_SUPERVISION_MODULES, distributedSupervisionChild } from "./supervision-tree.ts";
 import { copyViolationOf, leaseViolationOf, placementViolationOf } from "./supervision-violation.ts";
 
-/** Within this time after the loss of a node its children run elsewhere, if a majority is left; `electionUs`: of the log. */
+/** How soon the children of a lost node run elsewhere, if a majority is left. `electionUs` is the time of a Raft election. */
 function takeoverBoundUs({ leaseUs, graceUs, renewUs }: SupervisionConfig, electionUs: number): number {
   return electionUs + leaseUs + graceUs + 2 * renewUs;
 }

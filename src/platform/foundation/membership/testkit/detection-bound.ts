@@ -3,7 +3,7 @@ import type { SwimConfig } from "../swim-config.ts";
 
 /**
  * Within this time every connected member of a cluster of `size` knows a crashed one to be dead, without any help of
- * the others (N9). A round over all others may have just passed the crashed one and the next may come to it last; the
+ * the others. A round over all others may have just passed the crashed one and the next may come to it last; the
  * probe then takes its period, another may be under way, and the suspect has its time.
  */
 export function detectionBoundUs(config: SwimConfig, size: number): number {
