@@ -6,7 +6,7 @@ import { ciede2000, contrast, difference, type Vision } from "../../dev/testkit/
 const CSS = readFileSync(new URL("./tokens.css", import.meta.url), "utf8");
 const THEMES = ["light", "dark"] as const;
 const SURFACES = ["surface", "surface-raised", "surface-sunken"];
-const TEXTS = ["text", "text-secondary", "text-hint", "accent", "danger"];
+const TEXTS = ["text", "text-secondary", "text-hint", "accent", "danger", "warning-text", "good"];
 const VISIONS: readonly Vision[] = ["normal", "protan", "deutan", "tritan"];
 const TEXT_CONTRAST_MIN = 4.5;
 const MARK_CONTRAST_MIN = 3;

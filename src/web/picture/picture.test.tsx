@@ -1,0 +1,73 @@
+// The kit's tokens follow the virtual clock, and its controls work with keys.
+// @vitest-environment happy-dom
+import { cleanup, fireEvent, render, screen } from "@testing-library/react";
+import { afterEach, expect, test, vi } from "vitest";
+import { Control } from "./control.tsx";
+import { betweenRims, pointOn } from "./geometry.ts";
+import { Flow, Token } from "./links.tsx";
+import { MotionContext } from "./motion.ts";
+import { Picture } from "./picture.tsx";
+import { Details, TopicBar } from "./topic.tsx";
+
+afterEach(cleanup);
+
+const PATH = { from: { x: 0, y: 0 }, to: { x: 100, y: 0 } };
+
+function placesAt(nowUs: number, isReduced: boolean, part: React.ReactNode) {
+  const { container } = render(
+    <svg aria-hidden="true">
+      <MotionContext value={{ drawTimeUs: () => nowUs, isReduced, draws: new Set() }}>{part}</MotionContext>
+    </svg>,
+  );
+  return [...container.querySelectorAll("[visibility=visible]")].map((one) => one.getAttribute("transform"));
+}
+
+test("a token is drawn only while its message is under way", () => {
+  const token = <Token {...PATH} sentUs={1_000} arrivesUs={2_000} />;
+  expect(placesAt(999, false, token)).toEqual([]);
+  expect(placesAt(1_250, false, token)).toEqual(["translate(25.0 0.0)"]);
+  expect(placesAt(2_001, false, token)).toEqual([]);
+  expect(placesAt(1_250, true, token)).toEqual(["translate(50.0 0.0)"]);
+});
+
+test("a flow stands still with reduced motion", () => {
+  const flow = <Flow {...PATH} count={2} />;
+  expect(placesAt(100_000, false, flow)).not.toEqual(placesAt(200_000, false, flow));
+  expect(placesAt(100_000, true, flow)).toEqual(["translate(25.0 0.0)", "translate(75.0 0.0)"]);
+});
+
+test("a path bends by the given distance and ends on the rims", () => {
+  expect(pointOn({ ...PATH, bend: 20 }, 0.5)).toEqual({ x: 50, y: -20 });
+  expect(betweenRims(PATH, 10, 30)).toEqual({ from: { x: 10, y: 0 }, to: { x: 70, y: 0 } });
+});
+
+test("a picture has a text alternative, and Space presses a control without reaching the page", async () => {
+  const [onPress, onPageKey] = [vi.fn(), vi.fn()];
+  document.addEventListener("keydown", onPageKey, { once: true });
+  render(
+    <Picture label="Regions" description="Virginia is up." playing={false} drawTimeUs={() => 0}>
+      {() => (
+        <Control label="Take down Virginia" onPress={onPress}>
+          <circle r={5} />
+        </Control>
+      )}
+    </Picture>,
+  );
+  fireEvent.keyDown(await screen.findByRole("button", { name: "Take down Virginia" }), { key: " " });
+  expect([onPress.mock.calls.length, onPageKey.mock.calls.length]).toEqual([1, 0]);
+  expect(screen.getByRole("figure", { name: "Regions" }).textContent).toContain("Virginia is up.");
+});
+
+test("the outcome is announced when its kind changes, not with every figure", () => {
+  const action = { label: "Go", onPress: undefined };
+  const { rerender } = render(<TopicBar outcome={{ tone: "neutral", text: "14 ms" }} action={action} />);
+  rerender(<TopicBar outcome={{ tone: "neutral", text: "15 ms" }} action={action} />);
+  expect(screen.getByRole("status").textContent).toBe("14 ms");
+  rerender(<TopicBar outcome={{ tone: "bad", text: "No quorum" }} action={action} />);
+  expect(screen.getByRole("status").textContent).toBe("No quorum");
+});
+
+test("closed details render nothing", () => {
+  render(<Details title="Prices">table</Details>);
+  expect(screen.queryByText("table")).toBeNull();
+});

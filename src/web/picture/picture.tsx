@@ -1,0 +1,83 @@
+/** The frame of a live picture: an SVG that scales to its room, with a text alternative and a legend. */
+import { type ReactNode, useMemo, useRef } from "react";
+import { useRoomSize } from "../pages/stage/use-room-size.ts";
+import { useAnimationFrame } from "../widgets/use-animation-frame.ts";
+import { useMedia } from "../widgets/use-media.ts";
+import { type Draw, MotionContext } from "./motion.ts";
+import "./picture.css";
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The units to draw in. One unit is about one pixel on a laptop and on a phone. */
+export interface Canvas extends Size {
+  readonly isNarrow: boolean;
+}
+
+export interface LegendEntry {
+  /** Drawn around (0, 0), within 10 units. */
+  readonly mark: ReactNode;
+  readonly text: string;
+}
+
+export interface PictureProps {
+  readonly label: string;
+  /** What the picture shows now, in sentences, for those who cannot see it. */
+  readonly description: string;
+  readonly legend?: readonly LegendEntry[];
+  readonly playing: boolean;
+  readonly drawTimeUs: () => number;
+  readonly wide?: Size;
+  readonly narrow?: Size;
+  readonly children: (canvas: Canvas) => ReactNode;
+}
+
+const WIDE: Size = { width: 960, height: 400 };
+const NARROW: Size = { width: 360, height: 440 };
+
+export function Picture(props: PictureProps): ReactNode {
+  const { label, description, legend = [], playing, drawTimeUs, wide = WIDE, narrow = NARROW } = props;
+  const room = useRef<HTMLDivElement>(null);
+  const size = useRoomSize(room, true);
+  const isReduced = useMedia("(prefers-reduced-motion: reduce)");
+  const motion = useMemo(() => ({ drawTimeUs, isReduced, draws: new Set<Draw>() }), [drawTimeUs, isReduced]);
+  useAnimationFrame(() => {
+    const nowUs = drawTimeUs();
+    for (const draw of motion.draws) draw(nowUs);
+  }, playing && !isReduced);
+  const canvas = size && canvasFor(size, wide, narrow);
+  return (
+    <figure className="picture" aria-label={label}>
+      <div className="picture-room" ref={room}>
+        {canvas === null ? null : (
+          // biome-ignore lint/a11y/noSvgWithoutTitle: the figure has the name and the caption; a title would be a tooltip everywhere.
+          <svg viewBox={`0 0 ${canvas.width} ${canvas.height}`}>
+            <MotionContext value={motion}>{props.children(canvas)}</MotionContext>
+          </svg>
+        )}
+      </div>
+      {legend.length === 0 ? null : (
+        <ul className="picture-legend" aria-label="Legend">
+          {legend.map(({ mark, text }) => (
+            <li key={text}>
+              <svg viewBox="-11 -11 22 22" aria-hidden="true">
+                {mark}
+              </svg>
+              {text}
+            </li>
+          ))}
+        </ul>
+      )}
+      <figcaption className="visually-hidden">{description}</figcaption>
+    </figure>
+  );
+}
+
+/** The layout that is drawn larger in this room; the wide one as long as its text is readable. */
+function canvasFor(room: Size, wide: Size, narrow: Size): Canvas {
+  const scaleOf = ({ width, height }: Size): number => Math.min(room.width / width, room.height / height);
+  const isNarrow = scaleOf(wide) < 0.75 && scaleOf(narrow) > scaleOf(wide);
+  return { ...(isNarrow ? narrow : wide), isNarrow };
+}

@@ -1,0 +1,99 @@
+/** The top of a page: the outcome in one sentence, one primary button, and a picture. The rest is one click further. */
+import { type ReactNode, useState } from "react";
+import { Badge, type Sign } from "./shapes.tsx";
+import "./picture.css";
+import "./topic.css";
+
+export interface TopicOutcome {
+  /** `good` is a good outcome that the run has produced. Before anything has happened it is `neutral`. */
+  readonly tone: "neutral" | "pending" | "good" | "warning" | "bad";
+  readonly text: string;
+}
+
+export interface TopicAction {
+  readonly label: string;
+  /** Undefined while it cannot be pressed. The button keeps the focus meanwhile. */
+  readonly onPress: (() => void) | undefined;
+}
+
+interface TopicProps {
+  readonly outcome: TopicOutcome;
+  readonly action: TopicAction;
+  /** A few secondary controls, above the picture. */
+  readonly controls?: ReactNode;
+  /** The picture. */
+  readonly children: ReactNode;
+}
+
+const SIGNS: Readonly<Partial<Record<TopicOutcome["tone"], Sign>>> = {
+  pending: "wait",
+  good: "tick",
+  warning: "alert",
+  bad: "cross",
+};
+
+export function Topic({ outcome, action, controls, children }: TopicProps): ReactNode {
+  return (
+    <div className="topic">
+      <TopicBar {...{ outcome, action }} />
+      {controls === undefined ? null : <div className="topic-controls">{controls}</div>}
+      {children}
+    </div>
+  );
+}
+
+/** It takes the place of the shell's headline. */
+export function TopicBar({ outcome, action }: Pick<TopicProps, "outcome" | "action">): ReactNode {
+  const sign = SIGNS[outcome.tone];
+  return (
+    <div className="topic-bar" data-tone={outcome.tone}>
+      {sign === undefined ? null : (
+        <svg viewBox="-10 -10 20 20" aria-hidden="true">
+          <Badge at={{ x: 0, y: 0 }} sign={sign} />
+        </svg>
+      )}
+      <p className="topic-outcome">{outcome.text}</p>
+      {/* The sentence has live figures. A screen reader hears it only when the kind of outcome changes. */}
+      <span className="visually-hidden" role="status">
+        <Announcement key={outcome.tone} text={outcome.text} />
+      </span>
+      <button
+        type="button"
+        className="button button-primary"
+        aria-disabled={action.onPress === undefined}
+        onClick={action.onPress}
+      >
+        {action.label}
+      </button>
+    </div>
+  );
+}
+
+function Announcement({ text }: { readonly text: string }): ReactNode {
+  return useState(text)[0];
+}
+
+/** Tables, forms and raw terms. They are rendered only while it is open. */
+export function Details({
+  title,
+  children,
+}: {
+  readonly title: string;
+  readonly children: ReactNode;
+}): ReactNode {
+  const [isOpen, setIsOpen] = useState(() => opened.has(title));
+  const onToggle = (next: boolean): void => {
+    setIsOpen(next);
+    if (next) opened.add(title);
+    else opened.delete(title);
+  };
+  return (
+    <details className="topic-details" open={isOpen} onToggle={(event) => onToggle(event.currentTarget.open)}>
+      <summary>{title}</summary>
+      {isOpen ? <div>{children}</div> : null}
+    </details>
+  );
+}
+
+/** A form in it may restart the run, which mounts the page again. */
+const opened = new Set<string>();
