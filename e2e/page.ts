@@ -65,3 +65,17 @@ function delayRequests(lagMs: number): void {
     setTimeout(() => Reflect.apply(post, this, request), lagMs);
   };
 }
+
+/** Opens a page from the navigation, and then one of its tabs. */
+export async function goTo(page: Page, title: string, tab?: string): Promise<void> {
+  await page.getByRole("navigation").getByRole("button", { name: title, exact: true }).click();
+  if (tab === undefined) return;
+  const tabs = page.getByRole("list", { name: `Views of ${title}` });
+  await tabs.getByRole("button", { name: tab, exact: true }).click();
+}
+
+/** Opens a section below a page's picture, unless it is open. */
+export async function openDetails(page: Page, title: string | RegExp): Promise<void> {
+  const summary = page.locator(".topic-details > summary").filter({ hasText: title });
+  if (!(await summary.evaluate((element) => element.closest("details")?.open))) await summary.click();
+}

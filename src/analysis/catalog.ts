@@ -30,11 +30,7 @@ export interface ScenarioEntry extends ScenarioSummary {
   readonly preset?: Parameters;
 }
 
-/** The groups of the navigation, in order. */
-export const PAGE_GROUPS = ["Overview", "Agents", "Runtime", "Consensus", "Observe"] as const;
-export type PageGroup = (typeof PAGE_GROUPS)[number];
-
-/** A page as the navigation lists it. */
+/** A lens: one of the nine standard pages, a tab of one, or the page that a feature adds. */
 export interface PageEntry {
   /** Also the name of its view, and the value of `lens` in a link. */
   readonly id: string;
@@ -47,11 +43,12 @@ export interface PageEntry {
   readonly keywords?: readonly string[];
   /** The key that opens it. */
   readonly key?: string;
-  /** SVG path of a 20 × 20 outline. */
-  readonly icon: string;
-  readonly group: PageGroup;
-  /** Its group is sorted by it. */
-  readonly position: number;
+  /** SVG path of a 20 × 20 outline, for the page that a feature adds. */
+  readonly icon?: string;
+  /** The title of the page that has it as a tab, such as "Health". Without it, it is a page of its own. */
+  readonly page?: string;
+  /** The tabs of a page are sorted by it. */
+  readonly position?: number;
 }
 
 /** Plain data only: every manifest is part of the first load. */

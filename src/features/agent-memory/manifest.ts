@@ -31,8 +31,6 @@ export const manifest = {
       title: "Memory",
       hint: "What agents retrieved, the trials it saved and the votes it changed",
       icon: "M4 5c0-2.7 12-2.7 12 0s-12 2.7-12 0v10c0 2.7 12 2.7 12 0V5M4 10c0 2.7 12 2.7 12 0",
-      group: "Overview",
-      position: 7,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -26,8 +26,6 @@ export const manifest = {
       title: "Pipelines",
       hint: "Proposed and selected pipelines of each round, and the test score",
       icon: "M2 8h4v4H2zM8 8h4v4H8zM14 8h4v4h-4zM6 10h2M12 10h2",
-      group: "Overview",
-      position: 6,
     },
   ],
 } as const satisfies FeatureManifest;

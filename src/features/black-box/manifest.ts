@@ -26,8 +26,6 @@ export const manifest = {
       needs: ["objective"],
       hint: "The study's trials, and the best value so far",
       icon: "M3 4v13h14M6 6v0M9 11v0M12 9v0M15 14v0",
-      group: "Agents",
-      position: 45,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -58,9 +58,8 @@ export const manifest = {
       hint: "Failure detection, leader election, job placement and locks",
       keywords: ["membership", "failure detector", "lock", "placement"],
       key: "w",
-      icon: "M10 8.2a1.8 1.8 0 1 0 0 3.6 1.8 1.8 0 0 0 0-3.6zM4.5 3.5v3M15.5 3.5v3M4.5 13.5v3M15.5 13.5v3M5 6.5l3.5 2.4M15 6.5l-3.5 2.4M5 13.5l3.5-2.4M15 13.5l-3.5-2.4",
-      group: "Consensus",
-      position: 120,
+      page: "Cluster",
+      position: 2,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -31,8 +31,6 @@ export const manifest = {
       title: "Devices",
       hint: "Budgets, connectivity and catch-up of each device",
       icon: "M6 2.5h8v15H6zM9 14.5h2",
-      group: "Overview",
-      position: 7,
     },
   ],
 } as const satisfies FeatureManifest;

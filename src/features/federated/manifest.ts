@@ -30,8 +30,6 @@ export const manifest = {
       title: "Federation",
       hint: "The global model, each agent's update, attacks and aggregation rules",
       icon: "M8 8h4v4H8zM3 3l5 5M17 3l-5 5M3 17l5-5M17 17l-5-5",
-      group: "Overview",
-      position: 5,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -31,8 +31,6 @@ export const manifest = {
       title: "Pods",
       hint: "Rolling update, drain, autoscaling and manifests",
       icon: "M10 2.5l6.5 3.5v8L10 17.5 3.5 14V6zM3.5 6l6.5 3.5L16.5 6M10 9.5v8",
-      group: "Overview",
-      position: 5,
     },
   ],
 } as const satisfies FeatureManifest;

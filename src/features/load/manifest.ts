@@ -49,8 +49,6 @@ export const manifest = {
       keywords: ["mailbox", "queue length", "latency", "load shedding"],
       key: "0",
       icon: "M3 6v8M6 6v8M9 6v8M12.5 10a2.5 2.5 0 1 0 5 0 2.5 2.5 0 1 0-5 0z",
-      group: "Runtime",
-      position: 100,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -66,8 +66,6 @@ export const manifest = {
       keywords: ["bid", "order book", "allocation"],
       key: "a",
       icon: "M3 3v14h14M3 5h4v4h4v3h6",
-      group: "Agents",
-      position: 110,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -30,8 +30,6 @@ export const manifest = {
       title: "ML sessions",
       hint: "Start a session, and see its steps, its answer and the check",
       icon: "M3 5h4l4 5h6M3 10h8M3 15h4l4-5",
-      group: "Agents",
-      position: 7,
     },
   ],
 } as const satisfies FeatureManifest;

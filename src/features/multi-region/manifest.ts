@@ -29,8 +29,6 @@ export const manifest = {
       title: "Regions",
       hint: "Placements, outages, latency and price tables",
       icon: "M10 3a7 7 0 100 14 7 7 0 000-14zM3 10h14M10 3c-4 4-4 10 0 14 4-4 4-10 0-14",
-      group: "Overview",
-      position: 6,
     },
   ],
 } as const satisfies FeatureManifest;

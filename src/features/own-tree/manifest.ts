@@ -25,8 +25,6 @@ export const manifest = {
       title: "Tree editor",
       hint: "Edit or import a supervision tree, and see what each crash restarts",
       icon: "M8 3h4v4H8zM3 13h4v4H3zM13 13h4v4h-4zM10 7v3M5 13v-3h10v3",
-      group: "Overview",
-      position: 20,
     },
   ],
 } as const satisfies FeatureManifest;

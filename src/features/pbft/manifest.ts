@@ -24,8 +24,6 @@ export const manifest = {
       title: "PBFT",
       hint: "Phases, quorums and view changes of each request",
       icon: "M10 3l7 7-7 7-7-7zM3 10h14M10 3v14",
-      group: "Consensus",
-      position: 15,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -48,9 +48,8 @@ export const manifest = {
       needs: ["platform"],
       hint: "Each decision as a message sequence, and all protocols compared",
       keywords: ["protocol", "session", "quorum", "Byzantine"],
-      icon: "M4 3v14M16 3v14M4 6l12 3M16 12L4 15",
-      group: "Agents",
-      position: 12,
+      page: "Decisions",
+      position: 1,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -36,8 +36,6 @@ export const manifest = {
       title: "Python",
       hint: "Calls of your Python function, with their state and tracebacks",
       icon: "M4 6l4 4-4 4M10 14h6",
-      group: "Agents",
-      position: 44,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -118,9 +118,8 @@ export const manifest = {
       hint: "Raft logs, terms and votes, or replicas compared by protocol",
       keywords: ["Raft log", "consensus", "term", "commit index", "election"],
       key: "9",
-      icon: "M3 5h9M3 10h13M3 15h11M15 4v13",
-      group: "Consensus",
-      position: 90,
+      page: "Raft log",
+      position: 1,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -25,8 +25,6 @@ export const manifest = {
       hint: "Requests that each algorithm allowed and refused",
       keywords: ["throttling", "token bucket"],
       icon: "M3 5h14M5 16v-5M10 16V8M15 16v-3",
-      group: "Runtime",
-      position: 105,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -30,8 +30,6 @@ export const manifest = {
       title: "Security",
       hint: "Forged votes, roles and the audit log",
       icon: "M10 2.5l6 2.5v5c0 3.5-2.5 6-6 7.5-3.5-1.5-6-4-6-7.5V5z",
-      group: "Overview",
-      position: 25,
     },
   ],
 } as const satisfies FeatureManifest;

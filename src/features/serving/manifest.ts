@@ -32,8 +32,6 @@ export const manifest = {
       title: "Serving",
       hint: "Predictions, model versions, the canary and the replicas",
       icon: "M3 10h5l5-5h4M8 10l5 5h4",
-      group: "Overview",
-      position: 5,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -30,8 +30,6 @@ export const manifest = {
       title: "Pools",
       hint: "Jobs, pool sizes, load-balancing strategies, quotas and restart policies",
       icon: "M3 10h4M7 10l4-5h6M7 10h10M7 10l4 5h6",
-      group: "Agents",
-      position: 6,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -6,7 +6,7 @@ import { attach } from "../../host/attachments/attach.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
 import { CODE_PARAMETER, codeIn, type UserCode } from "../../host/user-code.ts";
-import { firstPageOf, pagesOf } from "../pages/index.ts";
+import { firstPageOf, lensesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { specOfHash } from "../state/run-spec.ts";
 import type { Session } from "../state/session.ts";
@@ -27,7 +27,7 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   const fresh = defaultAddress([scenario]);
   const { run } = runStore.getState().assigns;
   const shown = uiStore.getState().lens;
-  const lens = run?.scenario === scenario && pagesOf(run).includes(shown) ? shown : firstPageOf(scenario);
+  const lens = run?.scenario === scenario && lensesOf(run).includes(shown) ? shown : firstPageOf(scenario);
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
   const kept = (isBuiltOn && specOfHash(session.linkHash(), runStore)?.parameters) || {};

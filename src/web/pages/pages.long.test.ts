@@ -5,7 +5,7 @@ import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import type { AssignsByView } from "../../host/assigns/views.ts";
 import { createView, loadView, loadViewExtensions } from "../../host/views/index.ts";
-import { firstPageOf, LENS_IDS, type LensId, pagesOf } from "./index.ts";
+import { firstPageOf, LENS_IDS, type LensId, lensesOf } from "./index.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
@@ -29,6 +29,6 @@ test.each(SUMMARIES)("$id", async ({ id, opensWith = "stage" }) => {
     const hasContent = HAS_CONTENT[page]?.(assigns as never);
     // A feature may fill its first page through an extension.
     if (hasContent !== undefined && page !== firstPageOf(id))
-      expect(pagesOf(outline).includes(page), page).toBe(hasContent);
+      expect(lensesOf(outline).includes(page), page).toBe(hasContent);
   }
 });

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { MANIFESTS } from "../../catalog/generated/manifests.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { LENS_IDS, pagesOf } from "./index.ts";
+import { LENS_IDS, lensesOf } from "./index.ts";
 
 const GENERIC = ["stage", "supervision", "processes", "density", "telemetry", "events", "spacetime"];
 
@@ -62,25 +62,25 @@ const RELEASED: Readonly<Record<string, string>> = {
 };
 
 test.each(SCENARIOS)("$id keeps its pages, and gains only those of the platform", ({ id, features }) => {
-  const listed = pagesOf({ scenario: id, features });
+  const listed = lensesOf({ scenario: id, features });
   const inherited = features === undefined ? [] : (RELEASED["platform"]?.split(" ") ?? []);
   const expected = [...GENERIC, ...inherited, ...(RELEASED[id]?.split(" ") ?? [])];
   if (id in RELEASED) expect(new Set(listed)).toEqual(new Set(expected));
   else expect(listed).toEqual(expect.arrayContaining(expected));
   // The search offers pages before the scenario's code is loaded.
-  expect(pagesOf({ scenario: id })).toEqual(listed);
+  expect(lensesOf({ scenario: id })).toEqual(listed);
 });
 
 test("every page is listed in some scenario", () => {
-  expect(new Set(SCENARIOS.flatMap(({ id }) => pagesOf({ scenario: id })))).toEqual(new Set(LENS_IDS));
+  expect(new Set(SCENARIOS.flatMap(({ id }) => lensesOf({ scenario: id })))).toEqual(new Set(LENS_IDS));
 });
 
 test("a platform feature adds its own pages and no others, also to a user's scenario", () => {
-  const ofPlatform = pagesOf({ scenario: "platform" });
+  const ofPlatform = lensesOf({ scenario: "platform" });
   for (const { platformFeature, pages = [] } of MANIFESTS) {
     if (platformFeature === undefined) continue;
-    const listed = pagesOf({ scenario: "mine", features: [{ id: "my-feature" }, platformFeature] });
+    const listed = lensesOf({ scenario: "mine", features: [{ id: "my-feature" }, platformFeature] });
     expect(new Set(listed)).toEqual(new Set([...ofPlatform, ...pages.map(({ id }) => id)]));
   }
-  expect(pagesOf({ scenario: "mine" })).toEqual(GENERIC);
+  expect(new Set(lensesOf({ scenario: "mine" }))).toEqual(new Set(GENERIC));
 });

@@ -13,7 +13,7 @@ import { searchableScenario } from "../../catalog/gallery.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { copyEmbedCode, copyLink } from "../menus/copy-link.ts";
-import { LENS_IDS, LENSES, pagesOf } from "../pages/index.ts";
+import { LENS_IDS, LENSES, lensesOf } from "../pages/index.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
@@ -107,12 +107,12 @@ function isCommand({ key, group }: Shortcut): boolean {
 
 /** Every page. One that does not apply to the open scenario opens the first scenario that has it. */
 function pageCommands({ runStore }: CommandContext): readonly Command[] {
-  const here = pagesOf(runStore.getState().assigns.run);
+  const here = lensesOf(runStore.getState().assigns.run);
   return LENS_IDS.map((id): Command => {
     const { title, hint, keywords, key } = LENSES[id];
     const home = here.includes(id)
       ? undefined
-      : SUMMARIES.find((entry) => pagesOf({ scenario: entry.id }).includes(id));
+      : SUMMARIES.find((entry) => lensesOf({ scenario: entry.id }).includes(id));
     return {
       id: `page ${id}`,
       group: "Page",

@@ -14,6 +14,7 @@ import { uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
 import { type Params, select, setParams, themeOf } from "../state/ui-store.ts";
 import { ConnectionPanel } from "./connection-panel.tsx";
 import { ErrorBoundary } from "./error-boundary.tsx";
+import { PageTabs } from "./page-tabs.tsx";
 import { useSession } from "./session-context.tsx";
 import "./lens-area.css";
 
@@ -28,6 +29,7 @@ export function LensArea() {
       <h2 id="lens-title" className="visually-hidden">
         {LENSES[lens].title} page
       </h2>
+      <PageTabs />
       <div className="lens-room" inert={isTroubled}>
         <ErrorBoundary
           key={`${lens} ${attempt}`}

@@ -1,12 +1,13 @@
-// The navigation lists the pages of the open scenario, in groups.
+// The navigation lists the pages of the open scenario, and a page with several lenses has tabs.
 // @vitest-environment happy-dom
-import { act, cleanup, render, screen, within } from "@testing-library/react";
+import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { INITIAL_UI } from "../state/ui-store.ts";
 import { Navigation } from "./navigation.tsx";
+import { PageTabs } from "./page-tabs.tsx";
 
 afterEach(() => {
   cleanup();
@@ -16,32 +17,41 @@ afterEach(() => {
 
 function show(scenario: string): void {
   runStore.setState({ assigns: { run: { ...runFixture(), scenario } } });
-  render(<Navigation />);
+  render(
+    <>
+      <Navigation />
+      <PageTabs />
+    </>,
+  );
 }
 
-function pagesIn(group: string): readonly (string | null)[] {
-  const list = screen.queryByRole("list", { name: group });
-  if (list === null) return [];
-  return within(list)
+const pages = () =>
+  within(screen.getByRole("navigation"))
     .getAllByRole("button")
     .map(({ textContent }) => textContent);
-}
 
-test("a scenario has the generic pages and those that it names", () => {
+test("pages that do not apply are left out", () => {
   show("learning-cluster");
-  expect(pagesIn("Agents")).toEqual(["Variables"]);
-  expect(pagesIn("Runtime")).toEqual(["Topology", "Supervision", "Processes", "Process map"]);
-  expect(pagesIn("Consensus")).toEqual(["Replication"]);
+  expect(pages()).toEqual(["Decisions", "Cluster", "Raft log", "Processes", "Health", "Events"]);
 });
 
-test("a scenario has the pages of its feature, and no empty group", () => {
+test("a scenario's own page is its overview", () => {
   show("who-gets-the-gpu");
-  expect(pagesIn("Agents")).toEqual(["Market"]);
-  expect(screen.queryByText("Consensus")).toBeNull();
+  fireEvent.click(screen.getByRole("button", { name: "Overview" }));
+  expect(uiStore.getState().lens).toBe("market");
 });
 
 test("a page that does not apply is listed while it is open", () => {
   show("who-gets-the-gpu");
+  expect(pages()).not.toContain("Raft log");
   act(() => uiStore.setState({ lens: "consensus" }));
-  expect(screen.getByRole("button", { current: "page" }).textContent).toBe("Replication");
+  expect(screen.getByRole("button", { current: "page" }).textContent).toBe("Raft log");
+});
+
+test("a tab opens another lens of the same page", () => {
+  show("learning-cluster");
+  fireEvent.click(screen.getByRole("button", { name: "Events" }));
+  fireEvent.click(screen.getByRole("button", { name: "Space-time" }));
+  expect(uiStore.getState().lens).toBe("spacetime");
+  expect(screen.getByRole("button", { current: "page" }).textContent).toBe("Events");
 });

@@ -1,57 +1,42 @@
-/** The pages that apply to the open run, in groups: a column at the left, on a phone a bar at the bottom. */
-import { type ReactNode, useEffect, useId, useRef } from "react";
-import { PAGE_GROUPS, type PageGroup } from "../../analysis/catalog.ts";
-import { LENS_IDS, LENSES, type LensId, pagesOf } from "../pages/index.ts";
+/** The pages that apply to the open run: a column at the left, on a phone a bar at the bottom. */
+import { type ReactNode, useEffect, useRef } from "react";
+import { LENSES } from "../pages/index.ts";
+import type { NavigationPage } from "../pages/navigation-pages.ts";
 import { prefetchLens } from "../pages/use-lens.tsx";
-import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
 import { setLens } from "../state/ui-store.ts";
 import { Icon } from "../widgets/icon.tsx";
+import { useNavigation } from "./use-navigation.ts";
 import "./navigation.css";
 
 export function Navigation(): ReactNode {
-  const current = useUi((state) => state.lens);
-  const scenario = useRun((run) => run.scenario) ?? "";
-  const applicable = pagesOf({ scenario, features: useRun((run) => run.features) ?? undefined });
-  // A link or a key can open a page that does not apply. It is listed while it is open.
-  const listed = LENS_IDS.filter((id) => id === current || applicable.includes(id));
+  const pages = useNavigation();
   return (
     <nav className="navigation" aria-label="Pages">
-      {PAGE_GROUPS.map((group) => (
-        <Group key={group} group={group} pages={listed.filter((id) => LENSES[id].group === group)} />
-      ))}
+      <PageList pages={pages.filter(({ isStandard }) => isStandard)} />
+      <PageList pages={pages.filter(({ isStandard }) => !isStandard)} />
     </nav>
   );
 }
 
-function Group({
-  group,
-  pages,
-}: {
-  readonly group: PageGroup;
-  readonly pages: readonly LensId[];
-}): ReactNode {
-  const titleId = useId();
+function PageList({ pages }: { readonly pages: readonly NavigationPage[] }): ReactNode {
   if (pages.length === 0) return null;
   return (
-    <>
-      <p id={titleId} className="navigation-group" hidden={group === "Overview"}>
-        {group}
-      </p>
-      <ul aria-labelledby={titleId}>
-        {pages.map((id) => (
-          <li key={id}>
-            <PageButton id={id} />
-          </li>
-        ))}
-      </ul>
-    </>
+    <ul>
+      {pages.map((page) => (
+        <li key={page.title}>
+          <PageButton {...page} />
+        </li>
+      ))}
+    </ul>
   );
 }
 
-function PageButton({ id }: { readonly id: LensId }): ReactNode {
-  const { title, hint, key, icon } = LENSES[id];
-  const isCurrent = useUi((state) => state.lens === id);
-  const prefetch = () => prefetchLens(id);
+function PageButton({ title, icon, lenses }: NavigationPage): ReactNode {
+  const [first = "stage"] = lenses;
+  const { hint, key } = LENSES[first];
+  const isCurrent = useUi((state) => lenses.includes(state.lens));
+  const prefetch = (): void => prefetchLens(first);
   const button = useRef<HTMLButtonElement>(null);
   // On a phone the bar scrolls.
   useEffect(() => {
@@ -67,7 +52,7 @@ function PageButton({ id }: { readonly id: LensId }): ReactNode {
       title={key === undefined ? hint : `${hint} (${key})`}
       onPointerEnter={prefetch}
       onFocus={prefetch}
-      onClick={() => setLens(uiStore, id)}
+      onClick={() => setLens(uiStore, first)}
     >
       <Icon path={icon} size={18} />
       {title}

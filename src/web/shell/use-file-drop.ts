@@ -1,7 +1,7 @@
 /** A table that is dropped anywhere on the page goes to the Data page of the open scenario, or else of the platform. */
 import { useEffect } from "react";
 import { createStore } from "zustand/vanilla";
-import { pagesOf } from "../pages/index.ts";
+import { lensesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { addNotice, isLocked, setLens } from "../state/ui-store.ts";
@@ -37,7 +37,7 @@ async function take(session: Session, file: File): Promise<void> {
       `${file.name} is not a CSV file. Save the table as CSV and drop that.`,
     );
   droppedFile.setState({ file });
-  if (!pagesOf(runStore.getState().assigns.run).includes("data"))
+  if (!lensesOf(runStore.getState().assigns.run).includes("data"))
     await session.openRun({ scenario: "platform" });
   setLens(uiStore, "data");
 }

@@ -15,7 +15,7 @@ import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
 import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
 import { codeIn } from "../../host/user-code.ts";
-import { firstPageOf, type LensId, pagesOf } from "../pages/index.ts";
+import { firstPageOf, type LensId, lensesOf } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
@@ -247,14 +247,14 @@ function standing(address: Address): Pick<UiState, "display" | "lesson" | "carri
 /** Another scenario opens on its first page, unless the user has chosen a page that applies to it too. */
 function lensAfter(now: Address, fresh: Address): LensId {
   if (fresh.scenario === now.scenario) return now.lens;
-  const isKept = now.lens !== firstPageOf(now.scenario) && pagesOf(fresh).includes(now.lens);
+  const isKept = now.lens !== firstPageOf(now.scenario) && lensesOf(fresh).includes(now.lens);
   return isKept ? now.lens : firstPageOf(fresh.scenario);
 }
 
 /** The features of a user's code are not known before it has run, so its page stays. */
 function lensThatApplies({ scenario, parameters, lens }: Address): LensId {
   const added = String(parameters?.["with"] ?? "").match(/[\w-]+/g);
-  const pages = pagesOf({ scenario, features: added?.map((id) => ({ id })) });
+  const pages = lensesOf({ scenario, features: added?.map((id) => ({ id })) });
   return pages.includes(lens) || codeIn(parameters) !== undefined ? lens : firstPageOf(scenario);
 }
 

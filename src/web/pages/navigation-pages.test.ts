@@ -1,0 +1,46 @@
+/** The nine pages, and where each released lens is now. */
+
+import { expect, test } from "vitest";
+import { SCENARIOS } from "../../catalog/scenarios.ts";
+import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
+import type { LensId } from "./index.ts";
+import { navigationOf } from "./navigation-pages.ts";
+
+const NINE = "Overview,Agents,Decisions,Cluster,Raft log,Processes,Health,Events,Roadmap".split(",");
+
+const titles = (...args: Parameters<typeof navigationOf>) => navigationOf(...args).map(({ title }) => title);
+
+test("the platform has the nine pages, and a feature adds at most one after them", () => {
+  expect(titles({ scenario: "platform" })).toEqual(NINE);
+  for (const feature of FEATURE_SUMMARIES) {
+    const listed = titles({ scenario: "platform", features: [feature] });
+    expect(listed.slice(0, 9)).toEqual(NINE);
+    expect(listed.length, feature.id).toBeLessThanOrEqual(10);
+  }
+});
+
+test.each(SCENARIOS)("$id lists them in the same order", ({ id, features }) => {
+  const listed = titles({ scenario: id, features });
+  const standard = NINE.filter((title) => listed.includes(title));
+  expect(listed.slice(0, standard.length)).toEqual(standard);
+  expect(listed.length - standard.length).toBeLessThanOrEqual(features?.length ?? 1);
+});
+
+test.each(
+  Object.entries({
+    Overview: "overview",
+    Agents: "agents data",
+    Decisions: "coordination variables",
+    Cluster: "stage cluster",
+    "Raft log": "consensus",
+    Processes: "supervision processes density",
+    Health: "services alerts telemetry",
+    Events: "events spacetime",
+    Roadmap: "roadmap registry bottlenecks tests",
+  }),
+)("%s takes over the released page ids %s", (title, ids) => {
+  for (const id of ids.split(" ") as LensId[]) {
+    const pages = navigationOf({ scenario: "platform" }, id).filter(({ lenses }) => lenses.includes(id));
+    expect(pages.map((page) => page.title)).toEqual([title]);
+  }
+});

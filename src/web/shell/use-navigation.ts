@@ -1,0 +1,10 @@
+/** The pages of the open run. */
+import { type NavigationPage, navigationOf } from "../pages/navigation-pages.ts";
+import { useRun, useUi } from "../state/hooks.ts";
+
+export function useNavigation(): readonly NavigationPage[] {
+  const scenario = useRun((run) => run.scenario) ?? "";
+  const features = useRun((run) => run.features) ?? undefined;
+  const open = useUi((state) => state.lens);
+  return navigationOf({ scenario, features }, open);
+}
