@@ -1,23 +1,20 @@
 /** The overview. Only the cluster is drawn on every frame; the other cards render when their own data changes. */
-import { memo, type ReactNode, useRef } from "react";
+import { memo, type ReactNode } from "react";
 import type { LensProps } from "../../../web/lens.ts";
-import { useRoomSize } from "../../../web/pages/stage/use-room-size.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
-import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
 import type { Figures, History, StoredEventRow } from "../view/assigns.ts";
 import { METRICS } from "../view/messages.ts";
 import { ClusterCard } from "./cluster-card.tsx";
+import { LearningColumn } from "./learning-column.tsx";
 import { counted, healthStat, NoPlatform, openPage, seconds } from "./page-elements.tsx";
-import { PredictionsCard } from "./predictions-card.tsx";
-import { VariablesCard } from "./variables-card.tsx";
 import "./overview.css";
 
 export function Lens(props: LensProps<"overview">): ReactNode {
-  const { assigns, act, select } = props;
+  const { assigns } = props;
   if (assigns.data === null) return <NoPlatform />;
-  const { figures, history, nodes, leaderPid, variables, proposal, events, predictions } = assigns.data;
+  const { figures, history, nodes, leaderPid, events } = assigns.data;
   const { debt } = assigns.data;
   const lead =
     debt &&
@@ -27,10 +24,8 @@ export function Lens(props: LensProps<"overview">): ReactNode {
       <div className="overview">
         <Summary figures={figures} trends={history.trends} />
         <ClusterCard {...props} {...{ nodes, leaderPid }} metric={figures.metric} />
-        <AccuracyChart history={history} />
-        <VariablesCard {...{ variables, proposal, act, select }} />
+        <LearningColumn {...props} data={assigns.data} />
         <RecentEvents events={events} />
-        <PredictionsCard predictions={predictions} />
       </div>
     </Page>
   );
@@ -84,29 +79,6 @@ function statsOf(figures: Figures, trends: History["trends"]): readonly Stat[] {
     },
   ];
 }
-
-/** The chart's padding, title and legend. */
-const CHART_FRAME_PX = 78;
-
-const AccuracyChart = memo(function AccuracyChart({ history }: { readonly history: History }): ReactNode {
-  const room = useRef<HTMLDivElement>(null);
-  const size = useRoomSize(room, true);
-  const { timeS, lines, baselines, band, markers } = history;
-  const { name, unit } = METRICS[history.metric];
-  return (
-    <div className="overview-chart" ref={room}>
-      {size === null ? null : (
-        <TimeSeries
-          {...{ timeS, lines, baselines, band, markers }}
-          title={`Validation ${name}`}
-          hint="accepted changes marked"
-          unit={unit}
-          height={size.height - CHART_FRAME_PX}
-        />
-      )}
-    </div>
-  );
-});
 
 const RecentEvents = memo(function RecentEvents(props: {
   readonly events: readonly StoredEventRow[];

@@ -1,0 +1,33 @@
+/** The overview's chart of the validation score. */
+import { memo, type ReactNode, useRef } from "react";
+import { useRoomSize } from "../../../web/pages/stage/use-room-size.ts";
+import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import type { History } from "../view/assigns.ts";
+import { METRICS } from "../view/messages.ts";
+
+/** The chart's padding, title and legend. */
+const CHART_FRAME_PX = 78;
+
+export const AccuracyChart = memo(function AccuracyChart({
+  history,
+}: {
+  readonly history: History;
+}): ReactNode {
+  const room = useRef<HTMLDivElement>(null);
+  const size = useRoomSize(room, true);
+  const { timeS, lines, baselines, band, markers } = history;
+  const { name, unit } = METRICS[history.metric];
+  return (
+    <div className="overview-chart" ref={room}>
+      {size === null ? null : (
+        <TimeSeries
+          {...{ timeS, lines, baselines, band, markers }}
+          title={`Validation ${name}`}
+          hint="accepted changes marked"
+          unit={unit}
+          height={size.height - CHART_FRAME_PX}
+        />
+      )}
+    </div>
+  );
+});

@@ -1,0 +1,22 @@
+/** The overview's right-hand column: predictions, the validation score and the variables. It fills the room it is given. */
+import { type ReactNode, useContext } from "react";
+import type { LensProps } from "../../../web/lens.ts";
+import { PredictionSlot } from "../../../web/pages/prediction-slot.ts";
+import type { OverviewData } from "../view/assigns.ts";
+import { AccuracyChart } from "./accuracy-chart.tsx";
+import { PredictionsCard } from "./predictions-card.tsx";
+import { VariablesCard } from "./variables-card.tsx";
+import "./learning-column.css";
+
+export function LearningColumn(props: LensProps<"overview"> & { readonly data: OverviewData }): ReactNode {
+  const { act, select } = props;
+  const { history, variables, proposal, predictions } = props.data;
+  const served = useContext(PredictionSlot);
+  return (
+    <div className="learning-column">
+      {served ?? <PredictionsCard predictions={predictions} />}
+      <AccuracyChart history={history} />
+      <VariablesCard {...{ variables, proposal, act, select }} />
+    </div>
+  );
+}
