@@ -86,6 +86,7 @@ export const FEATURE: PlatformFeature = {
       return rates.length === 0 ? {} : { bytesPerSecond: Math.min(...rates) };
     },
   }),
+  nodeTitle: (parameters, node) => budgetOf(parameters, node) && "edge device",
   script: ({ parameters }) => coverageOf(parameters),
   checkers: [...BUDGET_CHECKERS, ...CATCH_UP_CHECKERS],
   actions: ACTIONS,

@@ -46,6 +46,7 @@ export const FEATURE: PlatformFeature = {
     role: countsTasks,
   }),
   extraNodeTitle: "control plane",
+  nodeTitle: () => "pod",
   extraNode: ({ parameters }) => [
     "root",
     "start",

@@ -60,13 +60,19 @@ export function Token(
 /** The virtual time that a token of a flow takes along its path. Real messages are too fast to see. */
 const CROSSING_US = 1_200_000;
 
+interface FlowProps extends MovingProps {
+  readonly count: number;
+  /** The run's speed. Given it, the tokens keep their pace on the screen in slow motion. */
+  readonly speed?: number;
+}
+
 /** Traffic that is too dense to draw message by message. `count` tokens are under way: none where nothing flows. */
-export function Flow(props: MovingProps & { readonly count: number }): ReactNode {
-  const { count, tone = "accent", children = DOT } = props;
+export function Flow(props: FlowProps): ReactNode {
+  const { count, speed = 1, tone = "accent", children = DOT } = props;
   const tokens = useRef<SVGGElement>(null);
   const offsets = Array.from({ length: count }, (_, index) => (index + 0.5) / count);
   useMotion((nowUs, isReduced) => {
-    const phase = isReduced ? 0 : nowUs / CROSSING_US;
+    const phase = isReduced ? 0 : nowUs / (CROSSING_US * Math.min(1, speed));
     for (const [index, offset] of offsets.entries())
       place(tokens.current?.children[index] ?? null, props, (phase + offset) % 1);
   });

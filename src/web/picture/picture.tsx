@@ -31,6 +31,8 @@ export interface PictureProps {
   readonly drawTimeUs: () => number;
   readonly wide?: Size;
   readonly narrow?: Size;
+  /** The canvas is the room itself, in pixels, for a picture that lays itself out at any size. */
+  readonly isFluid?: boolean;
   readonly children: (canvas: Canvas) => ReactNode;
 }
 
@@ -47,7 +49,8 @@ export function Picture(props: PictureProps): ReactNode {
     const nowUs = drawTimeUs();
     for (const draw of motion.draws) draw(nowUs);
   }, playing && !isReduced);
-  const canvas = size && canvasFor(size, wide, narrow);
+  const canvas =
+    size && (props.isFluid ? { ...size, isNarrow: size.width < size.height } : canvasFor(size, wide, narrow));
   return (
     <figure className="picture" aria-label={label}>
       <div className="picture-room" ref={room}>

@@ -99,6 +99,8 @@ export interface PlatformFeature extends FeatureSummary {
   readonly extraNode?: (layout: FeatureLayout) => Mfa;
   /** What pages call that node, in two or three words. */
   readonly extraNodeTitle?: string;
+  /** What pages call a platform node that it makes something special, such as "pod". */
+  readonly nodeTitle?: (parameters: Parameters, node: number) => string | undefined;
   /** For a feature that runs processes on the extra node of another. */
   readonly readsExtraNodes?: boolean;
   /** The first process of a platform node, given the one that it has to start. */

@@ -1,0 +1,76 @@
+/** What the cluster picture draws: one moment of a platform run, as plain data. Nodes are named by their index. */
+
+import type { AgentStatus } from "../../platform/mabeam/agents/index.ts";
+import type { Metric } from "../../platform/mabeam/learning/index.ts";
+
+export interface ClusterPictureData {
+  readonly nowUs: number;
+  readonly metric: Metric;
+  readonly nodes: readonly PictureNode[];
+  readonly agents: readonly PictureAgent[];
+  /** Each with its smaller node first. */
+  readonly cuts: readonly (readonly [number, number])[];
+  /** The Raft leader of the highest term that can run; null while there is none. */
+  readonly leader: number | null;
+  readonly hasQuorum: boolean;
+  /** Raft's vote requests and granted votes that are under way. Empty unless the world records its flights. */
+  readonly votes: readonly PictureVote[];
+}
+
+export interface PictureNode {
+  readonly name: string;
+  /** "pod", "edge device" or "control plane"; null for an ordinary machine. */
+  readonly title: string | null;
+  /** It belongs to a feature, and runs neither agents nor Raft. */
+  readonly isExtra: boolean;
+  readonly status: "up" | "paused" | "down";
+  /** As the node itself sees it; null without a Raft server. */
+  readonly role: "leader" | "candidate" | "follower" | null;
+  readonly term: number;
+  /** A cut link separates it from the leader of the majority. */
+  readonly isCutOff: boolean;
+  /** Its election timer, while no leader's heartbeats reset it. */
+  readonly timer: { readonly leftUs: number; readonly timeoutUs: number } | null;
+  /** Of a candidate. A pre-vote asks whether it could win. */
+  readonly ballot: { readonly granted: number; readonly needed: number; readonly isPreVote: boolean } | null;
+  /** The votes that made it leader, if it has recently replaced another. */
+  readonly electedWith: number | null;
+  /** Processes other than agents that hang or are suspended. */
+  readonly hung: readonly string[];
+  /** Services that its health monitor reports as unhealthy. */
+  readonly unhealthy: readonly string[];
+  /** Processes that nothing supervises. */
+  readonly orphans: number;
+}
+
+export interface PictureAgent {
+  readonly name: string;
+  readonly status: AgentStatus;
+  readonly node: number;
+  /** From 0 to 1, in steps of 0.01; null without a process or a validation. */
+  readonly score: number | null;
+  /** Where it ran before: for a while after the move, and for as long as its home is out of reach. */
+  readonly movedFrom: number | null;
+  /** Nodes that still run a copy whose writes are fenced off. */
+  readonly staleCopies: readonly number[];
+  readonly isHung: boolean;
+  /** It was recently restarted on its node. */
+  readonly isRestarted: boolean;
+  /** How it misbehaves; null for a correct agent. */
+  readonly byzantine: string | null;
+}
+
+export interface PictureVote {
+  readonly id: number;
+  readonly kind: "request" | "granted";
+  readonly from: number;
+  readonly to: number;
+  readonly sentUs: number;
+  readonly arrivesUs: number;
+}
+
+/** The clients' requests, in a run that serves some. */
+export interface PictureRequests {
+  /** By node: those that it answered in the last second; null for a node that does not answer. */
+  readonly answered: readonly (number | null)[];
+}

@@ -1,0 +1,152 @@
+/** Reads the cluster picture from a platform run. It walks over every process, so views call it at most ten times a second. */
+
+import type { Node } from "../../engine/kernel/index.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { World } from "../../engine/world/world.ts";
+import {
+  type AgentReading,
+  extraNodeIndex,
+  readAgents,
+  readCensus,
+  readHealth,
+  readMetric,
+} from "../../platform/cluster/index.ts";
+import {
+  type RaftMessage,
+  readLeader,
+  readQuorum,
+  readRaft,
+  readServer,
+  type ServerReading,
+} from "../../platform/foundation/consensus/index.ts";
+import { readBehaviour } from "../../platform/mabeam/protocols/index.ts";
+import type { Run } from "../run/run.ts";
+import type { ClusterPictureData, PictureAgent, PictureNode, PictureVote } from "./picture-data.ts";
+
+/** How long an election, a move or a restart stays marked. */
+const RECENT_US = 15_000_000;
+
+type Start = DomainEvent & { readonly data: { readonly id: string; readonly epoch: number } };
+
+export function readClusterPicture({ world, domain }: Pick<Run, "world" | "domain">): ClusterPictureData {
+  const events = domain.withArchive();
+  const agents = readAgents(world.nodes);
+  const health = readHealth(world.nodes).nodes;
+  const leader = readLeader(world.nodes);
+  const quorum = readQuorum(world);
+  const elections = events.filter(({ name }) => name === "raft.leader_elected");
+  const election = elections.length > 1 ? elections.at(-1) : undefined;
+  const isNew = election?.node === leader?.node && world.nowUs - (election?.atUs ?? 0) < RECENT_US;
+  const nodes = world.nodes.map((node): PictureNode => {
+    const services = health[node.index]?.services ?? [];
+    return {
+      name: node.name,
+      ...titleOf(world, node),
+      status: !node.up ? "down" : node.paused ? "paused" : "up",
+      ...electionOn(world, node),
+      isCutOff: quorum !== undefined && world.network.isCut(quorum.centre, node.index),
+      electedWith: isNew && election?.node === node.index ? (election.data as { votes: number }).votes : null,
+      hung: hungOn(node).filter((name) => !agents.some(({ agent }) => agent === name)),
+      unhealthy: services.filter(({ status }) => status === "unhealthy").map(({ name }) => name),
+      orphans: readCensus([node]).orphans.length,
+    };
+  });
+  const starts = events.filter(({ name }) => name === "placement.copy_started") as Start[];
+  return {
+    nowUs: world.nowUs,
+    metric: readMetric(world.nodes),
+    nodes,
+    agents: agents.map((agent) => agentOf(world, agent, nodes, starts)),
+    cuts: nodes.flatMap((_, a) =>
+      nodes.flatMap((__, b) => (a < b && world.network.isCut(a, b) ? [[a, b] as const] : [])),
+    ),
+    leader: leader?.node ?? null,
+    hasQuorum: quorum !== undefined,
+    votes: votesUnderWay(world),
+  };
+}
+
+function titleOf({ scenario, parameters }: World, node: Node): Pick<PictureNode, "title" | "isExtra"> {
+  const features = scenario.features ?? [];
+  const owner = features.find(({ id }) => extraNodeIndex(node, id) === node.index);
+  if (owner !== undefined) return { title: owner.extraNodeTitle ?? owner.title, isExtra: true };
+  const [title = null] = features.flatMap(({ nodeTitle }) => nodeTitle?.(parameters, node.index) ?? []);
+  return { title, isExtra: false };
+}
+
+function hungOn(node: Node): readonly string[] {
+  if (!node.up) return [];
+  return node.slots.flatMap((one) =>
+    one !== undefined && one.suspensions > 0 ? (one.name ?? one.label) : [],
+  );
+}
+
+function electionOn(world: World, node: Node): Pick<PictureNode, "role" | "term" | "timer" | "ballot"> {
+  const server = readServer(node);
+  if (server === undefined) return { role: null, term: 0, timer: null, ballot: null };
+  const { role, term, electionDeadlineUs, electionTimeoutUs: timeoutUs, configuration } = server;
+  const leftUs = (electionDeadlineUs ?? Number.POSITIVE_INFINITY) - node.localUs(world.nowUs - node.nowUs);
+  const canStand =
+    !node.paused && server.process.suspensions === 0 && configuration.voters.includes(node.index);
+  const isRunningDown = canStand && Number.isFinite(leftUs) && !hearsLeader(world, server);
+  const raft = role === "candidate" ? readRaft(server.process) : undefined;
+  return {
+    role,
+    term,
+    timer: isRunningDown ? { leftUs: Math.max(0, leftUs), timeoutUs } : null,
+    ballot:
+      raft === undefined
+        ? null
+        : {
+            granted: raft.ballots.filter(({ granted }) => granted).length,
+            needed: Math.floor(configuration.voters.length / 2) + 1,
+            isPreVote: raft.role === "pre_candidate",
+          },
+  };
+}
+
+function hearsLeader({ nodes, network }: World, { node, leader = -1 }: ServerReading): boolean {
+  const from = nodes[leader];
+  const server = from && !from.paused ? readServer(from) : undefined;
+  return server?.role === "leader" && server.process.suspensions === 0 && !network.isCutOneWay(leader, node);
+}
+
+function agentOf(
+  world: World,
+  { agent, status, node, home, pid, accuracy, staleCopies }: AgentReading,
+  nodes: readonly PictureNode[],
+  starts: readonly Start[],
+): PictureAgent {
+  // A node that replays the log may briefly start a copy of an old epoch.
+  const own = starts.filter(({ data }) => data.id === agent).sort((a, b) => a.data.epoch - b.data.epoch);
+  const [before, last] = [own.at(-2), own.at(-1)];
+  const isRecent = last?.node === node && world.nowUs - last.atUs < RECENT_US;
+  const previous = isRecent ? before?.node : undefined;
+  const isAway = node !== home && (nodes[home]?.status !== "up" || nodes[home].isCutOff);
+  const from = previous !== undefined && previous !== node ? previous : isAway ? home : null;
+  const behaviour = readBehaviour(world.nodes, agent);
+  const host = world.nodes[node];
+  return {
+    name: agent,
+    status,
+    node,
+    score: accuracy === null ? null : Math.round(100 * accuracy) / 100,
+    movedFrom: from,
+    staleCopies,
+    isHung: host !== undefined && hungOn(host).includes(agent),
+    isRestarted: pid !== null && previous === node,
+    byzantine: behaviour === "correct" ? null : behaviour,
+  };
+}
+
+function votesUnderWay({ flights, nowUs }: World): readonly PictureVote[] {
+  return flights.since(nowUs).flatMap(({ id, from, to, sentUs, arriveUs, lost, signal }) => {
+    const body = signal.kind === 0 && !lost && Array.isArray(signal.body) ? signal.body : [];
+    const [tag, content] = body[0] === "$gen_cast" && Array.isArray(body[1]) ? body[1] : body;
+    if (tag !== "raft") return [];
+    const message = content as RaftMessage;
+    const isRequest = message.kind === "pre_vote" || message.kind === "request_vote";
+    if (!isRequest && !(message.kind === "vote_reply" && message.granted)) return [];
+    return { id, kind: isRequest ? "request" : "granted", from, to, sentUs, arrivesUs: arriveUs } as const;
+  });
+}

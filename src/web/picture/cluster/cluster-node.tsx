@@ -1,0 +1,161 @@
+/** One node of the cluster picture, with its election timer and its agents. */
+import type { ReactNode } from "react";
+import type {
+  ClusterPictureData,
+  PictureAgent,
+  PictureNode,
+} from "../../../analysis/cluster/picture-data.ts";
+import { Control } from "../control.tsx";
+import { Ring } from "../gauges.tsx";
+import type { Point } from "../geometry.ts";
+import { AgentShape, Badge, type Fill, Label, NodeShape, type Sign } from "../shapes.tsx";
+import type { Tone } from "../tone.ts";
+import { type ClusterLayout, layoutAgents } from "./layout.ts";
+import { numberOf, scoreText, stateOf } from "./wording.ts";
+
+export interface NodeProps {
+  readonly data: ClusterPictureData;
+  readonly layout: ClusterLayout;
+  readonly index: number;
+  /** The name of a node or an agent. */
+  readonly selection?: string | null | undefined;
+  readonly onNode?: ((name: string) => void) | undefined;
+  readonly onAgent?: ((name: string) => void) | undefined;
+}
+
+type Look = readonly [Tone, Fill];
+
+const NODE_LOOKS: Readonly<Record<string, Look>> = {
+  crashed: ["bad", "down"],
+  paused: ["warning", "tint"],
+  leader: ["accent", "tint"],
+  "old leader": ["warning", "tint"],
+  candidate: ["vote", "tint"],
+};
+
+const ORIGIN: Point = { x: 0, y: 0 };
+/** A smaller node has room for its name only. */
+export const ROOMY_RADIUS = 42;
+/** A smaller agent has no text, and is too small to press. */
+const AGENT_TEXT_RADIUS = 12;
+
+export function ClusterNode({ data, layout, index, selection, onNode, onAgent }: NodeProps): ReactNode {
+  const { name, timer, status, isCutOff } = data.nodes[index] as PictureNode;
+  const [at, radius, state] = [layout.points[index] as Point, layout.radius, stateOf(data, index)];
+  const [tone, fill] =
+    isCutOff && status === "up" ? (["warning", "plain"] as const) : (NODE_LOOKS[state] ?? []);
+  const isRoomy = radius >= ROOMY_RADIUS;
+  const body = (
+    <NodeShape {...{ at, radius, tone, fill }}>
+      {selection === name ? <circle className="cluster-selected" r={radius - 4} /> : null}
+      <Label at={{ x: 0, y: 0.54 * radius }} size={Math.max(9, Math.min(13, 0.22 * radius))}>
+        <tspan fontWeight={700}>{name}</tspan>
+        {isRoomy && state !== "" ? <tspan fontWeight={fill === undefined ? 400 : 700}> {state}</tspan> : null}
+      </Label>
+    </NodeShape>
+  );
+  const figures = figuresOn(data, index);
+  const places = layoutAgents(radius, figures.length);
+  return (
+    <g data-node={name} data-state={state}>
+      {timer === null ? null : (
+        <Ring
+          at={at}
+          radius={radius + 4}
+          share={timer.leftUs / timer.timeoutUs}
+          tone={state === "candidate" && !isCutOff ? "vote" : "warning"}
+        />
+      )}
+      {onNode === undefined ? (
+        body
+      ) : (
+        <Control label={`${name} ${state}`.trim()} onPress={() => onNode(name)}>
+          {body}
+        </Control>
+      )}
+      {figures.map((figure, place) => {
+        const { x, y } = places.points[place] ?? ORIGIN;
+        return (
+          <Agent
+            key={figure.name}
+            {...figure}
+            at={{ x: at.x + x, y: at.y + y }}
+            radius={places.radius}
+            {...{ selection, onAgent }}
+          />
+        );
+      })}
+      {status === "up" ? null : (
+        <Badge
+          at={{ x: at.x + 0.8 * radius, y: at.y - 0.6 * radius }}
+          sign={status === "down" ? "cross" : "pause"}
+          radius={Math.max(6, 0.21 * radius)}
+        />
+      )}
+    </g>
+  );
+}
+
+interface Figure {
+  readonly name: string;
+  readonly text: string;
+  readonly state: string;
+  readonly look: Look;
+  readonly sign?: Sign;
+}
+
+/** The node's own agents, its stale copies, and on a crashed node those that died with it. */
+function figuresOn(data: ClusterPictureData, index: number): readonly Figure[] {
+  const { status } = data.nodes[index] as PictureNode;
+  return data.agents.flatMap((agent): Figure | [] => {
+    const numbered = { name: agent.name, text: numberOf(agent) };
+    if (status === "down" && (agent.node === index || agent.movedFrom === index))
+      return { ...numbered, state: "lost with its node", look: ["quiet", "down"] };
+    if (agent.staleCopies.includes(index))
+      return { ...numbered, state: "stale copy, fenced", look: ["warning", "dashed"] };
+    if (agent.node !== index) return [];
+    return { ...numbered, ...(status === "paused" ? PAUSED : figureOf(agent, data.metric)) };
+  });
+}
+
+const PAUSED = { state: "paused with its node", look: ["quiet", "tint"] } as const;
+
+function figureOf(
+  { status, isHung, byzantine, movedFrom, isRestarted, score }: PictureAgent,
+  metric: ClusterPictureData["metric"],
+): Omit<Figure, "name" | "text"> & { readonly text?: string } {
+  if (isHung) return { state: "hung", look: ["bad", "tint"], sign: "pause" };
+  if (status === "failed") return { state: status, look: ["bad", "down"], sign: "cross" };
+  if (status === "suspended") return { state: status, look: ["quiet", "tint"], sign: "pause" };
+  if (status !== "running") return { state: status, look: ["quiet", "dashed"] };
+  if (byzantine !== null) return { state: `Byzantine (${byzantine})`, look: ["bad", "solid"], sign: "alert" };
+  if (movedFrom !== null || isRestarted)
+    return { state: isRestarted ? "restarted" : "moved here", look: ["accent", "solid"] };
+  if (score === null) return { state: status, look: ["accent", "tint"] };
+  const text = scoreText(score, metric);
+  return { text, state: `${status}, ${metric === "r2" ? "R²" : metric} ${text}`, look: ["accent", "tint"] };
+}
+
+function Agent(
+  props: Figure & Pick<NodeProps, "selection" | "onAgent"> & { readonly at: Point; readonly radius: number },
+): ReactNode {
+  const { name, text, state, look, sign, at, radius, selection, onAgent } = props;
+  const hasText = radius >= AGENT_TEXT_RADIUS;
+  const shape = (
+    <AgentShape {...{ at, radius }} tone={look[0]} fill={look[1]}>
+      {selection === name ? <circle className="cluster-selected" r={radius + 2} /> : null}
+      {hasText ? (
+        <Label at={ORIGIN} size={Math.max(10, 0.58 * radius)} isBold>
+          {radius < 17 ? text.replace(/%$|^0(?=\.)/, "") : text}
+        </Label>
+      ) : null}
+      {sign && hasText ? <Badge at={{ x: 0.6 * radius, y: -0.8 * radius }} sign={sign} radius={7} /> : null}
+    </AgentShape>
+  );
+  if (onAgent === undefined || !hasText) return <g pointerEvents="none">{shape}</g>;
+  return (
+    <Control label={`${name}, ${state}`} onPress={() => onAgent(name)}>
+      {shape}
+    </Control>
+  );
+}

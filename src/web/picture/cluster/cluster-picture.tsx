@@ -1,0 +1,128 @@
+/** The platform's nodes with their agents, elections and faults. It reads no store, so two can stand side by side. */
+import { memo, type ReactNode } from "react";
+import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
+import { Ring } from "../gauges.tsx";
+import type { Point } from "../geometry.ts";
+import { Link } from "../links.tsx";
+import { type LegendEntry, Picture } from "../picture.tsx";
+import { AgentShape, Box, Label } from "../shapes.tsx";
+import { HEARTBEAT, Links, Moves, Requests, VOTE_REQUEST, Votes } from "./cluster-links.tsx";
+import { ClusterNode, type NodeProps, ROOMY_RADIUS } from "./cluster-node.tsx";
+import { type ClusterLayout, layoutCluster } from "./layout.ts";
+import { describeCluster, notesOn } from "./wording.ts";
+import "./cluster.css";
+
+interface ClusterPictureProps extends Pick<NodeProps, "data" | "selection" | "onNode" | "onAgent"> {
+  readonly label?: string;
+  readonly requests?: PictureRequests | undefined;
+  readonly playing: boolean;
+  readonly drawTimeUs: () => number;
+  /** The run's speed, so that heartbeats and requests keep moving in slow motion. */
+  readonly speed?: number;
+  /** Without a legend. */
+  readonly isCompact?: boolean;
+  /** Drawn above the links and below the nodes. */
+  readonly ground?: ((layout: ClusterLayout) => ReactNode) | undefined;
+}
+
+/** It fills the room that its parent gives to `.picture`. */
+export const ClusterPicture = memo(function ClusterPicture(props: ClusterPictureProps): ReactNode {
+  const { data, requests, playing, drawTimeUs, selection, onNode, onAgent, speed = 1 } = props;
+  return (
+    <Picture
+      label={props.label ?? "Nodes and agents"}
+      description={describeCluster(data)}
+      legend={props.isCompact ? [] : legendOf(data, requests !== undefined)}
+      isFluid
+      {...{ playing, drawTimeUs }}
+    >
+      {(canvas) => {
+        const layout = layoutCluster(canvas, data.nodes.length);
+        return (
+          <>
+            <Links {...{ data, layout, speed }} />
+            {requests && <Requests {...{ data, layout, speed, requests }} />}
+            <Moves {...{ data, layout }} />
+            {props.ground?.(layout)}
+            {data.nodes.map(({ name }, index) => (
+              <ClusterNode key={name} {...{ data, layout, index, selection, onNode, onAgent }} />
+            ))}
+            <g pointerEvents="none">
+              {data.nodes.map(({ name }, index) => (
+                <Notes key={name} {...{ data, layout, index }} />
+              ))}
+              <Votes {...{ data, layout }} />
+            </g>
+          </>
+        );
+      }}
+    </Picture>
+  );
+});
+
+/** Below this the notes of neighbours would overlap. */
+const NOTES_RADIUS_MIN = 20;
+const NOTE_HEIGHT = 18;
+const CHARACTER_WIDTH = 6.7;
+
+/** The first note lies on the top of the node's rim, and the second on the bottom. */
+function Notes({ data, layout, index }: Pick<NodeProps, "data" | "layout" | "index">): ReactNode {
+  const { radius, points } = layout;
+  if (radius < NOTES_RADIUS_MIN) return null;
+  const { x, y } = points[index] as Point;
+  return notesOn(data, index)
+    .slice(0, 2)
+    .map(({ text, short, tone }, place) => {
+      const shown = radius < ROOMY_RADIUS ? short : text;
+      const width = CHARACTER_WIDTH * shown.length + 12;
+      const left = Math.max(1, Math.min(x - width / 2, layout.width - width - 1));
+      const top = y + (place === 0 ? -1 : 1) * (radius + 2) - NOTE_HEIGHT / 2;
+      return (
+        <Box
+          key={place === 0 ? "top" : "bottom"}
+          at={{ x: left, y: top }}
+          height={NOTE_HEIGHT}
+          radius={9}
+          {...{ width, tone }}
+        >
+          <Label at={{ x: width / 2, y: NOTE_HEIGHT / 2 }} size={11} tone={tone} isBold>
+            {shown}
+          </Label>
+        </Box>
+      );
+    });
+}
+
+const ORIGIN: Point = { x: 0, y: 0 };
+const ACROSS = { from: { x: -10, y: 0 }, to: { x: 10, y: 0 } };
+
+/** Only what the picture shows now. */
+function legendOf(
+  { metric, nodes, agents, cuts, leader }: ClusterPictureData,
+  hasRequests: boolean,
+): readonly LegendEntry[] {
+  const entry = (isShown: boolean, text: string, mark: ReactNode): LegendEntry | [] =>
+    isShown ? { text, mark } : [];
+  return [
+    entry(true, `agent, ${metric === "r2" ? "R²" : metric}`, <AgentShape at={ORIGIN} radius={9} />),
+    entry(hasRequests, "request", <circle className="picture-dot" data-tone="second" r={6} />),
+    entry(leader !== null, "heartbeat", <g data-tone="neutral">{HEARTBEAT}</g>),
+    entry(
+      nodes.some(({ timer }) => timer !== null),
+      "election timer",
+      <Ring at={ORIGIN} radius={7} share={0.7} tone="warning" />,
+    ),
+    entry(leader === null, "vote request", <g data-tone="vote">{VOTE_REQUEST}</g>),
+    entry(cuts.length > 0, "cut link", <Link {...ACROSS} isBroken />),
+    entry(
+      agents.some(({ movedFrom }) => movedFrom !== null),
+      "agent moved",
+      <Link {...ACROSS} tone="accent" hasArrow />,
+    ),
+    entry(
+      agents.some(({ staleCopies }) => staleCopies.length > 0),
+      "stale copy: its writes are refused",
+      <AgentShape at={ORIGIN} radius={9} tone="warning" fill="dashed" />,
+    ),
+  ].flat();
+}

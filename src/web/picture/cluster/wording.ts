@@ -1,0 +1,106 @@
+/** The words of the cluster picture: the notes on a node's rim, and the text alternative. */
+import type {
+  ClusterPictureData,
+  PictureAgent,
+  PictureNode,
+} from "../../../analysis/cluster/picture-data.ts";
+import type { Tone } from "../tone.ts";
+
+export interface Note {
+  readonly text: string;
+  /** For a small node. */
+  readonly short: string;
+  readonly tone: Tone;
+}
+
+/** "03" for agent_03. */
+export function numberOf({ name }: PictureAgent): string {
+  return name.replace(/^agent_/, "");
+}
+
+export function scoreText(score: number, metric: ClusterPictureData["metric"]): string {
+  return metric === "accuracy" ? `${Math.round(100 * score)}%` : score.toFixed(2);
+}
+
+export function stateOf(data: ClusterPictureData, index: number): string {
+  const { status, role, title, isExtra } = data.nodes[index] as PictureNode;
+  if (status !== "up") return status === "down" ? "crashed" : "paused";
+  if (role === "leader") return data.leader === index ? "leader" : "old leader";
+  return isExtra ? "" : role === "candidate" || title === null ? (role ?? "") : "";
+}
+
+function note(tone: Tone, text: string, short: string = text): Note {
+  return { tone, text, short };
+}
+
+function agentsText(agents: readonly PictureAgent[]): string {
+  return agents.length > 2 ? `${agents.length} agents` : agents.map(numberOf).join(", ");
+}
+
+function namesText([first, ...others]: readonly string[]): string {
+  return others.length === 0 ? `${first}` : `${first} +${others.length}`;
+}
+
+function electionNote(
+  { ballot, timer, electedWith, isCutOff }: PictureNode,
+  hasQuorum: boolean,
+): Note | false {
+  if (isCutOff) return note("warning", "cut off from majority", "cut off");
+  if (ballot !== null && !hasQuorum)
+    return note("bad", `no majority: ${ballot.granted} of ${ballot.needed}`, "no majority");
+  if (ballot !== null) {
+    const count = `${ballot.granted} of ${ballot.needed}`;
+    return note("vote", `${count} ${ballot.isPreVote ? "pre-votes" : "votes"}`, count);
+  }
+  if (timer !== null) {
+    const left = `${10 * Math.ceil(timer.leftUs / 10_000)} ms`;
+    return note("warning", `timeout in ${left}`, left);
+  }
+  return electedWith !== null && note("vote", `elected by ${electedWith} votes`, "elected");
+}
+
+/** What is unusual about a node, the most important first. */
+export function notesOn(data: ClusterPictureData, index: number): readonly Note[] {
+  const node = data.nodes[index] as PictureNode;
+  const { status, hung, unhealthy, orphans, title } = node;
+  const own = data.agents.filter((agent) => agent.node === index);
+  const about = (agents: readonly PictureAgent[], tone: Tone, what: string, short: string): Note | false =>
+    agents.length > 0 && note(tone, `${agentsText(agents)} ${what}`, short);
+  const stale = data.agents.filter(({ staleCopies }) => staleCopies.includes(index));
+  const arrived = own.filter((agent) => agent.movedFrom !== null && agent.status === "running");
+  const [liars, frozen] = [
+    own.filter(({ byzantine }) => byzantine !== null),
+    own.filter(({ isHung }) => isHung),
+  ];
+  const [failed, restarted] = [
+    own.filter((one) => one.status === "failed"),
+    own.filter((one) => one.isRestarted),
+  ];
+  const notes =
+    status === "down"
+      ? [about(failed, "bad", "down", `${failed.length} down`)]
+      : [
+          hung.length > 0 && note("bad", `${namesText(hung)} hangs`, "hung"),
+          status === "up" && electionNote(node, data.hasQuorum),
+          stale.length > 0 && note("warning", "stale copies, fenced", "fenced"),
+          about(frozen, "bad", "hung", "hung"),
+          about(failed, "bad", "down", `${failed.length} down`),
+          about(liars, "bad", "Byzantine", "Byzantine"),
+          hung.length === 0 &&
+            unhealthy.length > 0 &&
+            note("warning", `${namesText(unhealthy)} unhealthy`, "unhealthy"),
+          about(arrived, "accent", "moved here", "moved in"),
+          about(restarted, "accent", "restarted", "restarted"),
+          orphans > 0 && note("warning", `${orphans} orphan process${orphans === 1 ? "" : "es"}`, "orphans"),
+        ];
+  return [...notes, title !== null && note("neutral", title)].filter((one) => one !== false);
+}
+
+export function describeCluster(data: ClusterPictureData): string {
+  const nodes = data.nodes.map(({ name }, index) => {
+    const agents = data.agents.filter(({ node, status }) => node === index && status === "running").length;
+    const notes = notesOn(data, index).map(({ text }) => text);
+    return `${[`${name} ${stateOf(data, index)}`.trim(), `agents running: ${agents}`, ...notes].join(", ")}.`;
+  });
+  return [...nodes, `Links cut: ${data.cuts.length}.`].join(" ");
+}
